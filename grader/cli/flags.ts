@@ -12,7 +12,7 @@ type FlagDescription = {
 export const FLAGS = {
   seed: { commands: ['grade', 'replay'], value: 'N', description: 'run seed N alone' },
   seeds: {
-    commands: ['grade', 'class', 'soak', 'bench'],
+    commands: ['grade', 'class', 'matrix', 'soak', 'bench'],
     value: 'N',
     description: 'run seeds 1 to N',
   },
@@ -170,7 +170,8 @@ export const FLAGS = {
     value: 'DIR',
     description: 'also measure linearizability on these histories',
   },
-  minutes: { commands: ['soak'], value: 'N', description: 'stop after N minutes' },
+  mechanical: { commands: ['matrix'], description: 'run the mutants that a machine makes' },
+  minutes: { commands: ['matrix', 'soak'], value: 'N', description: 'stop after N minutes' },
 } as const satisfies Readonly<Record<string, FlagDescription>>;
 
 export type Flag = keyof typeof FLAGS;

@@ -174,8 +174,11 @@ const COURSE_COMMANDS: Readonly<Record<string, CommandHelp>> = {
     examples: [['-- --fix', 'also writes the snippets and runs in the notes again']],
   },
   matrix: {
-    purpose: 'Runs all wrong programs in all scenarios, and writes MATRIX.md.',
-    examples: [['lab1', 'a lab']],
+    purpose: 'Runs all wrong programs of a lab, and says which scenarios kill them.',
+    examples: [
+      ['lab1', 'the files of mutants/, in all scenarios'],
+      ['lab1 -- --mechanical', 'the solution without one statement, and the like'],
+    ],
   },
   soak: {
     purpose: 'Runs the correct programs at many seeds, until you stop it.',

@@ -1,11 +1,22 @@
-import fs from 'node:fs';
 import path from 'node:path';
-import { readArgs } from '../args.ts';
+import { parsePositive, readArgs, type Flags } from '../args.ts';
 import { readTarget } from '../targets.ts';
 import { openSupervisor } from '../../engine/grade.ts';
 import { loadMutants } from '../../engine/implementations.ts';
-import { mutantFolder, ROOT } from '../../engine/paths.ts';
-import { scenarioIds, type Lab } from '../../labs/index.ts';
+import { displayPath, GRADES_FOLDER, ROOT } from '../../engine/paths.ts';
+import { writeFileWhole } from '../../engine/saved/write-file-whole.ts';
+import { UsageError } from '../../engine/usage-error.ts';
+import { isKill } from '../../matrix/records.ts';
+import { runMechanical } from '../../matrix/run-mechanical.ts';
+import {
+  findRecordProblems,
+  formatCounts,
+  formatSummary,
+  readLabMutants,
+  SUMMARY_FILE,
+} from '../../matrix/summary.ts';
+import { formatProblem } from '../../check/problem.ts';
+import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
 import { compareWithDeclaration, runMutant, type MutantResult } from '../../engine/run-mutant.ts';
 
 /** For each scenario the mutants that it kills and no scenario before it does. */
@@ -26,7 +37,7 @@ export function firstKills(lab: Lab, all: readonly MutantResult[]): Map<string, 
 const listKillers = ({ killers }: MutantResult): string =>
   killers.map(({ id, rule }) => `${id} (${rule})`).join(', ');
 
-/** The text of MATRIX.md. */
+/** The page that says which scenarios kill each declared mutant. */
 export function formatMatrix(lab: Lab, all: readonly MutantResult[], salt: string): string {
   const survivors = all.filter(({ killers }) => killers.length === 0);
   const alive = survivors.map(({ name }) => name).join(', ');
@@ -61,10 +72,38 @@ export function formatMatrix(lab: Lab, all: readonly MutantResult[], salt: strin
   ].join('\n');
 }
 
+/** `npm run matrix lab1 -- --mechanical`: stop it at any time; the next call continues. */
+async function runMechanicalMatrix(lab: Lab, flags: Flags): Promise<number> {
+  const minutes = parsePositive('minutes', flags.minutes);
+  await runMechanical(lab, {
+    salt: flags.salt,
+    seeds: parsePositive('seeds', flags.seeds),
+    until: minutes && Date.now() + minutes * 60_000,
+    onResult({ id, line }, result) {
+      if (isKill(result))
+        console.log(`✓ ${id}\n    ${result.by}, seed ${result.seed}: ${result.rule}`);
+      else if (result.seeds === 1)
+        console.log(
+          `✗ ${id}\n    line ${line} survives seed 1; runs that reach it: ${result.runs}`,
+        );
+    },
+  });
+  const all = await Promise.all(LABS.map(readLabMutants));
+  writeFileWhole(path.join(ROOT, SUMMARY_FILE), formatSummary(all));
+  const own = all.filter((one) => one.lab.id === lab.id);
+  const problems = own.flatMap(findRecordProblems);
+  for (const problem of problems) console.log(formatProblem(problem));
+  console.log(`${own.map(formatCounts).join()}; written to ${SUMMARY_FILE}`);
+  return problems.length === 0 ? 0 : 1;
+}
+
 /** `npm run matrix lab1`: all against all, with fresh seeds. */
 export async function matrixCommand(args: readonly string[]): Promise<number> {
   const { words, flags } = readArgs('matrix', args);
   const { lab } = readTarget('matrix', words);
+  if (flags.mechanical) return runMechanicalMatrix(lab, flags);
+  if (flags.seeds !== undefined || flags.minutes !== undefined)
+    throw new UsageError('npm run matrix takes --seeds and --minutes only with --mechanical.');
   const salt = flags.salt ?? String(Date.now());
   const pool = await openSupervisor(lab);
   const all: MutantResult[] = [];
@@ -79,13 +118,13 @@ export async function matrixCommand(args: readonly string[]): Promise<number> {
   } finally {
     pool.supervisor.end();
   }
-  const file = path.join(mutantFolder(lab), 'MATRIX.md');
-  fs.writeFileSync(file, formatMatrix(lab, all, salt));
+  const file = path.join(GRADES_FOLDER, 'matrix', `${lab.id}.md`);
+  writeFileWhole(file, formatMatrix(lab, all, salt));
   const alive = all.filter((one) => !compareWithDeclaration(one).killed);
   const named = all.filter((one) => compareWithDeclaration(one).named).length;
   console.log(
     `${all.length - alive.length} of ${all.length} killed as declared, ` +
-      `${named} named the declared rule; written to ${path.relative(ROOT, file)}`,
+      `${named} named the declared rule; written to ${displayPath(file)}`,
   );
   return alive.length === 0 ? 0 : 1;
 }
