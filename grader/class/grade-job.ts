@@ -63,6 +63,13 @@ export function createJob(
 export const jobKey = (job: GradeJob): string =>
   createHash('sha256').update(JSON.stringify(job)).digest('hex').slice(0, 32);
 
+/** Version 1.0.0 ended its remark so for every submission after one that had ended the bundler. */
+const FALSE_ZERO = /^The program cannot be built.* very large, or nested without end$/;
+
+/** Whether a saved zero may be a failure of the grader, which version 1.0.0 did not notice. */
+export const isFalseZero = ({ score, remarks }: JobResult): boolean =>
+  score === 0 && remarks.some((remark) => FALSE_ZERO.test(remark));
+
 /** Nobody should have to guess why a submission has no points. */
 function explainZero(rows: readonly ResultRow[]): string {
   const failed = rows.filter(({ verdict }) => verdict !== 'pass');

@@ -5,7 +5,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { JobResult } from './grade-job.ts';
+import { isFalseZero, JobResult } from './grade-job.ts';
 
 const JournalLine = z.strictObject({
   student: z.string(),
@@ -50,7 +50,8 @@ export class Journal {
   }
 
   find(student: string, column: string): JournalLine | undefined {
-    return this.#latest.get(JSON.stringify([student, column]));
+    const line = this.#latest.get(JSON.stringify([student, column]));
+    return line && !isFalseZero(line.result) ? line : undefined;
   }
 
   get lines(): JournalLine[] {

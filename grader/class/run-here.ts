@@ -1,6 +1,7 @@
+import { describeWriteError } from '../engine/saved/write-errors.ts';
 import type { OutsideSuite } from '../engine/suites/load-suite.ts';
 import { gradeJob } from './grade-job.ts';
-import type { RunTasks } from './grade-class.ts';
+import type { ClassTask, RunTasks } from './grade-class.ts';
 
 /**
  * Grades on this machine, one submission after the other: each uses all cores, and has processes of
@@ -9,6 +10,14 @@ import type { RunTasks } from './grade-class.ts';
 export const runHere =
   (jobs?: number, suite?: OutsideSuite): RunTasks =>
   async (tasks, onEnd) => {
-    for (const task of tasks)
-      onEnd(task, await gradeJob(task.job, jobs, suite).catch((error: unknown) => error as Error));
+    const attempt = ({ job }: ClassTask) =>
+      gradeJob(job, jobs, suite).catch((error: unknown) => new Error(describeWriteError(error)));
+    const failed: ClassTask[] = [];
+    for (const task of tasks) {
+      const result = await attempt(task);
+      if (result instanceof Error) failed.push(task);
+      else onEnd(task, result);
+    }
+    // What went wrong with this machine may be over by the end of the class.
+    for (const task of failed) onEnd(task, await attempt(task));
   };

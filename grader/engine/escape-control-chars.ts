@@ -1,8 +1,9 @@
 /**
  * Whatever a terminal, or a reader's eye, could take for something else than the letters it is:
- * controls, and what has no width or turns the direction of what follows.
+ * controls, half a surrogate pair, and what has no width or turns the direction of what follows.
  */
-const CONTROL_CHARS = /(?!\n)[\p{Cc}\p{Default_Ignorable_Code_Point}\u2028\u2029\uFFF9-\uFFFB]/gu;
+const CONTROL_CHARS =
+  /(?!\n)[\p{Cc}\p{Cs}\p{Default_Ignorable_Code_Point}\u2028\u2029\uFFF9-\uFFFB]/gu;
 
 /** A line as a terminal may have it: whatever is in it, but colours, is seen and not obeyed. */
 export const escapeLine = (line: string): string =>

@@ -4,7 +4,6 @@ import type { Capsule } from './saved/capsule.ts';
 import { compareWithReference } from './compare-with-reference.ts';
 import { addFirstTodo } from './first-todo.ts';
 import type { GradeEvent } from './grade-events.ts';
-import { describeSkippedScenarios, runUnlessHanging } from './host/repeated-hangs.ts';
 import type { LabKit } from '../kit/lab-kit.ts';
 import { solutionEntry, studentEntry } from './paths.ts';
 import { createSeed, type Lab } from '../labs/index.ts';
@@ -14,6 +13,7 @@ import type { RunTask, ShrinkTask } from './host/protocol.ts';
 import { recheckFailures } from './host/recheck-failures.ts';
 import { addReplayCommand } from './replay-command.ts';
 import { resolveOnAbort } from './resolve-on-abort.ts';
+import { runConcurrently } from './run-concurrently.ts';
 import {
   addLowerLabs,
   judgeScenario,
@@ -68,6 +68,10 @@ export type Grade = {
   readonly unreadable?: readonly string[];
   /** Ended early: rows are missing. */
   readonly stopped?: true;
+  /** Why the score is no grade, where the rows do not show it: see `explainNotGraded`. */
+  readonly notGraded?: string;
+  /** A budget had no room for all seeds. */
+  readonly seedsCut?: true;
   /** What was asked to stand below it. */
   readonly base?: Base;
   /** Why the reference took the place of the student's lower labs. */
@@ -142,7 +146,7 @@ export async function* grade(
     const parts = scoreParts(lab, rows, suite);
     const asked = parts.map(({ part }) => part);
     const substitutions = submission.describeSubstitutions(asked);
-    const remarks = [...describeSkippedScenarios(rows), ...gradeRemarks(submission, lab, asked)];
+    const remarks = gradeRemarks(submission, lab, asked);
     const base = options.base && { base: options.base };
     const graded = { lab, rows, parts, ...base, substitutions, remarks };
     if (rows.length < chosen.length) return { ...graded, stopped: true };
@@ -255,23 +259,12 @@ function runScenarios(
   const events = streamEvents<GradeEvent, void>(async (emit) => {
     supervisor.onProgress = (id, done) =>
       emit({ type: 'progress', id, done, of: asked.get(id) ?? 0 });
-    const ended: ResultRow[] = [];
-    const all = runUnlessHanging(orderTasks(tasks, options.first), {
-      concurrency: supervisor.jobs,
-      partOf: ({ entry }) => entry.part,
-      run: async (task) => {
-        const settled = await runOne(task, submission, supervisor, options);
-        const row = judged(task, settled);
-        emit({ type: 'verdict', row });
-        ended.push(row);
-        return row;
-      },
-      skip: (task, line) => judged(task, { kind: 'skipped', line }),
-      onRow: (row) => emit({ type: 'row', row }),
+    const all = runConcurrently(orderTasks(tasks, options.first), supervisor.jobs, async (task) => {
+      const row = judged(task, await runOne(task, submission, supervisor, options));
+      emit({ type: 'verdict', row });
+      emit({ type: 'row', row });
     });
     await Promise.race([all, resolveOnAbort(options.signal, undefined)]);
-    // Some have ended, and wait for others of their part.
-    for (const row of ended) emit({ type: 'row', row });
   });
   return sortRows([...asked.keys()], events);
 }

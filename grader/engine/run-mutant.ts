@@ -41,7 +41,7 @@ export async function runMutant(
   );
   if (unreadable)
     throw new UsageError(`The mutant ${mutant.name} cannot be read: ${unreadable.join(' ')}`);
-  const failed = rows.filter(({ verdict, failure }) => verdict !== 'pass' && !failure?.wasSkipped);
+  const failed = rows.filter(({ verdict }) => verdict !== 'pass');
   const killers = failed.map((row) => ({
     id: row.id,
     rule: brokenRule(row),

@@ -65,8 +65,8 @@ export type FailureDetails = {
   readonly violation?: Violation;
   /** The step whose todo() was reached. */
   readonly step?: string;
-  /** The program had hung elsewhere too often. */
-  readonly wasSkipped?: true;
+  /** Why a scenario is `broken` although nothing is wrong with it: the next grade may judge it. */
+  readonly interruptedBy?: 'host' | 'budget';
   /** Sentences for a verdict without a violation. */
   readonly text?: string;
   readonly below?: FailureBase;
@@ -161,13 +161,10 @@ function judgeWithoutResult(
   places: FindPlaces,
 ): FailedResult {
   if (settled.kind === 'hung') return judgeHung(settled, seeds, places);
-  if (settled.kind === 'skipped') {
-    const { file, line } = settled.line;
-    const text = `not run: the program hangs at ${file}:${line}, again and again`;
-    return { verdict: 'hung', failure: { text, places: [settled.line], wasSkipped: true } };
-  }
-  const verdict = settled.kind === 'refused' ? 'fail' : 'broken';
-  return { verdict, failure: { text: summarizeError(settled.error), places: [] } };
+  const failure = { text: summarizeError(settled.error), places: [] };
+  if (settled.kind === 'refused') return { verdict: 'fail', failure };
+  const { interruptedBy } = settled;
+  return { verdict: 'broken', failure: { ...failure, ...(interruptedBy && { interruptedBy }) } };
 }
 
 /** A scenario passes if every seed does, and what it is about has happened. */

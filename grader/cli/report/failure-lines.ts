@@ -50,6 +50,7 @@ const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text
 /** "✗ one-vote (A1): a server votes at most once per term." */
 function headlineOf({ row, step }: ReportedFailure, kit: LabKit): string {
   const rule = row.failure?.violation?.rule;
+  if (row.failure?.interruptedBy) return `! ${row.id} (${step}): not graded`;
   if (rule === undefined) return `✗ ${row.id} (${step}): ${VERDICT_HEADLINES[row.verdict]}`;
   if (hasThrown(row)) return `✗ ${rule} (${step}): your program threw an error.`;
   const sentence = findRule(row, kit)?.sentence ?? RUN_ENDS_SENTENCE;

@@ -143,17 +143,13 @@ function mistakeKey({ id, verdict, failure }: ResultRow): string {
   ].join();
 }
 
-/**
- * Of several that show one mistake, or break one rule, the first is told; but one that was run,
- * because it says more than one that was not.
- */
+/** Of several that show one mistake, or break one rule, the first is told. */
 function groupByMistake(failures: readonly ReportedFailure[]): ReportedFailure[] {
   const groups = new Map<string, ReportedFailure>();
   for (const one of failures) {
     const key = mistakeKey(one.row);
     const first = groups.get(key);
-    const example = first?.row.failure?.wasSkipped ? one : (first ?? one);
-    groups.set(key, { ...example, otherCount: first ? first.otherCount + 1 : 0 });
+    groups.set(key, { ...(first ?? one), otherCount: first ? first.otherCount + 1 : 0 });
   }
   return [...groups.values()];
 }

@@ -36,7 +36,7 @@ export function rowLine(row: ResultRow, style: TerminalStyle): string {
   const number = failure?.seed?.number ?? 1;
   const where = number > 1 ? `seed ${number} of ${Math.max(number, seeds.asked)}` : '';
   const rule =
-    failure?.violation?.rule ?? (failure?.wasSkipped ? 'not run' : VERDICT_TEXTS[verdict]);
+    failure?.violation?.rule ?? (failure?.interruptedBy ? 'not graded' : VERDICT_TEXTS[verdict]);
   const reference = failure?.below && formatReferenceRun(failure.below);
   const tail = verdict === 'pass' ? '' : [rule, where, reference].filter(Boolean).join(', ');
   const room = style.width - head.length - (tail ? tail.length + 3 : 0);

@@ -1,3 +1,4 @@
+import { explainNotGraded } from '../../engine/faults/not-graded.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { isUntouched, type FinishedGrade } from '../finished-grade.ts';
 import { wrapText, type TerminalStyle } from '../terminal-style.ts';
@@ -23,17 +24,14 @@ function typeErrorLines(errors: readonly string[], style: TerminalStyle): string
 /** What must be known of how it was graded, a paragraph each. */
 export function remarksOf({ result, asked, fileErrors, isOwnCode }: FinishedGrade): string[] {
   const { rows, lab, remarks = [], stopped } = result;
-  const broken = rows.filter(({ verdict }) => verdict === 'broken').length;
-  const brokenText =
-    `${broken} scenario${broken === 1 ? '' : 's'} could not be run. That is not your fault: ` +
-    'please report it to the maintainers of the course.';
+  const notGraded = stopped ? undefined : explainNotGraded(result);
   const stoppedText =
     `Stopped after ${rows.length} of ${asked} scenarios; the others have no score here.` +
     (isOwnCode ? ` The report is in .grades/${lab.id}.json.` : '');
   return [
     ...fileErrors,
     ...remarks,
-    ...(broken > 0 ? [brokenText] : []),
+    ...(notGraded === undefined ? [] : [notGraded]),
     ...(stopped ? [stoppedText] : []),
   ];
 }

@@ -2,6 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { readAnswers } from './host-answers.ts';
 import { parseAlarm, parseHostMessage } from './host-messages.ts';
+import { startAwakeTimer, type AwakeTimer } from '../faults/awake-timer.ts';
 import { ROOT } from '../paths.ts';
 import type { Alarm, HostMessage, HostRequest, Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
@@ -20,8 +21,11 @@ const HOST_FLAGS = [
   ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
 ];
 
-/** How long a host may take to start, in ms of wall time; a machine may be busy. */
-const MAX_START_MS = 60_000;
+/**
+ * A host that says nothing for so many ms is paused or stuck: its watchdog gives a sign of life
+ * whatever the program does. A machine may be busy.
+ */
+const MAX_SILENCE_MS = 60_000;
 
 /** What the engine says when a program asks for more than it has: that is no fault of ours. */
 const ENGINE_GAVE_UP = /^(# )?fatal (error|javascript)/im;
@@ -45,8 +49,9 @@ export class HostProcess {
   #stderr = '';
   #finished = 0;
   #ended = false;
-  /** A person with a debugger takes their time. */
-  readonly #hasDebugger: boolean;
+  readonly #silence: AwakeTimer | undefined;
+  /** How many tasks it has been given. */
+  taskCount = 0;
   onProgress: (scenario: string, done: number) => void = () => {};
 
   constructor(script: string, { inspect, onDebugger }: HostOptions) {
@@ -67,7 +72,12 @@ export class HostProcess {
         stdio: ['ignore', 'ignore', 'pipe', 'ipc', 'pipe', 'pipe'],
       },
     );
-    this.#hasDebugger = inspect !== undefined;
+    this.#child.on('error', (error) => this.#handleEnd(error.message));
+    // A machine that has run out of files makes no pipes, and reports that a moment later.
+    if (this.#child.pid === undefined) return;
+    // A person with a debugger takes their time.
+    if (inspect === undefined)
+      this.#silence = startAwakeTimer(MAX_SILENCE_MS, () => this.#giveUp());
     this.#child.stderr?.on('data', (data: Buffer) => {
       this.#stderr = (this.#stderr + data.toString()).slice(-4000);
       const url = /Debugger listening on (ws:\S+)/.exec(data.toString())?.[1];
@@ -76,12 +86,12 @@ export class HostProcess {
     let line = '';
     (this.#child.stdio[4] as Readable).on('data', (data: Buffer) => {
       // A pipe hands over what it has: a long alarm comes in parts.
-      line += data.toString();
+      line = (line + data.toString()).trimStart();
+      this.#silence?.restart();
       if (!line.includes('\n')) return;
       this.#stop(parseAlarm(line));
     });
     readAnswers(this.#child, (message) => this.#handleMessage(parseHostMessage(message)));
-    this.#child.on('error', (error) => this.#handleEnd(error.message));
     this.#child.on('close', (code, signal) =>
       this.#handleEnd(`the host ended with ${signal ?? code}`),
     );
@@ -114,14 +124,20 @@ export class HostProcess {
     this.#child.kill('SIGKILL');
   }
 
+  #giveUp(): void {
+    this.end();
+    this.#handleEnd(`the host said nothing for ${MAX_SILENCE_MS / 1000} s`);
+  }
+
   #handleEnd(why: string): void {
     this.#ended = true;
+    this.#silence?.cancel();
     if (this.#loaded !== undefined && ENGINE_GAVE_UP.test(this.#stderr))
       this.#alarm ??= ENGINE_ALARM;
     this.#settleTask(
       this.#alarm
         ? { kind: 'hung', alarm: this.#alarm, done: this.#finished }
-        : { kind: 'broken', error: `${why}\n${this.#stderr}`.trim() },
+        : { kind: 'broken', error: `${why}\n${this.#stderr}`.trim(), interruptedBy: 'host' },
     );
   }
 
@@ -134,7 +150,7 @@ export class HostProcess {
   #request(message: HostRequest): Promise<TaskOutcome<Task> | { kind: 'ready' }> {
     return new Promise((resolve) => {
       this.#settle = resolve;
-      if (this.#ended) return this.#settleTask({ kind: 'broken', error: this.#stderr });
+      if (this.#ended) return this.#handleEnd('the host has ended');
       this.#child.send(message, (error) => error && this.#handleEnd(error.message));
     });
   }
@@ -142,16 +158,12 @@ export class HostProcess {
   /** Resolves when the host says that it is ready, or why it is not. */
   start(): Promise<TaskOutcome<Task> | { kind: 'ready' }> {
     return new Promise((resolve) => {
-      const late = (): void => void (this.#hasDebugger || this.#child.kill('SIGKILL'));
-      const timer = setTimeout(late, MAX_START_MS);
-      this.#settle = (settled) => {
-        clearTimeout(timer);
-        resolve(settled);
-      };
+      this.#settle = resolve;
     });
   }
 
   async run(code: string, task: Task): Promise<TaskOutcome<Task>> {
+    this.taskCount++;
     if (this.#loaded !== code) {
       const loaded = await this.#request({ type: 'load', code });
       if (loaded.kind !== 'ready') return loaded;

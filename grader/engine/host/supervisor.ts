@@ -1,6 +1,7 @@
 import os from 'node:os';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
+import { MAX_TRIES } from '../faults/grader-fault.ts';
 import { HostProcess, type HostOptions } from './host-process.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { bundlePrograms, hostProcessSource, watchdogProcessSource } from '../loader/host-bundle.ts';
@@ -29,9 +30,18 @@ type Job = {
   isForgotten?: true;
 };
 
+/** Whether an outcome is what a program does, and not what has happened to its host. */
+function isCertain(settled: TaskOutcome<Task>, isFresh: boolean, tries: number): boolean {
+  if (settled.kind === 'broken') return settled.interruptedBy === undefined;
+  if (settled.kind !== 'hung') return true;
+  // Earlier tasks may have filled the host, and an engine also gives up if its machine is full.
+  if (settled.alarm.kind === 'memory') return isFresh;
+  return settled.alarm.kind !== 'died' || tries > 1;
+}
+
 export type PoolOptions = HostOptions & { readonly jobs?: number | undefined };
 
-/** A few hosts, and a queue of tasks for them. A host that dies costs the task that it ran. */
+/** A few hosts, and a queue of tasks for them. The task of a host that dies goes to a fresh one. */
 export class Supervisor {
   readonly #setup: HostSetup;
   readonly jobs: number;
@@ -79,16 +89,26 @@ export class Supervisor {
     try {
       program = await this.#bundleProgram();
     } catch (error) {
-      const why = describeWriteError(error);
-      return { kind: 'broken', error: `the hosts cannot be put into node_modules/.cache: ${why}` };
+      this.#program = undefined;
+      const why = `the hosts cannot be put into node_modules/.cache: ${describeWriteError(error)}`;
+      return { kind: 'broken', error: why, interruptedBy: 'host' };
     }
     // A pool may end while its program is made: a host started now would have nobody to end it.
     if (this.#ended) return { kind: 'broken', error: 'the pool has ended' };
-    const host = new HostProcess(path.join(program, 'host.mjs'), this.#options);
+    let host: HostProcess;
+    try {
+      host = new HostProcess(path.join(program, 'host.mjs'), this.#options);
+    } catch (error) {
+      return { kind: 'broken', error: `no host starts: ${String(error)}`, interruptedBy: 'host' };
+    }
     this.#hosts.add(host);
     host.onProgress = (scenario, done) => this.onProgress(scenario, done);
     const started = await host.start();
-    return started.kind === 'ready' ? host : started;
+    if (started.kind === 'ready') return host;
+    // Somebody may have deleted its program.
+    this.#program = undefined;
+    this.#hosts.delete(host);
+    return started;
   }
 
   run<T extends Task>(bundle: Pick<SubmissionBundle, 'code'>, task: T): Promise<TaskOutcome<T>> {
@@ -112,17 +132,34 @@ export class Supervisor {
   }
 
   async #runJob(job: Job): Promise<void> {
+    for (let tries = 1; ; tries++) {
+      const host = await this.#takeHost(tries > 1);
+      if (job.isForgotten || this.#ended) return this.#putBack(host);
+      const isFresh = host instanceof HostProcess && host.taskCount === 0;
+      const settled = host instanceof HostProcess ? await this.#runOn(host, job) : host;
+      if (job.isForgotten || this.#ended) return;
+      if (tries === MAX_TRIES || isCertain(settled, isFresh, tries)) return job.settle(settled);
+    }
+  }
+
+  async #takeHost(mustBeFresh: boolean): Promise<HostProcess | TaskOutcome<Task>> {
     // An alarm may have come when a host had answered.
     while (this.#idle.at(-1)?.hasEnded) this.#idle.pop();
-    const host = this.#idle.pop() ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
-    if (!(host instanceof HostProcess)) return job.settle(host);
-    if (!job.isForgotten) {
-      this.#begun.set(job, host);
-      const settled = await host.run(job.code, job.task);
-      // Whatever it was about to say must not be taken for an answer to the next question.
-      if (settled.kind === 'broken') host.end();
-      if (!job.isForgotten) job.settle(settled);
-    }
+    const idle = mustBeFresh ? undefined : this.#idle.pop();
+    return idle ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
+  }
+
+  async #runOn(host: HostProcess, job: Job): Promise<TaskOutcome<Task>> {
+    this.#begun.set(job, host);
+    const settled = await host.run(job.code, job.task);
+    // Whatever it was about to say must not be taken for an answer to the next question.
+    if (settled.kind === 'broken') host.end();
+    this.#putBack(host);
+    return settled;
+  }
+
+  #putBack(host: HostProcess | TaskOutcome<Task>): void {
+    if (!(host instanceof HostProcess)) return;
     if (host.hasEnded) this.#hosts.delete(host);
     else this.#idle.push(host);
   }

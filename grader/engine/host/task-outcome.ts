@@ -1,4 +1,3 @@
-import type { SourcePlace } from '../loader/stack-mapper.ts';
 import type { Alarm, ResultOf, RunTask, Task } from './protocol.ts';
 
 /** What came of a task: a result, or why there is none. */
@@ -12,7 +11,5 @@ export type TaskOutcome<T extends Task = RunTask> =
     }
   /** The submission's text was not accepted. */
   | { readonly kind: 'refused'; readonly error: string }
-  /** It was not run: the program hangs at this line. */
-  | { readonly kind: 'skipped'; readonly line: SourcePlace }
   /** Ours. */
-  | { readonly kind: 'broken'; readonly error: string };
+  | { readonly kind: 'broken'; readonly error: string; readonly interruptedBy?: 'host' | 'budget' };

@@ -13,6 +13,7 @@ import type { Alarm } from './protocol.ts';
 const HANG_TIMEOUT_MS = 5000;
 const MAX_MEMORY_BYTES = 1 << 30;
 const CHECK_INTERVAL_MS = 200;
+const SIGN_OF_LIFE_MS = 5000;
 /**
  * The most processor time for one task, and what each seed adds to it. A program may do a little
  * again and again, and never stand still.
@@ -98,6 +99,8 @@ function watchMainThread({ sharedMemory, alarmPipe }: WatchdogData): void {
     fs.writeSync(alarmPipe, `${JSON.stringify(said)}\n`);
   };
 
+  // A space is no alarm. If the pipe is closed, the parent is gone, which is noticed below.
+  setInterval(() => hasAlarmed || fs.write(alarmPipe, ' ', () => {}), SIGN_OF_LIFE_MS);
   const parent = process.ppid;
   setInterval(() => {
     // A program that hangs hears nothing, and nobody is left to end it.

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { build, stop, type Message } from 'esbuild';
+import type { Message } from 'esbuild';
 import { ROOT, displayPath } from '../paths.ts';
 import { EXPORTS_VARIABLE } from './evaluate.ts';
 import { escapeControlChars } from '../escape-control-chars.ts';
@@ -14,6 +14,7 @@ import {
   type ProvidedFiles,
 } from './program-folder.ts';
 import { restrictImports } from './restrict-imports.ts';
+import { BundlerOverwhelmed, runBundler } from './run-bundler.ts';
 import { useProvidedFiles } from './use-provided-files.ts';
 import { describeMissingFiles, useSkeletons } from './use-skeletons.ts';
 
@@ -58,12 +59,22 @@ function assertEntry({ entry, given }: LabProgram): void {
     throw new BundleError([`${displayPath(entry)} is not what runs on a node: name its ${ENTRY}.`]);
 }
 
+/** The bundler writes and prints nothing. */
+const IN_MEMORY = {
+  absWorkingDir: ROOT,
+  bundle: true,
+  write: false,
+  outfile: 'submission.js',
+  metafile: true,
+  logLevel: 'silent',
+} as const;
+
 /**
  * Bundles a submission.
  * @param entry the path of its `index.ts`
  * @param given the given files of its lab, if the course's own must be those that run
  * @param lower the programs of the labs that it stands on
- * @throws BundleError with a sentence for each thing that is wrong
+ * @throws BundleError with a sentence for each thing that is wrong, or GraderFault
  */
 export async function bundleSubmission(
   entry: string,
@@ -77,13 +88,12 @@ export async function bundleSubmission(
   const missing: string[] = [];
   const read: ApprovedFiles = { approved: new Set(), texts: new Map() };
   try {
-    const result = await withTimeout(
-      build({
+    const result = await runBundler(() => {
+      // Each try begins without what an earlier one has found.
+      replaced.length = missing.length = 0;
+      return {
         entryPoints: [entry],
-        absWorkingDir: ROOT,
-        bundle: true,
-        write: false,
-        outfile: 'submission.js',
+        ...IN_MEMORY,
         // What the entry exports is returned: no file of a submission can put another in its place.
         format: 'iife',
         globalName: EXPORTS_VARIABLE,
@@ -91,8 +101,6 @@ export async function bundleSubmission(
         target: 'es2023',
         charset: 'utf8',
         sourcemap: 'external',
-        metafile: true,
-        logLevel: 'silent',
         plugins: [
           useProvidedFiles(folders, replaced),
           useSkeletons(folders, missing),
@@ -101,8 +109,8 @@ export async function bundleSubmission(
         ],
         // A tsconfig of the student's must not change the code.
         tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
-      }),
-    );
+      };
+    });
     const file = (end: string) =>
       result.outputFiles.find((one) => one.path.endsWith(end))?.text ?? '';
     const inputs = Object.keys(result.metafile.inputs);
@@ -118,10 +126,10 @@ export async function bundleSubmission(
 type BuildError = Error & { readonly errors?: readonly Message[] };
 
 function toBundleError(error: BuildError, read: ApprovedFiles): Error {
-  const { errors, message } = error;
+  const { errors } = error;
   const places = findDynamicImports(read);
   // What no check of ours has foreseen, and what has ended the bundler itself.
-  if (!errors && /service (was|is no longer)/.test(message))
+  if (error instanceof BundlerOverwhelmed)
     return new BundleError(places.length > 0 ? places : [NESTING_ERROR]);
   if (!errors) return error;
   const named = errors.some(({ text }) => text === DYNAMIC_IMPORT_ERROR);
@@ -129,27 +137,9 @@ function toBundleError(error: BuildError, read: ApprovedFiles): Error {
   return new BundleError(places.length > 0 ? places : [`${DYNAMIC_IMPORT_ERROR}.`]);
 }
 
-/** How long a submission may take to be read, in ms of wall time; a machine may be busy. */
-const MAX_BUNDLE_MS = 20_000;
-
-/**
- * Ends the bundler if it does not come to an end. Of a name that is put together it looks for all
- * that could be meant: of `'../../' + name`, on the whole disk.
- */
-function withTimeout<T>(building: Promise<T>): Promise<T> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => {
-      // A bundler that was stopped returns nothing to its callers.
-      void stop();
-      reject(new Error('the service was stopped'));
-    }, MAX_BUNDLE_MS);
-  });
-  return Promise.race([building, late]).finally(() => clearTimeout(timer));
-}
-
 const NESTING_ERROR =
-  'the submission could not be read: something in it is very large, or nested without end';
+  'the submission could not be read: something in it is very large, or nested without end, ' +
+  'and stops every bundler that reads it';
 
 /** Where modules are taken in by a name that is put together: which they are is not said. */
 function findDynamicImports({ texts }: ApprovedFiles): string[] {

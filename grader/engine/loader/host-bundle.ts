@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { build, type Plugin } from 'esbuild';
+import type { Plugin } from 'esbuild';
 import { findKeptBundle, keepBundle, renew } from './kept-bundle.mjs';
+import { runBundler } from './run-bundler.ts';
 import { ROOT } from '../paths.ts';
 
 /** Beside the packages: written anew when missing, and nobody's source. */
@@ -21,7 +22,7 @@ export async function bundleProgram(
   contents: string,
   plugins: readonly Plugin[] = [],
 ): Promise<{ readonly text: string; readonly sources: readonly string[] }> {
-  const { outputFiles, metafile } = await build({
+  const { outputFiles, metafile } = await runBundler(() => ({
     stdin: { contents, resolveDir: ROOT, loader: 'ts', sourcefile: ENTRY },
     absWorkingDir: ROOT,
     bundle: true,
@@ -34,7 +35,7 @@ export async function bundleProgram(
     logLevel: 'silent',
     plugins: [...plugins],
     metafile: true,
-  });
+  }));
   const sources = Object.keys(metafile.inputs).filter((file) => file !== ENTRY);
   return { text: outputFiles[0]?.text ?? '', sources };
 }

@@ -1,5 +1,7 @@
 import { SourceMap } from 'node:module';
 import path from 'node:path';
+import { unescape } from 'node:querystring';
+import { fileURLToPath } from 'node:url';
 import { ROOT, displayPath } from '../paths.ts';
 import { SUBMISSION_FILE } from './evaluate.ts';
 
@@ -15,6 +17,10 @@ const functionName = (name: string): string =>
   /^(Object\.|Module\.)?(eval|<anonymous>)?$/.test(name)
     ? ''
     : name.replace(/^(Object|Module)\./, '');
+
+/** A source map names its files as URLs do: `Mar%C3%ADa`. */
+const decodeSource = (source: string): string =>
+  source.startsWith('file:') ? fileURLToPath(source) : unescape(source);
 
 /** Of a recursion, each line once. */
 const withoutRepetitions = (places: readonly SourcePlace[]): SourcePlace[] =>
@@ -70,7 +76,7 @@ export class StackMapper {
     const found = this.#map.findEntry(line - 1, column - 1);
     if (!('originalSource' in found) || found.originalSource === undefined) return undefined;
     return {
-      file: displayPath(path.resolve(ROOT, found.originalSource)),
+      file: displayPath(path.resolve(ROOT, decodeSource(found.originalSource))),
       line: found.originalLine + 1,
       column: found.originalColumn + 1,
       name: '',

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { explainNotGraded } from '../faults/not-graded.ts';
 import type { Grade } from '../grade.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Base } from '../lower-labs.ts';
@@ -36,6 +37,10 @@ export type GradeReport = {
   readonly errors?: readonly string[];
   /** Ctrl-C: the scenarios that had an end by then are here, the others are not. */
   readonly stopped?: true;
+  /** Why the score is no grade: something that is not the submission's fault has cost it points. */
+  readonly notGraded?: string;
+  /** A budget had no room for all seeds. */
+  readonly seedsCut?: true;
   readonly remarks?: readonly string[];
   /** Of the reports that are kept: the failures in the order in which to fix them. */
   readonly failures?: readonly FailedStep[];
@@ -88,16 +93,10 @@ export const createErrorReport = (lab: Lab, of: number, why: string): GradeRepor
   of,
 });
 
-export function createReport({
-  lab,
-  parts,
-  rows,
-  unreadable,
-  stopped,
-  base,
-  substitutions = [],
-  remarks = [],
-}: Grade): GradeReport {
+export function createReport(grade: Grade): GradeReport {
+  const { lab, parts, rows, unreadable, stopped, seedsCut, base } = grade;
+  const { substitutions = [], remarks = [] } = grade;
+  const notGraded = explainNotGraded(grade);
   const { score, of } = sumScores(parts);
   return {
     version: 1,
@@ -121,6 +120,8 @@ export function createReport({
     ...(substitutions.length > 0 && { substitutions }),
     ...(unreadable && { errors: unreadable }),
     ...(stopped && { stopped }),
+    ...(notGraded !== undefined && { notGraded }),
+    ...(seedsCut && { seedsCut }),
     ...(remarks.length > 0 && { remarks }),
   };
 }

@@ -1,4 +1,5 @@
 import type { Visibility } from '../../kit/suite.ts';
+import { explainNotGraded } from '../faults/not-graded.ts';
 import type { Grade } from '../grade.ts';
 import type { PartScore, ResultRow } from '../score.ts';
 import type { OutsideSuite } from './load-suite.ts';
@@ -36,8 +37,10 @@ export function hideScenarios(grade: Grade, suite: Pick<OutsideSuite, 'manifest'
   const rows = show(grade.rows);
   const hidden = grade.rows.length - rows.length;
   const remark = `${hidden} scenario${hidden === 1 ? ' is' : 's are'} hidden, and counted.`;
+  const notGraded = explainNotGraded(grade);
   return {
     ...grade,
+    ...(notGraded !== undefined && { notGraded }),
     rows,
     parts: grade.parts.map((one): PartScore => ({ ...one, rows: show(one.rows) })),
     remarks: [...(grade.remarks ?? []), ...(hidden > 0 ? [remark] : [])],

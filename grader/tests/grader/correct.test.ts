@@ -93,9 +93,7 @@ describe.each(LABS)('$id', (lab) => {
       const only = needing.map(({ id }) => id);
       const { rows } = await finishGrade(grade({ target: { lab }, only, entry }, pool));
       expect(rows.length).toBeGreaterThan(0);
-      const alive = rows.filter(
-        ({ verdict, failure }) => verdict === 'pass' || failure?.wasSkipped,
-      );
+      const alive = rows.filter(({ verdict }) => verdict === 'pass');
       expect(alive.map(({ id }) => id)).toEqual([]);
     },
   );

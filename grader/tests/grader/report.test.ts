@@ -69,22 +69,6 @@ test.each([80, 100])('no line of a report is wider than %d columns', async (colu
   expect(prose.filter((line) => line.length > columns)).toEqual([]);
 });
 
-test('a scenario that hung is told rather than one that was not run for that reason', async () => {
-  const result = await broken('a2-any-reply', '1a-crossed-replies');
-  const hangs = result.rows.map((row) => ({ ...row, verdict: 'hung' as const }));
-  const places = [{ file: 'labs/lab1-rpc/client.ts', line: 3, column: 1, name: 'call' }];
-  const rows = [
-    ...hangs.map((row) => ({
-      ...row,
-      failure: { text: 'not run', places, wasSkipped: true as const },
-    })),
-    ...hangs.map((row) => ({ ...row, failure: { text: 'c1 ran for 5 s', places } })),
-  ];
-  const text = failureSections({ ...result, rows }, await loadKit('lab1'), plain(80), false).join();
-  expect(text).toContain('c1 ran for 5 s');
-  expect(text).not.toContain('not run');
-});
-
 test('of the scenarios that break one rule one is told, and the others are counted', async () => {
   const entry = path.join(mutantFolder(lab), 'c1-tells-then-saves.ts');
   const result = await finishGrade(grade({ target: { lab }, entry, seeds: 1 }, pool));

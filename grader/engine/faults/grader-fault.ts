@@ -1,0 +1,10 @@
+import { UsageError } from '../usage-error.ts';
+
+/**
+ * The grader or its machine has failed in a way that was foreseen. That says nothing of the
+ * submission, and the next grade may succeed. It is printed as a sentence, with exit code 2.
+ */
+export class GraderFault extends UsageError {}
+
+/** How often something of ours is tried, each time in a fresh process, before we give up. */
+export const MAX_TRIES = 3;

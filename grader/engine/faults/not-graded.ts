@@ -1,0 +1,27 @@
+import type { Grade } from '../grade.ts';
+import type { FailureDetails } from '../score.ts';
+
+type Cause = NonNullable<FailureDetails['interruptedBy']> | 'scenario';
+
+const CAUSES: readonly (readonly [Cause, string])[] = [
+  ['budget', 'did not end within the budget. Grade again, with a larger --budget.'],
+  ['host', 'could not be run on this machine. That is not your fault: grade again.'],
+  [
+    'scenario',
+    'could not be run. That is not your fault: please report it to the maintainers of the course.',
+  ],
+];
+
+/** Why a score is no grade, if it is none. The exit code and every format follow this. */
+export function explainNotGraded({ rows, stopped, notGraded }: Grade): string | undefined {
+  if (notGraded !== undefined) return notGraded;
+  if (stopped) return 'Not graded: the grade was stopped, so scenarios are missing.';
+  const causes = rows
+    .filter(({ verdict }) => verdict === 'broken')
+    .map(({ failure }): Cause => failure?.interruptedBy ?? 'scenario');
+  const sentences = CAUSES.flatMap(([cause, text]) => {
+    const count = causes.filter((one) => one === cause).length;
+    return count === 0 ? [] : [`${count} scenario${count === 1 ? '' : 's'} ${text}`];
+  });
+  return sentences.length === 0 ? undefined : `Not graded: ${sentences.join(' ')}`;
+}

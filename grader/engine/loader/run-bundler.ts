@@ -1,0 +1,121 @@
+/**
+ * esbuild works in a child process, which all builds share, and which it does not replace when it
+ * dies. This file does, and finds out whether the input or the machine is to blame.
+ */
+import type { ChildProcess } from 'node:child_process';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { build, stop, type BuildFailure, type BuildOptions, type BuildResult } from 'esbuild';
+import { startAwakeTimer, type AwakeTimer } from '../faults/awake-timer.ts';
+import { GraderFault, MAX_TRIES } from '../faults/grader-fault.ts';
+
+/**
+ * How long a build may take, in ms; a machine may be busy. Of a name that is put together the
+ * bundler looks for all that could be meant: of `'../../' + name`, on the whole disk.
+ */
+const MAX_BUNDLE_MS = 20_000;
+/** A healthy machine starts a bundler and builds nothing in a small part of this time. */
+const MAX_CONTROL_MS = 2000;
+/** A process closes its pipes a moment before its parent learns how it has ended. */
+const MAX_EXIT_MS = 2000;
+
+/** Errors of a machine that say nothing of the file that was being read. */
+const MACHINE_ERRORS = /^(EMFILE|ENFILE|EIO|ENOMEM|ENOSPC|EDQUOT|EAGAIN|ESTALE|ETIMEDOUT)$/;
+
+/** The input has ended or held up a fresh bundler too, on a machine where other input does not. */
+export class BundlerOverwhelmed extends Error {}
+
+type Built = BuildResult<{ write: false; metafile: true }>;
+type Options = BuildOptions & { readonly write: false; readonly metafile: true };
+/** `isSuspect`: nothing but the input is known to have caused it. */
+type Mishap = { readonly why: string; readonly isSuspect: boolean };
+
+/** The process of the bundler, if a build of this file has started it. */
+let bundler: ChildProcess | undefined;
+
+function startBuild(options: Options): Promise<Built> {
+  // esbuild does not tell which process it starts, but Node does.
+  const keep = (message: unknown): void => {
+    bundler = (message as { process: ChildProcess }).process;
+  };
+  subscribe('child_process', keep);
+  try {
+    return build<Options>(options);
+  } finally {
+    unsubscribe('child_process', keep);
+  }
+}
+
+/** Whether a process has ended by itself, and not by a signal from outside. */
+async function hasCrashed(child: ChildProcess | undefined): Promise<boolean> {
+  if (child?.pid === undefined) return false;
+  if (child.exitCode === null && child.signalCode === null)
+    await new Promise<void>((resolve) => {
+      const timer = setTimeout(resolve, MAX_EXIT_MS);
+      child.once('exit', () => resolve(clearTimeout(timer)));
+    });
+  // Windows has no signals: there a process that is killed ends with 1. A crash of Go ends with 2.
+  return child.exitCode !== null && child.exitCode > 1;
+}
+
+/** @throws the error again, if it is about the input */
+async function describeMishap(error: Partial<BuildFailure>): Promise<Mishap> {
+  const ofMachine = [error, ...(error.errors ?? []).map(({ detail }): unknown => detail)]
+    .map((one) => (one as NodeJS.ErrnoException | undefined)?.code ?? '')
+    .find((code) => MACHINE_ERRORS.test(code));
+  if (ofMachine) return { why: `failed with ${ofMachine}`, isSuspect: false };
+  const isGone = /^(error: )?The service (was stopped|is no longer running)/;
+  const texts = error.errors?.map(({ text }) => text) ?? [error.message ?? ''];
+  if (!texts.some((text) => isGone.test(text))) throw error;
+  return { why: 'was ended', isSuspect: await hasCrashed(bundler) };
+}
+
+async function tryBuild(options: () => Options, ms: number): Promise<Built | Mishap> {
+  let timer: AwakeTimer | undefined;
+  const late = new Promise<Mishap>((resolve) => {
+    timer = startAwakeTimer(ms, () => resolve({ why: 'did not answer', isSuspect: true }));
+  });
+  const building = (async () => startBuild(options()))().catch(describeMishap);
+  const outcome = await Promise.race([building, late]).finally(() => timer?.cancel());
+  if ('why' in outcome) {
+    // A paused process does not hear the polite signal of `stop`.
+    bundler?.kill('SIGKILL');
+    bundler = undefined;
+    await stop();
+  }
+  return outcome;
+}
+
+const buildNothing = (): Options => ({ stdin: { contents: '' }, write: false, metafile: true });
+
+async function buildUntilSure(options: () => Options): Promise<Built> {
+  for (let tries = 1; ; tries++) {
+    const outcome = await tryBuild(options, MAX_BUNDLE_MS);
+    if (!('why' in outcome)) return outcome;
+    // The first try may have met a bundler that an earlier input had harmed.
+    if (
+      tries > 1 &&
+      outcome.isSuspect &&
+      !('why' in (await tryBuild(buildNothing, MAX_CONTROL_MS)))
+    )
+      throw new BundlerOverwhelmed('the bundler cannot read it');
+    if (tries === MAX_TRIES)
+      throw new GraderFault(
+        `The bundler, which reads the program, ${outcome.why} in each of ${MAX_TRIES} tries. ` +
+          'That is not the fault of the program: grade again.',
+      );
+  }
+}
+
+/** Builds take turns: then one that ends the bundler takes no other with it. */
+let lastBuild: Promise<unknown> = Promise.resolve();
+
+/**
+ * Builds with esbuild, and with a fresh one if it dies or does not answer.
+ * @param options is called for each try
+ * @throws what esbuild says of the input, BundlerOverwhelmed, or GraderFault
+ */
+export function runBundler(options: () => Options): Promise<Built> {
+  const building = lastBuild.then(() => buildUntilSure(options));
+  lastBuild = building.catch(() => {});
+  return building;
+}
