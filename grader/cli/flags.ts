@@ -68,7 +68,7 @@ export const FLAGS = {
     description: 'does the code still do what this JSON report says?',
   },
   jobs: {
-    commands: ['grade', 'class', 'class-worker'],
+    commands: ['grade', 'class', 'class-worker', 'matrix'],
     value: 'N',
     description: 'use at most N processes',
   },

@@ -74,6 +74,8 @@ export function formatMatrix(lab: Lab, all: readonly MutantResult[], salt: strin
 
 /** `npm run matrix lab1 -- --mechanical`: stop it at any time; the next call continues. */
 async function runMechanicalMatrix(lab: Lab, flags: Flags): Promise<number> {
+  // One process is never more than `--jobs` allows.
+  parsePositive('jobs', flags.jobs);
   const minutes = parsePositive('minutes', flags.minutes);
   await runMechanical(lab, {
     salt: flags.salt,
@@ -105,7 +107,7 @@ export async function matrixCommand(args: readonly string[]): Promise<number> {
   if (flags.seeds !== undefined || flags.minutes !== undefined)
     throw new UsageError('npm run matrix takes --seeds and --minutes only with --mechanical.');
   const salt = flags.salt ?? String(Date.now());
-  const pool = await openSupervisor(lab);
+  const pool = await openSupervisor(lab, parsePositive('jobs', flags.jobs));
   const all: MutantResult[] = [];
   try {
     for (const mutant of await loadMutants(lab)) {
