@@ -5,6 +5,7 @@ import { UsageError } from '../engine/usage-error.ts';
 import { loadKit } from '../engine/run-scenario.ts';
 import { LABS } from '../labs/index.ts';
 import { ROOT } from '../engine/paths.ts';
+import { checkFormerNames } from './former-names.ts';
 import { checkImports } from './imports.ts';
 import { checkLabNames } from './lab-names.ts';
 import { checkLinks, parsePages } from './links.ts';
@@ -49,6 +50,7 @@ function createChecks(fix: boolean): Check[] {
     { name: 'types', run: checkTypes },
     { name: 'imports', run: () => checkImports(tree) },
     { name: 'lab names', run: () => checkLabNames(tree) },
+    { name: 'former names', run: () => checkFormerNames(ROOT, tree) },
     { name: 'links', run: () => checkLinks(tree, pages) },
     { name: 'notes', run: () => checkNotes(pages) },
     { name: 'snippets', run: () => checkSnippets(tree, pages, { playOutput: runPlay, fix }) },

@@ -152,6 +152,18 @@ export const LAB_IMPORT_RULES: readonly ImportRule[] = [
     reason: 'the manifest of a lab is data',
   },
   {
+    from: ['grader/labs/former-names/**'],
+    allowed: [
+      '#harness',
+      'labs/harness/**',
+      'grader/engine/**',
+      'grader/kit/**',
+      'grader/labs/**',
+      'node:**',
+    ],
+    reason: 'it gives former names to what the # imports offer',
+  },
+  {
     from: ['grader/labs/index.ts'],
     allowed: ['grader/kit/**', 'grader/labs/*/lab.ts', 'npm:zod'],
     reason: 'the list of labs is data',

@@ -78,11 +78,8 @@ function renderRun(
   return `${violation.rule}: ${violation.text}\n\n${timeline}`;
 }
 
-/**
- * Tells a story once. What breaks a rule is in `run.violation`.
- * @throws TodoError if the story comes to a step without code
- */
-export async function runScenario(
+/** Tells a story once. If it comes to a step without code, `run.step` names this step. */
+export async function recordScenario(
   scenario: Scenario,
   options: RunScenarioOptions,
 ): Promise<ScenarioRun> {
@@ -95,10 +92,22 @@ export async function runScenario(
   const events: TraceEvent[] = [];
   const observers = [(event: TraceEvent) => void events.push(event)];
   const run = await runOnce({ kit, scenario, program, seed: options.seed ?? 'open', observers });
-  if (run.step !== undefined) todo(run.step);
   return {
     run,
     events,
     timeline: (width = 100) => renderRun(run, events, { width, ...kit.labels }),
   };
+}
+
+/**
+ * Tells a story once. What breaks a rule is in `run.violation`.
+ * @throws TodoError if the story comes to a step without code
+ */
+export async function runScenario(
+  scenario: Scenario,
+  options: RunScenarioOptions,
+): Promise<ScenarioRun> {
+  const recorded = await recordScenario(scenario, options);
+  if (recorded.run.step !== undefined) todo(recorded.run.step);
+  return recorded;
 }

@@ -22,7 +22,7 @@ async function findCompiler(): Promise<string> {
   return ((await import(finder)) as { default: () => string }).default();
 }
 
-/** Runs the compiler on a project, for so many ms at most. TypeScript 7 has no API to call. */
+/** Runs the compiler on a project, for so many ms at most. */
 export async function runCompiler(project: string, within?: number): Promise<CompilerResult> {
   const child = spawn(await findCompiler(), ['-p', project, '--pretty', 'false'], {
     cwd: ROOT,

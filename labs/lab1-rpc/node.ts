@@ -110,3 +110,7 @@ export function startWith(parts: Parts): Start {
     }
   };
 }
+
+// Former names, for code that was written against an earlier release.
+/** @deprecated */
+export type World = NodeConfig;

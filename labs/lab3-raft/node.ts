@@ -120,3 +120,7 @@ function createStateMachine(
     },
   };
 }
+
+// Former names, for code that was written against an earlier release.
+/** @deprecated */
+export type World = NodeConfig;

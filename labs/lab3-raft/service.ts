@@ -37,3 +37,7 @@ export class Service implements StateMachine {
     this.#state = data satisfies Plain as ServiceState;
   }
 }
+
+// Former names, for code that was written against an earlier release.
+/** @deprecated */
+export const extended = extendHistory;

@@ -10,6 +10,8 @@ import {
   type ProgramFolder,
 } from './program-folder.ts';
 
+const MUTANT_KIT = path.join(ROOT, 'grader/labs/former-names/mutant.ts');
+
 const IMPORT_FORMS: Readonly<Record<string, string>> = {
   'require-call': 'require(…)',
   'dynamic-import': 'import(…)',
@@ -44,7 +46,7 @@ export function restrictImports(
   return {
     name: 'submission-only',
     setup(hooks) {
-      hooks.onResolve({ filter: /.*/ }, ({ path: wanted, kind, resolveDir }) => {
+      hooks.onResolve({ filter: /.*/ }, ({ path: wanted, kind, resolveDir, importer }) => {
         if (kind === 'entry-point') return approve(realPath(wanted));
         if (kind !== 'import-statement') {
           const how = 'modules are imported with an import statement at the top of the file';
@@ -52,7 +54,8 @@ export function restrictImports(
         }
         if (wanted === '#harness') return { path: wanted, external: true, sideEffects: false };
         // Mutants declare themselves with it; it gives nothing to anybody else.
-        if (wanted === '#kit/mutant') return approve(path.join(ROOT, 'grader/kit/mutant.ts'));
+        if (wanted === '#kit/mutant') return approve(MUTANT_KIT);
+        if (importer === MUTANT_KIT) return approve(path.resolve(resolveDir, wanted));
         const below = wanted.startsWith('#') ? lower[wanted.slice(1)] : undefined;
         if (below) return approve(realPath(below.entry));
         const ofSuite = findImportOfSuite(wanted, resolveDir);

@@ -55,3 +55,13 @@ export const savesBooksWith =
 
 /** A method that the bank does not have. */
 export const MISSING_METHOD = 'audit' as 'balance';
+
+// Former names, for code that was written against an earlier release.
+export { ONE_WAY, quiet, playOfLab1 as play } from '#kit';
+export {
+  /** @deprecated */ startProgram as node,
+  /** @deprecated */ traceStartsWith as says,
+  /** @deprecated */ isReplyToC1 as replyReachesC1,
+  /** @deprecated */ isReturnOnC1 as c1IsTold,
+  /** @deprecated */ savesBooksWith as savesEntry,
+};

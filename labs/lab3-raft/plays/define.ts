@@ -65,3 +65,14 @@ export async function startWithLeader(story: RaftStory, options?: ServerOptions)
   await story.sleep(3 * ONE_WAY_LATENCY);
   return leader;
 }
+
+// Former names, for code that was written against an earlier release.
+export { ONE_WAY, playOfLab3 as play } from '#kit';
+export {
+  /** @deprecated */ startProgram as server,
+  /** @deprecated */ startWithLeader as quietLeader,
+  /** @deprecated */ isRequest as asks,
+  /** @deprecated */ isReplySent as answers,
+  /** @deprecated */ isReplyReceived as isAnswered,
+  /** @deprecated */ isApplied as applies,
+};

@@ -1,0 +1,67 @@
+import path from 'node:path';
+import { API } from 'typescript/unstable/async';
+import type { Problem } from './problem.ts';
+import type { FileTree } from './tree.ts';
+
+const FORMER_NAMES = 'grader/labs/former-names/';
+/** A file that students import by its path has its former names at its end, below this line. */
+const HEADING = '// Former names,';
+const ADVICE = `is a former name, kept for code of earlier releases. ${FORMER_NAMES} has today's.`;
+
+const lineAt = (text: string, index: number): number => text.slice(0, index).split('\n').length;
+
+/** The compiler knows each use of what is marked `@deprecated`, also of a method or a field. */
+export async function findFormerNamesInCode(root: string, tree: FileTree): Promise<Problem[]> {
+  const toFile = (whole = ''): string => path.relative(root, whole).replaceAll('\\', '/');
+  const api = new API({ cwd: root });
+  try {
+    const snapshot = await api.updateSnapshot({ openProjects: [path.join(root, 'tsconfig.json')] });
+    const found = (await snapshot.getProjects()[0]?.program.getSuggestionDiagnostics()) ?? [];
+    return found.flatMap(({ fileName, pos, end, reportsDeprecated, relatedInformation = [] }) => {
+      const file = toFile(fileName);
+      const isOurs = (one: string): boolean => tree.files.includes(one);
+      if (!reportsDeprecated || !isOurs(file) || file.startsWith(FORMER_NAMES)) return [];
+      if (!relatedInformation.every((mark) => isOurs(toFile(mark.fileName)))) return [];
+      const text = tree.read(file);
+      if (text.slice(0, pos).includes(HEADING)) return [];
+      return [{ file, line: lineAt(text, pos), text: `"${text.slice(pos, end)}" ${ADVICE}` }];
+    });
+  } finally {
+    await api.close();
+  }
+}
+
+const MEMBER = /@deprecated \*\/ (\w+): '/g;
+const EXPORT =
+  /@deprecated\s*\*\/\s*(?:(?:type )?\w+ as |export (?:async )?(?:const|function|type) )(\w+)/g;
+/** Stories of later labs have these names as their own. */
+const MEMBERS_IN_USE = new Set(['append', 'settle']);
+
+/** Pages have no types: what counts is a member of a story or its world, and an import. */
+export function findFormerNamesInPages({ files, read }: FileTree): Problem[] {
+  const sources = files.filter((file) => file.startsWith(FORMER_NAMES)).map(read);
+  const listNames = (pattern: RegExp): string =>
+    [...sources.join('\n').matchAll(pattern)]
+      .flatMap(([, name = '']) => (MEMBERS_IN_USE.has(name) ? [] : name))
+      .join('|');
+  const uses = new RegExp(
+    `\\b(?:story|nemesis|world)\\.(${listNames(MEMBER)})\\b|` +
+      `import (?:type )?\\{[^}]*\\b(${listNames(EXPORT)})\\b[^}]*\\} from '#`,
+    'g',
+  );
+  return files
+    .filter((file) => file.endsWith('.md'))
+    .flatMap((file) =>
+      [...read(file).matchAll(uses)].map(({ 1: member, 2: exported, index, input }) => ({
+        file,
+        line: lineAt(input, index),
+        text: `"${member ?? exported}" ${ADVICE}`,
+      })),
+    );
+}
+
+/** Our own code and pages use today's names alone. */
+export const checkFormerNames = async (root: string, tree: FileTree): Promise<Problem[]> => [
+  ...(await findFormerNamesInCode(root, tree)),
+  ...findFormerNamesInPages(tree),
+];

@@ -1,0 +1,120 @@
+/** `#harness`, with the names of release 39f4c18. */
+import { RandomStream, RunDigest, World, type TraceEvent } from '../../../labs/harness/index.ts';
+import { Kernel } from '../../../labs/harness/kernel.ts';
+import { Network } from '../../../labs/harness/network.ts';
+import { Node } from '../../../labs/harness/node.ts';
+import { addAliases, type Aliases } from './add-aliases.ts';
+
+export * from '../../../labs/harness/index.ts';
+export {
+  /** @deprecated */ copyPlain as plain,
+  /** @deprecated */ type PackedValue as Packed,
+  /** @deprecated */ UNHANDLED_REJECTION as UNHANDLED,
+  /** @deprecated */ type BootNode as Boot,
+  /** @deprecated */ type NodeApi as Server,
+  /** @deprecated */ reliableLink as reliable,
+  /** @deprecated */ unreliableLink as unreliable,
+  /** @deprecated */ reorderingLink as longReorder,
+  /** @deprecated */ type DatagramFilter as Match,
+  /** @deprecated */ defaultMessageName as plainName,
+  /** @deprecated */ shorten as short,
+  /** @deprecated */ type DescribeMessage as Describe,
+  /** @deprecated */ nodesInTrace as nodesIn,
+  /** @deprecated */ type TimelineLabels as Labels,
+  /** @deprecated */ RandomStream as Stream,
+  /** @deprecated */ createRandom as sequence,
+  /** @deprecated */ drawUniform as u01,
+  /** @deprecated */ studentHarness as student,
+  /** @deprecated */ affectedNodes as nodesOf,
+  /** @deprecated */ linksCutBy as cutsOf,
+  /** @deprecated */ matchesTrigger as fits,
+  /** @deprecated */ type ScriptAction as Action,
+  /** @deprecated */ type NameMessage as Namer,
+  /** @deprecated */ type StepTime as Moment,
+  /** @deprecated */ type ScriptStep as Step,
+  /** @deprecated */ generateSwarm as swarm,
+  /** @deprecated */ generateStorm as storm,
+  /** @deprecated */ type SwarmOptions as PlanOptions,
+  /** @deprecated */ RunDigest as Digest,
+} from '../../../labs/harness/index.ts';
+
+/** @deprecated */
+export function subset<T>(items: readonly T[], draw: () => number): T[] {
+  const chosen = items.filter(() => draw() < 0.5);
+  return chosen.length > 0 ? chosen : [items[Math.floor(draw() * items.length)] as T];
+}
+
+/** @deprecated */
+export const toJsonLines = (events: readonly TraceEvent[]): string =>
+  events.map((event) => `${JSON.stringify(event)}\n`).join('');
+
+const WORLD = {
+  /** @deprecated */ at: 'now',
+  /** @deprecated */ add: 'addNode',
+  /** @deprecated */ start: 'startNode',
+  /** @deprecated */ lead: 'startNode',
+  /** @deprecated */ cells: 'cellsOnDisk',
+  /** @deprecated */ inject: 'beginFault',
+  /** @deprecated */ end: 'endFault',
+  /** @deprecated */ apply: 'schedulePlan',
+  /** @deprecated */ dial: 'setDials',
+  /** @deprecated */ calm: 'declareCalm',
+  /** @deprecated */ play: 'runScheduled',
+  /** @deprecated */ drawnOrder: 'hasRandomOrder',
+  /** @deprecated */ deliveries: 'deliveryCount',
+  /** @deprecated */ calls: 'callCount',
+} as const;
+
+const NETWORK = {
+  /** @deprecated */ tune: 'setLinkDials',
+  /** @deprecated */ cost: 'trafficBySender',
+} as const;
+
+const KERNEL = {
+  /** @deprecated */ events: 'eventCount',
+} as const;
+
+const NODE = {
+  /** @deprecated */ lives: 'lifeCount',
+  /** @deprecated */ wanted: 'shouldRun',
+  /** @deprecated */ down: 'crashFaults',
+  /** @deprecated */ paused: 'pauseFaults',
+  /** @deprecated */ timers: 'timerCount',
+  /** @deprecated */ draws: 'drawCount',
+  /** @deprecated */ saves: 'saveCount',
+} as const;
+
+const RANDOM_STREAM = {
+  /** @deprecated */ bits: 'uint32',
+  /** @deprecated */ u01: 'uniform',
+} as const;
+
+const RUN_DIGEST = {
+  /** @deprecated */ text: 'addText',
+} as const;
+
+addAliases(World.prototype, WORLD);
+addAliases(Network.prototype, NETWORK);
+addAliases(Kernel.prototype, KERNEL);
+addAliases(Node.prototype, NODE);
+addAliases(RandomStream.prototype, RANDOM_STREAM);
+addAliases(RunDigest.prototype, RUN_DIGEST);
+
+declare module '../../../labs/harness/world.ts' {
+  interface World extends Aliases<World, typeof WORLD> {}
+}
+declare module '../../../labs/harness/node.ts' {
+  interface Node extends Aliases<Node, typeof NODE> {}
+}
+declare module '../../../labs/harness/random.ts' {
+  interface RandomStream extends Aliases<RandomStream, typeof RANDOM_STREAM> {}
+}
+declare module '../../../labs/harness/trace.ts' {
+  interface RunDigest extends Aliases<RunDigest, typeof RUN_DIGEST> {}
+}
+declare module '../../../labs/harness/network.ts' {
+  interface Network extends Aliases<Network, typeof NETWORK> {}
+}
+declare module '../../../labs/harness/kernel.ts' {
+  interface Kernel extends Aliases<Kernel, typeof KERNEL> {}
+}

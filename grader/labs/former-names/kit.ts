@@ -1,0 +1,94 @@
+/** `#kit`, with the names of release 39f4c18. */
+import fs from 'node:fs';
+import path from 'node:path';
+import {
+  createPlay,
+  findLab,
+  loadKit,
+  loadProgram as loadProgramOfLab,
+  recordScenario,
+  type Play,
+  type PlayDefinition,
+  type RunScenarioOptions,
+  type ScenarioRun,
+} from '../../engine/run-scenario.ts';
+import type { LabKit, NodeProgram } from '../../kit/lab-kit.ts';
+import type { Scenario } from '../../kit/scenario.ts';
+import type { Story } from '../../kit/story.ts';
+import type { Lab } from '../index.ts';
+import { addAliases } from './add-aliases.ts';
+import {
+  FORMER_KIT,
+  toFormerRuleId,
+  toPresentScenario,
+  type FormerBankStory,
+  type FormerOptions,
+  type FormerRaftStory,
+} from './stories.ts';
+
+export * from '../../engine/run-scenario.ts';
+export {
+  /** @deprecated */ ONE_WAY_LATENCY as ONE_WAY,
+  /** @deprecated */ quietNetwork as quiet,
+  /** @deprecated */ type RunOutcome as Run,
+  /** @deprecated */ type RunScenarioOptions as TellOptions,
+  /** @deprecated */ type ScenarioRun as Told,
+  /** @deprecated */ findLab as labOf,
+} from '../../engine/run-scenario.ts';
+
+/** @deprecated */
+export const kitOf = async (lab: string): Promise<LabKit> =>
+  addAliases(await loadKit(lab), FORMER_KIT);
+
+/**
+ * Unlike `runScenario`, it returns a run that has come to a `todo`, and names rules by their former
+ * ids.
+ * @deprecated
+ */
+export async function tell(
+  scenario: Scenario & FormerOptions,
+  options: RunScenarioOptions,
+): Promise<ScenarioRun> {
+  const recorded = await recordScenario(toPresentScenario(scenario), options);
+  const { run } = recorded;
+  if (!run.violation) return recorded;
+  const violation = { ...run.violation, rule: toFormerRuleId(run.violation.rule) };
+  return { ...recorded, run: { ...run, violation } };
+}
+
+/** That release had two labs, and did not ask which one is meant. */
+function guessLab(entry: string): Lab {
+  const isRaft = entry.includes('lab3-raft') || fs.existsSync(path.join(entry, '../raft.ts'));
+  return findLab(isRaft ? 'lab3' : 'lab1');
+}
+
+/** Loads a lab's code as a grade does for a part, but without isolating it. @throws BundleError */
+export const loadProgram = (
+  entry: string,
+  lab: Lab = guessLab(entry),
+  part?: string,
+): Promise<NodeProgram> => loadProgramOfLab(entry, lab, part);
+
+/** @deprecated */
+export type Tale<S extends Story> = Omit<PlayDefinition<S>, 'choices' | 'correct' | 'isDecisive'> &
+  FormerOptions & { readonly decisive: Play['isDecisive']; readonly mended?: string };
+
+/** @deprecated */
+export function playOf<S extends Story>(tale: Tale<S>): Play {
+  const { rules = [], without = [], decisive, mended } = tale;
+  const play = createPlay({
+    ...tale,
+    choices: [],
+    correct: '',
+    isDecisive: decisive,
+    ...(mended !== undefined && { answerIfFixed: mended }),
+  });
+  return { ...play, scenario: toPresentScenario({ ...play.scenario, rules, without }) };
+}
+
+/** @deprecated */
+export const playOfLab1 = (tale: Tale<FormerBankStory>): Play =>
+  playOf({ ...tale, ...(tale.program !== undefined && { without: ['wire-format'] }) });
+
+/** @deprecated */
+export const playOfLab3: (tale: Tale<FormerRaftStory>) => Play = playOf;

@@ -1,0 +1,27 @@
+/** `#kit/lab1`, with the names of release 39f4c18. */
+import type { ScenarioOf } from '../../kit/scenario.ts';
+import { kit } from '../lab1-rpc/story/index.ts';
+import { addAliases } from './add-aliases.ts';
+import {
+  FORMER_KIT,
+  toPresentScenario,
+  type FormerBankStory,
+  type FormerOptions,
+} from './stories.ts';
+
+export * from '../lab1-rpc/story/index.ts';
+export {
+  /** @deprecated */ isLongRun as isLong,
+  /** @deprecated */ startTraffic as traffic,
+  /** @deprecated */ type RunningTraffic as Traffic,
+  /** @deprecated */ alterMessage as altered,
+  /** @deprecated */ createKeyring as keyring,
+  /** @deprecated */ drawBadNetwork as badNetwork,
+} from '../lab1-rpc/story/index.ts';
+
+/** @deprecated */
+export const scenario = (
+  one: ScenarioOf<FormerBankStory> & FormerOptions,
+): ScenarioOf<FormerBankStory> & FormerOptions => toPresentScenario(one);
+
+addAliases(kit, FORMER_KIT);
