@@ -60,7 +60,7 @@ export const FLAGS = {
   budget: {
     commands: ['grade', 'gradescope'],
     value: '60s',
-    description: 'run as many seeds as fit into this time',
+    description: 'end within this time, with fewer seeds if need be',
   },
   verify: {
     commands: ['grade'],

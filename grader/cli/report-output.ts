@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { escapeControlChars } from '../engine/escape-control-chars.ts';
 import { createErrorReport, type GradeReport } from '../engine/saved/grade-reports.ts';
 import { UsageError } from '../engine/usage-error.ts';
 import { describeWriteError } from '../engine/saved/write-errors.ts';
@@ -27,7 +28,7 @@ export class ReportOutput {
     this.#format = parseFormat(format);
     this.#file = output && path.resolve(process.env['INIT_CWD'] ?? '.', output);
     // Whatever happens from now on, there is a report.
-    if (this.#file) this.write(createErrorReport(lab, of, UNFINISHED));
+    if (this.#file) this.#writeNotGraded(UNFINISHED);
   }
 
   /** It is printed, so nothing else may be. */
@@ -49,8 +50,16 @@ export class ReportOutput {
 
   /** The grader itself has failed: the report says so. */
   fail(error: unknown): void {
-    const why = `The grader itself has failed, which is not your fault: ${String(error)}`;
-    this.write(createErrorReport(this.#lab, this.#of, why));
+    this.#writeNotGraded(
+      error instanceof UsageError
+        ? error.message
+        : `The grader itself has failed, which is not your fault: ${String(error)}`,
+    );
+  }
+
+  #writeNotGraded(text: string): void {
+    const why = escapeControlChars(text);
+    this.write({ ...createErrorReport(this.#lab, this.#of, why), notGraded: `Not graded. ${why}` });
   }
 }
 

@@ -1,7 +1,10 @@
 import path from 'node:path';
 import { openSupervisor, type GradeOptions } from '../engine/grade.ts';
+import { GraderFault } from '../engine/faults/grader-fault.ts';
 import { createReport } from '../engine/saved/grade-reports.ts';
 import { findFirstBroken } from '../engine/saved/last-broken-rule.ts';
+import { hideScenarios } from '../engine/suites/hide-scenarios.ts';
+import { openSuite, type OutsideSuite } from '../engine/suites/load-suite.ts';
 import type { LabKit } from '../kit/lab-kit.ts';
 import type { Flags } from './flags.ts';
 import { hasFailed, type FinishedGrade } from './finished-grade.ts';
@@ -22,6 +25,8 @@ type WatchOptions = {
   readonly kit: LabKit;
   readonly style: TerminalStyle;
   readonly screen: WatchScreen;
+  /** Its scenarios take the place of the course's. */
+  readonly suite?: OutsideSuite | undefined;
 };
 
 const failingIds = (finished: FinishedGrade | undefined): string[] =>
@@ -55,6 +60,7 @@ export class WatchSession {
 
   static async open(given: WatchOptions): Promise<WatchSession> {
     const { target, jobs } = given.options;
+    if (given.suite) return new WatchSession(given, openSuite(given.suite, jobs));
     const pool = await openSupervisor(target.lab, jobs);
     pool.supervisor.startHosts();
     return new WatchSession(given, pool);
@@ -62,7 +68,16 @@ export class WatchSession {
 
   /** Starts again, whatever runs. */
   async grade(changes: readonly string[] = []): Promise<void> {
-    const { options, flags, kit, style, screen } = this.#given;
+    try {
+      await this.#gradeAndShow(changes);
+    } catch (error) {
+      if (!(error instanceof GraderFault)) throw error;
+      this.#given.screen.showResult([`Not graded. ${error.message}`]);
+    }
+  }
+
+  async #gradeAndShow(changes: readonly string[]): Promise<void> {
+    const { options, flags, kit, style, screen, suite: outside } = this.#given;
     this.#current.abort();
     this.#pool.supervisor.forgetTasks();
     const { signal } = (this.#current = new AbortController());
@@ -72,13 +87,15 @@ export class WatchSession {
     const first = failingIds(this.#last);
     const isPartial = this.#isFailingOnly && first.length > 0;
     const suite = this.#pool.suite.filter(({ id }) => !isPartial || first.includes(id));
-    const finished = await runGrade(
+    const whole = await runGrade(
       { ...options, first },
       flags,
-      (event) => signal.aborted || screen.showEvent(event),
-      { warm: { pool: { ...this.#pool, suite }, signal, isPartial } },
+      // What is shown meanwhile is not known to be for everybody's eyes.
+      (event) => signal.aborted || outside || screen.showEvent(event),
+      { warm: { pool: { ...this.#pool, suite }, signal, isPartial }, suite: outside },
     );
     if (signal.aborted) return;
+    const finished = outside ? { ...whole, result: hideScenarios(whole.result, outside) } : whole;
     this.#pool.supervisor.keepSpareHost();
     const [problem] = finished.result.unreadable ?? [];
     // In the middle of typing nothing is wrong.

@@ -60,15 +60,15 @@ const TOO_LONG =
 /** What a program did until it was ended, and what to ask of it. */
 const ALARM_TEXTS = {
   memory: [
-    () => 'used more than 1 GiB of memory',
+    (mib: number) => `used more than ${mib === 1024 ? '1 GiB' : `${mib} MiB`} of memory`,
     'does something grow without end, or is something very large made at once?',
   ],
   hung: [
-    (seconds: number) => `ran for ${seconds} s without ending`,
+    (ms: number) => `ran for ${ms / 1000} s without ending`,
     'is there a loop that never ends, or never awaits env.sleep?',
   ],
   slow: [
-    (seconds: number) => `had used ${seconds.toFixed()} s of processor time for this story`,
+    (ms: number) => `had used ${(ms / 1000).toFixed()} s of processor time for this story`,
     'does something take long, and happen again and again?',
   ],
 } as const;
@@ -79,5 +79,5 @@ export function describeAlarm({ kind, node, events, at, patience }: Alarm, ours:
   const when = `at ${Number(at.toFixed(3))} ms (event ${events} of the run)`;
   const who = ours ? 'the scenario itself' : node || 'the program';
   const [what, hint] = ALARM_TEXTS[kind];
-  return `${who}, ${when}, ${what(patience / 1000)}, and was ended${ours ? '' : `: ${hint}`}`;
+  return `${who}, ${when}, ${what(patience)}, and was ended${ours ? '' : `: ${hint}`}`;
 }

@@ -82,7 +82,7 @@ async function gradeAll(flags: Flags): Promise<number> {
 
 async function gradeOne(target: GradeTarget, flags: Flags, suite?: OutsideSuite): Promise<number> {
   const style = detectStyle();
-  if (flags.watch) return watchGrade(target, flags, titleLine(target.lab, flags, style));
+  if (flags.watch) return watchGrade(target, flags, titleLine(target.lab, flags, style), suite);
   const earlier = flags.verify === undefined ? undefined : readEarlierReport(flags.verify);
   const parsed = parseGradeOptions(target, flags);
   const options = earlier ? { ...parsed, seeds: seedsOfReport(earlier) } : parsed;
@@ -107,7 +107,8 @@ async function gradeOne(target: GradeTarget, flags: Flags, suite?: OutsideSuite)
       print(...(lines || [NOTHING_TO_SHOW]));
     }
     output?.write(report);
-    if (earlier) {
+    // What is not graded cannot be compared.
+    if (earlier && report.notGraded === undefined) {
       console.error(['', ...verifyLines(earlier, report)].join('\n'));
       return findDifference(earlier, report) === undefined ? 0 : 1;
     }
@@ -160,9 +161,12 @@ function titleLine({ id, title, folder }: Lab, flags: Flags, style: TerminalStyl
 /** As a shell says of a command that Ctrl-C has ended. */
 const EXIT_STOPPED = 130;
 
-export function exitCode(rows: readonly ResultRow[], { lab, parts, stopped }: Grade): number {
+export function exitCode(
+  rows: readonly ResultRow[],
+  { lab, parts, stopped, notGraded }: Grade,
+): number {
   if (stopped) return EXIT_STOPPED;
-  if (rows.some((row) => row.verdict === 'broken')) return 2;
+  if (notGraded !== undefined || rows.some((row) => row.verdict === 'broken')) return 2;
   const { score, of } = sumScores(parts);
   const challenges = lab.parts.filter(({ challenge }) => challenge).map(({ id }) => id);
   // Where nothing but a challenge was asked for, it is what counts.

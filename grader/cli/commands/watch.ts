@@ -1,10 +1,11 @@
 import path from 'node:path';
-import { lowerLabs } from '../../engine/lower-labs.ts';
-import { labFolder } from '../../engine/paths.ts';
+import { chooseLowerPrograms, lowerLabs } from '../../engine/lower-labs.ts';
+import { labFolder, studentEntry } from '../../engine/paths.ts';
 import { loadKit } from '../../engine/run-scenario.ts';
+import type { OutsideSuite } from '../../engine/suites/load-suite.ts';
 import { UsageError } from '../../engine/usage-error.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
-import type { Flags } from '../flags.ts';
+import type { Flag, Flags } from '../flags.ts';
 import { askInJournal, writeInJournal } from '../journal.ts';
 import { Keyboard } from '../keyboard.ts';
 import { parseGradeOptions } from '../run-grade.ts';
@@ -13,28 +14,55 @@ import { detectStyle } from '../terminal-style.ts';
 import { WatchScreen } from '../watch-screen.ts';
 import { WatchSession, WRITE_KEY } from '../watch-session.ts';
 
+/** The flags that a session heeds. It refuses all others, also those that are added later. */
+const WATCH_FLAGS: readonly Flag[] = [
+  'watch',
+  'seed',
+  'seeds',
+  'salt',
+  'only',
+  'solution',
+  'entry',
+  'base',
+  'suites',
+  'jobs',
+  'keep-going',
+  'verbose',
+];
+
 /** `npm run grade lab3 -- --watch`: grades at each save, until the user ends it. */
 export async function watchGrade(
   target: GradeTarget,
   flags: Flags,
   title: string,
+  suite?: OutsideSuite,
 ): Promise<number> {
-  if (flags.json || flags.open)
+  const refused = (Object.keys(flags) as Flag[]).find((flag) => !WATCH_FLAGS.includes(flag));
+  if (refused !== undefined)
     throw new UsageError(
-      '--watch grades again and again, but --json and --open are for one grade.',
+      `--watch grades again and again, but --${refused} is for one grade: leave out one of them.`,
     );
   const { lab } = target;
   const options = parseGradeOptions(target, flags);
   const style = detectStyle();
   const screen = new WatchScreen(style, title);
-  const kit = await loadKit(lab.id);
-  const session = await WatchSession.open({ options, flags, kit, style, screen });
+  const kit = suite?.kit ?? (await loadKit(lab.id));
+  const session = await WatchSession.open({ options, flags, kit, style, screen, suite });
   const keyboard = new Keyboard(
     (key) => void (key === WRITE_KEY ? writeDown(session, keyboard, screen) : session.press(key)),
   );
   const own = options.entry === undefined ? labFolder(lab) : path.dirname(options.entry);
+  const below = Object.values(
+    chooseLowerPrograms(lab, options.entry ?? studentEntry(lab), options.base),
+  );
   const watcher = new SourceWatcher(
-    [own, ...lowerLabs(lab).map(labFolder)],
+    [
+      ...new Set([
+        own,
+        ...lowerLabs(lab).map(labFolder),
+        ...below.map(({ entry }) => path.dirname(entry)),
+      ]),
+    ],
     (files) => void session.grade(files),
   );
   try {

@@ -1,6 +1,14 @@
-import { listTests, toJson, type ReportWriter } from './results.ts';
+import { listTests, SEEDS_CUT, toJson, type ReportWriter } from './results.ts';
 
 const formatTime = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
+
+const toNotice = (name: string, passed: boolean, message: string): object => ({
+  'test-name': name,
+  passed,
+  score: 0,
+  'max-score': 0,
+  message,
+});
 
 /** The `result.json` of Classroom 50. Its runner says in the environment who handed in what. */
 export const writeClassroom50: ReportWriter = (report, { env, ended }) => {
@@ -22,6 +30,9 @@ export const writeClassroom50: ReportWriter = (report, { env, ended }) => {
     score: report.score,
     'max-score': report.of,
     tests: [
+      // Its format has no other place for what concerns the whole report.
+      ...(report.notGraded === undefined ? [] : [toNotice('not graded', false, report.notGraded)]),
+      ...(report.seedsCut ? [toNotice('fewer seeds than usual', true, SEEDS_CUT)] : []),
       ...tests.map((one) => ({
         'test-name': one.name,
         passed: one.passed,

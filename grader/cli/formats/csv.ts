@@ -1,4 +1,5 @@
-import { listTests, type ReportWriter } from './results.ts';
+import type { GradeReport } from '../../engine/saved/grade-reports.ts';
+import { listProblems, listTests, SEEDS_CUT, type ReportWriter } from './results.ts';
 
 /**
  * A cell of a table. A text that begins as a formula does would be computed by a spreadsheet, so it
@@ -10,6 +11,15 @@ export function formatCell(value: string | number): string {
   return /[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
+const NOT_GRADED = 'not graded';
+
+/** An empty cell is no grade: a spreadsheet would count any number. */
+function totalCells(report: GradeReport): (string | number)[] {
+  const { score, of, notGraded, seedsCut } = report;
+  const message = [...listProblems(report), ...(seedsCut ? [SEEDS_CUT] : [])].join('\n');
+  return notGraded === undefined ? [score, of, '', message] : ['', of, NOT_GRADED, message];
+}
+
 /** A row for each scenario, and one for the whole at the end. */
 export const writeCsv: ReportWriter = (report) =>
   [
@@ -18,12 +28,12 @@ export const writeCsv: ReportWriter = (report) =>
       report.lab,
       one.part,
       one.id,
-      one.score,
+      one.isNotGraded ? '' : one.score,
       one.maxScore,
-      one.passed ? 'yes' : 'no',
+      one.isNotGraded ? NOT_GRADED : one.passed ? 'yes' : 'no',
       one.message,
     ]),
-    [report.lab, '', 'total', report.score, report.of, '', (report.errors ?? []).join('\n')],
+    [report.lab, '', 'total', ...totalCells(report)],
   ]
     .map((row) => row.map(formatCell).join(','))
     .join('\n');

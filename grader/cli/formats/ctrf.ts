@@ -1,12 +1,13 @@
-import { listTests, toJson, type ReportWriter } from './results.ts';
+import { listProblemTests, listTests, toJson, type ReportWriter } from './results.ts';
 
 /** The version of the Common Test Report Format that is written. */
-const SPEC_VERSION = '1.0.0';
+const SPEC_VERSION = '0.0.0';
 
 export const writeCtrf: ReportWriter = (report, { started, ended }) => {
-  const tests = listTests(report).map((one) => ({
+  const problems = listProblemTests(report);
+  const tests = [...problems, ...listTests(report)].map((one) => ({
     name: one.name,
-    status: one.passed ? 'passed' : one.isBroken ? 'other' : 'failed',
+    status: one.passed ? 'passed' : one.isBroken && !problems.includes(one) ? 'other' : 'failed',
     duration: one.ms,
     suite: [report.lab, `part ${one.part}`],
     ...(one.message && { message: one.message }),
@@ -26,7 +27,13 @@ export const writeCtrf: ReportWriter = (report, { started, ended }) => {
         other: count('other'),
         start: started,
         stop: ended,
-        extra: { score: report.score, of: report.of, errors: report.errors ?? [] },
+        extra: {
+          score: report.score,
+          of: report.of,
+          errors: report.errors ?? [],
+          notGraded: report.notGraded,
+          seedsCut: report.seedsCut,
+        },
       },
       tests,
     },

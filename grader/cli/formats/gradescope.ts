@@ -8,12 +8,12 @@ export const writeGradescope: ReportWriter = (report, { started, ended }) =>
     output: describeReport(report),
     output_format: 'text',
     stdout_visibility: 'hidden',
+    ...(report.notGraded !== undefined && { extra_data: { not_graded: true } }),
     tests: listTests(report).map((one) => ({
       name: one.name,
       number: one.part,
-      score: one.score,
       max_score: one.maxScore,
-      status: one.passed ? 'passed' : 'failed',
+      ...(!one.isNotGraded && { score: one.score, status: one.passed ? 'passed' : 'failed' }),
       ...(one.message && { output: one.message, output_format: 'text' }),
     })),
   });

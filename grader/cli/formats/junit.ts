@@ -1,4 +1,10 @@
-import { listTests, type ReportWriter, type TestResult } from './results.ts';
+import {
+  listProblemTests,
+  listTests,
+  SEEDS_CUT,
+  type ReportWriter,
+  type TestResult,
+} from './results.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -35,20 +41,7 @@ function writeTest(
 
 /** JUnit's XML, which most build servers read. */
 export const writeJunit: ReportWriter = (report) => {
-  const tests = listTests(report);
-  const unread = (report.errors ?? []).map((message): TestResult => ({
-    id: 'submission',
-    name: 'the submission can be graded',
-    part: 'all',
-    passed: false,
-    isBroken: true,
-    score: 0,
-    maxScore: 0,
-    message,
-    place: undefined,
-    ms: 0,
-  }));
-  const all = [...unread, ...tests];
+  const all = [...listProblemTests(report), ...listTests(report)];
   const counts = {
     name: report.lab,
     tests: all.length,
@@ -61,6 +54,7 @@ export const writeJunit: ReportWriter = (report) => {
     `${formatTag('testsuites', counts)}>`,
     `  ${formatTag('testsuite', counts)}>`,
     ...all.map((one) => writeTest(report.lab, one)),
+    ...(report.seedsCut ? [`    <system-out>${SEEDS_CUT}</system-out>`] : []),
     '  </testsuite>',
     '</testsuites>',
   ].join('\n');

@@ -1,9 +1,10 @@
-import { describeReport, listTests, toJson, type ReportWriter } from './results.ts';
+import { describeReport, listProblems, listTests, toJson, type ReportWriter } from './results.ts';
 
-/** PrairieLearn's `results.json`. A program that cannot be read costs no attempt there. */
+/** PrairieLearn's `results.json`. What is not gradable costs no attempt there. */
 export const writePrairieLearn: ReportWriter = (report) =>
   toJson({
-    gradable: report.errors === undefined,
+    gradable: listProblems(report).length === 0,
+    ...(listProblems(report).length > 0 && { format_errors: listProblems(report) }),
     score: report.of === 0 ? 0 : report.score / report.of,
     message: describeReport(report),
     tests: listTests(report).map((one) => ({

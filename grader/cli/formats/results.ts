@@ -19,6 +19,8 @@ export type TestResult = {
   readonly passed: boolean;
   /** It could not be judged, and that is no fault of the submission. */
   readonly isBroken: boolean;
+  /** It has no score: the report says that it is not graded, and this is one reason. */
+  readonly isNotGraded: boolean;
   readonly score: number;
   /** Challenges have none: what they give is extra. */
   readonly maxScore: number;
@@ -50,31 +52,63 @@ function describeFailure({ verdict, failure }: Scenario): string {
 }
 
 /** The scenarios of a report, as tests with points. */
-export function listTests({ parts, scenarios }: GradeReport): TestResult[] {
+export function listTests({ parts, scenarios, notGraded }: GradeReport): TestResult[] {
   const challenges = parts.filter(({ challenge }) => challenge).map(({ part }) => part);
   return scenarios.map((one) => {
     const isExtra = challenges.includes(one.part);
+    const isNotGraded = one.verdict === 'broken' && notGraded !== undefined;
+    const message = one.verdict === 'pass' ? '' : describeFailure(one);
     return {
       id: one.id,
       name: `${one.id}: ${one.title}${isExtra ? ' (extra)' : ''}`,
       part: one.part,
       passed: one.verdict === 'pass',
       isBroken: one.verdict === 'broken',
+      isNotGraded,
       score: isExtra ? 0 : one.score,
       maxScore: isExtra ? 0 : one.points,
-      message: one.verdict === 'pass' ? '' : describeFailure(one),
+      message: isNotGraded ? `Not graded: ${message}` : message,
       place: one.failure?.places?.[0],
       ms: Math.round(one.wall),
     };
   });
 }
 
-/** "Raft: 67/100", and what must be known of the whole. */
+/** For formats that have no place for the remarks of a report. */
+export const SEEDS_CUT = 'The budget cut the seeds of some scenarios.';
+
+/** What is wrong with a report as a whole, each once: first, that it is no grade. */
+export const listProblems = ({ notGraded, errors = [] }: GradeReport): string[] =>
+  notGraded === undefined
+    ? [...errors]
+    : [notGraded, ...errors.filter((error) => !notGraded.includes(error))];
+
+/** The same as tests that fail, for formats in which a report without any would pass. */
+export const listProblemTests = (report: GradeReport): TestResult[] =>
+  listProblems(report).map((message) => ({
+    id: 'submission',
+    name: 'the submission can be graded',
+    part: 'all',
+    passed: false,
+    isBroken: true,
+    isNotGraded: message === report.notGraded,
+    score: 0,
+    maxScore: 0,
+    message,
+    place: undefined,
+    ms: 0,
+  }));
+
+/** "67/100", unless that is no grade. */
+export const formatTotal = ({ score, of, notGraded }: GradeReport): string =>
+  notGraded === undefined ? `${score}/${of}` : `not graded (${score}/${of} so far)`;
+
+/** "lab3: 67/100", and what must be known of the whole. */
 export const describeReport = (report: GradeReport): string =>
   [
-    `${report.lab}: ${report.score}/${report.of}, graded with version ${report.course}`,
-    ...(report.errors ?? []),
-    ...(report.stopped ? ['The grade was stopped: scenarios are missing.'] : []),
+    `${report.lab}: ${formatTotal(report)}, ` +
+      `${report.notGraded === undefined ? 'graded with ' : ''}version ${report.course}`,
+    ...listProblems(report),
     ...(report.substitutions ?? []),
     ...(report.remarks ?? []),
   ].join('\n');

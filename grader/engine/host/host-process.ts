@@ -7,14 +7,9 @@ import { ROOT } from '../paths.ts';
 import type { Alarm, HostMessage, HostRequest, Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
 
-/**
- * Runs make much that lives briefly: with more room for the young, less of it is copied. The heap
- * may grow past what the watchdog allows, so that it is the watchdog that ends a host, and says who
- * filled it.
- */
+/** Runs make much that lives briefly: with more room for the young, less of it is copied. */
 const HOST_FLAGS = [
   '--max-semi-space-size=32',
-  '--max-old-space-size=3072',
   // Each life evaluates the program anew, and few live long enough to be optimised.
   '--always-sparkplug',
   // Node 20 optimises much that soon lives no more. Later ones wait of themselves.
@@ -29,6 +24,7 @@ const MAX_SILENCE_MS = 60_000;
 
 /** What the engine says when a program asks for more than it has: that is no fault of ours. */
 const ENGINE_GAVE_UP = /^(# )?fatal (error|javascript)/im;
+const KILLED = ': has this machine too little memory?';
 const UNKNOWN_PLACE = { node: '', events: 0, at: 0, patience: 0, stack: '' };
 const ENGINE_ALARM: Alarm = { kind: 'died', ...UNKNOWN_PLACE };
 const TOO_LONG: Alarm = { kind: 'too-long', ...UNKNOWN_PLACE };
@@ -54,7 +50,7 @@ export class HostProcess {
   taskCount = 0;
   onProgress: (scenario: string, done: number) => void = () => {};
 
-  constructor(script: string, { inspect, onDebugger }: HostOptions) {
+  constructor(script: string, memoryMib: number, { inspect, onDebugger }: HostOptions) {
     // An empty environment, but for the one time zone that all machines are in, and what Windows
     // cannot start a process without.
     const { SystemRoot } = process.env;
@@ -64,7 +60,10 @@ export class HostProcess {
       [
         ...(inspect === undefined ? [] : [`--inspect-brk=127.0.0.1:${inspect}`]),
         ...HOST_FLAGS,
+        // The heap may grow past the limit, so that the watchdog can say who filled it.
+        `--max-old-space-size=${3 * memoryMib}`,
         script,
+        String(memoryMib),
       ],
       {
         cwd: ROOT,
@@ -93,7 +92,7 @@ export class HostProcess {
     });
     readAnswers(this.#child, (message) => this.#handleMessage(parseHostMessage(message)));
     this.#child.on('close', (code, signal) =>
-      this.#handleEnd(`the host ended with ${signal ?? code}`),
+      this.#handleEnd(`the host ended with ${signal ?? code}${signal === 'SIGKILL' ? KILLED : ''}`),
     );
   }
 

@@ -30,7 +30,11 @@ const MAX_FRAMES = 30;
 const sharedMemory = new SharedArrayBuffer(SHARED_BYTES);
 const counter = new Int32Array(sharedMemory);
 const clock = new Float64Array(sharedMemory);
-const shared: WatchdogData = { sharedMemory, alarmPipe: ALARM_PIPE };
+const shared: WatchdogData = {
+  sharedMemory,
+  alarmPipe: ALARM_PIPE,
+  memoryMib: Number(process.argv[2]),
+};
 // The program beside this one: both are bundled for each suite.
 // With a debugger the clock stands: nobody watches.
 const inspected = process.execArgv.some((flag) => flag.startsWith('--inspect'));

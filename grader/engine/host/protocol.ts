@@ -247,7 +247,7 @@ export const WatchdogAlarm = z.strictObject({
   events: count,
   /** Virtual time. */
   at: z.number(),
-  /** Processor time in ms: in which nothing moved, or that the task has used. */
+  /** Processor time in ms in which nothing moved, or that the task has used; of memory, MiB. */
   patience: z.number(),
   /** What runs, innermost first; empty where it could not be found out. */
   stack: text,

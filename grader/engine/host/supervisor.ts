@@ -5,6 +5,7 @@ import { MAX_TRIES } from '../faults/grader-fault.ts';
 import { HostProcess, type HostOptions } from './host-process.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { bundlePrograms, hostProcessSource, watchdogProcessSource } from '../loader/host-bundle.ts';
+import { findMemoryLimit } from './memory-limit.ts';
 import type { Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
 import { describeWriteError } from '../saved/write-errors.ts';
@@ -46,6 +47,7 @@ export class Supervisor {
   readonly #setup: HostSetup;
   readonly jobs: number;
   readonly #options: PoolOptions;
+  readonly #memoryMib = findMemoryLimit();
   readonly #queue: Job[] = [];
   readonly #hosts = new Set<HostProcess>();
   readonly #idle: HostProcess[] = [];
@@ -97,7 +99,7 @@ export class Supervisor {
     if (this.#ended) return { kind: 'broken', error: 'the pool has ended' };
     let host: HostProcess;
     try {
-      host = new HostProcess(path.join(program, 'host.mjs'), this.#options);
+      host = new HostProcess(path.join(program, 'host.mjs'), this.#memoryMib, this.#options);
     } catch (error) {
       return { kind: 'broken', error: `no host starts: ${String(error)}`, interruptedBy: 'host' };
     }

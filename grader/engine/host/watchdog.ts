@@ -11,8 +11,8 @@ import type { Alarm } from './protocol.ts';
  * program gets no less of it.
  */
 const HANG_TIMEOUT_MS = 5000;
-const MAX_MEMORY_BYTES = 1 << 30;
-const CHECK_INTERVAL_MS = 200;
+/** A leak fills a hundred MiB in a tenth of a second. */
+const CHECK_INTERVAL_MS = 50;
 const SIGN_OF_LIFE_MS = 5000;
 /**
  * The most processor time for one task, and what each seed adds to it. A program may do a little
@@ -28,6 +28,7 @@ const MAX_FUNCTION_NAME = 200;
 export type WatchdogData = {
   readonly sharedMemory: SharedArrayBuffer;
   readonly alarmPipe: number;
+  readonly memoryMib: number;
 };
 
 /** Places in the shared array of 32-bit integers. */
@@ -71,7 +72,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-function watchMainThread({ sharedMemory, alarmPipe }: WatchdogData): void {
+function watchMainThread({ sharedMemory, alarmPipe, memoryMib }: WatchdogData): void {
   const counter = new Int32Array(sharedMemory);
   const clock = new Float64Array(sharedMemory);
   const names: string[] = [];
@@ -110,7 +111,7 @@ function watchMainThread({ sharedMemory, alarmPipe }: WatchdogData): void {
     if (beat !== last || isIdle) [last, since] = [beat, now];
     if (hasAlarmed) return;
     const work = (clock[WORK_LIMIT_SLOT] ?? 0) + CPU_MS_PER_SEED * (counter[SEEDS_SLOT] ?? 0);
-    if (process.memoryUsage.rss() > MAX_MEMORY_BYTES) void alarm('memory');
+    if (process.memoryUsage.rss() > memoryMib * 2 ** 20) void alarm('memory', memoryMib);
     else if (now - since > HANG_TIMEOUT_MS) void alarm('hung');
     else if (!isIdle && now - (clock[WORK_START_SLOT] ?? 0) > work) void alarm('slow', work);
   }, CHECK_INTERVAL_MS);

@@ -51,7 +51,7 @@ export type FailedStep = { readonly scenario: string; readonly step: string };
 
 /** What a report keeps of a failure: the same run that a terminal shows. */
 type ReportFailure = Partial<Violation> &
-  Pick<FailureDetails, 'step' | 'below' | 'replay' | 'capsule'> & {
+  Pick<FailureDetails, 'step' | 'below' | 'replay' | 'capsule' | 'interruptedBy'> & {
     /** The digest is that of the whole run at this seed. */
     readonly seed?: { readonly number: number; readonly digest?: string };
     readonly places?: readonly string[];
@@ -74,6 +74,7 @@ function toReportFailure({ failure }: ResultRow): ReportFailure | undefined {
     ...shownRun(failure)?.violation,
     ...(step !== undefined && { step }),
     ...(below && { below }),
+    ...(failure.interruptedBy && { interruptedBy: failure.interruptedBy }),
     ...(places.length > 0 && { places: places.map(({ file, line }) => `${file}:${line}`) }),
     ...(capsule !== undefined && { capsule }),
     ...(story && {

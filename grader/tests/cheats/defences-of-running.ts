@@ -168,7 +168,7 @@ export const RUNNING_DEFENCES = {
   'memory-limit': defence(
     'The same thread looks at the memory of the process.',
     'grader/engine/host/watchdog.ts',
-    'process.memoryUsage.rss() > MAX_MEMORY_BYTES',
+    'process.memoryUsage.rss() > memoryMib * 2 ** 20',
     'false',
   ),
   'event-limit': defence(

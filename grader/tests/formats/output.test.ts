@@ -26,6 +26,7 @@ test('a grader that is killed leaves a report, which says so', async () => {
   await once(child, 'close');
   expect(read(file)).toMatchObject({ lab: 'lab3', score: 0, of: 100, scenarios: [] });
   expect(read(file).errors?.[0]).toContain('did not finish');
+  expect(read(file).notGraded).toContain('Not graded');
 });
 
 test.runIf(runsAllTests)(
@@ -53,13 +54,25 @@ test('--verify says that the same code does the same, or names the first differe
   expect(other.status).toBe(1);
 });
 
-test('a budget leaves each scenario one seed at least, and says how many ran', () => {
-  const file = path.join(folder, 'budget.json');
-  grade('lab1a', '--solution', '--budget', '1ms', '--output', file);
-  const { scenarios, remarks, score } = read(file);
-  expect(scenarios.map(({ seeds }) => seeds.ran)).toEqual(Array(8).fill(1));
-  expect(remarks?.join(' ')).toContain('room for 8 runs in all, and at least one seed of each');
-  expect(score).toBe(25);
+test('what a budget cuts off is not graded, in the exit code and for the platform', () => {
+  const flags = ['--solution', '--budget', '1ms', '--format', 'prairielearn'];
+  const { status, stdout } = grade('lab1a', ...flags);
+  expect(JSON.parse(stdout)).toMatchObject({
+    gradable: false,
+    format_errors: [expect.stringContaining('Not graded: 8 scenarios did not end within the')],
+  });
+  expect(status).toBe(2);
+});
+
+test.each([
+  ['--format', 'csv'],
+  ['--output', 'x'],
+  ['--verify', 'x'],
+  ['--budget', '9s'],
+])('--watch refuses %s', (flag, value) => {
+  const { status, stderr } = grade('lab1', '--watch', flag, value);
+  expect(stderr).toContain(`but ${flag} is for one grade`);
+  expect(status).toBe(2);
 });
 
 test('a wrong format is a mistake of whoever typed it, and leaves no report', () => {
