@@ -9,6 +9,7 @@ import {
   type ReplayReport,
 } from '../engine/replay.ts';
 import { loadSavedFailures } from '../engine/saved/saved-failures.ts';
+import { shrinkCapsule } from '../engine/shrink/shrink-capsule.ts';
 import { findParting } from '../viewer/run/parting.ts';
 import type { RecordedRun } from '../viewer/run-document.ts';
 
@@ -49,7 +50,7 @@ async function replayOtherLength({
   if (suite) return undefined;
   const { capsules } = loadSavedFailures({ lab, entry, base }, [id]);
   const saved = capsules.find((one) => one.seed.text === seed.seed);
-  const trace = saved && (await replayCapsule(saved, options)).trace;
+  const trace = saved && (await replayCapsule(await shrinkCapsule(saved), options)).trace;
   return trace && toRecordedRun(SHORTEST, trace);
 }
 

@@ -76,6 +76,7 @@ export const FLAGS = {
     commands: ['grade'],
     description: 'run all seeds of a scenario, even after one has failed',
   },
+  fresh: { commands: ['grade'], description: 'run everything, even if the code has not changed' },
   verbose: {
     commands: ['grade', 'replay'],
     description: 'show every scenario, timeline and digest',

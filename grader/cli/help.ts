@@ -47,10 +47,11 @@ const STUDENT_COMMANDS: Readonly<Record<string, CommandHelp>> = {
     ],
   },
   hint: {
-    purpose: 'Gives the next hint about your last failure.',
+    purpose: 'Gives the next hint about your last failure or your next step.',
     examples: [
       ['', 'a question, a run, the place, the lines that acted'],
       ['3a-one-vote', 'about the failure of one scenario'],
+      ['lab3b2', 'about one step'],
     ],
   },
   explain: {

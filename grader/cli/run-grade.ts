@@ -26,8 +26,9 @@ import {
   saveFailures,
   type SavedFailures,
 } from '../engine/saved/saved-failures.ts';
-import { stepProgress, type ResultRow, type StepProgress } from '../engine/score.ts';
+import type { ResultRow } from '../engine/score.ts';
 import { readStepRecord } from '../engine/saved/step-record.ts';
+import { readSuite } from '../engine/suite.ts';
 import { findTypeErrors } from '../engine/type-errors.ts';
 import { UsageError } from '../engine/usage-error.ts';
 import { describeWriteError } from '../engine/saved/write-errors.ts';
@@ -35,7 +36,9 @@ import type { GradeTarget } from '../kit/manifest.ts';
 import { scenarioIds, type Part } from '../labs/index.ts';
 import { parseDuration, parsePositive, type Flags } from './args.ts';
 import { isComplete, isPassed, type FinishedGrade } from './finished-grade.ts';
-import { findFirstFailure, listFailedSteps } from './report/failures.ts';
+import { recordLatestResults } from './grading/latest-results.ts';
+import { chooseShortcuts } from './grading/shortcuts.ts';
+import { listFailedSteps } from './report/failures.ts';
 import { assertScenarioExists } from './targets.ts';
 import { requestedBase, requestedEntry } from './typed-path.ts';
 
@@ -107,10 +110,6 @@ async function gradeUntilEnd(
   }
 }
 
-/** Other reports have a run for each failure, or are read by programs. */
-const showsOneRun = ({ verbose, json, format, output }: Flags): boolean =>
-  !verbose && !json && format === undefined && output === undefined;
-
 /** Grades what was asked for, and keeps the result. */
 export async function runGrade(
   options: GradeOptions,
@@ -127,18 +126,16 @@ export async function runGrade(
   const isOwnCode =
     !flags.solution && flags.entry === undefined && !base?.endsWith('.ts') && !suite;
   let types: Promise<string[]> | undefined;
-  const checkTypes = () => (types ??= isOwnCode ? findTypeErrors(lab) : Promise.resolve([]));
+  const shortcuts = chooseShortcuts({ ...options, shrinkWith }, flags, isOwnCode);
+  const hasOwnText = isOwnCode && !shortcuts.isUntouched;
+  const checkTypes = () => (types ??= hasOwnText ? findTypeErrors(lab) : Promise.resolve([]));
   // The first verdict comes soonest if it has all of the processor until then.
   if (!warm) void checkTypes();
   const ids = pickIds(target, flags);
   // Failures in a suite are not kept: what is kept can be read.
   const keepsFailures = !flags.solution && !suite;
   const saved = keepsFailures ? loadSavedFailures({ lab, entry, base }, ids) : NO_FAILURES;
-  const findShown =
-    shrinkWith && showsOneRun(flags)
-      ? (result: Grade) => findFirstFailure(result, shrinkWith)?.id
-      : undefined;
-  const settings = { ...options, shrinkWith, findShown, savedFailures: saved.capsules };
+  const settings = { ...options, ...shortcuts, shrinkWith, savedFailures: saved.capsules };
   let rechecked: readonly RecheckedFailure[] = [];
   const hasSaved = saved.capsules.length > 0;
   const shownBefore = hasSaved ? findLastBroken([lab])?.scenario : undefined;
@@ -154,8 +151,8 @@ export async function runGrade(
   // In the middle of typing, the last report of a whole program stays.
   const isWorthKeeping = isOwnCode && !(warm && (isCut || warm.isPartial));
   const report = { ...createReport(result), failures: listFailedSteps(result, kit) };
-  const kept = isWorthKeeping ? trySavingReport(report, result, target, flags) : NOTHING_KEPT;
-  if (keepsFailures && !isOwnCode && !isCut) trySavingOtherReport(report);
+  const kept = isWorthKeeping ? await trySavingReport(report, result, target, flags) : NOTHING_KEPT;
+  if (keepsFailures && !isOwnCode && !result.stopped) trySavingOtherReport(report);
   const fileErrors = [...saved.unreadable, ...kept.fileErrors];
   const fixed = findFixed(rechecked, result.rows, shownBefore);
   return { result, isOwnCode, asked: ids.length, typeErrors, fixed, ...kept, fileErrors };
@@ -229,12 +226,12 @@ export function trySettingCurrentLab({ isOwnCode, result }: FinishedGrade): void
 const notSavedText = (why: string): string =>
   `The report could not be saved in .grades: ${why}. The score shown here is correct all the same.`;
 
-function trySavingReport(
+async function trySavingReport(
   report: GradeReport,
   result: Grade,
   target: GradeTarget,
   flags: Flags,
-): KeptScores {
+): Promise<KeptScores> {
   if (result.stopped && result.rows.length === 0) return NOTHING_KEPT;
   try {
     const { lab, part, step } = target;
@@ -243,7 +240,8 @@ function trySavingReport(
     );
     // A best score is one of all that counts, at the manifest's seeds.
     const isWhole = isUsual && !part && !step && result.rows.length === scenarioIds(lab).length;
-    const best = saveReport(report, isWhole, judgedSteps(result, flags));
+    const entries = await readSuite(lab);
+    const best = saveReport(report, isWhole, recordLatestResults(result, entries, flags));
     const completed = isUsual ? savePartScores(result) : [];
     if (isUsual) recordFoundation(lab, findWholeParts(result));
     // One scenario that passes does not show where the student is.
@@ -259,10 +257,6 @@ function trySavingReport(
     return { completed: [], fileErrors: [notSavedText(describeWriteError(error))] };
   }
 }
-
-/** One scenario does not show whether a step is complete. */
-const judgedSteps = ({ lab, rows, unreadable, stopped }: Grade, { only }: Flags): StepProgress[] =>
-  only !== undefined || unreadable || stopped ? [] : stepProgress(lab, rows);
 
 /** The parts of which every scenario has been run. */
 const findWholeParts = ({ parts }: Grade): Part[] =>

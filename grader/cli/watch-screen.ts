@@ -2,7 +2,7 @@ import { escapeLine } from '../engine/escape-control-chars.ts';
 import type { GradeEvent } from '../engine/grade-events.ts';
 import { hasFailed } from './finished-grade.ts';
 import { LiveReport } from './live-report.ts';
-import { rowLine, truncateLine } from './report/grade-lines.ts';
+import { rowLines, truncateLine } from './report/grade-lines.ts';
 import { toAscii, type TerminalStyle } from './terminal-style.ts';
 
 const KEYS = 'r run again   f failing only   a all   h hint   o open the run   q quit';
@@ -47,7 +47,7 @@ export class WatchScreen {
       this.#live ??= this.#startLiveReport();
       this.#live.show(event);
     } else if (event.type === 'verdict' && hasFailed(event.row)) {
-      this.#write(rowLine(event.row, this.#style));
+      for (const line of rowLines(event.row, this.#style)) this.#write(line);
     }
   }
 

@@ -1,13 +1,13 @@
 import path from 'node:path';
-import { openSupervisor, type GradeOptions } from '../engine/grade.ts';
+import { openSupervisor, type Grade, type GradeOptions } from '../engine/grade.ts';
 import { GraderFault } from '../engine/faults/grader-fault.ts';
 import { createReport } from '../engine/saved/grade-reports.ts';
-import { findFirstBroken } from '../engine/saved/last-broken-rule.ts';
 import { hideScenarios } from '../engine/suites/hide-scenarios.ts';
 import { openSuite, type OutsideSuite } from '../engine/suites/load-suite.ts';
 import type { LabKit } from '../kit/lab-kit.ts';
 import type { Flags } from './flags.ts';
 import { hasFailed, type FinishedGrade } from './finished-grade.ts';
+import { findReportTopic } from './grading/hint-topic.ts';
 import { nextHintLines } from './hints.ts';
 import { findFirstCapsule, listFailedSteps } from './report/failures.ts';
 import { gradeReportLines } from './report/grade-report.ts';
@@ -49,6 +49,8 @@ export class WatchSession {
   #isFailingOnly = false;
   /** The last grade that came to its end. */
   #last: FinishedGrade | undefined;
+  /** The same, or a later one that could not read the program. */
+  #latest: Grade | undefined;
   #current = new AbortController();
   /** A scenario that this session has seen fail, and pass since. */
   fixed: string | undefined;
@@ -98,6 +100,7 @@ export class WatchSession {
     const finished = outside ? { ...whole, result: hideScenarios(whole.result, outside) } : whole;
     this.#pool.supervisor.keepSpareHost();
     const [problem] = finished.result.unreadable ?? [];
+    this.#latest = finished.result;
     // In the middle of typing nothing is wrong.
     if (problem !== undefined) return screen.showStatus(`Not readable yet: ${problem}`);
     this.#last = finished;
@@ -117,13 +120,12 @@ export class WatchSession {
 
   async #giveHint(): Promise<void> {
     const { options, kit, style, screen } = this.#given;
-    const result = this.#last?.result;
-    const broken =
-      result &&
-      findFirstBroken({ ...createReport(result), failures: listFailedSteps(result, kit) });
-    if (!broken) return screen.print(['No rule is broken.', '']);
+    const result = this.#latest;
     const { lab } = options.target;
-    screen.print([...(await nextHintLines({ lab, ...broken }, style)), '']);
+    const report = result && { ...createReport(result), failures: listFailedSteps(result, kit) };
+    const topic = report && findReportTopic(lab, report);
+    if (!topic) return screen.print([result ? 'Nothing fails.' : 'There is no grade yet.', '']);
+    screen.print([...(await nextHintLines(topic, style)), '']);
   }
 
   async press(key: string): Promise<void> {

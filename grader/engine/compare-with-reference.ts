@@ -2,7 +2,7 @@ import type { RunTask } from './host/protocol.ts';
 import { runConcurrently } from './run-concurrently.ts';
 import type { FailureBase, ResultRow } from './score.ts';
 import type { Program, Submission } from './submission.ts';
-import type { Supervisor } from './host/supervisor.ts';
+import type { TaskRunner } from './host/supervisor.ts';
 
 /** As many as the default grade runs: `--seeds 5000` need not be answered twice. */
 const MAX_SEEDS = 40;
@@ -30,7 +30,7 @@ export async function compareWithReference(
   rows: readonly ResultRow[],
   seedsOf: (id: string) => RunTask['seeds'],
   submission: Submission,
-  supervisor: Supervisor,
+  runner: TaskRunner,
 ): Promise<ResultRow[]> {
   const failed = rows.filter(({ failure }) => failure?.below);
   const program = failed.length > 0 && (await submission.bundleOnReference?.());
@@ -39,10 +39,10 @@ export async function compareWithReference(
   const until = performance.now() + MAX_WAIT_MS;
   // Stories have fewer seeds than swarms, and show a mistake as well.
   const ordered = failed.toSorted((a, b) => a.seeds.asked - b.seeds.asked);
-  await runConcurrently(ordered, supervisor.jobs, async ({ id, failure }) => {
+  await runConcurrently(ordered, runner.jobs, async ({ id, failure }) => {
     if (performance.now() > until) return;
     const seeds = chooseComparedSeeds(seedsOf(id), failure?.seed?.number);
-    found.set(id, await runOnReference(id, seeds, program, supervisor));
+    found.set(id, await runOnReference(id, seeds, program, runner));
   });
   return rows.map((row) => {
     const reference = found.get(row.id);
@@ -56,9 +56,9 @@ async function runOnReference(
   scenario: string,
   seeds: RunTask['seeds'],
   program: Program,
-  supervisor: Supervisor,
+  runner: TaskRunner,
 ): Promise<FailureBase['reference']> {
-  const settled = await supervisor.run(program, {
+  const settled = await runner.run(program, {
     type: 'run',
     scenario,
     seeds,

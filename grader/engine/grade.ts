@@ -1,63 +1,36 @@
-import path from 'node:path';
-import type { GradeTarget } from '../kit/manifest.ts';
-import type { Capsule } from './saved/capsule.ts';
 import { compareWithReference } from './compare-with-reference.ts';
-import { addFirstTodo } from './first-todo.ts';
 import type { GradeEvent } from './grade-events.ts';
+import { useKeptResults } from './grading/kept-results.ts';
+import { chooseSeeds, runScenarios, type ScenarioOptions } from './grading/run-scenarios.ts';
+import { createUnstartedRow } from './grading/untouched-lab.ts';
 import type { LabKit } from '../kit/lab-kit.ts';
 import { solutionEntry, studentEntry } from './paths.ts';
-import { createSeed, type Lab } from '../labs/index.ts';
+import type { Lab } from '../labs/index.ts';
 import { BundleError } from './loader/bundle-submission.ts';
 import type { Base } from './lower-labs.ts';
-import type { RunTask, ShrinkTask } from './host/protocol.ts';
+import type { ShrinkTask } from './host/protocol.ts';
 import { recheckFailures } from './host/recheck-failures.ts';
-import { addReplayCommand } from './replay-command.ts';
 import { resolveOnAbort } from './resolve-on-abort.ts';
-import { runConcurrently } from './run-concurrently.ts';
-import {
-  addLowerLabs,
-  judgeScenario,
-  scoreParts,
-  type PartScore,
-  type ResultRow,
-} from './score.ts';
+import { judgeScenario, scoreParts, type PartScore, type ResultRow } from './score.ts';
 import { shrinkFailures } from './shrink/shrink-failures.ts';
-import { sortRows } from './sort-rows.ts';
 import { streamEvents } from './stream-events.ts';
 import { readSubmission, gradeRemarks, type Submission } from './submission.ts';
-import { chooseScenarios, scenarioFiles, readSuite, usualSeeds, type SuiteEntry } from './suite.ts';
+import { chooseScenarios, scenarioFiles, readSuite, type SuiteEntry } from './suite.ts';
 import type { TaskOutcome } from './host/task-outcome.ts';
-import { Supervisor } from './host/supervisor.ts';
-import { MAX_TRACE_EVENTS } from './trace-tail.ts';
+import { Supervisor, type TaskRunner } from './host/supervisor.ts';
 
-/** The part of the passing runs that is run twice: a nondeterministic program shows itself. */
-const RECHECKED_PART = 0.05;
-
-export type GradeOptions = {
-  readonly target: GradeTarget;
-  /** The index.ts of what is graded; the student's unless said. */
-  readonly entry?: string | undefined;
-  /** What stands below it; the labs beside it unless said. */
-  readonly base?: Base | undefined;
+export type GradeOptions = ScenarioOptions & {
   /** One scenario, or some. */
   readonly only?: string | readonly string[] | undefined;
-  /** Scenarios that are run before all others. */
-  readonly first?: readonly string[];
-  /** Runs so many seeds of each scenario, or of some, instead of the manifest's numbers. */
-  readonly seeds?: number | Readonly<Record<string, number>> | undefined;
-  /** Runs this one seed. */
-  readonly seed?: number | undefined;
-  readonly salt?: string | undefined;
   readonly jobs?: number | undefined;
-  readonly keepGoing?: boolean | undefined;
+  /** Runs nothing again whose result an earlier grade has kept. Never for a grade that counts. */
+  readonly keepsResults?: boolean;
+  /** The program is the course's skeleton: if one scenario finds it not started, all would. */
+  readonly isUntouched?: boolean;
   /** Finds the shortest story of each failure. */
   readonly shrinkWith?: LabKit | undefined;
-  /** Finds the one failure whose run will be shown: the others cost less time. */
+  /** Finds the one failure whose run will be shown: the others are not shrunk. */
   readonly findShown?: ((result: Grade) => string | undefined) | undefined;
-  /** Failures of earlier grades, which are run first. */
-  readonly savedFailures?: readonly Capsule[];
-  /** Ends the grade early, with what has an end by then. */
-  readonly signal?: AbortSignal;
 };
 
 export type Grade = {
@@ -79,20 +52,6 @@ export type Grade = {
   /** What else must be known of how it was graded. */
   readonly remarks?: readonly string[];
 };
-
-/** Seeds for a scenario, and how many of them are enough if all witnesses have been seen. */
-type SeedChoice = { readonly seeds: RunTask['seeds']; readonly enough: number };
-
-/** The seeds that a scenario is run at: some more than usual, if a witness takes its time. */
-function chooseSeeds(entry: SuiteEntry, { target, seeds, seed, salt }: GradeOptions): SeedChoice {
-  const one = (number: number) => ({ number, seed: createSeed(entry.id, number, salt) });
-  if (seed !== undefined) return { seeds: [one(seed)], enough: 1 };
-  const asked = typeof seeds === 'object' ? seeds[entry.id] : seeds;
-  const usual = usualSeeds(target.lab, entry.scenario);
-  const enough = asked ?? usual;
-  const length = enough < usual ? enough : 2 * enough;
-  return { seeds: Array.from({ length }, (_, i) => one(i + 1)), enough };
-}
 
 export { solutionEntry, studentEntry };
 
@@ -130,19 +89,24 @@ export async function* grade(
   const { supervisor, suite } = pool ?? (await openSupervisor(lab, options.jobs));
   try {
     const chosen = chooseScenarios(suite, target, options.only);
-    if (!pool) supervisor.startHosts(chosen.length);
+    // With kept results, it may turn out that no host is needed.
+    if (!pool && !options.keepsResults)
+      supervisor.startHosts(options.isUntouched ? 1 : chosen.length);
     const submission = await readSubmission(lab, options.entry ?? studentEntry(lab), options.base);
     // Ctrl-C ends the bundler too, which then looks like a text that cannot be read.
     if (signal?.aborted) return { lab, rows: [], parts: [], stopped: true };
     if (submission instanceof BundleError) return gradeUnreadable(lab, chosen, suite, submission);
+    const name = options.keepsResults ? await supervisor.identifyHosts() : undefined;
+    const runner = name === undefined ? supervisor : useKeptResults(supervisor, name);
+    const hosts = { supervisor, runner, suite };
     if (savedFailures.length > 0) {
-      const rechecked = recheckFailures(savedFailures, submission, supervisor);
+      const rechecked = recheckFailures(savedFailures, submission, runner);
       const failures = await Promise.race([rechecked, resolveOnAbort(signal, [])]);
       yield { type: 'rechecked', failures };
     }
     // The next grade may need a shared pool: no run of this one may begin any more.
     if (signal?.aborted) return { lab, rows: [], parts: [], stopped: true };
-    const rows = yield* runScenarios(chosen, submission, supervisor, options);
+    const rows = yield* runChosen(chosen, submission, hosts, options);
     const parts = scoreParts(lab, rows, suite);
     const asked = parts.map(({ part }) => part);
     const substitutions = submission.describeSubstitutions(asked);
@@ -151,17 +115,44 @@ export async function* grade(
     const graded = { lab, rows, parts, ...base, substitutions, remarks };
     if (rows.length < chosen.length) return { ...graded, stopped: true };
     if (!kit) return graded;
-    return yield* explainFailures(graded, kit, { supervisor, suite }, submission, options);
+    return yield* explainFailures(graded, kit, hosts, submission, options);
   } finally {
     if (!pool) supervisor.end();
   }
+}
+
+/** The hosts of one grade, and what it asks in their place. */
+type GradeHosts = OpenSuite & { readonly runner: TaskRunner };
+
+/** Runs the chosen scenarios; on the course's own skeletons, only the first of them. */
+async function* runChosen(
+  chosen: readonly SuiteEntry[],
+  submission: Submission,
+  hosts: GradeHosts,
+  options: GradeOptions,
+): AsyncGenerator<GradeEvent, ResultRow[]> {
+  // A lab below that the student has written may fail before a run reaches a `todo`.
+  const isKnown = ({ id, loadError }: SuiteEntry): boolean =>
+    loadError === undefined && submission.forScenario(id).ownLabs.length === 0;
+  if (!options.isUntouched || !chosen.every(isKnown))
+    return yield* runScenarios(chosen, submission, hosts, options);
+  const rows = yield* runScenarios(chosen.slice(0, 1), submission, hosts, options);
+  const others = chosen.slice(1);
+  if (options.signal?.aborted) return rows;
+  if (rows[0]?.verdict !== 'not-started')
+    return [...rows, ...(yield* runScenarios(others, submission, hosts, options))];
+  const unstarted = others.map((entry) =>
+    createUnstartedRow(entry, chooseSeeds(entry, options).enough),
+  );
+  for (const row of unstarted) yield { type: 'row', row };
+  return [...rows, ...unstarted];
 }
 
 /** Finds whose mistake each failure is, and the shortest run that shows it. */
 async function* explainFailures(
   graded: Grade,
   kit: LabKit,
-  { supervisor, suite }: OpenSuite,
+  { runner, suite }: GradeHosts,
   submission: Submission,
   options: GradeOptions,
 ): AsyncGenerator<GradeEvent, Grade> {
@@ -171,7 +162,7 @@ async function* explainFailures(
     suite.filter((entry) => entry.id === id).flatMap((entry) => chooseSeeds(entry, options).seeds);
   if (signal?.aborted) return graded;
   const compared = await Promise.race([
-    compareWithReference(rows, seedsOf, submission, supervisor),
+    compareWithReference(rows, seedsOf, submission, runner),
     resolveOnAbort(signal, rows),
   ]);
   if (signal?.aborted) return graded;
@@ -180,11 +171,11 @@ async function* explainFailures(
     rows: some,
     parts: scoreParts(lab, some, suite),
   });
-  const findShown =
-    options.findShown && ((some: readonly ResultRow[]) => options.findShown?.(withRows(some)));
+  const shown = options.findShown?.(withRows(compared));
+  const isShown = (id: string): boolean => options.findShown === undefined || id === shown;
   const shrunk = yield* streamEvents<GradeEvent, readonly ResultRow[]>((emit) => {
-    const run = (id: string, task: ShrinkTask) => supervisor.run(submission.forScenario(id), task);
-    const all = shrinkFailures(compared, suite, kit, run, emit, findShown);
+    const run = (id: string, task: ShrinkTask) => runner.run(submission.forScenario(id), task);
+    const all = shrinkFailures(compared, suite, kit, run, emit, isShown);
     return Promise.race([all, resolveOnAbort(signal, compared)]);
   });
   return withRows(shrunk);
@@ -216,76 +207,4 @@ function gradeUnreadable(
   };
   const rows = chosen.map((entry) => judgeScenario(entry, [], true, refused, () => []));
   return { lab, rows, parts: scoreParts(lab, rows, suite), unreadable: sentences };
-}
-
-type ScenarioTask = { readonly entry: SuiteEntry } & SeedChoice;
-
-/**
- * The first part that was asked for comes first, so that its rows appear soon. Then the long ones,
- * so that no core is idle at the end: swarms, then the stories of later parts.
- * @param ids scenarios that come before all of that
- */
-export function orderTasks(
-  tasks: readonly ScenarioTask[],
-  ids: readonly string[] = [],
-): ScenarioTask[] {
-  const urgent = tasks.filter(({ entry }) => ids.includes(entry.id));
-  const others = tasks.filter((task) => !urgent.includes(task));
-  const first = others.filter(({ entry }) => entry.part === others[0]?.entry.part);
-  const later = others.slice(first.length).toReversed();
-  return [...urgent, ...first, ...later.toSorted((a, b) => b.seeds.length - a.seeds.length)];
-}
-
-function runScenarios(
-  chosen: readonly SuiteEntry[],
-  submission: Submission,
-  supervisor: Supervisor,
-  options: GradeOptions,
-): AsyncGenerator<GradeEvent, ResultRow[]> {
-  const tasks = chosen.map((entry) => ({ entry, ...chooseSeeds(entry, options) }));
-  const asked = new Map(tasks.map(({ entry, enough }) => [entry.id, enough]));
-  const folder = path.dirname(options.entry ?? studentEntry(options.target.lab));
-  const judged = ({ entry, seeds, enough }: ScenarioTask, settled: TaskOutcome): ResultRow => {
-    // Fewer seeds than the manifest has may well miss what a scenario is about.
-    const whole = enough >= usualSeeds(options.target.lab, entry.scenario);
-    const { findPlaces, ownLabs } = submission.forPart(entry.part.id);
-    const row = judgeScenario(entry, seeds, whole, settled, findPlaces, enough);
-    const { lab, step } = options.target;
-    // A grade of one step runs too few scenarios of the other steps to judge them.
-    const steps = step === undefined ? row.steps : [step];
-    const found = addFirstTodo({ ...row, steps }, lab, folder);
-    return addReplayCommand(addLowerLabs(found, lab, ownLabs), options);
-  };
-  const events = streamEvents<GradeEvent, void>(async (emit) => {
-    supervisor.onProgress = (id, done) =>
-      emit({ type: 'progress', id, done, of: asked.get(id) ?? 0 });
-    const all = runConcurrently(orderTasks(tasks, options.first), supervisor.jobs, async (task) => {
-      const row = judged(task, await runOne(task, submission, supervisor, options));
-      emit({ type: 'verdict', row });
-      emit({ type: 'row', row });
-    });
-    await Promise.race([all, resolveOnAbort(options.signal, undefined)]);
-  });
-  return sortRows([...asked.keys()], events);
-}
-
-async function runOne(
-  { entry: { id, loadError }, seeds, enough }: ScenarioTask,
-  submission: Submission,
-  supervisor: Supervisor,
-  { keepGoing = false }: GradeOptions,
-): Promise<TaskOutcome> {
-  if (loadError) return { kind: 'broken', error: loadError };
-  const program = submission.forScenario(id);
-  const task = {
-    type: 'run',
-    scenario: id,
-    seeds,
-    enough,
-    keepGoing,
-    recheck: RECHECKED_PART,
-    tail: MAX_TRACE_EVENTS,
-    ownLabs: program.ownLabs.map((lab) => lab.id),
-  } as const;
-  return supervisor.run(program, task);
 }

@@ -67,6 +67,8 @@ export type FailureDetails = {
   readonly step?: string;
   /** Why a scenario is `broken` although nothing is wrong with it: the next grade may judge it. */
   readonly interruptedBy?: 'host' | 'budget';
+  /** How many seeds failed, if the grade went on after the first. */
+  readonly failedSeeds?: number;
   /** Sentences for a verdict without a violation. */
   readonly text?: string;
   readonly below?: FailureBase;

@@ -7,6 +7,7 @@ import { loadKit } from '../../engine/run-scenario.ts';
 import type { Rule } from '../../kit/monitor.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { didYouMean } from '../did-you-mean.ts';
+import { VERDICT_EXPLANATIONS } from '../report/verdict-explanations.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../terminal-style.ts';
 import { createPrinter } from './grade.ts';
 
@@ -24,23 +25,6 @@ function ruleLines(rule: Rule, lab: Lab, style: TerminalStyle): string[] {
     `  checked:   ${describeWhereChecked(rule, lab)}`,
   ];
 }
-
-/** What reports say besides rules. */
-const VERDICTS: Readonly<Record<string, string>> = {
-  'run-ends':
-    'Each run must end. This one waited for an answer that never came, or the program never ' +
-    'paused. Look for a promise that nothing resolves, and for a loop without a sleep.',
-  hung:
-    'Your program never gave control back, so the grader stopped the run. Look for a loop that ' +
-    'never ends and never awaits anything.',
-  nondeterministic:
-    'One seed gave two different runs. All that a node knows must come from its messages, its ' +
-    'disk and Env; the report names the first event that differs.',
-  vacuous:
-    'No rule was broken, but the situation that this scenario tests never happened. So it does ' +
-    'not pass. Fix the other failures first.',
-  broken: 'The scenario or the grader itself has failed. That is not your fault.',
-};
 
 type LabRule = { readonly lab: Lab; readonly rule: Rule };
 
@@ -69,7 +53,7 @@ export async function explainCommand(args: readonly string[]): Promise<number> {
   const current = named ?? LABS.find(({ id }) => id === graded);
   const labs = named ? [named] : LABS.toSorted((a, b) => +(b === current) - +(a === current));
   const known = (await Promise.all(labs.map(loadRules))).flat();
-  const ids = [...known.map(({ rule }) => rule.id), ...Object.keys(VERDICTS)];
+  const ids = [...known.map(({ rule }) => rule.id), ...Object.keys(VERDICT_EXPLANATIONS)];
   const renamed = new Map(labs.toReversed().flatMap((lab) => Object.entries(lab.renamedRules)));
   const names = [...ids, ...renamed.keys()];
   const typed = readSingleName('explain', named ? words.slice(1) : words, names);
@@ -97,7 +81,7 @@ function explanationLines(
 ): string[] {
   const found = known.find(({ rule }) => rule.id === word);
   if (found) return ruleLines(found.rule, found.lab, style);
-  const verdict = VERDICTS[word];
+  const verdict = VERDICT_EXPLANATIONS[word];
   if (verdict !== undefined) return [style.bold(word), ...wrapText(verdict, style.width, '  ')];
   throw new UsageError(
     `There is no rule "${word}".${didYouMean(word, ids)} npm run explain lab1 lists all rules of ` +

@@ -89,7 +89,7 @@ async function gradeOne(target: GradeTarget, flags: Flags, suite?: OutsideSuite)
   const output = openOutput(target, flags, suite);
   const print = output?.isPrinted ? () => {} : createPrinter(style);
   // What is shown meanwhile is not known to be for everybody's eyes.
-  const live = new LiveReport(style, !output?.isPrinted && !suite);
+  const live = new LiveReport(style, !output?.isPrinted && !suite, chooseUrgent(target, flags));
   const kit = suite?.kit ?? (await loadKit(target.lab.id));
   print(titleLine(target.lab, flags, style));
   try {
@@ -117,6 +117,11 @@ async function gradeOne(target: GradeTarget, flags: Flags, suite?: OutsideSuite)
     output?.fail(error);
     throw error;
   }
+}
+
+/** In a part, any failure is news. A single scenario has its report soon enough. */
+function chooseUrgent({ part }: GradeTarget, { only }: Flags): (() => boolean) | undefined {
+  return part || only !== undefined ? () => only === undefined : undefined;
 }
 
 /** Where the report goes, if a program will read it. */

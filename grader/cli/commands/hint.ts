@@ -1,30 +1,68 @@
-import { findLastBroken } from '../../engine/saved/last-broken-rule.ts';
-import { LABS, scenarioIds } from '../../labs/index.ts';
+import { readNewestReport } from '../../engine/saved/grade-reports.ts';
+import { readStepRecord } from '../../engine/saved/step-record.ts';
+import { readSuite } from '../../engine/suite.ts';
 import { UsageError } from '../../engine/usage-error.ts';
+import type { GradeTarget } from '../../kit/manifest.ts';
+import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
 import { readArgs, readSingleName } from '../args.ts';
 import { didYouMean } from '../did-you-mean.ts';
+import { findReportTopic, type HintTopic } from '../grading/hint-topic.ts';
 import { nextHintLines } from '../hints.ts';
+import { findNextStep } from '../report/progress-lines.ts';
+import { parseTarget, targetNames } from '../targets.ts';
 import { detectStyle } from '../terminal-style.ts';
 import { createPrinter } from './grade.ts';
 
-/** `npm run hint [3a-one-vote]`: the next hint about the last failure, or that of a scenario. */
+async function findScenarioTopic(lab: Lab, id: string): Promise<HintTopic> {
+  const report = readNewestReport([lab]);
+  const topic = report && findReportTopic(lab, report, (row) => row.id === id);
+  if (topic) return topic;
+  if (report?.scenarios.some((row) => row.id === id))
+    return { opening: [`${id} passed in the last grade. For what comes next, type: npm run hint`] };
+  const step = (await readSuite(lab)).find((entry) => entry.id === id)?.scenario.steps[0] ?? '';
+  return {
+    opening: [`The last grade did not run ${id}. To run it: npm run grade ${id}`],
+    lab,
+    step,
+  };
+}
+
+/** What the last grade has left to do in a lab, a part or a step; or else the next step. */
+function findTopic(target: GradeTarget | undefined): HintTopic {
+  const { part, step } = target ?? {};
+  const report = readNewestReport(target ? [target.lab] : LABS);
+  const lab = target?.lab ?? LABS.find(({ id }) => id === report?.lab);
+  const isAsked = (row: { readonly part: string; readonly steps: readonly string[] }): boolean =>
+    step === undefined ? !part || row.part === part.id : row.steps.includes(step);
+  const topic = lab && report && findReportTopic(lab, report, isAsked);
+  if (topic) return topic;
+  if (lab && step !== undefined) return { opening: [], lab, step };
+  const labs = LABS.map((one) => ({ lab: one, steps: readStepRecord(one.id) }));
+  const next = findNextStep(labs, lab);
+  const record = labs.find((one) => one.lab === lab)?.steps;
+  const ofPart = part?.steps.find(({ id }) => record?.get(id) !== 'complete');
+  if (lab && ofPart) return { opening: [], lab, step: ofPart.id };
+  const state = report ? 'Nothing failed in the last grade.' : 'There is no grade yet.';
+  if (!next) return { opening: [`${state} All labs are complete.`] };
+  const opening = [
+    `${state} To grade the next step: npm run grade ${next.lab.id}${next.step.toLowerCase()}`,
+  ];
+  return { opening, lab: next.lab, step: next.step };
+}
+
+/** `npm run hint [3a-one-vote | lab3b2]`: the next hint about what there is to do. */
 export async function hintCommand(args: readonly string[]): Promise<number> {
   const { words } = readArgs('hint', args);
   const ids = LABS.flatMap(scenarioIds);
-  const id = readSingleName('hint', words, ids);
-  const named = LABS.filter(
-    (one) => id === undefined || one.id === id || scenarioIds(one).includes(id),
-  );
-  if (id !== undefined && named.length === 0)
-    throw new UsageError(`There is no scenario "${id}".${didYouMean(id, ids)}`);
+  const word = readSingleName('hint', words, [...ids, ...targetNames()]);
+  const lab = LABS.find((one) => scenarioIds(one).includes(word ?? ''));
+  if (word !== undefined && !lab && !/^lab/i.test(word))
+    throw new UsageError(`There is no scenario "${word}".${didYouMean(word, ids)}`);
+  const topic =
+    lab && word !== undefined
+      ? await findScenarioTopic(lab, word)
+      : findTopic(word === undefined ? undefined : parseTarget(word, ids));
   const style = detectStyle();
-  const print = createPrinter(style);
-  const broken = findLastBroken(named, id === named[0]?.id ? undefined : id);
-  if (!broken) {
-    print(`The last grade found no broken rule${id === undefined ? '' : ` in ${id}`}.`);
-    print('npm run progress says what comes next.');
-    return 0;
-  }
-  print(...(await nextHintLines(broken, style)));
+  createPrinter(style)(...(await nextHintLines(topic, style)));
   return 0;
 }

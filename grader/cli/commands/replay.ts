@@ -10,6 +10,7 @@ import { finishGrade, grade, studentEntry, type GradeOptions } from '../../engin
 import { readLastReport } from '../../engine/saved/grade-reports.ts';
 import { loadKit } from '../../engine/run-scenario.ts';
 import { stepProgress, type Verdict } from '../../engine/score.ts';
+import { shrinkCapsule } from '../../engine/shrink/shrink-capsule.ts';
 import { loadSuite, openSuite, type OutsideSuite } from '../../engine/suites/load-suite.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { LABS, scenarioIds, createSeed, type Lab } from '../../labs/index.ts';
@@ -95,12 +96,13 @@ function loadCapsule(word: string): Capsule {
 
 const debugPort = ({ inspect }: Flags): number | undefined => (inspect ? DEBUG_PORT : undefined);
 
-function requestCapsuleReplay(word: string, flags: Flags): ReplayRequest {
-  const capsule = loadCapsule(word);
-  const lab = LABS.find(({ id }) => id === capsule.lab);
+async function requestCapsuleReplay(word: string, flags: Flags): Promise<ReplayRequest> {
+  const saved = loadCapsule(word);
+  const lab = LABS.find(({ id }) => id === saved.lab);
   if (!lab)
-    throw new UsageError(`${word} belongs to ${capsule.lab}, but this course has no such lab.`);
+    throw new UsageError(`${word} belongs to ${saved.lab}, but this course has no such lab.`);
   const other = requestedEntry(lab, flags);
+  const capsule = await shrinkCapsule(saved);
   const entry = other ?? capsuleEntryFile(capsule);
   const base = requestedBase(lab, flags) ?? (other ? undefined : capsule.base);
   const { scenario: id, seed, digest } = capsule;
@@ -265,7 +267,7 @@ export async function replayCommand(args: readonly string[]): Promise<number> {
   if (kept && flags.suites)
     throw new UsageError('--suites needs the id of a scenario: a saved failure needs no suite.');
   const request = flags.suites ? requestSuiteReplay : requestScenarioReplay;
-  const wanted = kept ? requestCapsuleReplay(word, flags) : await request(word, flags);
+  const wanted = await (kept ? requestCapsuleReplay : request)(word, flags);
   const style = detectStyle();
   const print = createPrinter(style);
   if (flags.inspect) {

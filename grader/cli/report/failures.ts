@@ -1,7 +1,6 @@
 import type { Grade } from '../../engine/grade.ts';
 import type { FailedStep } from '../../engine/saved/grade-reports.ts';
 import { stepProgress, type ResultRow } from '../../engine/score.ts';
-import { shownRun } from '../../engine/shown-run.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import type { RuleBook } from '../../kit/monitor.ts';
 import { hasFailed, listPartsToCome } from '../finished-grade.ts';
@@ -106,7 +105,7 @@ function orderFailures(
   const failures = rows.map((row) => {
     const step = stepOfFailure(row, progress, kit);
     const place = progress.findIndex((one) => one.step === step);
-    const length = (row.failure && shownRun(row.failure)?.eventCount) ?? Number.MAX_VALUE;
+    const length = row.failure?.trace?.eventCount ?? Number.MAX_VALUE;
     const rank = rankOfRule(kit.rules, row.failure?.violation?.rule);
     const isForStep = row.steps.includes(step) ? 0 : 1;
     const isVacuous = row.verdict === 'vacuous' ? 1 : 0;

@@ -1,7 +1,8 @@
 import type { Grade } from '../../engine/grade.ts';
 import type { SourcePlace } from '../../engine/loader/stack-mapper.ts';
-import type { PartScore, ResultRow } from '../../engine/score.ts';
-import { LABS, type Lab } from '../../labs/index.ts';
+import type { ResultRow } from '../../engine/score.ts';
+import type { Step } from '../../kit/manifest.ts';
+import { LABS, type Lab, type Part } from '../../labs/index.ts';
 import {
   isComplete,
   isPassed,
@@ -41,9 +42,8 @@ export const notStartedLines = (row: ResultRow, lab: Lab): string[] =>
   stepLines('Not started. Next', { lab, rows: [row] }, row.failure?.step ?? row.steps[0]);
 
 /** Said when the parts that make the score are complete. */
-function labCompleteLines(lab: Lab, parts: readonly PartScore[]): string[] {
-  const complete = new Set(parts.filter(isComplete).map(({ part }) => part));
-  const challenge = lab.parts.find((part) => !complete.has(part));
+function labCompleteLines(lab: Lab, isPartComplete: (part: Part) => boolean): string[] {
+  const challenge = lab.parts.find((part) => !isPartComplete(part));
   const next = LABS[LABS.indexOf(lab) + 1];
   return [
     `Lab ${lab.id.slice(3)} is complete. Read "When you are done" in labs/${lab.folder}/README.md.`,
@@ -57,29 +57,46 @@ function labCompleteLines(lab: Lab, parts: readonly PartScore[]): string[] {
   ];
 }
 
+/** Open tests look closer at single functions than a run can. */
+const describeCompletePart = (lab: Lab, { id }: Part): string =>
+  `Part ${id} is complete. Now run its open tests: npm run open ${lab.id}${id.toLowerCase()}`;
+
 export function nextStepLines(
   { result, completed, isOwnCode, record }: FinishedGrade,
   style: TerminalStyle,
 ): string[] {
   const { lab, parts, rows, unreadable } = result;
   if (unreadable) return [];
-  const isLabComplete = lab.parts.every(
-    (part) => part.challenge || parts.some((one) => one.part === part && isComplete(one)),
-  );
-  if (isLabComplete) return isOwnCode ? labCompleteLines(lab, parts) : [];
+  // What this grade has not run is known from earlier ones.
+  const isStepOpen = ({ id }: Step): boolean => record?.get(id) !== 'complete';
+  const isPartComplete = (part: Part): boolean => {
+    const graded = parts.find((one) => one.part === part);
+    if (graded && isComplete(graded)) return true;
+    return (graded?.rows.every(isPassed) ?? true) && !part.steps.some(isStepOpen);
+  };
+  const open = lab.parts.filter((part) => !part.challenge && !isPartComplete(part));
+  // A student who grades a challenge alone wants to know where they are in it.
+  const isInChallenge = parts.every(({ part }) => part.challenge) && !rows.every(isPassed);
   const last = completed.at(-1);
-  const following = last && lab.parts[lab.parts.indexOf(last) + 1];
-  if (following) {
-    // They look closer at single functions than a run can.
-    const openTests = `npm run open ${lab.id}${last.id.toLowerCase()}`;
-    return [
-      `Part ${last.id} is complete. Now run its open tests: ${openTests}`,
-      ...stepLines('Next', result, following.steps[0]?.id),
-    ];
+  const praise = last ? [describeCompletePart(lab, last)] : [];
+  if (open.length === 0 && !isInChallenge) {
+    const isWholeLab = parts.length > 1;
+    return isOwnCode
+      ? [...(isWholeLab ? [] : praise), ...labCompleteLines(lab, isPartComplete)]
+      : [];
   }
+  // Of an earlier part that was never graded, nobody knows that it is open.
+  const isKnown = (part: Part): boolean =>
+    parts.some((one) => one.part === part) || part.steps.some(({ id }) => record?.has(id));
+  const next = open.find((part) => isKnown(part) || part.id > (last?.id ?? '')) ?? open[0];
+  if (last && next)
+    return [
+      ...praise,
+      ...stepLines('Next', result, (next.steps.find(isStepOpen) ?? next.steps[0])?.id),
+    ];
   // Later parts may fail before anybody has come to them.
   const later = listPartsToCome(parts);
-  const open = rows.find((row) => isUntouched(row) || (!isPassed(row) && !later.has(row.part)));
-  if (open && isUntouched(open)) return stepLines('Next', result, open.failure?.step);
+  const first = rows.find((row) => isUntouched(row) || (!isPassed(row) && !later.has(row.part)));
+  if (first && isUntouched(first)) return stepLines('Next', result, first.failure?.step);
   return positionLines(result, style, record);
 }

@@ -6,8 +6,10 @@ import { wrapText } from '../terminal-style.ts';
 /** How far a student has come in a lab. */
 export type CourseState = {
   readonly lab: Lab;
-  /** Of 100: the best so far. */
+  /** Of 100, by the latest grade of each scenario. */
   readonly points: number;
+  /** The best so far, if that is more. */
+  readonly best?: number;
   readonly steps: StepRecord;
   /** Parts that were graded before something below them changed. */
   readonly outdated: readonly Part[];
@@ -61,16 +63,20 @@ const POINTS_WIDTH = 7;
 const HOURS_WIDTH = 9;
 
 function labLines(state: CourseState, style: TerminalStyle): string[] {
-  const { lab, points, steps } = state;
+  const { lab, points, best, steps } = state;
   const name = `Lab ${lab.id.slice(3)}  ${lab.title}`.padEnd(NAME_WIDTH);
   const all = lab.parts.reduce((sum, part) => sum + (part.challenge ? 0 : part.points), 0);
   const [least, most] = hoursLeft([state]);
-  const left = most === 0 ? 'done' : formatHours([least, most]);
+  const isLabDone = lab.parts.every(
+    (part) => part.challenge || openSteps(part, steps).length === 0,
+  );
+  const left = isLabDone ? 'done' : most === 0 ? '< 1 h' : formatHours([least, most]);
   const parts = lab.parts.map((part) => formatPart(part, steps)).join('  ');
   const line =
     style.bold(name) +
     `${points}/${all}`.padStart(POINTS_WIDTH) +
-    `${left.padStart(HOURS_WIDTH)}   ${parts}`;
+    `${left.padStart(HOURS_WIDTH)}   ${parts}` +
+    (best === undefined ? '' : style.dim(`  best ${best}`));
   // Where no step was ever complete, there is nothing to check again.
   const outdated = state.outdated.filter((part) => part.steps.some(({ id }) => steps.has(id)));
   if (outdated.length === 0) return [line];
@@ -84,7 +90,7 @@ function labLines(state: CourseState, style: TerminalStyle): string[] {
  * continues with the first one.
  */
 export function findNextStep(
-  labs: readonly CourseState[],
+  labs: readonly Pick<CourseState, 'lab' | 'steps'>[],
   current: Lab | undefined,
 ): { readonly lab: Lab; readonly part: Part; readonly step: string } | undefined {
   const here = Math.max(

@@ -2,7 +2,7 @@ import type { Grade } from '../../engine/grade.ts';
 import { sumScores, type PartScore, type ResultRow } from '../../engine/score.ts';
 import { hasFailed, isPassed, isStillToCome, isUntouched } from '../finished-grade.ts';
 import type { TerminalStyle } from '../terminal-style.ts';
-import { rowLine, truncateLine } from './grade-lines.ts';
+import { rowLines, truncateLine } from './grade-lines.ts';
 
 /** The parts of a report, and its score. Pure: the same grade gives the same lines. */
 
@@ -55,7 +55,7 @@ export function partLines(
 ): string[] {
   const [first, ...others] = parts.flatMap(({ rows }) => rows);
   // One scenario is no part.
-  if (first && others.length === 0) return [rowLine(first, style)];
+  if (first && others.length === 0) return rowLines(first, style);
   const room = style.width - '✓ Part A    '.length - COUNT_WIDTH - SCORE_WIDTH;
   const titleWidth = Math.min(room, Math.max(...parts.map(({ part }) => part.title.length)));
   const isShown = (row: ResultRow): boolean =>
@@ -64,7 +64,10 @@ export function partLines(
   return parts.flatMap((one) => {
     const isToCome = isStillToCome(one, parts);
     const rows = isToCome && !isVerbose ? one.rows.filter(isBroken) : one.rows.filter(isShown);
-    return [partLine(one, isToCome, titleWidth, style), ...rows.map((row) => rowLine(row, style))];
+    return [
+      partLine(one, isToCome, titleWidth, style),
+      ...rows.flatMap((row) => rowLines(row, style)),
+    ];
   });
 }
 

@@ -112,7 +112,7 @@ async function runSeeds(task: RunTask, bench: TaskContext): Promise<ScenarioResu
   const options = { kit, scenario, program, watchdog, ...(ownLabs && { ownLabs }) };
   const started = performance.now();
   const failures: TracedRun[] = [];
-  const witnessed = new Set<string>();
+  const witnessed = new Set(task.witnessed);
   const digests: string[] = [];
   let missedWitnessReasons: ScenarioResult['missedWitnessReasons'] = {};
   let [ran, passed, events, virtual] = [0, 0, 0, 0];
@@ -216,9 +216,8 @@ async function shrinkRun(task: ShrinkTask, bench: TaskContext): Promise<ShrunkRu
   );
   const before = faultPieces(task.script).length;
   const { describe = describeMessage } = kit.labels;
-  // A run that is still long has many faults, and each of them would cost a run.
   const left =
-    short.runs > 0 && !(isBrief && short.isCutShort)
+    short.runs > 0
       ? await findRemainingFaults(short.script, runs, { events: replayed.tail, describe })
       : [];
   const kept = addedNodes(short.script);

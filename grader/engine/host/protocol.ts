@@ -23,6 +23,8 @@ export type RunTask = {
   readonly seeds: readonly Seed[];
   /** So many are enough, if all witnesses have been seen by then. All, unless said. */
   readonly enough?: number;
+  /** The witnesses that earlier seeds of the scenario have seen. */
+  readonly witnessed?: readonly string[];
   /** Go on after a failing seed. */
   readonly keepGoing: boolean;
   /** Run once more, and compare: each that fails, and this part of those that pass. */
@@ -63,7 +65,7 @@ export type ShrinkTask = RuleSelection & {
   readonly script: Script;
   readonly violation: Violation;
   readonly tail: number;
-  /** Nobody looks at its run now: search for a short time only. */
+  /** Nobody looks at its run now: only cut it where it fails. */
   readonly isBrief: boolean;
 };
 

@@ -3,7 +3,7 @@ import { runConcurrently } from '../run-concurrently.ts';
 import type { Submission } from '../submission.ts';
 import type { ReplayTask } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
-import type { Supervisor } from './supervisor.ts';
+import type { TaskRunner } from './supervisor.ts';
 
 /** What a host does with a capsule; of the trace it sends so many events, from its end. */
 export const createReplayTask = (
@@ -27,14 +27,14 @@ const MAX_WAIT_MS = 10_000;
 export async function recheckFailures(
   kept: readonly Capsule[],
   submission: Submission,
-  supervisor: Supervisor,
+  runner: TaskRunner,
 ): Promise<RecheckedFailure[]> {
   const until = performance.now() + MAX_WAIT_MS;
   const outcomes = new Map<Capsule, TaskOutcome<ReplayTask>>();
-  await runConcurrently(kept, supervisor.jobs, async (capsule) => {
+  await runConcurrently(kept, runner.jobs, async (capsule) => {
     if (performance.now() > until) return;
     const task: ReplayTask = { ...createReplayTask(capsule, 1), maxCpuMs: MAX_RECHECK_CPU_MS };
-    outcomes.set(capsule, await supervisor.run(submission.forScenario(capsule.scenario), task));
+    outcomes.set(capsule, await runner.run(submission.forScenario(capsule.scenario), task));
   });
   return kept.map((capsule) => {
     const settled = outcomes.get(capsule);

@@ -42,6 +42,9 @@ function isCertain(settled: TaskOutcome<Task>, isFresh: boolean, tries: number):
 
 export type PoolOptions = HostOptions & { readonly jobs?: number | undefined };
 
+/** What runs tasks: a pool of hosts, or something that stands before one. */
+export type TaskRunner = Pick<Supervisor, 'run' | 'jobs'>;
+
 /** A few hosts, and a queue of tasks for them. The task of a host that dies goes to a fresh one. */
 export class Supervisor {
   readonly #setup: HostSetup;
@@ -77,6 +80,11 @@ export class Supervisor {
   prepareProgram(): void {
     // The caller that starts a host is told if it fails.
     this.#bundleProgram().catch(() => {});
+  }
+
+  /** A name that changes with the program of the hosts; undefined if that cannot be made. */
+  identifyHosts(): Promise<string | undefined> {
+    return this.#bundleProgram().catch(() => undefined);
   }
 
   #bundleProgram(): Promise<string> {

@@ -10,7 +10,7 @@ import { normalizeLineEnds } from './use-provided-files.ts';
 const SKELETONS_FILE = path.join(ROOT, 'grader/engine/skeletons.sha1');
 
 const readHere = (file: string): string =>
-  normalizeLineEnds(readPlainFile(path.join(ROOT, file)).text ?? '');
+  normalizeLineEnds(readPlainFile(path.resolve(ROOT, file)).text ?? '');
 
 /** The name under which git keeps a text. */
 const hashBlob = (text: string): string =>
@@ -34,13 +34,21 @@ function readBlob(hash: string): string | undefined {
   }
 }
 
+function findSkeletonHash(file: string): string | undefined {
+  const listed = fs.readFileSync(SKELETONS_FILE, 'utf8').split(/\r?\n/);
+  return listed.find((line) => line.endsWith(` ${file}`))?.split(' ')[0];
+}
+
+/** Whether a file, wherever it is, has the text of a skeleton such as `labs/lab1-rpc/client.ts`. */
+export const isSkeleton = (file: string, skeleton: string): boolean =>
+  hashBlob(readHere(file)) === findSkeletonHash(skeleton);
+
 /**
  * The text that a student's file began as, such as `labs/lab1-rpc/client.ts`. If somebody has
  * written into the file since, git may still have it.
  */
 export function findSkeleton(file: string): string | undefined {
-  const listed = fs.readFileSync(SKELETONS_FILE, 'utf8').split(/\r?\n/);
-  const [hash] = listed.find((line) => line.endsWith(` ${file}`))?.split(' ') ?? [];
+  const hash = findSkeletonHash(file);
   if (hash === undefined) return undefined;
   const here = readHere(file);
   return hashBlob(here) === hash ? here : readBlob(hash);

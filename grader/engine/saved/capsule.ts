@@ -34,6 +34,8 @@ const CapsuleFile = z.object({
   marks: z.array(z.number()).readonly(),
   /** Nodes of the scenario that the run does without. */
   removedNodes: z.array(z.string()).readonly().default([]),
+  /** The grade did not show it, and has not searched for a shorter run. */
+  isUnshrunk: z.boolean().optional(),
   /** What was done to the world, and when; and what became of each datagram. */
   script: ScriptSchema,
 });

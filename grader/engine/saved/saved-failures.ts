@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { CapsuleError, serializeCapsule, readCapsule, type Capsule } from './capsule.ts';
 import { writeAtomically } from './grade-reports.ts';
+import type { ShrunkRun } from '../host/protocol.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Base } from '../lower-labs.ts';
 import { displayPath, GRADES_FOLDER } from '../paths.ts';
@@ -45,28 +46,48 @@ export function loadSavedFailures(
   return { capsules, unreadable };
 }
 
-function createCapsule(row: ResultRow, { lab, entry, base }: GradedProgram): Capsule | undefined {
-  const { story, seed, violation } = row.failure ?? {};
-  if (!story || !violation || !seed || row.verdict !== 'fail') return undefined;
-  const { script, rules, options, run, decisions, marks, removedNodes } = story;
+type CapsuleHeading = Omit<Capsule, Exclude<keyof ShrunkRun, 'run'> | 'digest'>;
+
+/** A failure with this run in it. */
+export function withStory(
+  { isUnshrunk: _, ...heading }: CapsuleHeading,
+  story: ShrunkRun,
+): Capsule {
+  const { script, rules, options, run, decisions, marks, removedNodes, runs, isCutShort } = story;
+  const search = isCutShort && runs === 0 && { isUnshrunk: true };
   return {
-    lab: lab.id,
-    scenario: row.id,
-    title: row.title,
-    note: row.note,
-    points: row.points,
-    seed,
-    entry: displayPath(entry),
-    ...(base !== undefined && { base }),
+    ...heading,
     rules,
     options,
-    rule: violation.rule,
     digest: run.digest,
     decisions,
     marks,
     removedNodes,
+    ...search,
     script,
   };
+}
+
+function createCapsule(row: ResultRow, { lab, entry, base }: GradedProgram): Capsule | undefined {
+  const { story, seed, violation } = row.failure ?? {};
+  if (!story || !violation || !seed || row.verdict !== 'fail') return undefined;
+  const { id: scenario, title, note, points } = row;
+  const program = { entry: displayPath(entry), ...(base !== undefined && { base }) };
+  const heading = { lab: lab.id, scenario, title, note, points, seed, ...program };
+  return withStory({ ...heading, rule: violation.rule }, story);
+}
+
+/** Keeps a shorter run of a failure, unless a grade has saved another failure meanwhile. */
+export function replaceSavedFailure(before: Capsule, short: Capsule): void {
+  // The name may come from a file that somebody has sent.
+  const file = capsuleFile(path.basename(before.scenario));
+  try {
+    const { digest, entry, base } = readCapsule(file);
+    const isSame = digest === before.digest && entry === before.entry && base === before.base;
+    if (isSame) writeAtomically(file, serializeCapsule(short));
+  } catch {
+    // Then the next replay searches again.
+  }
 }
 
 /** What `npm run explore` finds is no failure of a grade, which runs other seeds. */

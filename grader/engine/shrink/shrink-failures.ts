@@ -41,39 +41,24 @@ async function shrinkFailure(
 }
 
 /**
- * Returns the rows again, each failure with a short story, and the one that will be shown with its
- * shortest.
- * @param findShown finds the scenario whose run will be shown; without this, all may be
+ * Returns the rows again, each failure with a story that can be replayed. It is the shortest one if
+ * the failure is shown; the others are only cut where they fail, since a search takes seconds.
  */
-export async function shrinkFailures(
+export function shrinkFailures(
   rows: readonly ResultRow[],
   suite: readonly SuiteEntry[],
   kit: LabKit,
   run: RunShrinkTask,
   emit: (event: GradeEvent) => void,
-  findShown?: (rows: readonly ResultRow[]) => string | undefined,
+  isShown: (id: string) => boolean = () => true,
 ): Promise<ResultRow[]> {
-  const shrink = (row: ResultRow, isBrief: boolean): Promise<ResultRow> =>
-    shrinkFailure(row, isBrief, suite, kit, run);
   const of = rows.filter(({ failure }) => failure?.trace?.script).length;
   let done = 0;
-  let shown = findShown?.(rows);
-  const searched = new Set([shown]);
-  let shrunk = await Promise.all(
+  return Promise.all(
     rows.map(async (row) => {
-      const found = await shrink(row, findShown !== undefined && row.id !== shown);
+      const found = await shrinkFailure(row, !isShown(row.id), suite, kit, run);
       if (row.failure?.trace?.script) emit({ type: 'shrunk', done: ++done, of });
       return found;
     }),
   );
-  // Of failures that are alike, the shortest is shown: that may be another one now.
-  while (!searched.has((shown = findShown?.(shrunk)))) {
-    searched.add(shown);
-    shrunk = await Promise.all(
-      shrunk.map((row) =>
-        row.id === shown && row.failure?.story?.isCutShort ? shrink(row, false) : row,
-      ),
-    );
-  }
-  return shrunk;
 }

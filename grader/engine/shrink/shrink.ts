@@ -36,8 +36,6 @@ export type ShrinkResult = {
  * seconds, so the same failure shrinks to the same story on every machine.
  */
 const BUDGET = 1_200_000;
-/** The same for a failure whose run is not shown: most are short by then. */
-const BRIEF_BUDGET = 100_000;
 /** What a run costs besides: making its world, and evaluating the program. */
 const RUN_COST = 500;
 
@@ -54,13 +52,12 @@ export function isSameFailure(violation: Violation, other: Violation | undefined
 class ShrinkTrials {
   readonly #violation: Violation;
   readonly #run: RunScript;
-  #left: number;
+  #left = BUDGET;
   runs = 0;
   /** What the last run has cost. */
   lastCost = 0;
 
-  constructor(violation: Violation, run: RunScript, isBrief: boolean) {
-    this.#left = isBrief ? BRIEF_BUDGET : BUDGET;
+  constructor(violation: Violation, run: RunScript) {
     this.#violation = violation;
     this.#run = run;
   }
@@ -151,7 +148,7 @@ async function tryOtherSeeds(script: Script, trials: ShrinkTrials): Promise<Scri
 export type ShrinkOptions = {
   /** The rule speaks of the whole story, so all of it is needed. */
   readonly whole?: boolean;
-  /** Search for a short time only. */
+  /** The run will not be shown, so it is only cut where it fails. */
   readonly isBrief?: boolean;
   /** How the nodes of this lab can have less to do. */
   readonly propose?: LabKit['simplifyRoles'];
@@ -171,8 +168,9 @@ export async function shrinkScript(
   // A story that never ended was waiting for something that a script does not know of.
   if (whole || violation.rule === RUN_ENDS)
     return { script, minimal: false, runs: 0, isCutShort: false };
-  const trials = new ShrinkTrials(violation, run, isBrief);
   const cut = cutScriptAt(script, violation.at);
+  if (isBrief) return { script: cut, minimal: false, runs: 0, isCutShort: true };
+  const trials = new ShrinkTrials(violation, run);
   // A long story costs too much to ask it of each fault: first it must have less to do.
   const isLong = (await trials.runIfFailing(cut)) !== undefined && trials.lastCost > LONG_RUN_COST;
   const simpler = propose

@@ -10,7 +10,7 @@ import { loadKit } from '../../engine/run-scenario.ts';
 import { labFolder } from '../../engine/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { failureSections } from '../../cli/report/failures.ts';
-import { rowLine } from '../../cli/report/grade-lines.ts';
+import { rowLines } from '../../cli/report/grade-lines.ts';
 import { createStyle } from '../../cli/terminal-style.ts';
 import type { PrintedGrade, BadSubmission } from './submissions.ts';
 
@@ -39,7 +39,7 @@ async function printed({
   put(files);
   try {
     const result = await finishGrade(grade({ target: { lab }, only, seeds: 1 }, pool));
-    const rows = result.unreadable ? [] : result.rows.map((row) => rowLine(row, style));
+    const rows = result.unreadable ? [] : result.rows.flatMap((row) => rowLines(row, style));
     // A timeline stands below, after an empty line.
     const [said = ''] = failureSections(result, kit, style, false).join('\n').trim().split('\n\n');
     return { name, code: exitCode(result.rows, result), rows, said: said.split('\n') };

@@ -22,8 +22,12 @@ afterAll(() => course.remove());
 
 const kept = (file: string): string => course.read(`.grades/${file}`);
 const report = (): GradeReport => JSON.parse(kept('lab1.json')) as GradeReport;
+/** Results are kept at home, but not in CI. */
 const files = (folder = ''): string[] =>
-  fs.readdirSync(course.path(`.grades/${folder}`)).toSorted();
+  fs
+    .readdirSync(course.path(`.grades/${folder}`))
+    .filter((name) => name !== 'results')
+    .toSorted();
 
 /** A flag for Node: the disk is full for files whose path has this word. */
 const withoutRoom = (word: string): string =>
@@ -58,7 +62,7 @@ test('on a full disk the report before it stays whole, and no half of one is lef
   `);
   expect(code).toBe(0);
   expect(kept('lab1.json')).toBe(before);
-  expect(files()).toEqual(['lab1.json']);
+  expect(files()).toEqual(['lab1.json', 'scenarios.txt']);
 });
 
 test('a damaged saved failure is told once, and deleted when its scenario passes', async () => {
@@ -181,7 +185,7 @@ test.skipIf(isWindows)('Ctrl-C keeps what was graded, and says so', async () => 
   expect(stopped).toBe(true);
   expect(scenarios.map(({ id }) => id)).toContain('1d-storm');
   expect(scenarios.map(({ verdict }) => verdict)).not.toContain('hung');
-  expect(files()).toEqual(['lab1.json', 'scores.txt']);
+  expect(files()).toEqual(['lab1.json', 'scenarios.txt', 'scores.txt']);
   course.change('grader/cli/terminal-style.ts', 'canRewriteLine: true', 'canRewriteLine: false');
   course.change(
     'grader/engine/host/watchdog.ts',
@@ -215,7 +219,7 @@ test('of two grades at once both are whole, and the best score stands', async ()
     `);
   expect(both.map(({ code }) => code)).toEqual([1, 1]);
   expect(report().score).toBe(0);
-  expect(files()).toEqual(['failures', 'lab1.json', 'scores.txt', 'steps.txt']);
+  expect(files()).toEqual(['failures', 'lab1.json', 'scenarios.txt', 'scores.txt', 'steps.txt']);
   const failed = report().scenarios.filter(({ failure }) => failure?.rule !== undefined);
   const capsules = failed.map(({ id }) => `${id}.json`).toSorted();
   expect(files('failures')).toEqual(capsules);

@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { GradeEvent } from '../../engine/grade-events.ts';
-import { finishGrade, grade, orderTasks, solutionEntry } from '../../engine/grade.ts';
+import { finishGrade, grade, solutionEntry } from '../../engine/grade.ts';
+import { orderTasks } from '../../engine/grading/run-scenarios.ts';
 import { findLab } from '../../engine/run-scenario.ts';
 import type { ResultRow } from '../../engine/score.ts';
 import { sortRows } from '../../engine/sort-rows.ts';

@@ -69,7 +69,8 @@ test('a part that is complete for the first time says what comes next', () => {
 test('of a part that is still to come, no scenario is listed unless all are asked for', () => {
   const { parts } = gradeWith(['pass', 'fail', 'fail']).result;
   const [, partB] = parts;
-  const countLines = (isVerbose: boolean): number => partLines(parts, style, isVerbose).length;
+  const countLines = (isVerbose: boolean): number =>
+    partLines(parts, { ...style, width: 100 }, isVerbose).length;
   expect(countLines(false)).toBe(parts.length + (partB?.rows.length ?? 0));
   expect(partLines(parts, style, false)).toContainEqual(
     expect.stringMatching(`^· Part C .* still to do`),

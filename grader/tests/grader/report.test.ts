@@ -8,7 +8,7 @@ import { createReport } from '../../engine/saved/grade-reports.ts';
 import { listPartsToCome } from '../../cli/finished-grade.ts';
 import { failureSections } from '../../cli/report/failures.ts';
 import { gradeReportLines } from '../../cli/report/grade-report.ts';
-import { rowLine } from '../../cli/report/grade-lines.ts';
+import { rowLines } from '../../cli/report/grade-lines.ts';
 import { positionLines } from '../../cli/report/position-lines.ts';
 import { partLines } from '../../cli/report/score-lines.ts';
 import {
@@ -60,7 +60,7 @@ test('what explains a failure stands in its first 20 lines, above the timeline',
 test.each([80, 100])('no line of a report is wider than %d columns', async (columns) => {
   const result = await broken('a2-any-reply', '1a-crossed-replies');
   const kit = await loadKit('lab1');
-  const lines = result.rows.map((row) => rowLine(row, plain(columns)));
+  const lines = result.rows.flatMap((row) => rowLines(row, plain(columns)));
   const nothingElse = { asked: 1, typeErrors: [], fileErrors: [], fixed: [], completed: [] };
   const finished = { result, isOwnCode: true, ...nothingElse };
   lines.push(...gradeReportLines(finished, kit, plain(columns), true));

@@ -42,7 +42,7 @@ test('only lines of the student acted, although the reference runs below them', 
   expect(program.findPlaces(reference)[0]?.file).toMatch(/^solutions\/lab3-raft\//);
   expect(filesOf(own, reference)).toEqual(['labs/lab4-kv/replica.ts']);
   expect(filesOf(reference)).toEqual([]);
-  expect(describePlaces([])).toEqual(['None of your lines acted when the rule was broken.']);
+  expect(describePlaces([])).toEqual([expect.stringMatching(/^None of your lines acted/)]);
 });
 
 test('the line that threw is named, and not what acted before it', async () => {

@@ -10,10 +10,8 @@ const IDS = ['1a-first-call', '1a-herd', '1b-ghost'];
 const violation = { rule: 'at-most-once', text: '', node: '', at: 1, proof: [] };
 const rows = IDS.map((id) => ({ id, failure: { violation, trace: { script: {} } } }));
 
-/** Which searches were made, if each is cut short, and this one is shown. */
-async function listSearches(
-  findShown?: (rows: readonly ResultRow[]) => string | undefined,
-): Promise<string[]> {
+/** Which searches were made, if these scenarios are shown. */
+async function listSearches(isShown?: (id: string) => boolean): Promise<string[]> {
   const searches: string[] = [];
   const run = (id: string, { isBrief }: ShrinkTask): Promise<TaskOutcome<ShrinkTask>> => {
     searches.push(`${id} ${isBrief ? 'briefly' : 'long'}`);
@@ -21,21 +19,15 @@ async function listSearches(
     return Promise.resolve({ kind: 'result', result } as unknown as TaskOutcome<ShrinkTask>);
   };
   const [suite, kit] = [await readSuite(findLab('lab1')), await loadKit('lab1')];
-  await shrinkFailures(rows as unknown as ResultRow[], suite, kit, run, () => {}, findShown);
+  await shrinkFailures(rows as unknown as ResultRow[], suite, kit, run, () => {}, isShown);
   return searches;
 }
 
 test('only the run that is shown is searched for long', async () => {
-  expect(await listSearches(() => '1a-herd')).toEqual([
+  expect(await listSearches((id) => id === '1a-herd')).toEqual([
     '1a-first-call briefly',
     '1a-herd long',
     '1b-ghost briefly',
   ]);
   expect(await listSearches()).toEqual(IDS.map((id) => `${id} long`));
-});
-
-test('if another run is shown once all are short, that one is searched for long, too', async () => {
-  const isShort = (some: readonly ResultRow[]) => some.every(({ failure }) => failure?.story);
-  const searches = await listSearches((some) => (isShort(some) ? '1b-ghost' : '1a-herd'));
-  expect(searches.slice(3)).toEqual(['1b-ghost long']);
 });

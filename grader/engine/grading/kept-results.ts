@@ -1,0 +1,143 @@
+/**
+ * A run is a function of its program and its seed, so a host need not be asked the same question
+ * twice. Anybody who can write these files can forge a score: a grade that counts never reads them.
+ */
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import type { Task } from '../host/protocol.ts';
+import type { TaskRunner } from '../host/supervisor.ts';
+import type { TaskOutcome } from '../host/task-outcome.ts';
+import { GRADES_FOLDER, ROOT } from '../paths.ts';
+
+export type KeptResultLimits = { readonly programs: number; readonly bytesPerProgram: number };
+
+/** The programs that were graded last; together they take at most 64 MiB. */
+const LIMITS: KeptResultLimits = { programs: 8, bytesPerProgram: 8 * 2 ** 20 };
+
+const hashTexts = (...texts: readonly string[]): string =>
+  createHash('sha256').update(JSON.stringify(texts)).digest('hex').slice(0, 32);
+
+/** A file of kept results only saves time: a grade goes on without what it cannot read or write. */
+function attempt<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch {
+    return undefined;
+  }
+}
+
+/** The results of one program, each in a line: `QUESTION CHECKSUM JSON`. Lines are only added. */
+class ResultFile {
+  readonly #file: string;
+  readonly #limits: KeptResultLimits;
+  readonly #answers = new Map<string, string>();
+  #bytes = 0;
+
+  constructor(file: string, limits: KeptResultLimits) {
+    this.#file = file;
+    this.#limits = limits;
+    const stat = attempt(() => fs.lstatSync(file));
+    if (!stat) return;
+    if (!stat.isFile() || stat.size > limits.bytesPerProgram) {
+      attempt(() => fs.rmSync(file, { recursive: true }));
+      return;
+    }
+    this.#bytes = stat.size;
+    attempt(() => fs.utimesSync(file, new Date(), new Date()));
+    for (const line of attempt(() => fs.readFileSync(file, 'utf8'))?.split('\n') ?? []) {
+      const [question = '', checksum = ''] = line.split(' ', 2);
+      const answer = line.slice(question.length + checksum.length + 2);
+      if (checksum === this.#checksum(question, answer)) this.#answers.set(question, answer);
+    }
+  }
+
+  /** The name counts too: a line is worth nothing in the file of another program. */
+  #checksum(question: string, answer: string): string {
+    return hashTexts(path.basename(this.#file), question, answer);
+  }
+
+  find(question: string): string | undefined {
+    return this.#answers.get(question);
+  }
+
+  add(question: string, answer: string): void {
+    // The line before it may have been torn.
+    const line = `\n${question} ${this.#checksum(question, answer)} ${answer}`;
+    const bytes = Buffer.byteLength(line);
+    if (this.#bytes + bytes > this.#limits.bytesPerProgram) return;
+    attempt(() => {
+      if (this.#bytes === 0) this.#makeRoom();
+      fs.appendFileSync(this.#file, line);
+      this.#bytes += bytes;
+    });
+  }
+
+  /** Deletes the files that were used longest ago. */
+  #makeRoom(): void {
+    const folder = path.dirname(this.#file);
+    fs.mkdirSync(folder, { recursive: true });
+    const others = fs
+      .readdirSync(folder)
+      .filter((name) => /^[\da-f]{32}$/.test(name) && name !== path.basename(this.#file))
+      .map((name) => path.join(folder, name))
+      .map((file) => ({ file, usedAt: fs.lstatSync(file).mtimeMs }))
+      .toSorted((a, b) => b.usedAt - a.usedAt);
+    for (const { file } of others.slice(this.#limits.programs - 1))
+      fs.rmSync(file, { force: true, recursive: true });
+  }
+}
+
+/**
+ * Only what would be the same the next time is kept. A hang depends on the machine, a failure of
+ * the grader may pass, and a program that is not deterministic must show that again.
+ */
+function isRepeatable(settled: TaskOutcome<Task>): boolean {
+  if (settled.kind !== 'result') return false;
+  const { result } = settled;
+  if (!('failures' in result)) return true;
+  return result.failures.every(
+    ({ run, nondeterministic }) => !nondeterministic && run.verdict !== 'broken',
+  );
+}
+
+/** What a host loads besides its own program: Node, and the installed packages. */
+const describeRuntime = (): string =>
+  hashTexts(
+    JSON.stringify([process.versions, process.platform, process.arch]),
+    ...['package-lock.json', 'node_modules/.package-lock.json'].map(
+      (file) => attempt(() => fs.readFileSync(path.join(ROOT, file), 'utf8')) ?? '',
+    ),
+  );
+
+/**
+ * Answers from the results of earlier grades where it can, and keeps the new ones.
+ * @param hosts names the program of the hosts: the harness, the rules and the scenarios
+ */
+export function useKeptResults(
+  runner: TaskRunner,
+  hosts: string,
+  folder = path.join(GRADES_FOLDER, 'results'),
+  limits = LIMITS,
+): TaskRunner {
+  const runtime = describeRuntime();
+  const files = new Map<string, ResultFile>();
+  const openFile = (code: string): ResultFile => {
+    const file =
+      files.get(code) ?? new ResultFile(path.join(folder, hashTexts(runtime, hosts, code)), limits);
+    files.set(code, file);
+    return file;
+  };
+  return {
+    jobs: runner.jobs,
+    async run<T extends Task>(bundle: { readonly code: string }, task: T) {
+      const file = openFile(bundle.code);
+      const question = hashTexts(JSON.stringify(task));
+      const kept = file.find(question);
+      if (kept !== undefined) return JSON.parse(kept) as TaskOutcome<T>;
+      const settled = await runner.run(bundle, task);
+      if (isRepeatable(settled)) file.add(question, JSON.stringify(settled));
+      return settled;
+    },
+  };
+}

@@ -1,0 +1,178 @@
+import path from 'node:path';
+import type { GradeTarget } from '../../kit/manifest.ts';
+import { createSeed } from '../../labs/index.ts';
+import { addFirstTodo } from '../first-todo.ts';
+import type { GradeEvent } from '../grade-events.ts';
+import type { RunTask } from '../host/protocol.ts';
+import type { Supervisor, TaskRunner } from '../host/supervisor.ts';
+import type { TaskOutcome } from '../host/task-outcome.ts';
+import type { Base } from '../lower-labs.ts';
+import { studentEntry } from '../paths.ts';
+import { addReplayCommand } from '../replay-command.ts';
+import { resolveOnAbort } from '../resolve-on-abort.ts';
+import { runConcurrently } from '../run-concurrently.ts';
+import type { Capsule } from '../saved/capsule.ts';
+import { addLowerLabs, judgeScenario, type ResultRow } from '../score.ts';
+import { sortRows } from '../sort-rows.ts';
+import { streamEvents } from '../stream-events.ts';
+import type { Submission } from '../submission.ts';
+import { usualSeeds, type SuiteEntry } from '../suite.ts';
+import { MAX_TRACE_EVENTS } from '../trace-tail.ts';
+import { ScenarioRun } from './scenario-run.ts';
+
+/** The part of the passing runs that is run twice: a nondeterministic program shows itself. */
+const RECHECKED_PART = 0.05;
+
+/** What is run, with which seeds, and in which order. */
+export type ScenarioOptions = {
+  readonly target: GradeTarget;
+  /** The index.ts of what is graded; the student's unless said. */
+  readonly entry?: string | undefined;
+  /** What stands below it; the labs beside it unless said. */
+  readonly base?: Base | undefined;
+  /** The step that the student works on: its scenarios are run first. */
+  readonly currentStep?: string | undefined;
+  /** Scenarios that are run before the others. */
+  readonly first?: readonly string[];
+  /** Runs so many seeds of each scenario, or of some, instead of the manifest's numbers. */
+  readonly seeds?: number | Readonly<Record<string, number>> | undefined;
+  /** Runs this one seed. */
+  readonly seed?: number | undefined;
+  readonly salt?: string | undefined;
+  readonly keepGoing?: boolean | undefined;
+  /** Failures of earlier grades, which are run first. */
+  readonly savedFailures?: readonly Capsule[];
+  /** Ends the grade early, with what has an end by then. */
+  readonly signal?: AbortSignal;
+};
+
+/** Seeds for a scenario, and how many of them are enough if all witnesses have been seen. */
+type SeedChoice = { readonly seeds: RunTask['seeds']; readonly enough: number };
+
+/** The seeds that a scenario is run at: some more than usual, if a witness takes its time. */
+export function chooseSeeds(entry: SuiteEntry, options: ScenarioOptions): SeedChoice {
+  const { target, seeds, seed, salt } = options;
+  const one = (number: number) => ({ number, seed: createSeed(entry.id, number, salt) });
+  if (seed !== undefined) return { seeds: [one(seed)], enough: 1 };
+  const asked = typeof seeds === 'object' ? seeds[entry.id] : seeds;
+  const usual = usualSeeds(target.lab, entry.scenario);
+  const enough = asked ?? usual;
+  const length = enough < usual ? enough : 2 * enough;
+  return { seeds: Array.from({ length }, (_, i) => one(i + 1)), enough };
+}
+
+type ScenarioTask = { readonly entry: SuiteEntry } & SeedChoice;
+
+/**
+ * The order in which scenarios are finished. The first part that was asked for comes first, so that
+ * its rows appear soon. Then the long ones, so that no core is idle at the end: swarms, then the
+ * stories of later parts.
+ */
+export function orderTasks<T extends ScenarioTask>(tasks: readonly T[]): T[] {
+  const first = tasks.filter(({ entry }) => entry.part === tasks[0]?.entry.part);
+  const later = tasks.slice(first.length).toReversed();
+  return [...first, ...later.toSorted((a, b) => b.seeds.length - a.seeds.length)];
+}
+
+/** The scenarios that the student waits for: those of their step, and those that failed last. */
+function listUrgent<T extends ScenarioTask>(tasks: readonly T[], options: ScenarioOptions): T[] {
+  const { first = [], savedFailures = [], currentStep } = options;
+  const failed = new Set([...first, ...savedFailures.map(({ scenario }) => scenario)]);
+  const ofStep = tasks.filter(({ entry }) => entry.scenario.steps[0] === currentStep);
+  return [...new Set([...ofStep, ...tasks.filter(({ entry }) => failed.has(entry.id))])];
+}
+
+function createRun(
+  { entry: { id, loadError }, seeds, enough }: ScenarioTask,
+  submission: Submission,
+  runner: TaskRunner,
+  { keepGoing = false }: ScenarioOptions,
+): ScenarioRun {
+  const program = submission.forScenario(id);
+  const task = {
+    type: 'run',
+    scenario: id,
+    seeds,
+    enough,
+    keepGoing,
+    recheck: RECHECKED_PART,
+    tail: MAX_TRACE_EVENTS,
+    ownLabs: program.ownLabs.map((lab) => lab.id),
+  } as const;
+  return new ScenarioRun(task, async (part) =>
+    loadError ? { kind: 'broken', error: loadError } : runner.run(program, part),
+  );
+}
+
+function judgeTask(
+  { entry, seeds, enough }: ScenarioTask,
+  settled: TaskOutcome,
+  submission: Submission,
+  options: ScenarioOptions,
+): ResultRow {
+  const { lab, step } = options.target;
+  // Fewer seeds than the manifest has may well miss what a scenario is about.
+  const whole = enough >= usualSeeds(lab, entry.scenario);
+  const { findPlaces, ownLabs } = submission.forPart(entry.part.id);
+  const row = judgeScenario(entry, seeds, whole, settled, findPlaces, enough);
+  // A grade of one step runs too few scenarios of the other steps to judge them.
+  const steps = step === undefined ? row.steps : [step];
+  const folder = path.dirname(options.entry ?? studentEntry(lab));
+  const found = addFirstTodo({ ...row, steps }, lab, folder);
+  const counted = options.keepGoing ? addFailedSeeds(found) : found;
+  return addReplayCommand(addLowerLabs(counted, lab, ownLabs), options);
+}
+
+function addFailedSeeds(row: ResultRow): ResultRow {
+  const { failure, seeds } = row;
+  if (!failure?.trace || row.verdict === 'not-started') return row;
+  return { ...row, failure: { ...failure, failedSeeds: seeds.ran - seeds.passed } };
+}
+
+type StartedTask = ScenarioTask & { readonly run: ScenarioRun };
+
+/**
+ * The order that shows a failure soonest: the first seed of every scenario, and only then the
+ * others. Both times, the urgent scenarios come first.
+ */
+function planWork(
+  tasks: readonly StartedTask[],
+  options: ScenarioOptions,
+): { readonly task: StartedTask; readonly isFirstSeed: boolean }[] {
+  const urgent = listUrgent(tasks, options);
+  const plan = (others: readonly StartedTask[], isFirstSeed: boolean) =>
+    [...new Set([...urgent, ...others])].map((task) => ({ task, isFirstSeed }));
+  return [...plan(tasks, true), ...plan(orderTasks(tasks), false)];
+}
+
+/** Runs the scenarios, and tells what happens meanwhile. @returns their rows, in their order */
+export function runScenarios(
+  chosen: readonly SuiteEntry[],
+  submission: Submission,
+  { supervisor, runner }: { readonly supervisor: Supervisor; readonly runner: TaskRunner },
+  options: ScenarioOptions,
+): AsyncGenerator<GradeEvent, ResultRow[]> {
+  const tasks = chosen.map((entry): StartedTask => {
+    const task = { entry, ...chooseSeeds(entry, options) };
+    return { ...task, run: createRun(task, submission, runner, options) };
+  });
+  const events = streamEvents<GradeEvent, void>(async (emit) => {
+    supervisor.onProgress = (id, done) => {
+      const task = tasks.find(({ entry }) => entry.id === id);
+      if (task) emit({ type: 'progress', id, done: task.run.seedsBefore + done, of: task.enough });
+    };
+    const work = planWork(tasks, options);
+    const all = runConcurrently(work, runner.jobs, async ({ task, isFirstSeed }) => {
+      // The next grade may need a shared pool: no run of this one may begin any more.
+      if (options.signal?.aborted) return;
+      const settled = await (isFirstSeed ? task.run.runFirstSeed() : task.run.runOtherSeeds());
+      if (!settled) return;
+      const row = judgeTask(task, settled, submission, options);
+      emit({ type: 'verdict', row });
+      emit({ type: 'row', row });
+    });
+    await Promise.race([all, resolveOnAbort(options.signal, undefined)]);
+  });
+  const ids = chosen.map(({ id }) => id);
+  return sortRows(ids, events);
+}

@@ -1,0 +1,39 @@
+import { createReplayTask } from '../host/recheck-failures.ts';
+import { Supervisor } from '../host/supervisor.ts';
+import { BundleError } from '../loader/bundle-submission.ts';
+import { capsuleEntryFile } from '../replay.ts';
+import { findLab } from '../run-scenario.ts';
+import type { Capsule } from '../saved/capsule.ts';
+import { replaceSavedFailure, withStory } from '../saved/saved-failures.ts';
+import { readSubmission } from '../submission.ts';
+import { MAX_TRACE_EVENTS } from '../trace-tail.ts';
+import { isSameFailure } from './shrink.ts';
+
+/**
+ * Does the search that a grade has put off, because it did not show this failure, and keeps the
+ * shortest run for the next time.
+ * @returns the same capsule if it has been shrunk before, or if its program no longer fails in it
+ */
+export async function shrinkCapsule(capsule: Capsule): Promise<Capsule> {
+  if (!capsule.isUnshrunk) return capsule;
+  const lab = findLab(capsule.lab);
+  const submission = await readSubmission(lab, capsuleEntryFile(capsule), capsule.base);
+  if (submission instanceof BundleError) return capsule;
+  const program = submission.forScenario(capsule.scenario);
+  const supervisor = new Supervisor({ lab: lab.folder, scenarios: {} }, { jobs: 1 });
+  try {
+    const replayed = await supervisor.run(program, createReplayTask(capsule, 1));
+    const violation = replayed.kind === 'result' ? replayed.result.run.violation : undefined;
+    if (violation?.rule !== capsule.rule) return capsule;
+    const { script, rules, options } = capsule;
+    const search = { script, rules, options, violation, tail: MAX_TRACE_EVENTS, isBrief: false };
+    const settled = await supervisor.run(program, { type: 'shrink', ...search });
+    if (settled.kind !== 'result' || !isSameFailure(violation, settled.result.run.violation))
+      return capsule;
+    const short = withStory(capsule, settled.result);
+    replaceSavedFailure(capsule, short);
+    return short;
+  } finally {
+    supervisor.end();
+  }
+}
