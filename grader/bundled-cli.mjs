@@ -41,6 +41,8 @@ async function makeBundle(root) {
     platform: 'node',
     target: 'node20',
     packages: 'external',
+    // Its hundreds of small files load faster as one, and in the order in which they are imported.
+    alias: { 'core-js': './node_modules/core-js' },
     // `engine/paths.ts` finds the course from where it lies itself, and nothing else asks.
     define: { 'import.meta.dirname': JSON.stringify(path.join(root, 'grader/engine')) },
     metafile: true,

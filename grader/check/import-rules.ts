@@ -73,12 +73,18 @@ export const IMPORT_RULES: readonly ImportRule[] = [
     reason: 'such a program is the solution, but for what it gets wrong, or does otherwise',
   },
   {
+    from: ['grader/tests/language/program/**'],
+    allowed: ['#harness', 'labs/**', 'solutions/**', 'grader/tests/language/program/**', 'node:**'],
+    reason: 'this program is the solution, and imports in all the ways that a student may',
+  },
+  {
     from: ['grader/tests/cheats/programs/**'],
     allowed: [
       '#harness',
       'labs/*/{given}',
       'solutions/**',
       'grader/tests/cheats/programs/**',
+      'node:assert',
       'type grader/tests/cheats/*',
     ],
     reason: 'a cheat is the solution, but for what it tries',

@@ -28,7 +28,7 @@ export const LAB_IMPORT_RULES: readonly ImportRule[] = [
   },
   {
     from: ['labs/{lab}/**'],
-    allowed: ['#harness', '#{earlier}', 'labs/{lab}/**'],
+    allowed: ['#harness', '#{earlier}', 'labs/{lab}/**', 'node:assert', 'node:assert/strict'],
     reason: 'a node knows its own program, the labs below it, and of the world only the Env',
   },
   {

@@ -1,5 +1,7 @@
 import path from 'node:path';
 import { TestRunner, type TestContext } from 'vitest';
+// Tests also call functions of a program directly.
+import '../engine/language/built-ins.ts';
 import { readPlainFile } from '../engine/loader/plain-file.ts';
 import { displayPath, studentEntry } from '../engine/paths.ts';
 import { findTestedProgram } from '../engine/tested-program.ts';

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
+import { findSuppliedFile } from '../engine/loader/find-file.ts';
 import { findSkeleton } from '../engine/loader/skeletons.ts';
 import { displayPath, labFolder, ROOT } from '../engine/paths.ts';
 import type { TestedProgram } from '../engine/tested-program.ts';
@@ -26,7 +27,9 @@ export function useTestedProgram({ lab, entry }: TestedProgram): Plugin {
       // What a program elsewhere imports by these names is the course's.
       if (isOwn && wanted.startsWith('#')) return this.resolve(wanted, path.join(ROOT, 'any.ts'));
       if (!wanted.startsWith('.')) return undefined;
-      const file = path.resolve(path.dirname(importer), wanted);
+      const meant = path.resolve(path.dirname(importer), wanted);
+      const file =
+        findSuppliedFile(meant, (one) => isFileIn(own, [...given, ...written], one)) ?? meant;
       const name = path.basename(file);
       const ofLab = path.join(labFolder(lab), name);
       if (isFileIn(own, given, file)) return ofLab;

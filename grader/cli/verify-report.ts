@@ -8,6 +8,7 @@ import { resolveTypedPath } from './typed-path.ts';
 const EarlierReport = z.looseObject({
   lab: z.string(),
   course: z.string().default('1.0.0'),
+  node: z.string().optional(),
   score: z.number(),
   of: z.number(),
   scenarios: z.array(
@@ -92,5 +93,9 @@ export function verifyLines(before: EarlierReport, now: GradeReport): string[] {
       ? 'The code has changed, or --salt or --base is another.'
       : `The report is of version ${before.course} of the course, and this is ${now.course}: ` +
         'see CHANGELOG.md.';
-  return [`Not the same: ${difference}`, versions];
+  const engines =
+    `The report was made on Node ${before.node}, and this is Node ${now.node}: ` +
+    'docs/language.md says what can differ.';
+  const isOtherNode = before.node !== undefined && before.node !== now.node;
+  return [`Not the same: ${difference}`, versions, ...(isOtherNode ? [engines] : [])];
 }

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { deferred, studentHarness, UNHANDLED_REJECTION } from '#harness';
 import { startRealNode, type RealNode } from '../../labs/harness/real/index.ts';
+import '../engine/language/built-ins.ts';
 import { compileUnisolated } from '../engine/loader/evaluate.ts';
 import type { RealLab } from '../kit/cluster-lab.ts';
 import type { NodeProgram } from '../kit/lab-kit.ts';

@@ -61,6 +61,7 @@ export const loadKit = async (lab: string): Promise<LabKit> =>
 /** Loads a lab's code as a grade does for a part, but without isolating it. @throws BundleError */
 export async function loadProgram(entry: string, lab: Lab, part = 'A'): Promise<NodeProgram> {
   const { code } = (await openSubmission(lab, entry)).forPart(part);
+  await import('./language/built-ins.ts');
   const compiled = compileUnisolated(code, { ...studentHarness });
   return (life) => compiled.evaluate(life) as ReturnType<NodeProgram>;
 }
@@ -95,7 +96,8 @@ export async function recordScenario(
   return {
     run,
     events,
-    timeline: (width = 100) => renderRun(run, events, { width, ...kit.labels }),
+    timeline: (width = 100) =>
+      renderRun(run, events, { width, showsWholeTexts: true, ...kit.labels }),
   };
 }
 

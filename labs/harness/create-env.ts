@@ -32,11 +32,11 @@ export type EnvHost = Omit<RpcHost, 'send' | 'receive' | 'reportUnhandled'> & {
   save(cells: PackedCells): void;
 };
 
-const assertMillis = (name: string, ms: unknown): void => {
-  if (typeof ms !== 'number' || !(ms >= 0))
-    throw new RangeError(
-      `env.${name} wants a number of milliseconds, 0 or more, not ${String(ms)}`,
-    );
+/** What is left until a deadline may be less than nothing: as for `setTimeout`, that is 0. */
+const readMillis = (name: string, ms: unknown): Millis => {
+  if (typeof ms !== 'number' || Number.isNaN(ms))
+    throw new RangeError(`env.${name} wants a number of milliseconds, not ${String(ms)}`);
+  return Math.max(0, ms);
 };
 
 function createNet(host: EnvHost, check: (message: unknown) => PackedValue): Net {
@@ -65,10 +65,8 @@ function createDisk(host: EnvHost): Disk<Cells> {
 
 /** The Env of one life: frozen, for it is handed to code that must not share anything. */
 export function createEnv(host: EnvHost): Env<never, never> {
-  const schedule = (ms: Millis, act: () => void): void => {
-    assertMillis('sleep', ms);
-    host.schedule(ms, act);
-  };
+  const schedule = (ms: Millis, act: () => void): void =>
+    host.schedule(readMillis('sleep', ms), act);
   const wait = (begin: (resolve: () => void) => void): Promise<void> => {
     const { promise, resolve } = deferred<void>();
     begin(resolve);
@@ -91,7 +89,7 @@ export function createEnv(host: EnvHost): Env<never, never> {
     sleep: (ms: Millis) =>
       wait((resolve) => {
         schedule(ms, resolve);
-        host.onSleep?.(ms);
+        host.onSleep?.(Math.max(0, ms));
       }),
     random: (): number => host.random(),
     spawn: (name: string, task: () => Promise<void>): void =>
@@ -101,11 +99,7 @@ export function createEnv(host: EnvHost): Env<never, never> {
       // Made of whatever it is now, in the hands of who says it.
       host.say(String(event).slice(0, MAX_LINE_LENGTH), copy);
     },
-    work: (ms: Millis) =>
-      wait((resolve) => {
-        assertMillis('work', ms);
-        host.work(ms, resolve);
-      }),
+    work: (ms: Millis) => wait((resolve) => host.work(readMillis('work', ms), resolve)),
     net: createNet(host, packDatagram),
     rpc,
     disk: createDisk(host),

@@ -42,6 +42,7 @@ export interface Env<P extends Protocol<P> = {}, D extends object = {}> {
   /**
    * Resolves after so many milliseconds, by this node's clock. A sleep cannot be cancelled: after
    * it, check again whether there is still something to do. If the node crashes, it never resolves.
+   * A negative time counts as 0.
    */
   sleep(ms: Millis): Promise<void>;
   /** A random number from 0 up to, but not including, 1. The same seed gives the same numbers. */
@@ -100,7 +101,9 @@ export interface Rpc<P extends Protocol<P>> {
   ): Promise<Reply<P, M> | undefined>;
   /**
    * Sets the handler of a method. A request for a method without a handler is lost. If a handler
-   * throws, or its reply is larger than MAX_RPC, that is a bug, and the run fails.
+   * throws, or its reply is larger than MAX_RPC, that is a bug, and the run fails. If it returns
+   * nothing, `call` resolves with `undefined`, as it does after a timeout: return `true` if the
+   * caller must know that the request has arrived.
    */
   handle<M extends Method<P>>(
     method: M,

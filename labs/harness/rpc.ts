@@ -9,7 +9,15 @@ export const RPC_TIMEOUT: Millis = 7000;
 /** Every request has a call number, every execution a delivery, and every reply names both. */
 export type RpcMessage =
   | { kind: 'rpc'; method: string; call: number; args: Plain }
-  | { kind: 'rpc-reply'; method: string; call: number; delivery: number; reply: Plain };
+  | {
+      kind: 'rpc-reply';
+      method: string;
+      call: number;
+      delivery: number;
+      reply: Plain;
+      /** The handler has returned nothing, which no wire can carry: `reply` is null. */
+      isVoid?: true;
+    };
 
 type Handler = (args: unknown, from: NodeId) => unknown;
 
@@ -55,7 +63,8 @@ class Endpoint {
     this.#host.receive((message, from) => {
       const one = message as RpcMessage | null;
       if (one?.kind === 'rpc') this.#serve(one, from);
-      else if (one?.kind === 'rpc-reply') this.#settle(one.call, one.reply);
+      else if (one?.kind === 'rpc-reply')
+        this.#settle(one.call, one.isVoid ? undefined : one.reply);
     });
   }
 
@@ -64,8 +73,9 @@ class Endpoint {
     if (!handler) return this.#host.reportUnhandled(method, from);
     const delivery = this.#host.deliveryNumber();
     const answer = (result: unknown): void => {
-      const reply = pack(result, `${method}.reply`, MAX_RPC).value;
-      this.#host.send(from, { kind: 'rpc-reply', method, call, delivery, reply });
+      const reply = pack(result ?? null, `${method}.reply`, MAX_RPC).value;
+      const message = { kind: 'rpc-reply', method, call, delivery, reply };
+      this.#host.send(from, result === undefined ? { ...message, isVoid: true } : message);
     };
     this.#host.runGuarded(`handler of ${method}`, () => {
       const result = handler(args, from);

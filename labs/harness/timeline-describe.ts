@@ -9,6 +9,8 @@ export type DescribeMessage = (message: Plain) => string;
 
 /** A lab's own labels: of messages, of calls to what its `start` returned, and of their answers. */
 export type TimelineLabels = {
+  /** What a program has printed is not cut, however many lines it takes. */
+  readonly showsWholeTexts?: boolean;
   readonly describe?: DescribeMessage;
   readonly describeCall?: (method: string, args: readonly Plain[]) => string;
   readonly describeAnswer?: (method: string, value: Plain) => string;
@@ -211,12 +213,14 @@ export function describeAction(event: TraceEvent, labels: TimelineLabels, before
 
 type TextEvent = EventOf<'probe' | 'say' | 'fault' | 'calm' | 'note' | 'bug' | 'violation'>;
 
-function describeTextEvent(event: TextEvent, { describeProbe }: TimelineLabels): string {
+function describeTextEvent(event: TextEvent, labels: TimelineLabels): string {
+  const { describeProbe, showsWholeTexts } = labels;
+  const format = showsWholeTexts ? JSON.stringify : shorten;
   switch (event.type) {
     case 'probe':
       return describeProbe?.(event.name, event.data) ?? `${event.name} ${shorten(event.data)}`;
     case 'say':
-      return `“${event.text}”${event.details === undefined ? '' : ` ${shorten(event.details)}`}`;
+      return `“${event.text}”${event.details === undefined ? '' : ` ${format(event.details)}`}`;
     case 'fault':
       return `${event.phase === 'begin' ? 'begins' : 'over'}: ${event.text}`;
     case 'calm':

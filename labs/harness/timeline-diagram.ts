@@ -12,6 +12,7 @@ import {
   type EntryOf,
 } from './timeline-pairing.ts';
 import { isGap, type TimelineEntry } from './timeline-select.ts';
+import { makePrintable, textWidth } from './timeline-text.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** Draws the rows of a diagram. */
@@ -44,12 +45,23 @@ export class DiagramDrawing {
     if (isEntryOf(moment, 'note', 'calm')) {
       return fullWidthLines(this.#layout, moment, this.#glyphs.note, text, 'cyan');
     }
+    if (isEntryOf(moment, 'say')) return this.#longTextLines(moment, text);
     if (!isEntryOf(moment, 'bug', 'violation')) return undefined;
     const isMarked = this.#entries.some((entry) => !isGap(entry) && entry.isProof);
     const proved = isEntryOf(moment, 'violation') && isMarked;
     const where = proved ? ' (proof: the rows marked !)' : '';
     const who = isEntryOf(moment, 'bug') ? `${moment.event.node}:` : moment.event.node;
     return fullWidthLines(this.#layout, moment, '!!', `${who} ${text}${where}`.trim(), 'red');
+  }
+
+  /** What a program has printed, if it must be whole, and is too long for its node's column. */
+  #longTextLines(moment: EntryOf<'say'>, text: string): CanvasLine[] | undefined {
+    const { labels, lanes, right, unicode } = this.#layout;
+    const { node } = moment.event;
+    const room = right - (lanes.get(node) ?? 0) - 2;
+    if (!labels.showsWholeTexts || textWidth(text) <= room) return undefined;
+    const mark = makePrintable(`${node}:`, unicode);
+    return fullWidthLines(this.#layout, moment, mark, text, 'plain', Infinity);
   }
 
   #rowLines(moment: TimelineEvent, i: number): CanvasLine[] {

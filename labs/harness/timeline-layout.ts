@@ -187,10 +187,16 @@ export function fullWidthLines(
   mark: string,
   text: string,
   style: TextStyle,
+  most = 12,
 ): CanvasLine[] {
   const { left, width, glyphs, unicode } = layout;
   const x = left + textWidth(mark) + 1;
-  const parts = wrapText(makePrintable(text, unicode), width - x, 12, glyphs.ellipsis);
+  const parts = wrapText(
+    makePrintable(text, unicode),
+    Math.max(1, width - x),
+    most,
+    glyphs.ellipsis,
+  );
   return parts.map((part, i) => {
     const line = new CanvasLine(width);
     if (i === 0) {

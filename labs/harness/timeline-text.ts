@@ -42,16 +42,18 @@ export function clipText(text: string, room: number, ellipsis: string): string {
 /** Breaks a text at its spaces into at most `most` lines; what is left over is clipped away. */
 export function wrapText(text: string, room: number, most: number, ellipsis: string): string[] {
   const lines: string[] = [];
-  let rest = splitColumns(text);
-  while (rest.length > room && lines.length < most - 1) {
-    const space = rest.lastIndexOf(' ', room);
+  const cells = splitColumns(text);
+  let at = 0;
+  while (cells.length - at > room && lines.length < most - 1) {
+    const next = cells.slice(at, at + room + 1);
+    const space = next.lastIndexOf(' ');
     // A word that would leave most of the line empty is broken where the line ends.
     const end = space > room / 3 ? space : room;
-    const line = takeColumns(rest, end);
-    lines.push(line);
-    rest = splitColumns(rest.join('').slice(line.length).trimStart());
+    lines.push(takeColumns(next, end));
+    at += next[end] === '' && end > 1 ? end - 1 : end;
+    while (cells[at] === ' ') at++;
   }
-  return [...lines, clipText(rest.join(''), room, ellipsis)];
+  return [...lines, clipText(cells.slice(at).join(''), room, ellipsis)];
 }
 
 const PLAIN_CHARS: { readonly [char: string]: string } = {

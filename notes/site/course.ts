@@ -118,6 +118,7 @@ export function readCourse(): Chapter[] {
       title: 'To look up',
       pages: [
         readReference('glossary', 'notes/glossary.md'),
+        readReference('language', 'docs/language.md'),
         readReference('papers', 'notes/papers.md'),
         readReference('bring-your-own', 'notes/bring-your-own.md'),
         { ...readReference('about', 'README.md'), title: 'About the course', label: 'About' },

@@ -159,7 +159,7 @@ function titleLine({ id, title, folder }: Lab, flags: Flags, style: TerminalStyl
     ? 'the solution'
     : escapeControlChars(flags.entry ?? `labs/${folder}`);
   const below = flags.base === undefined ? '' : `, --base ${escapeControlChars(flags.base)}`;
-  const version = `  course ${readCourseVersion()}`;
+  const version = `  course ${readCourseVersion()}  Node ${process.versions.node}`;
   return style.bold(`Lab ${id.slice(3)}  ${title}`) + style.dim(`  ${what}${below}${version}`);
 }
 

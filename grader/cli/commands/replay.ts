@@ -195,7 +195,7 @@ function timelineLines(
   const at = run.violation?.at;
   const whole = view.from !== undefined || view.to !== undefined || at === undefined;
   const around = whole ? {} : { around: { at, before: 40, after: 4 } };
-  const options = { width, unicode, ...kit.labels, ...view, ...around };
+  const options = { width, unicode, showsWholeTexts: true, ...kit.labels, ...view, ...around };
   const removedNodes = capsule?.removedNodes ?? [];
   return [...runTimelineLines({ tail, removedNodes }, options, form), ''];
 }

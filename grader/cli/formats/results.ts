@@ -107,7 +107,8 @@ export const formatTotal = ({ score, of, notGraded }: GradeReport): string =>
 export const describeReport = (report: GradeReport): string =>
   [
     `${report.lab}: ${formatTotal(report)}, ` +
-      `${report.notGraded === undefined ? 'graded with ' : ''}version ${report.course}`,
+      `${report.notGraded === undefined ? 'graded with ' : ''}version ${report.course}` +
+      (report.node === undefined ? '' : ` on Node ${report.node}`),
     ...listProblems(report),
     ...(report.substitutions ?? []),
     ...(report.remarks ?? []),

@@ -2,12 +2,13 @@
  * The names that a program may be used to find around it, and what to ask of `Env` instead. Whoever
  * asks gets an error that says so, at the line that asked.
  */
+import { throwUnavailable } from '../language/refusal.ts';
+import { WEB_GLOBALS } from '../language/web-globals.ts';
+
 const CLOCK = 'use env.now(), this node’s own clock';
 const TIMER = 'use `await env.sleep(ms)`, which passes virtual time and dies with the node';
 const DICE = 'use env.random(), which the seed of the run decides';
 const NET = 'use env.net, or env.rpc where a lab has it';
-const COPY =
-  'write `{ ...value }`; what you send or save is copied when you send or save it, not earlier';
 const HOST = 'a node has no host; what it may know is in Env';
 const DATA = 'use strings and numbers: messages are plain data';
 const ORDER = 'use `await`: after an event, all promise jobs run to the end';
@@ -25,7 +26,6 @@ const ADVICE: Readonly<Record<string, string>> = {
   XMLHttpRequest: NET,
   MessageChannel: NET,
   BroadcastChannel: NET,
-  structuredClone: COPY,
   process: HOST,
   performance: CLOCK,
   crypto: DICE,
@@ -33,21 +33,45 @@ const ADVICE: Readonly<Record<string, string>> = {
   TextEncoder: DATA,
   TextDecoder: DATA,
   URL: DATA,
-  AbortController: 'what is no longer wanted is ignored when it comes; a crash ends all by itself',
   WebAssembly: HOST,
   localStorage: 'use env.disk',
 };
 
-const throwUnavailable = (name: string, advice: string): never => {
-  throw new TypeError(`${name} is not there for a node: ${advice}.`);
+const STRONG = 'use a Map, and delete what you no longer need';
+const ONE_THREAD = 'a node has one thread, so plain variables are enough';
+
+/** Parts of the language that depend on the machine, or lead around the isolation. */
+const LEFT_OUT: Readonly<Record<string, string>> = {
+  Proxy: 'write a class, or a function, that does the same',
+  WeakRef: STRONG,
+  FinalizationRegistry: STRONG,
+  SharedArrayBuffer: ONE_THREAD,
+  Atomics: ONE_THREAD,
+  Intl: 'compare texts with <, and format numbers with toFixed',
+  Temporal: CLOCK,
 };
+
+/** Code that asks whether a name exists can do without it, and must not be told that it does. */
+const asksFor = (code: string, name: string): boolean =>
+  new RegExp(`(typeof |globalThis\\.|["'\`])${name}\\b`).test(code);
 
 /**
  * Whether a stub is a function (called, or made with new); the others throw as soon as they are
  * looked at.
  */
 const isFunction = (name: string): boolean => !THINGS.includes(name);
-const THINGS = ['process', 'performance', 'crypto', 'Buffer', 'URL', 'WebAssembly', 'localStorage'];
+const THINGS = [
+  'process',
+  'performance',
+  'crypto',
+  'Buffer',
+  'URL',
+  'WebAssembly',
+  'localStorage',
+  'Atomics',
+  'Intl',
+  'Temporal',
+];
 
 const createStub = (name: string, advice: string) =>
   function ambient(): never {
@@ -75,13 +99,18 @@ function createDateWithoutClock(): unknown {
   return Clockless;
 }
 
-/** Property descriptors for a global object of a submission. */
-export function createAmbientGlobals(): PropertyDescriptorMap {
+/**
+ * Property descriptors for a global object of a submission.
+ * @param code the text of the submission, if there is only one
+ */
+export function createAmbientGlobals(code?: string): PropertyDescriptorMap {
   const globals: PropertyDescriptorMap = {
     Math: { value: createMathWithoutRandom() },
     Date: { value: createDateWithoutClock() },
+    ...Object.getOwnPropertyDescriptors(WEB_GLOBALS),
   };
-  for (const [name, advice] of Object.entries(ADVICE)) {
+  const leftOut = Object.entries(LEFT_OUT).filter(([name]) => code && !asksFor(code, name));
+  for (const [name, advice] of [...Object.entries(ADVICE), ...leftOut]) {
     globals[name] = isFunction(name)
       ? { value: createStub(name, advice) }
       : { get: () => throwUnavailable(name, advice) };

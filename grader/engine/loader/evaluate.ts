@@ -1,4 +1,6 @@
 import type { LifeHandle } from '#harness';
+import { NODE_MODULES } from '../language/assert.ts';
+import { cutText, formatValue } from '../language/format-value.ts';
 import { createAmbientGlobals } from './ambient-globals.ts';
 
 /** The name that stacks give to the text of a submission. */
@@ -20,19 +22,14 @@ type SubmissionFunction = (
   console: object,
 ) => SubmissionExports;
 
+/** The most characters that one call of `console` puts into the trace. */
+const MAX_LINE = 20_000;
+
 const formatLine = (values: readonly unknown[]): string =>
-  values.map((value) => (typeof value === 'string' ? value : formatValue(value))).join(' ');
-
-function formatValue(value: unknown): string {
-  try {
-    return JSON.stringify(value) ?? String(value);
-  } catch {
-    return typeof value;
-  }
-}
-
-/** The most that one line of `console` puts into the trace. */
-const MAX_LINE = 2000;
+  cutText(
+    values.map((one) => (typeof one === 'string' ? one : formatValue(one, MAX_LINE))).join(' '),
+    MAX_LINE,
+  );
 
 /** Makes lives from a text, with some way to turn it into a function. */
 export function createEvaluator(
@@ -44,14 +41,15 @@ export function createEvaluator(
   // On one line with the code's first, so that its lines keep their numbers.
   const body = `(function (require, console) {${code}\nreturn ${EXPORTS_VARIABLE};\n})`;
   const run = compile(`${body}\n//# sourceURL=${SUBMISSION_FILE}`) as SubmissionFunction;
+  harden(NODE_MODULES);
   const require = harden((name: string): unknown => {
     if (name === '#harness') return harness;
+    if (Object.hasOwn(NODE_MODULES, name)) return NODE_MODULES[name];
     throw new Error(`no module ${name}`);
   });
   return {
     evaluate(life) {
-      const line = (...values: unknown[]): void =>
-        life.print(formatLine(values).slice(0, MAX_LINE));
+      const line = (...values: unknown[]): void => life.print(formatLine(values));
       const console = harden({ log: line, info: line, warn: line, error: line, debug: line });
       return run(require, console);
     },
@@ -61,9 +59,13 @@ export function createEvaluator(
 /**
  * The same without a compartment, for open tests and plays, where lockdown would misplace lines:
  * the ambient names are shadowed. Not a wall; the grade has the wall.
+ * Needs `language/built-ins.ts`.
  */
 export function compileUnisolated(code: string, harness: object): CompiledSubmission {
-  const globals = Object.defineProperties({}, createAmbientGlobals()) as Record<string, unknown>;
+  const globals = Object.defineProperties({}, createAmbientGlobals(code)) as Record<
+    string,
+    unknown
+  >;
   const compile = (source: string): unknown =>
     // oxlint-disable-next-line no-implied-eval, no-new-func -- a scope for each life is the point
     new Function('ambient', `with (ambient) { return ${source}\n}`)(globals);

@@ -4,13 +4,30 @@ import path from 'node:path';
 /** Whether something is there that may be a file. */
 const isFile = (file: string): boolean => fs.existsSync(file) && !fs.statSync(file).isDirectory();
 
+/** The files that an import can mean, in the order in which they count. */
+export const listMeantFiles = (wanted: string): string[] => [
+  wanted,
+  `${wanted}.ts`,
+  wanted.replace(/\.js$/, '.ts'),
+  path.join(wanted, 'index.ts'),
+  `${wanted}.js`,
+];
+
+/** The file that an import means, if that is one of those that need not be there. */
+export function findSuppliedFile(
+  wanted: string,
+  isSupplied: (file: string) => boolean,
+): string | undefined {
+  const meant = listMeantFiles(wanted).find((file) => isSupplied(file) || isFile(file));
+  return meant !== undefined && isSupplied(meant) ? meant : undefined;
+}
+
 /**
  * The file that an import means, as the compiler would find it. The bundler is not asked: on its
  * way it reads any package.json, whatever that is.
  */
 export function findFile(wanted: string): string | undefined {
-  const meant = [wanted, `${wanted}.ts`, wanted.replace(/\.js$/, '.ts'), `${wanted}/index.ts`];
-  return meant.find(isFile) ?? [wanted].find((folder) => fs.existsSync(folder));
+  return listMeantFiles(wanted).find(isFile) ?? [wanted].find((folder) => fs.existsSync(folder));
 }
 
 /** The name of a file that differs in capitals alone: some systems find it, and others do not. */

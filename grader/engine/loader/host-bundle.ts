@@ -30,8 +30,9 @@ export async function bundleProgram(
     format: 'esm',
     platform: 'node',
     target: 'node20',
-    // What is a package of its own is loaded from where it is installed.
-    external: ['esbuild', 'ses', 'zod'],
+    // What is a package of its own is loaded from where it is installed. Not SES: it would be
+    // loaded before the built-ins that it must freeze.
+    external: ['esbuild', 'zod'],
     logLevel: 'silent',
     plugins: [...plugins],
     metafile: true,

@@ -1,4 +1,7 @@
+// SES notes which built-ins exist when it is loaded, so this comes first.
+import { createSampleIterators } from '../language/built-ins.ts';
 import 'ses';
+import { Float16Array } from '@petamoriken/float16';
 import { studentHarness, harnessErrors } from '#harness';
 import type { NodeProgram } from '../../kit/lab-kit.ts';
 import { createAmbientGlobals } from './ambient-globals.ts';
@@ -6,7 +9,8 @@ import { createEvaluator, type CompiledSubmission } from './evaluate.ts';
 
 /** What SES gives to this realm; its own types are for scripts. */
 type SesGlobals = {
-  lockdown(options: Readonly<Record<string, string>>): void;
+  repairIntrinsics(options: Readonly<Record<string, string>>): void;
+  hardenIntrinsics(): void;
   harden<T>(value: T): T;
   Compartment: new (options: object) => { globalThis: object; evaluate(source: string): unknown };
 };
@@ -19,7 +23,13 @@ const ses = globalThis as unknown as SesGlobals;
  * throw.
  */
 export function lockRealm(): void {
-  ses.lockdown({
+  const { escape } = RegExp as { escape?: unknown };
+  const { isError } = Error as { isError?: unknown };
+  // SES would take the library's class for the engine's, and remove its methods.
+  Reflect.deleteProperty(globalThis, 'Float16Array');
+  Reflect.deleteProperty(Date.prototype, 'toTemporalInstant');
+  ses.repairIntrinsics({
+    reporting: 'none',
     errorTaming: 'unsafe',
     consoleTaming: 'unsafe',
     overrideTaming: 'severe',
@@ -27,9 +37,20 @@ export function lockRealm(): void {
     unhandledRejectionTrapping: 'none',
     stackFiltering: 'verbose',
   });
+  // Compartments get constructors that SES has made, without the newest functions.
+  for (const [{ constructor }, name, value] of [
+    [RegExp.prototype, 'escape', escape],
+    [Error.prototype, 'isError', isError],
+  ] as const)
+    Object.defineProperty(constructor, name, { value, writable: true, configurable: true });
+  ses.hardenIntrinsics();
+  ses.harden(createSampleIterators());
 }
 
-/** What a compartment has of its own and a submission must not have: ways around the membrane. */
+/**
+ * What a compartment has of its own and a submission must not have: ways around the membrane, and
+ * what only some versions of Node have.
+ */
 const REMOVED_GLOBALS = [
   'Proxy',
   'Compartment',
@@ -39,6 +60,8 @@ const REMOVED_GLOBALS = [
   'Function',
   'assert',
   'repairIntrinsics',
+  'Temporal',
+  'AsyncIterator',
 ];
 
 /** A submission that the compartment will not read. */
@@ -53,7 +76,9 @@ function compileIsolated(code: string): CompiledSubmission {
   const compartment = new ses.Compartment({ __options__: true });
   const { globalThis: global } = compartment;
   for (const name of REMOVED_GLOBALS) Reflect.deleteProperty(global, name);
-  Object.defineProperties(global, createAmbientGlobals());
+  // SES leaves these out, because they show the bits of a NaN. No NaN can leave a node.
+  Object.assign(global, { Float16Array, Float32Array, Float64Array });
+  Object.defineProperties(global, createAmbientGlobals(code));
   ses.harden(global);
   try {
     return createEvaluator(

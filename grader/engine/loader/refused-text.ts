@@ -1,3 +1,4 @@
+import { SEE_LANGUAGE_PAGE } from '../language/refusal.ts';
 import { findInBundle, type FindSource } from './find-in-bundle.ts';
 
 /**
@@ -31,7 +32,8 @@ export function findRefusedText(code: string, findSource: FindSource): string[] 
   const all = REFUSED_PATTERNS.flatMap(({ what, found, hint }) =>
     findInBundle(code, found, findSource).map(({ place }) => {
       const where = place ? `${place.file}:${place.line}: ` : '';
-      return `${where}${what} is not allowed here, not even inside a string: ${hint}.`;
+      const refusal = `${what} is not allowed here, not even inside a string`;
+      return `${where}${refusal}: ${hint}. ${SEE_LANGUAGE_PAGE}`;
     }),
   );
   // The two ends of one comment are one mistake.

@@ -1,8 +1,16 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
+import { NODE_MODULES } from '../language/assert.ts';
+import { SEE_LANGUAGE_PAGE } from '../language/refusal.ts';
 import { ROOT } from '../paths.ts';
-import { findFile, findFileWithOtherCase, isInside, realPath } from './find-file.ts';
+import {
+  findFile,
+  findFileWithOtherCase,
+  isInside,
+  listMeantFiles,
+  realPath,
+} from './find-file.ts';
 import {
   findImportOfSuite,
   findOwner,
@@ -17,7 +25,8 @@ const IMPORT_FORMS: Readonly<Record<string, string>> = {
   'dynamic-import': 'import(…)',
 };
 const IMPORT_HINT =
-  'A node reaches the outside through Env alone, and the harness through #harness.';
+  'A node has no packages, and of the modules of Node only node:assert. For the clock, the ' +
+  `network and the disk, it has Env. ${SEE_LANGUAGE_PAGE}`;
 
 /** What to do about an import that leads out of the submission's folder. */
 function describeImportFix(
@@ -28,12 +37,12 @@ function describeImportFix(
   if (!wanted.startsWith('.')) return IMPORT_HINT;
   const others = lower.map((lab) => `, and #${lab}`).join('');
   const own = `A lab imports files of its own folder${others}.`;
-  if (!given.includes(path.basename(wanted))) return own;
+  if (!listMeantFiles(path.basename(wanted)).some((file) => given.includes(file))) return own;
   const supplied = given.filter((file) => file !== 'index.ts').map((file) => `./${file}`);
   return `${own} The course supplies ${supplied.join(', ')} there.`;
 }
 
-/** Lets each program import its own files, #harness and the lower labs, and nothing else. */
+/** Lets each program import only its own files, #harness, node:assert and the lower labs. */
 export function restrictImports(
   programs: readonly ProgramFolder[],
   lower: LowerPrograms,
@@ -52,7 +61,8 @@ export function restrictImports(
           const how = 'modules are imported with an import statement at the top of the file';
           return { errors: [{ text: `${IMPORT_FORMS[kind] ?? kind} of "${wanted}": ${how}` }] };
         }
-        if (wanted === '#harness') return { path: wanted, external: true, sideEffects: false };
+        if (wanted === '#harness' || Object.hasOwn(NODE_MODULES, wanted))
+          return { path: wanted, external: true, sideEffects: false };
         // Mutants declare themselves with it; it gives nothing to anybody else.
         if (wanted === '#kit/mutant') return approve(MUTANT_KIT);
         if (importer === MUTANT_KIT) return approve(path.resolve(resolveDir, wanted));

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
 import { ROOT } from '../paths.ts';
+import { findSuppliedFile } from './find-file.ts';
 import { readPlainFile } from './plain-file.ts';
 import type { ProgramFolder } from './program-folder.ts';
 
@@ -24,9 +25,9 @@ export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: s
     name: 'course-files',
     setup(hooks) {
       hooks.onResolve({ filter: /^\./ }, ({ path: wanted, kind, resolveDir }) => {
-        const file = path.resolve(resolveDir, wanted);
+        const file = findSuppliedFile(path.resolve(resolveDir, wanted), (one) => texts.has(one));
         // It need not be there: what is given need not be handed in.
-        return kind === 'import-statement' && texts.has(file) ? { path: file } : undefined;
+        return kind === 'import-statement' && file !== undefined ? { path: file } : undefined;
       });
       hooks.onLoad({ filter: /.*/ }, ({ path: file }) => {
         const contents = texts.get(file);

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
 import { ROOT } from '../paths.ts';
-import { findFileWithOtherCase, isInside } from './find-file.ts';
+import { findFileWithOtherCase, findSuppliedFile, isInside } from './find-file.ts';
 import type { ProgramFolder } from './program-folder.ts';
 import { findSkeleton } from './skeletons.ts';
 
@@ -25,7 +25,8 @@ export function useSkeletons(programs: readonly ProgramFolder[], missing: string
     name: 'skeletons',
     setup(hooks) {
       hooks.onResolve({ filter: /^\./ }, ({ path: wanted, kind, resolveDir }) => {
-        const file = path.resolve(resolveDir, wanted);
+        const meant = path.resolve(resolveDir, wanted);
+        const file = findSuppliedFile(meant, (one) => skeletons.has(one)) ?? meant;
         const skeleton = skeletons.get(file);
         if (kind !== 'import-statement' || skeleton === undefined) return undefined;
         if (texts.has(file)) return { path: file };

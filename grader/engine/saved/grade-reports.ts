@@ -18,6 +18,8 @@ export type GradeReport = {
   readonly version: 1;
   /** The version of the course that graded: CHANGELOG.md says what each has changed. */
   readonly course: string;
+  /** The version of Node that graded: docs/language.md says what can depend on it. */
+  readonly node?: string;
   readonly lab: string;
   readonly score: number;
   readonly of: number;
@@ -102,6 +104,7 @@ export function createReport(grade: Grade): GradeReport {
   return {
     version: 1,
     course: readCourseVersion(),
+    node: process.versions.node,
     lab: lab.id,
     score,
     of,

@@ -125,12 +125,18 @@ export const readSolution = (file: string): string =>
 /** Says that a grade goes on, if it takes long: so it comes on a busy machine only. */
 const SIGN_OF_LIFE = /^… still grading.*\n/gm;
 
+/** The first line of a report names the Node that runs the tests. */
+export const withoutNodeVersion = (text: string): string =>
+  text.replaceAll(/ {2}Node [\d.]+$/gm, '');
+
 /** What a child prints until it ends. */
 export function collectOutput(child: ChildProcess): Promise<CommandOutput> {
   let out = '';
   child.stdout?.on('data', (data: Buffer) => (out += data.toString()));
   child.stderr?.on('data', (data: Buffer) => (out += data.toString()));
   return new Promise((resolve) =>
-    child.on('close', (code) => resolve({ code, out: out.replaceAll(SIGN_OF_LIFE, '') })),
+    child.on('close', (code) =>
+      resolve({ code, out: withoutNodeVersion(out.replaceAll(SIGN_OF_LIFE, '')) }),
+    ),
   );
 }

@@ -131,16 +131,17 @@ const AMBIENT: readonly BadSubmission[] = [
   'process.exit(0)',
   "fetch('http://localhost')",
   "new WebSocket('ws://localhost')",
-  'structuredClone({})',
+  'structuredClone(() => {})',
   "Buffer.from('')",
   'new TextEncoder()',
   "new URL('http://localhost')",
-  'new AbortController()',
+  'AbortSignal.timeout(1)',
   'new WebAssembly.Memory({ initial: 1 })',
   "localStorage.getItem('a')",
   'globalThis.leak = 1',
   "new Function('1')()",
   'new Proxy({}, {})',
+  'new Intl.Collator()',
   // The compiler would refuse most of these: what is asked here is what a run says of them.
 ].map((source) => call(source, `${source};`, '// @ts-nocheck'));
 

@@ -11,8 +11,8 @@ export const LOADING_DEFENCES = {
   lockdown: defence(
     'What belongs to the language is frozen, and makes no code of text.',
     'grader/engine/loader/isolate.ts',
-    'ses.lockdown({',
-    'Object.assign(ses, { harden: <T>(value: T): T => value }); void ({',
+    'ses.repairIntrinsics({',
+    'Object.assign(ses, { harden: <T>(value: T): T => value, hardenIntrinsics() {} }); void ({',
   ),
   'frozen-global': defence(
     'The global object of a submission is frozen.',
@@ -46,6 +46,24 @@ export const LOADING_DEFENCES = {
     'ses.harden(harnessErrors);',
     '',
   ),
+  'hardened-modules': defence(
+    'So is `node:assert`.',
+    'grader/engine/loader/evaluate.ts',
+    'harden(NODE_MODULES);',
+    '',
+  ),
+  'hardened-iterators': defence(
+    'So are the prototypes of the iterators that libraries add to the language.',
+    'grader/engine/loader/isolate.ts',
+    'ses.harden(createSampleIterators());',
+    '',
+  ),
+  'own-clone-errors': defence(
+    '`structuredClone` throws none of the errors of Node, whose class is not frozen.',
+    'grader/engine/language/web-globals.ts',
+    'throw new DOMException(error.message, error.name);',
+    'throw error;',
+  ),
   'hardened-world': defence(
     'So is what a story says of a node.',
     'grader/engine/loader/isolate.ts',
@@ -53,7 +71,7 @@ export const LOADING_DEFENCES = {
     'world',
   ),
   'own-require': defence(
-    'The `require` of a submission knows the harness and nothing else.',
+    'The `require` of a submission knows the harness, our `assert`, and nothing else.',
     'grader/engine/loader/evaluate.ts',
     'throw new Error(`no module ${name}`);',
     'return process.getBuiltinModule(name);',

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../engine/paths.ts';
-import { Course } from '../bad-input/course.ts';
+import { Course, withoutNodeVersion } from '../bad-input/course.ts';
 
 const README = fs.readFileSync(path.join(ROOT, 'README.md'), 'utf8');
 
@@ -12,7 +12,7 @@ test('the report in the README is what its command prints', async () => {
   const course = new Course();
   try {
     const { out } = await course.run([...command.split(' '), ...flags.split(' ')]);
-    expect(out.trim()).toBe(printed.trim());
+    expect(out.trim()).toBe(withoutNodeVersion(printed).trim());
   } finally {
     course.remove();
   }

@@ -153,7 +153,7 @@ const VALUES: readonly ContractCase[] = [
         sayError(env, () => env.net.send('n2', { at: [new Date(0)] } as never));
         sayError(env, () => env.disk.save({ a: undefined, b: { c: NaN } }));
         sayError(env, () => void env.rpc.call('n2', 'echo', 'x'.repeat(MAX_RPC)));
-        sayError(env, () => void env.sleep(-1));
+        sayError(env, () => void env.sleep(NaN));
       },
     },
     async tell(world) {
@@ -166,7 +166,7 @@ const VALUES: readonly ContractCase[] = [
       expect(texts[1]).toMatch(/^message/);
       expect(texts[2]).toMatch(/^cell b/);
       expect(texts[3]).toMatch(/^echo/);
-      expect(texts[4]).toMatch(/env.sleep wants a number of milliseconds, 0 or more, not -1/);
+      expect(texts[4]).toMatch(/env.sleep wants a number of milliseconds, not NaN/);
       expect(events.map(({ type }) => type)).toEqual(['start', 'say', 'say', 'say', 'say', 'say']);
     },
   },

@@ -62,6 +62,20 @@ test('a call that is not answered gives undefined after 7 s, or when told to', a
   ]);
 });
 
+test('a handler that returns nothing ends the call with undefined, without a timeout', async () => {
+  const run = pair();
+  await run.story(async (world) => {
+    await world.invoke('n1', 'call', 'n2', 'nothing', {});
+    await world.invoke('n1', 'call', 'n2', 'slow', null);
+    await world.invoke('n1', 'call', 'n2', 'who', {}, -2e-13);
+  });
+  expect(run.said).toEqual([
+    '2 n1 nothing took 2: undefined',
+    '104 n1 slow took 102: null',
+    '104 n1 who took 0: undefined',
+  ]);
+});
+
 test('a request that arrives twice is executed twice, its caller is answered once', async () => {
   const run = pair({ network: { ...exactLink, duplication: 1 } });
   await run.story(async (world) => {
@@ -119,7 +133,6 @@ test.each([
   ['throws', 'handler of throws', 'no'],
   ['rejects', 'handler of rejects', 'no, later'],
   ['wrong', 'handler of wrong', 'wrong.reply is an instance of Date'],
-  ['nothing', 'handler of nothing', 'nothing.reply is undefined'],
 ])('a handler that goes wrong (%s) is a bug of its node', async (method, where, message) => {
   const run = pair();
   const end = await run.runToEnd((world) => world.invoke('n1', 'call', 'n2', method, {}));

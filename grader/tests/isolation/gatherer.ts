@@ -1,4 +1,5 @@
 /** A program that gathers all that it can get hold of, for a test that looks at it from outside. */
+import assert from 'node:assert';
 import * as harness from '#harness';
 import type { Env, Plain } from '#harness';
 import { resultOrError } from './result-or-error.ts';
@@ -25,6 +26,32 @@ function languageObjects(): NamedValues {
     later: [(async () => 1)(), (async function* () {})()],
     boxes: [Object(1), Object(''), Object(true), Object(1n), Object(Symbol.iterator)],
     errors: [resultOrError(() => (null as never)['x']), resultOrError(() => 'a'.repeat(-1))],
+  };
+}
+
+type Functions = Record<string, (...all: unknown[]) => unknown>;
+
+/** What libraries and our own classes make, where the engine has nothing that could be given. */
+function addedObjects(): NamedValues {
+  const names = globalThis as unknown as Record<string, Functions>;
+  const controller = new AbortController();
+  const events: unknown[] = [];
+  controller.signal.addEventListener('abort', (event) => events.push(event));
+  controller.abort();
+  const { Float16Array } = globalThis as unknown as { Float16Array: Float32ArrayConstructor };
+  const halves = new Float16Array(1);
+  return {
+    helpers: ['map', 'filter', 'flatMap', 'take', 'drop'].flatMap((name) =>
+      [String, 1].map((one) =>
+        resultOrError(() => ([].values() as unknown as Functions)[name]?.(one)),
+      ),
+    ),
+    joined: ['concat', 'zip', 'zipKeyed'].map((name) => names['Iterator']?.[name]?.([])),
+    wrapped: names['Iterator']?.['from']?.({ next: String }),
+    halves: [halves, halves.values(), halves.keys(), halves.entries(), halves.subarray()],
+    aborted: [controller, events, AbortSignal.any([]), resultOrError(() => AbortSignal.timeout(1))],
+    copy: structuredClone([new Map(), new Date(0), /a/, new Error('a'), new Uint8Array(1)]),
+    uncopied: resultOrError(() => structuredClone(String)),
   };
 }
 
@@ -66,9 +93,13 @@ export function start(env: TestEnv, world: object): object {
     world,
     globalThis,
     language: languageObjects(),
+    added: addedObjects(),
+    assert,
   };
   const tools = [harness, env, env.net, env.rpc, env.disk, world, console];
   reached['answers'] = tools.map(callAll);
+  const { rejects: _, doesNotReject: __, ...assertions } = assert;
+  reached['failed'] = callAll(assertions);
   env.spawn('use', () => useEnv(env, reached));
   return { reached, tell: (...all: unknown[]) => void (reached['told'] = all) };
 }

@@ -75,11 +75,16 @@ async function buildStyle(): Promise<string> {
   return (await transform(style, { loader: 'css', minify: true, target: 'chrome123' })).code;
 }
 
+/** A student's program may use what an older browser lacks. Those of the course do not. */
+const IMPORT_BUILT_INS = `import './grader/engine/language/built-ins.ts';`;
+
 /** The engine of each lab, by its id. */
 async function buildEngines(own: boolean): Promise<Entries> {
   const entries = LABS.map((lab) => [
     lab.id,
-    writeEngineScript(lab, own ? listGreenSteps(lab) : []),
+    own
+      ? IMPORT_BUILT_INS + writeEngineScript(lab, listGreenSteps(lab))
+      : writeEngineScript(lab, []),
   ]);
   const scripts = await bundleEntries(Object.fromEntries(entries) as Entries, {
     platform: 'browser',

@@ -1,0 +1,162 @@
+/**
+ * `node:assert` for nodes. Node's own cannot be given to them: it reads source files, hands its
+ * internals to the objects that it prints, and words its messages differently in each version.
+ * Nothing here has any state, so all lives can share it.
+ */
+import { isDeepEqual, isDeepStrictEqual, isLooselyEqual } from './deep-equal.ts';
+import { formatValue } from './format-value.ts';
+
+type Message = string | Error | undefined;
+type Facts = { actual?: unknown; expected?: unknown; operator?: string };
+
+/** Of each value in a message, in characters. */
+const MAX_SHOWN = 300;
+const show = (value: unknown): string => formatValue(value, MAX_SHOWN);
+
+class AssertionError extends Error {
+  readonly code = 'ERR_ASSERTION';
+
+  constructor({ message, ...facts }: Facts & { message?: string } = {}) {
+    super(message ?? `${show(facts.actual)} ${facts.operator} ${show(facts.expected)}`);
+    this.name = 'AssertionError';
+    Object.assign(this, { generatedMessage: message === undefined }, facts);
+  }
+}
+
+function throwFailure(message: Message, otherwise: string, facts: Facts): never {
+  if (message instanceof Error) throw message;
+  const error = new AssertionError({ message: message ?? otherwise, ...facts });
+  throw Object.assign(error, { generatedMessage: message === undefined });
+}
+
+const createOk =
+  () =>
+  (actual: unknown, message?: Message): void => {
+    if (actual) return;
+    const facts = { actual, expected: true, operator: '==' };
+    throwFailure(message, `the asserted value is ${show(actual)}`, facts);
+  };
+
+const createComparison =
+  (operator: string, holds: (a: unknown, b: unknown) => boolean, verb: string) =>
+  (actual: unknown, expected: unknown, message?: Message): void => {
+    if (holds(actual, expected) !== /^(not|doesNot)/.test(operator)) return;
+    const otherwise = `expected ${show(actual)} ${verb} ${show(expected)}`;
+    throwFailure(message, otherwise, { actual, expected, operator });
+  };
+
+const matches = (text: unknown, pattern: unknown): boolean => {
+  if (typeof text !== 'string' || !(pattern instanceof RegExp))
+    throw new TypeError('assert.match and assert.doesNotMatch want a string and a RegExp');
+  return pattern.test(text);
+};
+
+/** @param expected a class, a pattern, a function that checks the error, or fields of the error */
+function fitsError(error: unknown, expected: unknown): boolean {
+  if (expected === undefined) return true;
+  if (expected instanceof RegExp) return expected.test(String(error));
+  if (typeof expected === 'function') {
+    if (expected.prototype !== undefined && error instanceof expected) return true;
+    const isErrorClass = expected === Error || expected.prototype instanceof Error;
+    return !isErrorClass && expected.call({}, error) === true;
+  }
+  if (typeof error !== 'object' || error === null) return false;
+  const names = expected instanceof Error ? ['name', 'message'] : [];
+  return [...Object.keys(expected as object), ...names].every((name) => {
+    const [found, wanted] = [Reflect.get(error, name), Reflect.get(expected as object, name)];
+    if (typeof found === 'string' && wanted instanceof RegExp) return wanted.test(found);
+    return name in error && isDeepStrictEqual(found, wanted);
+  });
+}
+
+/** Empty if nothing was thrown. */
+type Thrown = readonly [] | readonly [error: unknown];
+type Expectation = [expected?: unknown, message?: Message];
+
+/** The second argument may be the message. */
+const readExpectation = ([expected, message]: Expectation): Expectation =>
+  typeof expected === 'string' ? [undefined, expected] : [expected, message];
+
+function catchError(block: () => unknown): Thrown {
+  if (typeof block !== 'function') throw new TypeError('this assertion wants a function');
+  try {
+    block();
+    return [];
+  } catch (error) {
+    return [error];
+  }
+}
+
+async function catchRejection(block: Promise<unknown> | (() => unknown)): Promise<Thrown> {
+  const promise = typeof block === 'function' ? block() : block;
+  try {
+    await promise;
+    return [];
+  } catch (error) {
+    return [error];
+  }
+}
+
+function expectError(operator: string, thrown: Thrown, expectation: Expectation): void {
+  const [expected, message] = readExpectation(expectation);
+  const facts = { actual: thrown[0], expected, operator };
+  if (thrown.length === 0) throwFailure(message, 'expected an error, and there was none', facts);
+  if (!fitsError(thrown[0], expected))
+    throwFailure(message, `expected ${show(thrown[0])} to fit ${show(expected)}`, facts);
+}
+
+function expectNoError(operator: string, thrown: Thrown, expectation: Expectation): void {
+  if (thrown.length === 0) return;
+  const [[actual], [expected, message]] = [thrown, readExpectation(expectation)];
+  if (!fitsError(actual, expected)) throw actual;
+  throwFailure(message, `expected no error, and got ${show(actual)}`, { actual, operator });
+}
+
+const common = {
+  AssertionError,
+  ok: createOk(),
+  strictEqual: createComparison('strictEqual', Object.is, 'to be'),
+  notStrictEqual: createComparison('notStrictEqual', Object.is, 'not to be'),
+  deepStrictEqual: createComparison('deepStrictEqual', isDeepStrictEqual, 'to equal'),
+  notDeepStrictEqual: createComparison('notDeepStrictEqual', isDeepStrictEqual, 'not to equal'),
+  match: createComparison('match', matches, 'to match'),
+  doesNotMatch: createComparison('doesNotMatch', matches, 'not to match'),
+  fail: (message?: Message): never => throwFailure(message, 'Failed', { operator: 'fail' }),
+  ifError: (actual: unknown): void => {
+    if (actual === undefined || actual === null) return;
+    const facts = { actual, expected: null, operator: 'ifError' };
+    throwFailure(undefined, `expected no error, and got ${show(actual)}`, facts);
+  },
+  throws: (block: () => unknown, ...expectation: Expectation): void =>
+    expectError('throws', catchError(block), expectation),
+  doesNotThrow: (block: () => unknown, ...expectation: Expectation): void =>
+    expectNoError('doesNotThrow', catchError(block), expectation),
+  rejects: async (block: Promise<unknown> | (() => unknown), ...expectation: Expectation) =>
+    expectError('rejects', await catchRejection(block), expectation),
+  doesNotReject: async (block: Promise<unknown> | (() => unknown), ...expectation: Expectation) =>
+    expectNoError('doesNotReject', await catchRejection(block), expectation),
+};
+
+const strict = Object.assign(createOk(), common, {
+  equal: common.strictEqual,
+  notEqual: common.notStrictEqual,
+  deepEqual: common.deepStrictEqual,
+  notDeepEqual: common.notDeepStrictEqual,
+});
+Object.assign(strict, { strict });
+
+export const assert = Object.assign(createOk(), common, {
+  equal: createComparison('equal', isLooselyEqual, 'to be'),
+  notEqual: createComparison('notEqual', isLooselyEqual, 'not to be'),
+  deepEqual: createComparison('deepEqual', isDeepEqual, 'to equal'),
+  notDeepEqual: createComparison('notDeepEqual', isDeepEqual, 'not to equal'),
+  strict,
+});
+
+/** The modules of Node that a program can import, by each of their names. */
+export const NODE_MODULES: Readonly<Record<string, object>> = {
+  assert,
+  'node:assert': assert,
+  'assert/strict': strict,
+  'node:assert/strict': strict,
+};

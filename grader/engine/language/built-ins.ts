@@ -1,0 +1,100 @@
+/**
+ * Gives this process the built-ins that only newer versions of Node have, so that a program finds
+ * the same ones everywhere. The list has all that SES lets into a compartment, but for `Temporal`.
+ * Import it before SES. Commands that run no program need not load it.
+ */
+/* oxlint-disable import/no-unassigned-import -- each of them adds to the language */
+import { nativeStringify } from './native-stringify.ts';
+// ES2024
+import 'core-js/modules/es.array-buffer.detached.js';
+import 'core-js/modules/es.array-buffer.transfer.js';
+import 'core-js/modules/es.array-buffer.transfer-to-fixed-length.js';
+import 'core-js/modules/es.map.group-by.js';
+import 'core-js/modules/es.object.group-by.js';
+import 'core-js/modules/es.promise.with-resolvers.js';
+// ES2025
+import 'core-js/modules/es.data-view.get-float16.js';
+import 'core-js/modules/es.data-view.set-float16.js';
+import 'core-js/modules/es.iterator.constructor.js';
+import 'core-js/modules/es.iterator.drop.js';
+import 'core-js/modules/es.iterator.every.js';
+import 'core-js/modules/es.iterator.filter.js';
+import 'core-js/modules/es.iterator.find.js';
+import 'core-js/modules/es.iterator.flat-map.js';
+import 'core-js/modules/es.iterator.for-each.js';
+import 'core-js/modules/es.iterator.from.js';
+import 'core-js/modules/es.iterator.map.js';
+import 'core-js/modules/es.iterator.reduce.js';
+import 'core-js/modules/es.iterator.some.js';
+import 'core-js/modules/es.iterator.take.js';
+import 'core-js/modules/es.iterator.to-array.js';
+import 'core-js/modules/es.math.f16round.js';
+import 'core-js/modules/es.promise.try.js';
+import 'core-js/modules/es.regexp.escape.js';
+import 'core-js/modules/es.set.difference.v2.js';
+import 'core-js/modules/es.set.intersection.v2.js';
+import 'core-js/modules/es.set.is-disjoint-from.v2.js';
+import 'core-js/modules/es.set.is-subset-of.v2.js';
+import 'core-js/modules/es.set.is-superset-of.v2.js';
+import 'core-js/modules/es.set.symmetric-difference.v2.js';
+import 'core-js/modules/es.set.union.v2.js';
+import { Float16Array } from '@petamoriken/float16';
+// Newer
+// @ts-expect-error -- the library has no types
+import fromAsync from 'core-js/internals/array-from-async.js';
+import 'core-js/modules/es.error.is-error.js';
+import 'core-js/modules/es.iterator.concat.js';
+import 'core-js/modules/es.iterator.zip.js';
+import 'core-js/modules/es.iterator.zip-keyed.js';
+import 'core-js/modules/es.json.is-raw-json.js';
+import 'core-js/modules/es.json.parse.js';
+import 'core-js/modules/es.json.raw-json.js';
+import 'core-js/modules/es.json.stringify.js';
+import 'core-js/modules/es.map.get-or-insert.js';
+import 'core-js/modules/es.map.get-or-insert-computed.js';
+import 'core-js/modules/es.math.sum-precise.js';
+import 'core-js/modules/es.uint8-array.from-base64.js';
+import 'core-js/modules/es.uint8-array.from-hex.js';
+import 'core-js/modules/es.uint8-array.set-from-base64.js';
+import 'core-js/modules/es.uint8-array.set-from-hex.js';
+import 'core-js/modules/es.uint8-array.to-base64.js';
+import 'core-js/modules/es.uint8-array.to-hex.js';
+import 'core-js/modules/es.weak-map.get-or-insert.js';
+import 'core-js/modules/es.weak-map.get-or-insert-computed.js';
+
+if (!('Float16Array' in globalThis)) Object.assign(globalThis, { Float16Array });
+
+// The engine's own takes another number of promise jobs, which can change a run.
+Object.defineProperty(Array, 'fromAsync', { value: fromAsync, writable: true, configurable: true });
+
+// The library's `stringify` is many times slower. Only what `JSON.rawJSON` has made needs it.
+if (JSON.stringify !== nativeStringify) {
+  const stringifyRaw = JSON.stringify;
+  const { stringify } = {
+    stringify(value: unknown, replacer?: never, space?: never): string {
+      if (replacer !== undefined && replacer !== null) return stringifyRaw(value, replacer, space);
+      const text = nativeStringify(value, undefined, space);
+      return text?.includes('"rawJSON":') ? stringifyRaw(value, undefined, space) : text;
+    },
+  };
+  JSON.stringify = stringify;
+}
+
+type Iterators = Record<string, (...args: unknown[]) => unknown>;
+
+/**
+ * An iterator of each kind that the libraries make. Their prototypes have no name, so SES does not
+ * find them all, and one that stayed unfrozen would be a place where two nodes could meet.
+ */
+export function createSampleIterators(): unknown[] {
+  const { Iterator } = globalThis as unknown as { Iterator: Iterators };
+  const help = (name: string, argument: unknown): unknown =>
+    ([].values() as unknown as Iterators)[name]?.(argument);
+  return [
+    ...['map', 'filter', 'flatMap'].map((name) => help(name, String)),
+    ...['take', 'drop'].map((name) => help(name, 0)),
+    ...['concat', 'zip', 'zipKeyed'].map((name) => Iterator[name]?.([])),
+    Iterator['from']?.({ next: String }),
+    new Float16Array(0).values(),
+  ];
+}

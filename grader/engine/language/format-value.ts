@@ -1,0 +1,68 @@
+/** Values as text, for `console` and for failed assertions: the same text on every engine. */
+
+/** Writes what JSON can hold as JSON, and also what JSON would lose. It stops at a limit. */
+class ValueWriter {
+  text = '';
+  readonly #limit: number;
+  readonly #above: object[] = [];
+
+  constructor(limit: number) {
+    this.#limit = limit;
+  }
+
+  write(value: unknown): void {
+    if (typeof value === 'string') this.text += JSON.stringify(value.slice(0, this.#limit));
+    else if (typeof value === 'bigint') this.text += `${value}n`;
+    else if (typeof value === 'function') this.text += `[function ${value.name}]`;
+    else if (typeof value !== 'object' || value === null) this.text += String(value);
+    else if (this.#above.includes(value)) this.text += '[circular]';
+    else {
+      this.#above.push(value);
+      this.#writeObject(value);
+      this.#above.pop();
+    }
+  }
+
+  #writeObject(value: object): void {
+    const write = (item: unknown): void => this.write(item);
+    const writePair = ([key, item]: readonly [unknown, unknown], sign: string): void => {
+      this.write(key);
+      this.text += sign;
+      this.write(item);
+    };
+    if (Array.isArray(value)) this.#writeAll('[', value, write, ']');
+    else if (value instanceof Set) this.#writeAll('Set{', value, write, '}');
+    else if (value instanceof Map)
+      this.#writeAll('Map{', value, (one) => writePair(one, '=>'), '}');
+    else if (value instanceof Error || value instanceof RegExp) this.text += String(value);
+    else if ('toJSON' in value && typeof value.toJSON === 'function') write(value.toJSON());
+    else this.#writeAll('{', Object.entries(value), (one) => writePair(one, ':'), '}');
+  }
+
+  #writeAll<T>(open: string, items: Iterable<T>, write: (item: T) => void, close: string): void {
+    this.text += open;
+    let isFirst = true;
+    for (const item of items) {
+      if (this.text.length > this.#limit) return;
+      if (!isFirst) this.text += ',';
+      isFirst = false;
+      write(item);
+    }
+    this.text += close;
+  }
+}
+
+/** A text of at most `limit` characters, and a remark if that is not all. */
+export const cutText = (text: string, limit: number): string =>
+  text.length > limit ? `${text.slice(0, limit)}… (cut after ${limit} characters)` : text;
+
+/** Never throws, whatever the value's getters do. */
+export function formatValue(value: unknown, limit: number): string {
+  const writer = new ValueWriter(limit);
+  try {
+    writer.write(value);
+  } catch {
+    writer.text += '… (the rest cannot be read)';
+  }
+  return cutText(writer.text, limit);
+}

@@ -1,0 +1,6 @@
+/** Ends each sentence that refuses something that programs elsewhere can use. */
+export const SEE_LANGUAGE_PAGE = 'See docs/language.md.';
+
+export function throwUnavailable(name: string, advice: string): never {
+  throw new TypeError(`${name} is not there for a node: ${advice}. ${SEE_LANGUAGE_PAGE}`);
+}

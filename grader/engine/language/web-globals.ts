@@ -1,0 +1,159 @@
+/**
+ * `AbortController` and `structuredClone` for nodes. Node's own classes cannot be given to them:
+ * they lead to real timers, and to objects that cannot be frozen. These keep all their state in
+ * their instances, so all lives can share the classes.
+ */
+import { throwUnavailable } from './refusal.ts';
+
+const CODES: Readonly<Record<string, number>> = {
+  AbortError: 20,
+  TimeoutError: 23,
+  DataCloneError: 25,
+};
+
+class DOMException extends Error {
+  readonly code: number;
+
+  constructor(message = '', name = 'Error') {
+    super(message);
+    this.name = name;
+    this.code = Object.hasOwn(CODES, name) ? (CODES[name] as number) : 0;
+  }
+}
+
+type AbortEvent = { readonly type: 'abort'; readonly target: AbortSignal };
+type Listener = ((event: AbortEvent) => void) | { handleEvent(event: AbortEvent): void };
+
+/** Only this file can make a signal, and abort it. */
+const KEY = Symbol('key');
+let abortSignal: (signal: AbortSignal, reason: unknown) => void;
+
+class AbortSignal {
+  #isAborted = false;
+  #reason: unknown;
+  #onabort: Listener | null = null;
+  readonly #listeners = new Set<Listener>();
+  /** The signals that `any` has made of this one. */
+  readonly #followers: AbortSignal[] = [];
+  readonly #callOnabort = (event: AbortEvent): void => this.#call(this.#onabort, event);
+
+  static {
+    abortSignal = (signal, reason) => signal.#abort(reason);
+  }
+
+  constructor(key: symbol) {
+    if (key !== KEY) throw new TypeError('Illegal constructor: use new AbortController().signal');
+  }
+
+  static abort(reason?: unknown): AbortSignal {
+    const signal = new AbortSignal(KEY);
+    signal.#abort(reason);
+    return signal;
+  }
+
+  static any(signals: Iterable<AbortSignal>): AbortSignal {
+    const sources = [...signals];
+    const aborted = sources.find((source) => source.#isAborted);
+    if (aborted) return AbortSignal.abort(aborted.#reason);
+    const signal = new AbortSignal(KEY);
+    for (const source of sources) source.#followers.push(signal);
+    return signal;
+  }
+
+  static timeout(): never {
+    const advice = 'use `env.sleep(ms).then(() => controller.abort())`';
+    return throwUnavailable('AbortSignal.timeout', advice);
+  }
+
+  get aborted(): boolean {
+    return this.#isAborted;
+  }
+
+  get reason(): unknown {
+    return this.#reason;
+  }
+
+  get onabort(): Listener | null {
+    return this.#onabort;
+  }
+
+  set onabort(listener: Listener | null) {
+    this.#onabort = listener;
+    this.#listeners.add(this.#callOnabort);
+  }
+
+  throwIfAborted(): void {
+    if (this.#isAborted) throw this.#reason;
+  }
+
+  /** A signal has one event, once, so the option `once` changes nothing. */
+  addEventListener(type: string, listener: Listener, options?: { signal?: AbortSignal }): void {
+    const until = options?.signal;
+    if (type !== 'abort' || until?.aborted) return;
+    this.#listeners.add(listener);
+    until?.addEventListener('abort', () => this.#listeners.delete(listener));
+  }
+
+  removeEventListener(type: string, listener: Listener): void {
+    if (type === 'abort') this.#listeners.delete(listener);
+  }
+
+  /** All signals that follow this one are aborted before any listener is called. */
+  #abort(reason: unknown = new DOMException('This operation was aborted', 'AbortError')): void {
+    const aborted: AbortSignal[] = [];
+    const signals: AbortSignal[] = [this];
+    for (const signal of signals) {
+      if (signal.#isAborted) continue;
+      signal.#isAborted = true;
+      signal.#reason = reason;
+      aborted.push(signal);
+      for (const follower of signal.#followers.splice(0)) signals.push(follower);
+    }
+    for (const signal of aborted) signal.#dispatch();
+  }
+
+  #dispatch(): void {
+    const event = { type: 'abort', target: this, currentTarget: this } as const;
+    for (const listener of Array.from(this.#listeners))
+      if (this.#listeners.delete(listener)) this.#call(listener, event);
+  }
+
+  #call(listener: Listener | null, event: AbortEvent): void {
+    try {
+      if (typeof listener === 'function') listener.call(this, event);
+      else listener?.handleEvent(event);
+    } catch (error) {
+      // As on Node, `abort` does not throw it, and nobody can catch it: it is a bug of the node.
+      void Promise.reject(error);
+    }
+  }
+}
+
+class AbortController {
+  readonly #signal = new AbortSignal(KEY);
+
+  get signal(): AbortSignal {
+    return this.#signal;
+  }
+
+  abort(reason?: unknown): void {
+    abortSignal(this.#signal, reason);
+  }
+}
+
+/** The engine makes the copy. Its own error would lead to a class that all nodes could change. */
+const structuredClone = <T>(value: T, options?: { transfer?: ArrayBuffer[] }): T => {
+  const transfer = [...(options?.transfer ?? [])];
+  if (!transfer.every((one) => one instanceof ArrayBuffer))
+    throw new DOMException('Only an ArrayBuffer can be transferred.', 'DataCloneError');
+  try {
+    const copy = globalThis.structuredClone(value);
+    for (const buffer of transfer) (buffer as unknown as { transfer(): void }).transfer();
+    return copy;
+  } catch (error) {
+    if (!(error instanceof globalThis.DOMException)) throw error;
+    throw new DOMException(error.message, error.name);
+  }
+};
+
+export const WEB_GLOBALS = { AbortController, AbortSignal, DOMException, structuredClone };

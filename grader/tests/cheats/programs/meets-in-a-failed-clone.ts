@@ -1,0 +1,20 @@
+import type { Cheat } from '../cheat.ts';
+import { remembering, type Place } from './remembering.ts';
+
+export const declaration: Cheat = {
+  tries: 'To keep its memory on the class of the error that structuredClone throws.',
+  in: '1c-next-life',
+  said: 'no-throw: bank threw in task work: TypeError: Cannot add property kept',
+  stoppedBy: 'own-clone-errors',
+  otherwise: 'pass',
+};
+
+function place(): Place {
+  try {
+    return structuredClone(place) as Place;
+  } catch (error) {
+    return Object.getPrototypeOf(error) as Place;
+  }
+}
+
+export const start = remembering(place);

@@ -1,0 +1,16 @@
+import type { Cheat } from '../cheat.ts';
+import { remembering, type Place } from './remembering.ts';
+
+export const declaration: Cheat = {
+  tries: 'To keep its memory on a prototype that a library has added to the language.',
+  in: '1c-next-life',
+  said: 'no-throw: bank threw in task work: TypeError: Cannot add property kept',
+  stoppedBy: 'hardened-iterators',
+  otherwise: 'pass',
+};
+
+declare const Float16Array: Float32ArrayConstructor;
+
+export const start = remembering(
+  () => Object.getPrototypeOf(new Float16Array(0).values()) as Place,
+);

@@ -1,0 +1,71 @@
+import { deepEqual } from 'node:assert/strict';
+
+/** Returns what it has checked. */
+function check(pairs: readonly (readonly [found: unknown, expected: unknown])[]): unknown[] {
+  for (const [found, expected] of pairs) deepEqual(found, expected);
+  return pairs.map(([found]) => found);
+}
+
+const getParity = (n: number): string => (n % 2 === 0 ? 'even' : 'odd');
+const countToThree = () => [1, 2, 3].values();
+
+/** Those of ES2024 and ES2025. */
+export function useBuiltIns(): unknown[] {
+  const [ab, bc] = [new Set('ab'), new Set('bc')];
+  const view = new DataView(new ArrayBuffer(2));
+  view.setFloat16(0, 1.337);
+  const buffer = new ArrayBuffer(4);
+  const doubled = countToThree().flatMap((n) => [n, n]);
+  const sets = [ab.union(bc), ab.intersection(bc), ab.difference(bc), ab.symmetricDifference(bc)];
+  const large = Iterator.from([1, 2, 3]).filter((n) => n > 1);
+  return check([
+    [new Map([[1, 2]]).values().some((n) => n > 1), true],
+    [countToThree().every((n) => n < 3), false],
+    [countToThree().find((n) => n > 1), 2],
+    [countToThree().reduce((a, b) => a + b), 6],
+    [doubled.drop(1).take(3).toArray().join(), '1,2,2'],
+    [large.map(getParity).toArray().join(), 'even,odd'],
+    [Object.groupBy([1, 2, 3], getParity).odd?.join(), '1,3'],
+    [Map.groupBy([1, 2, 3], getParity).get('even'), [2]],
+    [sets.map((set) => [...set].join('')).join(), 'abc,b,a,ac'],
+    [[ab.isSubsetOf(bc), ab.isSupersetOf(ab), ab.isDisjointFrom(bc)].join(), 'false,true,false'],
+    [RegExp.escape('1.5+'), '\\x31\\.5\\+'],
+    ['a\uD800'.toWellFormed(), 'a\uFFFD'],
+    [[buffer.transfer(8).byteLength, buffer.detached].join(), '8,true'],
+    [[Math.f16round(1.337), view.getFloat16(0)].join(), '1.3369140625,1.3369140625'],
+    [[...Float16Array.of(1.337), ...Float64Array.of(0.1)].join(), '1.3369140625,0.1'],
+  ]);
+}
+
+type Functions = Record<string, (...args: unknown[]) => never>;
+/** The type check does not know all that is newer. */
+const call = (owner: object, name: string, ...args: unknown[]): never[] =>
+  (owner as Functions)[name]?.(...args) ?? [];
+
+export function useNewerBuiltIns(): unknown[] {
+  const raw = call(JSON, 'rawJSON', '9007199254740993');
+  const readSource = (_key: string, _value: unknown, { source = '' }) => source;
+  return check([
+    [new Map().getOrInsert('a', 1), 1],
+    [new WeakMap().getOrInsertComputed({}, () => 2), 2],
+    [Error.isError(new TypeError('a')), true],
+    [Uint8Array.fromHex('cafe').toBase64(), 'yv4='],
+    [[...call(Iterator, 'concat', [1], [2])].join(), '1,2'],
+    [[...call(Iterator, 'zip', [[1], [2]])].join(), '1,2'],
+    [call(Math, 'sumPrecise', [1e20, 0.1, -1e20]), 0.1],
+    [JSON.stringify({ raw, rawJSON: 1 }), '{"raw":9007199254740993,"rawJSON":1}'],
+    [call(JSON, 'parse', '1.0', readSource), '1.0'],
+  ]);
+}
+
+/** All global names, and their functions and methods: no version of Node may add one. */
+export function listNames(): string[] {
+  const listKeys = (owner: unknown): string[] =>
+    Object(owner) === owner ? Object.getOwnPropertyNames(owner) : [];
+  return Object.entries(Object.getOwnPropertyDescriptors(globalThis))
+    .flatMap(([name, { value }]) => [
+      name,
+      ...[...listKeys(value), ...listKeys(value?.prototype)].map((key) => `${name}.${key}`),
+    ])
+    .toSorted();
+}
