@@ -48,7 +48,7 @@ async function replayOtherLength({
   const { lab, entry, base, suite } = options;
   // What fails in a suite is not kept.
   if (suite) return undefined;
-  const { capsules } = loadSavedFailures({ lab, entry, base }, [id]);
+  const capsules = loadSavedFailures({ lab, entry, base }, [id]);
   const saved = capsules.find((one) => one.seed.text === seed.seed);
   const trace = saved && (await replayCapsule(await shrinkCapsule(saved), options)).trace;
   return trace && toRecordedRun(SHORTEST, trace);

@@ -1,5 +1,7 @@
 import { UsageError } from '../engine/usage-error.ts';
 import { saveGraderError } from '../engine/saved/grade-reports.ts';
+import { recordFirstReleaseProgress } from '../engine/saved/first-release-progress.ts';
+import { takeNotices } from '../engine/saved/stored-file.ts';
 import { escapeControlChars } from '../engine/escape-control-chars.ts';
 import { didYouMean } from './did-you-mean.ts';
 import { asksForHelp, helpCommand } from './help.ts';
@@ -47,11 +49,14 @@ export async function main([name = '', ...args]: readonly string[]): Promise<num
   try {
     if (asksForHelp(args)) return await helpCommand([name]);
     const command = await load();
+    recordFirstReleaseProgress();
     return await command(args);
   } catch (error) {
     const text = error instanceof UsageError ? error.message : reportInternalError(error);
     console.error(escapeControlChars(text, 'error'));
     return 2;
+  } finally {
+    for (const notice of takeNotices()) console.error(escapeControlChars(notice, 'error'));
   }
 }
 

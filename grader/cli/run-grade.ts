@@ -21,13 +21,10 @@ import {
 import { openSuite, type OutsideSuite } from '../engine/suites/load-suite.ts';
 import { loadKit } from '../engine/run-scenario.ts';
 import { findLastBroken } from '../engine/saved/last-broken-rule.ts';
-import {
-  loadSavedFailures,
-  saveFailures,
-  type SavedFailures,
-} from '../engine/saved/saved-failures.ts';
+import { loadSavedFailures, saveFailures } from '../engine/saved/saved-failures.ts';
 import type { ResultRow } from '../engine/score.ts';
 import { readStepRecord } from '../engine/saved/step-record.ts';
+import { takeNotices } from '../engine/saved/stored-file.ts';
 import { readSuite } from '../engine/suite.ts';
 import { findTypeErrors } from '../engine/type-errors.ts';
 import { UsageError } from '../engine/usage-error.ts';
@@ -134,10 +131,10 @@ export async function runGrade(
   const ids = pickIds(target, flags);
   // Failures in a suite are not kept: what is kept can be read.
   const keepsFailures = !flags.solution && !suite;
-  const saved = keepsFailures ? loadSavedFailures({ lab, entry, base }, ids) : NO_FAILURES;
-  const settings = { ...options, ...shortcuts, shrinkWith, savedFailures: saved.capsules };
+  const saved = keepsFailures ? loadSavedFailures({ lab, entry, base }, ids) : [];
+  const settings = { ...options, ...shortcuts, shrinkWith, savedFailures: saved };
   let rechecked: readonly RecheckedFailure[] = [];
-  const hasSaved = saved.capsules.length > 0;
+  const hasSaved = saved.length > 0;
   const shownBefore = hasSaved ? findLastBroken([lab])?.scenario : undefined;
   const budget = parseDuration('budget', flags.budget);
   const graded = await gradeUntilEnd(settings, budget, context, (event) => {
@@ -153,7 +150,8 @@ export async function runGrade(
   const report = { ...createReport(result), failures: listFailedSteps(result, kit) };
   const kept = isWorthKeeping ? await trySavingReport(report, result, target, flags) : NOTHING_KEPT;
   if (keepsFailures && !isOwnCode && !result.stopped) trySavingOtherReport(report);
-  const fileErrors = [...saved.unreadable, ...kept.fileErrors];
+  // Other commands print these sentences when they end.
+  const fileErrors = [...(warm ? takeNotices() : []), ...kept.fileErrors];
   const fixed = findFixed(rechecked, result.rows, shownBefore);
   return { result, isOwnCode, asked: ids.length, typeErrors, fixed, ...kept, fileErrors };
 }
@@ -189,8 +187,6 @@ async function* startGrade(
     pool.supervisor.end();
   }
 }
-
-const NO_FAILURES: SavedFailures = { capsules: [], unreadable: [] };
 
 /** The rows, with the files that keep their failures, if there is room for them. */
 function trySavingFailures({ rows, lab, base }: Grade, entry: string): readonly ResultRow[] {

@@ -1,53 +1,30 @@
 import fs from 'node:fs';
-import { z } from 'zod';
+import { describeCourseChange } from '../engine/saved/course-release.ts';
+import { parseReport, type StoredReport } from '../engine/saved/parse-report.ts';
+import { readStoredText, StoredFileError } from '../engine/saved/stored-file.ts';
 import type { GradeReport } from '../engine/saved/grade-reports.ts';
 import { UsageError } from '../engine/usage-error.ts';
 import { resolveTypedPath } from './typed-path.ts';
 
-/** What of an earlier report must come out again. */
-const EarlierReport = z.looseObject({
-  lab: z.string(),
-  course: z.string().default('1.0.0'),
-  node: z.string().optional(),
-  score: z.number(),
-  of: z.number(),
-  scenarios: z.array(
-    z.looseObject({
-      id: z.string(),
-      verdict: z.string(),
-      score: z.number(),
-      seeds: z.looseObject({ asked: z.int().positive() }),
-      digests: z.string().optional(),
-    }),
-  ),
-});
-export type EarlierReport = z.infer<typeof EarlierReport>;
-
 /** @throws UsageError */
-export function readEarlierReport(typed: string): EarlierReport {
+export function readEarlierReport(typed: string): StoredReport {
   const file = resolveTypedPath(typed);
   if (!fs.existsSync(file)) throw new UsageError(`There is no file ${typed}.`);
-  let written: unknown;
   try {
-    written = JSON.parse(fs.readFileSync(file, 'utf8'));
+    return parseReport(readStoredText(file));
   } catch (error) {
-    throw new UsageError(`${typed} cannot be read as a report: ${(error as Error).message}`);
+    if (!(error instanceof StoredFileError)) throw error;
+    const hint = error.isNewer ? '' : ' --verify needs what --json or --format json has printed.';
+    throw new UsageError(`${typed} ${error.message}${hint}`);
   }
-  const { success, data, error } = EarlierReport.safeParse(written);
-  if (success) return data;
-  const [issue] = error.issues;
-  throw new UsageError(
-    `${typed} is not a report of --json or --format json: ` +
-      `${issue?.path.join('.')}: ${issue?.message}`,
-  );
 }
 
 /** Each scenario at as many seeds as it had. */
-export const seedsOfReport = ({ scenarios }: EarlierReport): Record<string, number> =>
-  Object.fromEntries(scenarios.map(({ id, seeds }) => [id, seeds.asked]));
+export const seedsOfReport = ({ scenarios }: StoredReport): Record<string, number> =>
+  Object.fromEntries(scenarios.map(({ id, seeds }) => [id, Math.max(1, seeds.asked)]));
 
 function compareScenario(
-  before: EarlierReport['scenarios'][number],
+  before: StoredReport['scenarios'][number],
   now: GradeReport['scenarios'][number] | undefined,
 ): string | undefined {
   if (!now) return `${before.id} was graded then, and not now.`;
@@ -66,7 +43,7 @@ function compareScenario(
 }
 
 /** The first difference between a report and a new grade, if there is any. */
-export function findDifference(before: EarlierReport, now: GradeReport): string | undefined {
+export function findDifference(before: StoredReport, now: GradeReport): string | undefined {
   if (before.lab !== now.lab) return `The report is of ${before.lab}, not of ${now.lab}.`;
   for (const one of before.scenarios) {
     const found = compareScenario(
@@ -82,20 +59,21 @@ export function findDifference(before: EarlierReport, now: GradeReport): string 
 }
 
 /** What `--verify` says. */
-export function verifyLines(before: EarlierReport, now: GradeReport): string[] {
+export function verifyLines(before: StoredReport, now: GradeReport): string[] {
   const difference = findDifference(before, now);
   const count = before.scenarios.length;
   const scenarios = count === 1 ? 'one scenario' : `${count} scenarios`;
+  // The first release kept no digests.
+  const what = before.scenarios.some(({ digests }) => digests) ? 'every run' : 'the verdicts';
   if (difference === undefined)
-    return [`The same as in the report: ${now.score}/${now.of}, and every run of ${scenarios}.`];
-  const versions =
-    before.course === now.course
-      ? 'The code has changed, or --salt or --base is another.'
-      : `The report is of version ${before.course} of the course, and this is ${now.course}: ` +
-        'see CHANGELOG.md.';
+    return [`The same as in the report: ${now.score}/${now.of}, and ${what} of ${scenarios}.`];
   const engines =
     `The report was made on Node ${before.node}, and this is Node ${now.node}: ` +
     'docs/language.md says what can differ.';
   const isOtherNode = before.node !== undefined && before.node !== now.node;
-  return [`Not the same: ${difference}`, versions, ...(isOtherNode ? [engines] : [])];
+  return [
+    `Not the same: ${difference}`,
+    describeCourseChange(before.course) ?? 'The code has changed, or --salt or --base is another.',
+    ...(isOtherNode ? [engines] : []),
+  ];
 }

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { readCourseVersion } from '../engine/saved/grade-reports.ts';
+import { readCourseVersion } from '../engine/saved/course-release.ts';
 import { ROOT } from '../engine/paths.ts';
 
 test('the changelog begins with the version of the course, and says what it does to scores', () => {

@@ -1,9 +1,6 @@
 import type { GradeEvent } from '../../engine/grade-events.ts';
-import {
-  createReport,
-  findCurrentLab,
-  readCourseVersion,
-} from '../../engine/saved/grade-reports.ts';
+import { createReport, findCurrentLab } from '../../engine/saved/grade-reports.ts';
+import { readCourseVersion } from '../../engine/saved/course-release.ts';
 import type { Grade } from '../../engine/grade.ts';
 import { loadKit } from '../../engine/run-scenario.ts';
 import { sumScores, type ResultRow } from '../../engine/score.ts';

@@ -8,6 +8,7 @@ import { ATTACH_HELP, DEBUG_PORT, assertPortFree } from '../inspector.ts';
 import { CapsuleError, readCapsule, type Capsule } from '../../engine/saved/capsule.ts';
 import { finishGrade, grade, studentEntry, type GradeOptions } from '../../engine/grade.ts';
 import { readLastReport } from '../../engine/saved/grade-reports.ts';
+import { describeCourseChange } from '../../engine/saved/course-release.ts';
 import { loadKit } from '../../engine/run-scenario.ts';
 import { stepProgress, type Verdict } from '../../engine/score.ts';
 import { shrinkCapsule } from '../../engine/shrink/shrink-capsule.ts';
@@ -33,13 +34,18 @@ import { detectStyle, wrapText, type TerminalStyle } from '../terminal-style.ts'
 import { showRunPage } from '../run-page.ts';
 import { createPrinter } from './grade.ts';
 
-type FailedRun = { readonly number: number; readonly digest?: string; readonly base?: Base };
+type FailedRun = {
+  readonly number: number;
+  readonly digest?: string;
+  readonly base?: Base;
+  readonly release?: string | undefined;
+};
 
 /** The seed that failed last, for a scenario, and what stood below it; 1 if none did. */
 function findLastFailedRun(lab: Lab, id: string): FailedRun {
-  const { scenarios = [], base } = readLastReport(lab) ?? {};
+  const { scenarios = [], base, course: release } = readLastReport(lab) ?? {};
   const { number = 1, digest } = scenarios.find((one) => one.id === id)?.failure?.seed ?? {};
-  return { number, ...(digest !== undefined && { digest }), ...(base && { base }) };
+  return { number, release, ...(digest !== undefined && { digest }), ...(base && { base }) };
 }
 
 function parseMillis(flag: 'from' | 'to', value: string | undefined): number | undefined {
@@ -70,7 +76,9 @@ type ReplayRequest = {
   readonly seed: Seed;
   readonly options: ReplayOptions;
   /** The digest of this very run, if something tells of it, and what. */
-  readonly known: { readonly digest: string; readonly by: string } | undefined;
+  readonly known:
+    | { readonly digest: string; readonly by: string; readonly release: string | undefined }
+    | undefined;
   readonly capsule?: Capsule;
   run(): Promise<ReplayReport>;
 };
@@ -108,7 +116,7 @@ async function requestCapsuleReplay(word: string, flags: Flags): Promise<ReplayR
   const { scenario: id, seed, digest } = capsule;
   const options = { lab, entry, base, inspect: debugPort(flags) };
   const run = () => replayCapsule(capsule, options);
-  const known = { digest, by: 'the saved failure' };
+  const known = { digest, by: 'the saved failure', release: capsule.release };
   return { id, lab, seed: { number: seed.number, seed: seed.text }, options, known, capsule, run };
 }
 
@@ -130,7 +138,7 @@ function requestScenarioReplay(id: string, flags: Flags): ReplayRequest {
     lab,
     seed,
     options,
-    known: known ? { digest: known, by: 'the last grade' } : undefined,
+    known: known ? { digest: known, by: 'the last grade', release: last.release } : undefined,
     run,
   };
 }
@@ -200,6 +208,12 @@ function timelineLines(
   return [...runTimelineLines({ tail, removedNodes }, options, form), ''];
 }
 
+function describeOtherRun({ by, release }: NonNullable<ReplayRequest['known']>): string[] {
+  const change = describeCourseChange(release);
+  const other = `This is not the run of ${by}`;
+  return change ? [`${other}.`, change] : [`${other}: the code has changed since.`];
+}
+
 /** Says if this is not the run that was meant; with `--verbose`, also what tells it from others. */
 function runLines(
   { run, eventCount }: NonNullable<ReplayReport['trace']>,
@@ -209,7 +223,7 @@ function runLines(
   const isOther = known !== undefined && run.digest !== known.digest;
   const time = `${Number(run.at.toFixed(3))} ms of virtual time`;
   return [
-    ...(isOther ? [`This is not the run of ${known.by}: the code has changed since.`] : []),
+    ...(isOther ? describeOtherRun(known) : []),
     ...(isVerbose ? [`digest ${run.digest}, ${eventCount} trace events, ${time}`] : []),
   ];
 }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import fs from 'node:fs';
 import path from 'node:path';
+import { z } from 'zod';
 import { parsePositive, readArgs } from '../args.ts';
 import { assertScenarioExists, readTarget } from '../targets.ts';
 import { openSupervisor, type OpenSuite } from '../../engine/grade.ts';
@@ -9,6 +9,7 @@ import { createSeed, type Lab } from '../../labs/index.ts';
 import { GRADES_FOLDER, suiteFolder } from '../../engine/paths.ts';
 import { chooseAllScenarios } from '../../engine/suite.ts';
 import { openSubmission } from '../../engine/submission.ts';
+import { makeRoomFor, parseStoredJson, readStored } from '../../engine/saved/stored-file.ts';
 import { writeFileWhole } from '../../engine/saved/write-file-whole.ts';
 import { hostProcessSource, bundleProgram } from '../../engine/loader/host-bundle.ts';
 
@@ -16,7 +17,12 @@ import { hostProcessSource, bundleProgram } from '../../engine/loader/host-bundl
 const SEEDS_PER_TASK = 100;
 
 /** What has passed, by implementation and scenario, at one state of the code: seeds 1 to `done`. */
-type SoakState = { [key: string]: { readonly code: string; done: number } };
+const SoakState = z.record(z.string(), z.object({ code: z.string(), done: z.int() }));
+type SoakState = z.infer<typeof SoakState>;
+
+const parseState = (text: string): SoakState =>
+  parseStoredJson(text, { what: 'a soak', version: 1, schema: SoakState, isMeant: () => true });
+
 type SoakPiece = {
   readonly key: string;
   readonly code: string;
@@ -83,9 +89,8 @@ export async function soakCommand(args: readonly string[]): Promise<number> {
     GRADES_FOLDER,
     `soak-${lab.id}${salt && `-${salt.replaceAll(/\W/g, '')}`}.json`,
   );
-  const state: SoakState = fs.existsSync(file)
-    ? (JSON.parse(fs.readFileSync(file, 'utf8')) as SoakState)
-    : {};
+  const state = readStored(file, parseState) ?? {};
+  if (!makeRoomFor(file, parseState)) return 2;
   const pool = await openSupervisor(lab);
   try {
     const all = (

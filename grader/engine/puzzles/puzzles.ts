@@ -130,7 +130,7 @@ export async function gradePuzzle(
 }
 
 export function readSolvedPuzzles(lab: Lab): ReadonlySet<string> {
-  const own = readRecord(SOLVED).filter((line) => line.startsWith(`${lab.id} `));
+  const own = readRecord(SOLVED, /^lab\d+ \S+$/).filter((line) => line.startsWith(`${lab.id} `));
   return new Set(own.map((line) => line.slice(lab.id.length + 1)));
 }
 

@@ -1,10 +1,12 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import type { ReplayResult } from '../host/protocol.ts';
-import { COURSE_VERSION, LABS } from '../../labs/index.ts';
+import { COURSE_VERSION } from '../../labs/index.ts';
 import { BaseSchema } from '../lower-labs.ts';
 import { PlainSchema, ScriptSchema } from '../script-schema.ts';
+import { readCourseVersion } from './course-release.ts';
+import { toPresentRuleId } from './renamed-rules.ts';
+import { parseStoredJson, readStoredText, StoredFileError } from './stored-file.ts';
 
 /** The version of the format below. Raise it when an older capsule would be misread. */
 export const CAPSULE_VERSION = 1;
@@ -13,6 +15,8 @@ const CapsuleFile = z.object({
   format: z.literal('partial-failure/capsule'),
   version: z.literal(CAPSULE_VERSION),
   course: z.string(),
+  /** The version of the package that has saved it; 1.0.0 did not write this. */
+  release: z.string().optional(),
   lab: z.string(),
   scenario: z.string(),
   title: z.string(),
@@ -48,54 +52,40 @@ export class CapsuleError extends Error {}
 
 const GRADE_AGAIN = 'Grade again: if the scenario fails, its failure is saved again.';
 
-function describeCapsuleError(value: unknown, { issues }: z.ZodError): string {
-  const { format, version } = (value ?? {}) as { format?: unknown; version?: unknown };
-  if (format !== 'partial-failure/capsule') return `is not a saved failure. ${GRADE_AGAIN}`;
-  if (version !== CAPSULE_VERSION)
-    return (
-      `has version ${String(version)} of the format, and this grader reads version ` +
-      `${CAPSULE_VERSION}. ${GRADE_AGAIN}`
+/** @throws StoredFileError */
+export function parseStoredCapsule(text: string): Capsule {
+  const capsule = parseStoredJson(text, {
+    what: 'a saved failure',
+    version: CAPSULE_VERSION,
+    schema: CapsuleFile,
+    isMeant: ({ format }) => format === 'partial-failure/capsule',
+  });
+  const { course, lab, rule, rules } = capsule;
+  if (course !== COURSE_VERSION)
+    throw new StoredFileError(
+      `is of version ${course} of the course, and this is version ${COURSE_VERSION}.`,
+      Number(course) > Number(COURSE_VERSION),
     );
-  const [first] = issues;
-  return `is damaged at ${first?.path.join('.') || 'its top'}: ${first?.message}. ${GRADE_AGAIN}`;
+  const toPresent = (id: string): string => toPresentRuleId(lab, id);
+  return { ...capsule, rule: toPresent(rule), rules: rules.map(toPresent) };
 }
 
-/** Rules may have got other names since a failure was saved. */
-function withCurrentRules(capsule: Capsule): Capsule {
-  const renamed = LABS.find(({ id }) => id === capsule.lab)?.renamedRules ?? {};
-  const current = (id: string): string => (Object.hasOwn(renamed, id) ? renamed[id] : id) ?? id;
-  return { ...capsule, rule: current(capsule.rule), rules: capsule.rules.map(current) };
+function explainFailure(name: string, read: () => Capsule): Capsule {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof StoredFileError)) throw error;
+    throw new CapsuleError(`${name} ${error.message}${error.isNewer ? '' : ` ${GRADE_AGAIN}`}`);
+  }
 }
 
 /** Reads a capsule from its text. @throws CapsuleError */
-export function parseCapsule(text: string, name: string): Capsule {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    throw new CapsuleError(`${name} is not a saved failure: it is not JSON. ${GRADE_AGAIN}`);
-  }
-  const read = CapsuleFile.safeParse(value);
-  if (!read.success) throw new CapsuleError(`${name} ${describeCapsuleError(value, read.error)}`);
-  if (read.data.course !== COURSE_VERSION)
-    throw new CapsuleError(
-      `${name} is of version ${read.data.course} of the course, and this is version ` +
-        `${COURSE_VERSION}. ${GRADE_AGAIN}`,
-    );
-  return withCurrentRules(read.data);
-}
+export const parseCapsule = (text: string, name: string): Capsule =>
+  explainFailure(name, () => parseStoredCapsule(text));
 
 /** Reads a capsule. @throws CapsuleError */
-export function readCapsule(file: string): Capsule {
-  const name = path.basename(file);
-  let text: string;
-  try {
-    text = fs.readFileSync(file, 'utf8');
-  } catch (error) {
-    throw new CapsuleError(`${name} cannot be read: ${(error as Error).message}`);
-  }
-  return parseCapsule(text, name);
-}
+export const readCapsule = (file: string): Capsule =>
+  explainFailure(path.basename(file), () => parseStoredCapsule(readStoredText(file)));
 
 /** A capsule as it is written. */
 export const serializeCapsule = (capsule: Capsule): unknown => ({
@@ -103,6 +93,7 @@ export const serializeCapsule = (capsule: Capsule): unknown => ({
   version: CAPSULE_VERSION,
   course: COURSE_VERSION,
   ...capsule,
+  release: readCourseVersion(),
 });
 
 /** What has become of a failure since. */

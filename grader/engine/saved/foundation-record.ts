@@ -29,7 +29,9 @@ export function digestFoundation(lab: Lab): string | undefined {
 }
 
 const readFoundations = (): ReadonlyMap<string, string> =>
-  new Map(readRecord(RECORD).map((line) => line.split(' ') as [string, string]));
+  new Map(
+    readRecord(RECORD, /^\S+ [\da-f]{16}$/).map((line) => line.split(' ') as [string, string]),
+  );
 
 /** Keeps on what these parts have been graded. */
 export function recordFoundation(lab: Lab, parts: readonly Part[]): void {

@@ -2,10 +2,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { explainNotGraded } from '../faults/not-graded.ts';
 import type { Grade } from '../grade.ts';
-import type { Lab } from '../../labs/index.ts';
+import { createSeed, type Lab } from '../../labs/index.ts';
 import type { Base } from '../lower-labs.ts';
+import { readCourseVersion } from './course-release.ts';
+import { parseReport } from './parse-report.ts';
+import { makeRoomFor, readStored } from './stored-file.ts';
 import { addToRecord, readRecord } from './record-file.ts';
-import { GRADES_FOLDER, ROOT } from '../paths.ts';
+import { GRADES_FOLDER } from '../paths.ts';
 import type { ShrunkRun } from '../host/protocol.ts';
 import { sumScores, type FailureDetails, type ResultRow, type StepProgress } from '../score.ts';
 import { shownRun } from '../shown-run.ts';
@@ -55,7 +58,8 @@ export type FailedStep = { readonly scenario: string; readonly step: string };
 type ReportFailure = Partial<Violation> &
   Pick<FailureDetails, 'step' | 'below' | 'replay' | 'capsule' | 'interruptedBy'> & {
     /** The digest is that of the whole run at this seed. */
-    readonly seed?: { readonly number: number; readonly digest?: string };
+    readonly seed?: { readonly number: number; readonly text?: string; readonly digest?: string };
+    readonly digest?: string;
     readonly places?: readonly string[];
     /** What is left of the run, if it was shortened. */
     readonly story?: {
@@ -65,12 +69,15 @@ type ReportFailure = Partial<Violation> &
     };
   };
 
-function toReportFailure({ failure }: ResultRow): ReportFailure | undefined {
+function toReportFailure({ id, failure }: ResultRow): ReportFailure | undefined {
   if (!failure) return undefined;
   const { seed, step, text, places, trace, replay, story, capsule, below } = failure;
+  const digest = trace && { digest: trace.run.digest };
+  // With a salt, the text of a seed is secret.
+  const seedText = seed && seed.text === createSeed(id, seed.number) && { text: seed.text };
   return {
-    // Its text has the secret salt in it; the number and the command say as much.
-    ...(seed && { seed: { number: seed.number, ...(trace && { digest: trace.run.digest }) } }),
+    ...(seed && { seed: { number: seed.number, ...seedText, ...digest } }),
+    ...digest,
     ...(replay !== undefined && { replay }),
     ...(text !== undefined && { text }),
     ...shownRun(failure)?.violation,
@@ -84,11 +91,6 @@ function toReportFailure({ failure }: ResultRow): ReportFailure | undefined {
     }),
   };
 }
-
-/** As `package.json` has it. */
-export const readCourseVersion = (): string =>
-  (JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as { version: string })
-    .version;
 
 /** The report of a grade that came to no end, or to none so far: no points, and the reason. */
 export const createErrorReport = (lab: Lab, of: number, why: string): GradeReport => ({
@@ -133,25 +135,23 @@ export function createReport(grade: Grade): GradeReport {
 export const writeAtomically = (file: string, value: unknown): void =>
   writeFileWhole(file, `${JSON.stringify(value, undefined, 2)}\n`);
 
-function readJson(file: string): unknown {
-  try {
-    return JSON.parse(fs.readFileSync(file, 'utf8'));
-  } catch {
-    return undefined;
-  }
-}
-
 const reportFile = (lab: string): string => path.join(GRADES_FOLDER, `${lab}.json`);
+
+const readReport = (name: string): GradeReport | undefined =>
+  readStored(reportFile(name), parseReport) as GradeReport | undefined;
+
+function writeReport(name: string, report: GradeReport): void {
+  if (makeRoomFor(reportFile(name), parseReport)) writeAtomically(reportFile(name), report);
+}
 
 /** One line for each best score of a lab, `lab1 67`, and of a part, `lab1A 25`. */
 const SCORES = 'scores.txt';
 
 /** @param name a lab, `lab1`, or a part of it, `lab1A` */
 export function readBestScore(name: string): number | undefined {
-  const scores = readRecord(SCORES)
+  const scores = readRecord(SCORES, /^lab\d+[A-Z]? \d+(\.\d+)?$/)
     .filter((line) => line.startsWith(`${name} `))
-    .map((line) => Number(line.slice(name.length + 1)))
-    .filter(Number.isFinite);
+    .map((line) => Number(line.slice(name.length + 1)));
   return scores.length > 0 ? Math.max(...scores) : undefined;
 }
 
@@ -171,7 +171,7 @@ export function saveReport(
   whole: boolean,
   steps: readonly StepProgress[],
 ): number | undefined {
-  writeAtomically(reportFile(report.lab), report);
+  writeReport(report.lab, report);
   recordSteps(report.lab, steps);
   return whole ? saveBestScore(report.lab, report.score) : undefined;
 }
@@ -204,12 +204,11 @@ export function setCurrentLab(lab: Lab): void {
 /** A grade of a program elsewhere is no news of the student's own, but people ask about it. */
 const OTHER_PROGRAM = 'other-program';
 
-export const saveOtherReport = (report: GradeReport): void =>
-  writeAtomically(reportFile(OTHER_PROGRAM), report);
+export const saveOtherReport = (report: GradeReport): void => writeReport(OTHER_PROGRAM, report);
 
 /** The last grade of these labs, whosever program it was. */
 export function readNewestReport(labs: readonly Lab[]): GradeReport | undefined {
-  const other = readJson(reportFile(OTHER_PROGRAM)) as GradeReport | undefined;
+  const other = readReport(OTHER_PROGRAM);
   const own = findCurrentLab(labs);
   if (!other || !labs.some(({ id }) => id === other.lab)) return own && readLastReport(own);
   const changedAt = (name: string): number => fs.statSync(reportFile(name)).mtimeMs;
@@ -217,5 +216,4 @@ export function readNewestReport(labs: readonly Lab[]): GradeReport | undefined 
   return isNewer ? other : readLastReport(own);
 }
 
-export const readLastReport = (lab: Lab): GradeReport | undefined =>
-  readJson(reportFile(lab.id)) as GradeReport | undefined;
+export const readLastReport = (lab: Lab): GradeReport | undefined => readReport(lab.id);

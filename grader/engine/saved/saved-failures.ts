@@ -1,22 +1,17 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { CapsuleError, serializeCapsule, readCapsule, type Capsule } from './capsule.ts';
+import { parseStoredCapsule, readCapsule, serializeCapsule, type Capsule } from './capsule.ts';
 import { writeAtomically } from './grade-reports.ts';
 import type { ShrunkRun } from '../host/protocol.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Base } from '../lower-labs.ts';
 import { displayPath, GRADES_FOLDER } from '../paths.ts';
 import type { ResultRow } from '../score.ts';
+import { makeRoomFor, readStored } from './stored-file.ts';
 
 /** Failing capsules are kept from one grade to the next, which runs them first. */
 const FAILURES_FOLDER = path.join(GRADES_FOLDER, 'failures');
 const capsuleFile = (id: string): string => path.join(FAILURES_FOLDER, `${id}.json`);
-
-/** What the last grades have left of a submission, and what of it cannot be read. */
-export type SavedFailures = {
-  readonly capsules: readonly Capsule[];
-  readonly unreadable: readonly string[];
-};
 
 /** What was graded, and what was asked to stand below it. */
 type GradedProgram = {
@@ -29,21 +24,10 @@ type GradedProgram = {
 export function loadSavedFailures(
   { lab, entry, base }: GradedProgram,
   ids: readonly string[],
-): SavedFailures {
-  const capsules: Capsule[] = [];
-  const unreadable: string[] = [];
-  for (const id of ids) {
-    if (!fs.existsSync(capsuleFile(id))) continue;
-    try {
-      const capsule = readCapsule(capsuleFile(id));
-      const isOfProgram = capsule.entry === displayPath(entry) && capsule.base === base;
-      if (isOfProgram && capsule.lab === lab.id) capsules.push(capsule);
-    } catch (error) {
-      if (!(error instanceof CapsuleError)) throw error;
-      unreadable.push(error.message);
-    }
-  }
-  return { capsules, unreadable };
+): Capsule[] {
+  return ids
+    .flatMap((id) => readStored(capsuleFile(id), parseStoredCapsule) ?? [])
+    .filter((one) => one.lab === lab.id && one.entry === displayPath(entry) && one.base === base);
 }
 
 type CapsuleHeading = Omit<Capsule, Exclude<keyof ShrunkRun, 'run'> | 'digest'>;
@@ -98,22 +82,23 @@ export function saveExploredFailure(row: ResultRow, program: GradedProgram): Res
   const capsule = createCapsule(row, program);
   if (!row.failure || !capsule) return row;
   const file = path.join(EXPLORED_FOLDER, `${row.id}.json`);
+  if (!makeRoomFor(file, parseStoredCapsule)) return row;
   writeAtomically(file, serializeCapsule(capsule));
   return { ...row, failure: { ...row.failure, capsule: displayPath(file) } };
 }
 
 /**
- * Keeps a capsule of each failure, and deletes those that are fixed, or cannot be read.
+ * Keeps a capsule of each failure, and deletes those that are fixed.
  * @returns the rows, each failure with the file that keeps it
  * @throws what writing a file throws
  */
 export function saveFailures(rows: readonly ResultRow[], program: GradedProgram): ResultRow[] {
   return rows.map((row) => {
+    if (!makeRoomFor(capsuleFile(row.id), parseStoredCapsule)) return row;
     const capsule = createCapsule(row, program);
     if (!row.failure || !capsule) {
-      const { capsules, unreadable } = loadSavedFailures(program, [row.id]);
-      const isMended = row.verdict === 'pass' && capsules.length > 0;
-      if (isMended || unreadable.length > 0) fs.rmSync(capsuleFile(row.id), { force: true });
+      const isFixed = row.verdict === 'pass' && loadSavedFailures(program, [row.id]).length > 0;
+      if (isFixed) fs.rmSync(capsuleFile(row.id), { force: true });
       return row;
     }
     writeAtomically(capsuleFile(row.id), serializeCapsule(capsule));

@@ -10,7 +10,7 @@ const RECORD = 'steps.txt';
 
 export function readStepRecord(lab: string): StepRecord {
   const record = new Map<string, 'complete' | 'broken'>();
-  for (const line of readRecord(RECORD)) {
+  for (const line of readRecord(RECORD, /^\S+ \S+ (complete|broken|unwritten)$/)) {
     const [of, step = '', state] = line.split(' ');
     if (of !== lab) continue;
     if (state === 'complete' || state === 'broken') record.set(step, state);

@@ -65,7 +65,7 @@ test('on a full disk the report before it stays whole, and no half of one is lef
   expect(files()).toEqual(['lab1.json', 'scenarios.txt']);
 });
 
-test('a damaged saved failure is told once, and deleted when its scenario passes', async () => {
+test('a damaged saved failure is told once, and kept under another name', async () => {
   fs.mkdirSync(course.path('.grades/failures'), { recursive: true });
   course.write('.grades/failures/1a-first-call.json', '{');
   const [first, second] = [
@@ -74,7 +74,7 @@ test('a damaged saved failure is told once, and deleted when its scenario passes
   ];
   expect(first.out).toContain('1a-first-call.json is not a saved failure');
   expect(second.out).not.toContain('1a-first-call.json');
-  expect(files('failures')).toEqual([]);
+  expect(files('failures')).toEqual(['1a-first-call.json.damaged']);
   fs.rmSync(course.path('.grades/failures'), { recursive: true });
 });
 

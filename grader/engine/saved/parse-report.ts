@@ -1,0 +1,50 @@
+/** Reads a report of any release, as `--json` prints it and as `.grades` keeps it. */
+import { z } from 'zod';
+import { toPresentRuleId } from './renamed-rules.ts';
+import { parseStoredJson } from './stored-file.ts';
+
+const Failure = z.looseObject({
+  rule: z.string().optional(),
+  capsule: z.string().optional(),
+  digest: z.string().optional(),
+  seed: z.looseObject({ number: z.int().positive(), digest: z.string().optional() }).optional(),
+});
+
+/** The fields that the course itself reads again. */
+const StoredReport = z.looseObject({
+  lab: z.string(),
+  /** The first release did not write its version. */
+  course: z.string().optional(),
+  node: z.string().optional(),
+  score: z.number(),
+  of: z.number(),
+  parts: z.array(z.looseObject({ part: z.string(), score: z.number() })).default([]),
+  scenarios: z.array(
+    z.looseObject({
+      id: z.string(),
+      steps: z.array(z.string()).default([]),
+      verdict: z.string(),
+      score: z.number(),
+      seeds: z.looseObject({ asked: z.int().nonnegative() }),
+      digests: z.string().optional(),
+      failure: Failure.optional(),
+    }),
+  ),
+  failures: z.array(z.looseObject({ scenario: z.string(), step: z.string() })).optional(),
+});
+export type StoredReport = z.infer<typeof StoredReport>;
+
+/** @throws StoredFileError */
+export function parseReport(text: string): StoredReport {
+  const report = parseStoredJson(text, {
+    what: 'a report',
+    version: 1,
+    schema: StoredReport,
+    isMeant: (fields) => 'lab' in fields || 'version' in fields,
+  });
+  for (const { failure } of report.scenarios) {
+    if (failure?.rule !== undefined) failure.rule = toPresentRuleId(report.lab, failure.rule);
+    if (failure?.seed) failure.seed.digest ??= failure.digest;
+  }
+  return report;
+}
