@@ -54,7 +54,18 @@ export class RunJudge {
   observe(event: TraceEvent): void {
     this.#before.observe(event);
     if (event.type === 'bug') this.#report(NO_THROW, event.node, describeThrown(event), []);
-    else for (const monitor of this.#monitors) monitor.observe(event);
+    else this.#tellMonitors(event, 0);
+  }
+
+  /** If one throws at data of a wrong form, a later one may know the rule that this data breaks. */
+  #tellMonitors(event: TraceEvent, from: number): void {
+    let next = from;
+    try {
+      while (next < this.#monitors.length) this.#monitors[next++]?.observe(event);
+    } catch (error) {
+      this.#tellMonitors(event, next);
+      throw error;
+    }
   }
 
   /** The run has come to its end: some rules look at all of it. */

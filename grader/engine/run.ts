@@ -1,19 +1,21 @@
 import {
   Recorder,
   Replayer,
-  World,
   type BootNode,
   type NodeId,
   type Plain,
   type RunEnd,
   type Script,
   type TraceEvent,
+  type World,
   type WorldOptions,
 } from '#harness';
 import type { MonitorContext, Rule, RuleBook } from '../kit/monitor.ts';
 import { lastStepOf, type Scenario } from '../kit/scenario.ts';
 import type { Story } from '../kit/story.ts';
 import type { LabKit, NodeProgram, RunOutcome } from '../kit/lab-kit.ts';
+import { guardNamer } from '../kit/guard-labels.ts';
+import { GuardedWorld } from './guarded-world.ts';
 import { LastActions } from './last-actions.ts';
 import { RunJudge } from './run-judge.ts';
 import { concludeRun, RUN_ENDS, UnansweredCalls } from './verdict.ts';
@@ -68,13 +70,13 @@ async function runJudged({
   runWorld,
 }: TrialOptions): Promise<JudgedOutcome> {
   const lastActions = new LastActions(() => world.kernel.countEventsLeft(world.limits));
-  const world: World = new World({ ...where, onSleep: lastActions.observeSleep });
+  const world: GuardedWorld = new GuardedWorld({ ...where, onSleep: lastActions.observeSleep });
   const judge = new RunJudge(kit, rules, {
     options,
     now: () => world.now(),
     after: (ms, check) =>
       world.kernel.schedule(world.kernel.now + Math.round(ms * 1000), 0xffffffff, () => {
-        check();
+        world.guard(check)();
         return false;
       }),
     stop: () => world.stop(),
@@ -91,8 +93,9 @@ async function runJudged({
     }
     judge.observe(event);
   });
-  const end = await runWorld(world);
-  if (end.end === 'done' && end.error === undefined) judge.finish();
+  const ended = await runWorld(world);
+  if (ended.end === 'done' && ended.error === undefined) world.guard(() => judge.finish())();
+  const end = { ...ended, ...world.ownError };
   const { violation } = judge;
   if (violation) world.emit({ type: 'violation', ...violation });
   const { at, events, digest } = end;
@@ -139,7 +142,7 @@ export async function runOnce({
       observers,
     },
     runWorld: (world) => {
-      if (onScript) recorder = new Recorder(world, kit.createMessageNamer());
+      if (onScript) recorder = new Recorder(world, guardNamer(kit.createMessageNamer()));
       const story = kit.createStory(world, scenario, program);
       startedStory = story;
       return world.run(() => (scenario.run as (story: Story) => Promise<void>)(story));
@@ -187,7 +190,7 @@ export async function runScript({
     },
     runWorld: (world) => {
       const boot = (_: NodeId, role: Plain): BootNode => kit.createBoot(program, role);
-      void new Replayer(world, script, kit.createMessageNamer(), boot);
+      void new Replayer(world, script, guardNamer(kit.createMessageNamer()), boot);
       return world.runScheduled();
     },
   });

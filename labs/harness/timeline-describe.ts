@@ -49,11 +49,11 @@ export function shorten(value: Plain, depth = 2): string {
 export function describeMessage(message: Plain): string {
   if (!isFields(message)) return shorten(message);
   // The calls of rpc.ts: their numbers say little to a reader.
-  if (message.kind === 'rpc') return `${String(message.method)} ${shorten(message.args ?? null)}`;
-  if (message.kind === 'rpc-reply') {
-    return `${String(message.method)} reply ${shorten(message.reply ?? null)}`;
-  }
   const { kind, method, ...rest } = message;
+  if (typeof method === 'string') {
+    if (kind === 'rpc') return `${method} ${shorten(message.args ?? null)}`;
+    if (kind === 'rpc-reply') return `${method} reply ${shorten(message.reply ?? null)}`;
+  }
   const words = [kind, method].filter((word) => typeof word === 'string');
   if (Object.keys(rest).length > 0 || words.length === 0) words.push(shorten(rest));
   return words.join(' ');

@@ -1,11 +1,11 @@
-import type { Plain, TraceEvent } from '#harness';
+import { shorten, type Plain, type TraceEvent } from '#harness';
 
 /** What was decided in a value: `voteGranted: true`, `status: refused`. */
 function collectDecisions(value: Plain | undefined): string[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, field]: [string, Plain]) =>
     typeof field === 'boolean' || key === 'status'
-      ? [`${key} ${String(field)}`]
+      ? [`${key} ${shorten(field)}`]
       : collectDecisions(field),
   );
 }
@@ -20,9 +20,13 @@ function outlineEvent(event: TraceEvent): string {
   switch (event.type) {
     case 'send':
     case 'deliver': {
-      const { kind, method } = (event.message ?? {}) as { readonly [field: string]: Plain };
+      const { kind = null, method = null } = (event.message ?? {}) as {
+        readonly [field: string]: Plain;
+      };
       const to = event.type === 'send' ? event.to : event.from;
-      return [type, node, to, kind, method, ...collectDecisions(event.message)].join(' ');
+      return [type, node, to, shorten([kind, method]), ...collectDecisions(event.message)].join(
+        ' ',
+      );
     }
     case 'return':
       return [type, node, event.value === null, ...collectDecisions(event.value)].join(' ');

@@ -8,6 +8,8 @@ import { findViolation } from './proof.ts';
 /** What a rule that stands in no list looks at. */
 const EVERYTHING = '';
 
+const toName = (field: Plain | undefined): string => (typeof field === 'string' ? field : '?');
+
 /**
  * What rules look at in an event: `AppendEntries` and `AppendEntries reply` when they are sent, a
  * probe by its name, and everything else by its type.
@@ -16,8 +18,8 @@ export function nameSubject(event: TraceEvent): string {
   if (event.type === 'probe') return event.name;
   if (event.type !== 'send') return event.type;
   const { kind, method } = (event.message ?? {}) as { readonly [field: string]: Plain };
-  if (kind === 'rpc-reply') return `${String(method)} reply`;
-  return typeof method === 'string' && kind === 'rpc' ? method : String(kind);
+  if (kind === 'rpc-reply') return `${toName(method)} reply`;
+  return typeof method === 'string' && kind === 'rpc' ? method : toName(kind);
 }
 
 /** How a rule stands at one moment of a run. */

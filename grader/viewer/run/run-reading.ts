@@ -3,6 +3,7 @@ import type { LaneState } from '../../../labs/harness/timeline-history.ts';
 import type { LabView, StateCard } from '../lab-view.ts';
 import type { RecordedRun } from '../run-document.ts';
 import { findCausalPast, NONE } from './event-links.ts';
+import { guardView } from './guard-view.ts';
 import * as navigation from './navigation.ts';
 import { createRunHistory, type RunHistory } from './run-history.ts';
 import { arrangeRun, FIRST_FILTER, type RunFilter, type RunModel } from './run-model.ts';
@@ -44,7 +45,7 @@ export class RunReading {
 
   constructor(runs: readonly RecordedRun[], view: LabView) {
     this.#runs = runs;
-    this.#view = view;
+    this.#view = guardView(view);
     this.#run = this.#arrange();
     this.#search = new RowSearch(this.#run, view.labels);
     this.moveBy(Infinity);

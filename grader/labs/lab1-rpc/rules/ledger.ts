@@ -241,12 +241,20 @@ type Fields = {
   amount: number;
 };
 
+/** Rules put these values into sentences, and compute with them. */
+const isScalar = (value: unknown): boolean => typeof value !== 'object' || value === null;
+const isFlat = (value: unknown): boolean => isFields(value) && Object.values(value).every(isScalar);
+
 function isBooks(cell: Plain): cell is Books {
   if (!isFields(cell)) return false;
   const { balances, owners, payments, receipts, lastPage } = cell;
-  const whole = isFields(balances) && isFields(owners) && isFields(payments);
+  const whole = isFlat(balances) && isFlat(owners) && isFields(payments);
   const counted = Number.isInteger(receipts) && Number(receipts) >= 0 && Number(receipts) < 2 ** 31;
-  const isEntry = (entry: unknown): boolean => typeof entry === 'object' && entry !== null;
+  const isEntry = (entry: unknown): boolean =>
+    isFields(entry) &&
+    isScalar(entry['receipt']) &&
+    isScalar(entry['method']) &&
+    isScalar(entry['memo']);
   return whole && counted && Array.isArray(lastPage) && lastPage.every(isEntry);
 }
 

@@ -1,6 +1,7 @@
 import { shorten, type TimelineLabels, type NodeId, type Plain } from '#harness';
 import type { Application } from '../../../../labs/lab1-rpc/node.ts';
 import type { Message } from '../../../../labs/lab1-rpc/types.ts';
+import { guardLabels } from '../../../kit/guard-labels.ts';
 
 const round = (ms: number): number => Number(ms.toFixed(3));
 
@@ -89,4 +90,4 @@ function describeAnswer(name: string, value: Plain): string {
   return typeof status === 'string' ? status : shorten(value);
 }
 
-export const labels: TimelineLabels = { describe, describeCall, describeAnswer };
+export const labels: TimelineLabels = guardLabels({ describe, describeCall, describeAnswer });

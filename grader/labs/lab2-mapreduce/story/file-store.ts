@@ -1,6 +1,7 @@
 /** The shared file system of a simulated world: a node that never fails, and what workers call. */
 import type { Env, LifeHandle, Millis, NodeApi, NodeId, Plain } from '#harness';
 import type { FileName, Files } from '../../../../labs/lab2-mapreduce/types.ts';
+import { assertTexts } from './assert-arguments.ts';
 
 export const FILE_STORE: NodeId = 'files';
 /** ms until a worker asks the store again. */
@@ -129,11 +130,13 @@ export function createFiles(env: Env<FileProtocol>, life: LifeHandle): Files {
   };
   return Object.freeze({
     async read(name: FileName): Promise<string> {
+      assertTexts('files.read', { name });
       const text = await insist(() => env.rpc.call(FILE_STORE, 'ReadFile', { name }, options));
       if (text === null) throw new Error(`there is no input file ${name}`);
       return text;
     },
     async write(name: FileName, text: string): Promise<void> {
+      assertTexts('files.write', { name, text });
       const half = Math.ceil(text.length / 2);
       const file = { name, write: nextId() };
       const first = { ...file, operation: nextId(), at: 0, text: text.slice(0, half) };
@@ -145,6 +148,7 @@ export function createFiles(env: Env<FileProtocol>, life: LifeHandle): Files {
         await insist(() => env.rpc.call(FILE_STORE, 'WriteFile', part, options));
     },
     rename(from: FileName, to: FileName): Promise<boolean> {
+      assertTexts('files.rename', { from, to });
       const args = { operation: nextId(), from, to };
       return insist(() => env.rpc.call(FILE_STORE, 'RenameFile', args, options));
     },

@@ -7,6 +7,7 @@ import {
   type Plain,
   type TimelineLabels,
 } from '#harness';
+import { guardLabels } from '../../../kit/guard-labels.ts';
 import type { FileProtocol, OutputChange } from './file-store.ts';
 
 type Call = {
@@ -65,12 +66,12 @@ function describeProbe(name: string, data: Plain): string | undefined {
   }
 }
 
-export const labels: TimelineLabels = {
+export const labels: TimelineLabels = guardLabels({
   describe,
   describeCall: () => 'is the job done?',
   describeAnswer: () => 'yes',
   describeProbe,
-};
+});
 
 /** Longer arguments say too much of one run to be found again in another. */
 const MAX_NAMED_ARGS = 40;

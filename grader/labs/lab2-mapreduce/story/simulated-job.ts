@@ -2,6 +2,7 @@
 import type { Env, LifeHandle, Millis } from '#harness';
 import type { App } from '../../../../labs/lab2-mapreduce/apps.ts';
 import type { Job, Key, Plan, Value } from '../../../../labs/lab2-mapreduce/types.ts';
+import { assertTexts, assertValues } from './assert-arguments.ts';
 
 /** ms of processor time for each character of an input, and for each value that is reduced. */
 export const COST = { character: 0.5, value: 4 } as const;
@@ -30,6 +31,7 @@ export function createSimulatedJob(env: Env, life: LifeHandle, app: App, plan: P
     reducers: plan.reducers,
     partition: Object.freeze((key: Key) => app.partition(key, plan.reducers)),
     map: Object.freeze(async (input: string, text: string) => {
+      assertTexts('job.map', { input, text });
       const run = ++runs;
       life.probe('map', { run, input, length: text.length });
       await occupy(env, text.length * COST.character);
@@ -38,6 +40,8 @@ export function createSimulatedJob(env: Env, life: LifeHandle, app: App, plan: P
       return pairs;
     }),
     reduce: Object.freeze(async (key: Key, values: readonly Value[]) => {
+      assertTexts('job.reduce', { key });
+      assertValues(values);
       life.probe('reduce', { key, count: values.length });
       await occupy(env, values.length * COST.value);
       const value = app.reduce(key, values);

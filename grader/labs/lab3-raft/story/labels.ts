@@ -1,5 +1,6 @@
 import { describeMessage, shorten, type TimelineLabels, type Plain } from '#harness';
 import type { LogCell, Proposed, RaftCells, Snapshot } from '../../../../labs/lab3-raft/types.ts';
+import { guardLabels } from '../../../kit/guard-labels.ts';
 import type { ReplyBody, RequestBody } from '../rules/wire.ts';
 import { parseReply, parseRequest } from './wire.ts';
 
@@ -124,10 +125,10 @@ function describeProbe(name: string, data: Plain): string | undefined {
   return `restores up to ${formatPosition(lastIncludedIndex, lastIncludedTerm)}`;
 }
 
-export const labels: TimelineLabels = {
+export const labels: TimelineLabels = guardLabels({
   describe,
   describeCall,
   describeAnswer,
   describeSave,
   describeProbe,
-};
+});

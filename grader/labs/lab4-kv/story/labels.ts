@@ -16,6 +16,7 @@ import type {
   Value,
 } from '../../../../labs/lab4-kv/types.ts';
 import { createRaftMessageNamer, raftLabels } from '#kit/lab3';
+import { guardLabels } from '../../../kit/guard-labels.ts';
 import { isFields } from '../../../kit/values.ts';
 import { operationsIn, parseClientReply, parseClientRequest } from './wire.ts';
 
@@ -37,6 +38,8 @@ const LONG_RUN = /(.)\1{7,}(?=.)/g;
  */
 export function formatValue(value: Value): string {
   if (value === null) return 'nothing';
+  // A program may return anything.
+  if (typeof value !== 'string') return shorten(value);
   if (value === '') return "''";
   const short = value.replace(LONG_RUN, '…');
   const text = short.length > 40 ? `…${short.slice(-30).replace(/^…/, '')}` : short;
@@ -111,7 +114,7 @@ export function renameCommands(cells: Cells, rename: (command: Plain) => Plain):
   return { ...cells, log: { ...log, entries } };
 }
 
-export const labels: TimelineLabels = {
+export const labels: TimelineLabels = guardLabels({
   ...raftLabels,
   describeSave: (before, cells) =>
     raftLabels.describeSave?.(before, renameCommands(cells, nameCommand)) ?? '',
@@ -119,7 +122,7 @@ export const labels: TimelineLabels = {
   describeCall,
   describeAnswer,
   describeProbe,
-};
+});
 
 /** `put x v1`, and its reply by the same name; what servers say to each other, as in Lab 3. */
 export function createMessageNamer(): NameMessage {

@@ -17,6 +17,7 @@ import {
 } from '#kit/lab4';
 import type { Operation, Value } from '#lab4';
 import type { Change, Changed, Config } from '../../../../labs/lab5-sharding/types.ts';
+import { guardLabels } from '../../../kit/guard-labels.ts';
 import { isFields, type Fields } from '../../../kit/values.ts';
 import { formatOwners } from '../rules/map-problems.ts';
 import { parseConfig } from './map-tracker.ts';
@@ -136,7 +137,7 @@ function describeAnswer(name: string, value: Plain): string {
   return kvLabels.describeAnswer?.(name, value) ?? shorten(value);
 }
 
-export const labels: TimelineLabels = {
+export const labels: TimelineLabels = guardLabels({
   ...kvLabels,
   describeSave: (before, cells) => {
     const named = renameCommands(cells, (command) => findShardCommand(command) ?? command);
@@ -146,7 +147,7 @@ export const labels: TimelineLabels = {
   describe,
   describeCall,
   describeAnswer,
-};
+});
 
 /** `FreezeShard 3 for 7`, and its reply by the same name; other messages as in Lab 4. */
 export function createMessageNamer(): NameMessage {

@@ -1,0 +1,56 @@
+import { shorten, type Plain } from '#harness';
+import type { Chip, LabView, StateCard } from '../lab-view.ts';
+
+const UNREADABLE: StateCard = {
+  title: 'the nodes',
+  summary: 'their state cannot be shown: some of their data does not have the form of types.ts',
+  lines: [],
+};
+
+function attempt<T>(read: () => T, otherwise: T): T {
+  try {
+    return read();
+  } catch {
+    return otherwise;
+  }
+}
+
+const toText = (value: Plain): string => (typeof value === 'string' ? value : shorten(value));
+const toColour = (value: unknown): number | undefined =>
+  Number.isSafeInteger(value) ? (value as number) : undefined;
+
+function cleanChip({ text, title, colour: key, ...chip }: Chip): Chip {
+  const colour = toColour(key);
+  return {
+    ...chip,
+    text: toText(text),
+    ...(title !== undefined && { title: toText(title) }),
+    ...(colour !== undefined && { colour }),
+  };
+}
+
+const cleanCard = ({ title, summary, badge, lines, ...card }: StateCard): StateCard => ({
+  ...card,
+  title: toText(title),
+  summary: toText(summary),
+  ...(badge && { badge: cleanChip(badge) }),
+  lines: lines.map(({ name, chips }) => ({ name: toText(name), chips: chips.map(cleanChip) })),
+});
+
+/**
+ * A lab's view is written for data of the agreed form, but a run is looked at when something is
+ * wrong. This view passes over an event that the lab's cannot read. The diagram still shows it.
+ */
+export function guardView<S>(view: LabView<S>): LabView<S> {
+  return {
+    ...view,
+    createPainter() {
+      const paint = view.createPainter();
+      return (event) => attempt(() => toColour(paint(event)), undefined);
+    },
+    isRoutine: (message) => attempt(() => view.isRoutine?.(message) ?? false, false),
+    follow: (state, event) => attempt(() => view.follow(state, event), state),
+    describeState: (state, nodes) =>
+      attempt(() => view.describeState(state, nodes).map(cleanCard), [UNREADABLE]),
+  };
+}
