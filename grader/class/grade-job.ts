@@ -76,7 +76,9 @@ function explainZero(rows: readonly ResultRow[]): string {
   const [first] = failed.filter(({ verdict }) => verdict !== 'not-started');
   if (!first) return 'No points: nothing is written that a scenario could run.';
   const { violation, text = first.verdict } = first.failure ?? {};
-  const why = violation ? `breaks the rule ${violation.rule}` : text;
+  // Which limit a hang meets first depends on the machine, but a table must not.
+  const said = first.verdict === 'hung' ? 'the program hangs, or fills the memory' : text;
+  const why = violation ? `breaks the rule ${violation.rule}` : said;
   return `No points: ${failed.length} of ${rows.length} scenarios fail, first ${first.id}: ${why}.`;
 }
 

@@ -1,6 +1,7 @@
 /** What a report says of a scenario that was not judged by a rule. */
 import { describeEvent, type TraceEvent } from '#harness';
 import { ANY_WITNESS } from '../kit/story.ts';
+import { formatInteger } from '../kit/values.ts';
 import type { Alarm, TracedRun } from './host/protocol.ts';
 
 /** Of what a process printed as it ended: that it did, and the error that ended it. */
@@ -65,6 +66,10 @@ const ALARM_TEXTS = {
   ],
   hung: [
     (ms: number) => `ran for ${ms / 1000} s without ending`,
+    'is there a loop that never ends, or never awaits env.sleep?',
+  ],
+  looping: [
+    (rounds: number) => `made ${formatInteger(rounds)} rounds of a loop that has hung before`,
     'is there a loop that never ends, or never awaits env.sleep?',
   ],
   slow: [

@@ -6,6 +6,7 @@ import { startAwakeTimer, type AwakeTimer } from '../faults/awake-timer.ts';
 import { ROOT } from '../paths.ts';
 import type { Alarm, HostMessage, HostRequest, Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
+import { SIGN_OF_STALL } from './watchdog.ts';
 
 /** Runs make much that lives briefly: with more room for the young, less of it is copied. */
 const HOST_FLAGS = [
@@ -42,6 +43,7 @@ export class HostProcess {
   #settle: ((settled: TaskOutcome<Task> | { kind: 'ready' }) => void) | undefined;
   #loaded: string | undefined;
   #alarm: Alarm | undefined;
+  #onStall: (() => boolean) | undefined;
   #stderr = '';
   #finished = 0;
   #ended = false;
@@ -87,6 +89,8 @@ export class HostProcess {
       // A pipe hands over what it has: a long alarm comes in parts.
       line = (line + data.toString()).trimStart();
       this.#silence?.restart();
+      if (data.includes(SIGN_OF_STALL) && this.#settle && this.#onStall?.())
+        this.#settleTask({ kind: 'broken', error: 'the task waits for another' });
       if (!line.includes('\n')) return;
       this.#stop(parseAlarm(line));
     });
@@ -111,6 +115,8 @@ export class HostProcess {
         message.error === undefined ? { kind: 'ready' } : { kind: 'refused', error: message.error },
       );
     }
+    if (message.type === 'looping')
+      return this.#settleTask({ kind: 'hung', alarm: message.alarm, done: this.#finished });
     if (message.type === 'too-long') return this.#stop(TOO_LONG);
     if (message.type === 'result')
       return this.#settleTask({ kind: 'result', result: message.result });
@@ -161,7 +167,9 @@ export class HostProcess {
     });
   }
 
-  async run(code: string, task: Task): Promise<TaskOutcome<Task>> {
+  /** @param onStall an event takes long: if this returns true, the task is given up */
+  async run(code: string, task: Task, onStall?: () => boolean): Promise<TaskOutcome<Task>> {
+    this.#onStall = onStall;
     this.taskCount++;
     if (this.#loaded !== code) {
       const loaded = await this.#request({ type: 'load', code });
@@ -177,7 +185,7 @@ export class HostProcess {
 
   end(): void {
     this.#ended = true;
-    this.#child.kill('SIGKILL');
+    if (this.#child.pid !== undefined) this.#child.kill('SIGKILL');
   }
 }
 

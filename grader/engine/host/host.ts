@@ -6,6 +6,7 @@ import { isolatedProgram, lockRealm, RefusedSourceError } from '../loader/isolat
 import type { HostRequest } from './protocol.ts';
 import { performTask } from './host-tasks.ts';
 import { sendAnswer as say } from './host-answers.ts';
+import { GUARD_SOURCE, LoopGuard } from './loops/loop-guard.ts';
 import {
   BEAT_SLOT,
   SHARED_BYTES,
@@ -45,8 +46,17 @@ watchdog?.unref();
 
 /** What the watchdog has been told: worlds of one scenario have the same names. */
 const names: string[] = [];
+const loopGuard = new LoopGuard(
+  () => counter[BEAT_SLOT] as number,
+  () => ({
+    node: names[counter[NODE_SLOT] as number] ?? '',
+    events: counter[EVENT_SLOT] as number,
+    at: clock[TIME_SLOT] as number,
+  }),
+);
 const watchdogHooks: NonNullable<ConstructorParameters<typeof World>[0]['watchdog']> = {
   runBegins() {
+    loopGuard.assertNothingFound();
     // What stands still now is the scenario.
     counter[EVENT_SLOT] = 0;
     counter[NODE_SLOT] = -1;
@@ -76,7 +86,10 @@ let program: NodeProgram;
 
 function loadSubmission(code: string): void {
   try {
-    program = isolatedProgram(code);
+    program = isolatedProgram(
+      code,
+      code.endsWith(GUARD_SOURCE) ? { loopGuard: loopGuard.hooks } : {},
+    );
     say({ type: 'loaded' });
   } catch (error) {
     if (!(error instanceof RefusedSourceError || error instanceof SyntaxError)) throw error;
@@ -85,6 +98,7 @@ function loadSubmission(code: string): void {
 }
 
 function reportProgress(scenario: string, done: number): void {
+  loopGuard.assertNothingFound();
   counter[SEEDS_SLOT] = done;
   say({ type: 'progress', scenario, done });
 }
@@ -94,6 +108,7 @@ async function handleMessage(message: HostRequest): Promise<void> {
   counter[SEEDS_SLOT] = 0;
   clock[WORK_START_SLOT] = processorTime();
   clock[WORK_LIMIT_SLOT] = ('maxCpuMs' in message && message.maxCpuMs) || MAX_CPU_MS;
+  loopGuard.beginTask('probeMs' in message ? message.probeMs : 0);
   counter[RUNNING_SLOT] = 1;
   const result = await performTask(message, {
     kit,
@@ -101,9 +116,12 @@ async function handleMessage(message: HostRequest): Promise<void> {
     program,
     watchdog: watchdogHooks,
     reportProgress,
+  }).catch((error: unknown) => {
+    if (!loopGuard.found) throw error;
   });
   counter[RUNNING_SLOT] = 0;
-  say({ type: 'result', result });
+  if (loopGuard.found) say({ type: 'looping', alarm: loopGuard.found });
+  else if (result) say({ type: 'result', result });
 }
 
 /** Begins to serve the parent, with a lab's kit and the scenarios of a suite. */

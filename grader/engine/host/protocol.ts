@@ -40,6 +40,8 @@ export type RunTask = {
 export type TaskLimits = {
   /** The most processor time that it may take, in ms; much more than any needs, unless said. */
   readonly maxCpuMs?: number;
+  /** The processor time that a guarded loop may take after its last round, in ms. */
+  readonly probeMs?: number;
 };
 
 /** What a script is judged by: the ids of rules, and the numbers that they ask for. */
@@ -227,6 +229,23 @@ const PlansResult = z.object({
 });
 export type PlansResult = z.infer<typeof PlansResult>;
 
+/** What the watchdog of a host says, on a pipe of its own, when the host cannot. */
+export const WatchdogAlarm = z.strictObject({
+  kind: z.enum(['hung', 'slow', 'memory', 'looping']),
+  /** The node that is to blame, if one is, and the last event of a node, counted over all nodes. */
+  node: text,
+  events: count,
+  /** Virtual time. */
+  at: z.number(),
+  /** The limit that was passed: ms of processor time, MiB of memory, or rounds of a loop. */
+  patience: z.number(),
+  /** What runs, innermost first; empty where it could not be found out. */
+  stack: text,
+  /** Which guarded loop it is, of `looping`. */
+  loop: count.exactOptional(),
+});
+export type WatchdogAlarm = z.infer<typeof WatchdogAlarm>;
+
 export const HostMessage = z.discriminatedUnion('type', [
   z.object({ type: z.literal('ready') }),
   z.object({ type: z.literal('loaded'), error: text.exactOptional() }),
@@ -235,26 +254,13 @@ export const HostMessage = z.discriminatedUnion('type', [
     type: z.literal('result'),
     result: z.union([ScenarioResult, ShrunkRun, ReplayResult, PlansResult]),
   }),
+  /** A guard has ended a loop. The host can take the next task. */
+  z.object({ type: z.literal('looping'), alarm: WatchdogAlarm }),
   z.object({ type: z.literal('broken'), error: text }),
   /** What it had to say has more letters than the parent reads. */
   z.object({ type: z.literal('too-long') }),
 ]);
 export type HostMessage = z.infer<typeof HostMessage>;
-
-/** What the watchdog of a host says, on a pipe of its own, when the host cannot. */
-export const WatchdogAlarm = z.strictObject({
-  kind: z.enum(['hung', 'slow', 'memory']),
-  /** The node that is to blame, if one is, and the last event of a node, counted over all nodes. */
-  node: text,
-  events: count,
-  /** Virtual time. */
-  at: z.number(),
-  /** Processor time in ms in which nothing moved, or that the task has used; of memory, MiB. */
-  patience: z.number(),
-  /** What runs, innermost first; empty where it could not be found out. */
-  stack: text,
-});
-type WatchdogAlarm = z.infer<typeof WatchdogAlarm>;
 
 /**
  * Why a host was ended: what its watchdog says; or the parent, of a host whose engine gave up

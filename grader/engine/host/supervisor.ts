@@ -5,6 +5,7 @@ import { MAX_TRIES } from '../faults/grader-fault.ts';
 import { HostProcess, type HostOptions } from './host-process.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { bundlePrograms, hostProcessSource, watchdogProcessSource } from '../loader/host-bundle.ts';
+import { EndlessLoops, type RunCode } from './loops/endless-loops.ts';
 import { findMemoryLimit } from './memory-limit.ts';
 import type { Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
@@ -51,6 +52,7 @@ export class Supervisor {
   readonly jobs: number;
   readonly #options: PoolOptions;
   readonly #memoryMib = findMemoryLimit();
+  readonly #loops = new EndlessLoops();
   readonly #queue: Job[] = [];
   readonly #hosts = new Set<HostProcess>();
   readonly #idle: HostProcess[] = [];
@@ -142,34 +144,50 @@ export class Supervisor {
   }
 
   async #runJob(job: Job): Promise<void> {
-    for (let tries = 1; ; tries++) {
-      const host = await this.#takeHost(tries > 1);
-      if (job.isForgotten || this.#ended) return this.#putBack(host);
-      const isFresh = host instanceof HostProcess && host.taskCount === 0;
-      const settled = host instanceof HostProcess ? await this.#runOn(host, job) : host;
-      if (job.isForgotten || this.#ended) return;
-      if (tries === MAX_TRIES || isCertain(settled, isFresh, tries)) return job.settle(settled);
-    }
+    const settled = await this.#loops.run(job.code, job.task, (...order) =>
+      this.#runUntilCertain(job, order),
+    );
+    if (!job.isForgotten && !this.#ended) job.settle(settled);
   }
 
-  async #takeHost(mustBeFresh: boolean): Promise<HostProcess | TaskOutcome<Task>> {
+  async #runUntilCertain(job: Job, order: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
+    const isUnwanted = (): boolean => job.isForgotten === true || this.#ended;
+    for (let tries = 1; !isUnwanted(); tries++) {
+      const host = await this.#takeHost(tries > 1);
+      const isFresh = host instanceof HostProcess && host.taskCount === 0;
+      if (host instanceof HostProcess && isUnwanted()) {
+        this.#putBack(host);
+        break;
+      }
+      const settled = host instanceof HostProcess ? await this.#runOn(host, job, order) : host;
+      if (tries === MAX_TRIES || isCertain(settled, isFresh, tries)) return settled;
+    }
+    return { kind: 'broken', error: 'nobody waits for the task' };
+  }
+
+  async #takeHost(mustBeNew: boolean): Promise<HostProcess | TaskOutcome<Task>> {
+    // What has ended one host may have ended those that were started with it.
+    if (mustBeNew) return this.#startHost();
     // An alarm may have come when a host had answered.
     while (this.#idle.at(-1)?.hasEnded) this.#idle.pop();
-    const idle = mustBeFresh ? undefined : this.#idle.pop();
-    return idle ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
+    return this.#idle.pop() ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
   }
 
-  async #runOn(host: HostProcess, job: Job): Promise<TaskOutcome<Task>> {
+  async #runOn(
+    host: HostProcess,
+    job: Job,
+    order: Parameters<RunCode>,
+  ): Promise<TaskOutcome<Task>> {
     this.#begun.set(job, host);
-    const settled = await host.run(job.code, job.task);
+    const settled = await host.run(...order);
+    this.#begun.set(job, undefined);
     // Whatever it was about to say must not be taken for an answer to the next question.
     if (settled.kind === 'broken') host.end();
     this.#putBack(host);
     return settled;
   }
 
-  #putBack(host: HostProcess | TaskOutcome<Task>): void {
-    if (!(host instanceof HostProcess)) return;
+  #putBack(host: HostProcess): void {
     if (host.hasEnded) this.#hosts.delete(host);
     else this.#idle.push(host);
   }
@@ -180,6 +198,7 @@ export class Supervisor {
    */
   forgetTasks(): void {
     this.#queue.length = 0;
+    this.#loops.forget();
     for (const [job, host] of this.#begun) {
       job.isForgotten = true;
       host?.end();

@@ -14,6 +14,11 @@ const HANG_TIMEOUT_MS = 5000;
 /** A leak fills a hundred MiB in a tenth of a second. */
 const CHECK_INTERVAL_MS = 50;
 const SIGN_OF_LIFE_MS = 5000;
+/** Of an event that takes so long the parent is told: other hosts may be in the same loop. */
+const STALL_MS = 300;
+/** Signs on the pipe of alarms. They are white space, so they spoil no alarm. */
+const SIGN_OF_LIFE = ' ';
+export const SIGN_OF_STALL = '\t';
 /**
  * The most processor time for one task, and what each seed adds to it. A program may do a little
  * again and again, and never stand still.
@@ -100,8 +105,9 @@ function watchMainThread({ sharedMemory, alarmPipe, memoryMib }: WatchdogData): 
     fs.writeSync(alarmPipe, `${JSON.stringify(said)}\n`);
   };
 
-  // A space is no alarm. If the pipe is closed, the parent is gone, which is noticed below.
-  setInterval(() => hasAlarmed || fs.write(alarmPipe, ' ', () => {}), SIGN_OF_LIFE_MS);
+  // If the pipe is closed, the parent is gone, which is noticed below.
+  const giveSign = (sign: string): void => void (hasAlarmed || fs.write(alarmPipe, sign, () => {}));
+  setInterval(() => giveSign(SIGN_OF_LIFE), SIGN_OF_LIFE_MS);
   const parent = process.ppid;
   setInterval(() => {
     // A program that hangs hears nothing, and nobody is left to end it.
@@ -110,6 +116,7 @@ function watchMainThread({ sharedMemory, alarmPipe, memoryMib }: WatchdogData): 
     const isIdle = counter[RUNNING_SLOT] === 0;
     if (beat !== last || isIdle) [last, since] = [beat, now];
     if (hasAlarmed) return;
+    if (now - since > STALL_MS && counter[IN_EVENT_SLOT] === 1) giveSign(SIGN_OF_STALL);
     const work = (clock[WORK_LIMIT_SLOT] ?? 0) + CPU_MS_PER_SEED * (counter[SEEDS_SLOT] ?? 0);
     if (process.memoryUsage.rss() > memoryMib * 2 ** 20) void alarm('memory', memoryMib);
     else if (now - since > HANG_TIMEOUT_MS) void alarm('hung');

@@ -71,7 +71,7 @@ export class RefusedSourceError extends Error {}
  * Compiles a submission in a compartment of its own whose global is bare and frozen: lives share no
  * variable, and nothing that they can reach leads out. Needs `lockRealm`.
  */
-function compileIsolated(code: string): CompiledSubmission {
+function compileIsolated(code: string, extras: object): CompiledSubmission {
   ses.harden(harnessErrors);
   const compartment = new ses.Compartment({ __options__: true });
   const { globalThis: global } = compartment;
@@ -84,7 +84,7 @@ function compileIsolated(code: string): CompiledSubmission {
     return createEvaluator(
       (source) => compartment.evaluate(source),
       code,
-      ses.harden({ ...studentHarness }),
+      ses.harden({ ...studentHarness, ...extras }),
       ses.harden,
     );
   } catch (error) {
@@ -101,9 +101,10 @@ function compileIsolated(code: string): CompiledSubmission {
 /**
  * A submission as the program of all nodes of a world: each life evaluates it afresh, and can
  * change nothing of what it is started with.
+ * @param extras what its `#harness` has besides
  */
-export function isolatedProgram(code: string): NodeProgram {
-  const compiled = compileIsolated(code);
+export function isolatedProgram(code: string, extras: object = {}): NodeProgram {
+  const compiled = compileIsolated(code, extras);
   return (life) => {
     const { start } = compiled.evaluate(life);
     if (typeof start !== 'function')

@@ -1,0 +1,60 @@
+/** Rewrites a submission so that some of its loops count their rounds. No line moves. */
+import { parse, type Node } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+import { GUARD_SOURCE } from './loop-guard.ts';
+
+/** A loop in the text of a submission. Its `start` names it. */
+export type Loop = {
+  /** With its labels, which must stay directly before it. */
+  readonly start: number;
+  readonly end: number;
+  readonly bodyStart: number;
+  readonly bodyEnd: number;
+  readonly firstLine: number;
+  readonly lastLine: number;
+};
+
+const LOOP_TYPES = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
+
+/** All loops of a submission; none if its text cannot be read. */
+export function findLoops(code: string): Loop[] {
+  const loops: Loop[] = [];
+  const visit = (node: Node, _: unknown, ancestors: readonly Node[]): void => {
+    if (!LOOP_TYPES.test(node.type) || !node.loc) return;
+    const { body } = node as Node & { body: Node };
+    const above = ancestors.slice(0, -1);
+    const label = above[above.findLastIndex(({ type }) => type !== 'LabeledStatement') + 1];
+    loops.push({
+      start: (label ?? node).start,
+      end: node.end,
+      bodyStart: body.start,
+      bodyEnd: body.end,
+      firstLine: node.loc.start.line,
+      lastLine: node.loc.end.line,
+    });
+  };
+  try {
+    fullAncestor(parse(code, { ecmaVersion: 'latest', locations: true }), visit);
+    return loops;
+  } catch {
+    // Then each of its hangs takes the whole time.
+    return [];
+  }
+}
+
+export function guardLoops(code: string, loops: readonly Loop[]): string {
+  // Where a loop is the whole body of another, the outer one's text comes first.
+  const insertions = loops
+    .toSorted((a, b) => a.start - b.start)
+    .flatMap(({ start, end, bodyStart, bodyEnd }) => [
+      { at: start, text: `{$loopGuard().enter(${start});`, rank: 1 },
+      { at: bodyStart, text: `{$loopGuard().count(${start});`, rank: 1 },
+      { at: bodyEnd, text: '}', rank: 0 },
+      { at: end, text: '}', rank: 0 },
+    ])
+    .toSorted((a, b) => a.at - b.at || a.rank - b.rank);
+  const pieces = insertions.map(
+    ({ at, text }, i) => code.slice(insertions[i - 1]?.at ?? 0, at) + text,
+  );
+  return pieces.join('') + code.slice(insertions.at(-1)?.at ?? 0) + GUARD_SOURCE;
+}
