@@ -4,9 +4,12 @@
  */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
+import net from 'node:net';
 import path from 'node:path';
+import { escapeControlChars } from '../../engine/escape-control-chars.ts';
 import { ROOT } from '../../engine/paths.ts';
 import { UsageError } from '../../engine/usage-error.ts';
+import { pack, unpack } from './wire.ts';
 
 type JobState = 'completed' | 'failed' | 'unknown' | 'active' | 'waiting' | 'prioritized';
 
@@ -28,14 +31,14 @@ export type NewJob = {
   };
 };
 
-type Closeable = {
-  close(): Promise<void>;
+type Connected = {
+  waitUntilReady(): Promise<unknown>;
+  close(isForced?: boolean): Promise<void>;
   on(event: 'error', listen: (error: Error) => void): unknown;
 };
 
 /** As much of BullMQ as is used here. */
-export type Queue = Closeable & {
-  waitUntilReady(): Promise<unknown>;
+export type Queue = Connected & {
   addBulk(jobs: readonly NewJob[]): Promise<unknown>;
   getJobState(id: string): Promise<JobState>;
   getJob(id: string): Promise<QueueJob | undefined>;
@@ -45,7 +48,7 @@ type WorkerOptions = {
   readonly lockDuration?: number;
   readonly stalledInterval?: number;
 };
-export type Worker = Closeable;
+export type Worker = Connected;
 type Options = { readonly connection: unknown };
 type BullMq = {
   readonly Queue: new (name: string, options: Options, backend?: unknown) => Queue;
@@ -63,36 +66,95 @@ const PACKAGE = 'grader/class/queue';
 export const hasQueuePackages = (): boolean =>
   fs.existsSync(path.join(ROOT, PACKAGE, 'node_modules/bullmq'));
 
+type Redis = { disconnect(): void; on(event: 'error', listen: (error: Error) => void): unknown };
+type Packages = {
+  readonly bullmq: BullMq;
+  readonly ioredis: { readonly Redis: new (url: string, options: object) => Redis };
+  readonly pg: { readonly Client: new (options: object) => NodeJS.EventEmitter };
+};
+
 /** @throws UsageError if the packages are not installed */
-function loadBullMq(): BullMq {
+function load<Name extends keyof Packages>(name: Name): Packages[Name] {
   try {
-    return createRequire(path.join(ROOT, PACKAGE, 'package.json'))('bullmq') as BullMq;
+    return createRequire(path.join(ROOT, PACKAGE, 'package.json'))(name) as Packages[Name];
   } catch {
     throw new UsageError(`--queue needs packages of its own. Type: npm ci --prefix ${PACKAGE}`);
   }
 }
 
-/** How to reach the queue. @throws UsageError for what is neither PostgreSQL nor Redis */
-function readConnection(url: string, { createPostgresBackend }: BullMq) {
-  // The tables are made by whoever comes first; others wait for that.
-  if (/^postgres(ql)?:\/\//.test(url))
-    return { connection: { connectionString: url, migrate: true }, backend: createPostgresBackend };
-  if (/^rediss?:\/\//.test(url)) return { connection: { url, maxRetriesPerRequest: null } };
+/** @throws UsageError for what is neither PostgreSQL nor Redis */
+function isPostgres(url: string): boolean {
+  if (/^(postgres(ql)?|rediss?):\/\//.test(url)) return url.startsWith('postgres');
   throw new UsageError(`--queue needs an address like postgres://HOST/DATABASE, not "${url}".`);
+}
+
+function configurePostgres(url: string): object {
+  // A client that loses its server in the middle of a task would otherwise end the process.
+  class Client extends load('pg').Client {
+    constructor(options: object) {
+      super(options);
+      this.on('error', () => {});
+    }
+  }
+  // The tables are made by whoever comes first; others wait for that.
+  return { connectionString: url, migrate: true, Client };
 }
 
 /** Machines with another version of the course have another queue: their scores could differ. */
 const queueName = (course: string): string => `class-${course}`;
 
-export async function openQueue(url: string, course: string): Promise<Queue> {
-  const bullMq = loadBullMq();
-  const { connection, backend } = readConnection(url, bullMq);
-  const queue = new bullMq.Queue(queueName(course), { connection }, backend);
+/** A connection that does not repair itself: after a failure, its user opens another. */
+export type QueueConnection = {
+  readonly queue: Queue;
+  /** Why it was lost, if its driver has said so. */
+  lastError?: Error;
+  /** Ends it without waiting for a server that may never answer. */
+  drop(): void;
+};
+
+/** @throws UsageError */
+export function openQueue(url: string, course: string): QueueConnection {
+  const { Queue, createPostgresBackend } = load('bullmq');
+  const sockets: net.Socket[] = [];
+  const stream = (): net.Socket => sockets[sockets.push(new net.Socket()) - 1] as net.Socket;
+  const redis = isPostgres(url)
+    ? undefined
+    : new (load('ioredis').Redis)(url, { retryStrategy: () => null, disconnectTimeout: 100 });
+  const connection = redis ?? { ...configurePostgres(url), stream };
+  const queue = new Queue(
+    queueName(course),
+    { connection },
+    redis ? undefined : createPostgresBackend,
+  );
+  const opened: QueueConnection = {
+    queue,
+    drop() {
+      queue.close().catch(() => {});
+      redis?.disconnect();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
   // Without a listener, an interrupted connection would end the process.
-  queue.on('error', () => {});
-  await queue.waitUntilReady();
-  return queue;
+  for (const one of [redis, queue]) one?.on('error', (error) => (opened.lastError ??= error));
+  return opened;
 }
+
+/** An error of a driver as a few words. Of a name with several addresses, it has no message. */
+export const describeQueueError = (error: unknown): string => {
+  const { message, code } = error as NodeJS.ErrnoException;
+  return escapeControlChars(message || code || String(error)).replace(/\.$/, '');
+};
+
+/** Whether the address or the password is wrong: then waiting does not help. */
+export const isRefusal = (error: unknown): boolean => {
+  const { message = '', code = '' } = error as NodeJS.ErrnoException;
+  return (
+    /^(28...|3D000|42501|ERR_INVALID_URL)$/.test(code) || /^(WRONGPASS|NOAUTH|SASL)/.test(message)
+  );
+};
+
+/** The pause before a queue that cannot be reached is tried again, in ms. */
+export const RETRY_MS = 1000;
 
 /** A machine may be killed as often as this during one job; then the job itself is the suspect. */
 const MAX_STALLED_COUNT = 10;
@@ -106,8 +168,19 @@ export function openWorker(
   perform: (data: unknown) => Promise<unknown>,
   times: WorkerTimes = {},
 ): Worker {
-  const bullMq = loadBullMq();
-  const { connection, backend } = readConnection(url, bullMq);
-  const options = { connection, maxStalledCount: MAX_STALLED_COUNT, ...times };
-  return new bullMq.Worker(queueName(course), (job) => perform(job.data), options, backend);
+  const { Worker, createPostgresBackend } = load('bullmq');
+  const backend = isPostgres(url) ? createPostgresBackend : undefined;
+  const connection = backend ? configurePostgres(url) : { url, maxRetriesPerRequest: null };
+  const options = {
+    connection,
+    maxStalledCount: MAX_STALLED_COUNT,
+    runRetryDelay: RETRY_MS,
+    ...times,
+  };
+  const performPacked = (job: QueueJob): Promise<unknown> =>
+    perform(unpack(job.data)).then(pack, (error: unknown) => {
+      // The queue keeps the message and the stack as they are.
+      throw new Error(describeQueueError(error));
+    });
+  return new Worker(queueName(course), performPacked, options, backend);
 }

@@ -1,7 +1,11 @@
+import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { MAX_TRIES } from '../../engine/faults/grader-fault.ts';
 import type { ClassTask, RunTasks } from '../grade-class.ts';
 import { JobResult } from '../grade-job.ts';
-import { openQueue, type NewJob, type Queue } from './connect.ts';
+import type { NewJob, Queue } from './connect.ts';
+import { PatientQueue, QueueLost, type QueuePatience } from './patient-queue.ts';
+import { pack, unpack } from './wire.ts';
 
 /** The queue takes priorities from 1, which is first, to 2 ** 21. */
 const HALF = 2 ** 20;
@@ -17,13 +21,27 @@ export function jobPriority({ at, isRegrade }: Pick<ClassTask, 'at' | 'isRegrade
 /** Jobs that nobody asks for any more are deleted after a week. */
 const KEPT = { age: 7 * 24 * 3600 };
 
-const createQueueJob = (task: ClassTask): NewJob => ({
-  name: task.column,
-  data: task.job,
+/** One job of the queue. Students who have handed in the same files share it. */
+type SharedJob = { readonly id: string; readonly tasks: ClassTask[]; failures: number };
+
+function groupTasks(tasks: readonly ClassTask[]): SharedJob[] {
+  const jobs = new Map<string, SharedJob>();
+  for (const task of tasks) {
+    const id = createHash('sha256').update(JSON.stringify(task.job)).digest('hex').slice(0, 32);
+    const job = jobs.get(id) ?? { id, tasks: [], failures: 0 };
+    job.tasks.push(task);
+    jobs.set(id, job);
+  }
+  return [...jobs.values()];
+}
+
+const createQueueJob = ({ id, tasks }: SharedJob): NewJob => ({
+  name: tasks[0]?.column ?? '',
+  data: pack(tasks[0]?.job),
   // A job with an id that the queue has is not added again.
   opts: {
-    jobId: task.key,
-    priority: jobPriority(task),
+    jobId: id,
+    priority: tasks.reduce((first, task) => Math.min(first, jobPriority(task)), 2 * HALF),
     removeOnComplete: KEPT,
     removeOnFail: KEPT,
   },
@@ -31,49 +49,79 @@ const createQueueJob = (task: ClassTask): NewJob => ({
 
 const LOOK_EVERY_MS = 500;
 /** How many jobs are read together. */
-const BATCH = 100;
+const BATCH = 50;
+/** After so many looks at a queue in which nothing happens, the instructor is told. */
+const MAX_IDLE_LOOKS = 60;
 
-/** What came of a job, if it has ended. */
-async function readEnd(queue: Queue, key: string): Promise<JobResult | Error | undefined> {
-  const state = await queue.getJobState(key);
-  if (state !== 'completed' && state !== 'failed') return undefined;
-  const job = await queue.getJob(key);
-  if (state === 'failed') return new Error(job?.failedReason ?? 'the worker did not say why');
-  const { data, error } = JobResult.safeParse(job?.returnvalue);
+type JobNews = JobResult | Error | 'waiting' | 'active';
+
+/**
+ * Looks at a job, and adds it if the queue does not have it: not yet, or not any more, because the
+ * database has lost it or another command has collected it.
+ */
+async function lookAt(queue: Queue, shared: SharedJob): Promise<JobNews> {
+  const state = await queue.getJobState(shared.id);
+  if (state === 'unknown') await queue.addBulk([createQueueJob(shared)]);
+  if (state !== 'completed' && state !== 'failed') return state === 'active' ? state : 'waiting';
+  const job = await queue.getJob(shared.id);
+  if (!job) return 'waiting';
+  if (state === 'failed') return new Error(job.failedReason ?? 'the worker did not say why');
+  const { data, error } = JobResult.safeParse(unpack(job.returnvalue));
   return data ?? new Error(`a worker returned no grade: ${error?.message}`);
 }
 
-/** Adds the jobs, and collects what comes of them until all have ended. */
+const remove = async (queue: Queue, { id }: SharedJob): Promise<void> =>
+  (await queue.getJob(id))?.remove();
+
+/** Collects what comes of the jobs, and takes each out of `open` when it has ended. */
 async function collectResults(
-  queue: Queue,
-  tasks: readonly ClassTask[],
+  queue: PatientQueue,
+  open: Set<SharedJob>,
   onEnd: Parameters<RunTasks>[1],
+  onIdle: () => void,
 ): Promise<void> {
-  await queue.addBulk(tasks.map(createQueueJob));
-  let waiting = [...tasks];
-  while (waiting.length > 0) {
-    const batch = waiting.slice(0, BATCH);
-    const ends = await Promise.all(batch.map(({ key }) => readEnd(queue, key)));
-    for (const [i, task] of batch.entries()) if (ends[i]) onEnd(task, ends[i]);
-    const ended = batch.filter((_, i) => ends[i]);
-    // The results are saved here by now; nobody else needs the texts of students.
-    for (const key of new Set(ended.map((task) => task.key)))
-      await (await queue.getJob(key))?.remove();
-    waiting = [...waiting.slice(BATCH), ...batch.filter((_, i) => !ends[i])];
-    if (ended.length === 0) await sleep(LOOK_EVERY_MS);
+  for (let idleLooks = 0; open.size > 0;) {
+    const jobs = [...open];
+    idleLooks++;
+    for (let from = 0; from < jobs.length; from += BATCH) {
+      const batch = jobs.slice(from, from + BATCH);
+      const news = await queue.ask((one) => Promise.all(batch.map((job) => lookAt(one, job))));
+      if (news.some((one) => one !== 'waiting')) idleLooks = 0;
+      const ended = batch.filter((job, i) => {
+        const end = news[i];
+        if (typeof end !== 'object') return false;
+        // Another machine may succeed: once it is removed, the next look adds it again.
+        if (end instanceof Error && ++job.failures < MAX_TRIES) return true;
+        open.delete(job);
+        for (const task of job.tasks) onEnd(task, end);
+        return true;
+      });
+      // The results are saved here by now; nobody else needs the texts of students.
+      if (ended.length > 0)
+        await queue.ask((one) => Promise.all(ended.map((job) => remove(one, job))));
+    }
+    if (idleLooks === MAX_IDLE_LOOKS) onIdle();
+    if (open.size > 0) await sleep(LOOK_EVERY_MS);
   }
 }
 
 /** Has other machines grade. It can be killed, and goes on when it is started again. */
 export const runOnQueue =
-  (url: string): RunTasks =>
+  (url: string, patience: QueuePatience = {}): RunTasks =>
   async (tasks, onEnd) => {
     const [first] = tasks;
     if (!first) return;
-    const queue = await openQueue(url, first.job.course);
+    const { course } = first.job;
+    const queue = new PatientQueue(url, course, patience);
+    const open = new Set(groupTasks(tasks));
     try {
-      await collectResults(queue, tasks, onEnd);
+      await collectResults(queue, open, onEnd, () =>
+        queue.say(`No worker takes these jobs. Is one running, for course version ${course}?`),
+      );
+    } catch (error) {
+      if (!(error instanceof QueueLost)) throw error;
+      for (const job of open) for (const task of job.tasks) onEnd(task, error);
     } finally {
-      await queue.close();
+      queue.close();
     }
   };

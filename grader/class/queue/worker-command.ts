@@ -1,9 +1,70 @@
 import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parsePositive, readArgs } from '../../cli/args.ts';
+import { escapeControlChars } from '../../engine/escape-control-chars.ts';
+import { describeWriteError } from '../../engine/saved/write-errors.ts';
 import { UsageError } from '../../engine/usage-error.ts';
 import { readCourseVersion } from '../course-version.ts';
 import { gradeJob, GradeJob } from '../grade-job.ts';
-import { openWorker } from './connect.ts';
+import { describeQueueError, openWorker, RETRY_MS, type Worker } from './connect.ts';
+import { PatientQueue } from './patient-queue.ts';
+
+type Perform = (data: unknown) => Promise<unknown>;
+
+/** A machine that fails again and again waits up to so many ms, and leaves the jobs to others. */
+const MAX_REST_MS = 10_000;
+/** A complaint is not printed more often. */
+const QUIET_MS = 30_000;
+
+function createGrader(jobs: number | undefined): Perform {
+  let [graded, failures] = [0, 0];
+  return async (data) => {
+    try {
+      const job = GradeJob.parse(data);
+      const result = await gradeJob(job, jobs);
+      console.log(`${++graded}  ${job.lab}  ${result.score}/${result.of}`);
+      failures = 0;
+      return result;
+    } catch (error) {
+      const why = describeWriteError(error);
+      console.error(`Not graded: ${escapeControlChars(why)}`);
+      await sleep(Math.min(MAX_REST_MS, RETRY_MS * failures++));
+      throw new Error(why, { cause: error });
+    }
+  };
+}
+
+/** Tells of the errors of a worker, which repairs its connection itself. */
+function printErrors(worker: Worker): void {
+  let quietUntil = 0;
+  worker.on('error', (error) => {
+    if (performance.now() < quietUntil) return;
+    quietUntil = performance.now() + QUIET_MS;
+    const why = describeQueueError(error);
+    console.error(
+      /\block\b|missing key/i.test(why)
+        ? 'The queue has taken a job back from this machine. It will be graded again.'
+        : `The queue cannot be reached: ${why}. Trying again …`,
+    );
+  });
+}
+
+/** A worker that has never reached its queue stays deaf, so it starts only after that. */
+async function connect(url: string, course: string, perform: Perform): Promise<Worker> {
+  for (;;) {
+    const queue = new PatientQueue(url, course, { maxLostMs: Infinity });
+    await queue.ask(() => Promise.resolve()).finally(() => queue.close());
+    const worker = openWorker(url, course, perform);
+    printErrors(worker);
+    try {
+      await worker.waitUntilReady();
+      return worker;
+    } catch {
+      await worker.close(true).catch(() => {});
+      await sleep(RETRY_MS);
+    }
+  }
+}
 
 /** `npm run class-worker`: grades what `npm run class` has put into a queue, until Ctrl-C. */
 export async function classWorkerCommand(args: readonly string[]): Promise<number> {
@@ -14,14 +75,7 @@ export async function classWorkerCommand(args: readonly string[]): Promise<numbe
     );
   const jobs = parsePositive('jobs', flags.jobs);
   const course = readCourseVersion();
-  let graded = 0;
-  const worker = openWorker(flags.queue, course, async (data) => {
-    const job = GradeJob.parse(data);
-    const result = await gradeJob(job, jobs);
-    console.log(`${++graded}  ${job.lab}  ${result.score}/${result.of}`);
-    return result;
-  });
-  worker.on('error', (error) => console.error(`The queue cannot be reached: ${error.message}`));
+  const worker = await connect(flags.queue, course, createGrader(jobs));
   console.log(`Waits for submissions, for course version ${course}. Ctrl-C ends it.`);
   await once(process, 'SIGINT');
   console.log('Finishes the submission that it is grading …');

@@ -1,0 +1,93 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { startAwakeTimer, type AwakeTimer } from '../../engine/faults/awake-timer.ts';
+import { UsageError } from '../../engine/usage-error.ts';
+import {
+  describeQueueError,
+  isRefusal,
+  openQueue,
+  RETRY_MS,
+  type Queue,
+  type QueueConnection,
+} from './connect.ts';
+
+/** The queue could not be reached for so long that nobody waits for it any more. */
+export class QueueLost extends Error {}
+
+export type QueuePatience = {
+  /** How long one answer may take, in ms. */
+  readonly maxAnswerMs?: number;
+  /** How long a queue may be away, in ms. */
+  readonly maxLostMs?: number;
+  readonly say?: (sentence: string) => void;
+};
+
+/** A queue that is connected again when it fails or does not answer. */
+export class PatientQueue {
+  readonly #open: () => QueueConnection;
+  readonly #maxAnswerMs: number;
+  readonly #maxLostMs: number;
+  readonly say: (sentence: string) => void;
+  #connection: QueueConnection | undefined;
+
+  constructor(url: string, course: string, patience: QueuePatience) {
+    this.#open = () => openQueue(url, course);
+    this.#maxAnswerMs = patience.maxAnswerMs ?? 15_000;
+    this.#maxLostMs = patience.maxLostMs ?? 45_000;
+    this.say = patience.say ?? ((sentence) => console.error(sentence));
+  }
+
+  /**
+   * @param question may be asked more than once
+   * @throws QueueLost, or UsageError if the address or the password is wrong
+   */
+  async ask<T>(question: (queue: Queue) => Promise<T>): Promise<T> {
+    let isTooLate = false;
+    let lost: AwakeTimer | undefined;
+    try {
+      for (;;) {
+        const { answer, why } = await this.#askOnce(question);
+        if (why === undefined) {
+          if (lost) this.say('The queue is back.');
+          return answer;
+        }
+        if (isTooLate) throw new QueueLost(`the queue cannot be reached: ${why}`);
+        if (!lost) this.say(`The queue cannot be reached: ${why}. Trying again …`);
+        lost ??= startAwakeTimer(this.#maxLostMs, () => (isTooLate = true));
+        await sleep(RETRY_MS);
+      }
+    } finally {
+      lost?.cancel();
+    }
+  }
+
+  async #askOnce<T>(
+    question: (queue: Queue) => Promise<T>,
+  ): Promise<{ answer: T; why?: never } | { answer?: never; why: string }> {
+    let timer: AwakeTimer | undefined;
+    // The timer alone would let the process end while a driver waits without a socket.
+    const alive = setInterval(() => {}, this.#maxAnswerMs);
+    try {
+      const { queue } = (this.#connection ??= this.#open());
+      const late = new Promise<never>((_, reject) => {
+        timer = startAwakeTimer(this.#maxAnswerMs, () => reject(new Error('it does not answer')));
+      });
+      const asked = queue.waitUntilReady().then(() => question(queue));
+      return { answer: await Promise.race([asked, late]) };
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      const cause = this.#connection?.lastError ?? error;
+      this.close();
+      const why = describeQueueError(cause);
+      if (isRefusal(cause)) throw new UsageError(`--queue cannot be used: ${why}.`);
+      return { why };
+    } finally {
+      timer?.cancel();
+      clearInterval(alive);
+    }
+  }
+
+  close(): void {
+    this.#connection?.drop();
+    this.#connection = undefined;
+  }
+}
