@@ -36,16 +36,15 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: npm ci
-      # With these, the tests that need a browser or a database are run too.
+      # It also installs a browser and the databases, and fails if a test is skipped.
       - if: runner.os == 'Linux'
+        run: .ci/run
+      - if: runner.os != 'Linux'
         run: |
-          npm ci --prefix .ci/browser
-          npm ci --prefix grader/class/queue
-      - run: npm test all
-      - run: npm run check
-      - name: grade the solution of every lab
-        run: npm run grade -- --solution
+          npm ci
+          npm test all
+          npm run check
+          npm run grade -- --solution
       # The reports of a failing run hold what is needed to replay it on any machine.
       - uses: actions/upload-artifact@v6
         if: failure()

@@ -1,5 +1,5 @@
 /** A PostgreSQL for tests and measurements: with its own port and folder, and not as root. */
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -35,7 +35,7 @@ export function findMissingPostgres(): string | undefined {
   return undefined;
 }
 
-async function findFreePort(): Promise<number> {
+export async function findFreePort(): Promise<number> {
   const server = net.createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as net.AddressInfo;
@@ -53,9 +53,23 @@ const isOpen = (port: number): Promise<boolean> =>
     socket.on('error', () => resolve(false));
   });
 
-export type PrivatePostgres = { readonly url: string; stop(): Promise<void> };
+export async function waitForServer(server: ChildProcess, port: number): Promise<void> {
+  while (!(await isOpen(port))) {
+    if (server.exitCode !== null) throw new Error(`the database ended with ${server.exitCode}`);
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+}
 
-export async function startPostgres(): Promise<PrivatePostgres> {
+export type PrivateDatabase = {
+  readonly url: string;
+  pid(): number;
+  /** Ends it without warning. `start` brings it back at the same address. */
+  crash(): Promise<void>;
+  start(): Promise<void>;
+  stop(): Promise<void>;
+};
+
+export async function startPostgres(): Promise<PrivateDatabase> {
   const programs = findPrograms() ?? '';
   const user = findUser();
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'class-postgres-'));
@@ -65,20 +79,22 @@ export async function startPostgres(): Promise<PrivatePostgres> {
   const settings = ['-A', 'trust', '-U', 'course', '--no-sync', '-D', data];
   execFileSync(path.join(programs, 'initdb'), settings, options);
   const port = await findFreePort();
-  const server = spawn(
-    path.join(programs, 'postgres'),
-    ['-D', data, '-p', String(port), '-h', '127.0.0.1', '-k', folder, '-F'],
-    options,
-  );
-  while (!(await isOpen(port))) {
-    if (server.exitCode !== null) throw new Error(`PostgreSQL ended with ${server.exitCode}`);
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
+  const args = ['-D', data, '-p', String(port), '-h', '127.0.0.1', '-k', folder, '-F'];
+  let server: ChildProcess;
+  const start = (): Promise<void> =>
+    waitForServer((server = spawn(path.join(programs, 'postgres'), args, options)), port);
+  // With this signal it ends all its processes, and saves nothing.
+  const crash = async (): Promise<void> => {
+    if (server.kill('SIGQUIT')) await once(server, 'exit');
+  };
+  await start();
   return {
     url: `postgres://course@127.0.0.1:${port}/postgres`,
+    pid: () => server.pid as number,
+    crash,
+    start,
     async stop() {
-      server.kill('SIGINT');
-      if (server.exitCode === null) await once(server, 'exit');
+      await crash();
       fs.rmSync(folder, { recursive: true, force: true });
     },
   };

@@ -17,12 +17,13 @@ import { findView } from '../../viewer/file/run-page-file.ts';
 import { loadFigureLab } from '../site/figure-lab.ts';
 import { BUSY_MACHINE, openPage } from './open-page.ts';
 import { allOrFirst } from '../../cli/short-tests.ts';
+import { reportMissingTool } from '../missing-tool.ts';
 
 vi.setConfig({ testTimeout: BUSY_MACHINE, hookTimeout: BUSY_MACHINE });
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'figures-'));
 const browser = await launchChromium();
-if (typeof browser === 'string') console.warn(`Tests in a browser are skipped: ${browser}.`);
+if (typeof browser === 'string') reportMissingTool('Tests in a browser', browser);
 
 beforeAll(async () => {
   if (typeof browser === 'string') return;

@@ -10,13 +10,13 @@ import { launchChromium, type Page } from '../../browser/chromium.ts';
 import { collectFailingRuns } from './failing-runs.ts';
 import { BUSY_MACHINE, openPage } from './open-page.ts';
 import { allOrFirst } from '../../cli/short-tests.ts';
+import { reportMissingTool } from '../missing-tool.ts';
 
 vi.setConfig({ testTimeout: BUSY_MACHINE });
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'run-page-'));
 const browser = await launchChromium();
-// Of tests that are skipped, a short report says only how many.
-if (typeof browser === 'string') console.warn(`Tests in a browser are skipped: ${browser}.`);
+if (typeof browser === 'string') reportMissingTool('Tests in a browser', browser);
 
 beforeEach((context) => {
   if (typeof browser === 'string') context.skip(browser);

@@ -10,12 +10,12 @@ import { serveSite } from '../../../notes/site/serve-site.ts';
 import { launchChromium, readAxe, type Page, type PageOptions } from '../../browser/chromium.ts';
 import { BUSY_MACHINE, openPage } from './open-page.ts';
 import { allOrFirst } from '../../cli/short-tests.ts';
+import { reportMissingTool } from '../missing-tool.ts';
 
 vi.setConfig({ testTimeout: BUSY_MACHINE });
 
 const browser = await launchChromium();
-// Of tests that are skipped, a short report says only how many.
-if (typeof browser === 'string') console.warn(`Tests in a browser are skipped: ${browser}.`);
+if (typeof browser === 'string') reportMissingTool('Tests in a browser', browser);
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'site-'));
 if (typeof browser !== 'string') {

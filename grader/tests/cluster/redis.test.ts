@@ -7,6 +7,7 @@ import { findLab } from '../../engine/run-scenario.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { startTestCluster, until } from './start-cluster.ts';
 import { runsAllTests } from '../../cli/short-tests.ts';
+import { reportMissingTool } from '../missing-tool.ts';
 
 const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 /** Any port that is free. */
@@ -16,8 +17,7 @@ const hasTools = ['redis-cli', 'redis-benchmark'].every(
   (tool) => spawnSync(tool, ['--version']).status === 0,
 );
 const WHY = 'redis-cli and redis-benchmark are not installed (Debian: redis-tools)';
-// Of tests that are skipped, a short report says only how many.
-if (!hasTools) console.warn(`Tests with clients of Redis are skipped: ${WHY}.`);
+if (!hasTools) reportMissingTool('Tests with clients of Redis', WHY);
 beforeEach((context) => {
   if (!hasTools) context.skip(WHY);
 });

@@ -83,6 +83,39 @@ test('a summary has one row for each scenario, whatever is in its texts', () => 
   expect(rows[1]).toContain(String.raw`&lt;b>n1&lt;/b>`);
 });
 
+test('a syntax error is one annotation, beside its line', () => {
+  const { scenarios } = sampleReport;
+  const lines = write('github', { ...unreadableReport, scenarios }).split('\n');
+  expect(lines.filter((line) => line.startsWith('::error'))).toEqual([
+    '::error file=votes.ts,line=3,title=lab3::votes.ts:3:1: Unexpected "}"',
+  ]);
+});
+
+const failingWith = (texts: readonly string[]): typeof sampleReport => ({
+  ...sampleReport,
+  scenarios: sampleReport.scenarios
+    .slice(1, 2)
+    .flatMap((one) => texts.map((text) => ({ ...one, failure: { text } }))),
+});
+
+test('equal failures are one annotation, and those that GitHub would drop are counted', () => {
+  const texts = Array.from({ length: 24 }, (_, i) => `text ${i % 12}`);
+  const lines = write('github', failingWith(texts)).split('\n');
+  expect(lines.filter((line) => line.includes('(and 1 more)::text'))).toHaveLength(10);
+  expect(lines.at(-1)).toContain('no room for 2 more');
+});
+
+test('a summary makes no link, formula or emoji of what a program says', () => {
+  const report = failingWith(['~~a~~ $b$ www.c.org https://d.org @e #1 :tada:']);
+  expect(writeSummary(report, context)).toContain(
+    String.raw`\~\~a\~\~ \$b\$ www\.c.org https\://d.org \@e \#1 \:tada:`,
+  );
+});
+
+test('a report without scenarios has a test that fails', () => {
+  expect(Ctrf.parse(JSON.parse(write('ctrf', unreadableReport))).results.summary.failed).toBe(1);
+});
+
 test('a spreadsheet computes nothing that a program says', () => {
   expect(formatCell('=1+1')).toBe("'=1+1");
   expect(formatCell('say "a, b"')).toBe('"say ""a, b"""');

@@ -1,0 +1,57 @@
+/** Finds the processes that a test has started, on Linux. */
+import fs from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+export const canSeeProcesses = fs.existsSync('/proc/self/stat');
+
+function readProc(pid: number | string, name: string): string {
+  try {
+    return fs.readFileSync(`/proc/${pid}/${name}`, 'utf8');
+  } catch {
+    // It has ended meanwhile.
+    return '';
+  }
+}
+
+/** The children of a process that have this text in their command line. */
+export const listChildren = (parent: number, text = ''): number[] =>
+  fs
+    .readdirSync('/proc')
+    .filter((name) => /^\d+$/.test(name))
+    .filter(
+      (pid) =>
+        readProc(pid, 'stat')
+          .replace(/^.*\) /s, '')
+          .split(' ')[1] === String(parent),
+    )
+    .filter((pid) => readProc(pid, 'cmdline').includes(text))
+    .map(Number);
+
+export async function until<T>(find: () => T | undefined | false): Promise<T> {
+  for (;;) {
+    const found = find();
+    if (found) return found;
+    await sleep(20);
+  }
+}
+
+export const waitForChild = (parent: number, text: string): Promise<number> =>
+  until(() => listChildren(parent, text)[0]);
+
+/** Sends a signal, unless the process has ended by itself. */
+export function signal(pid: number, name: NodeJS.Signals): void {
+  try {
+    process.kill(pid, name);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
+  }
+}
+
+/** Pauses a process and its children for a time, as a laptop that sleeps does. */
+export async function pause(pid: number, ms: number): Promise<void> {
+  signal(pid, 'SIGSTOP');
+  const all = [pid, ...listChildren(pid)];
+  for (const one of all) signal(one, 'SIGSTOP');
+  await sleep(ms);
+  for (const one of all) signal(one, 'SIGCONT');
+}
