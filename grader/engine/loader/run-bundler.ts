@@ -2,8 +2,7 @@
  * esbuild works in a child process, which all builds share, and which it does not replace when it
  * dies. This file does, and finds out whether the input or the machine is to blame.
  */
-import type { ChildProcess } from 'node:child_process';
-import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import childProcess, { type ChildProcess, type SpawnOptions } from 'node:child_process';
 import { build, stop, type BuildFailure, type BuildOptions, type BuildResult } from 'esbuild';
 import { startAwakeTimer, type AwakeTimer } from '../faults/awake-timer.ts';
 import { GraderFault, MAX_TRIES } from '../faults/grader-fault.ts';
@@ -13,8 +12,8 @@ import { GraderFault, MAX_TRIES } from '../faults/grader-fault.ts';
  * bundler looks for all that could be meant: of `'../../' + name`, on the whole disk.
  */
 const MAX_BUNDLE_MS = 20_000;
-/** A healthy machine starts a bundler and builds nothing in a small part of this time. */
-const MAX_CONTROL_MS = 2000;
+/** A machine that needs longer to build nothing may be too slow for an ordinary program. */
+const MAX_CONTROL_MS = 500;
 /** A process closes its pipes a moment before its parent learns how it has ended. */
 const MAX_EXIT_MS = 2000;
 
@@ -29,19 +28,24 @@ type Options = BuildOptions & { readonly write: false; readonly metafile: true }
 /** `isSuspect`: nothing but the input is known to have caused it. */
 type Mishap = { readonly why: string; readonly isSuspect: boolean };
 
+const LATE: Mishap = { why: 'did not answer', isSuspect: true };
+
 /** The process of the bundler, if a build of this file has started it. */
 let bundler: ChildProcess | undefined;
 
+/**
+ * esbuild does not tell which process it starts, and lets a crash print a thousand lines. So for
+ * the moment in which it may start one, `spawn` is ours.
+ */
 function startBuild(options: Options): Promise<Built> {
-  // esbuild does not tell which process it starts, but Node does.
-  const keep = (message: unknown): void => {
-    bundler = (message as { process: ChildProcess }).process;
-  };
-  subscribe('child_process', keep);
+  const { spawn } = childProcess;
+  const spawnQuietly = (command: string, args: string[], given: SpawnOptions): ChildProcess =>
+    (bundler = spawn(command, args, { ...given, stdio: ['pipe', 'pipe', 'ignore'] }));
+  childProcess.spawn = spawnQuietly as typeof spawn;
   try {
     return build<Options>(options);
   } finally {
-    unsubscribe('child_process', keep);
+    childProcess.spawn = spawn;
   }
 }
 
@@ -72,7 +76,7 @@ async function describeMishap(error: Partial<BuildFailure>): Promise<Mishap> {
 async function tryBuild(options: () => Options, ms: number): Promise<Built | Mishap> {
   let timer: AwakeTimer | undefined;
   const late = new Promise<Mishap>((resolve) => {
-    timer = startAwakeTimer(ms, () => resolve({ why: 'did not answer', isSuspect: true }));
+    timer = startAwakeTimer(ms, () => resolve(LATE));
   });
   const building = (async () => startBuild(options()))().catch(describeMishap);
   const outcome = await Promise.race([building, late]).finally(() => timer?.cancel());
@@ -87,16 +91,18 @@ async function tryBuild(options: () => Options, ms: number): Promise<Built | Mis
 
 const buildNothing = (): Options => ({ stdin: { contents: '' }, write: false, metafile: true });
 
+/** Whether a fresh bundler is spared the same mishap if it has nothing to read. */
+async function isMachineWell({ why }: Mishap): Promise<boolean> {
+  const ms = why === LATE.why ? MAX_CONTROL_MS : MAX_BUNDLE_MS;
+  return !('why' in (await tryBuild(buildNothing, ms)));
+}
+
 async function buildUntilSure(options: () => Options): Promise<Built> {
   for (let tries = 1; ; tries++) {
     const outcome = await tryBuild(options, MAX_BUNDLE_MS);
     if (!('why' in outcome)) return outcome;
     // The first try may have met a bundler that an earlier input had harmed.
-    if (
-      tries > 1 &&
-      outcome.isSuspect &&
-      !('why' in (await tryBuild(buildNothing, MAX_CONTROL_MS)))
-    )
+    if (tries > 1 && outcome.isSuspect && (await isMachineWell(outcome)))
       throw new BundlerOverwhelmed('the bundler cannot read it');
     if (tries === MAX_TRIES)
       throw new GraderFault(

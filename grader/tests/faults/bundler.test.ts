@@ -3,6 +3,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Plugin } from 'esbuild';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { runsAllTests } from '../../cli/short-tests.ts';
 import { startAwakeTimer } from '../../engine/faults/awake-timer.ts';
 import { GraderFault } from '../../engine/faults/grader-fault.ts';
 import { BundleError } from '../../engine/loader/bundle-submission.ts';
@@ -77,12 +78,15 @@ test('a machine that has run out of files is our fault', async () => {
   await expect(buildWith(fail, Infinity)).rejects.toThrow(GraderFault);
 });
 
-test('a text that ends every bundler is blamed, and takes no other with it', async () => {
-  const [odd, beside] = await Promise.all([read('odd'), read('Ana María 100%')]);
-  expect(odd).toBeInstanceOf(BundleError);
-  expect(String(odd)).toContain('nested without end');
-  expect(beside).not.toBeInstanceOf(Error);
-});
+test.runIf(runsAllTests)(
+  'a text that ends every bundler is blamed, and no other with it',
+  async () => {
+    const [odd, beside] = await Promise.all([read('odd'), read('Ana María 100%')]);
+    expect(odd).toBeInstanceOf(BundleError);
+    expect(String(odd)).toContain('nested without end');
+    expect(beside).not.toBeInstanceOf(Error);
+  },
+);
 
 test('a place has the name of its folder, and not that of a URL', async () => {
   const { program } = (await read('Ana María 100%')) as Submission;

@@ -64,7 +64,7 @@ test.runIf(canSeeProcesses)('on one machine, bundler and host are killed', async
   expect(readTable('here')).toBe(undisturbed);
 });
 
-test('a full disk is no zero, nor is one that version 1.0.0 saved: the next run grades', async () => {
+test('neither a full disk nor a false zero of 1.0.0 is a grade: the next run grades', async () => {
   const why = 'something in it is very large, or nested without end';
   const remarks = [
     `The program cannot be built, so nothing was graded: the submission could not be read: ${why}`,
