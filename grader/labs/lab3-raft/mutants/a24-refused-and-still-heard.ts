@@ -7,7 +7,7 @@ export const declaration = defineMutant({
   bug: 'own A24',
   mistake: 'A voter resets its election timer for every candidate, even if it refuses the vote.',
   killers: ['3b-stale-challenger'],
-  rule: 'elects-a-leader',
+  rule: 'starts-election',
 });
 
 class Mutant extends RaftServer {

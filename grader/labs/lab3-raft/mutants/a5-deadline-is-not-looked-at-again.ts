@@ -6,7 +6,7 @@ export const declaration = defineMutant({
   bug: 'own A5',
   mistake: 'A server does not check its election deadline again when it wakes.',
   killers: ['3a-quiet-leader'],
-  rule: 'steady-leader',
+  rule: 'election-timeout',
 });
 
 class Mutant extends RaftServer {

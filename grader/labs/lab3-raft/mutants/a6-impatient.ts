@@ -7,7 +7,7 @@ export const declaration = defineMutant({
   bug: 'own A6',
   mistake: 'A server uses election timeouts of 25 to 50 ms, as short as the heartbeat interval.',
   killers: ['3a-quiet-leader'],
-  rule: 'steady-leader',
+  rule: 'election-timeout',
 });
 
 class Mutant extends RaftServer {

@@ -7,7 +7,7 @@ export const declaration = defineMutant({
   bug: 'RE-07',
   mistake: 'A server refuses a message of an old leader, but resets its election timer.',
   killers: ['3a-deaf-leader'],
-  rule: 'elects-a-leader',
+  rule: 'starts-election',
 });
 
 class Mutant extends RaftServer {

@@ -4,13 +4,15 @@
  * rule is broken.
  */
 import type { Millis, NodeId } from '#harness';
-import { formatMs, joinNames } from '../../../kit/values.ts';
-import type { Index, Term } from '../../../../labs/lab3-raft/types.ts';
+import { formatMs } from '../../../kit/values.ts';
+import type { Index } from '../../../../labs/lab3-raft/types.ts';
+import { isConfiguration } from './configurations.ts';
 import { describeLogEnd, describeReply, describeRequest } from './descriptions.ts';
 import type { DeliveredRequest } from './requests.ts';
 import type { DurableSave } from './run-watcher.ts';
 import { isSameEntry, type LogView } from './server-disk.ts';
 import type { ReceivedTerm, ObservedVote, ServerState } from './server-state.ts';
+import { ELECTION_TIMEOUT_MAX } from './wire.ts';
 
 /** Names the message without judging it. */
 export function describeTermSource({ source }: ReceivedTerm): string {
@@ -147,28 +149,33 @@ export function describeRequestOrder(
   );
 }
 
-/**
- * Which followers have acknowledged an entry, and what the leader says is committed. Begins with a
- * space.
- */
-export function describeReplication(
-  {
-    server,
-    term,
-    index,
-  }: { readonly server: ServerState; readonly term: Term; readonly index: Index },
-  clusterSize: number,
-  leaderCommit: Index | undefined,
+/** Reasons for which other Rafts refuse a vote, but this lab does not. Begins with a space. */
+export function describeVoteRefusal(
+  server: ServerState,
+  { request, at, knownTerm }: DeliveredRequest,
+  firstMembers: readonly NodeId[] | undefined,
 ): string {
-  const acks = [...server.knowledge.acksOf(term)].filter(([, ack]) => ack.index >= index);
-  const claim =
-    leaderCommit === undefined ? '' : ` ${server.id} sends leaderCommit ${leaderCommit}.`;
-  if (acks.length === 0) return ` No follower has acknowledged entry ${index}.${claim}`;
-  const copies = acks.length + 1;
-  const majority = copies > clusterSize / 2 ? 'a majority' : 'not a majority';
+  const { id, view, disk, lastHeartbeatAt = -Infinity, leadingTerm } = server;
+  const commands = view.entries.map(({ command }) => command);
+  const members =
+    firstMembers &&
+    (commands.findLast(isConfiguration)?.servers ?? disk.snapshot?.servers ?? firstMembers);
+  if (members && !members.includes(request.from))
+    return (
+      ` ${request.from} is not in the newest configuration that ${id} has. That is not a reason ` +
+      `to refuse: ${id} may lack the entry that adds ${request.from}.`
+    );
+  if (members && !members.includes(id))
+    return ` ${id} is not in its own newest configuration, but it must vote nevertheless.`;
+  if (request.args.term <= knownTerm) return '';
+  const leads = leadingTerm > 0 && leadingTerm >= knownTerm;
+  if (!leads && at - lastHeartbeatAt > ELECTION_TIMEOUT_MAX) return '';
+  const state = leads
+    ? `led term ${leadingTerm}`
+    : `had received a heartbeat ${formatMs(at - lastHeartbeatAt)} before`;
   return (
-    ` ${joinNames(acks.map(([peer]) => peer))} acknowledged entry ${index}. With the leader's ` +
-    `copy, ${copies} of ${clusterSize} servers have it, which is ${majority}.${claim}`
+    ` ${id} ${state}. If that is the reason, remove that check: this lab departs from §6 of the ` +
+    'paper, and a server votes and adopts the term even while it has a leader.'
   );
 }
 

@@ -31,6 +31,8 @@ export function explainNoLeader(
   missed: readonly DeliveredReply[],
 ): Explanation {
   const electable = findElectableServers(group);
+  const preVotes = elections.length === 0 ? explainFailedPreVotes(electable) : undefined;
+  if (preVotes) return preVotes;
   const [idle] = electable;
   const asked = new Set(elections.map(({ node }) => node));
   if (idle && elections.length > 0 && electable.every(({ id }) => !asked.has(id))) {
@@ -58,6 +60,31 @@ export function explainNoLeader(
     proof: elections
       .slice(-2)
       .map((one) => proof(one.at, one.node, `asks for votes in term ${one.term}`)),
+  };
+}
+
+/** A server that could win asks for pre-votes, but never starts the election. */
+function explainFailedPreVotes(electable: readonly ServerState[]): Explanation | undefined {
+  const server = electable.find(({ challenges }) => challenges.preVote);
+  const { preVote, refusal } = server?.challenges ?? {};
+  if (!server || !preVote) return undefined;
+  const { id, view } = server;
+  const asks = proof(preVote.at, id, `asks for pre-votes for term ${preVote.term}`);
+  const start =
+    `${id} could win, with ${describeLogEnd(view)}. It last asked for pre-votes at ` +
+    `${formatMs(preVote.at)}, for term ${preVote.term}`;
+  if (!refusal || refusal.term < preVote.term || refusal.at > preVote.at) {
+    const refuser = server.challenges.lastRefuser;
+    const refused = refuser === undefined ? '' : ` The last refusal came from ${refuser}.`;
+    return { node: id, text: `${start}, but has started no election.${refused}`, proof: [asks] };
+  }
+  const { from, term, at } = refusal;
+  return {
+    node: id,
+    text:
+      `${start}, although ${from} had refused with term ${term} at ${formatMs(at)}. So ${id} has ` +
+      'not adopted the newer term of that reply, and cannot get that pre-vote.',
+    proof: [proof(at, id, `learns that ${from} refuses its pre-vote, with term ${term}`), asks],
   };
 }
 

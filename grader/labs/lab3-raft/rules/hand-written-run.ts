@@ -1,7 +1,7 @@
 /** A hand-written run of Raft. */
 import { pack, type NodeId, type Plain } from '#harness';
 import type { Entry, Index, LogCell, Term } from '../../../../labs/lab3-raft/types.ts';
-import type { MonitorFactory } from '../../../kit/monitor.ts';
+import type { MonitorFactory, Rule } from '../../../kit/monitor.ts';
 import { lab3Rules } from './index.ts';
 import { HandWrittenRun, type SentDatagram } from '../../../tests/monitors/hand-written-run.ts';
 
@@ -14,6 +14,9 @@ export type ArrivedRequest = SentMessage & { readonly delivery: number };
 type Cells = { readonly [cell: string]: unknown };
 /** Index and term. */
 type LogPosition = readonly [index: Index, term: Term];
+
+/** Most hand-written runs start an election when they need one, not when a timer runs out. */
+const TIMER_RULES: ReadonlySet<string> = new Set(['election-timeout', 'starts-election']);
 
 export const createEntry = (term: Term, command: Plain): Entry => ({ term, command });
 
@@ -50,8 +53,9 @@ export class HandWrittenRaftRun extends HandWrittenRun {
     options: { readonly [name: string]: Plain } = {},
     all = ['n1', 'n2', 'n3'],
     members?: readonly NodeId[],
+    monitors = members ? membershipMonitors() : basicMonitors(),
   ) {
-    super(members ? membershipMonitors() : basicMonitors(), options);
+    super(monitors, options);
     this.#servers = all;
     this.#members = members;
     // They started long ago: any of them may start an election now.
@@ -60,22 +64,24 @@ export class HandWrittenRaftRun extends HandWrittenRun {
     this.now = 0;
   }
 
-  /**
-   * The rules that were broken, in the order of the rule book; but what stories ask for by name.
-   */
+  /** The rules that were broken, in the order of the rule book, except for the next two kinds. */
   get brokenRules(): readonly string[] {
-    return this.#findBrokenRules(false);
+    return this.#findBrokenRules(({ id, onRequest }) => !onRequest && !TIMER_RULES.has(id));
   }
 
   get brokenRulesOnRequest(): readonly string[] {
-    return this.#findBrokenRules(true);
+    return this.#findBrokenRules(({ onRequest = false }) => onRequest);
   }
 
-  #findBrokenRules(onRequest: boolean): readonly string[] {
+  get brokenTimerRules(): readonly string[] {
+    return this.#findBrokenRules(({ id }) => TIMER_RULES.has(id));
+  }
+
+  #findBrokenRules(isAsked: (rule: Rule) => boolean): readonly string[] {
     const broken = new Set(this.violations.map(({ rule }) => rule));
-    const { rules } = lab3Rules;
-    const asked = rules.filter((rule) => (rule.onRequest ?? false) === onRequest);
-    return asked.map(({ id }) => id).filter((id) => broken.has(id));
+    return lab3Rules.rules
+      .filter((rule) => isAsked(rule) && broken.has(rule.id))
+      .map(({ id }) => id);
   }
 
   override start(node: NodeId): this {

@@ -24,13 +24,20 @@ const RECENT_REPLY_TIME = 2 * HEARTBEAT_INTERVAL;
 /** A vote that comes later may find a candidate that is about to ask again. */
 const RECENT_CAMPAIGN_TIME = 4 * HEARTBEAT_INTERVAL;
 
+/** A sleep between two heartbeats that began on a slow clock may last so long. */
+const MAX_EARLIER_SLEEP = 10 * HEARTBEAT_INTERVAL;
+
 /** The last proposals that are remembered, to say what a silent leader did. */
 const MAX_PROPOSALS = 10;
 
 /** A time, and how much of its own time the server had had by then. */
 type ServerMoment = { readonly at: Millis; readonly awakeTime: Millis };
 /** `hadMajority`: a majority had just answered, so that nothing spoke for giving up. */
-type LastSentRequest = ServerMoment & { readonly hadMajority: boolean };
+type LastSentRequest = ServerMoment & {
+  readonly request: SentRequest;
+  readonly hadMajority: boolean;
+  answered?: ServerMoment;
+};
 
 /** A server that leads, or has the votes to lead. */
 class Leadership {
@@ -50,8 +57,7 @@ class Leadership {
   /** It is up, and knows of no newer term. */
   get hasContinued(): boolean {
     const { server, life, term } = this;
-    const newest = Math.max(server.knownTerm, server.receivedTerms.at(-1)?.term ?? 0);
-    return server.isAwake && server.life === life && newest <= term;
+    return server.isAwake && server.life === life && server.newestHeardTerm <= term;
   }
 
   /**
@@ -60,7 +66,9 @@ class Leadership {
    */
   ownTimeSince({ at, awakeTime }: ServerMoment, now: Millis): Millis {
     const own = this.server.awakeTime(now) - awakeTime;
-    return now - at - own > HEARTBEAT_INTERVAL ? 0 : own * this.server.clock.slowestSince(at);
+    return now - at - own > HEARTBEAT_INTERVAL
+      ? 0
+      : own * this.server.clock.slowestSince(at - MAX_EARLIER_SLEEP);
   }
 }
 
@@ -97,14 +105,33 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     this.#proposals = [...this.#proposals, accepted].slice(-MAX_PROPOSALS);
   }
 
-  recordSentRequest({ to, at, args }: SentRequest, server: ServerState): void {
+  recordSentRequest(request: SentRequest, server: ServerState): void {
+    const { to, at, args } = request;
     const reign = this.#leadershipOf(server, args.term);
     if (!reign) return;
+    this.#checkInterval(reign, request);
     const recent = [...reign.lastReplyFrom.values()].filter(
       (then) => then >= at - RECENT_REPLY_TIME,
     );
     const hadMajority = recent.length + 1 >= this.facts.majority;
-    reign.lastSentTo.set(to, { at, awakeTime: server.awakeTime(at), hadMajority });
+    reign.lastSentTo.set(to, { at, awakeTime: server.awakeTime(at), request, hadMajority });
+  }
+
+  /** A leader whose last request was answered has nothing to wait for. */
+  #checkInterval(reign: Leadership, request: SentRequest): void {
+    const { from, to, at } = request;
+    const last = reign.lastSentTo.get(to);
+    if (!last?.answered || at - last.answered.at <= MAX_SILENCE) return;
+    if (reign.ownTimeSince(last.answered, at) <= MAX_SILENCE) return;
+    const text =
+      `${from} leads term ${reign.term}, but has sent nothing to ${to} for ` +
+      `${formatMs(at - last.at)}, although ${to} had answered. A heartbeat is due every ` +
+      `${HEARTBEAT_INTERVAL} ms.${this.#describeSilence(reign, last.at)}`;
+    this.report('sends-heartbeats', from, text, [
+      proof(last.at, from, `sends to ${to}`),
+      proof(last.answered.at, from, `receives the reply of ${to}`),
+      proof(at, from, `${describeRequest(request)}, to ${to}`),
+    ]);
   }
 
   recordReply({ server, from, request, method, reply, at }: DeliveredReply): void {
@@ -116,6 +143,8 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     }
     const reign = this.#leadershipOf(server, term);
     reign?.lastReplyFrom.set(from, at);
+    const last = reign?.lastSentTo.get(from);
+    if (last?.request === request) last.answered ??= { at, awakeTime: server.awakeTime(at) };
     if (reign && method === 'AppendEntries' && !reply.success)
       reign.refusal = proof(at, server.id, `learns that ${from} refuses AppendEntries`);
   }

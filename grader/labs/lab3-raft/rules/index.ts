@@ -4,6 +4,7 @@ import { budgetRules } from './budgets.ts';
 import { commitRules } from './commit-rules.ts';
 import { RunFacts } from './run-facts.ts';
 import { heartbeatRules } from './heartbeat-rules.ts';
+import { leaderAnswerRules } from './leader-answers.ts';
 import { livenessRules } from './liveness-rules.ts';
 import { logRules } from './log-rules.ts';
 import { TraceReader } from './trace-reader.ts';
@@ -14,8 +15,10 @@ import { membershipMonitor } from './membership-rules.ts';
 import { electionTimeoutRule } from './election-timeout.ts';
 import { preVoteMonitor } from './pre-vote-rules.ts';
 import { readMonitor } from './read-rules.ts';
+import { retryRule } from './retries-immediately.ts';
 import { ruleTexts } from './rule-texts.ts';
 import { snapshotRules } from './snapshot-rules.ts';
+import { startsElectionRule } from './starts-election.ts';
 import { termRules } from './term-rules.ts';
 import { transferMonitor } from './transfer-rules.ts';
 import { voteRules } from './vote-rules.ts';
@@ -31,10 +34,13 @@ const groups = [
   commitRules,
   snapshotRules,
   electionTimeoutRule,
+  startsElectionRule,
+  leaderAnswerRules,
   heartbeatRules,
   livenessRules,
   messageBudgetRules,
   budgetRules,
+  retryRule,
 ];
 
 /** One monitor: the rules share what they remember, and each event is read once. */

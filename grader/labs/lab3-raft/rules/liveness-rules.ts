@@ -4,7 +4,7 @@
  */
 import type { Millis, NodeId } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
-import type { Index, Term } from '../../../../labs/lab3-raft/types.ts';
+import type { Term } from '../../../../labs/lab3-raft/types.ts';
 import { formatMs, proof } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -13,7 +13,7 @@ import { formatPosition as position } from './descriptions.ts';
 import type { SentRequest } from './requests.ts';
 import type { ServerState } from './server-state.ts';
 import type { DeliveredReply, AcceptedProposal, RunWatcher } from './run-watcher.ts';
-import { describeReplication } from './explain-cause.ts';
+import { ReplicationTrail } from './explain-stuck.ts';
 import {
   explainNoLeader,
   describeLateReplies,
@@ -83,8 +83,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   #campaigns: Election[] = [];
   /** How often each server has asked for votes again in the same term. */
   readonly #repeatedRequests = new Map<NodeId, number>();
-  /** The leaderCommit that each leader sent last. */
-  readonly #leaderCommits = new Map<NodeId, Index>();
+  readonly #trail = new ReplicationTrail();
   readonly #answeredRequests = new WeakSet<SentRequest>();
   /** The first answers to calls that had ended. */
   #lateReplies: DeliveredReply[] = [];
@@ -104,7 +103,9 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     this.#expectLeader(this.context.now());
   }
 
-  recordRequest({ method, args, at }: SentRequest, server: ServerState): void {
+  recordRequest(request: SentRequest, server: ServerState): void {
+    const { method, args, at } = request;
+    this.#trail.recordRequest(request);
     if (this.facts.world.calmSince === undefined) return;
     if (method === 'RequestVote') {
       if (!server.campaigns.has(args.term))
@@ -112,11 +113,11 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       else if (at > (server.campaigns.get(args.term)?.at ?? at))
         this.#repeatedRequests.set(server.id, (this.#repeatedRequests.get(server.id) ?? 0) + 1);
     } else this.recordLeader(server.id, args.term);
-    if (method === 'AppendEntries') this.#leaderCommits.set(server.id, args.leaderCommit);
   }
 
-  recordAnswered({ request }: DeliveredReply): void {
-    this.#answeredRequests.add(request);
+  recordAnswered(delivered: DeliveredReply): void {
+    this.#trail.recordReply(delivered);
+    this.#answeredRequests.add(delivered.request);
   }
 
   recordLateReply(delivered: DeliveredReply): void {
@@ -209,21 +210,26 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   #reportNotApplied({ server, at, index, term }: PendingProposal, behind: ServerState): void {
     const now = this.context.now();
     const { id, lastApplied } = behind;
+    const entry = { leader: server, term, index, voters: this.facts.serverNames };
+    const stuck = this.#trail.explain(entry, behind, connectedServers(this.facts));
     const missed = describeLateReplies(this.#lateReplies.filter((one) => one.at >= at));
     const text =
       `${server.id}, which leads term ${term}, accepted a command as entry ` +
       `${position({ index, term })} at ${formatMs(at)}. There was no fault, but ` +
       `${formatMs(now - at)} later ${id} has applied only entries up to ${lastApplied}.` +
-      describeReplication(
-        { server, term, index },
-        this.facts.serverNames.length,
-        this.#leaderCommits.get(server.id),
-      ) +
+      stuck.text +
       missed;
-    this.report('makes-progress', id, text, [
+    const events = [
       proof(at, server.id, `propose returns index ${index} in term ${term}`),
+      ...(stuck.event ? [stuck.event] : []),
       proof(now, id, `has applied only entries up to ${lastApplied}`),
-    ]);
+    ];
+    this.report(
+      'makes-progress',
+      stuck.node,
+      text,
+      events.toSorted((a, b) => a.at - b.at),
+    );
   }
 }
 

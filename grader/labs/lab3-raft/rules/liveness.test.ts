@@ -207,57 +207,6 @@ describe('sends-heartbeats', () => {
   });
 });
 
-describe('election-timeout', () => {
-  /** Stands so long after it sent, or heard, the last heartbeat of term 1. */
-  const stands = (node: string, after: number, run = beats(lead(), 1000)): readonly string[] => {
-    run.at(run.now + after).requestVote(node, node === 'n1' ? 'n3' : 'n1', 2);
-    return run.brokenRulesOnRequest;
-  };
-
-  test('a leader that stands soon after it spoke as leader is told', () => {
-    expect(stands('n1', 200)).toEqual(['election-timeout']);
-    expect(stands('n1', 250)).toEqual([]);
-  });
-
-  test('who has just heard from its leader is told, unless it had decided before', () => {
-    expect(stands('n2', 100)).toEqual(['election-timeout']);
-    expect(stands('n2', 20)).toEqual([]);
-    expect(stands('n2', 250)).toEqual([]);
-  });
-
-  test('a server that has just started waits, too', () => {
-    const restarted = beats(lead(), 1000).restart('n2');
-    expect(stands('n2', 100, restarted)).toEqual(['election-timeout']);
-    expect(stands('n2', 250, beats(lead(), 1000).restart('n2'))).toEqual([]);
-  });
-
-  test('timeouts that are always the same are told, and those that chance draws are not', () => {
-    const elections = (timeouts: readonly number[]): readonly string[] => {
-      const run = new HandWrittenRaftRun();
-      for (const [i, timeout] of timeouts.entries())
-        run.at(run.now + timeout).requestVote('n1', 'n2', i + 1);
-      return run.brokenRulesOnRequest;
-    };
-    expect(elections([300, 301, 300, 300, 302, 300])).toEqual(['election-timeout']);
-    expect(elections([300, 301, 300, 300, 302])).toEqual([]);
-    expect(elections([300, 301, 340, 300, 302, 300, 301])).toEqual([]);
-  });
-
-  test('what an old leader says, what leaves late, and a fast clock are no reason to wait', () => {
-    const old = beats(lead(), 1000).elect('n3', 2, ['n2']);
-    old.at(old.now + 200).exchange(old.append('n1', 'n2', 1, [0, 0]), createAppendRefusal(2));
-    old.at(old.now + 100).requestVote('n2', 'n1', 3);
-    expect(old.brokenRulesOnRequest).toEqual([]);
-    const lingering = beats(lead(), 1000);
-    lingering.deliver(lingering.requestVote('n3', 'n1', 2));
-    lingering.at(lingering.now + 25).append('n1', 'n2', 1, [0, 0]);
-    lingering.at(lingering.now + 230).requestVote('n1', 'n2', 3);
-    expect(lingering.violations.map(({ rule }) => rule)).not.toContain('election-timeout');
-    const skew = { type: 'fault', id: 's1', text: 'fast', nodes: ['n2'], rate: 2 } as const;
-    expect(stands('n2', 125, beats(lead().emit({ ...skew, phase: 'begin' }), 1000))).toEqual([]);
-  });
-});
-
 describe('makes-progress', () => {
   const accepted = (): { run: HandWrittenRaftRun; log: readonly Entry[] } => {
     const run = beats(lead().calm(), 200);

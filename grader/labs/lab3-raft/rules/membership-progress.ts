@@ -11,6 +11,7 @@ import {
   type AppliedConfigurations,
   type PlacedConfiguration,
 } from './configurations.ts';
+import { ReplicationTrail } from './explain-stuck.ts';
 import type { RunFacts } from './run-facts.ts';
 import { formatPosition as position } from './descriptions.ts';
 import type { ServerState } from './server-state.ts';
@@ -21,6 +22,7 @@ type Context = RuleContext<['members-keep-up', 'accepts-permitted-change']>;
 const MAX_WAIT_MS: Millis = 1500;
 
 export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
+  readonly trail = new ReplicationTrail();
   readonly #configurations: AppliedConfigurations;
   /** Since when a leader refuses a change that it could make. */
   #refusals = new Map<string, Millis>();
@@ -61,25 +63,36 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
         .map((id) => this.facts.server(id))
         .filter((one) => one.isAwake && one.awakeSince <= at);
       const behind = awake.find((one) => one.lastApplied < proposed.index);
-      if (behind) this.#reportBehind(behind, now, { server, at, proposed });
+      if (behind) this.#reportBehind(behind, awake, now, { server, at, proposed });
     });
   }
 
   #reportBehind(
-    { id, lastApplied }: ServerState,
+    behind: ServerState,
+    awake: readonly ServerState[],
     configuration: PlacedConfiguration,
     { server, at, proposed }: Pick<AcceptedProposal, 'server' | 'at' | 'proposed'>,
   ): void {
     const now = this.context.now();
+    const { id, lastApplied } = behind;
+    const entry = { leader: server, ...proposed, voters: configuration.servers };
+    const stuck = this.trail.explain(entry, behind, awake);
     const text =
       `${server.id}, which leads term ${proposed.term}, accepted entry ${position(proposed)} at ` +
       `${formatMs(at)}. There was no fault, but ${formatMs(now - at)} later ${id} has applied ` +
       `only entries up to ${lastApplied}. The configuration is ` +
-      `${describeConfiguration(configuration)}.`;
-    this.report('members-keep-up', id, text, [
+      `${describeConfiguration(configuration)}.${stuck.text}`;
+    const events = [
       proof(at, server.id, `appends entry ${position(proposed)}`),
+      ...(stuck.event ? [stuck.event] : []),
       proof(now, id, `has applied only entries up to ${lastApplied}`),
-    ]);
+    ];
+    this.report(
+      'members-keep-up',
+      stuck.node,
+      text,
+      events.toSorted((a, b) => a.at - b.at),
+    );
   }
 
   // ---- accepts-permitted-change ----

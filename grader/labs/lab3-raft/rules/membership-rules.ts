@@ -43,6 +43,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
   return {
     onRequest: (request, server) => {
       if (request.method === 'RequestVote') return;
+      progress.trail.recordRequest(request);
       if (request.method === 'InstallSnapshot')
         rules.checkSnapshotServers(server, request.args, request.at);
       const { at, to } = request;
@@ -51,6 +52,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       if (request.method === 'AppendEntries')
         rules.checkCommitted(server, request.args.leaderCommit, now);
     },
+    onReplyDelivered: (delivered) => progress.trail.recordReply(delivered),
     onProposalAccepted: (promised) => {
       const { server, proposed, at } = promised;
       const now = proof(at, server.id, `appends entry ${position(proposed)}`);

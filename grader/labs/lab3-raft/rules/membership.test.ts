@@ -248,13 +248,14 @@ describe('accepts-permitted-change, members-keep-up', () => {
     expect(run.brokenRulesOnRequest).toEqual([]);
   });
 
-  test('a member that is up and applies nothing is told, and no others', () => {
+  test('a member that gets no entries is named, and its leader is blamed', () => {
     const { run } = taken('y', [n2], { run: calm(), log: [createEntry(1, 'x')] });
     run.apply(n1, 2, 'y').apply(n2, 1, 'x').apply(n2, 2, 'y').at(1000);
     expect(run.brokenRulesOnRequest).toEqual([]);
     run.at(2000);
     expect(run.violations.map(({ rule, node }) => `${rule} ${node}`)).toEqual([
-      'members-keep-up n3',
+      'members-keep-up n1',
     ]);
+    expect(run.violations[0]?.text).toMatch(/n3 has applied only .* n1 has sent nothing to n3/);
   });
 });

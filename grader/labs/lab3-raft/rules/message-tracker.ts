@@ -28,7 +28,11 @@ export class MessageTracker {
     const server = this.#facts.server(event.node);
     const wrong = findSchemaError(event.message, event.node);
     this.#facts.watchers.notify('onSend', event, wrong);
-    if (wrong || !isMessage(event.message)) return;
+    if (wrong) return;
+    if (!isMessage(event.message)) {
+      const { at } = event;
+      return server.challenges.recordSent(event.message, { at, awake: server.awakeTime(at) });
+    }
     const message = event.message as unknown as Message;
     if (message.kind === 'rpc') {
       const request = this.#createRequest(event, message);
@@ -116,10 +120,14 @@ export class MessageTracker {
   }
 
   trackDelivery(event: EventOf<'deliver'>): void {
-    if (!isMessage(event.message)) return;
     const { at, from } = event;
-    const message = event.message as unknown as Message;
     const server = this.#facts.server(event.node);
+    if (!isMessage(event.message)) {
+      const now = { at, awake: server.awakeTime(at) };
+      if (!event.late) server.challenges.recordDelivered(event.message, from, now);
+      return;
+    }
+    const message = event.message as unknown as Message;
     const request = this.#requests.get(message.call);
     if (!request) return;
     if (message.kind === 'rpc') {

@@ -12,7 +12,8 @@ import {
   type Position,
 } from './server-disk.ts';
 import { formatPosition as position, describeLogEnd } from './descriptions.ts';
-import { ELECTION_TIMEOUT_MIN } from './wire.ts';
+import { CLOCK_TOLERANCE } from './election-timeout.ts';
+import { ELECTION_TIMEOUT_MIN, HEARTBEAT_INTERVAL } from './wire.ts';
 
 const RULES = [
   'pre-vote-first',
@@ -30,6 +31,7 @@ type VoteRequestMessage = {
 type VoteReplyMessage = {
   readonly method: string;
   readonly call: number;
+  readonly delivery: number;
   readonly reply: RequestVoteReply;
 };
 
@@ -41,6 +43,17 @@ type PreVoteRequest = {
   readonly end: Position;
 };
 
+type Heartbeat = { readonly at: Millis; readonly from: NodeId; readonly term: number };
+
+/** What a server knew when a pre-vote request arrived. It may decide then, and reply later. */
+type Arrival = { readonly end: Position; readonly heartbeat: Heartbeat | undefined };
+
+/** A leader that a majority has answered within this time knows that the cluster has a leader. */
+const RECENT_REPLY_TIME: Millis = 2 * HEARTBEAT_INTERVAL;
+
+const isFromLeader = (method: string | undefined): boolean =>
+  method === 'AppendEntries' || method === 'InstallSnapshot';
+
 /** What one life has been told. */
 class VoterState {
   readonly life: number;
@@ -50,8 +63,15 @@ class VoterState {
   readonly asked = new Set<number>();
   /** Terms that have been more than a question. */
   readonly named = new Set<number>();
-  /** When it last heard from a leader of its term. */
-  lastHeartbeat: { readonly at: Millis; readonly from: NodeId; readonly term: number } | undefined;
+  /** The last message of a leader that it has answered in that leader's term. */
+  lastHeartbeat: Heartbeat | undefined;
+  /** By delivery: the messages of leaders, and the pre-vote requests, that it has not answered. */
+  readonly openHeartbeats = new Map<number, Heartbeat>();
+  readonly openPreVotes = new Map<number, Arrival>();
+  /** The term that it leads, and when each follower has last answered. */
+  led: { readonly term: number; readonly replies: Map<NodeId, Millis> } | undefined;
+  /** The term that it led when it was last asked to hand over. */
+  transferTerm: number | undefined;
 
   constructor(life: number) {
     this.life = life;
@@ -71,26 +91,32 @@ class PreVoteRules extends Rules<Context> implements Monitor {
   readonly #voters = new Map<NodeId, VoterState>();
   /** For which term a question was. */
   readonly #preVoteRequests = new Map<number, PreVoteRequest>();
-  /** The terms that were saved, over all lives. */
-  readonly #terms = new Map<NodeId, number>();
-  /** What the disks say: of a save that a crash cuts short, nothing. */
+  /** By candidate and term: the pre-vote of a leader that a majority was following. */
+  readonly #grantsOfLeaders = new Map<string, Proof>();
   readonly #disks = new Map<NodeId, ServerDisk>();
   #servers: readonly NodeId[] = [];
+  /** Where servers come and go, these rules do not know what a majority is. */
+  #hasMembership = false;
 
   observe(event: TraceEvent): void {
     if (event.type === 'start') this.#voters.set(event.node, new VoterState(event.life));
     if (event.type === 'probe' && event.name === 'servers')
       this.#servers = event.data as readonly NodeId[];
+    if (event.type === 'probe' && event.name === 'members') this.#hasMembership = true;
     if (event.type === 'send') this.#sent(event);
     if (event.type === 'deliver' && !event.late) this.#delivered(event);
     if (event.type === 'save') this.#saved(event);
-    if (event.type === 'durable') {
+    if (event.type === 'invoke' && event.method === 'transferLeadership') {
+      const voter = this.#voters.get(event.node);
+      if (voter) voter.transferTerm = voter.led?.term;
+    }
+    if (event.type === 'durable' || (event.type === 'torn' && event.kept)) {
       const before = this.#disks.get(event.node) ?? EMPTY_DISK;
       this.#disks.set(event.node, diskAfterSave(before, event.cells));
     }
   }
 
-  #delivered({ node, from, at, message }: EventOf<'deliver'>): void {
+  #delivered({ node, from, at, message, delivery }: EventOf<'deliver'>): void {
     const voter = this.#voters.get(node);
     const request = parseRequest(message);
     const reply = parseReply(message);
@@ -98,10 +124,12 @@ class PreVoteRules extends Rules<Context> implements Monitor {
     if (request && request.method !== 'PreVote') voter.named.add(request.args.term);
     if (reply) voter.named.add(reply.reply.term);
     if (request?.method === 'TimeoutNow') voter.asked.add(request.args.term + 1);
-    if (request?.method === 'AppendEntries' || request?.method === 'InstallSnapshot') {
-      const { term } = request.args;
-      if (term >= (voter.lastHeartbeat?.term ?? 0)) voter.lastHeartbeat = { at, from, term };
-    }
+    if (request && isFromLeader(request.method))
+      voter.openHeartbeats.set(delivery, { at, from, term: request.args.term });
+    if (request?.method === 'PreVote')
+      voter.openPreVotes.set(delivery, { end: this.#logEnd(node), heartbeat: voter.lastHeartbeat });
+    if (isFromLeader(reply?.method) && reply?.reply.term === voter.led?.term)
+      voter.led?.replies.set(from, at);
     const question = reply?.method === 'PreVote' && this.#preVoteRequests.get(reply.call);
     if (!question || !reply.reply.voteGranted) return;
     const supporters = voter.supporters.get(question.term) ?? new Set([node]);
@@ -119,17 +147,60 @@ class PreVoteRules extends Rules<Context> implements Monitor {
     }
     if (!voter || forged) return;
     if (request?.method === 'RequestVote') this.#stands(node, voter, request.args.term, at);
-    const question = this.#preVoteRequests.get(reply?.call ?? 0);
-    if (!question || reply?.method !== 'PreVote' || !reply.reply.voteGranted) return;
-    this.#checkUpToDate(node, question, at);
-    this.#checkNotLed(node, voter, question, reply.reply.term, at);
+    if (request && isFromLeader(request.method) && request.args.term > (voter.led?.term ?? 0))
+      voter.led = { term: request.args.term, replies: new Map() };
+    if (reply) this.#replied(node, voter, reply, at);
+  }
+
+  #replied(node: NodeId, voter: VoterState, message: VoteReplyMessage, at: Millis): void {
+    const { call, delivery, reply } = message;
+    const heartbeat = voter.openHeartbeats.get(delivery);
+    const arrival = voter.openPreVotes.get(delivery);
+    voter.openHeartbeats.delete(delivery);
+    voter.openPreVotes.delete(delivery);
+    if (heartbeat && heartbeat.term === reply.term) voter.lastHeartbeat = heartbeat;
+    const question = this.#preVoteRequests.get(call);
+    if (!question || !arrival || !reply.voteGranted) return;
+    // A message of a leader that it has not answered may have changed its log in memory only.
+    if (voter.openHeartbeats.size === 0 && !isUpToDate(question.end, arrival.end))
+      this.#checkUpToDate(node, question, at);
+    this.#checkNotLed(node, arrival.heartbeat, question, reply.term, at);
+    if (!this.#isFollowed(voter, at)) return;
+    const text = `leads term ${voter.led?.term}, and grants its pre-vote to ${question.from}`;
+    this.#grantsOfLeaders.set(`${question.from} ${question.term}`, { at, node, text });
+  }
+
+  #logEnd(node: NodeId): Position {
+    return (this.#disks.get(node) ?? EMPTY_DISK).view.lastPosition;
+  }
+
+  /** Whether it leads, wants to go on, and has just been answered by a majority. */
+  #isFollowed({ led, named, transferTerm }: VoterState, at: Millis): boolean {
+    if (!led || transferTerm === led.term || Math.max(...named) > led.term) return false;
+    const recent = [...led.replies.values()].filter((then) => at - then <= RECENT_REPLY_TIME);
+    return recent.length + 1 > this.#servers.length / 2;
+  }
+
+  /** Without the pre-vote of a leader, this election would not have started. */
+  #checkLeaderKeepsPlace(node: NodeId, supporters: Set<NodeId>, term: number, at: Millis): void {
+    const grant = this.#grantsOfLeaders.get(`${node} ${term}`);
+    if (!grant || !supporters.has(grant.node)) return;
+    if (supporters.size - 1 > this.#servers.length / 2) return;
+    const text =
+      `${grant.node} grants its pre-vote to ${node}, although it leads, and a majority answers ` +
+      `its heartbeats. With that pre-vote, ${node} starts an election that deposes it. ` +
+      'A leader receives no heartbeats, but it knows that there is a leader.';
+    const stands = { at, node, text: `RequestVote in term ${term}` };
+    this.report('refuses-while-led', grant.node, text, [grant, stands]);
   }
 
   #stands(node: NodeId, voter: VoterState, term: number, at: Millis): void {
     if (voter.named.has(term)) return;
     voter.named.add(term);
     const supporters = voter.supporters.get(term) ?? new Set([node]);
-    if (supporters.size > this.#servers.length / 2 || voter.asked.has(term)) return;
+    if (voter.asked.has(term) || this.#hasMembership) return;
+    if (supporters.size > this.#servers.length / 2)
+      return this.#checkLeaderKeepsPlace(node, supporters, term, at);
     const others = [...supporters].filter((id) => id !== node).join(', ') || 'nobody';
     const text =
       `${node} starts an election in term ${term}. Since its last start, it has received ` +
@@ -151,7 +222,7 @@ class PreVoteRules extends Rules<Context> implements Monitor {
 
   #checkNotLed(
     node: NodeId,
-    { lastHeartbeat }: VoterState,
+    lastHeartbeat: Heartbeat | undefined,
     question: PreVoteRequest,
     term: number,
     at: Millis,
@@ -159,7 +230,7 @@ class PreVoteRules extends Rules<Context> implements Monitor {
     if (
       !lastHeartbeat ||
       lastHeartbeat.term < term ||
-      at - lastHeartbeat.at >= ELECTION_TIMEOUT_MIN
+      at - lastHeartbeat.at >= CLOCK_TOLERANCE * ELECTION_TIMEOUT_MIN
     )
       return;
     const leader = `${lastHeartbeat.from}, the leader of term ${lastHeartbeat.term}`;
@@ -181,9 +252,7 @@ class PreVoteRules extends Rules<Context> implements Monitor {
     const voter = this.#voters.get(node);
     const term = cells['currentTerm'];
     if (!voter || typeof term !== 'number') return;
-    const before = this.#terms.get(node);
-    this.#terms.set(node, term);
-    if (term === before || voter.named.has(term)) return;
+    if (term <= (this.#disks.get(node)?.term ?? 0) || voter.named.has(term)) return;
     // It sends the requests of its own election only after this save.
     if (cells['votedFor'] === node || voter.supporters.has(term) || voter.asked.has(term)) return;
     const question = [...this.#preVoteRequests.values()].find((one) => one.term === term);

@@ -50,8 +50,20 @@ export class ProposalRules extends RulesWithFacts<Context, RunFacts> {
     const often =
       proposed === 0 ? 'was never proposed' : `was proposed only ${proposed}×, but is in the log`;
     const entry = `entry ${position(here)} with command ${toText(command)}`;
-    const text = `${id} has ${entry}, which ${often}.`;
+    const text =
+      `${id} has ${entry}, which ${often}.` + this.#describeEmptyEntry(id, here, proposed);
     this.report('log-holds-proposals', id, text, [now]);
+  }
+
+  /** Whether this may be the entry with which a leader begins its term. Begins with a space. */
+  #describeEmptyEntry(id: NodeId, { index, term }: Position, proposed: number): string {
+    const isFirstOfTerm = !this.facts.entryTree.find({ index: index - 1, term });
+    if (proposed > 0 || !isFirstOfTerm || !this.facts.server(id).campaigns.has(term)) return '';
+    return (
+      ` It is the first entry of ${id} as leader of term ${term}. Here this lab departs from §8 ` +
+      'of the paper: a new leader appends no empty entry. Remove that append. In Lab 4, the ' +
+      'service proposes an empty command instead.'
+    );
   }
 
   #countEntry(command: Plain): number {

@@ -16,6 +16,8 @@ export type SentRequest = RequestBody & {
 export type DeliveredRequest = {
   readonly request: SentRequest;
   readonly at: Millis;
+  /** How much of its own time the server had had by then. */
+  readonly awake: Millis;
   /** The term that the server had shown to know. */
   readonly knownTerm: Term;
   /** It was of an older term than that. */

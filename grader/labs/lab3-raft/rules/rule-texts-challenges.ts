@@ -31,13 +31,14 @@ export const challengeRuleTexts = [
   },
   {
     id: 'refuses-while-led',
-    sentence: 'A server that has just received a heartbeat refuses pre-votes.',
+    sentence: 'A server that leads, or has just received a heartbeat, refuses pre-votes.',
     from: 'E1',
     onRequest: true,
     note: `${CHALLENGES}#pre-vote`,
     cites: PREVOTE,
     question:
-      'Before your server grants a pre-vote, does it check when the last heartbeat arrived?',
+      'Before your server grants a pre-vote, does it check when the last heartbeat arrived, ' +
+      'and whether it leads itself?',
   },
   {
     id: 'pre-vote-changes-nothing',

@@ -50,9 +50,8 @@ export const electionRuleTexts = [
     note: `${NOTE}#one-vote-a-term`,
     cites: 'Raft, Figure 2: RequestVote 2',
     question:
-      'Your server refused to vote for a suitable candidate. Which of your checks was ' +
-      'wrong? A recent heartbeat is not a reason to refuse a vote (it is only a reason to ' +
-      'refuse a pre-vote, in E1).',
+      'Your server refused to vote for a suitable candidate. Which of your checks looks at ' +
+      'anything but the term, the earlier vote and the two logs?',
   },
   {
     id: 'reply-term',
@@ -137,11 +136,30 @@ export const electionRuleTexts = [
     sentence: 'A server starts an election only after a full election timeout without a leader.',
     from: 'A2',
     judgesSpeed: true,
-    onRequest: true,
     note: `${NOTE}#timers`,
     cites: 'Raft §5.2',
     question:
-      'Which of these events reset your election timer: a restart, a heartbeat, stepping down?',
+      'From which range does your server draw its election timeout? Does it draw a new one at ' +
+      'the event that the report names?',
+  },
+  {
+    id: 'starts-election',
+    sentence: 'A server without a leader starts an election within twice ELECTION_TIMEOUT_MAX.',
+    from: 'A3',
+    judgesSpeed: true,
+    note: `${NOTE}#timers`,
+    cites: 'Raft §5.2, Figure 2',
+    question:
+      'Which lines of your code reset the election timer? Does the timer still run after the ' +
+      'first event that the report names?',
+  },
+  {
+    id: 'reports-status',
+    sentence: '`status` returns the current term of a server, and whether the server leads.',
+    from: 'A2',
+    onRequest: true,
+    note: `${NOTE}#terms`,
+    question: 'Which fields does `status` read? Does every change of term and role update them?',
   },
   {
     id: 'refuses-old-terms',

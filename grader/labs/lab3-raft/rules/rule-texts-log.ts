@@ -102,6 +102,15 @@ export const logRuleTexts = [
       'commands arrive at the same time?',
   },
   {
+    id: 'accepts-proposals',
+    sentence: 'A leader accepts every proposal, unless it is handing over its leadership.',
+    from: 'B2',
+    judgesSpeed: true,
+    note: `${NOTE}#propose`,
+    cites: 'Raft §5.3, Figure 2',
+    question: 'Which conditions make your `propose` return undefined? Can one be true on a leader?',
+  },
+  {
     id: 'leader-completeness',
     sentence: 'A leader has every entry that was committed in an earlier term.',
     from: 'B2',
@@ -116,7 +125,9 @@ export const logRuleTexts = [
     sentence: 'A log contains only proposed commands, and no extra copies of them.',
     from: 'B2',
     note: `${NOTE}#propose`,
-    question: 'Which call to `propose` created this entry? Could the same call create two entries?',
+    question:
+      'Which call to `propose` created this entry? Could the same call create two entries? (A ' +
+      'new leader appends no empty entry: here this lab departs from §8 of the paper.)',
   },
   {
     id: 'few-round-trips',
@@ -129,6 +140,16 @@ export const logRuleTexts = [
     question:
       'When a follower refuses entries, what does its reply tell the leader about the ' +
       "follower's log?",
+  },
+  {
+    id: 'retries-immediately',
+    sentence: 'When a refusal lowers nextIndex, the leader sends its next request immediately.',
+    from: 'B4',
+    judgesSpeed: true,
+    onRequest: true,
+    note: `${NOTE}#next-index`,
+    cites: 'Raft §5.3',
+    question: 'After your leader has lowered nextIndex, which line sends the next request?',
   },
   {
     id: 'thrifty-saves',

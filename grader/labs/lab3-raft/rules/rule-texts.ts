@@ -81,7 +81,10 @@ const RULE_ORDER = [
   'read-is-answered',
   'accepts-permitted-change',
   'members-keep-up',
+  'reports-status',
+  'accepts-proposals',
   'sends-heartbeats',
+  'starts-election',
   'elects-a-leader',
   'steady-leader',
   'election-timeout',
@@ -89,6 +92,7 @@ const RULE_ORDER = [
   // Thrift.
   'snapshot-once',
   'snapshot-when-needed',
+  'retries-immediately',
   'few-round-trips',
   'thrifty-saves',
   'few-messages',

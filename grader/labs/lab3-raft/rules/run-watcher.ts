@@ -61,6 +61,8 @@ export type RunWatcher = {
   /** Asked to append something, a server does not. */
   readonly onProposalRefused?: (server: ServerState, command: Command, at: Millis) => void;
   readonly onProposalAccepted?: (promised: AcceptedProposal) => void;
+  /** `status` has returned this value, whatever its form. */
+  readonly onStatus?: (server: ServerState, value: Plain, at: Millis) => void;
   readonly onApply?: (server: ServerState, index: Index, command: Command, at: Millis) => void;
   readonly onRestore?: (server: ServerState, snapshot: Snapshot, at: Millis) => void;
   readonly onCalm?: () => void;

@@ -10,9 +10,13 @@ import {
   type LogView,
   type Position,
 } from './server-disk.ts';
+import { ChallengeHistory } from './challenge-history.ts';
 import { CommitKnowledge } from './commit-knowledge.ts';
 import type { DeliveredRequest, ReceivedReply, SentRequest } from './requests.ts';
 import type { RequestBody } from './wire.ts';
+
+/** Saves with a shorter break between them may belong to one decision. */
+const MAX_BREAK_BETWEEN_SAVES: Millis = 5;
 
 /** The candidate that a server has voted for, and what shows it. */
 export type ObservedVote = {
@@ -101,7 +105,20 @@ export class ServerState extends NodeFacts {
   receivedTerms: ReceivedTerm[] = [];
   /** When a save of this life last ended. */
   lastSavedAt: Millis | undefined;
+  /** When the last saves began that followed each other closely. */
+  savingSince: Millis = 0;
+  /** Its own time when this life began. */
+  awakeAtStart: Millis = 0;
+  /** When a message of a leader last arrived that was not stale. */
+  lastHeartbeatAt: Millis | undefined;
+  challenges = new ChallengeHistory();
   #shownTerm: Term = 0;
+
+  /** The highest term that this life knows, or may have learned from a message. */
+  get newestHeardTerm(): Term {
+    const received = this.receivedTerms.at(-1)?.term ?? 0;
+    return Math.max(this.knownTerm, received, this.challenges.newestTerm);
+  }
 
   /** The term that it must know: from its disk, or from what it has said in this life. */
   get knownTerm(): Term {
@@ -153,7 +170,15 @@ export class ServerState extends NodeFacts {
     this.receivedTerms = [];
     this.lastApplied = this.logSaves = this.lastUnsavedIndex = this.#shownTerm = 0;
     this.truncatableFrom = Infinity;
-    this.lastSavedAt = undefined;
+    this.lastSavedAt = this.lastHeartbeatAt = undefined;
+    this.awakeAtStart = this.awakeTime(at);
+    this.challenges = new ChallengeHistory();
+  }
+
+  override beginSave(at: Millis): void {
+    const isAfterBreak = at - (this.lastSavedAt ?? -Infinity) > MAX_BREAK_BETWEEN_SAVES;
+    if (this.openSaves === 0 && isAfterBreak) this.savingSince = at;
+    super.beginSave(at);
   }
 
   // ---- Votes ----
@@ -188,7 +213,7 @@ export class ServerState extends NodeFacts {
   #votesForItself(before: ServerDisk, at: Millis): void {
     const { term, votedFor } = this.disk;
     if (votedFor !== this.id || (term === before.term && votedFor === before.votedFor)) return;
-    const newestTerm = this.receivedTerms.at(-1)?.term ?? 0;
+    const newestTerm = Math.max(this.receivedTerms.at(-1)?.term ?? 0, this.challenges.newestTerm);
     if (newestTerm < term || before.votedFor !== this.id) this.ownVotes.set(term, at);
   }
 
@@ -203,6 +228,7 @@ export class ServerState extends NodeFacts {
     const delivery: DeliveredRequest = {
       request,
       at,
+      awake: this.awakeTime(at),
       knownTerm,
       isStale,
       end: shortestLogEnd,
@@ -212,6 +238,7 @@ export class ServerState extends NodeFacts {
       hasHeldAll: isAppend && hasAllEntries(view, request.args),
     };
     this.pending.set(id, delivery);
+    if (!isStale && request.method !== 'RequestVote') this.lastHeartbeatAt = at;
     if (!isStale) this.#allowTruncation(delivery);
     this.knowledge.receiveRequest(delivery);
     if (request.method === 'InstallSnapshot')

@@ -9,7 +9,7 @@ import { formatMs, proof } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import { describeReply, describeRequest, describeDiskVote } from './descriptions.ts';
-import { describeTermArrival, describeTermSource } from './explain-cause.ts';
+import { describeTermArrival, describeTermSource, describeVoteRefusal } from './explain-cause.ts';
 import type { ServerState } from './server-state.ts';
 import { checkVoteOnDisk } from './vote-rules.ts';
 import type { SentReply, RunWatcher } from './run-watcher.ts';
@@ -181,7 +181,10 @@ class TermRules extends RulesWithFacts<Context, RunFacts> {
     if (term < request.args.term && !exempt)
       tell(
         'adopts-newer-term',
-        `${id} received a request of term ${request.args.term}, but replies with term ${term}.`,
+        `${id} received a request of term ${request.args.term}, but replies with term ${term}.` +
+          (request.method === 'RequestVote' && !yes
+            ? describeVoteRefusal(server, delivery, this.facts.members)
+            : ''),
       );
     const brings = request.method === 'AppendEntries' && request.args.entries.length > 0;
     if (brings && yes && server.disk.term < request.args.term)

@@ -94,7 +94,11 @@ export class TraceReader {
     }
   }
 
-  #invoke({ call, method, args }: EventOf<'invoke'>): void {
+  #invoke({ node, at, call, method, args }: EventOf<'invoke'>): void {
+    if (method === 'transferLeadership') {
+      const server = this.#facts.server(node);
+      server.challenges.transfer = { at, awake: server.awakeTime(at) };
+    }
     if (!APPENDING_METHODS.has(method)) return;
     const [said = null] = args;
     const command = method === 'propose' ? said : { servers: said };
@@ -103,6 +107,8 @@ export class TraceReader {
   }
 
   #return({ node, at, call, method, value }: EventOf<'return'>): void {
+    if (method === 'status')
+      this.#facts.watchers.notify('onStatus', this.#facts.server(node), value, at);
     if (!APPENDING_METHODS.has(method)) return;
     const server = this.#facts.server(node);
     const command: Plain = this.#proposals.get(call) ?? null;

@@ -5,7 +5,7 @@ import type { RuleContext } from './rule-texts.ts';
 import type { Term } from '../../../../labs/lab3-raft/types.ts';
 import { proof } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
-import { isUpToDate, type Position } from './server-disk.ts';
+import { isUpToDate, type Position, type ServerDisk } from './server-disk.ts';
 import type { RunFacts } from './run-facts.ts';
 import {
   describeClaimedEnd,
@@ -20,9 +20,10 @@ import {
   describePendingCopy,
   describeRequestOrder,
   describeSecondVote,
+  describeVoteRefusal,
 } from './explain-cause.ts';
 import type { DeliveredRequest, SentRequest } from './requests.ts';
-import type { ServerState } from './server-state.ts';
+import type { ObservedVote, ServerState } from './server-state.ts';
 import type { SentReply, DurableSave, RunWatcher } from './run-watcher.ts';
 
 const RULES = [
@@ -177,7 +178,9 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
     // A candidate that has the vote may ask again, because the reply was lost. Once the term has a
     // leader, that does not matter.
     const again = vote?.candidate === candidateId && !this.facts.leaders.leaderOf(term);
-    if (!again && (vote || term <= delivery.knownTerm)) return;
+    // It may have learned of the term from its leader, and count that as its vote.
+    const isDecided = term <= delivery.knownTerm && this.facts.leaders.leaderOf(term);
+    if (!again && (vote || isDecided || delivery.isStale)) return;
     // Another candidate may already have the vote, and still wait for the reply.
     const others = [...server.pending.values()].filter((one) => one !== delivery);
     if (others.some((one) => one.request.method === 'RequestVote')) return;
@@ -186,7 +189,8 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
     const text =
       `${id} refuses to vote for ${candidateId} in term ${term}, although it has voted for ` +
       `${again ? 'that candidate before' : 'nobody'} in that term. The candidate's log ends at ` +
-      `${position(candidateLogEnd(request))}, its own at ${position(view.lastPosition)}.`;
+      `${position(candidateLogEnd(request))}, its own at ${position(view.lastPosition)}.` +
+      (again ? '' : describeVoteRefusal(server, delivery, this.facts.members));
     const events = [
       arrivalProof(delivery),
       proof(at, id, `refuses; its disk says: ${describeDiskVote(server.disk)}`),
@@ -205,7 +209,7 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
     const awake = server.awakeTime(at);
     this.context.after(REACTION_MS, () => {
       const own = (server.awakeTime(this.context.now()) - awake) * server.clock.slowestSince(at);
-      const newest = server.receivedTerms.at(-1)?.term ?? 0;
+      const newest = server.newestHeardTerm;
       const goesOn =
         server.isUp && server.life === life && newest <= term && own >= 0.5 * REACTION_MS;
       // A leader of that term ends its election, perhaps before it has asked anybody.
@@ -225,7 +229,7 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
       const first = proof(at, id, `before the save it said: ${describeDiskVote(before)}`);
       this.report('term-never-falls', id, text, [first, now]);
     }
-    const vote = server.givenVotes.get(disk.term);
+    const vote = server.givenVotes.get(disk.term) ?? findErasedOwnVote(server, before);
     if (!vote || vote.candidate === disk.votedFor) return;
     const text =
       `${id} has voted for ${vote.candidate} in term ${disk.term}, but now its disk says: ` +
@@ -241,6 +245,15 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
     const began = proof(startedAt, id, `starts; its disk says: ${describeDiskVote(diskAtStart)}`);
     this.report('restores-from-disk', id, text, [began, now]);
   }
+}
+
+/** A candidate has voted for itself, even if it then follows another server of its term. */
+function findErasedOwnVote(server: ServerState, before: ServerDisk): ObservedVote | undefined {
+  const { id, disk, campaigns, receivedTerms } = server;
+  const isErased = before.term === disk.term && before.votedFor === id && disk.votedFor === null;
+  // Until it hears of this term, it may still be clearing the vote of its last election.
+  const hasHeard = (receivedTerms.at(-1)?.term ?? 0) >= disk.term;
+  return isErased && hasHeard && campaigns.has(disk.term) ? server.voteIn(disk.term) : undefined;
 }
 
 type UsedVote = {

@@ -7,7 +7,6 @@ export default defineScenario({
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2',
   shape: 'story',
-  extraRules: ['election-timeout'],
   witnesses: { led: 'a server led' },
   async run(story) {
     story.startServers(story.dice.pick([3, 4, 5]));

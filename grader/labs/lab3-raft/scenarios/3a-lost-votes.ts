@@ -1,5 +1,8 @@
 import { matchRequests, defineScenario, parseRequest } from '#kit/lab3';
 
+/** So many elections show whether a server draws a new timeout for each. */
+const TERMS = 13;
+
 export default defineScenario({
   steps: ['A2'],
   points: 1,
@@ -7,9 +10,8 @@ export default defineScenario({
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2',
   shape: 'story',
-  extraRules: ['election-timeout'],
   witnesses: {
-    candidates: 'every server asked for votes in six terms, and no request arrived',
+    candidates: 'every server asked for votes in thirteen terms, and no request arrived',
     led: 'later one of them led',
   },
   async run(story) {
@@ -20,12 +22,12 @@ export default defineScenario({
       const request = parseRequest(message);
       if (request?.method === 'RequestVote') terms.get(node)?.add(request.args.term);
     });
-    const asked = (): boolean => [...terms.values()].every(({ size }) => size >= 6);
-    story.note('Every request for a vote is lost, until each server has asked in six terms.');
+    const asked = (): boolean => [...terms.values()].every(({ size }) => size >= TERMS);
+    story.note(`Every request for a vote is lost, until each server has asked in ${TERMS} terms.`);
     nemesis.drop(matchRequests('RequestVote'));
-    const all = await story.until(asked, 6500);
+    const all = await story.until(asked, 14_000);
     const fewest = Math.min(...[...terms.values()].map(({ size }) => size));
-    story.witness('candidates', all, `a server asked in only ${fewest} terms in 6.5 seconds`);
+    story.witness('candidates', all, `a server asked in only ${fewest} terms in 14 seconds`);
     story.witness('led', await story.healCluster());
   },
 });

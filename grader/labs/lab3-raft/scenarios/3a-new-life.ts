@@ -2,12 +2,11 @@ import { defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['A4'],
-  points: 2,
+  points: 1,
   title: 'a restarted server remembers its term and its vote.',
   note: '14-raft-persistence#term-and-vote',
   cites: 'Raft, Figure 2: persistent state',
   shape: 'story',
-  extraRules: ['election-timeout'],
   witnesses: {
     voter: 'a server voted, crashed, and was then asked by another candidate of that term',
     candidate: 'a server asked for votes, crashed, and was then asked for its own in that term',
@@ -35,6 +34,7 @@ export default defineScenario({
     await crash();
     await first.requestVote('n1', { term: term - 1 });
     const other = await second.requestVote('n1', { term });
+    await first.requestVote('n1', { term });
     story.witness('voter', vote?.voteGranted === true && other !== undefined);
 
     story.note('n1 asks for votes itself, and crashes.');
@@ -44,6 +44,10 @@ export default defineScenario({
     await crash();
     const late = await second.requestVote('n1', { term: own });
     story.witness('candidate', own > 0 && late !== undefined);
-    await story.until(() => asks() > own, 3000);
+    if (!(await story.until(() => asks() > own, 3000))) return;
+
+    story.note(`${first.id} has won the term in which n1 has just voted for itself.`);
+    await first.appendEntries('n1', { term: asks() });
+    await story.sleep(20);
   },
 });

@@ -44,7 +44,6 @@ export default defineScenario({
   note: '11-raft-elections#step-down',
   cites: 'Raft §5.1',
   shape: 'story',
-  extraRules: ['election-timeout'],
   witnesses: {
     ways: 'a leader heard of a newer term from a candidate, from a leader and in answers',
     refused: 'a server asked for votes in a term that was over, and was told so',

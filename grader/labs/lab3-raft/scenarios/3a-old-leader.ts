@@ -7,7 +7,6 @@ export default defineScenario({
   note: '11-raft-elections#step-down',
   cites: 'Raft §5.1',
   shape: 'story',
-  extraRules: ['election-timeout'],
   witnesses: {
     wakes: 'a leader that had stood still while another was elected sent as if it led',
     returns: 'a leader that had been cut off while another was elected was heard again',

@@ -2,7 +2,7 @@ import { defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['A1'],
-  points: 2,
+  points: 1,
   title: 'in each term, a server votes only for the first candidate.',
   note: '11-raft-elections#one-vote-a-term',
   cites: 'Raft §5.2',

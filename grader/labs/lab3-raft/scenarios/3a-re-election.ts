@@ -7,7 +7,6 @@ export default defineScenario({
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2',
   shape: 'story',
-  extraRules: ['election-timeout'],
   witnesses: {
     again: 'four leaders in a row were cut off, and another was elected each time',
     back: 'a leader that had been cut off came back, and somebody led',

@@ -2,6 +2,7 @@ import { generateSwarm } from '#harness';
 import {
   disruptLeadersUntil,
   drawBadNetwork,
+  drawClusterSize,
   planLateDatagrams,
   delayReplies,
   countLedTerms,
@@ -25,7 +26,7 @@ export default defineScenario({
   },
   async run(story) {
     const { nemesis, dice } = story;
-    const nodes = story.startServers(dice.pick([3, 3, 5]));
+    const nodes = story.startServers(drawClusterSize(dice));
     story.on('start', ({ life }) => story.witness('crashes', life > 1));
     const schedule = dice.uniform();
     if (schedule < 0.45) {

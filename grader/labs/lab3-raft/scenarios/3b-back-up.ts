@@ -20,7 +20,7 @@ export default defineScenario({
   note: '12-raft-log#back-up-fast',
   cites: 'Raft §5.3, last paragraphs',
   shape: 'story',
-  extraRules: ['few-round-trips'],
+  extraRules: ['few-round-trips', 'retries-immediately'],
   // Halving the interval finds the place in seven; one by one it takes sixty.
   options: { roundTrips: 12 },
   witnesses: {

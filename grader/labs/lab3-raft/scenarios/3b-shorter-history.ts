@@ -5,7 +5,7 @@ type Claim = { readonly lastLogTerm: Term; readonly lastLogIndex: number };
 
 export default defineScenario({
   steps: ['B1'],
-  points: 2,
+  points: 1,
   title: 'a server never votes for a candidate with a less up-to-date log.',
   note: '11-raft-elections#up-to-date',
   cites: 'Raft §5.4.1',
@@ -27,9 +27,12 @@ export default defineScenario({
     const log = [...repeatTerm(first, 1), ...repeatTerm(second, 2)];
     await new PuppetLeader(story, 'n4', 2, log).append(first, second);
 
+    let wasRefused = false;
     const ask = async (candidate: string, claim: Claim): Promise<boolean | undefined> => {
-      const term = story.highestTerm() + 1;
+      // A refusal does not use up the vote of its term.
+      const term = story.highestTerm() + (wasRefused && dice.chance(0.7) ? 0 : 1);
       const reply = await story.puppet(candidate).requestVote('n1', { term, ...claim });
+      wasRefused = reply?.voteGranted === false && reply.term === term;
       return reply?.voteGranted;
     };
     const end = log.length;

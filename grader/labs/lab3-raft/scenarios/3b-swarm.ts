@@ -6,7 +6,8 @@ import {
   agreeAfterCalm,
   defineScenario,
   messageTerm,
-  startTraffic,
+  drawClusterSize,
+  startWideTraffic,
 } from '#kit/lab3';
 
 const BUSY = 1400;
@@ -14,7 +15,7 @@ const KINDS = allKindsExcept('crash');
 
 export default defineScenario({
   steps: ['B3', 'B4'],
-  points: 2,
+  points: 1,
   title: 'without crashes, all servers apply the same commands.',
   note: '13-raft-safety#log-matching',
   cites: 'Raft, Figure 3',
@@ -30,13 +31,12 @@ export default defineScenario({
       terms.add(messageTerm(message));
       story.witness('terms', terms.size > 1);
     });
-    const nodes = story.startServers(dice.pick([3, 3, 5]));
+    const nodes = story.startServers(drawClusterSize(dice));
     nemesis.setDials(drawBadNetwork(dice));
     nemesis.schedulePlan(generateSwarm(story.seed, { nodes, until: BUSY, kinds: KINDS }));
-    const clients = startTraffic(story, { gap: dice.between(50, 150) });
+    startWideTraffic(story, { for: BUSY, gap: dice.between(50, 150) });
     if (dice.chance(0.5)) await disruptLeadersUntil(story, BUSY);
     else await story.sleep(BUSY);
-    clients.stop();
     await agreeAfterCalm(story);
     story.witness('applied', story.isApplied(10));
   },

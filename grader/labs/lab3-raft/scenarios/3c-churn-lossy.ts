@@ -5,7 +5,7 @@ const BUSY = 1500;
 
 export default defineScenario({
   steps: ['C2'],
-  points: 2,
+  points: 1,
   title: 'committed commands survive crashes and lost messages.',
   note: '14-raft-persistence#a-new-life',
   shape: 'swarm',

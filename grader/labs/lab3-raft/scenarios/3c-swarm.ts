@@ -1,5 +1,11 @@
 import { generateSwarm } from '#harness';
-import { drawBadNetwork, agreeAfterCalm, defineScenario, startTraffic } from '#kit/lab3';
+import {
+  drawBadNetwork,
+  agreeAfterCalm,
+  defineScenario,
+  drawClusterSize,
+  startWideTraffic,
+} from '#kit/lab3';
 
 const BUSY = 1500;
 
@@ -24,16 +30,15 @@ export default defineScenario({
       story.witness('applied', ++applied === 30);
     });
     story.on('crash', ({ node }) => story.witness('crash', used.has(node)));
-    const nodes = story.startServers(dice.pick([3, 3, 5]));
+    const nodes = story.startServers(drawClusterSize(dice));
     nemesis.setDials(drawBadNetwork(dice));
     nemesis.schedulePlan(generateSwarm(story.seed, { nodes, until: BUSY }));
     // Whatever else fails: one server has another life.
     const at = dice.between(800, BUSY - 500);
     const crash = { kind: 'crash', node: dice.pick(nodes), for: dice.between(30, 400) } as const;
     nemesis.schedulePlan([{ ...crash, id: 'another life', at }]);
-    const clients = startTraffic(story, { gap: dice.between(40, 140) });
+    startWideTraffic(story, { for: BUSY, gap: dice.between(40, 140) });
     await story.sleep(BUSY);
-    clients.stop();
     await agreeAfterCalm(story);
   },
 });

@@ -8,7 +8,7 @@ import {
 
 export default defineScenario({
   steps: ['D2'],
-  points: 2,
+  points: 1,
   title: 'a leader that has deleted old entries sends a snapshot instead.',
   note: '15-raft-snapshots#install',
   cites: 'Raft §7, Figure 13',

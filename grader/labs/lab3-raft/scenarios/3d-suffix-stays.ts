@@ -9,7 +9,7 @@ import {
 
 export default defineScenario({
   steps: ['D2'],
-  points: 2,
+  points: 1,
   title: 'if an old snapshot arrives late, a follower keeps all newer entries.',
   note: '15-raft-snapshots#retain',
   cites: 'Raft §7, Figure 13: InstallSnapshot 6',

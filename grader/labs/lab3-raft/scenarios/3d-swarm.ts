@@ -1,5 +1,11 @@
 import { generateSwarm } from '#harness';
-import { drawBadNetwork, agreeAfterCalm, defineScenario, startTraffic } from '#kit/lab3';
+import {
+  drawBadNetwork,
+  agreeAfterCalm,
+  defineScenario,
+  drawClusterSize,
+  startWideTraffic,
+} from '#kit/lab3';
 
 const BUSY = 1500;
 
@@ -22,7 +28,7 @@ export default defineScenario({
       story.witness('restored', name === 'apply' && restored.has(node));
     });
     story.on('crash', () => story.witness('crash'));
-    const nodes = story.startServers(dice.pick([3, 3, 5]), {
+    const nodes = story.startServers(drawClusterSize(dice), {
       snapshotEvery: dice.integer(2, 20),
       ballast: dice.pick([0, 0, 10_000]),
       ...(dice.chance(0.5) && { snapshotAfter: dice.integer(0, 300) }),
@@ -33,9 +39,8 @@ export default defineScenario({
     const at = dice.between(800, BUSY - 500);
     const crash = { kind: 'crash', node: dice.pick(nodes), for: dice.between(30, 400) } as const;
     nemesis.schedulePlan([{ ...crash, id: 'another life', at }]);
-    const clients = startTraffic(story, { gap: dice.between(30, 90) });
+    startWideTraffic(story, { for: BUSY, gap: dice.between(30, 90) });
     await story.sleep(BUSY);
-    clients.stop();
     await agreeAfterCalm(story);
   },
 });

@@ -1,8 +1,8 @@
-import { defineScenario } from '#kit/lab3';
+import { agreeAfterCalm, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E1'],
-  points: 2,
+  points: 1,
   title: 'a server that was cut off does not depose the leader.',
   note: '23-raft-challenges#pre-vote',
   cites: 'Ongaro, dissertation §9.6',
@@ -24,12 +24,20 @@ export default defineScenario({
     cut.end();
     await story.sleep(dice.between(500, 1000));
     story.witness('away', story.isLeader(leader));
+    story.note(
+      `${other} is cut off again, but misses no entry. It asks before a heartbeat arrives.`,
+    );
+    const unheard = nemesis.drop({ from: leader, to: other, kind: 'rpc' });
+    const again = nemesis.isolate(other);
+    await story.sleep(300);
+    again.end();
+    await story.sleep(1100);
+    unheard.lift();
+    await story.sleep(100);
     const term = story.leaderTerm();
     story.crash(leader);
     await story.waitForLeader({ above: term });
     story.witness('next', story.leaderTerm() > term);
-    await story.healCluster();
-    await story.proposeToLeader();
-    await story.sleep(1500);
+    await agreeAfterCalm(story);
   },
 });

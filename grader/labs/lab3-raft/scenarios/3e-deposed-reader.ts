@@ -2,7 +2,7 @@ import { readFrom, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E3'],
-  points: 3,
+  points: 2,
   title: 'a deposed leader answers no reads, even if it believes that it leads.',
   note: '23-raft-challenges#reads',
   cites: 'Ongaro, dissertation §6.4',

@@ -2,12 +2,14 @@ import { defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E1'],
-  points: 3,
+  points: 2,
   title: 'a server that can send but not receive does not depose the leader.',
   note: '23-raft-challenges#pre-vote',
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',
-  extraRules: ['pre-vote-first', 'refuses-while-led', 'pre-vote-changes-nothing'],
+  extraRules: ['pre-vote-first', 'refuses-while-led', 'pre-vote-changes-nothing', 'few-messages'],
+  // Five times what the heartbeats need: a server asks once in a timeout, not without a pause.
+  options: { messages: 2500 },
   witnesses: { deaf: 'a server heard nothing for longer than the longest election timeout' },
   async run(story) {
     const { dice, nemesis } = story;

@@ -2,7 +2,7 @@ import { transferLeadership, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E2'],
-  points: 3,
+  points: 2,
   title: 'no command is lost when a leader hands over to another server.',
   note: '23-raft-challenges#leadership-transfer',
   cites: 'Ongaro, dissertation §3.10',
@@ -29,6 +29,7 @@ export default defineScenario({
     await story.until(() => story.isApplied(last[1] ?? '', [leader]), 1000);
     cut.end();
     nemesis.endAllFaults();
+    const copies = nemesis.holdCopy({ kind: 'rpc', method: 'TimeoutNow' });
     story.witness('behind', !story.isApplied(last[1] ?? '', [successor]));
     transferLeadership(story, leader, successor);
     for (let i = 0; i < 20; i++) {
@@ -37,6 +38,20 @@ export default defineScenario({
     }
     await story.sleep(100);
     story.witness('leads', story.isLeader(successor));
+    story.note('The leadership goes back and forth, between servers that lack nothing.');
+    for (const [from, to] of [
+      [successor, leader],
+      [leader, successor],
+      [successor, leader],
+    ] as const) {
+      if (!story.isLeader(from)) break;
+      transferLeadership(story, from, to);
+      await story.until(() => story.isLeader(to), 300);
+      await story.sleep(dice.between(0, 60));
+    }
+    story.note('Late copies of TimeoutNow arrive.');
+    copies.release();
+    await story.sleep(50);
     await story.proposeToLeader();
     await story.sleep(1500);
   },

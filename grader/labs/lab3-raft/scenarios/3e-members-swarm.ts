@@ -2,6 +2,8 @@ import { generateSwarm, type NodeId } from '#harness';
 import {
   changeServersTo,
   RULES_OF_FIXED_CLUSTERS,
+  RULES_OF_MEMBERSHIP,
+  RULES_OF_PRE_VOTES,
   defineScenario,
   type RaftStory,
 } from '#kit/lab3';
@@ -17,20 +19,12 @@ async function stopOne(story: RaftStory): Promise<void> {
 
 export default defineScenario({
   steps: ['E4'],
-  points: 2,
+  points: 1,
   title: 'membership changes lose no committed command, whatever fails.',
   note: '16-membership#one-at-a-time',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'swarm',
-  extraRules: [
-    'one-change-at-a-time',
-    'own-term-first',
-    'counts-by-newest',
-    'leaves-when-removed',
-    'snapshot-servers',
-    'accepts-permitted-change',
-    'members-keep-up',
-  ],
+  extraRules: [...RULES_OF_MEMBERSHIP, ...RULES_OF_PRE_VOTES],
   // Leaders leave, and those who have left are not heard.
   ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
   witnesses: {

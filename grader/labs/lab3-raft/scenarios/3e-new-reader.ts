@@ -2,7 +2,7 @@ import { readFrom, matchRequests, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E3'],
-  points: 2,
+  points: 1,
   title: 'a new leader answers no read before it knows what is committed.',
   note: '23-raft-challenges#reads',
   cites: 'Ongaro, dissertation §6.4',

@@ -7,7 +7,12 @@ export default defineScenario({
   note: '16-membership#from-before',
   cites: 'Ongaro, dissertation §4.1, §5.1',
   shape: 'story',
-  extraRules: ['one-change-at-a-time', 'counts-by-newest', 'snapshot-servers'],
+  extraRules: [
+    'one-change-at-a-time',
+    'counts-by-newest',
+    'snapshot-servers',
+    'accepts-permitted-change',
+  ],
   ignoredRules: RULES_OF_FIXED_CLUSTERS,
   witnesses: {
     grown: 'all five servers had applied the change to five, and taken a snapshot since',
@@ -16,6 +21,7 @@ export default defineScenario({
   async run(story) {
     const { dice } = story;
     const all = story.startServers(5, { members: 3, snapshotEvery: dice.integer(3, 5) });
+    story.world.declareCalm();
     const five = await changeServersTo(story, all);
     for (let i = 0; i < 6; i++) await story.proposeToLeader();
     const last = await story.proposeToLeader();

@@ -1,5 +1,11 @@
 import { generateSwarm } from '#harness';
-import { transferLeadership, readFrom, defineScenario } from '#kit/lab3';
+import {
+  transferLeadership,
+  readFrom,
+  defineScenario,
+  outlastTimeouts,
+  RULES_OF_PRE_VOTES,
+} from '#kit/lab3';
 
 const BUSY = 1500;
 
@@ -10,7 +16,13 @@ export default defineScenario({
   note: '23-raft-challenges#reads',
   shape: 'swarm',
   seeds: 10,
-  extraRules: ['pre-vote-first', 'read-is-fresh', 'read-ends', 'read-is-answered'],
+  extraRules: [
+    ...RULES_OF_PRE_VOTES,
+    'pauses-during-transfer',
+    'read-is-fresh',
+    'read-ends',
+    'read-is-answered',
+  ],
   // Leaders leave when they are asked to.
   ignoredRules: ['steady-leader'],
   witnesses: {
@@ -37,6 +49,7 @@ export default defineScenario({
       }
       await story.sleep(dice.between(20, 140));
     }
+    if (dice.chance(0.5)) await outlastTimeouts(story);
     await story.healCluster();
     const last = await story.proposeToLeader();
     await story.until(() => last !== undefined && story.isApplied(last.index), 1000);

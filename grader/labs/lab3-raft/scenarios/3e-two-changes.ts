@@ -2,7 +2,7 @@ import { requestChange, RULES_OF_FIXED_CLUSTERS, defineScenario } from '#kit/lab
 
 export default defineScenario({
   steps: ['E4'],
-  points: 2,
+  points: 1,
   title: 'two leaders never make conflicting membership changes.',
   note: '16-membership#one-at-a-time',
   cites: 'Ongaro, message to raft-dev of 10 July 2015',

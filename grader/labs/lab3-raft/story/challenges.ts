@@ -23,6 +23,23 @@ export const RULES_OF_FIXED_CLUSTERS: readonly string[] = [
   'makes-progress',
 ];
 
+export const RULES_OF_PRE_VOTES: readonly string[] = [
+  'pre-vote-first',
+  'pre-vote-up-to-date',
+  'refuses-while-led',
+  'pre-vote-changes-nothing',
+];
+
+export const RULES_OF_MEMBERSHIP: readonly string[] = [
+  'one-change-at-a-time',
+  'own-term-first',
+  'counts-by-newest',
+  'leaves-when-removed',
+  'snapshot-servers',
+  'accepts-permitted-change',
+  'members-keep-up',
+];
+
 /** Asks a server for a change until it makes it: it may wait, e.g. for a newcomer to catch up. */
 export async function requestChange(
   story: RaftStory,
@@ -50,21 +67,25 @@ function nextConfiguration(
 
 /**
  * Has whoever leads change to these servers, one step after the other. A leader that is new needs a
- * command of its own term first, and gets one. True when it is done.
+ * command of its own term first, and gets one, but no more. True when it is done.
  */
 export async function changeServersTo(
   story: RaftStory,
   servers: readonly NodeId[],
   within: Millis = 3000,
 ): Promise<boolean> {
+  let termWithEntry = 0;
   for (const end = story.now() + within; story.now() < end; await story.sleep(20)) {
     const step = nextConfiguration(story.members(), servers);
     if (!step) return true;
     const leader = await story.waitForLeader({ within: end - story.now() });
     if (leader === undefined) return false;
     const accepted = await story.appendTo(leader, 'changeServers', step);
-    if (accepted) await story.until(() => story.isApplied(accepted.index, [leader]), 300);
-    else void story.propose(leader);
+    const needsEntry = !accepted && story.leaderTerm() > termWithEntry;
+    const entry = needsEntry ? await story.propose(leader) : accepted;
+    if (!entry) continue;
+    termWithEntry = entry.term;
+    await story.until(() => story.isApplied(entry.index, [leader]), 300);
   }
   return false;
 }

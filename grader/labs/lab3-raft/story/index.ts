@@ -12,10 +12,22 @@ export {
   changeServersTo,
   transferLeadership,
   RULES_OF_FIXED_CLUSTERS,
+  RULES_OF_MEMBERSHIP,
+  RULES_OF_PRE_VOTES,
   readFrom,
 } from './challenges.ts';
 export { reachAgreement, agreeAfterCalm, countLedTerms, startTraffic } from './agreement.ts';
 export { lastIndexOnDisk, hasCommandOnDisk, snapshotIndexOnDisk } from './disks.ts';
+export { chaseCluster } from './chase.ts';
+export { keepAway, outlastTimeouts } from './long-outage.ts';
+export {
+  startStatusRequests,
+  drawClusterSize,
+  drawSnapshotOptions,
+  proposeMany,
+  startWideTraffic,
+} from './wide-clients.ts';
+export { startChanges, startReads, startTransfers } from './challenge-clients.ts';
 export { createServerView } from './server-view.ts';
 export { SnapshotSender } from './snapshot-sender.ts';
 export { proposeSequentially } from './propose-sequentially.ts';

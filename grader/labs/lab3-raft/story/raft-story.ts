@@ -29,6 +29,7 @@ const MAX_CALL_MS: Millis = 20_000;
 
 /** Lab 3's stories: a cluster of servers, who leads it, and commands that are proposed to it. */
 export class RaftStory extends Story {
+  hasMembership = false;
   protected readonly program: NodeProgram;
   readonly #elections: LeaderTracker;
   readonly #services: ServiceTracker;
@@ -63,7 +64,8 @@ export class RaftStory extends Story {
   startServers(count: number, { puppets = [], members, ...options }: ServerOptions = {}) {
     const all = Array.from({ length: count }, (_, i) => `n${i + 1}`);
     this.#firstMembers = all.slice(0, members);
-    const first = members !== undefined && { members: this.#firstMembers };
+    this.hasMembership = members !== undefined;
+    const first = this.hasMembership && { members: this.#firstMembers };
     const role = { ...options, servers: all, ...first } satisfies NodeOptions as Plain;
     this.#ids = all.filter((id) => !puppets.includes(id));
     for (const id of this.#ids) this.world.addNode(id, this.createBoot(role), role);

@@ -1,5 +1,6 @@
 import type { NodeId, TraceEvent, World } from '#harness';
-import type { Configuration, Index } from '../../../../labs/lab3-raft/types.ts';
+import type { Command, Index } from '../../../../labs/lab3-raft/types.ts';
+import { isConfiguration } from '../rules/configurations.ts';
 
 /** How far the service of one life has come, and which index a command had there. */
 type ServiceProgress = { applied: Index; readonly places: Map<string, Index> };
@@ -13,6 +14,8 @@ export class ServiceTracker {
   /** Where a command was first applied: a service that was restored beyond it has it too. */
   readonly #places = new Map<string, Index>();
   #changed: { index: Index; servers?: readonly NodeId[] } = { index: 0 };
+  /** Without membership, a command that looks like a configuration is a command like any other. */
+  #hasMembership = false;
 
   constructor(world: World) {
     this.#world = world;
@@ -22,6 +25,7 @@ export class ServiceTracker {
   #observe(event: TraceEvent): void {
     if (event.type === 'start') this.#services.set(event.node, createProgress());
     if (event.type !== 'probe') return;
+    if (event.name === 'members') this.#hasMembership = true;
     const service = this.#services.get(event.node);
     if (!service) return;
     if (event.name === 'restore') {
@@ -30,15 +34,13 @@ export class ServiceTracker {
       service.places.clear();
     }
     if (event.name !== 'apply') return;
-    const { index, command } = event.data as { index: Index; command: string | Configuration };
+    const { index, command } = event.data as { index: Index; command: Command };
     service.applied = index;
-    if (typeof command !== 'string') return this.#recordConfiguration(index, command);
+    if (this.#hasMembership && isConfiguration(command) && index > this.#changed.index)
+      this.#changed = { index, servers: command.servers };
+    if (typeof command !== 'string') return;
     service.places.set(command, index);
     if (!this.#places.has(command)) this.#places.set(command, index);
-  }
-
-  #recordConfiguration(index: Index, { servers }: Configuration): void {
-    if (index > this.#changed.index) this.#changed = { index, servers };
   }
 
   /** The newest configuration that any service has been told of. */

@@ -1,0 +1,27 @@
+import { defineMutant } from '#kit/mutant';
+import type { NodeId } from '#harness';
+import { startWith } from '../../../../labs/lab3-raft/node.ts';
+import type { RequestVoteArgs, RequestVoteReply } from '../../../../labs/lab3-raft/types.ts';
+import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+
+export const declaration = defineMutant({
+  bug: 'own A38',
+  mistake: 'A candidate assumes that every RequestVote gets a reply.',
+  killers: ['3a-long-outage'],
+  rule: 'no-throw',
+});
+
+class Mutant extends RaftServer {
+  protected override async requestVote(peer: NodeId, args: RequestVoteArgs): Promise<void> {
+    const reply = await this.env.rpc.call(peer, 'RequestVote', args);
+    const { term, voteGranted } = reply as RequestVoteReply;
+    this.observeReplyTerm(term);
+    if (!this.votes || this.currentTerm !== args.term || !voteGranted) return;
+    this.votes.add(peer);
+    this.countVotes();
+  }
+}
+
+export const start = startWith({
+  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
+});

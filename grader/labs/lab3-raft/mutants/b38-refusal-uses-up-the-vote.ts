@@ -1,0 +1,27 @@
+import { defineMutant } from '#kit/mutant';
+import { startWith } from '../../../../labs/lab3-raft/node.ts';
+import type { RequestVoteArgs, RequestVoteReply } from '../../../../labs/lab3-raft/types.ts';
+import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+
+export const declaration = defineMutant({
+  bug: 'own B38',
+  mistake: 'A server that has refused a candidate refuses all others of that term.',
+  killers: ['3b-shorter-history'],
+  rule: 'grants-vote',
+});
+
+class Mutant extends RaftServer {
+  #refusedTerm = 0;
+
+  protected override onRequestVote(args: RequestVoteArgs): RequestVoteReply {
+    if (args.term === this.#refusedTerm && this.votedFor === null)
+      return { term: this.currentTerm, voteGranted: false };
+    const reply = super.onRequestVote(args);
+    if (!reply.voteGranted) this.#refusedTerm = args.term;
+    return reply;
+  }
+}
+
+export const start = startWith({
+  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
+});

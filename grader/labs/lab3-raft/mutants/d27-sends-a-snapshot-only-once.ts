@@ -1,0 +1,47 @@
+import { defineMutant } from '#kit/mutant';
+import type { NodeId } from '#harness';
+import { startWith } from '../../../../labs/lab3-raft/node.ts';
+import type { InstallSnapshotArgs } from '../../../../labs/lab3-raft/types.ts';
+import { Leadership, type Follower } from '../../../../solutions/lab3-raft/leadership.ts';
+import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D27',
+  mistake: 'A leader sends only heartbeats until its snapshot is answered, even if it was lost.',
+  killers: ['3d-long-outage'],
+  rule: 'makes-progress',
+});
+
+class Patient extends Leadership {
+  readonly #installing = new Set<Follower>();
+
+  protected override sendTo(peer: NodeId): void {
+    const { env, log } = this.server;
+    const follower = this.followers.get(peer);
+    if (!follower || !this.isTrimmed(follower.progress.nextIndex)) return super.sendTo(peer);
+    if (!this.#installing.has(follower)) {
+      this.#installing.add(follower);
+      return super.sendTo(peer);
+    }
+    const beat = { ...this.appendEntriesArgs(log.lastIncludedIndex + 1), entries: [] };
+    env.spawn('heartbeat', async () => {
+      const reply = await env.rpc.call(peer, 'AppendEntries', beat);
+      if (reply) this.server.observeReplyTerm(reply.term);
+    });
+  }
+
+  protected override handleInstallReply(follower: Follower, args: InstallSnapshotArgs): void {
+    this.#installing.delete(follower);
+    super.handleInstallReply(follower, args);
+  }
+}
+
+class Mutant extends RaftServer {
+  protected override becomeLeader(): Leadership {
+    return super.becomeLeader(new Patient(this));
+  }
+}
+
+export const start = startWith({
+  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
+});

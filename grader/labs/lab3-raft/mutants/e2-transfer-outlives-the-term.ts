@@ -1,0 +1,26 @@
+import { defineMutant } from '#kit/mutant';
+import { startWith } from '../../../../labs/lab3-raft/node.ts';
+import type { Command, Proposed } from '../../../../labs/lab3-raft/types.ts';
+import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
+
+export const declaration = defineMutant({
+  bug: 'own E33',
+  mistake: 'A server that has handed over still refuses proposals when it leads again.',
+  killers: ['3e-hand-over'],
+  rule: 'accepts-proposals',
+});
+
+class Mutant extends ChallengeServer {
+  #hasHandedOver = false;
+
+  protected override stepDown(): void {
+    this.#hasHandedOver ||= this.leadership?.isLeaving ?? false;
+    super.stepDown();
+  }
+
+  override propose(command: Command): Proposed | undefined {
+    return this.#hasHandedOver ? undefined : super.propose(command);
+  }
+}
+
+export const start = startWith({ createRaft: (...args) => new Mutant(...args).start() });

@@ -1,0 +1,32 @@
+import { defineScenario, keepAway } from '#kit/lab3';
+
+export default defineScenario({
+  steps: ['A4'],
+  points: 1,
+  title: 'servers elect a leader again after an outage of many seconds.',
+  note: '11-raft-elections#timers',
+  cites: 'Raft §5.2',
+  shape: 'story',
+  seeds: 2,
+  witnesses: {
+    terms: 'a server went through more than ten terms alone',
+    led: 'later a server led',
+  },
+  async run(story) {
+    const { dice, nemesis } = story;
+    const ids = story.startServers(3);
+    const leader = await story.waitForLeader();
+    if (leader === undefined) return;
+    const node = dice.pick(story.otherServers(leader));
+    story.note(`${node} is down for longer than a call waits for its reply.`);
+    await keepAway(story, { kind: 'crash', node }, 12_000);
+    await story.sleep(1200);
+    story.note('Each server is alone, and goes through many terms.');
+    const term = story.highestTerm();
+    for (const id of ids) nemesis.isolate(id);
+    story.crash(story.leader() ?? leader);
+    await story.sleep(dice.between(40_000, 60_000));
+    story.witness('terms', story.highestTerm() > term + 10);
+    story.witness('led', await story.healCluster());
+  },
+});

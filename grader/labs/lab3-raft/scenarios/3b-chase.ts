@@ -1,0 +1,30 @@
+import {
+  agreeAfterCalm,
+  chaseCluster,
+  defineScenario,
+  drawClusterSize,
+  startWideTraffic,
+} from '#kit/lab3';
+
+const BUSY = 2200;
+
+export default defineScenario({
+  steps: ['B3', 'B4'],
+  points: 1,
+  title: 'all servers apply the same commands, although each leader is soon cut off.',
+  note: '13-raft-safety#leader-completeness',
+  shape: 'swarm',
+  seeds: 10,
+  witnesses: {
+    leaders: 'two terms had a leader',
+    applied: 'all servers applied ten commands',
+  },
+  async run(story) {
+    const { dice } = story;
+    story.startServers(drawClusterSize(dice));
+    startWideTraffic(story, { for: BUSY, gap: dice.between(80, 250) });
+    story.witness('leaders', (await chaseCluster(story, { for: BUSY, crashes: false })) >= 2);
+    await agreeAfterCalm(story);
+    story.witness('applied', story.isApplied(10));
+  },
+});

@@ -1,0 +1,33 @@
+import {
+  agreeAfterCalm,
+  chaseCluster,
+  defineScenario,
+  drawClusterSize,
+  startStatusRequests,
+  startWideTraffic,
+} from '#kit/lab3';
+
+const BUSY = 2200;
+
+export default defineScenario({
+  steps: ['C2'],
+  points: 1,
+  title: 'no committed command is lost, although crashes follow every kind of message and save.',
+  note: '14-raft-persistence#before-the-answer',
+  shape: 'swarm',
+  seeds: 10,
+  extraRules: ['reports-status'],
+  witnesses: {
+    leaders: 'two terms had a leader',
+    relived: 'a restarted server applied a command',
+  },
+  async run(story) {
+    const { dice } = story;
+    story.on('probe', ({ name, life }) => story.witness('relived', name === 'apply' && life > 1));
+    story.startServers(drawClusterSize(dice));
+    startWideTraffic(story, { for: BUSY, gap: dice.between(80, 250) });
+    startStatusRequests(story, { for: BUSY });
+    story.witness('leaders', (await chaseCluster(story, { for: BUSY })) >= 2);
+    await agreeAfterCalm(story);
+  },
+});

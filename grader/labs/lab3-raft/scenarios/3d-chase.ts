@@ -1,0 +1,34 @@
+import {
+  agreeAfterCalm,
+  chaseCluster,
+  defineScenario,
+  drawClusterSize,
+  drawSnapshotOptions,
+  startWideTraffic,
+} from '#kit/lab3';
+
+const BUSY = 2200;
+
+export default defineScenario({
+  steps: ['D3'],
+  points: 1,
+  title: 'services reach the same state, although faults follow each snapshot.',
+  note: '15-raft-snapshots#install',
+  shape: 'swarm',
+  seeds: 14,
+  extraRules: ['thrifty-saves'],
+  witnesses: {
+    leaders: 'two terms had a leader',
+    restored: 'a restarted service was restored from a snapshot',
+  },
+  async run(story) {
+    const { dice } = story;
+    story.on('probe', ({ name, life }) =>
+      story.witness('restored', name === 'restore' && life > 1),
+    );
+    story.startServers(drawClusterSize(dice), drawSnapshotOptions(dice));
+    startWideTraffic(story, { for: BUSY, gap: dice.between(80, 250) });
+    story.witness('leaders', (await chaseCluster(story, { for: BUSY })) >= 2);
+    await agreeAfterCalm(story);
+  },
+});

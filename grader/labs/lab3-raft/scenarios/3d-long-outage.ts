@@ -1,0 +1,29 @@
+import { agreeAfterCalm, defineScenario, keepAway, proposeMany, reachAgreement } from '#kit/lab3';
+
+export default defineScenario({
+  steps: ['D2'],
+  points: 1,
+  title: 'a follower catches up after an outage that outlasts every call.',
+  note: '15-raft-snapshots#install',
+  cites: 'Raft §7',
+  shape: 'story',
+  seeds: 2,
+  witnesses: { caught: 'a follower that had been away for eight seconds applied all commands' },
+  async run(story) {
+    const { dice } = story;
+    story.startServers(3, { snapshotEvery: dice.integer(5, 10) });
+    await reachAgreement(story);
+    const leader = await story.waitForLeader();
+    if (leader === undefined) return;
+    const node = dice.pick(story.otherServers(leader));
+    story.note(`${node} is down, so calls with entries and with snapshots end without a reply.`);
+    await keepAway(story, { kind: 'crash', node }, 20_000, async () => {
+      for (const count of [2, 12]) {
+        proposeMany(story, leader, count);
+        await story.sleep(200);
+      }
+    });
+    await agreeAfterCalm(story);
+    story.witness('caught', story.isApplied(15));
+  },
+});

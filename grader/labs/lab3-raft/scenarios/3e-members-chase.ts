@@ -1,0 +1,53 @@
+import {
+  changeServersTo,
+  chaseCluster,
+  defineScenario,
+  drawSnapshotOptions,
+  RULES_OF_FIXED_CLUSTERS,
+  RULES_OF_MEMBERSHIP,
+  RULES_OF_PRE_VOTES,
+  startChanges,
+  startReads,
+  startWideTraffic,
+} from '#kit/lab3';
+
+const BUSY = 2500;
+
+export default defineScenario({
+  steps: ['E4'],
+  points: 1,
+  title: 'any two majorities share a server, although faults follow each membership change.',
+  note: '16-membership#one-at-a-time',
+  cites: 'Ongaro, dissertation §4.1',
+  shape: 'swarm',
+  seeds: 12,
+  extraRules: [...RULES_OF_MEMBERSHIP, ...RULES_OF_PRE_VOTES, 'read-is-fresh', 'read-ends'],
+  // Leaders leave, and those who have left are not heard.
+  ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
+  witnesses: {
+    leaders: 'two terms had a leader',
+    changed: 'after all faults, the configuration was changed to servers that were drawn',
+  },
+  async run(story) {
+    const { dice } = story;
+    const members = dice.integer(2, 5);
+    const ids = story.startServers(5, { ...drawSnapshotOptions(dice), members, preVote: true });
+    startWideTraffic(story, { for: BUSY, gap: dice.between(80, 200) });
+    const change = startChanges(story, { for: BUSY, gap: dice.between(40, 120) });
+    const read = startReads(story, { for: BUSY, gap: 400 });
+    const onCutOff = (leader: string): void => {
+      read(leader);
+      change(leader);
+    };
+    const reign = dice.pick([400, 1000]);
+    story.witness('leaders', (await chaseCluster(story, { for: BUSY, reign, onCutOff })) >= 2);
+    await story.healCluster();
+    const servers = dice.shuffled(ids).slice(0, dice.integer(2, 4));
+    story.witness('changed', await changeServersTo(story, servers, 5000));
+    // A leader that has left needs a successor, so the calm begins again when it has gone.
+    await story.sleep(300);
+    await story.healCluster();
+    const last = await story.proposeToLeader();
+    if (last) await story.until(() => story.isApplied(last.index, story.members()), 2000);
+  },
+});

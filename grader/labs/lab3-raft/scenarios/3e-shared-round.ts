@@ -1,0 +1,42 @@
+import { defineScenario, reachAgreement, readFrom } from '#kit/lab3';
+
+export default defineScenario({
+  steps: ['E3'],
+  points: 1,
+  title: 'replies that confirm one read do not confirm a read that began later.',
+  note: '23-raft-challenges#reads',
+  cites: 'Ongaro, dissertation §6.4',
+  shape: 'story',
+  seeds: 4,
+  extraRules: ['read-is-fresh', 'read-ends'],
+  witnesses: { late: 'old replies reached a leader after its successor had committed a command' },
+  async run(story) {
+    const { nemesis } = story;
+    story.startServers(3);
+    const old = (await reachAgreement(story))?.leader;
+    if (old === undefined) return;
+    const others = story.otherServers(old);
+    const term = story.leaderTerm();
+    story.note(`${old} asks for confirmations, and is cut off. The replies are very late.`);
+    // The first read must still be open later, so the others time out early.
+    const fast = others.map((node) => nemesis.beginFault({ kind: 'skew', node, rate: 4 }));
+    const replies = nemesis.hold({ to: old, kind: 'rpc-reply' });
+    nemesis.drop({ to: old, kind: 'rpc' });
+    void readFrom(story, old);
+    await story.sleep(60);
+    nemesis.drop({ from: old });
+    const next = await story.waitForLeader({ above: term, among: others });
+    for (const clock of fast) clock.end();
+    if (next === undefined) return;
+    const newer = await story.propose(next);
+    const isCommitted = await story.until(
+      () => !!newer && story.isApplied(newer.index, [next]),
+      500,
+    );
+    void readFrom(story, old);
+    await story.sleep(5);
+    story.witness('late', isCommitted && replies.count > 0);
+    replies.release();
+    await story.sleep(750);
+  },
+});

@@ -1,0 +1,37 @@
+import {
+  changeServersTo,
+  defineScenario,
+  RULES_OF_FIXED_CLUSTERS,
+  RULES_OF_MEMBERSHIP,
+} from '#kit/lab3';
+
+export default defineScenario({
+  steps: ['E4'],
+  points: 1,
+  title: 'a server votes for a new member of which it has never heard.',
+  note: '16-membership#newcomers-and-those-who-leave',
+  cites: 'Ongaro, dissertation §4.1',
+  shape: 'story',
+  seeds: 4,
+  extraRules: RULES_OF_MEMBERSHIP,
+  ignoredRules: RULES_OF_FIXED_CLUSTERS,
+  witnesses: { led: 'a newcomer led, with the vote of a server that had missed both changes' },
+  async run(story) {
+    const { dice, nemesis } = story;
+    const all = story.startServers(5, { members: 3, preVote: true });
+    const leader = await story.waitForLeader();
+    if (leader === undefined) return;
+    const [away = '', other = ''] = dice.shuffled(all.slice(0, 3).filter((id) => id !== leader));
+    nemesis.isolate(away);
+    if (!(await changeServersTo(story, all))) return;
+    const last = await story.proposeToLeader();
+    const newcomers = all.slice(3);
+    await story.until(() => last !== undefined && story.isApplied(last.index, newcomers), 1000);
+    story.note(`${leader} and ${other} stay down. Only a newcomer can win, and it needs ${away}.`);
+    for (const node of [leader, other]) story.world.beginFault({ kind: 'crash', node });
+    nemesis.endAllFaults();
+    story.witness('led', (await story.waitForLeader({ among: newcomers })) !== undefined);
+    const next = await story.proposeToLeader();
+    await story.until(() => next !== undefined && story.isApplied(next.index), 2000);
+  },
+});

@@ -1,0 +1,107 @@
+/** Faults that follow a cluster: they come when it has elected, saved or sent something. */
+import type { FaultKind, Millis, NodeId } from '#harness';
+import {
+  drawDuration,
+  followRun,
+  keepLateCopies,
+  strikeAfterEachKind,
+  type Harm,
+  type RunFollower,
+} from '../../../kit/wide/index.ts';
+import type { RaftStory } from './raft-story.ts';
+import { outlastTimeouts } from './long-outage.ts';
+import { proposeMany } from './wide-clients.ts';
+import { isFromLeader, messageTerm } from './wire.ts';
+
+export type ChaseOptions = {
+  readonly for: Millis;
+  /** Whether servers crash; they do unless this is false. */
+  readonly crashes?: boolean;
+  /** Whether leaders get commands; they do unless this is false. */
+  readonly commands?: boolean;
+  /** A leader is cut off within this time of its election. By default, each run draws it. */
+  readonly reign?: Millis;
+  /** Called for a leader when it is cut off, and again just before it comes back. */
+  readonly onCutOff?: (leader: NodeId) => void;
+};
+
+const HARMS: readonly Harm[] = ['crash', 'crash', 'crash', 'pause', 'silence', 'mute', 'deaf'];
+/** With this, elections overlap and replies overtake each other more often. */
+const SLOWER_LATENCY = { kind: 'uniform', min: 1, max: 40 } as const;
+
+/** Takes a leader's majority away for some time. The leader may keep a minority. */
+function cutOffLeader(story: RaftStory, run: RunFollower, node: NodeId, options: ChaseOptions) {
+  const { dice } = run;
+  const { nemesis } = story;
+  const lasting = drawDuration(dice, 300, 1000);
+  const others = dice.shuffled(story.otherServers(node));
+  const mostFriends = Math.max(0, Math.floor((others.length - 1) / 2));
+  const side = [node, ...others.splice(0, dice.integer(0, mostFriends))];
+  const mute: FaultKind = { kind: 'one-way', from: side, to: others };
+  const halves: FaultKind = { kind: 'halves', groups: [side, others] };
+  const stop: FaultKind = { kind: options.crashes === false ? 'pause' : 'crash', node };
+  const fault = dice.pick<FaultKind | 'late'>([
+    halves,
+    halves,
+    mute,
+    stop,
+    { kind: 'pause', node },
+    'late',
+    'late',
+  ]);
+  run.after(lasting - 1, () => options.onCutOff?.(node));
+  if (fault !== 'late') return void nemesis.beginFault(fault, { for: lasting });
+  // Its last requests arrive, but their replies come only when another server may have led.
+  const replies = nemesis.hold({ from: others, to: side });
+  run.soon(60, () => nemesis.beginFault(mute, { for: lasting }));
+  run.after(lasting, () => {
+    replies.lift();
+    replies.release();
+  });
+}
+
+/**
+ * Cuts off each new leader soon after its election, harms servers right after each kind of message
+ * and save, and delivers late copies at new terms and snapshots. Each run draws how much of each,
+ * and half of the runs then outlast every timeout. Resolves with the number of terms that had a
+ * leader. Some faults may still be in force.
+ */
+export async function chaseCluster(story: RaftStory, options: ChaseOptions): Promise<number> {
+  const { crashes = true, commands = true, onCutOff } = options;
+  const run = followRun(story, { for: options.for });
+  const { dice } = run;
+  const victims = story.serverIds;
+  const harms = crashes ? HARMS : HARMS.filter((harm) => harm !== 'crash');
+  const copies = keepLateCopies(run, { late: [20, 4000], originals: 0.2, max: 60 });
+  const release = (): void => run.soon(10, () => copies.release(dice.integer(1, 4)));
+  const [maxDown, max] = [dice.pick([1, 1, victims.length]), dice.pick([3, 8, 20])];
+  strikeAfterEachKind(run, { victims, harms, lasting: [2, 400], maxDown, max });
+  if (dice.chance(0.3)) story.nemesis.setDials({ latency: SLOWER_LATENCY });
+  const propose = (node: NodeId, most: number): void => {
+    if (commands) proposeMany(story, node, dice.integer(0, most), dice);
+  };
+  const cutOff = (node: NodeId): void => {
+    cutOffLeader(story, run, node, options);
+    propose(node, 5);
+    onCutOff?.(node);
+  };
+  let leaders = 0;
+  const reign = options.reign ?? dice.pick([60, 400, 400, 900]);
+  run.onRise('send', ({ message }) => messageTerm(message), release);
+  run.onRise(
+    'send',
+    ({ message }) => (isFromLeader(message) ? messageTerm(message) : undefined),
+    ({ node }) => {
+      leaders++;
+      release();
+      run.soon(5, () => propose(node, 3));
+      run.soon(reign, () => cutOff(node));
+    },
+  );
+  run.on('durable', ({ cells }) => {
+    if ('snapshot' in cells && dice.chance(0.2)) release();
+  });
+  await story.sleep(options.for);
+  if (dice.chance(0.5)) await outlastTimeouts(story);
+  return leaders;
+}
