@@ -62,11 +62,7 @@ export class Course {
   shorten(): this {
     this.change('grader/labs/lab1-rpc/lab.ts', /seeds: .*/, 'seeds: { story: 1, swarm: 4 },');
     this.change('labs/harness/world-core.ts', '2_000_000', '100_000');
-    this.change(
-      'grader/engine/host/watchdog.ts',
-      'MAX_MEMORY_BYTES = 1 << 30',
-      'MAX_MEMORY_BYTES = 5 << 27',
-    );
+    this.change('grader/engine/host/watchdog.ts', '> memoryMib * 2 ** 20', '> 640 * 2 ** 20');
     return this;
   }
 

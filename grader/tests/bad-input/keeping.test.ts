@@ -80,10 +80,10 @@ test('a damaged saved failure is told once, and kept under another name', async 
 
 test('a grader that cannot write its hosts says that the fault is not the student’s', async () => {
   // Another program than any that lies there already, from an earlier run of this test too.
-  const interval = `CHECK_INTERVAL_MS = ${200 + Math.random()}`;
-  course.change('grader/engine/host/watchdog.ts', 'CHECK_INTERVAL_MS = 200', interval);
+  const interval = `CHECK_INTERVAL_MS = ${50 + Math.random()}`;
+  course.change('grader/engine/host/watchdog.ts', 'CHECK_INTERVAL_MS = 50', interval);
   const { code, out } = await course.run(['grade', 'lab1a'], [withoutRoom('.cache')]);
-  expect(about(out, '✗ 1a-first-call')).toMatchInlineSnapshot(`
+  expect(about(out, '! 1a-first-call')).toMatchInlineSnapshot(`
     [
       "✗ 1a-first-call (A1): this scenario is broken, not your program the same happens",
       "in 7 more scenarios the hosts cannot be put into node_modules/.cache: the disk",
