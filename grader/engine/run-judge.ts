@@ -32,14 +32,16 @@ export class RunJudge {
     this.#kit = kit;
     this.#order = rules.map(({ id }) => id);
     this.#run = run;
+    const checked = new Set(this.#order);
+    const report: ReportViolation = (...said) => this.#report(...said);
     const context: MonitorContext = {
-      report: (...said) => this.#report(...said),
+      report: Object.assign(report, { ignores: (rule: string) => !checked.has(rule) }),
       now: () => run.now(),
       after: (ms, check) => run.after(ms, check),
       options: run.options,
     };
     this.#monitors = kit.rules.monitors
-      .filter((one) => one.rules.some((id) => this.#order.includes(id)))
+      .filter((one) => one.rules.some((id) => checked.has(id)))
       .map((one) => one.create(context));
   }
 

@@ -51,12 +51,22 @@ export const toProof = ({ at, node, text }: Evidence): Proof => ({
 });
 
 /** Tells of a violation. The grader ends the run after the event; nothing is thrown. */
-export type ReportViolation<Id extends string = string> = (
+export type ReportViolation<Id extends string = string> = ((
   rule: Id,
   node: NodeId,
   text: string,
   proof: readonly Evidence[],
-) => void;
+) => void) & {
+  /**
+   * Whether a report of this rule would be thrown away. It belongs to the function, so that a
+   * wrapper that renames rules does not inherit answers about the old names.
+   */
+  readonly ignores?: (rule: string) => boolean;
+};
+
+/** Whether this run asks for a rule. If not, a monitor need not watch for it. */
+export const isChecked = ({ report }: MonitorContext<never>, rule: string): boolean =>
+  report.ignores?.(rule) !== true;
 
 /** What a monitor may know beside the events. `Id`: the rules of its lab. */
 export type MonitorContext<Id extends string = string> = {

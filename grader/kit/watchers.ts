@@ -12,16 +12,16 @@ export class Watchers<W extends { readonly [E in keyof W]?: Handler }> {
 
   /** Calls the handlers of an event, in the order of the groups. */
   readonly notify: <E extends keyof W>(event: E, ...args: Parameters<NonNullable<W[E]>>) => void =
-    // Four parameters and no list: this is called for every event of a run.
+    // Four parameters and no list or iterator: this is called for every event of a run.
     ((event: keyof W, a: unknown, b: unknown, c: unknown, d: unknown): void => {
-      for (const handle of this.#handlersOf(event)) (handle as AnyHandler)(a, b, c, d);
+      const handlers = this.#handlers.get(event) ?? this.#collectHandlers(event);
+      for (let i = 0; i < handlers.length; i++) (handlers[i] as AnyHandler)(a, b, c, d);
     }) as never;
 
   /** Most events concern few groups, and there are many events. */
-  #handlersOf(event: keyof W): readonly Handler[] {
-    let handlers = this.#handlers.get(event);
-    if (!handlers)
-      this.#handlers.set(event, (handlers = this.#all.flatMap((one) => one[event] ?? [])));
+  #collectHandlers(event: keyof W): readonly Handler[] {
+    const handlers: readonly Handler[] = this.#all.flatMap((one) => one[event] ?? []);
+    this.#handlers.set(event, handlers);
     return handlers;
   }
 }

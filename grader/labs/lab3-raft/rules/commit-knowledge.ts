@@ -5,6 +5,7 @@
 import type { Millis, NodeId } from '#harness';
 import type { Index, Term } from '../../../../labs/lab3-raft/types.ts';
 import type { LogView, Position } from './server-disk.ts';
+import { majorityIndexOf } from './majority-index.ts';
 import type { DeliveredRequest } from './requests.ts';
 
 /** What was heard of a term's leader. */
@@ -28,9 +29,6 @@ export type MajorityIndexes = {
   /** The same, if what the server has in memory alone counted too. */
   readonly inMemory: Index;
 };
-
-const majorityIndexOf = (indexes: readonly Index[], servers: number): Index =>
-  indexes.toSorted((a, b) => b - a)[Math.floor(servers / 2)] ?? 0;
 
 export class CommitKnowledge {
   /** Known to be committed, whatever comes. */
@@ -64,7 +62,10 @@ export class CommitKnowledge {
       request.method === 'AppendEntries'
         ? request.args.leaderCommit
         : request.args.lastIncludedIndex;
-    if (commit > claims.commit) Object.assign(claims, { commit, at });
+    if (commit > claims.commit) {
+      claims.commit = commit;
+      claims.at = at;
+    }
     if (request.method === 'AppendEntries') {
       if (!isStale) claims.undecided.add(delivery);
     } else if (!isStale) this.committed = Math.max(this.committed, commit);
@@ -116,8 +117,9 @@ export class CommitKnowledge {
   ): void {
     if (servers === 0) return;
     const own = view.lastPosition.term === term ? view.lastIndex : 0;
-    const acks = [...this.acksOf(term).values()].map(({ index }) => index);
-    const index = majorityIndexOf([...acks, own], servers);
+    const indexes = [own];
+    this.#acks.get(term)?.forEach((ack) => indexes.push(ack.index));
+    const index = majorityIndexOf(indexes, servers);
     if (index > this.committed && termAt(index) === term) this.committed = index;
   }
 

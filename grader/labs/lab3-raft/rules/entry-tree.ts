@@ -4,6 +4,7 @@
 import type { Millis, NodeId, Plain } from '#harness';
 import type { Entry, Index, Term } from '../../../../labs/lab3-raft/types.ts';
 import { isDeepEqual } from '../../../kit/values.ts';
+import { majorityIndexOf } from './majority-index.ts';
 import type { Position } from './server-disk.ts';
 
 /** An entry, as it was seen first. */
@@ -29,7 +30,12 @@ export class EntryTree {
   readonly #byIndex: ObservedEntry[][] = [];
 
   find({ index, term }: Position): ObservedEntry | undefined {
-    return this.#byIndex[index]?.find((one) => one.term === term);
+    return this.#findAt(index, term);
+  }
+
+  #findAt(index: Index, term: Term): ObservedEntry | undefined {
+    const all = this.#byIndex[index];
+    return all?.[0]?.term === term ? all[0] : all?.find((one) => one.term === term);
   }
 
   entriesAt(index: Index): readonly ObservedEntry[] {
@@ -38,7 +44,7 @@ export class EntryTree {
 
   /** `previous`: the term of the entry before it, where that is shown. */
   compare(index: Index, { term, command }: Entry, previous: Term | undefined): EntryVerdict {
-    const known = this.find({ index, term });
+    const known = this.#findAt(index, term);
     if (!known) return 'new';
     if (!isDeepEqual(known.command, command)) return 'other-command';
     const contradicts = previous !== undefined && (known.previous ?? previous) !== previous;
@@ -49,11 +55,11 @@ export class EntryTree {
     index: Index,
     { term, command }: Entry,
     previous: Term | undefined,
-    how: EntrySighting,
+    { at, node, how }: EntrySighting,
   ): void {
-    const known = this.find({ index, term });
+    const known = this.#findAt(index, term);
     if (known) known.previous ??= previous;
-    else (this.#byIndex[index] ??= []).push({ index, term, command, previous, ...how });
+    else (this.#byIndex[index] ??= []).push({ index, term, command, previous, at, node, how });
   }
 }
 
@@ -94,7 +100,7 @@ export class CommittedPrefix {
     if (!all) this.#accepted.set(term, (all = new Map()));
     if ((all.get(node) ?? 0) >= index) return;
     all.set(node, index);
-    const most = [...all.values()].toSorted((a, b) => b - a)[Math.floor(servers / 2)] ?? 0;
+    const most = majorityIndexOf([...all.values()], servers);
     if (most > this.lastIndex) this.recordCommitted({ index: most, term }, term, at);
   }
 

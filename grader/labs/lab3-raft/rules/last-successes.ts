@@ -6,20 +6,26 @@ import type { DeliveredReply } from './run-watcher.ts';
 
 /** The last success that each leader has received from each follower: what nextIndex comes from. */
 export class LastSuccesses {
-  readonly #successes = new Map<string, { readonly last: Index; readonly evidence: Evidence }>();
+  /** By leader, then by follower. */
+  readonly #successes = new Map<NodeId, Map<NodeId, DeliveredReply>>();
 
-  record({ method, reply, request, server, from, at }: DeliveredReply): void {
+  record(delivered: DeliveredReply): void {
+    const { method, reply, request, server, from } = delivered;
     if (method !== 'AppendEntries' || request.method !== method || !reply.success) return;
-    const { term, prevLogIndex, entries } = request.args;
-    const last = prevLogIndex + entries.length;
-    const text = (): string =>
-      `receives success from ${from}, for a request of term ${term} with entries up to ${last}`;
-    this.#successes.set(`${server.id} ${from}`, { last, evidence: proof(at, server.id, text) });
+    let byFollower = this.#successes.get(server.id);
+    if (!byFollower) this.#successes.set(server.id, (byFollower = new Map()));
+    byFollower.set(from, delivered);
   }
 
   /** The success that told a leader that this follower has entries up to an index, and no more. */
   prove(leader: NodeId, follower: NodeId, index: Index): Evidence[] {
-    const success = this.#successes.get(`${leader} ${follower}`);
-    return success?.last === index ? [success.evidence] : [];
+    const success = this.#successes.get(leader)?.get(follower);
+    if (success?.request.method !== 'AppendEntries') return [];
+    const { term, prevLogIndex, entries } = success.request.args;
+    if (prevLogIndex + entries.length !== index) return [];
+    const text =
+      `receives success from ${follower}, for a request of term ${term} ` +
+      `with entries up to ${index}`;
+    return [proof(success.at, leader, text)];
   }
 }

@@ -57,6 +57,7 @@ const resentCount = (again: ResentEntries | undefined): number =>
 
 function totalsRule(context: Context): RunWatcher {
   const [messages, bytes] = [readLimit(context, 'messages'), readLimit(context, 'bytes')];
+  if (messages === Infinity && bytes === Infinity) return {};
   const sent = new Map<NodeId, number>();
   let [count, size] = [0, 0];
   let longest: ResentEntries | undefined;
@@ -151,6 +152,7 @@ type Silence = { repeated: number; readonly since: Millis; readonly sent: Map<st
 /** A new entry may leave immediately, however many are on their way. Only repeating it is hasty. */
 function unansweredRequestsRule(context: Context): RunWatcher {
   const most = readLimit(context, 'unanswered');
+  if (most === Infinity) return {};
   const waiting = new Map<string, Silence>();
   return {
     onReplyDelivered: ({ server, from, request }) =>
@@ -183,6 +185,7 @@ function unansweredRequestsRule(context: Context): RunWatcher {
 
 function duplicateHeartbeatRule(context: Context): RunWatcher {
   const most = readLimit(context, 'twins');
+  if (most === Infinity) return {};
   const last = new Map<string, { readonly text: string; readonly at: Millis }>();
   const refusals = new Map<string, number>();
   let count = 0;
@@ -196,7 +199,7 @@ function duplicateHeartbeatRule(context: Context): RunWatcher {
     },
     onRequest: (request, server) => {
       const { method, args, to, at } = request;
-      if (most === Infinity || method !== 'AppendEntries') return;
+      if (method !== 'AppendEntries') return;
       const line = followerKey(server, args.term, to);
       const before = last.get(line);
       const text = describeRequest(request);

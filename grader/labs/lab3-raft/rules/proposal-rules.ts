@@ -1,8 +1,8 @@
 /** log-holds-proposals: who asked for each entry, and how often (§5.3). */
-import { canonical, type NodeId, type Plain } from '#harness';
+import { pack, type NodeId, type Plain } from '#harness';
 import type { Evidence } from '../../../kit/monitor.ts';
 import type { RuleContext } from './rule-texts.ts';
-import { proof, toText } from '../../../kit/values.ts';
+import { isDeepEqual, proof, toText } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import type { Position } from './server-disk.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -12,14 +12,24 @@ import type { DurableSave } from './run-watcher.ts';
 
 type Context = RuleContext<['log-holds-proposals']>;
 
+/** How often a command was proposed, and how often it has become an entry. */
+type CommandCounts = { readonly command: Plain; proposed: number; entered: number };
+
 export class ProposalRules extends RulesWithFacts<Context, RunFacts> {
-  /** By command: how often it was proposed, and how often it has become an entry. */
-  readonly #proposed = new Map<string, number>();
-  readonly #entered = new Map<string, number>();
+  /** By the hash of the command, which the harness has computed already. */
+  readonly #counts = new Map<number, CommandCounts[]>();
+
+  #countsOf(command: Plain): CommandCounts {
+    const { hash } = pack(command, 'command');
+    let alike = this.#counts.get(hash);
+    if (!alike) this.#counts.set(hash, (alike = []));
+    let counts = alike.find((one) => isDeepEqual(one.command, command));
+    if (!counts) alike.push((counts = { command, proposed: 0, entered: 0 }));
+    return counts;
+  }
 
   countProposal(command: Plain): void {
-    const key = canonical(command);
-    this.#proposed.set(key, (this.#proposed.get(key) ?? 0) + 1);
+    this.#countsOf(command).proposed++;
   }
 
   /** What a puppet sends was proposed to it. */
@@ -28,7 +38,7 @@ export class ProposalRules extends RulesWithFacts<Context, RunFacts> {
     for (const [i, { term, command }] of args.entries.entries()) {
       if (this.facts.entryTree.find({ index: args.prevLogIndex + 1 + i, term })) continue;
       this.countProposal(command);
-      this.#countEntry(command);
+      this.#countsOf(command).entered++;
     }
   }
 
@@ -45,8 +55,9 @@ export class ProposalRules extends RulesWithFacts<Context, RunFacts> {
 
   /** A log contains an entry that no log has had before. */
   checkProposed(id: NodeId, here: Position, command: Plain, now: Evidence): void {
-    const proposed = this.#proposed.get(canonical(command)) ?? 0;
-    if (this.#countEntry(command) <= proposed) return;
+    const counts = this.#countsOf(command);
+    const { proposed } = counts;
+    if (++counts.entered <= proposed) return;
     const often =
       proposed === 0 ? 'was never proposed' : `was proposed only ${proposed}×, but is in the log`;
     const entry = `entry ${position(here)} with command ${toText(command)}`;
@@ -64,12 +75,5 @@ export class ProposalRules extends RulesWithFacts<Context, RunFacts> {
       'of the paper: a new leader appends no empty entry. Remove that append. In Lab 4, the ' +
       'service proposes an empty command instead.'
     );
-  }
-
-  #countEntry(command: Plain): number {
-    const key = canonical(command);
-    const count = (this.#entered.get(key) ?? 0) + 1;
-    this.#entered.set(key, count);
-    return count;
   }
 }

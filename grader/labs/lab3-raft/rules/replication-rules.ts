@@ -112,8 +112,8 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     this.#checkPrevious(request, server, now);
     this.#checkAgreement(server, term, { index: prevLogIndex, term: prevLogTerm }, now);
     let previous = prevLogTerm;
-    for (const [i, entry] of entries.entries()) {
-      const index = prevLogIndex + 1 + i;
+    for (let i = 0, index = prevLogIndex + 1; i < entries.length; i++, index++) {
+      const entry = entries[i] as Entry;
       if (!this.#checkAgreement(server, term, { index, term: entry.term }, now)) return;
       if (!this.#checkSentEntry(server, term, index, entry, previous, now)) return;
       previous = entry.term;

@@ -4,7 +4,7 @@
 import type { Millis, NodeId } from '#harness';
 import type { Index, Term } from '../../../../labs/lab3-raft/types.ts';
 import { WorldFacts } from '../../../kit/facts.ts';
-import type { MonitorContext, RuleGroup } from '../../../kit/monitor.ts';
+import { isChecked, type MonitorContext, type RuleGroup } from '../../../kit/monitor.ts';
 import { Watchers } from '../../../kit/watchers.ts';
 import { TermLeaders } from './term-leaders.ts';
 import { ServerState } from './server-state.ts';
@@ -23,7 +23,8 @@ export class RunFacts {
   readonly leaders = new TermLeaders(this.entryTree, this.committed);
 
   constructor(context: MonitorContext, groups: readonly RuleGroup<RunFacts, RunWatcher>[]) {
-    this.watchers = new Watchers(groups.flatMap((group) => group.watch(context, this)));
+    const needed = groups.filter(({ rules }) => rules.some((id) => isChecked(context, id)));
+    this.watchers = new Watchers(needed.flatMap((group) => group.watch(context, this)));
   }
 
   server(id: NodeId): ServerState {

@@ -70,8 +70,17 @@ const hasPreviousEntry = (
 ): boolean => prevLogIndex === 0 || view.holds({ index: prevLogIndex, term: prevLogTerm });
 
 /** From the leader of a term, in one of its lives, to a follower. */
-export const followerKey = ({ id, life }: ServerState, term: Term, to: NodeId): string =>
-  `${id} ${life} ${term} ${to}`;
+export function followerKey(
+  { id, life, followerKeys }: ServerState,
+  term: Term,
+  to: NodeId,
+): string {
+  const last = followerKeys.get(to);
+  if (last?.term === term && last.life === life) return last.key;
+  const key = `${id} ${life} ${term} ${to}`;
+  followerKeys.set(to, { life, term, key });
+  return key;
+}
 
 export class ServerState extends NodeFacts {
   disk: ServerDisk = EMPTY_DISK;
@@ -81,6 +90,8 @@ export class ServerState extends NodeFacts {
   readonly givenVotes = new Map<Term, ObservedVote>();
   /** The life that led a term. */
   readonly ledTerms = new Map<Term, number>();
+  /** Rules ask for one at each message, and a new string would have to be hashed again. */
+  readonly followerKeys = new Map<NodeId, { life: number; term: Term; key: string }>();
 
   // ---- Of this life ----
   knowledge = new CommitKnowledge(LOG_START);

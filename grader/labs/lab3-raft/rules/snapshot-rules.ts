@@ -1,6 +1,6 @@
 /** What a snapshot holds, what it may take the place of, and when it is acknowledged (§7). */
 import type { Millis, Plain } from '#harness';
-import type { Evidence } from '../../../kit/monitor.ts';
+import { isChecked, type Evidence } from '../../../kit/monitor.ts';
 import type { RuleContext } from './rule-texts.ts';
 import type { Index, Snapshot, Term } from '../../../../labs/lab3-raft/types.ts';
 import { proof } from '../../../kit/values.ts';
@@ -38,10 +38,11 @@ export const snapshotRules = { rules: RULES, watch };
 
 function watch(context: Context, facts: RunFacts): RunWatcher {
   const rules = new SnapshotRules(context, facts);
+  const needsHistory = isChecked(context, 'snapshot-content');
   return {
     onApply: (server, index, command, at) => {
       rules.appliesOwn(server, index, at);
-      rules.history.recordApplied(index, command);
+      if (needsHistory) rules.history.recordApplied(index, command);
     },
     onRestore: (server, snapshot, at) => {
       const { lastIncludedIndex, data } = snapshot;

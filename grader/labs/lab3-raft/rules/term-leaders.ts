@@ -40,8 +40,9 @@ export class TermLeaders {
     const { prevLogIndex, prevLogTerm, entries } = args;
     log.set(prevLogIndex, prevLogTerm);
     let previous = prevLogTerm;
-    for (const [i, entry] of entries.entries()) {
-      const index = prevLogIndex + 1 + i;
+    let index = prevLogIndex;
+    for (const entry of entries) {
+      index++;
       log.set(index, entry.term);
       this.#tree.record(index, entry, previous, { at, node: from, how: 'sent' });
       previous = entry.term;

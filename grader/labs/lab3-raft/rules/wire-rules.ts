@@ -21,12 +21,14 @@ function watch({ report }: Context): RunWatcher {
     report('wire-format', node, `In ${what} of ${node}, ${path} should be ${expected}.`, [now]);
   return {
     onSend: ({ node, to, message, at }, wrong) => {
-      const now = (): Evidence => proof(at, node, `${toText(message)}, to ${to}`);
-      if (to === node) report('wire-format', node, `${node} sends a message to itself.`, [now()]);
-      if (wrong) reportFormat(node, wrong, 'a message', now());
+      if (to !== node && !wrong) return;
+      const now = proof(at, node, () => `${toText(message)}, to ${to}`);
+      if (to === node) report('wire-format', node, `${node} sends a message to itself.`, [now]);
+      if (wrong) reportFormat(node, wrong, 'a message', now);
     },
     onSaveStarted: ({ node, cells, at }, server) => {
-      for (const [cell, value] of Object.entries(cells)) {
+      for (const cell of Object.keys(cells)) {
+        const value = cells[cell] ?? null;
         const wrong = findCellError(cell, value, server.disk.log.entries);
         if (wrong)
           reportFormat(node, wrong, 'a save', proof(at, node, `saves ${cell}: ${toText(value)}`));

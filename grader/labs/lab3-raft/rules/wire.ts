@@ -112,9 +112,17 @@ const CHALLENGES: typeof SHAPES = {
 const FIELDS = new Map(
   Object.entries({ ...SHAPES, ...CHALLENGES }).map(([shape, fields]) => [
     shape,
-    Object.entries(fields),
+    Object.entries(fields).map(([field, check]) => ({ field, check })),
   ]),
 );
+/** The shapes of one part of messages, by method. */
+const listShapes = (part: string): ReadonlyMap<unknown, string> =>
+  new Map(
+    [...FIELDS.keys()]
+      .filter((shape) => shape.endsWith(part))
+      .map((shape) => [shape.slice(0, -part.length), shape]),
+  );
+const [REQUEST_SHAPES, REPLY_SHAPES] = [listShapes('.args'), listShapes('.reply')];
 
 /**
  * What is wrong with the fields of a thing of this shape, undefined if nothing is. Fields that
@@ -127,7 +135,7 @@ function findFieldError(
   from = '',
 ): SchemaError | undefined {
   if (!isFields(value)) return { path, expected: 'an object' };
-  for (const [field, check] of FIELDS.get(shape) ?? []) {
+  for (const { field, check } of FIELDS.get(shape) ?? []) {
     const expected = check(value[field], from);
     if (expected !== undefined) return { path: `${path}.${field}`, expected };
   }
@@ -143,11 +151,11 @@ function findEntriesError(
   for (let i = 0; i < entries.length; i++) {
     const entry: unknown = entries[i];
     if (entry === known[i]) continue;
-    const at = `${path}[${i}]`;
-    if (!isFields(entry)) return { path: at, expected: 'an entry' };
+    if (!isFields(entry)) return { path: `${path}[${i}]`, expected: 'an entry' };
     if (!isCount(entry['term'], 1))
-      return { path: `${at}.term`, expected: 'a whole number from 1 on' };
-    if (entry['command'] === undefined) return { path: `${at}.command`, expected: 'a value' };
+      return { path: `${path}[${i}].term`, expected: 'a whole number from 1 on' };
+    if (entry['command'] === undefined)
+      return { path: `${path}[${i}].command`, expected: 'a value' };
   }
   return undefined;
 }
@@ -158,13 +166,13 @@ export function findSchemaError(message: Plain, from: NodeId): SchemaError | und
   const { kind, method } = message;
   const part = kind === 'rpc' ? 'args' : kind === 'rpc-reply' ? 'reply' : undefined;
   if (!part) return { path: 'message', expected: 'a call by env.rpc, or its reply' };
-  const shape = `${String(method)}.${part}`;
-  if (!FIELDS.has(shape))
+  const shape = (part === 'args' ? REQUEST_SHAPES : REPLY_SHAPES).get(method);
+  if (shape === undefined)
     return { path: 'message.method', expected: 'RequestVote, AppendEntries or InstallSnapshot' };
   const wrong = findFieldError(shape, message[part], shape, from);
   if (wrong || shape !== 'AppendEntries.args') return wrong;
   const { entries } = message[part] as Fields;
-  const path = `${shape}.entries`;
+  const path = 'AppendEntries.args.entries';
   if (Array.isArray(entries) && entries.length > MAX_ENTRIES)
     return { path, expected: `at most ${MAX_ENTRIES} entries` };
   return findEntriesError(entries, path, []);

@@ -4,7 +4,13 @@
  */
 import type { NodeId, Plain, TraceEvent } from '#harness';
 import { kit as raftKit } from '#kit/lab3';
-import { safetyRules, type MonitorFactory, type Rule } from '../../../kit/monitor.ts';
+import {
+  isChecked,
+  safetyRules,
+  type MonitorFactory,
+  type ReportViolation,
+  type Rule,
+} from '../../../kit/monitor.ts';
 import { isKvMessage } from '../story/wire.ts';
 
 /** Rules of form, and those that only Lab 3's own stories can promise. */
@@ -25,30 +31,39 @@ export const raftRuleTexts: readonly Rule[] = safetyRules(raftKit.rules)
 /** What a server's given code says of a proposal, as Lab 3's rules know it from their stories. */
 function toCall(event: TraceEvent & { readonly type: 'probe' }): TraceEvent | undefined {
   const { node, life, at, name, data } = event;
+  if (name !== 'proposing' && name !== 'proposed') return undefined;
   const { command, where = null, n } = data as { command: Plain; where?: Plain; n: number };
   // No other proposal of this run has this number, and no call of a story is below 0.
   const call = -(n * 1e8 + life * 1e4 + Number.parseInt(node.slice(1), 36));
-  const said = { node, life, at, call, method: 'propose' };
-  if (name === 'proposing') return { type: 'invoke', args: [command], ...said };
-  return name === 'proposed' ? { type: 'return', value: where, ...said } : undefined;
+  return name === 'proposing'
+    ? { at, type: 'invoke', node, life, call, method: 'propose', args: [command] }
+    : { at, type: 'return', node, life, call, method: 'propose', value: where };
 }
 
 export const raftRulesMonitor: MonitorFactory = {
   rules: raftRuleTexts.map(({ id }) => id),
   create(context) {
-    const inner = raftMonitor?.create({
-      ...context,
-      report: (rule, ...said) => context.report(PREFIX + rule, ...said),
-    });
+    const report: ReportViolation = (rule, ...said) => context.report(PREFIX + rule, ...said);
+    const ignores = (rule: string): boolean => !isChecked(context, PREFIX + rule);
+    const inner = raftMonitor?.create({ ...context, report: Object.assign(report, { ignores }) });
     const clients = new Set<NodeId>();
     return {
       observe(event) {
-        if (event.type === 'invoke' || event.type === 'return') return;
-        if (event.type === 'probe' && event.name === 'clerks') clients.add(event.node);
-        if ('node' in event && clients.has(event.node)) return;
-        if ((event.type === 'send' || event.type === 'deliver') && isKvMessage(event.message))
-          return;
-        inner?.observe((event.type === 'probe' && toCall(event)) || event);
+        switch (event.type) {
+          case 'invoke':
+          case 'return':
+            return;
+          case 'send':
+          case 'deliver':
+            if (!clients.has(event.node) && !isKvMessage(event.message)) inner?.observe(event);
+            return;
+          case 'probe':
+            if (event.name === 'clerks') clients.add(event.node);
+            if (!clients.has(event.node)) inner?.observe(toCall(event) ?? event);
+            return;
+          default:
+            if (!('node' in event && clients.has(event.node))) inner?.observe(event);
+        }
       },
     };
   },

@@ -1,0 +1,15 @@
+import type { Index } from '../../../../labs/lab3-raft/types.ts';
+
+/** The highest index that a majority of the servers has; 0 if too few of them are listed. */
+export function majorityIndexOf(indexes: readonly Index[], servers: number): Index {
+  // Counting is cheaper than sorting so few, and this is asked at every acknowledgment.
+  let highest = 0;
+  for (let i = 0; i < indexes.length; i++) {
+    const index = indexes[i] as Index;
+    if (index <= highest) continue;
+    let copies = 0;
+    for (let k = 0; k < indexes.length; k++) if ((indexes[k] as Index) >= index) copies++;
+    if (copies > servers / 2) highest = index;
+  }
+  return highest;
+}
