@@ -12,9 +12,10 @@ export class Watchers<W extends { readonly [E in keyof W]?: Handler }> {
 
   /** Calls the handlers of an event, in the order of the groups. */
   readonly notify: <E extends keyof W>(event: E, ...args: Parameters<NonNullable<W[E]>>) => void =
-    // Four parameters and no list or iterator: this is called for every event of a run.
+    // Four parameters and no list: this is called for every event of a run.
     ((event: keyof W, a: unknown, b: unknown, c: unknown, d: unknown): void => {
       const handlers = this.#handlers.get(event) ?? this.#collectHandlers(event);
+      // oxlint-disable-next-line prefer-for-of -- an iterator costs more than most handlers
       for (let i = 0; i < handlers.length; i++) (handlers[i] as AnyHandler)(a, b, c, d);
     }) as never;
 

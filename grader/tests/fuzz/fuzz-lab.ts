@@ -17,14 +17,14 @@ export type FuzzOptions = {
   readonly runsPerScenario: number;
   /** Longer runs are cut here, so that no scenario takes all the time. */
   readonly maxEvents: number;
-  readonly onRun?: (description: string) => void;
 };
 
-export type FuzzResult = {
-  /** One line for each run in which our code threw. */
-  readonly exceptions: readonly string[];
-  readonly brokenRules: ReadonlySet<string>;
-  readonly channels: ReadonlySet<string>;
+export type FuzzedRun = {
+  /** The scenario, the place and the wrong value. */
+  readonly description: string;
+  readonly rule?: string | undefined;
+  /** The stack of what our code threw. */
+  readonly exception: string | undefined;
 };
 
 /** A place in a value of a run. `number` counts the values of the run. */
@@ -100,17 +100,12 @@ function drawKind(dice: Dice, kinds: readonly string[], tries: Map<string, numbe
   return kind;
 }
 
-export async function fuzzLab(lab: Lab, options: FuzzOptions): Promise<FuzzResult> {
+export async function* fuzzLab(lab: Lab, options: FuzzOptions): AsyncGenerator<FuzzedRun> {
   const { view } = (await import(`../../labs/${lab.folder}/view.ts`)) as { view: LabView };
   const [kit, suite] = [await loadKit(lab.id), await readSuite(lab)];
   const program = await loadProgram(solutionEntry(lab), lab);
   const fuzzer = { ...options, lab, kit, view, suite, program };
   const dice = createDice(options.seed, lab.id);
-  const [exceptions, brokenRules, channels] = [
-    [] as string[],
-    new Set<string>(),
-    new Set<string>(),
-  ];
   const tries = new Map<string, number>();
   for (const entry of dice.shuffled(suite).slice(0, options.scenarios)) {
     const places = await findPlaces(fuzzer, entry);
@@ -119,12 +114,7 @@ export async function fuzzLab(lab: Lab, options: FuzzOptions): Promise<FuzzResul
       const wrong = WRONG_VALUES[dice.integer(0, WRONG_VALUES.length - 1)];
       const where = [place.channel, ...place.path].join('.');
       const description = `${entry.id}, value ${place.number}: ${where} = ${JSON.stringify(wrong)}`;
-      options.onRun?.(description);
-      const { rule, exception } = await tryValue(fuzzer, entry, place, wrong);
-      channels.add(place.channel);
-      if (rule !== undefined) brokenRules.add(rule);
-      if (exception !== undefined) exceptions.push(`${description}\n${exception}`);
+      yield { description, ...(await tryValue(fuzzer, entry, place, wrong)) };
     }
   }
-  return { exceptions, brokenRules, channels };
 }

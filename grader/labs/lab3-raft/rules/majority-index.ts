@@ -4,11 +4,10 @@ import type { Index } from '../../../../labs/lab3-raft/types.ts';
 export function majorityIndexOf(indexes: readonly Index[], servers: number): Index {
   // Counting is cheaper than sorting so few, and this is asked at every acknowledgment.
   let highest = 0;
-  for (let i = 0; i < indexes.length; i++) {
-    const index = indexes[i] as Index;
+  for (const index of indexes) {
     if (index <= highest) continue;
     let copies = 0;
-    for (let k = 0; k < indexes.length; k++) if ((indexes[k] as Index) >= index) copies++;
+    for (const other of indexes) if (other >= index) copies++;
     if (copies > servers / 2) highest = index;
   }
   return highest;
