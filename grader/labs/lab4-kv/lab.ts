@@ -28,6 +28,7 @@ export const lab4: LabManifest = {
         '4a-nobody-waits',
         '4a-asked-follower',
         '4a-old-entries',
+        '4a-swarm',
       ],
     },
     {
@@ -85,7 +86,9 @@ export const lab4: LabManifest = {
         '4d-new-leader',
         '4d-deposed-reader',
         '4d-any-server',
+        '4d-left-behind',
         '4d-own-writes',
+        '4d-old-copies',
         '4d-swarm',
       ],
       challenge: true,

@@ -25,6 +25,7 @@ export const lab5: LabManifest = {
         '5a-two-controllers',
         '5a-lost-write',
         '5a-old-map',
+        '5a-swarm',
       ],
     },
     {
@@ -56,6 +57,7 @@ export const lab5: LabManifest = {
         '5b-names',
         '5b-deletes',
         '5b-deposed',
+        '5b-swarm',
       ],
     },
     {
@@ -81,6 +83,7 @@ export const lab5: LabManifest = {
         '5c-newer-map',
         '5c-all-restart',
         '5c-switched-off',
+        '5c-long-outage',
         '5c-swarm',
         '5c-swarm-of-three',
       ],
@@ -102,11 +105,14 @@ export const lab5: LabManifest = {
       scenarios: [
         '5d-transfers',
         '5d-crossed',
+        '5d-any-values',
         '5d-lost-decision',
         '5d-dead-client',
         '5d-half-told',
         '5d-late-prepare',
         '5d-locks-move',
+        '5d-stalled',
+        '5d-echoes',
         '5d-swarm',
       ],
       challenge: true,

@@ -7,7 +7,7 @@ export const declaration = defineMutant({
   bug: 'KV-10',
   mistake: 'A restarted server does not load its snapshot.',
   killers: ['4c-restart'],
-  rule: 'keeps-writes',
+  rule: 'restores-its-state',
 });
 
 class Mutant extends LogReplica {

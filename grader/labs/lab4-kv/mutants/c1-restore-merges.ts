@@ -8,7 +8,7 @@ export const declaration = defineMutant({
   bug: 'own C1',
   mistake: 'A server adds the data of a snapshot to its own data instead of replacing it.',
   killers: ['4c-short-log'],
-  rule: 'replicas-agree',
+  rule: 'restores-its-state',
 });
 
 class Mutant extends KvServer {

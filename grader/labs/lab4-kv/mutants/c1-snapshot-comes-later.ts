@@ -7,7 +7,7 @@ export const declaration = defineMutant({
   bug: 'own C1',
   mistake: 'A server takes a snapshot in a separate task, when it may have applied more entries.',
   killers: ['4c-restart'],
-  rule: 'exactly-once',
+  rule: 'restores-its-state',
 });
 
 class Mutant extends LogReplica {

@@ -8,7 +8,7 @@ export const declaration = defineMutant({
   bug: 'KV-13',
   mistake: 'A server stores the state from before the last entry of a snapshot.',
   killers: ['4c-restart'],
-  rule: 'keeps-writes',
+  rule: 'restores-its-state',
 });
 
 class Mutant extends LogReplica {

@@ -4,6 +4,7 @@ import { formatOperation } from '../story/labels.ts';
 import { formatMs, proof } from '../../../kit/values.ts';
 import type { RuleContext } from './rule-texts.ts';
 import type { RunWatcher } from './run-facts.ts';
+import { identifyOperation, type StoreCall } from './store-calls.ts';
 
 const RULES = ['opens-new-session'] as const;
 
@@ -12,10 +13,19 @@ export const expiryRules = {
   watch({ report }: RuleContext<typeof RULES>): RunWatcher {
     /** By client name: when its clerk was told that the session is forgotten. */
     const expiries = new Map<string, { readonly at: Millis; readonly server: string }>();
+    /** By client: when a call last ran out of time. Nobody need look at its replies afterwards. */
+    const timeouts = new Map<string, Millis>();
+    const identify = ({ client, operation }: Pick<StoreCall, 'client' | 'operation'>): string =>
+      `${client} ${identifyOperation(operation)}`;
     return {
+      onCallEnded(call, at) {
+        if (call.status === 'unknown') timeouts.set(identify(call), at);
+      },
       onReplyDelivered({ request, reply, at }) {
         const { session, server } = request;
-        if (session && reply.status === 'session-expired' && !expiries.has(session.clientId))
+        if (!session || reply.status !== 'session-expired' || expiries.has(session.clientId))
+          return;
+        if ((timeouts.get(identify(request)) ?? -1) < request.at)
           expiries.set(session.clientId, { at, server });
       },
       // Requests that were sent at the same time as the one that failed are on their way already.

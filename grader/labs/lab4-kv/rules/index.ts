@@ -3,6 +3,7 @@ import type { MonitorFactory, RuleBook, RuleGroup } from '../../../kit/monitor.t
 import { answerRules } from './answer-rules.ts';
 import { clerkRules } from './clerk-rules.ts';
 import { commitRules } from './commit-rules.ts';
+import { copyRules } from './copy-rules.ts';
 import { expiryRules } from './expiry-rules.ts';
 import { givenNameMonitor } from './given-name-rule.ts';
 import { historyRules } from './history-rules.ts';
@@ -28,6 +29,7 @@ const groups = [
   oldSessionsRule,
   commitRules,
   answerRules,
+  copyRules,
   historyRules,
   logRules,
   clerkRules,

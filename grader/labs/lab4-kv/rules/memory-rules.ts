@@ -106,7 +106,8 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
     const newer = new Set<string>();
     let registrations = 0;
     for (const use of this.#uses.toReversed()) {
-      if (use.index <= index) break;
+      // In a batch, the others may have come after it.
+      if (use.index < index || (use.index === index && !use.clients.includes(but))) break;
       registrations += use.registrations;
       for (const client of use.clients)
         if (client !== but) (this.#isNewerThan(index, client) ? newer : older).add(client);

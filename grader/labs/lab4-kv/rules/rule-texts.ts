@@ -136,8 +136,8 @@ const table = [
     note: `${STORE}#duplicates-in-the-log`,
     cites: `${THESIS}, §6.3`,
     question:
-      'The log contains the same request twice. Which line of your code notices that, ' +
-      'and when?',
+      'Is this request in the log twice, or was one entry applied twice? Which line of your ' +
+      'code should have noticed that?',
   },
   {
     id: 'fresh-answers',
@@ -200,6 +200,15 @@ const table = [
     question:
       'When your server executes a command, does it use anything except its data and the ' +
       'command: a clock, a random number, its own name?',
+  },
+  {
+    id: 'restores-its-state',
+    sentence: 'After `restore`, a server holds the data as it was at the index of the snapshot.',
+    from: 'C1',
+    note: `${STORE}#a-short-log`,
+    question:
+      'Which index and which state did you give to raft.snapshot? Does restore put back all of ' +
+      'this state, and nothing else?',
   },
   {
     id: 'log-stays-short',

@@ -3,12 +3,13 @@ import type { Millis } from '#harness';
 import type { Index } from '#lab3';
 import type { Key, Operation, Value } from '../../../../labs/lab4-kv/types.ts';
 import { formatValue } from '../story/labels.ts';
-import { valueAfter } from '../story/wire.ts';
+import { requestsIn, valueAfter } from '../story/wire.ts';
 import { formatMs, proof } from '../../../kit/values.ts';
 import { Rules, RulesWithFacts } from '../../../kit/rules.ts';
 import { mayLeave } from './explain-violation.ts';
 import type { RuleContext } from './rule-texts.ts';
 import type { AppliedEntry, RunFacts, RunWatcher } from './run-facts.ts';
+import { identifySession } from './session-rules.ts';
 import {
   answeredProof,
   calledProof,
@@ -52,10 +53,14 @@ class OwnWrites extends Rules<Context> {
   readonly #writes = new Map<Key, LoggedWrite[]>();
   /** By clerk and key: the newest value that the clerk has written or read. */
   readonly #newest = new Map<string, ObservedValue>();
+  /** Later copies of these requests change nothing. */
+  readonly #logged = new Set<string>();
 
-  recordEntry({ index, operations }: AppliedEntry): void {
-    for (const operation of operations) {
-      if (operation.op === 'get') continue;
+  recordEntry({ index, command }: AppliedEntry): void {
+    for (const { operation, session } of requestsIn(command)) {
+      if (operation.op === 'get' || (session && this.#logged.has(identifySession(session))))
+        continue;
+      if (session) this.#logged.add(identifySession(session));
       const writes = this.#writes.get(operation.key);
       if (writes) writes.push({ index, operation });
       else this.#writes.set(operation.key, [{ index, operation }]);
@@ -65,6 +70,12 @@ class OwnWrites extends Rules<Context> {
   checkAnswer(call: StoreCall): void {
     const { operation, answer, askedServer, isSessionRead, client } = call;
     if (answer === undefined || askedServer !== undefined) return;
+    if (isSessionRead && !this.#findOrigin(operation.key, answer)) {
+      const text =
+        `The session read of ${client} found ${formatValue(answer)}. No entry that a server has ` +
+        'applied has written that to its key.';
+      return this.report('own-writes', client, text, [answeredProof(call)]);
+    }
     const place = `${identifyClerk(call)} ${operation.key}`;
     const newest = this.#newest.get(place);
     const value = valueAfter(answer, operation);

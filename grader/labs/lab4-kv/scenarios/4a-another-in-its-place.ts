@@ -1,4 +1,5 @@
-import { defineScenario } from '#kit/lab4';
+import type { NodeId } from '#harness';
+import { defineScenario, type KvStory } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['A3'],
@@ -29,6 +30,27 @@ export default defineScenario({
     cut.end();
     await Promise.all(waiting);
     await story.askGet('c2', next);
+    await replaceImmediately(story, next);
     await story.settle();
   },
 });
+
+/** The other entries are committed before the requests arrive: no timeout ends the wait first. */
+async function replaceImmediately(story: KvStory, old: NodeId): Promise<void> {
+  if (!(await story.until(() => story.isApplied(story.lastApplied(old)), 2000))) return;
+  const { nemesis } = story;
+  const others = story.otherServers(old);
+  const cuts = [nemesis.drop({ from: old, to: others }), nemesis.hold({ from: others, to: old })];
+  const next = await story.waitForLeader({ among: others, above: story.leaderTerm() });
+  if (next === undefined) return;
+  for (let i = 0; i < 3; i++) await story.askAppend('c2', next);
+  // The next heartbeat tells the old leader that these entries are committed.
+  await story.until(() => story.isApplied(story.lastApplied(next), others), 1000);
+  const waiting = [story.askAppend('c1', old, 4000), story.askGet('c1', old, 4000)];
+  await story.sleep(story.dice.between(3, 12));
+  for (const cut of cuts) {
+    cut.lift();
+    cut.release();
+  }
+  await Promise.all(waiting);
+}

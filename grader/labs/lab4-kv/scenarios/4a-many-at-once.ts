@@ -4,7 +4,7 @@ const REQUESTS = 20;
 
 export default defineScenario({
   steps: ['A2'],
-  points: 3,
+  points: 2,
   title: 'of twenty requests that arrive together, each gets its own answer.',
   note: '18-replicated-kv#wait-for-the-log',
   shape: 'story',

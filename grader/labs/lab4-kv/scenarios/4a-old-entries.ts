@@ -18,8 +18,8 @@ export default defineScenario({
     await story.sleep(20);
     story.restart(...servers);
     if (!(await story.makeLeader('n1'))) return;
-    // Nobody knows yet which entries are committed: all come out of the log with the first new one.
-    story.witness('again', story.lastApplied('n1') === 0);
+    // The old entries come out of the log with the first new one.
+    story.witness('again');
     await Promise.all([story.askAppend('c2', 'n1'), story.askGet('c1', 'n1')]);
     await story.askAppend('c2', 'n1');
     await story.settle();

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, drawStoreKeys, OperationDice } from '#kit/lab4';
 
 /** 'constructor' is a key like any other, and an empty text is not nothing. */
 const KEYS = ['x', 'constructor', 'hasOwnProperty'] as const;
@@ -31,6 +31,12 @@ export default defineScenario({
       await story.execute('s1', { op: 'cas', key, expected: '', value: null });
       await story.execute('s1', { op: 'cas', key, expected: null, value: '' });
       await story.execute('s1', { op: 'get', key });
+    }
+    const operations = new OperationDice(story, drawStoreKeys(story.dice, 8));
+    for (let i = 0; i < 80; i++) {
+      const operation = operations.draw();
+      const answer = await story.execute('s1', operation);
+      operations.noteOutcome(operation, { status: 'ok', answer });
     }
     story.witness('all');
   },

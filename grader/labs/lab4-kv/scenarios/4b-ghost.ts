@@ -1,22 +1,30 @@
-import { defineScenario, matchClientRequests } from '#kit/lab4';
+import { defineScenario, matchClientRequests, standStill } from '#kit/lab4';
+import { drawCount } from '#kit/wide';
 
 export default defineScenario({
   steps: ['B3'],
   points: 4,
-  title: 'a copy of a request changes nothing, even if it arrives three calls later.',
+  title: 'a copy of a request changes nothing, even if it arrives many calls later.',
   note: '18-replicated-kv#duplicates-in-the-log',
   shape: 'story',
   witnesses: { late: 'the copy reached the leader after three later calls' },
   async run(story) {
-    story.startServers(3);
+    const { dice } = story;
+    const servers = story.startServers(3);
     story.startClients(['c1', 'c2']);
     await story.waitForLeader();
     await story.append('c1');
     const leader = story.leader() ?? 'n1';
     const copy = story.nemesis.holdCopy(matchClientRequests({ from: 'c1', to: leader }));
     await story.append('c1');
+    if (dice.chance(0.5)) await story.put('c1');
     copy.lift();
-    for (let i = 0; i < 3; i++) await (i === 1 ? story.put('c1') : story.append('c1'));
+    const calls = drawCount(dice, 3, 105);
+    for (let i = 0; i < calls; i++) await (i % 10 === 1 ? story.put('c1') : story.append('c1'));
+    if (dice.chance(0.5)) {
+      await standStill(story, servers);
+      await story.makeLeader(leader);
+    }
     await story.append('c2');
     story.witness('late', copy.count > 0 && story.isLeader(leader));
     copy.release();

@@ -1,4 +1,4 @@
-import { defineScenario, matchClientReplies } from '#kit/lab4';
+import { defineScenario, matchClientReplies, useSessionsAlone } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['B3'],
@@ -9,6 +9,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { lost: 'the reply to an executed append was lost' },
   async run(story) {
+    await useSessionsAlone(story);
     story.startServers(3);
     story.startClients(['c1', 'c2']);
     await story.waitForLeader();

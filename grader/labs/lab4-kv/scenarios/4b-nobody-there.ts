@@ -1,4 +1,5 @@
 import { defineScenario, matchClientRequests, type KvStory } from '#kit/lab4';
+import { drawDuration } from '#kit/wide';
 
 export default defineScenario({
   steps: ['B1'],
@@ -30,9 +31,20 @@ export default defineScenario({
     await story.append('c4');
     // No server has seen the number of its first call.
     await story.put('c3');
+    await callDuringOutage(story);
     await story.settle('c4');
   },
 });
+
+/** A clerk neither gives up nor falls asleep, however long all servers are away. */
+async function callDuringOutage(story: KvStory): Promise<void> {
+  const outage = drawDuration(story.dice, 4000, 150_000);
+  story.crash(...story.serverIds);
+  const calls = [story.get('c1', { within: outage + 10_000 }), story.get('c2')];
+  await story.sleep(outage);
+  story.restart(...story.serverIds);
+  await Promise.all(calls);
+}
 
 /** A first call may need several requests, which share its time: only those for a name arrive. */
 async function callOutOfReach(story: KvStory): Promise<void> {

@@ -1,5 +1,14 @@
 import { generateSwarm } from '#harness';
-import { defineScenario, isolateLeaders, runTraffic } from '#kit/lab4';
+import {
+  copyStoreMessages,
+  defineScenario,
+  drawStoreKeys,
+  isolateLeaders,
+  OperationDice,
+  runWideClerks,
+  strikeStore,
+} from '#kit/lab4';
+import { followRun } from '#kit/wide';
 
 const BUSY = 2500;
 
@@ -29,17 +38,21 @@ export default defineScenario({
       reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 800 } },
     });
     void isolateLeaders(story, BUSY);
+    const run = followRun(story, { for: BUSY });
     if (dice.chance(0.5)) {
       const nodes = [...servers, ...story.clientIds];
       nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims: servers, until: BUSY }));
-    }
-    const traffic = runTraffic(story, {
+    } else strikeStore(story, run, ['c2', 'c3']);
+    copyStoreMessages(run);
+    await story.waitForLeader();
+    const traffic = runWideClerks(story, {
+      operations: new OperationDice(story, drawStoreKeys(dice, dice.integer(1, 3))),
       clerks: 2,
       gap: dice.between(4, 30),
       until: BUSY,
       within: 800,
     });
-    await story.sleep(BUSY);
+    await story.sleep(Math.max(0, BUSY - story.now()));
     await story.settle('c1', traffic);
   },
 });

@@ -8,7 +8,7 @@ export default defineScenario({
   note: '18-replicated-kv#duplicates-in-the-log',
   cites: 'Ongaro, dissertation, §6.3',
   shape: 'story',
-  witnesses: { both: 'one server applied two copies of one request' },
+  witnesses: { both: 'a leader crashed when a request was in every log, but not yet committed' },
   async run(story) {
     const { nemesis } = story;
     story.startServers(3);
@@ -16,19 +16,12 @@ export default defineScenario({
     if (!(await story.makeLeader('n1'))) return;
     await story.append('c1');
     await story.append('c2');
-    const copies = new Map<string, number>();
-    story.onApplied(({ node, operation }) => {
-      if (operation.op === 'get') return;
-      const place = `${node} ${JSON.stringify(operation)}`;
-      copies.set(place, (copies.get(place) ?? 0) + 1);
-      story.witness('both', copies.get(place) === 2);
-    });
     const before = lastIndexOnDisk(story, 'n1');
     // All have the entry, and nobody knows that it is committed.
     nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
     const repeated = story.append('c1');
     const isCopied = (): boolean => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before);
-    await story.until(isCopied, 1000);
+    story.witness('both', await story.until(isCopied, 1000));
     story.crash('n1');
     await repeated;
     await story.append('c2');

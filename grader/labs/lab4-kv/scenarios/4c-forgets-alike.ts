@@ -1,4 +1,4 @@
-import { defineScenario, matchClientReplies } from '#kit/lab4';
+import { defineScenario, matchClientReplies, standStill } from '#kit/lab4';
 
 const CLERKS = 22;
 
@@ -41,6 +41,7 @@ export default defineScenario({
     unheard.lift();
     mute.end();
     await repeated;
+    await standStill(story, story.serverIds);
     await story.append('c1');
     // Since then, the later clerks of c4, c2 and c1 have called: 19 sessions, so this one is kept.
     await story.append('c4', { clerk: CLERKS - 18 });

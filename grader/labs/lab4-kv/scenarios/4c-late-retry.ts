@@ -1,4 +1,4 @@
-import { defineScenario, matchClientReplies } from '#kit/lab4';
+import { defineScenario, matchClientReplies, writeUntilSnapshot } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['C2'],
@@ -21,10 +21,7 @@ export default defineScenario({
     await story.until(() => unheard.count > 0, 2000);
     // From now on c1 asks in vain: no copy of its request comes into the log behind the snapshot.
     const mute = nemesis.isolate('c1');
-    const write = async (client: string): Promise<void> => {
-      for (let i = 0; i < 40; i++) await story.append(client);
-    };
-    await Promise.all([write('c2'), write('c3')]);
+    await writeUntilSnapshot(story, servers, () => Promise.all([story.put('c2'), story.put('c3')]));
     // No snapshot knows this session yet.
     await story.append('c4', { key: 'y' });
     story.crash(...servers);

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, useSessionsAlone } from '#kit/lab4';
 
 const CLERKS = 46;
 
@@ -11,6 +11,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { all: 'every clerk has called twice' },
   async run(story) {
+    await useSessionsAlone(story, { opens: CLERKS });
     story.startServers(3);
     story.startClients(['c1'], CLERKS);
     await story.waitForLeader();

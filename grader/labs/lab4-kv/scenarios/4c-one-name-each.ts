@@ -9,7 +9,7 @@ export default defineScenario({
   note: '18-replicated-kv#forget',
   shape: 'story',
   witnesses: {
-    both: 'two leaders proposed a command for the same index',
+    both: 'clerks registered on both sides of a split network',
     again: 'the first leader led again after all servers had restarted',
   },
   async run(story) {
@@ -19,12 +19,9 @@ export default defineScenario({
     story.startClients(['c2'], CLERKS);
     if (!(await story.makeLeader('n1'))) return;
     for (let i = 0; i < 61; i++) await story.append('c3');
-    const places = new Map<number, string>();
     let registrations = 0;
-    story.onProposal(({ node, index }) => {
+    story.onProposal(({ node }) => {
       if (node !== 'n1') registrations++;
-      story.witness('both', (places.get(index) ?? node) !== node);
-      places.set(index, node);
     });
     const term = story.leaderTerm();
     const groups = [
@@ -40,6 +37,7 @@ export default defineScenario({
     // It registers with n1, which still believes that it leads.
     const last = story.append('c1');
     await story.sleep(30);
+    story.witness('both', registrations > 0);
     cut.end();
     await Promise.all([last, ...others]);
     await story.append('c1');

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, drawStoreKeys, OperationDice, watchCopies } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['C1'],
@@ -15,7 +15,12 @@ export default defineScenario({
     });
     const leader = await story.waitForLeader();
     if (leader === undefined) return;
-    for (let i = 0; i < 50; i++) await story.put('c1');
+    watchCopies(story);
+    const keys = drawStoreKeys(story.dice, 10);
+    const operations = new OperationDice(story, keys);
+    for (const key of keys) await story.put('c1', { key });
+    for (const key of keys) await story.put('c1', { key }, operations.drawAwkwardValue());
+    for (let i = 0; i < 30; i++) await story.put('c1');
     // They come out of the log together, so a snapshot often falls between two of them. Without a
     // session, no server can see that it executes one twice.
     for (let i = 0; i < 16; i++)

@@ -1,4 +1,5 @@
-import { defineScenario } from '#kit/lab4';
+import { snapshotIndexOnDisk } from '#kit/lab3';
+import { defineScenario, watchCopies, writeUntilSnapshot } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['C1'],
@@ -12,6 +13,7 @@ export default defineScenario({
     const { nemesis } = story;
     story.startServers(3);
     story.startClients(['c1', 'c2']);
+    watchCopies(story);
     const leader = await story.waitForLeader();
     if (leader === undefined) return;
     const [away = ''] = story.otherServers(leader);
@@ -25,6 +27,8 @@ export default defineScenario({
       }
     };
     await Promise.all([write('c1'), write('c2')]);
+    if (snapshotIndexOnDisk(story, leader) === 0)
+      await writeUntilSnapshot(story, [leader], () => story.put('c1', { key: 'other0' }));
     story.on('probe', ({ node, name }) => {
       if (node === away && name === 'restore') story.witness('installed');
     });

@@ -1,5 +1,11 @@
 import { generateStorm } from '#harness';
-import { defineScenario, runTraffic } from '#kit/lab4';
+import {
+  defineScenario,
+  drawStoreKeys,
+  OperationDice,
+  runWideClerks,
+  watchCopies,
+} from '#kit/lab4';
 
 const BUSY = 2000;
 
@@ -19,7 +25,16 @@ export default defineScenario({
     });
     await story.waitForLeader();
     nemesis.schedulePlan(generateStorm(seed, { victims: servers, until: BUSY }));
-    const traffic = runTraffic(story, { clerks: 2, gap: dice.between(8, 16), until: BUSY });
+    watchCopies(story);
+    const operations = new OperationDice(story, drawStoreKeys(dice, 4));
+    const gap = dice.between(8, 16);
+    const traffic = runWideClerks(story, {
+      operations,
+      clerks: 2,
+      gap,
+      until: BUSY,
+      within: 10_000,
+    });
     await story.sleep(BUSY - story.now());
     await story.settle('c1', traffic);
   },

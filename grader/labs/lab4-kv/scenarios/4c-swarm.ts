@@ -1,5 +1,18 @@
 import { generateSwarm } from '#harness';
-import { defineScenario, isolateLeaders, runTraffic } from '#kit/lab4';
+import {
+  copyStoreMessages,
+  CROWD,
+  defineScenario,
+  drawStoreKeys,
+  isolateLeaders,
+  OperationDice,
+  restartAfterSnapshots,
+  runWideClerks,
+  sendCrowd,
+  strikeStore,
+  watchCopies,
+} from '#kit/lab4';
+import { followRun } from '#kit/wide';
 
 const BUSY = 2000;
 
@@ -24,12 +37,31 @@ export default defineScenario({
       reorder: { part: dice.between(0, 0.05), later: { kind: 'uniform', min: 20, max: 800 } },
     });
     await story.waitForLeader();
-    if (dice.chance(0.5)) void isolateLeaders(story, BUSY);
+    watchCopies(story);
+    const run = followRun(story, { for: BUSY - story.now() });
+    const choice = dice.uniform();
+    if (choice < 0.4) void isolateLeaders(story, BUSY);
+    else if (choice < 0.7) strikeStore(story, run, ['c2', 'c3']);
     else {
       const nodes = [...servers, ...story.clientIds];
       nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims: servers, until: BUSY }));
     }
-    const traffic = runTraffic(story, { clerks: 2, gap: 14, until: BUSY, within: 1500 });
+    restartAfterSnapshots(run, servers, { chance: 0.1, max: 1 });
+    copyStoreMessages(run);
+    const operations = new OperationDice(story, drawStoreKeys(dice, dice.integer(1, 5)));
+    const traffic = runWideClerks(story, {
+      operations,
+      clerks: 2,
+      gap: 14,
+      until: BUSY,
+      within: 1500,
+    });
+    if (dice.chance(0.5)) {
+      // With so many, the servers forget some of the busy clerks, or all.
+      const clerks = dice.integer(14, CROWD);
+      story.startClients(['c4'], clerks);
+      run.after(dice.between(0, 1200), () => void sendCrowd(story, 'c4', { clerks, within: 1500 }));
+    }
     await story.sleep(BUSY - story.now());
     await story.settle('c1', traffic);
   },

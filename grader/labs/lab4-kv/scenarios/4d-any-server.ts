@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['D2'],
-  points: 4,
+  points: 2,
   title: 'a follower that lacks the last write gets it before it answers a read.',
   note: '18-replicated-kv#any-server',
   cites: 'Ongaro, dissertation, §6.4',
@@ -35,6 +35,9 @@ export default defineScenario({
     await story.healCluster();
     await story.sleep(300);
     for (const server of servers) await story.askGet('c1', server);
+    // Now no server can tell an index. The read gets a reply all the same.
+    story.crash(story.leader() ?? 'n1');
+    await story.askGet('c1', story.serversUp()[0] ?? 'n2', 4000);
     await story.settle();
   },
 });

@@ -30,6 +30,12 @@ export default defineScenario({
     story.witness('unaware', written > known && story.lastApplied(next) < written);
     await story.askGet('c1', next);
     await story.get('c2');
+    // Each of them leads a second time, and still nobody writes.
+    for (const id of ['n1', next, 'n1']) {
+      await story.until(() => story.isApplied(story.lastApplied(story.leader() ?? id)), 1000);
+      if (!(await story.makeLeader(id))) break;
+      await story.get('c2');
+    }
     await story.settle();
   },
 });

@@ -2,7 +2,7 @@ import { defineScenario } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['D1'],
-  points: 4,
+  points: 3,
   title: 'fifty reads add nothing to the log.',
   note: '18-replicated-kv#read-index',
   cites: 'Ongaro, dissertation, §6.4',

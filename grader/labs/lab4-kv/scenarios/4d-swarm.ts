@@ -1,4 +1,15 @@
-import { defineScenario, isolateLeaders, runTraffic } from '#kit/lab4';
+import {
+  copyStoreMessages,
+  defineScenario,
+  drawStoreKeys,
+  isolateLeaders,
+  OperationDice,
+  restartAfterSnapshots,
+  runWideClerks,
+  strikeStore,
+  watchCopies,
+} from '#kit/lab4';
+import { followRun } from '#kit/wide';
 
 const BUSY = 1500;
 
@@ -17,7 +28,7 @@ export default defineScenario({
       const isAnswer = method === 'call' && (value as { status: string }).status === 'ok';
       if (isAnswer) story.witness('answered', ++answered >= 30);
     });
-    story.startReadIndexServers(3);
+    const servers = story.startReadIndexServers(3);
     story.startClients(['c1', 'c2', 'c3'], 2);
     nemesis.setDials({
       loss: dice.pick([0, 0.02]),
@@ -25,14 +36,22 @@ export default defineScenario({
       reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 800 } },
     });
     void isolateLeaders(story, BUSY);
-    const traffic = runTraffic(story, {
+    watchCopies(story);
+    const run = followRun(story, { for: BUSY });
+    if (dice.chance(0.5)) strikeStore(story, run, ['c2', 'c3']);
+    if (dice.chance(0.5)) copyStoreMessages(run);
+    restartAfterSnapshots(run, [dice.pick(servers)]);
+    await story.waitForLeader();
+    const traffic = runWideClerks(story, {
+      operations: new OperationDice(story, drawStoreKeys(dice, dice.integer(1, 2))),
+      reads: dice.between(0.25, 0.7),
       clerks: 2,
       gap: dice.between(10, 30),
       until: BUSY,
       within: 800,
       sessionReads: 0.3,
     });
-    await story.sleep(BUSY);
+    await story.sleep(Math.max(0, BUSY - story.now()));
     await story.settle('c1', traffic);
   },
 });

@@ -1,7 +1,8 @@
 /** What runs on the nodes of a story, and what their given code tells the monitors. */
 import type { BootNode, LifeHandle, NodeId, Plain } from '#harness';
-import type { NodeConfig, RaftWatcher } from '../../../../labs/lab4-kv/node.ts';
+import type { NodeConfig, RaftWatcher, Start } from '../../../../labs/lab4-kv/node.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
+import { startFrozenStore } from './frozen-store.ts';
 
 /** What a scenario says of a node: with `clerks` it is a client, without `servers` a mere store. */
 export type NodeOptions = {
@@ -11,12 +12,14 @@ export type NodeOptions = {
   readonly readIndex?: boolean;
 };
 
-export const createKvBoot = (program: NodeProgram, role: Plain): BootNode =>
-  createBoot(program, (life) => createConfig(role as NodeOptions, life));
+export function createKvBoot(program: NodeProgram, role: Plain): BootNode {
+  const options = role as NodeOptions;
+  if (!options.servers) return (_env, life) => startFrozenStore(program(life).start as Start);
+  return createBoot(program, (life) => createConfig(options, life));
+}
 
 function createConfig(options: NodeOptions, life: LifeHandle): NodeConfig {
-  if (!options.servers) return Object.freeze({ role: 'store' });
-  const servers: readonly NodeId[] = Object.freeze([...options.servers]);
+  const servers: readonly NodeId[] = Object.freeze([...(options.servers ?? [])]);
   if (options.clerks !== undefined) {
     life.probe('clerks', options.clerks);
     return Object.freeze({ role: 'client', servers, clerks: options.clerks });

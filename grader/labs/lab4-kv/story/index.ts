@@ -21,6 +21,7 @@ export { createClientView } from './client-view.ts';
 export {
   createMessageNamer as createKvMessageNamer,
   formatCommand,
+  formatKey,
   formatOperation,
   formatValue,
   labels as kvLabels,
@@ -28,6 +29,24 @@ export {
 } from './labels.ts';
 export { KvStory, type StoryCall } from './kv-story.ts';
 export { isolateLeaders, runClerks, runTraffic, type Traffic } from './traffic.ts';
+export { useSessionsAlone } from './use-sessions-alone.ts';
+export {
+  copyStoreMessages,
+  restartAfterSnapshots,
+  standStill,
+  strikeStore,
+  watchCopies,
+  writeUntilSnapshot,
+} from './wide-faults.ts';
+export {
+  CROWD,
+  drawStoreKeys,
+  isKey,
+  OperationDice,
+  runWideClerks,
+  sendCrowd,
+  unlessCrashed,
+} from './wide-traffic.ts';
 export {
   matchClientReplies,
   matchClientRequests,

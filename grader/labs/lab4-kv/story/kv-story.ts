@@ -1,4 +1,11 @@
-import type { BootNode, Millis, NodeId, Plain } from '#harness';
+import {
+  deferred,
+  type BootNode,
+  type Millis,
+  type NodeId,
+  type Plain,
+  type TraceEvent,
+} from '#harness';
 import type { Index, Proposed } from '#lab3';
 import { RaftStory, type ServerOptions } from '#kit/lab3';
 import type { Application } from '../../../../labs/lab4-kv/node.ts';
@@ -11,7 +18,7 @@ import type {
   Value,
 } from '../../../../labs/lab4-kv/types.ts';
 import { createKvBoot, type NodeOptions } from './boot.ts';
-import { operationsIn } from './wire.ts';
+import { operationsIn, parseClientReply, parseClientRequest } from './wire.ts';
 
 /** A single request that has no reply by then gets none. */
 const REPLY_TIMEOUT: Millis = 1000;
@@ -29,7 +36,26 @@ export class KvStory extends RaftStory {
   #clientIds: readonly NodeId[] = [];
   readonly #keys = new Set<Key>();
   #values = 0;
-  #openCalls = 0;
+  readonly #crashes = new Map<NodeId, Promise<undefined>>();
+  /** For each call of a clerk that has not ended: whether its client is still in the same life. */
+  readonly #openCalls = new Set<() => boolean>();
+  /** By delivery: the server that has received a request, and has not replied. */
+  readonly #unanswered = new Map<number, NodeId>();
+
+  constructor(...given: ConstructorParameters<typeof RaftStory>) {
+    super(...given);
+    this.world.observe((event) => this.#observeRequests(event));
+  }
+
+  #observeRequests(event: TraceEvent): void {
+    if (event.type === 'deliver' && parseClientRequest(event.message))
+      this.#unanswered.set(event.delivery, event.node);
+    else if (event.type === 'send')
+      this.#unanswered.delete(parseClientReply(event.message)?.delivery ?? -1);
+    else if (event.type === 'crash')
+      for (const [delivery, node] of this.#unanswered)
+        if (node === event.node) this.#unanswered.delete(delivery);
+  }
 
   protected override createBoot(role: Plain): BootNode {
     return createKvBoot(this.program, role);
@@ -97,10 +123,36 @@ export class KvStory extends RaftStory {
     ...args: readonly Plain[]
   ): Promise<Plain> {
     for (const key of keys) this.#keys.add(key);
-    this.#openCalls++;
+    const isAlive = this.#watchLife(client);
+    this.#openCalls.add(isAlive);
     const outcome = await this.world.invoke(client, method, ...args);
-    this.#openCalls--;
+    this.#openCalls.delete(isAlive);
     return outcome;
+  }
+
+  #watchLife(node: NodeId): () => boolean {
+    const life = this.world.nodes.get(node)?.life;
+    return () => life !== undefined && this.world.nodes.get(node)?.life === life;
+  }
+
+  /** Resolves when the node crashes the next time. */
+  nextCrashOf(node: NodeId): Promise<undefined> {
+    const known = this.#crashes.get(node);
+    if (known) return known;
+    const { promise, resolve } = deferred<undefined>();
+    this.#crashes.set(node, promise);
+    this.on('crash', (event) => {
+      if (event.node !== node || this.#crashes.get(node) !== promise) return;
+      this.#crashes.delete(node);
+      // The story goes on in an event of its own.
+      void this.sleep(0).then(() => resolve(undefined));
+    });
+    return promise;
+  }
+
+  /** The keys that clients have used so far. */
+  get usedKeys(): readonly Key[] {
+    return [...this.#keys];
   }
 
   get(client: NodeId, options: StoryCall = {}): Promise<Outcome> {
@@ -194,9 +246,11 @@ export class KvStory extends RaftStory {
     await this.healCluster();
     await traffic;
     // A clerk makes one call at a time, and the reader's may not have ended its last one yet.
-    await this.until(() => this.#openCalls === 0, 12_000);
+    await this.until(() => ![...this.#openCalls].some((isAlive) => isAlive()), 12_000);
     if (reader !== undefined) for (const key of this.#keys) await this.get(reader, { key });
     await this.sleep(200);
+    // A rule gives a server 2 seconds for a reply, even if the client has stopped waiting.
+    if (this.#unanswered.size > 0) await this.until(() => this.#unanswered.size === 0, 2100);
     await this.compareCopies();
   }
 

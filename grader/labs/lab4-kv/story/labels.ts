@@ -9,7 +9,9 @@ import {
 } from '#harness';
 import type { LogCell } from '#lab3';
 import type {
+  ClientRequestArgs,
   ClientRequestReply,
+  Key,
   Operation,
   Outcome,
   Session,
@@ -23,9 +25,9 @@ import { operationsIn, parseClientReply, parseClientRequest } from './wire.ts';
 /** `put x v1`, `cas x null → v1` */
 export function formatOperation(operation: Operation): string {
   const { op, key } = operation;
-  if (operation.op === 'get') return `${op} ${shorten(key)}`;
+  if (operation.op === 'get') return `${op} ${formatKey(key)}`;
   const before = operation.op === 'cas' ? `${formatValue(operation.expected)} → ` : '';
-  return `${op} ${shorten(key)} ${before}${formatValue(operation.value)}`;
+  return `${op} ${formatKey(key)} ${before}${formatValue(operation.value)}`;
 }
 
 /** So many equal characters in a row only make a value long. */
@@ -43,8 +45,15 @@ export function formatValue(value: Value): string {
   if (value === '') return "''";
   const short = value.replace(LONG_RUN, '…');
   const text = short.length > 40 ? `…${short.slice(-30).replace(/^…/, '')}` : short;
-  return text.replace(/\b\.$/, '');
+  return quoteIfHidden(text.replace(/\b\.$/, ''));
 }
+
+/** Tabs, line breaks, and spaces at an end would be invisible in a sentence. */
+const quoteIfHidden = (text: string): string =>
+  /[\t\n\r]|^ | $/.test(text) ? JSON.stringify(text) : text;
+
+export const formatKey = (key: Key): string =>
+  shorten(typeof key === 'string' ? key.replace(LONG_RUN, '…') : key);
 
 const formatSession = (session: Session | undefined): string =>
   session ? ` [${shorten(session.clientId)} #${session.sequenceNum}]` : '';
@@ -68,6 +77,10 @@ function describeCall(name: string, args: readonly Plain[]): string {
   if (name === 'ask')
     return `ask ${shorten(args[0] ?? null)}: ${formatOperation(args[1] as Operation)}`;
   if (name === 'execute') return formatOperation(args[0] as Operation);
+  if (name === 'answerRequest') {
+    const { operation, session } = args[0] as ClientRequestArgs;
+    return `${name} ${formatOperation(operation)}${formatSession(session)}`;
+  }
   return [name, ...args.map((arg) => shorten(arg))].join(' ');
 }
 

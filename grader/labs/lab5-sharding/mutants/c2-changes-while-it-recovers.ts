@@ -6,7 +6,7 @@ export const declaration = defineMutant({
   bug: 'own C2',
   mistake: 'A controller changes the map before it has finished the old moves.',
   killers: ['5c-hurry'],
-  rule: 'calls-succeed',
+  rule: 'shards-arrive',
 });
 
 class Mutant extends ShardController {

@@ -6,7 +6,7 @@ export const declaration = defineMutant({
   bug: 'SC-11',
   mistake: 'A controller that starts does not finish the moves that another one has begun.',
   killers: ['5c-all-restart'],
-  rule: 'calls-succeed',
+  rule: 'shards-arrive',
 });
 
 class Mutant extends ShardController {

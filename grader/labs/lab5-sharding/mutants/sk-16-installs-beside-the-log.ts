@@ -6,7 +6,7 @@ export const declaration = defineMutant({
   bug: 'SK-16',
   mistake: 'A server installs a shard directly instead of through the log.',
   killers: ['5b-groups-of-three'],
-  rule: 'calls-succeed',
+  rule: 'steps-after-commit',
 });
 
 class Mutant extends ShardGroup {

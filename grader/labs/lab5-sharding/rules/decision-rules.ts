@@ -1,13 +1,14 @@
 /** That groups are told nothing else than the directory says. */
-import type { EventOf, Plain } from '#harness';
+import type { EventOf, Plain, TraceEvent } from '#harness';
+import { formatValue } from '#kit/lab4';
 import { decisionKey } from '../../../../labs/lab5-sharding/types.ts';
 import type { Monitor, MonitorFactory } from '../../../kit/monitor.ts';
 import { isFields, proof } from '../../../kit/values.ts';
 import { Rules } from '../../../kit/rules.ts';
-import { DirectoryStore } from '../story/directory-store.ts';
+import { DirectoryStore, type DirectoryWrite } from '../story/directory-store.ts';
 import type { RuleContext } from './rule-texts.ts';
 
-const RULES = ['tx/decided-before-told'] as const;
+const RULES = ['tx/decided-once', 'tx/decided-before-told'] as const;
 
 export const decisionMonitor: MonitorFactory = {
   rules: RULES,
@@ -18,8 +19,17 @@ class DecisionMonitor extends Rules<RuleContext<typeof RULES>> implements Monito
   readonly #directory = new DirectoryStore();
 
   observe(event: Parameters<Monitor['observe']>[0]): void {
-    if (event.type === 'probe') this.#directory.observe(event);
+    for (const write of this.#directory.observe(event)) this.#checkWrite(write, event);
     if (event.type === 'send' && !event.forged) this.#checkMessage(event);
+  }
+
+  #checkWrite({ key, before, value }: DirectoryWrite, event: TraceEvent): void {
+    if (before === null || !key.startsWith(decisionKey('')) || !('node' in event)) return;
+    const { node, at } = event;
+    const text =
+      `The directory had ${before} under ${key}, and now it has ${formatValue(value)}. A client ` +
+      'that has read the first decision may still act on it.';
+    this.report('tx/decided-once', node, text, [proof(at, node, `replaces ${key}`)]);
   }
 
   /**

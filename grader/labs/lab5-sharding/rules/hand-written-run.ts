@@ -16,7 +16,15 @@ import type { NodeRole } from '../story/boot.ts';
 import type { StepMethod } from '../story/wire.ts';
 import { lab5Rules } from './index.ts';
 
-export { append, cas, get, ok, put, UNKNOWN } from '../../lab4-kv/rules/hand-written-run.ts';
+export {
+  append,
+  cas,
+  EXPIRED,
+  get,
+  ok,
+  put,
+  UNKNOWN,
+} from '../../lab4-kv/rules/hand-written-run.ts';
 
 const DIRECTORY: readonly NodeId[] = ['s1'];
 export const OK = { status: 'ok' } as const;
@@ -100,9 +108,9 @@ export class HandWrittenShardRun extends HandWrittenKvRun {
     return this.deliver(this.send(from, to, 'InstallShard', { shard, num, state }));
   }
 
-  /** The reply to a step leaves, and arrives. */
+  /** A step comes out of the log. Its reply leaves, and arrives. */
   answerStep(step: ArrivedRequest, reply: object = OK): this {
-    this.deliver(this.reply(step, reply));
+    this.apply(step.method, [step.to]).deliver(this.reply(step, reply));
     return this;
   }
 

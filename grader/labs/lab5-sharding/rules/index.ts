@@ -1,6 +1,7 @@
 /** The rule book of Lab 5: the rules of the Raft below come first. */
 import { raftRuleTexts } from '#kit/lab4';
 import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
+import { commitRules } from './commit-rules.ts';
 import { deadlineMonitor } from './deadline-rules.ts';
 import { decisionMonitor } from './decision-rules.ts';
 import { mapRules } from './map-rules.ts';
@@ -14,9 +15,19 @@ import { stepRules } from './step-rules.ts';
 import { storageRules } from './storage-rules.ts';
 import { storeMonitor, storeRuleTexts } from './store-rules.ts';
 import { transactionMonitor } from './transaction-rules.ts';
+import { unlockRules } from './unlock-rules.ts';
 import { wireMonitor } from './wire-rules.ts';
 
-const groups = [mapRules, stepRules, servingRules, sessionRules, storageRules, progressRules];
+const groups = [
+  mapRules,
+  stepRules,
+  commitRules,
+  servingRules,
+  sessionRules,
+  storageRules,
+  progressRules,
+  unlockRules,
+];
 
 /** One monitor: the rules share what they remember, and each event is read once. */
 const shardMonitor: MonitorFactory = {

@@ -1,7 +1,7 @@
 /** The map: what balance.ts returns, what controllers write, and what they tell of it. */
 import type { Plain } from '#harness';
 import type { Change, Config } from '../../../../labs/lab5-sharding/types.ts';
-import { proof } from '../../../kit/values.ts';
+import { isDeepEqual, proof } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import { formatChange } from '../story/labels.ts';
 import { parseConfig, type ConfigWrite } from '../story/map-tracker.ts';
@@ -66,7 +66,7 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
     const config = parseConfig(text);
     const written = proof(at, node, `applies configuration ${num}: ${text}`);
     if (before === undefined && last && config) {
-      const problem = findConfigProblem(last, config);
+      const problem = findConfigProblem(last, config) ?? this.#findOtherChange(last, config);
       return this.#reportProblem(problem, node, [written]);
     }
     const said =
@@ -74,6 +74,20 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
         ? `Configuration ${num} is written, but there is no configuration ${num - 1}.`
         : `Configuration ${num} was already in the directory, but another one has replaced it.`;
     this.report('written-once', node, said, [written]);
+  }
+
+  /** A controller may write a configuration that changes nothing, for example as a marker. */
+  #findOtherChange(last: Config, config: Config): MapProblem | undefined {
+    if (isDeepEqual([last.shards, last.groups], [config.shards, config.groups])) return undefined;
+    const changes = [...this.facts.openChanges.values()].map(({ change }) => change);
+    const problems = changes.map((change) => findChangeProblem(last, change, config));
+    const [change, problem] = [changes.at(-1), problems.at(-1)];
+    if (!change || !problem || problems.includes(undefined)) return undefined;
+    const text =
+      `No requested change leads from ${describeMap(last as unknown as Plain)} to ` +
+      `${describeMap(config as unknown as Plain)}. The last request was ${formatChange(change)}. ` +
+      problem.text;
+    return { rule: 'only-the-change', text };
   }
 
   checkChange({ change, controller, newest, at: since }: MapChange, num: number, at: number): void {

@@ -1,6 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { FIRST_CONFIG, type Config } from '../../../../labs/lab5-sharding/types.ts';
-import { createConfig, HandWrittenShardRun, toOwners } from './hand-written-run.ts';
+import {
+  cas,
+  createConfig,
+  EXPIRED,
+  HandWrittenShardRun,
+  ok,
+  toOwners,
+} from './hand-written-run.ts';
 import { fewestMoves, findBalanceProblem, findChangeProblem } from './map-problems.ts';
 
 describe('balanced, few-moves, shards-have-owners', () => {
@@ -119,6 +126,7 @@ describe('changes-count', () => {
   test('another controller may have undone it when it is answered', () => {
     const run = new HandWrittenShardRun().writeFirst();
     const call = run.change('k1', change);
+    run.change('k2', { move: 0, to: 'g1' });
     run.write(createConfig(2, '21122233')).write(createConfig(3, '11122233'));
     expect(run.endChange(call, 2).brokenRules).toEqual([]);
   });
@@ -128,5 +136,48 @@ describe('changes-count', () => {
     for (const one of [{ leave: ['g1'] }, { leave: ['g2'] }, change])
       run.endChange(run.change('k1', one), 1);
     expect(run.brokenRules).toEqual([]);
+  });
+});
+
+describe('only-the-change, in the directory', () => {
+  const write = (owners: string): readonly string[] => {
+    const run = new HandWrittenShardRun().writeFirst();
+    run.change('k1', { move: 0, to: 'g2' });
+    run.change('k2', { move: 1, to: 'g3' });
+    return run.write(createConfig(2, owners)).brokenRules;
+  };
+
+  test('a configuration that no open request explains is reported', () => {
+    expect(write('31122233')).toEqual(['only-the-change']);
+  });
+
+  test('it may make any one of the requested changes, or none', () => {
+    expect(['21122233', '13122233', '11122233'].flatMap(write)).toEqual([]);
+  });
+});
+
+describe('a directory with more clients than sessions', () => {
+  /** k1 sends its cas, and it comes out of the log. Then k2 writes another configuration 2. */
+  const race = (reply: object): HandWrittenShardRun => {
+    const run = new HandWrittenShardRun().writeFirst();
+    for (let i = 0; i < 21; i++) run.deliver(run.send('c1', 's1', 'RegisterClient', {}));
+    const write = (controller: string, owners: string, answer: object): void => {
+      const operation = cas(null, JSON.stringify(createConfig(2, owners)), 'config/2');
+      const arrived = run.deliver(run.request(controller, 's1', operation, `${controller} 1`));
+      run.apply({ operation, session: { clientId: controller, sequenceNum: 1 } }, ['s1']);
+      run.reply(arrived, answer);
+    };
+    write('k1', '21122233', reply);
+    if (reply === EXPIRED) write('k2', '31122233', ok(null));
+    run.sendStep('g3', 'InstallShard', 0, 2, 'k2');
+    return run;
+  };
+
+  test('a write in a forgotten session does not count, although it is in the log', () => {
+    expect(race(EXPIRED).brokenRules).toEqual([]);
+  });
+
+  test('a write counts as soon as it is confirmed', () => {
+    expect(race(ok(null)).violations[0]?.text).toContain('moves shard 0 from g1 to g2');
   });
 });

@@ -4,7 +4,9 @@ import { formatOperation, parseClientRequest } from '#kit/lab4';
 import type { Operation, Outcome } from '#lab4';
 import {
   shardOf,
+  SHARDS,
   type Change,
+  type Shard,
   type TransactionOperation,
 } from '../../../../labs/lab5-sharding/types.ts';
 import { expectInQuiet } from '../../../kit/quiet.ts';
@@ -15,9 +17,12 @@ import type { ConfigWrite, ShardMove } from '../story/map-tracker.ts';
 import type { RuleContext } from './rule-texts.ts';
 import type { RunFacts, RunWatcher } from './run-facts.ts';
 import { Obstacles } from './obstacles.ts';
+import { OverlappingCalls } from './overlapping-calls.ts';
 import { ShardQuiet } from './shard-quiet.ts';
+import { Stalls, type Stall } from './stalls.ts';
 
 const RULES = [
+  'one-call-at-a-time',
   'serves-meanwhile',
   'shards-arrive',
   'calls-succeed',
@@ -36,6 +41,7 @@ export const progressRules = {
       onEvent(event) {
         rules.obstacles.observe(event);
         rules.quiet.observe(event);
+        rules.stalls.observe(event);
         if (event.type === 'invoke' && event.method === 'call') rules.expectAnswer(event);
         if (event.type === 'invoke' && event.method === 'change') rules.expectChange(event);
         if (event.type === 'invoke' && event.method === 'transact') rules.expectOutcome(event);
@@ -46,6 +52,7 @@ export const progressRules = {
   },
 };
 
+const ALL_SHARDS: readonly Shard[] = Array.from({ length: SHARDS }, (_, shard) => shard);
 const MAX_TIME: Millis = 6000;
 /** A clerk may look at the map every 50 ms; some requests may be lost. */
 const MAX_READS_PER_SECOND = 30;
@@ -55,6 +62,8 @@ type Invocation = EventOf<'invoke'>;
 
 class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly quiet: ShardQuiet;
+  readonly stalls: Stalls;
+  readonly #overlaps = new OverlappingCalls();
   readonly obstacles = new Obstacles();
   readonly #open = new Map<number, OpenCall>();
   /** Changes of the map, and transactions. */
@@ -65,6 +74,29 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   constructor(context: Context, facts: RunFacts) {
     super(context, facts);
     this.quiet = new ShardQuiet(facts);
+    this.stalls = new Stalls(facts);
+  }
+
+  #reportStall(rule: (typeof RULES)[number], { node, text, events }: Stall): void {
+    this.report(
+      rule,
+      node,
+      text,
+      events.toSorted((a, b) => a.at - b.at),
+    );
+  }
+
+  /** Overlapping calls are a failure only if they hold something up. Then they are its cause. */
+  #reportOverlap(): void {
+    const overlap = this.#overlaps.findRecent(this.context.now());
+    if (overlap) this.#reportStall('one-call-at-a-time', overlap);
+  }
+
+  #findOpenMove(shards: readonly Shard[]): ShardMove | undefined {
+    // Groups that only stand in take no steps.
+    if (![...this.facts.roles.values()].some(({ role }) => role === 'server')) return undefined;
+    const moves = shards.flatMap((shard) => this.facts.map.findOpenMove(shard) ?? []);
+    return moves.toSorted((a, b) => a.num - b.num)[0];
   }
 
   // ---- calls-succeed, changes-succeed, serves-meanwhile ----
@@ -73,36 +105,51 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     const { node: client, call, args, at } = event;
     const operation = args[1] as Operation;
     this.#open.set(call, { operation, client, at });
-    this.#expectEnd('calls-succeed', event, formatOperation(operation));
+    this.#expectEnd('calls-succeed', event, formatOperation(operation), [shardOf(operation.key)]);
   }
 
   expectChange(event: Invocation): void {
     this.#others.add(event.call);
-    this.#expectEnd('changes-succeed', event, formatChange(event.args[0] as Change));
+    this.#expectEnd('changes-succeed', event, formatChange(event.args[0] as Change), ALL_SHARDS);
   }
 
   expectOutcome(event: Invocation): void {
     this.#others.add(event.call);
     const operations = event.args[1] as readonly TransactionOperation[];
-    this.#expectEnd('transactions-succeed', event, formatTransaction(operations));
+    const shards = operations.map(({ key }) => shardOf(key));
+    this.#expectEnd('transactions-succeed', event, formatTransaction(operations), shards);
   }
 
   #expectEnd(
     rule: 'calls-succeed' | 'changes-succeed' | 'transactions-succeed',
     event: Invocation,
     asked: string,
+    shards: readonly Shard[],
   ): void {
     const { node, call, at } = event;
     const report = (now: Millis): void => {
-      const text =
-        `The application asked ${node} for ${asked}, but has received no answer for ` +
-        `${formatMs(now - at)}. All groups of the map are up, and no message has been lost for ` +
-        `${formatMs(MAX_TIME)}.`;
-      this.report(rule, node, text, [
-        proof(at, node, `is asked: ${asked}`),
-        ...this.obstacles.findWaits(node, at),
+      this.#reportOverlap();
+      const waits =
+        `${node} has not answered ${asked} for ${formatMs(now - at)}, although no fault has ` +
+        `affected the store for ${formatMs(MAX_TIME)}.`;
+      const called = proof(at, node, `is asked: ${asked}`);
+      const move = this.#findOpenMove(shards);
+      const stuck = move && this.stalls.describeMove(move);
+      // The client that waits is not to blame. Before step B3, only the rule below is checked.
+      if (stuck && rule !== 'changes-succeed')
+        this.#reportStall('shards-arrive', {
+          ...stuck,
+          text: `${stuck.text} So ${node} waits in vain: ${asked}.`,
+        });
+      const cause = stuck ?? this.stalls.describeWait(node, now);
+      const locks = this.obstacles.findWaits(node, at);
+      const events = [
+        called,
+        ...cause.events,
+        ...locks,
         proof(now, node, 'has still not answered'),
-      ]);
+      ];
+      this.#reportStall(rule, { node, text: `${waits} ${cause.text}`, events });
     };
     expectInQuiet(this.context, this.quiet, {
       node: this.facts.world.node(node),
@@ -154,14 +201,13 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     const report = (now: Millis): void => {
       const late = findLate();
       if (!late) return;
-      const { shard, from, to } = late;
-      const text =
-        `Configuration ${num} moves shard ${shard} from ${from ?? 'nobody'} to ${to}. But ` +
-        `${formatMs(now - at)} later, no server of ${to} has confirmed that it has installed the ` +
-        'shard.';
-      this.report('shards-arrive', map.newest.groups[to]?.[0] ?? to, text, [
-        proof(at, directory, `applies configuration ${num}`),
-      ]);
+      this.#reportOverlap();
+      const { node, text, events } = this.stalls.describeMove(map.findOpenMove(late.shard) ?? late);
+      this.#reportStall('shards-arrive', {
+        node,
+        text: `${text} The directory has had configuration ${num} for ${formatMs(now - at)}.`,
+        events: [proof(at, directory, `applies configuration ${num}`), ...events],
+      });
     };
     expectInQuiet(this.context, this.quiet, {
       since: at,
@@ -173,16 +219,21 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- asks-seldom ----
 
-  countReads({ node: client, to, message, at }: EventOf<'send'>): void {
+  countReads(event: EventOf<'send'>): void {
+    const { node: client, to, message, at } = event;
     const { roles } = this.facts;
     const request = parseClientRequest(message);
-    if (!request || roles.get(client)?.role !== 'client' || roles.get(to)?.role !== 'directory')
-      return;
+    const role = roles.get(client);
+    if (!request || roles.get(to)?.role !== 'directory' || role?.role === 'directory') return;
+    this.#overlaps.observe(event);
+    if (role?.role !== 'client') return;
     const { operation, session } = request.args;
     const asked = `${client} ${session?.clientId} ${operation.key}`;
     const times = [...(this.#reads.get(asked) ?? []), at].filter((one) => at - one < 1000);
     this.#reads.set(asked, times);
-    if (times.length <= MAX_READS_PER_SECOND) return;
+    // Without a session, a request does not show which clerk of the client has sent it.
+    if (times.length <= MAX_READS_PER_SECOND * (session ? 1 : role.clerks)) return;
+    this.#reportOverlap();
     const text =
       `A clerk of ${client} has asked the directory for ${operation.key} ${times.length} times ` +
       'within a second.';

@@ -133,3 +133,40 @@ describe('asks-seldom', () => {
     expect(run.brokenRules).toEqual([]);
   });
 });
+
+describe('a failure of progress names its cause', () => {
+  test('a client that waits for a shard is not blamed, but the move that has stopped', () => {
+    const run = startAll();
+    run.call('c1', get('a'));
+    run.wait(100).write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
+    run.write(createConfig(3, '31122233')).at(6050);
+    expect(run.brokenRules[0]).toBe('shards-arrive');
+    expect(run.violations[0]).toMatchObject({
+      node: 'k1',
+      text: expect.stringMatching(
+        /^Configuration 2 moves .* Nobody has sent InstallShard/,
+      ) as string,
+    });
+  });
+
+  test('a request to a group that is switched off is named', () => {
+    const run = startAll().write(createConfig(2, '11122212', ['g1', 'g2']));
+    run.moveShard(6, 2, 'g3', 'g1').moveShard(7, 2, 'g3', 'g2');
+    run.emit(crashOf('g3', 'begin')).crash('g3').change('k1', { move: 0, to: 'g2' });
+    for (let i = 0; i < 7; i++) run.wait(900).send('k1', 'g3', 'FreezeShard', { shard: 6, num: 2 });
+    expect(run.violations[0]?.text).toContain('but g3 has left the map, and is switched off');
+  });
+
+  const overlap = (repeats: number): readonly string[] => {
+    const run = startAll();
+    run.exchange(run.request('c1', 's1', get('config/3'), 'a 2'), ok(null));
+    for (let i = 0; i < repeats; i++)
+      run.wait(20).exchange(run.request('c1', 's1', get('config/2'), 'a 1'), UNKNOWN);
+    return run.brokenRules;
+  };
+
+  test('two calls on one clerk are named if they break a rule, and allowed otherwise', () => {
+    expect(overlap(40)[0]).toBe('one-call-at-a-time');
+    expect(overlap(10)).toEqual([]);
+  });
+});

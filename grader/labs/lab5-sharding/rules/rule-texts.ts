@@ -1,8 +1,8 @@
 /** The rules of Lab 5, in the order in which violations of one event are said: causes first. */
 import type { MonitorContext, Rule } from '../../../kit/monitor.ts';
+import { transactionRuleTexts } from './rule-texts-transactions.ts';
 
 const SHARDING = '19-sharding';
-const TRANSACTIONS = '20-transactions';
 
 const table = [
   {
@@ -62,7 +62,9 @@ const table = [
     sentence: 'A controller answers `ok` only after the requested change is in the directory.',
     from: 'A3',
     note: `${SHARDING}#written-once`,
-    question: 'How did your controller know that its own configuration is in the directory?',
+    question:
+      'How did your controller know that this configuration has the change, and is not an old ' +
+      'one? What does it do if a read or a cas ends with unknown?',
   },
   {
     id: 'moves-by-the-map',
@@ -70,6 +72,13 @@ const table = [
     from: 'B3',
     note: `${SHARDING}#the-three-steps`,
     question: 'Where did your program read that this shard moves?',
+  },
+  {
+    id: 'steps-after-commit',
+    sentence: 'A group confirms a freeze or an install only after its log has committed it.',
+    from: 'B1',
+    note: `${SHARDING}#who-answers`,
+    question: 'What does your server wait for before it answers this step with ok?',
   },
   {
     id: 'handed-over-until-installed',
@@ -152,6 +161,16 @@ const table = [
       'Your group or your clerk waits for something that does not concern this shard. What is it?',
   },
   {
+    id: 'one-call-at-a-time',
+    sentence: 'A program waits for the end of a call before it calls the same clerk again.',
+    from: 'A3',
+    judgesSpeed: true,
+    note: `${SHARDING}#written-once`,
+    question:
+      'Which two of your tasks use this clerk? Does one of them go on after its timeout, or run ' +
+      'in the background?',
+  },
+  {
     id: 'asks-seldom',
     sentence: 'A clerk asks for the same configuration at most 30 times a second.',
     from: 'B2',
@@ -174,7 +193,7 @@ const table = [
     from: 'B3',
     judgesSpeed: true,
     note: `${SHARDING}#the-three-steps`,
-    question: 'Which of the three steps was taken last? Which node should have taken the next one?',
+    question: 'Which node should have taken the next step of this move? Why did it not?',
   },
   {
     id: 'calls-succeed',
@@ -184,82 +203,7 @@ const table = [
     note: `${SHARDING}#find-the-group`,
     question: 'Which group does your clerk ask now, and which group has the shard?',
   },
-  {
-    id: 'tx/decided-before-told',
-    sentence:
-      'A client tells a group to commit or abort only after the directory has this decision.',
-    from: 'D2',
-    note: `${TRANSACTIONS}#decide-once`,
-    question: 'Who else could have decided this transaction before you told the group?',
-  },
-  {
-    id: 'tx/nothing-invented',
-    sentence: 'A transaction reads only values that a client has written.',
-    from: 'D1',
-    note: `${TRANSACTIONS}#all-or-nothing`,
-    question: 'Which line of your code could have built this value?',
-  },
-  {
-    id: 'tx/aborted-writes-nothing',
-    sentence: 'If one `cas` of a transaction fails, the transaction writes nothing.',
-    from: 'D1',
-    note: `${TRANSACTIONS}#all-or-nothing`,
-    question: 'Who knows whether every `cas` has found what it expects, and when?',
-  },
-  {
-    id: 'tx/no-lost-update',
-    sentence: 'No two writes replace the same value.',
-    from: 'D1',
-    note: `${TRANSACTIONS}#locks`,
-    question: 'What can another client do after you have read a key, and before you write to it?',
-  },
-  {
-    id: 'tx/all-or-nothing',
-    sentence: 'Other clients see all of a transaction, or nothing of it.',
-    from: 'D1',
-    note: `${TRANSACTIONS}#all-or-nothing`,
-    question: 'Was there one moment at which this client had locked all its keys?',
-  },
-  {
-    id: 'tx/keeps-writes',
-    sentence: 'A written value stays until another write replaces it.',
-    from: 'D1',
-    note: `${TRANSACTIONS}#late-messages`,
-    question: 'An old value has come back. Which message could have brought it?',
-  },
-  {
-    id: 'tx/fresh-answers',
-    sentence: 'A transaction finds every write that was confirmed before it began.',
-    from: 'D1',
-    note: `${TRANSACTIONS}#locks`,
-    question: 'Where was the confirmed value when this transaction looked?',
-  },
-  {
-    id: 'tx/honest-outcome',
-    sentence:
-      'A transaction returns `unknown` only at its deadline, or if a group forgot its client.',
-    from: 'D1',
-    note: `${TRANSACTIONS}#it-blocks`,
-    question: 'What could your clerk still have tried?',
-  },
-  {
-    id: 'tx/ends-by-deadline',
-    sentence: 'A transaction ends at its deadline at the latest.',
-    from: 'D1',
-    judgesSpeed: true,
-    note: `${TRANSACTIONS}#it-blocks`,
-    question: 'Which of your waits does not know how much time is left?',
-  },
-  {
-    id: 'transactions-succeed',
-    sentence: 'On a calm network, a transaction is answered within 6 seconds.',
-    from: 'D1',
-    judgesSpeed: true,
-    note: `${TRANSACTIONS}#it-blocks`,
-    question:
-      'Which client holds the lock that this transaction waits for? Can it still release the ' +
-      'lock?',
-  },
+  ...transactionRuleTexts,
 ] as const satisfies readonly Rule[];
 
 export type RuleId = (typeof table)[number]['id'];

@@ -56,7 +56,8 @@ export class RunFacts {
   readonly world = new WorldFacts((id) => new NodeFacts(id));
   readonly roles = new Map<NodeId, NodeRole>();
   readonly map = new MapTracker((write) => this.#watchers.notify('onWrite', write));
-  readonly #changes = new Map<number, MapChange>();
+  /** The changes that no controller has answered, by their calls. */
+  readonly openChanges = new Map<number, MapChange>();
   readonly #plans = new Map<number, Omit<PlannedMap, 'value' | 'at'>>();
   readonly #steps = new Map<number, SentStep>();
   readonly #watchers: Watchers<RunWatcher>;
@@ -98,11 +99,12 @@ export class RunFacts {
       this.#plans.set(call, { method, args, node });
     if (method !== 'change') return;
     const newest = this.map.newest.num;
-    this.#changes.set(call, { change: args[0] as Change, controller: node, newest, at });
+    this.openChanges.set(call, { change: args[0] as Change, controller: node, newest, at });
   }
 
   #observeReturn({ call, value, at }: EventOf<'return'>): void {
-    const asked = this.#changes.get(call);
+    const asked = this.openChanges.get(call);
+    this.openChanges.delete(call);
     if (asked) this.#watchers.notify('onChanged', asked, (value as Changed).num, at);
     const plan = this.#plans.get(call);
     if (plan) this.#watchers.notify('onPlanned', { ...plan, value, at });

@@ -109,3 +109,17 @@ describe('old-steps-do-nothing', () => {
     expect(run.brokenRules).toEqual([]);
   });
 });
+
+describe('steps-after-commit', () => {
+  test('an install that is confirmed before its group has applied anything is reported', () => {
+    const run = startMove().takeStep('g1', 'FreezeShard', 0, 2);
+    run.reply(run.sendStep('g2', 'InstallShard', 0, 2), OK);
+    expect(run.brokenRules).toEqual(['steps-after-commit']);
+  });
+
+  test('a repeated step needs no entry of its own', () => {
+    const run = startMove().moveShard(0, 2, 'g1', 'g2');
+    run.reply(run.sendStep('g2', 'InstallShard', 0, 2, 'k2'), OK);
+    expect(run.brokenRules).toEqual([]);
+  });
+});

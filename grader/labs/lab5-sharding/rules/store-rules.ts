@@ -58,6 +58,9 @@ export const storeRuleTexts: readonly Rule[] = kvRuleTexts
 /** No log is so long. */
 const MAX_INDEX = 1e6;
 
+/** What `apply` and `restore` say, each its part. */
+type LogProbe = { index: number; command: Plain; lastIncludedIndex: number };
+
 class StoreMonitor implements Monitor {
   readonly #inner: Monitor;
   readonly #steps = new StepEvidence();
@@ -69,7 +72,7 @@ class StoreMonitor implements Monitor {
     this.#inner = kvMonitor.create({
       ...context,
       report: (rule, node, text, events) =>
-        context.report(rule, node, text, this.#steps.addTo(events)),
+        context.report(rule, node, text + this.#steps.explain(events), this.#steps.addTo(events)),
     });
   }
 
@@ -88,11 +91,14 @@ class StoreMonitor implements Monitor {
     const { node, name, data } = event;
     if (name === 'role') return this.#recordRole(event, data as NodeRole);
     const group = this.#servers.get(node);
-    if (name !== 'apply' || group === undefined) return;
+    if (group === undefined) return;
     // Each group has a log of its own, and entries of two logs are two entries.
-    const { index, command } = data as { index: number; command: Plain };
-    const place = this.#groups.indexOf(group) * MAX_INDEX + index;
-    this.#inner.observe({ ...event, data: { index: place, command } });
+    const first = this.#groups.indexOf(group) * MAX_INDEX;
+    const { index, command, lastIncludedIndex } = data as LogProbe;
+    if (name === 'apply')
+      this.#inner.observe({ ...event, data: { index: first + index, command } });
+    if (name === 'restore')
+      this.#inner.observe({ ...event, data: { lastIncludedIndex: first + lastIncludedIndex } });
   }
 
   #recordRole(event: EventOf<'probe'>, role: NodeRole): void {

@@ -13,10 +13,14 @@ import { formatTransaction, formatTransactionAnswers } from '../story/labels.ts'
 import { Obstacles } from './obstacles.ts';
 import { explainError, TRANSACTION_RULES, type Times } from './explain-transactions.ts';
 import type { RuleContext } from './rule-texts.ts';
+import { SerialStore } from './serial-store.ts';
 
 type Context = RuleContext<typeof TRANSACTION_RULES>;
 
-/** Only part D has it: there, clients write nothing but by `cas`, and each writes another value. */
+/**
+ * Only part D has it. If calls overlap there, clients write nothing but by `cas`, and each writes
+ * another value.
+ */
 export const transactionMonitor: MonitorFactory = {
   rules: TRANSACTION_RULES,
   create: (context) => new TransactionMonitor(context),
@@ -27,6 +31,12 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
   readonly #obstacles = new Obstacles();
   /** The clients of part D: others also write what this checker does not know. */
   readonly #clients = new Set<NodeId>();
+  readonly #serial = new SerialStore();
+  readonly #operations = new Map<number, readonly Operation[]>();
+  /** Key and value of each write. */
+  readonly #versions = new Set<string>();
+  /** Whether each value so far tells who has written it: the checker relies on that. */
+  #areValuesDistinct = true;
   readonly #open = new Map<number, Transaction>();
   readonly #history = new Map<Transaction, Times>();
 
@@ -46,12 +56,42 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
   #observeCall({ node, method, call, args, at }: EventOf<'invoke'>): void {
     if (!this.#clients.has(node) || (method !== 'transact' && method !== 'call')) return;
     const operations = [args[1]].flat() as unknown as readonly Operation[];
+    this.#operations.set(call, operations);
+    this.#serial.begin();
+    this.#areValuesDistinct &&=
+      !this.#serial.isExact || operations.every((one) => this.#isDistinct(one));
+    if (!this.#areValuesDistinct) return;
     const one = this.#checker.call(node, operations.map(toTransactionOperation));
     this.#open.set(call, one);
     this.#history.set(one, { at });
   }
 
-  #observeAnswer({ node, call, value, at }: EventOf<'return'>): void {
+  #isDistinct(operation: Operation): boolean {
+    if (operation.op === 'get') return true;
+    const version = JSON.stringify([operation.key, operation.value]);
+    if (operation.op !== 'cas' || operation.value === null || this.#versions.has(version))
+      return false;
+    this.#versions.add(version);
+    return true;
+  }
+
+  #checkSerial({ node, call, value, at }: EventOf<'return'>): void {
+    const operations = this.#operations.get(call);
+    if (!operations) return;
+    const answers = parseAnswers(value);
+    const evidence = proof(
+      at,
+      node,
+      () => `${formatTransaction(operations)}, found ${formatTransactionAnswers(answers ?? [])}`,
+    );
+    const mismatch = this.#serial.end(operations, answers, evidence);
+    if (mismatch && !this.#areValuesDistinct)
+      this.report(mismatch.rule, node, mismatch.text, mismatch.events);
+  }
+
+  #observeAnswer(event: EventOf<'return'>): void {
+    this.#checkSerial(event);
+    const { node, call, value, at } = event;
     const one = this.#open.get(call);
     const answers = parseAnswers(value);
     if (!one || !answers) return;

@@ -2,7 +2,7 @@ import { defineScenario, FIRST_CONFIG } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['A1'],
-  points: 6,
+  points: 5,
   title: 'the shards are balanced after any joins and leaves.',
   note: '19-sharding#balance',
   shape: 'story',

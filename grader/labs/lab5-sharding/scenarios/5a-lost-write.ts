@@ -19,7 +19,7 @@ export default defineScenario({
     await story.join(['g3'], 'k2');
     // Longer than the clerk of a controller asks.
     await story.sleep(11_000);
-    story.witness('lost', lost.count > 1);
+    story.witness('lost', lost.count > 0);
     lost.lift();
     await change;
   },

@@ -1,4 +1,8 @@
-import { defineScenario, FIRST_CONFIG } from '#kit/lab5';
+import { defineScenario, drawAnyChange, FIRST_CONFIG } from '#kit/lab5';
+import { drawCount } from '#kit/wide';
+
+/** Objects and `sort` put these names into different orders, and some are parts of others. */
+const GROUPS = ['g1', 'g2', 'g3', 'g10', 'g11', 'G1', 'g', '0', '9', '10', 'g 1'];
 
 export default defineScenario({
   steps: ['A2'],
@@ -17,5 +21,8 @@ export default defineScenario({
     story.witness('uneven', config.shards.filter((owner) => owner === 'g1').length > 3);
     await story.plan(config, { move: 0, to: 'g9' });
     await story.plan(config, { join: { g4: ['g4'] } });
+    const servers = Object.fromEntries(GROUPS.map((group) => [group, [`${group}a`, `${group}b`]]));
+    config = { ...config, num: drawCount(dice, 6, 120) };
+    for (let i = 0; i < 40; i++) config = await story.plan(config, drawAnyChange(dice, servers));
   },
 });

@@ -1,4 +1,6 @@
-import { defineScenario } from '#kit/lab5';
+import { CROWD } from '#kit/lab4';
+import { defineScenario, type ShardStory } from '#kit/lab5';
+import { drawDuration } from '#kit/wide';
 
 export default defineScenario({
   steps: ['A3'],
@@ -16,5 +18,26 @@ export default defineScenario({
     story.witness('missed', newest >= known + 3);
     // By the old map, this changes nothing.
     await story.join(['g2'], 'k1');
+    await story.leave(['g2'], 'k2');
+    // Again, but now the first read of k1 ends with unknown.
+    await (story.dice.chance(0.75) ? joinWhileCutOff(story) : joinWhenForgotten(story));
   },
 });
+
+async function joinWhileCutOff(story: ShardStory): Promise<void> {
+  const cut = story.nemesis.isolate('k1');
+  const join = story.join(['g2'], 'k1');
+  await story.sleep(drawDuration(story.dice, 10_500, 22_000));
+  cut.end();
+  await join;
+}
+
+/** Each life of k2 opens a session in the directory. */
+async function joinWhenForgotten(story: ShardStory): Promise<void> {
+  for (let i = 0; i < CROWD; i++) {
+    story.crash('k2');
+    story.restart('k2');
+    await story.join(['g1'], 'k2');
+  }
+  await story.join(['g2'], 'k1');
+}

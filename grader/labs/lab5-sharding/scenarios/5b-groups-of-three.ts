@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['B3'],
-  points: 4,
+  points: 3,
   title: 'after a move, every server of the new group has the shard.',
   note: '19-sharding#the-three-steps',
   shape: 'story',

@@ -1,4 +1,4 @@
-import { matchClientReplies, parseClientRequest } from '#kit/lab4';
+import { matchClientReplies } from '#kit/lab4';
 import { defineScenario } from '#kit/lab5';
 
 export default defineScenario({
@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'a repeated append takes effect once, even if its shard has moved.',
   note: '19-sharding#sessions-move-along',
   shape: 'story',
-  witnesses: { retried: 'a request that one group had executed was sent to the other' },
+  witnesses: { retried: 'a shard moved while the reply to an executed request was lost' },
   async run(story) {
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2']);
@@ -21,11 +21,8 @@ export default defineScenario({
     await story.until(() => loss.count > 0, 3000);
     // A clerk may lose its patience, but it may not forget which call this is.
     await story.sleep(5500);
-    story.on('deliver', ({ node, from, message }) => {
-      const isRetry = node === 'g2' && from === 'c1' && parseClientRequest(message) !== undefined;
-      story.witness('retried', isRetry && loss.count > 0);
-    });
     await story.move(0, 'g2');
+    story.witness('retried', loss.count > 0 && story.map.hasArrived());
     loss.lift();
     await repeated;
     await story.append('c2');

@@ -3,7 +3,7 @@ import { parseClientRequest } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['B3'],
-  points: 5,
+  points: 4,
   title: 'only one group executes a write that arrives while its shard moves.',
   note: '19-sharding#who-answers',
   shape: 'story',

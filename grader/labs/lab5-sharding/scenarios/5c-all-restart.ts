@@ -2,7 +2,7 @@ import { defineScenario, matchSteps } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['C2'],
-  points: 3,
+  points: 2,
   title: 'if all nodes restart during a move, a controller finishes it.',
   note: '19-sharding#finish-what-others-began',
   shape: 'story',

@@ -1,4 +1,6 @@
-import { defineScenario, matchSteps, parseStep } from '#kit/lab5';
+import type { Plain } from '#harness';
+import { parseClientRequest } from '#kit/lab4';
+import { configKey, defineScenario, matchSteps, parseStep } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['C2'],
@@ -15,15 +17,20 @@ export default defineScenario({
     await story.move(0, 'g1');
     await story.append('c1');
     const { num, shards } = story.map.newest;
-    const isChanged = (): boolean => story.map.newest.num > num;
-    // k2 knows nothing of these moves, so it takes their steps again before it changes the map.
-    const busy = nemesis.hold({ from: 'k2', where: (one) => parseStep(one) !== undefined });
+    // k2 has read the map when it repeats a step of these moves, or writes the next configuration.
+    const isAfterReading = (message: Plain): boolean => {
+      const operation = parseClientRequest(message)?.args.operation;
+      const isWrite = operation?.key === configKey(num + 1) && operation.op !== 'get';
+      return isWrite || parseStep(message) !== undefined;
+    };
+    const busy = nemesis.hold({ from: 'k2', where: isAfterReading });
     const second = story.move(1, shards[1] === 'g2' ? 'g3' : 'g2', 'k2');
-    await story.until(() => busy.count > 0 || isChanged(), 500);
-    const lost = nemesis.drop(matchSteps('FreezeShard', { from: 'k1' }));
-    const { newest } = story.map;
+    await story.until(() => busy.count > 0, 2000);
+    const lost = nemesis.drop(
+      matchSteps('FreezeShard', { from: 'k1', where: (step) => step.num > num }),
+    );
     void story.changeMap({ move: 0, to: 'g2' }, 'k1');
-    await story.until(() => story.map.newest.num > newest.num, 2000);
+    await story.until(() => story.map.newest.num > num, 2000);
     story.crash('k1');
     lost.lift();
     busy.lift();

@@ -1,5 +1,13 @@
-import { runClerks } from '#kit/lab4';
-import { changeMapsUntil, defineScenario, parseStepReply } from '#kit/lab5';
+import { OperationDice, runWideClerks } from '#kit/lab4';
+import {
+  changeMapsUntil,
+  copyRequests,
+  defineScenario,
+  drawShardKeys,
+  parseStepReply,
+  shardOf,
+} from '#kit/lab5';
+import { followRun } from '#kit/wide';
 
 const BUSY = 1500;
 const GROUPS = ['g1', 'g2'];
@@ -27,9 +35,16 @@ export default defineScenario({
       nemesis.crash(victim, { for: dice.between(50, 400) });
       story.witness('frozen', victim === node);
     });
-    const changes = changeMapsUntil(story, ['k1'], GROUPS, until);
-    const keys = ['a', 'b', 'c'];
-    const traffic = runClerks(story, { gap: dice.between(20, 50), until, keys, within: 1500 });
+    copyRequests(followRun(story, { for: BUSY }), { max: 20 });
+    const keys = drawShardKeys(dice, 3);
+    const changes = changeMapsUntil(story, ['k1'], GROUPS, until, keys.map(shardOf));
+    const operations = new OperationDice(story, keys, 64);
+    const traffic = runWideClerks(story, {
+      operations,
+      gap: dice.between(20, 50),
+      until,
+      within: 1500,
+    });
     await story.sleep(BUSY);
     await story.healCluster();
     await Promise.all([traffic, changes]);

@@ -1,6 +1,16 @@
 import { generateSwarm } from '#harness';
-import { runClerks } from '#kit/lab4';
-import { changeMapsUntil, defineScenario, parseStepReply } from '#kit/lab5';
+import { OperationDice, runWideClerks } from '#kit/lab4';
+import {
+  changeMapsUntil,
+  copyRequests,
+  defineScenario,
+  drawShardKeys,
+  parseStepReply,
+  restartGroupsAfterSnapshots,
+  shardOf,
+  strikeNodes,
+} from '#kit/lab5';
+import { followRun } from '#kit/wide';
 
 const BUSY = 1500;
 const GROUPS = ['g1', 'g2', 'g3'];
@@ -36,15 +46,25 @@ export default defineScenario({
     const nodes = [...victims, ...story.clientIds];
     const from = story.now();
     const until = from + BUSY;
-    nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
+    const run = followRun(story, { for: BUSY });
+    if (dice.chance(0.5)) strikeNodes(run, nodes);
+    else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
+    copyRequests(run);
+    restartGroupsAfterSnapshots(story, run, GROUPS);
     // The node that moves a shard is often stopped between two steps.
     story.on('send', ({ to, message }) => {
       if (!parseStepReply(message) || story.now() >= until || !story.isUp(to)) return;
       if (dice.chance(0.1)) nemesis.crash(to, { for: dice.between(20, 300) });
     });
-    const changes = changeMapsUntil(story, CONTROLLERS, GROUPS, until);
-    const keys = ['a', 'b', 'c'];
-    const traffic = runClerks(story, { gap: dice.between(10, 40), until, keys, within: 800 });
+    const keys = drawShardKeys(dice, 3);
+    const changes = changeMapsUntil(story, CONTROLLERS, GROUPS, until, keys.map(shardOf));
+    const operations = new OperationDice(story, keys, 64);
+    const traffic = runWideClerks(story, {
+      operations,
+      gap: dice.between(10, 40),
+      until,
+      within: 800,
+    });
     await story.sleep(BUSY);
     await story.healCluster();
     await Promise.all([traffic, changes]);

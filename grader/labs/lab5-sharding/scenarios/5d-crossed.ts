@@ -28,6 +28,9 @@ export default defineScenario({
       const changes = [change('c1', ['a', 'b'], i < 6), change('c2', ['b', 'a'], i < 6)];
       await Promise.all(changes);
     }
+    // Now nobody else meets the locks of a transaction, and removes them.
+    await change('c1', ['a', 'b'], true);
+    await story.sleep(6100);
     await story.settle('c1');
   },
 });

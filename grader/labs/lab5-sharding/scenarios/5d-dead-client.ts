@@ -4,7 +4,7 @@ const KEYS = ['a', 'b'];
 
 export default defineScenario({
   steps: ['D3'],
-  points: 3,
+  points: 2,
   title: 'if a client dies, other clients soon get the keys that it had locked.',
   note: '20-transactions#it-blocks',
   shape: 'story',

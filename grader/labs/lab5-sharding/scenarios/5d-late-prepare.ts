@@ -41,6 +41,13 @@ export default defineScenario({
     slow.lift();
     slow.release();
     await reading;
+    // c1 does not learn that it has a lock, until c2 has aborted its transaction.
+    const unheard = story.nemesis.drop({ ...prepare, kind: 'rpc-reply', to: 'c1' });
+    const aborted = readKeys(story, 'c1', KEYS);
+    await story.until(() => unheard.count > 0, 500);
+    await readKeys(story, 'c2', KEYS, { within: 3000 });
+    unheard.lift();
+    await aborted;
     await story.settle('c2');
   },
 });

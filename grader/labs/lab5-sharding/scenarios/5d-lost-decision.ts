@@ -6,7 +6,7 @@ const LOSS_TIME = 400;
 
 export default defineScenario({
   steps: ['D2'],
-  points: 3,
+  points: 2,
   title: 'a transaction takes effect once, even if a message is lost.',
   note: '20-transactions#decide-once',
   shape: 'story',

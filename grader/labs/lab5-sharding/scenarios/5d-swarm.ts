@@ -1,12 +1,23 @@
 import { generateSwarm } from '#harness';
-import { changeMapsUntil, defineScenario, onWritten, runTransactions } from '#kit/lab5';
+import {
+  changeMapsUntil,
+  copyRequests,
+  defineScenario,
+  drawShardKeys,
+  onWritten,
+  restartGroupsAfterSnapshots,
+  runTransactions,
+  shardOf,
+  strikeNodes,
+} from '#kit/lab5';
+import { followRun } from '#kit/wide';
 
 const BUSY = 1500;
 const GROUPS = ['g1', 'g2', 'g3'];
 
 export default defineScenario({
   steps: ['D4'],
-  points: 3,
+  points: 2,
   title: 'while shards move and nodes fail, transactions seem to run one after another.',
   note: '20-transactions#locks-move-along',
   shape: 'swarm',
@@ -17,25 +28,41 @@ export default defineScenario({
   },
   async run(story) {
     const { dice, nemesis } = story;
-    story.startCluster({ groups: GROUPS.length, transactions: true });
-    story.startClients(['c1', 'c2', 'c3']);
+    const servers = dice.chance(0.2) ? 3 : 1;
+    const groups = GROUPS.slice(0, servers === 1 ? 3 : 2);
+    story.startCluster({ groups: groups.length, servers, transactions: true });
+    // Two clerks of one client need different names, too.
+    const clerks = dice.pick([1, 1, 2]);
+    story.startClients(['c1', 'c2', 'c3'].slice(0, 4 - clerks), clerks);
     let written = 0;
     onWritten(story, () => story.witness('wrote', ++written >= 2));
-    await story.join(GROUPS);
+    await story.join(groups);
     nemesis.setDials({
       loss: dice.pick([0, 0.02, 0.05]),
       duplication: dice.between(0, 0.2),
       latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
       reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 600 } },
     });
-    const victims = ['s1', ...GROUPS, 'c2', 'c3'];
+    const victims = ['s1', ...story.serverIds, ...story.clientIds.slice(1)];
     const nodes = [...victims, 'k1', 'c1'];
     const from = story.now();
     const until = from + BUSY;
-    nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
-    const changes = changeMapsUntil(story, ['k1'], GROUPS, until);
-    const keys = ['a', 'b', 'c'];
-    const traffic = runTransactions(story, { keys, gap: dice.between(5, 30), until, within: 1000 });
+    const run = followRun(story, { for: BUSY });
+    if (dice.chance(0.5)) strikeNodes(run, victims);
+    else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
+    copyRequests(run, { max: 30 });
+    restartGroupsAfterSnapshots(story, run, groups);
+    const keys = drawShardKeys(dice, 3);
+    const changes = changeMapsUntil(story, ['k1'], groups, until, keys.map(shardOf));
+    const gap = dice.between(5, 30);
+    const traffic = runTransactions(story, {
+      keys,
+      clerks,
+      gap,
+      until,
+      within: 1000,
+      writesEmpty: true,
+    });
     await story.sleep(BUSY);
     await story.healCluster();
     await Promise.all([traffic, changes]);

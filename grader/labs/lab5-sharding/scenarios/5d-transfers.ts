@@ -8,7 +8,7 @@ import {
 
 export default defineScenario({
   steps: ['D1'],
-  points: 5,
+  points: 3,
   title: 'transactions seem to run one after another, even if a group restarts.',
   note: '20-transactions#all-or-nothing',
   shape: 'story',

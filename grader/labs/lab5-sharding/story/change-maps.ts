@@ -1,11 +1,15 @@
 import type { Millis, NodeId } from '#harness';
-import type { Change, GroupId } from '../../../../labs/lab5-sharding/types.ts';
+import type { Change, GroupId, Shard } from '../../../../labs/lab5-sharding/types.ts';
 import type { ShardStory } from './shard-story.ts';
 
 /** A shard moves, or a group comes or goes. */
-function drawChange({ dice, map, serversOf }: ShardStory, groups: readonly GroupId[]): Change {
+function drawChange(
+  { dice, map, serversOf }: ShardStory,
+  groups: readonly GroupId[],
+  shards: readonly Shard[],
+): Change {
   const to = dice.pick(groups);
-  if (dice.chance(0.6)) return { move: dice.integer(0, 2), to };
+  if (dice.chance(0.6)) return { move: dice.pick(shards), to };
   return to in map.newest.groups ? { leave: [to] } : { join: serversOf([to]) };
 }
 
@@ -15,13 +19,14 @@ export async function changeMapsUntil(
   controllers: readonly NodeId[],
   groups: readonly GroupId[],
   until: Millis,
+  shards: readonly Shard[] = [0, 1, 2],
 ): Promise<void> {
   const work = async (controller: NodeId): Promise<void> => {
     while (story.now() < until) {
       await story.sleep(story.dice.between(20, 200));
       if (story.now() >= until) continue;
       await waitForAnswer(story, controller, () =>
-        story.changeMap(drawChange(story, groups), controller),
+        story.changeMap(drawChange(story, groups, shards), controller),
       );
     }
   };

@@ -1,16 +1,23 @@
 import type { NodeId } from '#harness';
+import { writeUntilSnapshot } from '#kit/lab4';
 import type { GroupId } from '../../../../labs/lab5-sharding/types.ts';
 import type { ShardStory } from './shard-story.ts';
 
 /** Needs a client with so many clerks. */
 const CLERKS = 4;
-const WRITES_EACH = 16;
 
-/** Has a group execute more writes than a log may hold, all of them to one of its shards. */
+/** Has a group execute requests for one of its shards, until it has saved a new snapshot. */
 export async function fillLog(story: ShardStory, client: NodeId, group: GroupId): Promise<void> {
-  const key = 'abcdefgh'.charAt(story.map.newest.shards.lastIndexOf(group));
-  const write = async (clerk: number): Promise<void> => {
-    for (let i = 0; i < WRITES_EACH; i++) await story.put(client, { key, clerk });
-  };
-  await Promise.all(Array.from({ length: CLERKS }, (_, clerk) => write(clerk)));
+  const shard = story.map.newest.shards.lastIndexOf(group);
+  if (shard === -1) return;
+  // No story uses this key for anything else, so no transaction has locked it.
+  const key = `${'abcdefgh'.charAt(shard)}-filler`;
+  const write = (clerk: number) => story.cas(client, 'other', story.nextValue(), { key, clerk });
+  const servers = story.serversOf([group])[group] ?? [];
+  await writeUntilSnapshot(
+    story,
+    servers,
+    () => Promise.all(Array.from({ length: CLERKS }, (_, clerk) => write(clerk))),
+    Math.floor(servers.length / 2) + 1,
+  );
 }

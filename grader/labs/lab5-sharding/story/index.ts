@@ -6,7 +6,7 @@ import { createShardBoot } from './boot.ts';
 import { createMessageNamer, labels } from './labels.ts';
 import { ShardStory } from './shard-story.ts';
 
-export { changeMapsUntil } from './change-maps.ts';
+export { changeMapsUntil, waitForAnswer } from './change-maps.ts';
 export { fillLog } from './fill-log.ts';
 export { copySteps, interruptedMove } from './interrupted-move.ts';
 export { watchRivals } from './rivals.ts';
@@ -20,7 +20,20 @@ export {
   readKeys,
   replaceKeys,
   runTransactions,
+  transfer,
 } from './transactions.ts';
+export {
+  copyRequests,
+  crowdShard,
+  drawAnyChange,
+  drawShardKeys,
+  EXTRAS,
+  moveKey,
+  restartGroupsAfterSnapshots,
+  restartOwner,
+  startExtras,
+  strikeNodes,
+} from './wide-worlds.ts';
 export { matchSteps, parseStep, parseStepReply } from './wire.ts';
 export { configKey, FIRST_CONFIG, shardOf } from '../../../../labs/lab5-sharding/types.ts';
 

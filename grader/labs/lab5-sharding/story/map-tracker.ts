@@ -85,6 +85,19 @@ export class MapTracker {
     return undefined;
   }
 
+  /** The first move of a shard that has to happen before its newest owner can have it. */
+  findOpenMove(shard: Shard): ShardMove | undefined {
+    let open: ShardMove | undefined;
+    for (let { num } = this.newest; num > 0; num--) {
+      const move = this.movesOf(num).find((one) => one.shard === shard);
+      if (!move) continue;
+      if (this.isDone('InstallShard', move)) break;
+      open = move;
+      if (this.isDone('FreezeShard', move)) break;
+    }
+    return open;
+  }
+
   /** When a server first said that a step is done. */
   doneAt(step: StepMethod, { shard, num }: Pick<ShardMove, 'shard' | 'num'>): Millis | undefined {
     return this.#done.get(`${step} ${shard} ${num}`);
@@ -117,11 +130,12 @@ export class MapTracker {
   }
 
   observe(event: TraceEvent): void {
-    if (event.type === 'probe') this.#observeProbe(event);
-    else if (event.type === 'send') this.#observeSend(event);
+    if (event.type !== 'probe' && event.type !== 'send' && event.type !== 'deliver') return;
+    this.#observeDirectory(event);
+    if (event.type === 'send') this.#observeSend(event);
   }
 
-  #observeProbe(event: EventOf<'probe'>): void {
+  #observeDirectory(event: EventOf<'probe' | 'send' | 'deliver'>): void {
     const { node, at } = event;
     for (const { key, value, before } of this.#directory.observe(event)) {
       const num = configNumber(key);

@@ -34,7 +34,11 @@ type ClusterOptions = {
   readonly transactions?: boolean;
 };
 
-export type TransactOptions = { readonly within?: Millis };
+export type TransactOptions = {
+  readonly within?: Millis;
+  /** Which clerk of the client makes the transaction: 0 unless said. */
+  readonly clerk?: number;
+};
 
 /** Lab 5's stories: a directory, groups of servers, and those who move shards between them. */
 export class ShardStory extends KvStory {
@@ -169,12 +173,21 @@ export class ShardStory extends KvStory {
   async transact(
     client: NodeId,
     operations: readonly TransactionOperation[],
-    options: TransactOptions = {},
+    { clerk = 0, ...options }: TransactOptions = {},
   ): Promise<TransactionOutcome> {
     const method = 'transact' satisfies keyof Application;
     const keys = operations.map(({ key }) => key);
-    const outcome = await this.askClerk(client, keys, method, 0, operations, options);
+    const outcome = await this.askClerk(client, keys, method, clerk, operations, options);
     return outcome as TransactionOutcome;
+  }
+
+  /** A transaction on keys that the end of the story need not read again. */
+  async transactUnnoted(
+    client: NodeId,
+    operations: readonly TransactionOperation[],
+    clerk: number,
+  ): Promise<void> {
+    await this.askClerk(client, [], 'transact' satisfies keyof Application, clerk, operations, {});
   }
 
   // ---- The end ----

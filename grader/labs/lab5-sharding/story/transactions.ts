@@ -45,6 +45,17 @@ export function replaceKeys(
   return story.transact(client, operations, options);
 }
 
+/** Reads some keys, and replaces what it has found. */
+export async function transfer(
+  story: ShardStory,
+  client: NodeId,
+  keys: readonly Key[],
+  options?: TransactOptions,
+): Promise<void> {
+  const read = await readKeys(story, client, keys, options);
+  if (read.status === 'ok') await replaceKeys(story, client, keys, read.answers, options);
+}
+
 type TransactionTraffic = {
   readonly keys: readonly Key[];
   /** The mean pause between two transactions of a client. */
@@ -52,6 +63,12 @@ type TransactionTraffic = {
   readonly until: Millis;
   /** How long each may take. */
   readonly within?: Millis;
+  /** All clients, unless you name some. */
+  readonly clients?: readonly NodeId[];
+  /** Each client uses so many of its clerks at the same time. */
+  readonly clerks?: number;
+  /** Some keys get an empty text, once: each value of a key must still be another one. */
+  readonly writesEmpty?: boolean;
 };
 
 /**
@@ -60,10 +77,14 @@ type TransactionTraffic = {
  */
 export async function runTransactions(
   story: ShardStory,
-  { keys, gap, until, ...options }: TransactionTraffic,
+  traffic: TransactionTraffic,
 ): Promise<void> {
   const { dice } = story;
-  const transfer = async (client: NodeId): Promise<void> => {
+  const { keys, gap, until, within, clients = story.clientIds, clerks = 1, writesEmpty } = traffic;
+  const neverEmpty = new Set(writesEmpty ? keys : []);
+  const drawValue = (key: Key): Value =>
+    neverEmpty.has(key) && dice.chance(0.3) && neverEmpty.delete(key) ? '' : story.nextValue();
+  const useSomeKeys = async (client: NodeId, options: TransactOptions): Promise<void> => {
     const some = dice.shuffled(keys).slice(0, dice.integer(2, keys.length));
     const read = await readKeys(story, client, some, options);
     if (read.status !== 'ok' || dice.chance(0.2)) return;
@@ -71,24 +92,27 @@ export async function runTransactions(
     const operations = some.map((key, i): TransactionOperation =>
       i > 0 && dice.chance(0.3)
         ? { op: 'get', key }
-        : { op: 'cas', key, expected: read.answers[i] ?? null, value: story.nextValue() },
+        : { op: 'cas', key, expected: read.answers[i] ?? null, value: drawValue(key) },
     );
     await story.transact(client, operations, options);
   };
-  const useOneKey = async (client: NodeId): Promise<void> => {
+  const useOneKey = async (client: NodeId, options: TransactOptions): Promise<void> => {
     const key = dice.pick(keys);
     const read = await story.get(client, { key, ...options });
     if (read.status === 'ok' && dice.chance(0.5))
-      await story.cas(client, read.answer, story.nextValue(), { key, ...options });
+      await story.cas(client, read.answer, drawValue(key), { key, ...options });
   };
-  const work = async (client: NodeId): Promise<void> => {
+  const work = async (client: NodeId, clerk: number): Promise<void> => {
+    const options = { clerk, ...(within !== undefined && { within }) };
     while (story.now() < until) {
       await story.sleep(dice.between(0, 2 * gap));
-      const act = dice.chance(0.8) ? transfer : useOneKey;
-      await waitForAnswer(story, client, () => act(client));
+      const act = dice.chance(0.8) ? useSomeKeys : useOneKey;
+      await waitForAnswer(story, client, () => act(client, options));
     }
   };
-  await Promise.all(story.clientIds.map(work));
+  await Promise.all(
+    clients.flatMap((client) => Array.from({ length: clerks }, (_, clerk) => work(client, clerk))),
+  );
 }
 
 /** Looks at each transaction that was answered and has written several keys. */

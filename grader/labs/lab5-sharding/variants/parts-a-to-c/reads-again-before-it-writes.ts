@@ -5,7 +5,7 @@ import { startWithController } from '../../mutants/shared/start-with.ts';
 class CarefulController extends ShardController {
   protected override async finish(): Promise<void> {
     do await super.finish();
-    while (await this.configs.readNext());
+    while ((await this.configs.readNext()) !== false);
   }
 }
 

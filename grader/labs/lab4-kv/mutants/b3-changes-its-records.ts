@@ -1,0 +1,22 @@
+import { defineMutant } from '#kit/mutant';
+import {
+  KvSessions,
+  type KvData,
+  type SessionRecord,
+} from '../../../../solutions/lab4-kv/sessions.ts';
+import { startWithSessions } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own B3',
+  mistake: 'The record of a session is changed in place.',
+  killers: ['4c-many-clerks'],
+  rule: 'no-throw',
+});
+
+class Mutant extends KvSessions {
+  override useSession(state: KvData, record: SessionRecord): KvData {
+    return super.useSession(state, Object.assign(this.findSession(state, record) ?? {}, record));
+  }
+}
+
+export const start = startWithSessions(Mutant);

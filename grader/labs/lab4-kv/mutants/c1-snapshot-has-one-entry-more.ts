@@ -1,0 +1,20 @@
+import type { Index } from '#lab3';
+import { defineMutant } from '#kit/mutant';
+import { LogReplica } from '../../../../solutions/lab4-kv/replica.ts';
+import { startWithReplica } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'KV-07',
+  mistake: 'The index of a snapshot is one lower than that of its state.',
+  killers: ['4c-restart'],
+  rule: 'restores-its-state',
+});
+
+class Mutant extends LogReplica {
+  protected override takeSnapshot(index: Index): void {
+    this.lastSnapshot = index;
+    this.raft.snapshot(index - 1, this.machine.snapshot());
+  }
+}
+
+export const start = startWithReplica(Mutant);

@@ -1,0 +1,20 @@
+import type { Plain } from '#harness';
+import type { Index } from '#lab3';
+import { defineMutant } from '#kit/mutant';
+import { KvServer } from '../../../../solutions/lab4-kv/server.ts';
+import { startWithServer } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'KV-15',
+  mistake: 'Each server draws the name of a client when it applies the registration.',
+  killers: ['4c-restart'],
+  rule: 'replicas-agree',
+});
+
+class Mutant extends KvServer {
+  protected override registerClient(index: Index): Plain {
+    return super.registerClient(index + this.env.random());
+  }
+}
+
+export const start = startWithServer(Mutant);

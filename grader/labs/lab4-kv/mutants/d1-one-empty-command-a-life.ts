@@ -1,0 +1,23 @@
+import { defineMutant } from '#kit/mutant';
+import type { Submitted } from '../../../../labs/lab4-kv/types.ts';
+import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
+import { startWithReadIndexServer } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D1',
+  mistake: 'A server that leads a second time commits no empty command.',
+  killers: ['4d-new-leader'],
+  rule: 'calls-succeed',
+});
+
+class Mutant extends ReadIndexServer {
+  committed: Submitted | undefined;
+
+  protected override async commitEmptyCommand(): Promise<Submitted> {
+    const submitted = this.committed ?? (await super.commitEmptyCommand());
+    if (submitted.status === 'applied') this.committed = submitted;
+    return submitted;
+  }
+}
+
+export const start = startWithReadIndexServer(Mutant);

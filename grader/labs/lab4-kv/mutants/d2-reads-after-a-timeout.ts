@@ -1,0 +1,22 @@
+import { defineMutant } from '#kit/mutant';
+import type { ClientRequestReply, Key } from '../../../../labs/lab4-kv/types.ts';
+import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
+import { startWithReadIndexServer } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D2',
+  mistake: 'A read waits 200 ms for its index, and then reads the copy as it is.',
+  killers: ['4d-left-behind'],
+  rule: 'fresh-answers',
+});
+
+class Mutant extends ReadIndexServer {
+  protected override async read(key: Key): Promise<ClientRequestReply> {
+    const index = await this.findReadIndex();
+    if (index === undefined) return { status: 'unknown' };
+    await Promise.race([this.replica.waitUntilApplied(index), this.env.sleep(200)]);
+    return { status: 'ok', answer: this.peek(key) };
+  }
+}
+
+export const start = startWithReadIndexServer(Mutant);

@@ -1,0 +1,20 @@
+import type { Index } from '#lab3';
+import { defineMutant } from '#kit/mutant';
+import type { ClientRequestReply, Key } from '../../../../labs/lab4-kv/types.ts';
+import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
+import { startWithReadIndexServer } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D3',
+  mistake: 'A clerk that has seen nothing yet makes no session read.',
+  killers: ['4d-old-copies'],
+  rule: 'answers-session-reads',
+});
+
+class Mutant extends ReadIndexServer {
+  protected override readCopy(key: Key, seen: Index): Promise<ClientRequestReply> {
+    return seen ? super.readCopy(key, seen) : this.read(key);
+  }
+}
+
+export const start = startWithReadIndexServer(Mutant);

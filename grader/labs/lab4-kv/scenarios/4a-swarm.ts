@@ -1,0 +1,46 @@
+import type { NodeId } from '#harness';
+import {
+  defineScenario,
+  drawStoreKeys,
+  isolateLeaders,
+  OperationDice,
+  strikeStore,
+} from '#kit/lab4';
+import { followRun } from '#kit/wide';
+
+const BUSY = 1500;
+
+export default defineScenario({
+  steps: ['A3'],
+  points: 2,
+  title: 'whichever server is asked, it answers for the request that it got.',
+  note: '18-replicated-kv#the-waiter',
+  shape: 'swarm',
+  seeds: 8,
+  witnesses: { changed: 'two different servers led while clients asked' },
+  async run(story) {
+    const { dice } = story;
+    const servers = story.startServers(3);
+    story.startClients(['c1', 'c2', 'c3']);
+    const first = await story.waitForLeader();
+    const until = story.now() + BUSY;
+    // Without sessions, a copy of a request would be executed again. So the network makes none.
+    void isolateLeaders(story, until);
+    if (dice.chance(0.5)) strikeStore(story, followRun(story, { for: BUSY }), []);
+    const operations = new OperationDice(story, drawStoreKeys(dice, 3));
+    const leaders = new Set<NodeId>();
+    const ask = async (client: NodeId): Promise<void> => {
+      const leader = story.leader();
+      if (leader !== undefined) story.witness('changed', leaders.add(leader).size > 1);
+      const server = dice.pick([leader ?? first ?? 'n1', ...leaders, dice.pick(servers)]);
+      const operation = operations.draw();
+      operations.noteOutcome(operation, await story.ask(client, server, operation, 2500));
+    };
+    const asked: Promise<void>[] = [];
+    for (; story.now() < until; await story.sleep(dice.between(0, 40)))
+      asked.push(ask(dice.pick(story.clientIds)));
+    await story.healCluster();
+    await Promise.all(asked);
+    await story.settle();
+  },
+});

@@ -1,0 +1,53 @@
+import type { NodeId } from '#harness';
+import { matchRequests, snapshotIndexOnDisk } from '#kit/lab3';
+import { defineScenario, writeUntilSnapshot, type KvStory } from '#kit/lab4';
+import { drawDuration } from '#kit/wide';
+
+export default defineScenario({
+  steps: ['D2'],
+  points: 2,
+  title: 'a follower answers no read from an old copy, however long it lags.',
+  note: '18-replicated-kv#any-server',
+  cites: 'Ongaro, dissertation, §6.4',
+  shape: 'story',
+  witnesses: { behind: 'a follower was asked while it received no entries' },
+  async run(story) {
+    const { dice } = story;
+    const servers = story.startReadIndexServers(3);
+    story.startClients(['c1', 'c2']);
+    if (!(await story.makeLeader('n1'))) return;
+    await story.askPut('c1', 'n1', 1000);
+    await readWhileBehind(story, drawDuration(dice, 300, 20_000), () =>
+      story.ask('c1', 'n1', { op: 'put', key: 'x', value: dice.pick(['', null, 'new']) }),
+    );
+    if (!(await story.makeLeader('n1'))) return;
+    // Only a snapshot can bring n3 up to date, and no entry follows it.
+    await readWhileBehind(story, dice.between(10, 60), () =>
+      writeUntilSnapshot(story, ['n1'], async () => {
+        await story.askPut('c1', 'n1');
+        // A server may save its snapshot a little later.
+        await story.until(() => snapshotIndexOnDisk(story, 'n1') >= story.lastApplied('n1'), 2);
+      }),
+    );
+    await story.healCluster();
+    await story.sleep(300);
+    for (const server of servers) await story.askGet('c1', server);
+    await story.settle();
+  },
+});
+
+/** n3 can still ask the others for an index, but its Raft hears nothing, and is not heard. */
+async function readWhileBehind(story: KvStory, lag: number, write: () => Promise<unknown>) {
+  const behind: NodeId = 'n3';
+  const cuts = [
+    matchRequests('AppendEntries', { to: behind }),
+    matchRequests('InstallSnapshot', { to: behind }),
+    matchRequests('RequestVote', { from: behind }),
+  ].map((match) => story.nemesis.beginFault({ kind: 'block', match }));
+  await write();
+  story.witness('behind', story.lastApplied(behind) < story.lastApplied('n1'));
+  const reads = [story.askGet('c2', behind, lag + 4000), story.askGet('c2', behind, lag + 4000)];
+  await story.sleep(lag);
+  for (const cut of cuts) cut.end();
+  await Promise.all(reads);
+}

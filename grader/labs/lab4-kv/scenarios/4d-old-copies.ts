@@ -1,0 +1,75 @@
+import type { NodeId } from '#harness';
+import {
+  CROWD,
+  defineScenario,
+  drawStoreKeys,
+  OperationDice,
+  sendCrowd,
+  type KvStory,
+} from '#kit/lab4';
+
+const CLIENTS = ['c1', 'c2', 'c3'];
+/** Long enough to ask each server, even for a clerk that waits 2 seconds for each reply. */
+const PATIENCE = 7000;
+
+export default defineScenario({
+  steps: ['D3'],
+  points: 2,
+  title: 'a `session` read never goes back in time, whichever server answers it.',
+  note: '18-replicated-kv#session-reads',
+  cites: 'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994)',
+  shape: 'swarm',
+  extraRules: ['answers-session-reads'],
+  witnesses: { old: 'a server that lacked a confirmed write answered a session read' },
+  async run(story) {
+    const { dice, nemesis } = story;
+    story.startReadIndexServers(3);
+    story.startClients(CLIENTS);
+    story.startClients(['c4'], CROWD);
+    if (!(await story.makeLeader('n1'))) return;
+    const keys = drawStoreKeys(dice, 3);
+    const operations = new OperationDice(story, keys);
+    const write = (client: NodeId, key?: string) => story.call(client, operations.drawWrite(key));
+    // n3 stops at an index of one digit or two, with or without a snapshot. c3 makes no call yet.
+    for (let i = dice.pick([3, 6, 35]); i > 0; i--) await write(dice.pick(['c1', 'c2']));
+    await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
+    nemesis.beginFault({ kind: 'halves', groups: [['n3'], ['n1', 'n2']] });
+    if (dice.chance(0.3)) {
+      story.crash('n3');
+      story.restart('n3');
+    }
+    for (const key of keys) for (let i = 0; i < 2; i++) await story.put('c2', { key });
+    const readAll = async (clients: readonly NodeId[], key: string, within: number) => {
+      const answers = await Promise.all(
+        clients.map((one) => readAt(story, 'n3', one, key, within)),
+      );
+      story.witness('old', answers.includes(true));
+    };
+    await readAll(['c1', 'c3'], dice.pick(keys), PATIENCE);
+    // Each clerk learns of a newer value, in a way of its own.
+    const key = dice.pick(keys);
+    const ways = dice.shuffled([
+      (client: NodeId) => story.get(client, { key }),
+      (client: NodeId) => readAt(story, 'n2', client, key, PATIENCE),
+      (client: NodeId) => story.cas(client, 'other', story.nextValue(), { key }),
+      (client: NodeId) => story.append(client, { key }),
+    ]);
+    for (const [i, client] of ['c1', 'c3'].entries()) await ways[i]?.(client);
+    if (dice.chance(0.3)) {
+      // A clerk that has lost its session has still seen what it has seen.
+      await sendCrowd(story, 'c4', { key: 'crowd' });
+      await Promise.all(CLIENTS.map((client) => story.put(client, { key: 'crowd' })));
+    }
+    for (let i = 0; i < 2; i++) await readAll(CLIENTS, key, 1300);
+    await story.settle('c1');
+  },
+});
+
+/** A client makes a session read while it reaches only one server. True if it is answered. */
+async function readAt(story: KvStory, server: NodeId, client: NodeId, key: string, within: number) {
+  const groups = [[client], story.otherServers(server)] as const;
+  const cut = story.nemesis.beginFault({ kind: 'halves', groups });
+  const { status } = await story.get(client, { key, read: 'session', within });
+  cut.end();
+  return status === 'ok';
+}

@@ -1,0 +1,135 @@
+/** Clients that use all that the contract allows: awkward keys and values, and any deadline. */
+import type { Dice, Millis, NodeId } from '#harness';
+import type { Key, Operation, Value } from '../../../../labs/lab4-kv/types.ts';
+import { drawDuration, drawKeys, drawText } from '../../../kit/wide/index.ts';
+import type { KvStory, StoryCall } from './kv-story.ts';
+import { valueAfter } from './wire.ts';
+
+const MAX_KEY_LENGTH = 64;
+const MAX_VALUE_LENGTH = 256;
+
+const isAscii = (text: string): boolean => /^[\t\n -~]*$/.test(text);
+
+/** What types.ts allows as a key. */
+export const isKey = (text: string): boolean =>
+  text !== '' && text !== '__proto__' && isAscii(text);
+
+export const drawStoreKeys = (dice: Dice, count: number): readonly Key[] =>
+  drawKeys(dice, count, { maxLength: MAX_KEY_LENGTH, isAllowed: isKey });
+
+/** Draws operations on some keys. Most write a text of their own, so that a lost write shows. */
+export class OperationDice {
+  readonly #story: KvStory;
+  readonly #keys: readonly Key[];
+  readonly #maxLength: number;
+  /** What each key held after the last answer: a `cas` that expects this often writes. */
+  readonly #known = new Map<Key, Value>();
+
+  constructor(story: KvStory, keys: readonly Key[], maxLength = MAX_VALUE_LENGTH) {
+    this.#story = story;
+    this.#keys = keys;
+    this.#maxLength = maxLength;
+  }
+
+  /** A text that no other operation writes. */
+  drawOwnText(maxLength = this.#maxLength): string {
+    const { dice } = this.#story;
+    const text = this.#story.nextValue();
+    if (dice.chance(0.8)) return text;
+    if (dice.chance(0.15)) return text.padStart(maxLength, '.');
+    return (drawText(dice, { isAllowed: isAscii }) + text).slice(-maxLength);
+  }
+
+  /** Nothing, or a text that careless code mistakes for nothing or for a number. */
+  drawAwkwardValue(): Value {
+    const { dice } = this.#story;
+    if (dice.chance(0.5)) return dice.chance(0.5) ? null : '';
+    return drawText(dice, { maxLength: this.#maxLength, isAllowed: isAscii });
+  }
+
+  drawWrite(key: Key = this.#story.dice.pick(this.#keys)): Operation {
+    const { dice } = this.#story;
+    const choice = dice.uniform();
+    if (choice < 0.45) return { op: 'append', key, value: this.drawOwnText(20) };
+    if (choice < 0.48) return { op: 'append', key, value: '' };
+    const value = dice.chance(0.35) ? this.drawAwkwardValue() : this.drawOwnText();
+    if (choice < 0.75) return { op: 'put', key, value };
+    const expected = dice.chance(0.85) ? (this.#known.get(key) ?? null) : this.drawAwkwardValue();
+    return { op: 'cas', key, expected, value };
+  }
+
+  draw(reads = 0.25): Operation {
+    const { dice } = this.#story;
+    return dice.chance(reads) ? { op: 'get', key: dice.pick(this.#keys) } : this.drawWrite();
+  }
+
+  noteOutcome(operation: Operation, outcome?: { status: string; answer?: Value }): void {
+    if (outcome?.status === 'ok')
+      this.#known.set(operation.key, valueAfter(outcome.answer ?? null, operation));
+  }
+}
+
+export type WideTraffic = {
+  readonly operations: OperationDice;
+  /** All clients, unless you name some. */
+  readonly clients?: readonly NodeId[];
+  /** Each client uses so many of its clerks at the same time. */
+  readonly clerks?: number;
+  /** The mean pause between two calls of a clerk. */
+  readonly gap: Millis;
+  readonly until: Millis;
+  /** How long most calls may take. A few have much less time. */
+  readonly within: Millis;
+  /** So many of the calls, as a part of 1, are reads. */
+  readonly reads?: number;
+  /** D3: so many of the reads are session reads. */
+  readonly sessionReads?: number;
+};
+
+/** Waits for what a node was asked. Resolves with undefined if the node is down, or crashes. */
+export async function unlessCrashed<T>(
+  story: KvStory,
+  node: NodeId,
+  ask: () => Promise<T>,
+): Promise<T | undefined> {
+  if (!story.isUp(node)) return undefined;
+  return Promise.race([ask(), story.nextCrashOf(node)]);
+}
+
+/** The clients call until then, and go on after a restart. Resolves when all calls have ended. */
+export async function runWideClerks(story: KvStory, traffic: WideTraffic): Promise<void> {
+  const { dice } = story;
+  const { operations, clerks = 1, gap, until, within, reads, sessionReads = 0 } = traffic;
+  const work = async (client: NodeId, clerk: number): Promise<void> => {
+    while (story.now() < until) {
+      await story.sleep(dice.between(0, 2 * gap));
+      const operation = operations.draw(reads);
+      const options: StoryCall = {
+        clerk,
+        within: dice.chance(0.03) ? drawDuration(dice, 1, within) : within,
+        ...(operation.op === 'get' && dice.chance(sessionReads) && { read: 'session' }),
+      };
+      const call = () => story.call(client, operation, options);
+      operations.noteOutcome(operation, await unlessCrashed(story, client, call));
+    }
+  };
+  await Promise.all(
+    (traffic.clients ?? story.clientIds).flatMap((client) =>
+      Array.from({ length: clerks }, (_, clerk) => work(client, clerk)),
+    ),
+  );
+}
+
+/** More clerks than a server may keep sessions. */
+export const CROWD = 42;
+
+/** So many clerks of a client read a key, all at once: the sessions of others are forgotten. */
+export async function sendCrowd(
+  story: KvStory,
+  client: NodeId,
+  { clerks = CROWD, ...options }: StoryCall & { readonly clerks?: number } = {},
+): Promise<void> {
+  await Promise.all(
+    Array.from({ length: clerks }, (_, clerk) => story.get(client, { ...options, clerk })),
+  );
+}

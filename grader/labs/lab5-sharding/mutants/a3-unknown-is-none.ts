@@ -1,0 +1,20 @@
+import { defineMutant } from '#kit/mutant';
+import type { Config } from '../../../../labs/lab5-sharding/types.ts';
+import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
+import { startWithConfigs } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own A3',
+  mistake: 'A read that ends with unknown counts as: there is no newer configuration.',
+  killers: ['5a-old-map'],
+  rule: 'changes-count',
+});
+
+class Mutant extends Configs {
+  override async read(): Promise<Config> {
+    while (await this.readNext()) continue;
+    return this.newest;
+  }
+}
+
+export const start = startWithConfigs(Mutant);

@@ -1,0 +1,19 @@
+import { defineMutant } from '#kit/mutant';
+import { ShardController } from '../../../../solutions/lab5-sharding/controller.ts';
+import { startWithController } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own C2',
+  mistake: 'A change does not wait for the recovery, which uses the same clerk.',
+  killers: ['5a-old-map'],
+  rule: 'one-call-at-a-time',
+});
+
+class Mutant extends ShardController {
+  override start(): this {
+    this.env.spawn('finish what others began', () => this.recover());
+    return this;
+  }
+}
+
+export const start = startWithController(Mutant);

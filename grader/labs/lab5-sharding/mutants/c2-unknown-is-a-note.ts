@@ -1,0 +1,19 @@
+import { defineMutant } from '#kit/mutant';
+import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
+import { startWithConfigs } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own C2',
+  mistake: 'If the directory does not say whether all shards have moved, they count as moved.',
+  killers: ['5c-long-outage'],
+  rule: 'shards-arrive',
+});
+
+class Mutant extends Configs {
+  override async hasMoved(num: number): Promise<boolean> {
+    const [isThere, outcome] = await Promise.all([super.hasMoved(num), this.question]);
+    return isThere || outcome?.status === 'unknown';
+  }
+}
+
+export const start = startWithConfigs(Mutant);

@@ -1,0 +1,23 @@
+import type { KvState } from '#lab4';
+import { defineMutant } from '#kit/mutant';
+import type { TransactionOperation } from '../../../../labs/lab5-sharding/types.ts';
+import { LockingStore } from '../../../../solutions/lab5-sharding/locks.ts';
+import { startWithStore } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D1',
+  mistake: 'A transaction leaves out a write of nothing or of an empty text.',
+  killers: ['5d-any-values'],
+  rule: 'tx/fresh-answers',
+});
+
+class Mutant extends LockingStore {
+  protected override write(store: KvState, operations: readonly TransactionOperation[]): KvState {
+    return super.write(
+      store,
+      operations.filter((one) => one.op === 'cas' && one.value),
+    );
+  }
+}
+
+export const start = startWithStore(Mutant);

@@ -1,0 +1,25 @@
+import type { Millis } from '#harness';
+import { defineMutant } from '#kit/mutant';
+import type { Shard, TransactionId } from '../../../../labs/lab5-sharding/types.ts';
+import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transactions.ts';
+import { startWithTransactionClerk } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D1',
+  mistake: 'A clerk leaves it to the next client to remove its locks.',
+  killers: ['5d-crossed'],
+  rule: 'tx/unlocks-its-keys',
+});
+
+class Mutant extends TransactionalClerk {
+  protected override async tell(
+    id: TransactionId,
+    shard: Shard,
+    commit: boolean,
+    deadline: Millis,
+  ): Promise<void> {
+    if (this.obstacle?.id === id) await super.tell(id, shard, commit, deadline);
+  }
+}
+
+export const start = startWithTransactionClerk(Mutant);

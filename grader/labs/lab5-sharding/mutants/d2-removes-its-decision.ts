@@ -1,0 +1,20 @@
+import { defineMutant } from '#kit/mutant';
+import { decisionKey } from '../../../../labs/lab5-sharding/types.ts';
+import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transactions.ts';
+import { startWithTransactionClerk } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D2',
+  mistake: 'A clerk removes its decision from the directory when it has told a group.',
+  killers: ['5d-lost-decision'],
+  rule: 'tx/decided-once',
+});
+
+class Mutant extends TransactionalClerk {
+  protected override async tell(...told: Parameters<TransactionalClerk['tell']>): Promise<void> {
+    await super.tell(...told);
+    await this.directory.call({ op: 'put', key: decisionKey(told[0]), value: null });
+  }
+}
+
+export const start = startWithTransactionClerk(Mutant);

@@ -1,0 +1,25 @@
+import type { Plain } from '#harness';
+import { defineMutant } from '#kit/mutant';
+import type { LockingState } from '../../../../solutions/lab5-sharding/locks.ts';
+import { TransactionGroup } from '../../../../solutions/lab5-sharding/transactions.ts';
+import { startWithTransactionGroup } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D4',
+  mistake: 'A snapshot leaves out the locks.',
+  killers: ['5d-stalled'],
+  rule: 'tx/fresh-answers',
+});
+
+class Mutant extends TransactionGroup {
+  override snapshot(): Plain {
+    return Object.fromEntries(
+      Object.entries(this.holdings).map(([shard, held]) => [
+        shard,
+        { ...held, state: held.state && { ...(held.state as LockingState), locks: {} } },
+      ]),
+    );
+  }
+}
+
+export const start = startWithTransactionGroup(Mutant);

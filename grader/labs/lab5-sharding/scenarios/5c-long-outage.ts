@@ -1,0 +1,57 @@
+import type { Millis } from '#harness';
+import { crowdShard, defineScenario, parseStep, startExtras, type ShardStory } from '#kit/lab5';
+import { drawDuration } from '#kit/wide';
+
+const GROUPS = ['g1', 'g2', 'g3'];
+/** After a group has deleted its last shard: time to note that it is not needed any more. */
+const PAUSE: Millis = 3000;
+
+export default defineScenario({
+  steps: ['C2'],
+  points: 1,
+  title: 'a move is finished, however long a group or the directory is away.',
+  note: '19-sharding#finish-what-others-began',
+  shape: 'swarm',
+  seeds: 12,
+  witnesses: { stopped: 'a move was held up at one of its steps' },
+  async run(story) {
+    const { dice, nemesis } = story;
+    story.startCluster({ groups: GROUPS.length, controllers: 2 });
+    story.startClients(['c1', 'c2']);
+    startExtras(story);
+    await story.join(GROUPS);
+    const keyOf = (group: string): string =>
+      'abcdefgh'.charAt(story.map.newest.shards.indexOf(group));
+    const [moving, staying] = [keyOf('g3'), keyOf('g1')];
+    for (const client of ['c1', 'c2']) await story.append(client, { key: moving });
+    const method = dice.pick(['FreezeShard', 'InstallShard', 'DeleteShard', 'DeleteShard']);
+    const steps = nemesis.hold({ where: (message) => parseStep(message)?.method === method });
+    const leave = { isAnswered: false };
+    void story.world
+      .invoke('k1', 'change', { leave: ['g3'] })
+      .then(() => (leave.isAnswered = true));
+    story.witness('stopped', await story.until(() => steps.count > 0, 2000));
+    const isCrowded = dice.chance(0.25);
+    if (isCrowded) await crowdShard(story, staying);
+    steps.lift();
+    steps.release();
+    if (!isCrowded) await goAway(story, method === 'InstallShard' ? ['g1', 'g2'] : ['g3']);
+    const { num } = story.map.newest;
+    if (await story.until(() => leave.isAnswered && story.map.isFinished(num), 20_000)) {
+      await story.sleep(PAUSE);
+      story.crash('g3');
+    }
+    await story.append('c2', { key: moving });
+    await story.move(0, story.map.newest.shards[0] === 'g1' ? 'g2' : 'g1', 'k2');
+    await story.append('c1', { key: moving });
+    await story.settle('c1');
+  },
+});
+
+/** Those who are asked for the step, the directory, or both, for longer than a call may take. */
+async function goAway(story: ShardStory, groups: readonly string[]): Promise<void> {
+  const nodes = story.dice.pick([groups, ['s1'], [...groups, 's1']]);
+  story.crash(...nodes);
+  await story.sleep(drawDuration(story.dice, 11_000, 90_000));
+  story.restart(...nodes);
+}

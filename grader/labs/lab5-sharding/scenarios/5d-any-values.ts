@@ -1,0 +1,55 @@
+import { OperationDice } from '#kit/lab4';
+import { defineScenario, drawShardKeys, moveKey, restartGroupsAfterSnapshots } from '#kit/lab5';
+import { drawCount, followRun } from '#kit/wide';
+
+const GROUPS = ['g1', 'g2'];
+/** With the answers in its sessions, a shard stays below the 4 KB of the contract. */
+const MAX_VALUE_LENGTH = 64;
+
+export default defineScenario({
+  steps: ['D1'],
+  points: 2,
+  title: 'a transaction writes any values to any keys, even nothing or an empty text.',
+  note: '20-transactions#all-or-nothing',
+  shape: 'swarm',
+  seeds: 6,
+  witnesses: { removed: 'a transaction has removed a key' },
+  async run(story) {
+    const { dice } = story;
+    story.startCluster({ groups: GROUPS.length, transactions: true });
+    story.startClients(['c1', 'c2']);
+    await story.join(GROUPS);
+    restartGroupsAfterSnapshots(story, followRun(story), GROUPS);
+    const keys = drawShardKeys(dice, 6);
+    const draws = new OperationDice(story, keys, MAX_VALUE_LENGTH);
+    const known = new Map<string, string | null>();
+    const drawOperation = (key: string) => {
+      if (dice.chance(0.3)) return { op: 'get', key } as const;
+      const expected = dice.chance(0.9) ? (known.get(key) ?? null) : draws.drawAwkwardValue();
+      const value = dice.chance(0.6) ? draws.drawAwkwardValue() : draws.drawOwnText();
+      return { op: 'cas', key, expected, value } as const;
+    };
+    // One call after another: only then can a rule judge values that are written twice.
+    await story.put('c2', { key: dice.pick(keys) });
+    for (let i = Math.max(25, drawCount(dice, 1, 120)); i > 0; i--) {
+      const operations = dice
+        .shuffled(keys)
+        .slice(0, dice.pick([1, 2, 2, 3, 6]))
+        .map(drawOperation);
+      const outcome = await story.transact(dice.chance(0.9) ? 'c1' : 'c2', operations);
+      if (outcome.status !== 'ok') break;
+      const isMet = operations.every(
+        (one, j) => one.op === 'get' || one.expected === outcome.answers[j],
+      );
+      for (const [j, one] of operations.entries()) {
+        const isWritten = isMet && one.op === 'cas';
+        known.set(one.key, isWritten ? one.value : (outcome.answers[j] ?? null));
+        story.witness('removed', isWritten && one.value === null && one.expected !== null);
+      }
+      if (dice.chance(0.2)) await story.call('c2', draws.draw(0.5));
+      // Before step D4, a shard may move only when all its locks are gone.
+      if (dice.chance(0.04)) await story.sleep(1000).then(() => moveKey(story, dice.pick(keys)));
+    }
+    await story.settle('c2');
+  },
+});

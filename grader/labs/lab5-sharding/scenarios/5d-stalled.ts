@@ -1,0 +1,101 @@
+import type { FaultKind, NodeId, Plain, RpcMessage } from '#harness';
+import {
+  crowdShard,
+  defineScenario,
+  drawShardKeys,
+  moveKey,
+  readKeys,
+  replaceKeys,
+  restartOwner,
+  shardOf,
+  startExtras,
+  transfer,
+  type ShardStory,
+} from '#kit/lab5';
+import { drawDuration } from '#kit/wide';
+
+const SERVERS = ['s1', 'g1', 'g2'];
+const HARMS: readonly FaultKind[] = [
+  { kind: 'pause', node: 'c1' },
+  { kind: 'crash', node: 'c1' },
+  { kind: 'one-way', from: SERVERS, to: ['c1'] },
+  { kind: 'isolate', node: 'c1' },
+];
+
+export default defineScenario({
+  steps: ['D4'],
+  points: 2,
+  title: 'a transaction stays whole, wherever its client stops and whatever happens meanwhile.',
+  note: '20-transactions#the-client-dies',
+  shape: 'swarm',
+  seeds: 24,
+  witnesses: { stopped: 'a client was stopped in the middle of a transaction' },
+  async run(story) {
+    const { dice } = story;
+    story.startCluster({ groups: 2, transactions: true });
+    story.startClients(['c1', 'c2']);
+    startExtras(story);
+    await story.join(['g1', 'g2']);
+    const keys = drawShardKeys(dice, 3);
+    const [first = '', second = ''] = keys;
+    await story.move(shardOf(first), 'g1');
+    await story.move(shardOf(second), 'g2');
+    await transfer(story, 'c2', keys);
+    const read = await readKeys(story, 'c1', keys);
+    if (read.status !== 'ok') return;
+    const stall = stopAfterReplies(story, dice.integer(1, 4), dice.pick(HARMS));
+    const write = { isOver: false };
+    const within = dice.pick([1000, 10_000, 60_000]);
+    void replaceKeys(story, 'c1', keys, read.answers, { within }).then(() => (write.isOver = true));
+    story.witness('stopped', await story.until(() => stall.fault !== undefined, 1000));
+    for (const act of drawInterludes(story, keys)) await act();
+    const hasCrashed = !story.isUp('c1');
+    stall.fault?.end();
+    await story.until(() => write.isOver || hasCrashed, 70_000);
+    await transfer(story, 'c1', keys);
+    await story.settle('c2');
+  },
+});
+
+/** Harms c1 when so many servers have replied to it: to a lock, a decision, or its telling. */
+function stopAfterReplies(story: ShardStory, count: number, harm: FaultKind) {
+  const stall: { fault?: { end(): void } } = {};
+  const isReplyTo = (client: NodeId, message: Plain): boolean =>
+    client === 'c1' && (message as RpcMessage | null)?.kind === 'rpc-reply';
+  let replies = 0;
+  story.on('send', ({ to, message }) => {
+    if (isReplyTo(to, message) && ++replies === count) stall.fault = story.nemesis.beginFault(harm);
+  });
+  return stall;
+}
+
+/** How likely something is, and what it is. */
+type Interlude = readonly [number, () => Promise<unknown>];
+
+/** What the locks have to survive, and then how another client meets them. */
+function drawInterludes(story: ShardStory, keys: readonly string[]): (() => Promise<unknown>)[] {
+  const { dice, nemesis } = story;
+  const forBoth = (act: (story: ShardStory, key: string) => Promise<void>) => async () => {
+    for (const key of keys.slice(0, 2)) await act(story, key);
+  };
+  const withoutDirectory = async (): Promise<void> => {
+    const cut = nemesis.cut('c2', 's1');
+    await readKeys(story, 'c2', keys, { within: 1000 });
+    await story.get('c2', { key: dice.pick(keys), within: 1000 });
+    cut.end();
+  };
+  const survived: readonly Interlude[] = [
+    [0.4, forBoth(restartOwner)],
+    [0.4, forBoth(moveKey)],
+    [0.35, () => story.sleep(drawDuration(dice, 3000, 70_000))],
+    [0.08, () => crowdShard(story, dice.pick(keys))],
+  ];
+  const met: readonly Interlude[] = [
+    [0.3, withoutDirectory],
+    [0.4, () => transfer(story, 'c2', dice.shuffled(keys).slice(0, dice.integer(1, 3)))],
+    [0.4, () => story.get('c2', { key: dice.pick(keys) })],
+  ];
+  return [...dice.shuffled(survived), ...met]
+    .filter(([part]) => dice.chance(part))
+    .map(([, act]) => act);
+}

@@ -1,0 +1,131 @@
+/** What the swarms of a sharded store draw from: keys, changes, faults, and things in between. */
+import type { Dice, Millis, NodeId, RpcMessage } from '#harness';
+import { CROWD, drawStoreKeys, restartAfterSnapshots } from '#kit/lab4';
+import type { Key } from '#lab4';
+import {
+  shardOf,
+  SHARDS,
+  type Change,
+  type Config,
+  type GroupId,
+  type Shard,
+} from '../../../../labs/lab5-sharding/types.ts';
+import {
+  keepLateCopies,
+  strikeAfterEachKind,
+  type LateCopies,
+  type LateCopyOptions,
+  type Moment,
+  type RunFollower,
+} from '../../../kit/wide/index.ts';
+import { fillLog } from './fill-log.ts';
+import type { ShardStory } from './shard-story.ts';
+
+/** Awkward keys, of which the first two are in different shards, and the last shares one. */
+export function drawShardKeys(dice: Dice, count: number): readonly Key[] {
+  const [first = 'a', ...others] = drawStoreKeys(dice, 20);
+  const second = others.find((key) => shardOf(key) !== shardOf(first)) ?? 'b';
+  const rest = others.filter((key) => key !== second).slice(0, count - 3);
+  return [first, second, ...rest, `${first.charAt(0)}+`];
+}
+
+/**
+ * Any change that types.ts allows, including those that change nothing. Several groups may come or
+ * go at once.
+ */
+export function drawAnyChange(
+  dice: Dice,
+  servers: Config['groups'],
+  shards: readonly Shard[] = Array.from({ length: SHARDS }, (_, shard) => shard),
+): Change {
+  const groups = dice.shuffled(Object.keys(servers));
+  if (dice.chance(0.5)) return { move: dice.pick(shards), to: dice.pick(groups) };
+  const some = groups.slice(0, dice.chance(0.7) ? 1 : dice.integer(0, groups.length));
+  if (dice.chance(0.4)) return { leave: some };
+  return { join: Object.fromEntries(some.map((group) => [group, servers[group] ?? []])) };
+}
+
+/** The messages of Raft are the matter of Lab 3, and so are the saves of its log. */
+const RAFT_METHODS: ReadonlySet<string> = new Set([
+  'AppendEntries',
+  'RequestVote',
+  'InstallSnapshot',
+]);
+
+const isOfStore = (event: Moment['event']): boolean =>
+  'message' in event
+    ? !RAFT_METHODS.has((event.message as RpcMessage | null)?.method ?? '')
+    : 'snapshot' in event.cells;
+
+/** Stops these nodes right after each kind of thing that they do. */
+export function strikeNodes(
+  run: RunFollower,
+  victims: readonly NodeId[],
+  longest: Millis = 600,
+  max = 6,
+): void {
+  strikeAfterEachKind(run, { victims, where: isOfStore, lasting: [5, longest], max });
+}
+
+/** Copies of requests of every kind arrive late. Nobody waits for a second reply. */
+export const copyRequests = (run: RunFollower, options: LateCopyOptions = {}): LateCopies =>
+  keepLateCopies(run, {
+    late: [5, 3000],
+    max: 60,
+    ...options,
+    where: (event) =>
+      isOfStore(event) &&
+      'message' in event &&
+      (event.message as RpcMessage | null)?.kind === 'rpc' &&
+      (options.where?.(event) ?? true),
+  });
+
+/** Some snapshots of each group are followed by a restart of the whole group. */
+export function restartGroupsAfterSnapshots(
+  story: ShardStory,
+  run: RunFollower,
+  groups: readonly GroupId[],
+  chance = 0.5,
+): void {
+  for (const servers of Object.values(story.serversOf(groups)))
+    restartAfterSnapshots(run, servers, { chance });
+}
+
+/** The client for what happens in between: `startExtras` starts it. */
+export const EXTRAS: NodeId = 'c9';
+
+export const startExtras = (story: ShardStory): void => story.startClients([EXTRAS], CROWD);
+
+/** The owner of a key saves a snapshot, and restarts from it. */
+export async function restartOwner(story: ShardStory, key: Key): Promise<void> {
+  const group = story.map.newest.shards[shardOf(key)] ?? '';
+  await fillLog(story, EXTRAS, group);
+  const servers = story.serversOf([group])[group] ?? [];
+  story.crash(...servers);
+  story.restart(...servers);
+  await story.sleep(10);
+}
+
+/** The shard of a key moves to another group of the map. */
+export async function moveKey(story: ShardStory, key: Key): Promise<void> {
+  const { shards, groups } = story.map.newest;
+  const others = Object.keys(groups).filter((group) => group !== shards[shardOf(key)]);
+  if (others.length > 0) await story.move(shardOf(key), story.dice.pick(others));
+}
+
+/** More clerks than sessions use the directory, and another key in the shard of this one. */
+export async function crowdShard(
+  story: ShardStory,
+  key: Key,
+  { transactions = false } = {},
+): Promise<void> {
+  const calls = Array.from({ length: story.dice.pick([22, CROWD]) }, (_, clerk) => {
+    const operation = { op: 'get', key: `${key.charAt(0)}-crowd` } as const;
+    // A key for each, so that their locks do not meet.
+    const own = { ...operation, key: `${operation.key}${clerk}` };
+    return transactions
+      ? story.transactUnnoted(EXTRAS, [own], clerk)
+      : story.call(EXTRAS, operation, { clerk });
+  });
+  await Promise.all(calls);
+}
