@@ -65,8 +65,9 @@ export class PlainScreen implements Screen {
 
   update(rows: readonly SessionRow[]): void {
     for (const { node, state, facts } of rows) {
-      const { term } = facts;
-      const now = term === undefined ? state : `${state} in term ${term}`;
+      const { term, redis } = facts;
+      const role = term === undefined ? state : `${state} in term ${term}`;
+      const now = redis ? `${role}, Redis port ${redis}` : role;
       if (this.#last.get(node) !== now) this.#write(`${node}: ${now}\n`);
       this.#last.set(node, now);
     }

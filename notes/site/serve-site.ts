@@ -23,6 +23,13 @@ export type SiteServer = {
 /** A page of the site that somebody has open. */
 type Reader = { readonly page: string; readonly stream: http.ServerResponse };
 
+/**
+ * A web page can point a name of its own at this machine, and then read the site, which has the
+ * student's code in it. Its requests still carry that name.
+ */
+const LOOPBACK_HOST = /^(([\w-]+\.)*localhost\.?|127(\.\d{1,3}){3}|\[::1\])(:\d+)?$/i;
+const OTHER_HOST = 'The course answers only to localhost and 127.0.0.1.';
+
 const pageName = (url: string): string => url.replace(/[?#].*/, '').slice(1) || 'index.html';
 
 /** What a page says itself: the contents beside it may change under its reader. */
@@ -71,6 +78,8 @@ export async function serveSite(
     response.writeHead(404, { 'content-type': 'text/plain' }).end('The course has no such page.');
   };
   const server = http.createServer((request, response) => {
+    if (!LOOPBACK_HOST.test(request.headers.host ?? ''))
+      return void response.writeHead(403, { 'content-type': 'text/plain' }).end(OTHER_HOST);
     answer(request.url ?? '/', response).catch((error: unknown) => {
       response.writeHead(500, { 'content-type': 'text/plain' }).end(String(error));
     });

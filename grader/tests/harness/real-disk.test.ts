@@ -74,21 +74,28 @@ test('wherever a journal is torn, whole saves are left, and all before them', as
   const file = journalPath(folder, number);
   const whole = fs.readFileSync(file);
   const counts = new Set<number>();
-  for (let length = whole.length; length > 0; length--) {
-    fs.writeFileSync(file, whole.subarray(0, length));
-    let left: ReturnType<typeof readJournals>;
-    try {
-      left = readJournals(folder);
-    } catch (error) {
-      // Not even its first record is whole: this disk is damaged, and nobody calls it empty.
-      expect((error as Error).message).toMatch(/damaged/);
-      continue;
+  for (let length = whole.length; length >= 0; length--)
+    // After a power cut, a file may be longer than what has been written into it.
+    for (const zeros of [0, 8, 4096]) {
+      fs.writeFileSync(file, Buffer.concat([whole.subarray(0, length), Buffer.alloc(zeros)]));
+      const { saves, cells } = readJournals(folder);
+      counts.add(saves);
+      expect(cells).toEqual(saves === 0 ? {} : { a: saves, b: Array(saves).fill(saves) });
     }
-    const { saves, cells } = left;
-    counts.add(saves);
-    expect(cells).toEqual(saves === 0 ? {} : { a: saves, b: Array(saves).fill(saves) });
-  }
   expect([...counts]).toEqual([5, 4, 3, 2, 1, 0]);
+});
+
+test('a node starts on an empty first journal, but not on one that has lost data', async () => {
+  fs.writeFileSync(journalPath(folder, 1), '');
+  const journal = openJournal();
+  journal.save(packCells({ vote: 'n1' }));
+  await journal.close();
+  expect(readJournals(folder)).toEqual({ life: 1, saves: 1, cells: { vote: 'n1' } });
+  const flipped = fs.readFileSync(journalPath(folder, 2)).fill('x', 10, 11);
+  fs.writeFileSync(journalPath(folder, 2), '');
+  expect(() => readJournals(folder)).toThrow('damaged');
+  fs.writeFileSync(journalPath(folder, 1), flipped);
+  expect(() => readJournals(folder)).toThrow('damaged');
 });
 
 test('a long journal is written anew, and a half-written successor changes nothing', async () => {

@@ -35,7 +35,9 @@ function decodeRecords(bytes: Buffer): unknown[] {
   while (at + HEADER_BYTES <= bytes.length) {
     const end = at + HEADER_BYTES + bytes.readUInt32BE(at);
     const text = bytes.subarray(at + HEADER_BYTES, end);
-    if (end > bytes.length || crc32(text) !== bytes.readUInt32BE(at + 4)) break;
+    // A power cut can leave zeros. They would pass as an empty record, which nobody writes.
+    if (text.length === 0 || end > bytes.length || crc32(text) !== bytes.readUInt32BE(at + 4))
+      break;
     records.push(JSON.parse(text.toString()));
     at = end;
   }
@@ -54,6 +56,12 @@ export const listJournals = (folder: string): number[] =>
     .map(Number)
     .toSorted((a, b) => b - a);
 
+/** Whether this is what a crash leaves of the first record that a node ever writes. */
+function isTornFirstRecord(bytes: Buffer): boolean {
+  const written = bytes.subarray(0, bytes.findLastIndex((byte) => byte !== 0) + 1);
+  return written.equals(encodeRecord({ ...EMPTY, life: 1 }).subarray(0, written.length));
+}
+
 /**
  * What the disk holds. A new journal replaces the old one when its first record is complete, so the
  * newest that has one counts.
@@ -69,7 +77,11 @@ export function readJournals(folder: string): JournalStart {
     const saves = start.saves + changes.length;
     return { life: start.life, saves, cells: copyParsed(cells) as JournalStart['cells'] };
   }
-  if (numbers.length > 0) throw new Error(`the journal in ${folder} is damaged`);
+  // Journal 1 is deleted as soon as a later one is complete: without it, something has been lost.
+  const isUnused =
+    numbers.includes(1) &&
+    numbers.every((number) => isTornFirstRecord(fs.readFileSync(journalPath(folder, number))));
+  if (numbers.length > 0 && !isUnused) throw new Error(`the journal in ${folder} is damaged`);
   return EMPTY;
 }
 

@@ -48,9 +48,16 @@ test('INCR tries again if somebody else writes between its two operations', asyn
   expect(await run('GET', 'x')).toBe('31');
 });
 
+test('appends that come together stay within the limit of a value', async () => {
+  const run = createStore();
+  await Promise.all(Array.from({ length: 7 }, () => run('APPEND', 'x', 'v'.repeat(250))));
+  expect(await run('STRLEN', 'x')).toBe(1000);
+});
+
 test.each([
   [['INCR', 'text'], 'ERR value is not an integer or out of range'],
-  [['INCR', 'large'], 'ERR value is not an integer or out of range'],
+  [['INCR', 'large'], 'ERR increment or decrement would overflow'],
+  [['INCRBY', 'x', '1e-20'], 'ERR value is not an integer or out of range'],
   [['GET'], 'ERR wrong number of arguments. Use: GET key'],
   [['SET', 'x', 'a', 'EX', '10'], 'ERR wrong number of arguments. Use: SET key value [NX]'],
   [['SET', 'x', 'a', 'XX'], 'ERR of the options of SET, this store knows only NX'],
@@ -68,7 +75,7 @@ test.each([
 ])('%j is refused: %s', async (command, error) => {
   const run = createStore();
   await run('SET', 'text', '1x');
-  await run('SET', 'large', String(Number.MAX_SAFE_INTEGER));
+  await run('SET', 'large', String(2n ** 63n - 1n));
   for (let i = 0; i < 3; i++) await run('APPEND', 'long', 'v'.repeat(250));
   expect(await run(...command)).toEqual({ error });
 });

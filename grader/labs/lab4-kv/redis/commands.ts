@@ -1,5 +1,6 @@
 /** Commands of Redis, made of the four operations of the store. */
 import type { Answer, Key, Operation } from '../../../../labs/lab4-kv/types.ts';
+import { Pool } from './pool.ts';
 import { RedisError, type Command, type Reply } from './protocol.ts';
 
 /** Has one operation executed, exactly once. Throws a RedisError if its outcome is unknown. */
@@ -25,11 +26,13 @@ function readValue(text = ''): string {
   return text;
 }
 
-function toInteger(value: Answer): number {
-  const integer = Number(value ?? 0);
-  if (String(integer) !== (value ?? '0') || !Number.isSafeInteger(integer + 1))
+/** The integers of Redis have 64 bits. */
+const isInteger = (integer: bigint): boolean => BigInt.asIntN(64, integer) === integer;
+
+function readInteger(text = ''): bigint {
+  if (!/^(0|-?[1-9]\d*)$/.test(text) || !isInteger(BigInt(text)))
     throw new RedisError('ERR value is not an integer or out of range');
-  return integer;
+  return BigInt(text);
 }
 
 async function set(execute: Execute, [name, text, option]: Command): Promise<Reply> {
@@ -42,24 +45,43 @@ async function set(execute: Execute, [name, text, option]: Command): Promise<Rep
 }
 
 /** If others write between its two operations, the second writes nothing, and it tries again. */
-async function increment(execute: Execute, [name]: Command): Promise<Reply> {
+async function add(execute: Execute, name: string | undefined, step: bigint): Promise<Reply> {
   const key = readKey(name);
   let expected = await execute({ op: 'get', key });
   for (;;) {
-    const value = toInteger(expected) + 1;
+    const value = readInteger(expected ?? '0') + step;
+    if (!isInteger(value)) throw new RedisError('ERR increment or decrement would overflow');
     const found = await execute({ op: 'cas', key, expected, value: String(value) });
-    if (found === expected) return value;
+    if (found === expected) return Number.isSafeInteger(Number(value)) ? Number(value) : value;
     expected = found;
   }
 }
 
+const read = (execute: Execute, [name]: Command): Promise<Answer> =>
+  execute({ op: 'get', key: readKey(name) });
+
+/**
+ * The store cannot check a length and append in one operation. So the appends of this server take
+ * turns at each key; only those at different servers can still pass the limit together.
+ */
+const appendTurns = new Map<Key, { readonly turn: Pool<true>; waiting: number }>();
+
 async function append(execute: Execute, [name, text]: Command): Promise<Reply> {
   const [key, value] = [readKey(name), readValue(text)];
-  const { length = 0 } = (await execute({ op: 'get', key })) ?? '';
-  if (length + value.length > MAX_VALUE)
-    throw new RedisError(`ERR a value of this store has up to ${MAX_VALUE} characters`);
-  const before = await execute({ op: 'append', key, value });
-  return (before ?? '').length + value.length;
+  const appends = appendTurns.get(key) ?? { turn: new Pool([true]), waiting: 0 };
+  appendTurns.set(key, appends);
+  appends.waiting++;
+  try {
+    return await appends.turn.use(async () => {
+      const { length } = (await execute({ op: 'get', key })) ?? '';
+      if (length + value.length > MAX_VALUE)
+        throw new RedisError(`ERR a value of this store has up to ${MAX_VALUE} characters`);
+      const before = await execute({ op: 'append', key, value });
+      return (before ?? '').length + value.length;
+    });
+  } finally {
+    if (--appends.waiting === 0) appendTurns.delete(key);
+  }
 }
 
 /** One after the other: these are several operations, and others may come between them. */
@@ -72,10 +94,20 @@ async function forEachKey(
   return answers;
 }
 
-async function remove(execute: Execute, names: Command): Promise<Reply> {
-  const found = await forEachKey(names, (key) => execute({ op: 'put', key, value: null }));
-  return found.filter((value) => value !== null).length;
-}
+const countValues = (found: readonly Answer[]): number =>
+  found.filter((one) => one !== null).length;
+
+const readAll = (execute: Execute, names: Command): Promise<readonly Answer[]> =>
+  forEachKey(names, (key) => execute({ op: 'get', key }));
+
+const remove = (execute: Execute, names: Command): Promise<Reply> =>
+  forEachKey(names, (key) => execute({ op: 'put', key, value: null })).then(countValues);
+
+/** Libraries say their names when they connect. Nobody here asks for them. */
+const describeClient = ([action = '']: Command): Reply => {
+  if (['SETINFO', 'SETNAME'].includes(action.toUpperCase())) return OK;
+  throw new RedisError(`ERR unknown subcommand '${action.slice(0, 40)}'`);
+};
 
 const select = ([database]: Command): Reply => {
   if (database !== '0') throw new RedisError('ERR this store has only database 0');
@@ -83,8 +115,11 @@ const select = ([database]: Command): Reply => {
 };
 
 /** redis-benchmark asks how durable writes are. Here each is in the logs of a majority. */
-const readConfig = ([, name = '']: Command): Reply =>
-  name.toLowerCase() === 'appendonly' ? [name, 'yes'] : [name, ''];
+function readConfig([action = '', name = '']: Command): Reply {
+  if (action.toUpperCase() !== 'GET')
+    throw new RedisError('ERR of CONFIG, this store knows only GET');
+  return { fields: { [name]: name.toLowerCase() === 'appendonly' ? 'yes' : '' } };
+}
 
 type Row = {
   /** Its arguments: those in brackets may be left out, and dots stand for more of them. */
@@ -96,25 +131,32 @@ type Row = {
 );
 
 const COMMANDS: ReadonlyMap<string, Row> = new Map<string, Row>([
-  ['GET', { usage: 'key', run: (execute, [key]) => execute({ op: 'get', key: readKey(key) }) }],
+  ['GET', { usage: 'key', run: read }],
   ['SET', { usage: 'key value [NX]', run: set }],
-  ['INCR', { usage: 'key', run: increment }],
-  ['APPEND', { usage: 'key value', run: append }],
-  ['DEL', { usage: 'key [key...]', run: remove }],
   [
-    'MGET',
+    'SETNX',
     {
-      usage: 'key [key...]',
-      run: (execute, keys) => forEachKey(keys, (key) => execute({ op: 'get', key })),
+      usage: 'key value',
+      run: async (execute, args) => ((await set(execute, [...args, 'NX'])) ? 1 : 0),
     },
   ],
+  ['INCR', { usage: 'key', run: (execute, [key]) => add(execute, key, 1n) }],
+  ['DECR', { usage: 'key', run: (execute, [key]) => add(execute, key, -1n) }],
+  ['INCRBY', { usage: 'key n', run: (execute, [key, n]) => add(execute, key, readInteger(n)) }],
+  ['DECRBY', { usage: 'key n', run: (execute, [key, n]) => add(execute, key, -readInteger(n)) }],
+  ['APPEND', { usage: 'key value', run: append }],
+  ['STRLEN', { usage: 'key', run: async (...all) => (await read(...all))?.length ?? 0 }],
+  ['DEL', { usage: 'key [key...]', run: remove }],
+  ['EXISTS', { usage: 'key [key...]', run: (...all) => readAll(...all).then(countValues) }],
+  ['MGET', { usage: 'key [key...]', run: readAll }],
   ['PING', { usage: '[text]', answer: ([text]) => text ?? { status: 'PONG' } }],
   ['ECHO', { usage: 'text', answer: ([text = '']) => text }],
   [
     'INFO',
     { usage: '[section...]', answer: () => `# Commands\r\n${listUsages().join('\r\n')}\r\n` },
   ],
-  // What redis-cli and redis-benchmark ask before they begin.
+  // What clients ask before they begin.
+  ['CLIENT', { usage: 'SETNAME|SETINFO [word...]', answer: describeClient }],
   ['COMMAND', { usage: '[DOCS]', answer: () => [] }],
   ['CONFIG', { usage: 'GET name', answer: readConfig }],
   ['SELECT', { usage: 'database', answer: select }],

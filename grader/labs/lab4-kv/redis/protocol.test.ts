@@ -29,7 +29,7 @@ test('commands are the same wherever the network cuts them', () => {
   fc.assert(
     fc.property(commands, cuts, (sent, at) => {
       // A command has the form of a reply that is a list of texts.
-      const text = Buffer.from(sent.map(encodeReply).join(''), 'latin1');
+      const text = Buffer.from(sent.map((one) => encodeReply(one)).join(''), 'latin1');
       expect(readAll(cut(text, at))).toEqual(sent);
     }),
   );
@@ -62,6 +62,7 @@ test.each([
   ['a length below 0', '*1\r\n$-1\r\n'],
   ['a text that is longer than its length', '*1\r\n$1\r\nabc\r\n'],
   ['more than anybody can mean', '*1\r\n$9999999\r\n'],
+  ['a quote without end', `SET x 'a\r\n`],
   ['a line without end', 'x'.repeat(1_000_001)],
 ])('%s is refused, after the commands before it', (_, wrong) => {
   const found = readAll([Buffer.from(`PING\r\n${wrong}`)]);

@@ -40,6 +40,22 @@ test('what is no command is refused, and ends the connection', async () => {
   expect(await ask(port, 'a\r\n*x\r\nb\r\n')).toMatch(/^\$1\r\na\r\n-ERR Protocol error: .*\r\n$/);
 });
 
+test.each(['POST / HTTP/1.1', 'SET /x HTTP/1.1', 'host: localhost'])(
+  'a request of HTTP ends the connection at "%s", and nothing of it is executed',
+  async (line) => {
+    const port = await startServer();
+    expect(await ask(port, `${line}\r\nHost: localhost\r\n\r\nSET web 1\r\n`)).toBe('');
+  },
+);
+
+test.each([
+  ['EXEC', '-EXECABORT'],
+  ['discard', '+OK'],
+])('from MULTI to %s nothing is executed', async (end, reply) => {
+  const replies = await ask(await startServer(), `multi\r\na\r\n${end}\r\nb\r\n`);
+  expect(replies.match(/^\S+/gm)).toEqual(['-ERR', '-ERR', reply, '$1', 'b']);
+});
+
 test('QUIT is the last command', async () => {
   const port = await startServer();
   expect(await ask(port, 'quit\r\na\r\n')).toBe('$4\r\nquit\r\n');

@@ -1,5 +1,6 @@
 /** Serves clients of Redis on a port of this machine. */
 import net from 'node:net';
+import { Connection } from './connection.ts';
 import { CommandReader, encodeReply, RedisError, type Command, type Reply } from './protocol.ts';
 
 /** Nobody but this machine can ask. */
@@ -25,28 +26,20 @@ async function* readCommands(socket: net.Socket): AsyncGenerator<Command | Redis
     for await (const chunk of socket.iterator({ destroyOnReturn: false }))
       yield* reader.read(chunk as Buffer);
   } catch (error) {
-    // All others are of the connection, which has ended.
+    // A browser gets no reply. All other errors are of the connection, which has ended.
     if (error instanceof RedisError) yield error;
   }
 }
 
-async function answerCommand(command: Command, { answer }: RedisHost): Promise<Reply> {
-  try {
-    return await answer(command);
-  } catch (error) {
-    if (error instanceof RedisError) return { error: error.message };
-    throw error;
-  }
-}
-
 async function serveClient(socket: net.Socket, host: RedisHost): Promise<void> {
+  const connection = new Connection(host.answer);
   for await (const command of readCommands(socket)) {
     const isEnd = command instanceof RedisError || command[0]?.toUpperCase() === 'QUIT';
     const reply =
       command instanceof RedisError
-        ? { error: command.message }
-        : await answerCommand(command, host);
-    host.effect(() => socket.write(encodeReply(reply), 'latin1'));
+        ? encodeReply({ error: command.message })
+        : await connection.run(command);
+    host.effect(() => socket.write(reply, 'latin1'));
     if (isEnd || socket.destroyed) break;
     if (socket.writableLength > MAX_WAITING) return void socket.destroy();
   }

@@ -1,0 +1,61 @@
+/** What a server remembers of one client: its version of the protocol, and an open MULTI. */
+import { encodeReply, RedisError, type Command, type Reply } from './protocol.ts';
+
+const NO_TRANSACTIONS = 'this store has no transactions';
+
+export class Connection {
+  readonly #answer: (command: Command) => Promise<Reply>;
+  #version = 2;
+  #isInMulti = false;
+
+  /** @param answer throws a RedisError if the client has to be told of one */
+  constructor(answer: (command: Command) => Promise<Reply>) {
+    this.#answer = answer;
+  }
+
+  /** Executes a command, and returns the text of its reply. */
+  async run(command: Command): Promise<string> {
+    let reply: Reply;
+    try {
+      reply = await this.#run(command);
+    } catch (error) {
+      if (!(error instanceof RedisError)) throw error;
+      reply = { error: error.message };
+    }
+    return encodeReply(reply, this.#version);
+  }
+
+  /**
+   * A client sends MULTI, its commands and EXEC before it reads any reply. If MULTI alone were
+   * refused, the commands would be executed, and the client would report that they have failed.
+   */
+  #run(command: Command): Reply | Promise<Reply> {
+    const name = command[0]?.toUpperCase();
+    if (name === 'EXEC' || name === 'DISCARD') return this.#endMulti(name);
+    if (name === 'MULTI') this.#isInMulti = true;
+    if (this.#isInMulti && name !== 'QUIT')
+      throw new RedisError(
+        `ERR ${NO_TRANSACTIONS}: it executes nothing from MULTI to EXEC or DISCARD. ` +
+          'Send the commands without MULTI (in Python: pipeline(transaction=False))',
+      );
+    return name === 'HELLO' ? this.#greet(command.slice(1)) : this.#answer(command);
+  }
+
+  #endMulti(name: string): Reply {
+    if (!this.#isInMulti) throw new RedisError(`ERR ${name} without MULTI`);
+    this.#isInMulti = false;
+    if (name === 'DISCARD') return { status: 'OK' };
+    throw new RedisError(`EXECABORT Transaction discarded: ${NO_TRANSACTIONS}`);
+  }
+
+  #greet([version = String(this.#version), ...options]: Command): Reply {
+    if (version !== '2' && version !== '3')
+      throw new RedisError('NOPROTO unsupported protocol version');
+    if (options.length > 0 && !(options.length === 2 && options[0]?.toUpperCase() === 'SETNAME'))
+      throw new RedisError('ERR this store has no passwords. Use: HELLO [2|3] [SETNAME name]');
+    this.#version = Number(version);
+    // Clients choose their commands by the version of Redis: 6 was the first with HELLO.
+    const about = { server: 'partial-failure', version: '6.0.0', proto: this.#version, id: 0 };
+    return { fields: { ...about, mode: 'standalone', role: 'master', modules: [] } };
+  }
+}
