@@ -3,6 +3,7 @@ import type { GradeEvent } from './grade-events.ts';
 import { useKeptResults } from './grading/kept-results.ts';
 import { chooseSeeds, runScenarios, type ScenarioOptions } from './grading/run-scenarios.ts';
 import { createUnstartedRow } from './grading/untouched-lab.ts';
+import { traceEndlessRun } from './grading/trace-endless-run.ts';
 import type { LabKit } from '../kit/lab-kit.ts';
 import { solutionEntry, studentEntry } from './paths.ts';
 import type { Lab } from '../labs/index.ts';
@@ -175,7 +176,9 @@ async function* explainFailures(
   const isShown = (id: string): boolean => options.findShown === undefined || id === shown;
   const shrunk = yield* streamEvents<GradeEvent, readonly ResultRow[]>((emit) => {
     const run = (id: string, task: ShrinkTask) => runner.run(submission.forScenario(id), task);
-    const all = shrinkFailures(compared, suite, kit, run, emit, isShown);
+    const all = traceEndlessRun(compared, isShown, submission, runner).then((traced) =>
+      signal?.aborted ? traced : shrinkFailures(traced, suite, kit, run, emit, isShown),
+    );
     return Promise.race([all, resolveOnAbort(signal, compared)]);
   });
   return withRows(shrunk);

@@ -13,7 +13,7 @@ export type RepeatedAction = {
   readonly stack: string;
 };
 
-type Action = { readonly node: NodeId; count: number; longest: Millis; stack: string };
+type Action = { readonly node: NodeId; count: number; longest: Millis; place: Error };
 
 /** Counts what each node does shortly before a run has made all the events that it may make. */
 export class LastActions {
@@ -43,7 +43,8 @@ export class LastActions {
       node,
       count: before.count + 1,
       longest: Math.max(before.longest, ms),
-      stack: new Error('here').stack ?? '',
+      // Only one stack is ever read, and writing it out is what takes time.
+      place: new Error('here'),
     });
   }
 
@@ -53,7 +54,13 @@ export class LastActions {
       [...this.#actions[kind].values()].map((action) => ({ kind, ...action })),
     );
     const [most] = all.toSorted((a, b) => b.count - a.count);
-    return most && { node: most.node, text: describeAction(most.kind, most), stack: most.stack };
+    return (
+      most && {
+        node: most.node,
+        text: describeAction(most.kind, most),
+        stack: most.place.stack ?? '',
+      }
+    );
   }
 }
 

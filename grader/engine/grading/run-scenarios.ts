@@ -97,6 +97,7 @@ function createRun(
     keepGoing,
     recheck: RECHECKED_PART,
     tail: MAX_TRACE_EVENTS,
+    leavesEndlessUntraced: true,
     ownLabs: program.ownLabs.map((lab) => lab.id),
   } as const;
   return new ScenarioRun(task, async (part) =>

@@ -2,6 +2,7 @@ import {
   describeMessage,
   drawUniform,
   hashText,
+  MAX_EVENTS_AT_ONCE,
   type Proof,
   type Script,
   type TraceEvent,
@@ -28,6 +29,7 @@ import { addedNodes, faultPieces } from '../shrink/script-pieces.ts';
 import { shrinkScript, type RunScript } from '../shrink/shrink.ts';
 import type { TaskContext } from './task-context.ts';
 import { ReplayComparison, findDivergence, TraceTail } from '../trace-tail.ts';
+import { RUN_ENDS } from '../verdict.ts';
 
 export function performTask(task: Task, bench: TaskContext): Promise<ResultOf<Task>> {
   if (task.type === 'run') return runSeeds(task, bench);
@@ -104,8 +106,22 @@ async function rerunAndCompare(
   return { ...second, nondeterministic: two };
 }
 
+/** Repeats a run that has failed, and some that have passed. */
+async function repeatIfDoubted(
+  { recheck, always, tail, leavesEndlessUntraced }: RunTask,
+  options: SeedlessOptions,
+  at: Seed,
+  run: RunOutcome,
+): Promise<TracedRun | undefined> {
+  const isEndless = run.violation?.rule === RUN_ENDS && run.events >= MAX_EVENTS_AT_ONCE;
+  if (isEndless && leavesEndlessUntraced)
+    return { ...at, run, tail: [], eventCount: run.events, isUntraced: true };
+  const doubted = run.verdict !== 'pass' || drawUniform(at.seed, 'recheck', '', 0) < recheck;
+  return doubted || always ? rerunAndCompare(options, at, run, tail) : undefined;
+}
+
 async function runSeeds(task: RunTask, bench: TaskContext): Promise<ScenarioResult> {
-  const { scenario: id, seeds, keepGoing, recheck, tail, always, ownLabs } = task;
+  const { scenario: id, seeds, keepGoing, always, ownLabs } = task;
   const { kit, program, watchdog } = bench;
   const scenario = bench.scenarios[id];
   if (!scenario) throw new Error(`this host has no scenario ${id}`);
@@ -120,7 +136,7 @@ async function runSeeds(task: RunTask, bench: TaskContext): Promise<ScenarioResu
   const hasShownAll = () => Object.keys(scenario.witnesses).every((name) => witnessed.has(name));
   for (const { number, seed } of seeds) {
     if (ran >= (task.enough ?? seeds.length) && hasShownAll()) break;
-    const run = await runSeed(options, { number, seed });
+    const run = task.known ?? (await runSeed(options, { number, seed }));
     ran++;
     events += run.events;
     digests.push(hashText(run.digest).toString(36));
@@ -128,11 +144,7 @@ async function runSeeds(task: RunTask, bench: TaskContext): Promise<ScenarioResu
     for (const name of run.witnessed) witnessed.add(name);
     // What is said of a witness is said of the first run that says it.
     missedWitnessReasons = { ...run.missedWitnessReasons, ...missedWitnessReasons };
-    const doubted =
-      run.verdict !== 'pass' || drawUniform(seed, 'recheck', '', 0) < recheck || always;
-    const second = doubted
-      ? await rerunAndCompare(options, { number, seed }, run, tail)
-      : undefined;
+    const second = await repeatIfDoubted(task, options, { number, seed }, run);
     if (run.verdict === 'pass' && !second?.nondeterministic) passed++;
     // Of many failures one is told.
     else if (second) failures.push(failures.length > 0 ? { ...second, tail: [] } : second);

@@ -31,6 +31,10 @@ export type RunTask = {
   readonly recheck: number;
   /** How many events of a failing run to send along, from its end; Infinity does not travel. */
   readonly tail: number;
+  /** Do not repeat a run that makes events without end: it is sent without a trace. */
+  readonly leavesEndlessUntraced?: boolean;
+  /** What came of the only seed in an earlier task: it is just repeated, with a trace. */
+  readonly known?: RunOutcome;
   /** Send the trace of a passing run too. */
   readonly always?: boolean;
   /** The labs below that are not the reference: see `activeRules`. */
@@ -148,6 +152,8 @@ const TracedRun = RunWithTrace.extend({
   seed: text,
   /** What was done to the world; of a failing run. */
   script: ScriptSchema.exactOptional(),
+  /** It was run only once: it has no tail and no script. */
+  isUntraced: z.literal(true).exactOptional(),
   /** The same seed gave another run. */
   nondeterministic: z
     .object({ first: text, second: text, divergence: Divergence.exactOptional() })

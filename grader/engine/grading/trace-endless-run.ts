@@ -1,0 +1,35 @@
+import type { TaskRunner } from '../host/supervisor.ts';
+import type { ResultRow } from '../score.ts';
+import type { Submission } from '../submission.ts';
+import { MAX_TRACE_EVENTS } from '../trace-tail.ts';
+
+/**
+ * A run that makes events without end takes as long as many scenarios, so a grade runs it only
+ * once, without a trace. This repeats the one that will be shown.
+ * @returns the rows, that one with its trace
+ */
+export async function traceEndlessRun(
+  rows: readonly ResultRow[],
+  isShown: (id: string) => boolean,
+  submission: Submission,
+  runner: TaskRunner,
+): Promise<readonly ResultRow[]> {
+  const row = rows.find(({ id, failure }) => failure?.trace?.isUntraced && isShown(id));
+  const failure = row?.failure;
+  if (!row || !failure?.trace) return rows;
+  const { number, seed, run } = failure.trace;
+  const program = submission.forScenario(row.id);
+  const settled = await runner.run(program, {
+    type: 'run',
+    scenario: row.id,
+    seeds: [{ number, seed }],
+    keepGoing: false,
+    recheck: 0,
+    tail: MAX_TRACE_EVENTS,
+    ownLabs: program.ownLabs.map(({ id }) => id),
+    known: run,
+  });
+  const trace = settled.kind === 'result' ? settled.result.failures[0] : undefined;
+  if (!trace || trace.nondeterministic) return rows;
+  return rows.map((one) => (one === row ? { ...row, failure: { ...failure, trace } } : one));
+}
