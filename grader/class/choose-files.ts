@@ -1,131 +1,141 @@
-/** Which files of a submission are graded, and why a submission is refused. */
-import fs from 'node:fs';
+/** Which files of a lab's folder are graded: those of the assignment, and all that they import. */
 import path from 'node:path';
-import { escapeControlChars } from '../engine/escape-control-chars.ts';
-import { labFolder } from '../engine/paths.ts';
-import { LABS, type Lab } from '../labs/index.ts';
-
-/** Something in a folder or a zip; its path has forward slashes, and begins at the top. */
-export type FileEntry = {
-  readonly path: string;
-  readonly kind: 'file' | 'folder' | 'link' | 'other';
-  readonly size: number;
-  readonly read: () => Buffer;
-};
+import { listMeantFiles } from '../engine/loader/find-file.ts';
+import { decodeSource } from '../engine/loader/plain-file.ts';
+import { listLabFiles } from '../engine/lower-labs.ts';
+import type { Lab } from '../labs/index.ts';
+import { findOriginalName } from './submission/copy-names.ts';
+import { formatLimit, quote, RefusedError, type Item } from './submission/items.ts';
+import { MAX_FILE_BYTES, MAX_FILES, MAX_LAB_BYTES } from './submission/limits.ts';
 
 /** The files that a student wrote for one lab: path in the lab's folder → text. */
 export type LabFiles = Readonly<Record<string, string>>;
 /** The same for all labs that were handed in, by the id of the lab. */
 export type HandedInLabs = Readonly<Record<string, LabFiles>>;
 
-/** A submission that is not graded. The message is a sentence for the instructor. */
-export class RefusedError extends Error {}
-/** Nothing in it is of a lab. */
-export class NoLabError extends RefusedError {}
+export type ChosenFiles = {
+  readonly files: LabFiles;
+  /** Where each of them was found. */
+  readonly items: readonly Item[];
+  readonly remarks: readonly string[];
+};
 
-const MAX_FILES = 200;
-const MAX_FILE_BYTES = 1_000_000;
-const MAX_ALL_BYTES = 5_000_000;
+/** A terminal obeys some of these, and Windows has no file with the others. */
+const ODD_NAME = /[\p{Cc}<>:"|?*\\]/u;
 
-/** Letters of any language, but nothing that a shell, a terminal or Windows takes for more. */
-const PLAIN_NAME = /^[\p{L}\p{M}\p{N}_][\p{L}\p{M}\p{N}_. -]*$/u;
+/** Any text in quotes that may be an import. One too many does no harm. */
+const RELATIVE_PATH = /(?=(['"])(\.\.?(?:\/.{0,300}?)?)\1)/g;
 
-const quote = (name: string): string => `"${escapeControlChars(name).slice(0, 120)}"`;
-
-/**
- * `labs/lab1-rpc/client.ts`, or the same within the one folder that many zips have at the top; or
- * the folder of the lab alone.
- */
-const LAB_PATH = new RegExp(
-  `^(?:(?:[^/]+/)?labs/)?(${LABS.map(({ folder }) => folder).join('|')})(?:/(.+))?$`,
-);
-/** A file that stands in no folder, or in the one at the top. */
-const BARE_FILE = /^(?:[^/]+\/)?([^/]+\.ts)$/;
-
-/** Whether files that count can be at this path, or below it. The course has labs of its own. */
-export const mayHoldLabs = (name: string): boolean =>
-  !/(^|\/)(\.[^/]*|node_modules|__MACOSX)(\/|$)|^grader\//.test(name) &&
-  (name.split('/').length <= 2 || LAB_PATH.test(name));
-
-const isNamedBy = ({ parts }: Lab, file: string): boolean =>
-  parts.some(({ files }) => files.includes(file));
-
-/** A file that the student wrote: the manifest names it, or the course has none of this name. */
-function isWrittenByStudent(lab: Lab, file: string): boolean {
-  if (isNamedBy(lab, file)) return true;
-  if (!file.endsWith('.ts') || file.endsWith('.test.ts')) return false;
-  return !lab.given.includes(file) && !fs.existsSync(path.join(labFolder(lab), file));
-}
-
-function assertInside(name: string): void {
-  if (name.startsWith('/') || /^[a-z]:/i.test(name) || name.split('/').includes('..'))
-    throw new RefusedError(`The path ${quote(name)} leads out of the submission.`);
-}
+const isSource = (name: string): boolean => /\.(ts|[cm]?js)$/.test(name);
 
 /** @throws RefusedError */
-function readEntry({ path: name, kind, size, read }: FileEntry): string {
-  if (
-    !name
-      .split('/')
-      .slice(-2)
-      .every((part) => PLAIN_NAME.test(part))
-  )
-    throw new RefusedError(`The name ${quote(name)} has characters that are not allowed.`);
-  if (kind !== 'file') throw new RefusedError(`${quote(name)} is not a plain file.`);
+async function readSource({ path: shown, kind, size, read }: Item): Promise<string> {
+  if (kind === 'link')
+    throw new RefusedError(`${quote(shown)} is a link. Only plain files are graded.`);
+  if (kind !== 'file') throw new RefusedError(`${quote(shown)} is not a plain file.`);
   if (size > MAX_FILE_BYTES)
     throw new RefusedError(
-      `${quote(name)} has ${size.toLocaleString('en')} bytes; ` +
-        `the limit is ${MAX_FILE_BYTES.toLocaleString('en')}.`,
+      `${quote(shown)} has ${formatLimit(size)} bytes; ` +
+        `the limit is ${formatLimit(MAX_FILE_BYTES)}.`,
     );
-  return read().toString('utf8');
+  return decodeSource(await read());
+}
+
+/** What is in the folder in which a file should be. @throws RefusedError */
+function listBeside(top: readonly Item[], file: string): readonly Item[] {
+  return file
+    .split('/')
+    .slice(0, -1)
+    .reduce((items, name) => {
+      const folder = items.find((one) => one.name === name && one.kind !== 'file');
+      if (folder?.kind === 'link')
+        throw new RefusedError(`${quote(folder.path)} is a link. Only plain files are graded.`);
+      return folder?.list() ?? [];
+    }, top);
+}
+
+type FoundFile = { readonly name: string; readonly items: readonly Item[] };
+
+/** The file that one of these names means, or else its renamed copies. */
+function findFile(top: readonly Item[], names: readonly string[]): FoundFile | undefined {
+  const places = names.map((name) => ({ name, beside: listBeside(top, name) }));
+  const exact = (item: Item, name: string): boolean => item.name === name;
+  const renamed = (item: Item, name: string): boolean =>
+    findOriginalName(item.name) === name.toLowerCase();
+  for (const fits of [exact, renamed])
+    for (const { name, beside } of places) {
+      const base = path.posix.basename(name);
+      const items = beside.filter((item) => item.kind !== 'folder' && fits(item, base));
+      if (items.length > 0) return { name, items };
+    }
+  return undefined;
+}
+
+/** For each import of a file, the names that it can mean, in the loader's order. */
+function listImports(lab: Lab, file: string, text: string): string[][] {
+  const folder = `/labs/${lab.folder}/`;
+  const wanted = new Set(Array.from(text.matchAll(RELATIVE_PATH), (match) => match[2] ?? ''));
+  return [...wanted].map((one) => {
+    const whole = path.posix.join(folder, path.posix.dirname(file), one).replace(/\/$/, '');
+    const names = listMeantFiles(whole)
+      .map((name) => name.replaceAll(path.sep, '/'))
+      .filter((name) => name.startsWith(folder) && isSource(name))
+      .map((name) => name.slice(folder.length).normalize());
+    return names.filter((name) => !lab.given.includes(name));
+  });
+}
+
+/** The text of a file that may be there several times. @throws RefusedError if they differ */
+async function readFound({ name, items }: FoundFile): Promise<string> {
+  const texts = new Set<string>();
+  for (const item of items) {
+    texts.add(await readSource(item));
+    if (texts.size > 1)
+      throw new RefusedError(
+        `There are two files for ${name}: ${quote(items[0]?.path ?? '')} and ${quote(item.path)}.`,
+      );
+  }
+  if (ODD_NAME.test(name))
+    throw new RefusedError(`The name ${quote(name)} has characters that are not allowed.`);
+  return [...texts].join('');
+}
+
+/** Names the copies of the assignment's files that play no part: one may be the real work. */
+function describeCopies(lab: Lab, top: readonly Item[], used: readonly Item[]): string[] {
+  const { written } = listLabFiles(lab);
+  return top
+    .filter((item) => written.includes(findOriginalName(item.name)) && !used.includes(item))
+    .map(
+      ({ name, path: shown }) => `${quote(shown)} was not graded, only ${findOriginalName(name)}.`,
+    );
 }
 
 /**
- * Puts files that stand alone, as some platforms hand them over, into the folder of their lab.
- * @throws RefusedError if their names do not say which lab it is
+ * @param top what is in the folder of the lab
+ * @throws RefusedError
  */
-function placeBareFiles(entries: readonly FileEntry[]): FileEntry[] {
-  const bare = entries.flatMap((entry) => {
-    const [, name] = BARE_FILE.exec(entry.path) ?? [];
-    return name === undefined || !mayHoldLabs(entry.path) ? [] : [{ ...entry, name }];
-  });
-  const known = bare.filter(({ name }) => LABS.some((lab) => isNamedBy(lab, name)));
-  if (known.length === 0) return [];
-  const [lab, ...others] = LABS.filter((one) => known.every(({ name }) => isNamedBy(one, name)));
-  if (lab && others.length === 0)
-    return bare.map(({ name, ...entry }) => ({ ...entry, path: `labs/${lab.folder}/${name}` }));
-  const names = known.map(({ name }) => quote(name)).join(', ');
-  throw new RefusedError(
-    `Which lab is it? It has ${names}, and no folder like labs/${LABS[0]?.folder}.`,
-  );
-}
-
-/** Takes the files that the student wrote, and nothing else. @throws RefusedError */
-export function chooseFiles(entries: readonly FileEntry[]): HandedInLabs {
-  const labs: Record<string, Record<string, string>> = {};
-  let [files, bytes] = [0, 0];
-  for (const entry of entries) {
-    assertInside(entry.path);
-    if (!mayHoldLabs(entry.path.replace(/\/$/, ''))) continue;
-    const [, folder, file] = LAB_PATH.exec(entry.path) ?? [];
-    const lab = LABS.find((one) => one.folder === folder);
-    if (entry.kind === 'link' && (lab || /(^|\/)labs$/.test(entry.path)))
-      throw new RefusedError(`${quote(entry.path)} is a link. Only plain files are graded.`);
-    if (!lab || !file || entry.kind === 'folder' || !isWrittenByStudent(lab, file)) continue;
-    const own = (labs[lab.id] ??= {});
-    if (Object.hasOwn(own, file))
-      throw new RefusedError(`There are two files for labs/${lab.folder}/${file}.`);
-    own[file] = readEntry(entry);
-    files++;
-    bytes += entry.size;
-    if (files > MAX_FILES) throw new RefusedError(`It has more than ${MAX_FILES} files to grade.`);
-    if (bytes > MAX_ALL_BYTES)
-      throw new RefusedError(
-        `Its files have more than ${MAX_ALL_BYTES.toLocaleString('en')} bytes.`,
-      );
+export async function chooseFiles(lab: Lab, top: readonly Item[]): Promise<ChosenFiles> {
+  const files = new Map<string, string>();
+  const [items, remarks]: [Item[], string[]] = [[], []];
+  const wanted = listLabFiles(lab).written.map((name) => [name]);
+  let bytes = 0;
+  for (const names of wanted) {
+    const found = findFile(top, names);
+    const [item] = found?.items ?? [];
+    if (!found || !item || files.has(found.name)) continue;
+    const text = await readFound(found);
+    files.set(found.name, text);
+    items.push(...found.items);
+    if (item.name !== path.posix.basename(found.name))
+      remarks.push(`${quote(item.path)} was graded as ${found.name}.`);
+    bytes += item.size;
+    if (files.size > MAX_FILES)
+      throw new RefusedError(`It has more than ${MAX_FILES} files to grade.`);
+    if (bytes > MAX_LAB_BYTES)
+      throw new RefusedError(`Its files have more than ${formatLimit(MAX_LAB_BYTES)} bytes.`);
+    for (const imported of listImports(lab, found.name, text)) wanted.push(imported);
   }
-  if (files > 0) return labs;
-  const placed = placeBareFiles(entries);
-  if (placed.length > 0) return chooseFiles(placed);
-  throw new NoLabError(`It has no files of a lab in a folder like labs/${LABS[0]?.folder}.`);
+  const sorted = [...files].toSorted(([a], [b]) => (a < b ? -1 : 1));
+  remarks.push(...describeCopies(lab, top, items));
+  return { files: Object.fromEntries(sorted), items, remarks };
 }

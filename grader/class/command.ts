@@ -1,80 +1,24 @@
-import path from 'node:path';
 import { parsePositive, readArgs, type Flags } from '../cli/args.ts';
 import type { Flag } from '../cli/flags.ts';
 import { createPrinter } from '../cli/commands/grade.ts';
 import { formatCount } from '../cli/report/crash-test-lines.ts';
 import { detectStyle } from '../cli/terminal-style.ts';
-import { resolveTypedPath } from '../cli/typed-path.ts';
-import { modifiedHarnessFiles } from '../engine/provided-files.ts';
-import { loadSuite } from '../engine/suites/load-suite.ts';
 import { UsageError } from '../engine/usage-error.ts';
-import { readCourseVersion } from './course-version.ts';
 import { changeLines, compareGrades } from './diff.ts';
 import { similarCommand } from './find-similar.ts';
-import { gradeClass, type ClassPlan } from './grade-class.ts';
-import { Journal } from './journal.ts';
+import { gradeSubmissions } from './grade-submissions.ts';
 import { runKillTest } from './kill-test.ts';
-import { createProgressBar } from './progress-bar.ts';
-import {
-  journalFile,
-  openJournal,
-  readSettings,
-  readSubmissionsFolder,
-  readTableFile,
-  readTargets,
-} from './read-class-args.ts';
-import { runOnQueue } from './queue/run-on-queue.ts';
-import { NO_ROSTER, readRoster } from './roster.ts';
-import { runHere } from './run-here.ts';
-
-/** `npm run class -- SUBMISSIONS/ [lab1 …] --out grades.csv`. */
-async function gradeSubmissions([folder, ...words]: readonly string[], flags: Flags) {
-  const handIns = readSubmissionsFolder(folder);
-  const suite = flags.suites ? await loadSuite(resolveTypedPath(flags.suites)) : undefined;
-  if (suite && flags.queue)
-    throw new UsageError('--suites is for one machine: others do not have your suite.');
-  const targets = readTargets(words, flags, suite?.lab);
-  const out = readTableFile(flags);
-  const students = handIns.map(({ student }) => student);
-  const { roster, remarks } = flags.roster
-    ? readRoster(resolveTypedPath(flags.roster), students)
-    : { roster: NO_ROSTER, remarks: [] };
-  const style = detectStyle();
-  const print = createPrinter(style);
-  print(...modifiedHarnessFiles(), ...remarks);
-  const plan: ClassPlan = {
-    targets,
-    settings: readSettings(flags),
-    course: readCourseVersion(suite?.folder),
-    handIns,
-    roster,
-    journal: new Journal(journalFile(out)),
-    out,
-    suite: suite && path.basename(suite.folder),
-    runTasks: flags.queue
-      ? runOnQueue(flags.queue)
-      : runHere(parsePositive('jobs', flags.jobs), suite),
-    onProgress: createProgressBar(style),
-  };
-  const { graded, errors } = await gradeClass(plan);
-  const refused = handIns.filter((one) => one.refused !== undefined);
-  for (const one of refused) print(`✗ ${one.student}: ${one.refused}`);
-  for (const [name, error] of errors) print(`✗ ${name} was not graded: ${error}`);
-  print(
-    `${formatCount(handIns.length, 'submission')}, ${formatCount(graded, 'new grade')}, ` +
-      `${refused.length} refused, ` +
-      `${errors.size} not graded: ${out}`,
-  );
-  return errors.size > 0 ? 2 : 0;
-}
+import { openJournal } from './read-class-args.ts';
 
 /** `npm run class diff OLD NEW`. */
 function diffCommand(words: readonly string[]): number {
   const [older, newer] = words;
   if (older === undefined || newer === undefined || words.length > 2)
     throw new UsageError('Name two tables: npm run class diff old.csv new.csv');
-  const changes = compareGrades(openJournal(older).lines, openJournal(newer).lines);
+  const [before, after] = [openJournal(older), openJournal(newer)];
+  const changes = compareGrades(before.lines, after.lines);
   const print = createPrinter(detectStyle());
+  print(...before.describeDamage(), ...after.describeDamage());
   print(...changeLines(changes), `${formatCount(changes.length, 'changed score')}.`);
   return 0;
 }

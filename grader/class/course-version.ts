@@ -11,8 +11,8 @@ const UNUSED = /(^|\/)(mutants|alternates|variants|starting-points|view\.ts|.*\.
 
 function listSources(folder: string): string[] {
   // Some instructors remove the solutions: Lab 1, 2 and 3 are graded without them.
-  if (!fs.existsSync(path.join(ROOT, folder))) return [];
-  return fs.readdirSync(path.join(ROOT, folder), { withFileTypes: true }).flatMap((one) => {
+  if (!fs.existsSync(path.resolve(ROOT, folder))) return [];
+  return fs.readdirSync(path.resolve(ROOT, folder), { withFileTypes: true }).flatMap((one) => {
     const name = `${folder}/${one.name}`;
     if (UNUSED.test(name)) return [];
     if (one.isDirectory()) return listSources(name);
@@ -36,7 +36,7 @@ export function readCourseVersion(suite?: string): string {
     'grader/engine/skeletons.sha1',
   ].toSorted())
     hash.update(
-      `${file}\n${fs.readFileSync(path.join(ROOT, file), 'utf8').replaceAll('\r\n', '\n')}\0`,
+      `${file}\n${fs.readFileSync(path.resolve(ROOT, file), 'utf8').replaceAll('\r\n', '\n')}\0`,
     );
   return hash.digest('hex').slice(0, 12);
 }

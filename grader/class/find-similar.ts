@@ -3,7 +3,7 @@ import { createPrinter } from '../cli/commands/grade.ts';
 import { detectStyle } from '../cli/terminal-style.ts';
 import { UsageError } from '../engine/usage-error.ts';
 import { comparePair, type Behaviours, type SimilarPair } from './behaviour.ts';
-import { readSettings, readSubmissionsFolder, readTargets } from './read-class-args.ts';
+import { findDownload, readClass, readSettings, readTargets } from './read-class-args.ts';
 import { createObserver } from './observe-behaviour.ts';
 import { createProgressBar } from './progress-bar.ts';
 
@@ -57,7 +57,7 @@ export function describeGroup(group: readonly SimilarPair[]): string[] {
 /** `npm run class similar SUBMISSIONS/ lab1`. */
 export async function similarCommand(words: readonly string[], flags: Flags): Promise<number> {
   const [folder, ...rest] = words;
-  const handIns = readSubmissionsFolder(folder);
+  const download = findDownload(folder);
   const [target] = readTargets(
     [readSingleName('class', rest, [])].flatMap((one) => one ?? []),
     flags,
@@ -65,6 +65,7 @@ export async function similarCommand(words: readonly string[], flags: Flags): Pr
   if (!target || (rest.length === 0 && flags.only === undefined))
     throw new UsageError('Name a lab: npm run class similar SUBMISSIONS/ lab1');
   const { lab } = target;
+  const { handIns } = await readClass(download, [target]);
   const style = detectStyle();
   const print = createPrinter(style);
   const showProgress = createProgressBar(style);

@@ -1,6 +1,4 @@
-import { writeFileWhole } from '../engine/saved/write-file-whole.ts';
 import type { GradeTarget } from '../kit/manifest.ts';
-import { formatCsv } from './csv.ts';
 import {
   createJob,
   jobKey,
@@ -8,10 +6,11 @@ import {
   type GradeSettings,
   type JobResult,
 } from './grade-job.ts';
-import { createGradesTable } from './grades-table.ts';
+import type { KnownGrades } from './grades-table.ts';
 import type { Journal } from './journal.ts';
 import type { HandIn } from './read-hand-ins.ts';
-import type { Roster } from './roster.ts';
+import { explainFailedWrite } from './tables/class-files.ts';
+import { PacedWriter } from './tables/paced-writer.ts';
 
 /** A job, and whose it is. */
 export type ClassTask = {
@@ -36,10 +35,10 @@ export type ClassPlan = {
   readonly settings: GradeSettings;
   readonly course: string;
   readonly handIns: readonly HandIn[];
-  readonly roster: Roster;
   readonly journal: Journal;
-  /** The file of the table. */
-  readonly out: string;
+  readonly writeTable: (known: KnownGrades) => void;
+  /** Each grade needs a report, with the shortest run. */
+  readonly hasReports?: boolean;
   /** The name of the instructor's own suite, if one is used. */
   readonly suite?: string | undefined;
   readonly runTasks: RunTasks;
@@ -64,17 +63,20 @@ export function planTasks({
   handIns,
   journal,
   suite,
-}: Omit<ClassPlan, 'runTasks' | 'roster' | 'out'>): ClassTask[] {
-  const tasks = handIns.flatMap(({ student, labs, at }) =>
+  hasReports,
+}: Omit<ClassPlan, 'runTasks' | 'writeTable'>): ClassTask[] {
+  const tasks = handIns.flatMap(({ student, labs, at, counts = Object.keys(labs) }) =>
     targets
-      .filter(({ lab }) => labs[lab.id])
+      .filter(({ lab }) => counts.includes(lab.id))
       .flatMap((target) => {
         const column = columnName(target, { settings, suite });
-        const job = createJob(target, labs, settings, course);
+        const shrinking = hasReports ? { shrinks: true as const } : {};
+        const job = { ...createJob(target, labs, settings, course), ...shrinking };
         const key = jobKey(job);
         const last = journal.find(student, column);
         const isRegrade = last !== undefined;
-        return last?.key === key ? [] : [{ student, column, key, job, at, isRegrade }];
+        const isDone = last?.key === key && !(hasReports && last.result.report === undefined);
+        return isDone ? [] : [{ student, column, key, job, at, isRegrade }];
       }),
   );
   return tasks.toSorted((a, b) => Number(a.isRegrade) - Number(b.isRegrade));
@@ -84,32 +86,29 @@ export function planTasks({
 export type ClassOutcome = {
   readonly graded: number;
   readonly errors: ReadonlyMap<string, string>;
+  readonly known: KnownGrades;
 };
 
-/** Grades what has no grade so far. After each grade, the table is written anew, whole. */
+/** Grades what has no grade so far, and keeps the table up to date. @throws UsageError */
 export async function gradeClass(plan: ClassPlan): Promise<ClassOutcome> {
-  const { targets, suite, handIns, roster, journal, out, runTasks, onProgress } = plan;
+  const { targets, journal, runTasks, writeTable, onProgress } = plan;
   const tasks = planTasks(plan);
   const errors = new Map<string, string>();
   const name = (student: string, column: string): string => `${student} ${column}`;
-  const writeTable = (): void => {
-    const table = createGradesTable({
-      roster,
-      handIns,
-      columns: targets.map((target) => columnName(target, plan)),
-      hasMaximum: suite !== undefined,
-      findResult: (student, column) => journal.find(student, column)?.result,
-      findError: (student, column) => errors.get(name(student, column)),
-    });
-    writeFileWhole(out, formatCsv(table));
+  const known: KnownGrades = {
+    columns: targets.map((target) => ({ name: columnName(target, plan), lab: target.lab.id })),
+    findResult: (student, column) => journal.find(student, column)?.result,
+    findError: (student, column) => errors.get(name(student, column)),
   };
-  writeTable();
+  const table = new PacedWriter(() => writeTable(known));
+  await table.flush();
   let done = 0;
   await runTasks(tasks, ({ student, column, key }, result) => {
     if (result instanceof Error) errors.set(name(student, column), result.message);
-    else journal.add({ student, column, key, result });
-    writeTable();
+    else explainFailedWrite('The .jsonl', () => journal.add({ student, column, key, result }));
+    table.update();
     onProgress?.(++done, tasks.length, student);
   });
-  return { graded: tasks.length - errors.size, errors };
+  await table.flush();
+  return { graded: tasks.length - errors.size, errors, known };
 }

@@ -7,11 +7,13 @@ import { finishGrade, grade, type Grade } from '../engine/grade.ts';
 import { lowerLabs } from '../engine/lower-labs.ts';
 import { displayPath } from '../engine/paths.ts';
 import { modifiedHarnessFiles } from '../engine/provided-files.ts';
+import { loadKit } from '../engine/run-scenario.ts';
 import { sumScores, type ResultRow } from '../engine/score.ts';
 import { openSuite, type OutsideSuite } from '../engine/suites/load-suite.ts';
 import type { GradeTarget } from '../kit/manifest.ts';
 import { LABS } from '../labs/index.ts';
 import type { HandedInLabs } from './choose-files.ts';
+import { findShownScenario, packReport } from './reports/student-report.ts';
 import { unpackLabs } from './unpack-labs.ts';
 
 /** How a class is graded: the same for all. */
@@ -30,6 +32,8 @@ export const GradeJob = z.strictObject({
   settings: GradeSettings,
   /** The lab itself, and those below it. */
   files: z.record(z.string(), z.record(z.string(), z.string())),
+  /** Its report will be read, so the shortest run is worth its time. This changes no score. */
+  shrinks: z.literal(true).exactOptional(),
 });
 export type GradeJob = z.infer<typeof GradeJob>;
 
@@ -45,6 +49,8 @@ export const JobResult = z.strictObject({
     }),
   ),
   remarks: z.array(z.string()),
+  /** What the student may see, packed. Version 1.0.0 did not keep it. */
+  report: z.string().exactOptional(),
 });
 export type JobResult = z.infer<typeof JobResult>;
 
@@ -60,7 +66,7 @@ export function createJob(
 }
 
 /** The same job has the same key, on every machine and after every restart. */
-export const jobKey = (job: GradeJob): string =>
+export const jobKey = ({ shrinks: _, ...job }: GradeJob): string =>
   createHash('sha256').update(JSON.stringify(job)).digest('hex').slice(0, 32);
 
 /** Version 1.0.0 ended its remark so for every submission after one that had ended the bundler. */
@@ -115,7 +121,10 @@ export async function gradeJob(
   try {
     const target = { lab, ...(part && { part }) };
     const entry = path.join(top, 'labs', lab.folder, 'index.ts');
-    const options = { target, entry, ...job.settings, jobs };
+    const kit = suite?.kit ?? (await loadKit(lab.id));
+    const findShown = (some: Grade) => findShownScenario(some, kit, suite);
+    const shrinking = job.shrinks && { shrinkWith: kit, findShown };
+    const options = { target, entry, ...job.settings, jobs, ...shrinking };
     const result = await finishGrade(grade(options, pool));
     const broken = result.rows.find(({ verdict }) => verdict === 'broken');
     if (broken) throw new Error(`${broken.id}: ${broken.failure?.text ?? 'it could not be run'}`);
@@ -124,7 +133,8 @@ export async function gradeJob(
     const aboutCourse = modifiedHarnessFiles();
     const aboutStudent = summary.remarks.filter((one) => !aboutCourse.includes(one));
     const remarks = aboutStudent.map((one) => one.replaceAll(`${displayPath(top)}/`, ''));
-    return { ...summary, remarks };
+    const report = await packReport(result, kit, suite, `${displayPath(top)}/`);
+    return { ...summary, remarks, report };
   } finally {
     pool?.supervisor.end();
     fs.rmSync(top, { recursive: true, force: true });

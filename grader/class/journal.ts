@@ -5,6 +5,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
+import { UsageError } from '../engine/usage-error.ts';
 import { isFalseZero, JobResult } from './grade-job.ts';
 
 const JournalLine = z.strictObject({
@@ -17,11 +18,17 @@ const JournalLine = z.strictObject({
 });
 export type JournalLine = z.infer<typeof JournalLine>;
 
-function parseLine(line: string): JournalLine[] {
+/** @returns 'newer' if a later version of the course has written it */
+function parseLine(text: string): JournalLine | 'newer' | 'damaged' {
   try {
-    return [JournalLine.parse(JSON.parse(line))];
+    const value: unknown = JSON.parse(text);
+    const { data, error } = JournalLine.safeParse(value);
+    if (data) return data;
+    const { format } = Object(value) as { format?: unknown };
+    const hasMore = error.issues.every(({ code }) => code === 'unrecognized_keys');
+    return hasMore || (typeof format === 'number' && format > 1) ? 'newer' : 'damaged';
   } catch {
-    return [];
+    return 'damaged';
   }
 }
 
@@ -29,11 +36,25 @@ function parseLine(line: string): JournalLine[] {
 export class Journal {
   readonly #file: string;
   readonly #latest = new Map<string, JournalLine>();
+  readonly #scores = new Map<string, Set<number>>();
+  /** The numbers of the lines that cannot be read. They stay in the file. */
+  readonly damaged: number[] = [];
 
+  /** @throws UsageError if it is of a newer format; then nothing is written */
   constructor(file: string) {
     this.#file = file;
     const text = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : '';
-    for (const line of text.split('\n').flatMap(parseLine)) this.#keep(line);
+    for (const [i, one] of text.split('\n').entries()) {
+      if (one.trim() === '') continue;
+      const line = parseLine(one.trim());
+      if (line === 'newer')
+        throw new UsageError(
+          `Line ${i + 1} of ${file} is in a newer format. A newer course has written it: ` +
+            'update the course.',
+        );
+      if (line === 'damaged') this.damaged.push(i + 1);
+      else this.#keep(line);
+    }
     // Half a line, which a kill has left, must not spoil the next one. The file is there before the
     // table is: it shows that the table may be written anew.
     fs.mkdirSync(path.dirname(file), { recursive: true });
@@ -42,6 +63,15 @@ export class Journal {
 
   #keep(line: JournalLine): void {
     this.#latest.set(JSON.stringify([line.student, line.column]), line);
+    this.#scores.set(
+      line.column,
+      (this.#scores.get(line.column) ?? new Set<number>()).add(line.result.score),
+    );
+  }
+
+  /** All scores that anybody has ever had in a column, if anybody has. */
+  findScores(column: string): ReadonlySet<number> | undefined {
+    return this.#scores.get(column);
   }
 
   add(line: JournalLine): void {
@@ -52,6 +82,17 @@ export class Journal {
   find(student: string, column: string): JournalLine | undefined {
     const line = this.#latest.get(JSON.stringify([student, column]));
     return line && !isFalseZero(line.result) ? line : undefined;
+  }
+
+  /** A sentence about the lines that cannot be read, if there are any. */
+  describeDamage(): string[] {
+    const [first, ...others] = this.damaged;
+    if (first === undefined) return [];
+    const more = others.length > 0 ? `, and ${others.length} more,` : '';
+    return [
+      `Line ${first} of ${this.#file}${more} cannot be read: it is damaged, or a kill has cut it ` +
+        'off. It stays in the file, but its grade is not used.',
+    ];
   }
 
   get lines(): JournalLine[] {

@@ -1,10 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LABS } from '../labs/index.ts';
+import { listClass } from './class-list.ts';
 import { gradeClass, type RunTasks } from './grade-class.ts';
 import type { JobResult } from './grade-job.ts';
 import { Journal } from './journal.ts';
-import type { HandIn } from './read-hand-ins.ts';
-import { NO_ROSTER } from './roster.ts';
+import { Decisions } from './people/decisions.ts';
+import type { Attempt } from './read-hand-ins.ts';
+import { writeTables } from './tables/write-tables.ts';
 
 const MAX_GRADE_MS = 60;
 
@@ -13,15 +15,20 @@ export const killTestScore = (index: number): number => index + 1;
 
 export const killTestStudent = (index: number): string => `student, "${index}"`;
 
+function createAttempt(lab: string, index: number): Attempt {
+  const name = killTestStudent(index);
+  const files = { 'client.ts': String(killTestScore(index)) };
+  const labs = { [lab]: { files, paths: [], remarks: [], isUntouched: false } };
+  const place = { folder: '', paths: [name], uploads: [], modified: 0 };
+  return { name, sender: { key: name, text: name }, ...place, read: { labs, problems: [] } };
+}
+
 /** A class whose submissions are graded within milliseconds, so that most of the time is saving. */
 export async function gradeKillTestClass(folder: string, students: number): Promise<void> {
   const [lab] = LABS;
   if (!lab) return;
-  const handIns: HandIn[] = Array.from({ length: students }, (_, index) => ({
-    student: killTestStudent(index),
-    at: 0,
-    labs: { [lab.id]: { 'client.ts': String(killTestScore(index)) } },
-  }));
+  const attempts = Array.from({ length: students }, (_, index) => createAttempt(lab.id, index));
+  const list = listClass({ attempts, others: [] }, [lab], undefined, new Decisions(''));
   const runTasks: RunTasks = async (tasks, onEnd) => {
     for (const task of tasks) {
       await sleep(Math.random() * MAX_GRADE_MS);
@@ -35,9 +42,10 @@ export async function gradeKillTestClass(folder: string, students: number): Prom
     targets: [{ lab }],
     settings: {},
     course: 'kill-test',
-    handIns,
+    handIns: list.handIns,
     journal,
     runTasks,
   };
-  await gradeClass({ ...plan, roster: NO_ROSTER, out: `${folder}/grades.csv` });
+  const files = { table: `${folder}/grades.csv`, remarks: '' };
+  await gradeClass({ ...plan, writeTable: (known) => writeTables(list, known, files) });
 }

@@ -27,7 +27,9 @@ const MAX_LIFE_MS = 900;
 const childSource = (): string => {
   const file = JSON.stringify(path.join(ROOT, 'grader/class/kill-test-child.ts'));
   return (
-    `import { gradeKillTestClass } from ${file};\n` +
+    // The libraries for archives and encodings require modules of Node, also within a bundle.
+    `globalThis.require = (await import('node:module')).createRequire(import.meta.url);\n` +
+    `const { gradeKillTestClass } = await import(${file});\n` +
     `await gradeKillTestClass(process.argv[2] ?? '', ${STUDENTS});`
   );
 };

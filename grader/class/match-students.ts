@@ -1,48 +1,148 @@
-/** Finds out whose a submission is: platforms put more than a login into the name of a file. */
+/** Finds out whose each submission is. Nothing is guessed: a doubt is left to the instructor. */
+import type { Sender } from './download/platform-names.ts';
+import { judgeRows, matchPlainName, type Match } from './people/match-plain-name.ts';
+import { findNamedRows, matchPlatformName } from './people/match-platform-name.ts';
+import { addTo, People } from './people/people.ts';
+import { splitPlainWords } from './people/spelling.ts';
+import type { Attempt } from './read-hand-ins.ts';
+import type { Roster } from './roster.ts';
 
-/** An id, however it was typed or encoded. */
-export const normalizeId = (id: string): string => id.trim().normalize().toLowerCase();
+/** What an attempt says about the student. */
+export type Claim = Pick<Attempt, 'sender' | 'uploads' | 'folder'>;
 
-/** Moodle lists `Participant 4720`, and has only the number in the names of folders. */
-const shortenId = (id: string): string => id.replace(/^\D+ (?=\d+$)/, '');
+const hasChosenName = ({ platform }: Sender): boolean => !platform || platform === 'Blackboard';
 
-/** Matches names with this id as a word of its own: `ada_4711_lab3` has `ada` and `4711`. */
-function createWordPattern(id: string): RegExp {
-  const escaped = id.replaceAll(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`);
-  return new RegExp(`(?<![\\p{L}\\p{M}\\p{N}])${escaped}(?![\\p{L}\\p{M}\\p{N}])`, 'u');
+/** The words that all names begin with, or that nearly all have, and that are no student's. */
+function findSharedWords(people: People, claims: readonly Claim[]): Set<string> {
+  const chosen = claims.filter(({ sender }) => hasChosenName(sender));
+  const names = [...new Set(chosen.map(({ sender }) => sender.text))].map(splitPlainWords);
+  const counts = new Map<string, number>();
+  for (const word of names.flatMap((words) => [...new Set(words)]))
+    counts.set(word, (counts.get(word) ?? 0) + 1);
+  const usual = [...counts].filter(([, count]) => count >= Math.max(4, 0.8 * names.length));
+  const [first = [], second] = names;
+  const end = first.findIndex((word, i) => names.some((words) => words[i] !== word));
+  // GitHub Classroom clones into a folder that is named after the assignment.
+  const titles = [...new Set(chosen.map(({ folder }) => /^(.+)-submissions/.exec(folder)?.[1]))];
+  const words = [
+    ...usual.map(([word]) => word),
+    ...(second ? first.slice(0, Math.max(0, end)) : []),
+  ].filter((word) => people.findId(word).length + people.findWord(word).length === 0);
+  return new Set([...words, ...titles.flatMap((title) => splitPlainWords(title ?? ''))]);
 }
 
-/**
- * The place in the list of ids, for each submission that has one. Nothing is guessed from a name
- * that holds the ids of two students, or one that two students share, as a first name may be.
- */
-export function matchStudents(
-  ids: readonly string[],
-  students: readonly string[],
-): Map<string, number> {
-  const places = new Map<string, number>();
-  const shared = new Set<string>();
-  for (const [place, id] of ids.map(normalizeId).entries()) {
-    if (places.has(id)) shared.add(id);
-    else if (id !== '') places.set(id, place);
-  }
-  const words = [...places].map(([id, place]) => {
-    const word = shortenId(id);
-    return { word, place: shared.has(id) ? undefined : place, pattern: createWordPattern(word) };
-  });
-  const findPlace = (name: string): number | undefined => {
-    if (places.has(name)) return places.get(name);
-    const inside = words.filter(({ pattern }) => pattern.test(name));
-    // Of `ada` and `ada.l`, the longer one is meant.
-    const [meant, ...others] = inside.filter(
-      ({ word }) => !inside.some((one) => one.word !== word && one.word.includes(word)),
-    );
-    return others.length === 0 ? meant?.place : undefined;
-  };
-  return new Map(
-    students.flatMap((student) => {
-      const place = findPlace(normalizeId(student));
-      return place === undefined ? [] : [[student, place]];
-    }),
+/** A repository of a team has the name of the team where others have a login. */
+function matchRepositoryOfTeam(people: People, name: string, shared: ReadonlySet<string>) {
+  const words = splitPlainWords(name);
+  const rests = words.map((_, i) => words.slice(i).join(' '));
+  const isTitle = (word: string): boolean => shared.has(word) || /^lab\d*$|^\d+$/.test(word);
+  const teams = rests.map((rest, i) =>
+    words.slice(0, i).every(isTitle) ? people.findGroup(rest) : [],
   );
+  return teams.find((rows) => rows.length > 0) ?? [];
+}
+
+/** More students than this with the same word in their names are no hint. */
+const MAX_HINTS = 3;
+
+function findHints(people: People, { sender }: Claim): number[] {
+  const lists = splitPlainWords(sender.text).map((word) => people.findWord(word));
+  const [rarest = []] = lists
+    .filter((rows) => rows.length > 0)
+    .toSorted((a, b) => a.length - b.length);
+  return rarest.length <= MAX_HINTS ? [...new Set(rarest)] : [];
+}
+
+function matchAll(people: People, claims: readonly Claim[]): Match[] {
+  const { github, names, Canvas, Moodle } = people.roster.columns;
+  const shared = findSharedWords(people, claims);
+  const labels = new Set(
+    claims.flatMap(({ sender }) => (hasChosenName(sender) ? [] : sender.text)),
+  );
+  const named = [...labels].map((label) => findNamedRows(people, label));
+  const order = {
+    inOrder: named.filter((one) => one.inOrder.length > 0 && one.turned.length === 0).length,
+    turned: named.filter((one) => one.inOrder.length === 0 && one.turned.length > 0).length,
+  };
+  const matchChosen = ({ text, platform }: Sender): Match => {
+    const isLoginLast = github.length > 0 || platform !== undefined;
+    const match = matchPlainName(people, text, { shared, isLoginLast });
+    const team = github.length > 0 ? matchRepositoryOfTeam(people, text, shared) : [];
+    if (team.length === 0) return match;
+    const isOfOther = match.kind === 'found' && !match.rows.every((row) => team.includes(row));
+    return isOfOther
+      ? { kind: 'doubt', rows: [...match.rows, ...team] }
+      : { kind: 'found', rows: team };
+  };
+  return claims.map((claim) => {
+    const { sender, uploads } = claim;
+    const match = hasChosenName(sender)
+      ? matchChosen(sender)
+      : matchPlatformName(people, sender, order);
+    if (match.kind !== 'unknown') return match;
+    const own = uploads.map((one) => matchPlainName(people, one, { shared, isLoginLast: false }));
+    const rows = [...new Set(own.flatMap((one) => (one.kind === 'found' ? one.rows : [])))];
+    // The student has chosen these names. They count only if the roster has nothing better.
+    const isAllThereIs =
+      !hasChosenName(sender) && names.length === 0 && (Canvas ?? Moodle) === undefined;
+    if (isAllThereIs && rows.length > 0) return judgeRows(people, rows, true);
+    const hints = [match.rows, rows, findHints(people, claim)].find((some) => some.length > 0);
+    return { kind: 'unknown', rows: hints ?? [] };
+  });
+}
+
+/** The roster may have only one of two students with the same name. */
+function doubtNamesakes(claims: readonly Claim[], matches: readonly Match[]): Match[] {
+  const senders = new Map<number, Sender[]>();
+  for (const [i, { sender }] of claims.entries())
+    if (matches[i]?.kind === 'found' && sender.number !== undefined)
+      for (const row of matches[i].rows) addTo(senders, row, sender);
+  return matches.map((match, i) => {
+    const { platform, number } = claims[i]?.sender ?? {};
+    if (match.kind !== 'found' || !match.isByName || number === undefined) return match;
+    const rival = match.rows
+      .flatMap((row) => senders.get(row) ?? [])
+      .find((one) => one.platform === platform && one.number !== number);
+    if (!rival) return match;
+    const why = `"${rival.key}" fits the same row, and is of another user of ${platform}.`;
+    return { kind: 'doubt', rows: match.rows, why };
+  });
+}
+
+const countFound = (matches: readonly Match[]): number =>
+  matches.filter(({ kind }) => kind === 'found').length;
+
+/** A column with an unknown name is taken for the ids only if more submissions are found by it. */
+function choosePeople(roster: Roster, claims: readonly Claim[]): People {
+  const { ids, possibleIds } = roster.columns;
+  const known = new People(roster, ids);
+  const all = new People(roster, possibleIds);
+  const votes = new Map<number, number>();
+  for (const { sender, uploads } of claims) {
+    const texts = [sender.text, sender.number ?? '', ...uploads];
+    const hits = [...texts, ...texts.flatMap(splitPlainWords)].flatMap((one) => all.findId(one));
+    for (const column of new Set(hits.map((hit) => hit.column)))
+      votes.set(column, (votes.get(column) ?? 0) + 1);
+  }
+  const [best = possibleIds[0]] = [...votes].toSorted((a, b) => b[1] - a[1]).map(([one]) => one);
+  if (best === undefined) return known;
+  const rival = new People(roster, [...ids, best]);
+  const found = countFound(matchAll(known, claims));
+  return ids.length === 0 || countFound(matchAll(rival, claims)) > 2 * found ? rival : known;
+}
+
+/** @returns a match for each claim, in the same order */
+export function matchStudents(
+  roster: Roster,
+  claims: readonly Claim[],
+): { people: People; matches: Match[] } {
+  const people = choosePeople(roster, claims);
+  return { people, matches: doubtNamesakes(claims, matchAll(people, claims)) };
+}
+
+/** Says roughly whether a name is that of a student's submission, before all names are known. */
+export function createRowFinder(roster: Roster): (name: string) => number | undefined {
+  const people = new People(roster, [...roster.columns.ids, ...roster.columns.possibleIds]);
+  const context = { shared: new Set<string>(), isLoginLast: false };
+  return (name) => matchPlainName(people, name, context).rows[0];
 }

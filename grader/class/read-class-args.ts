@@ -5,21 +5,55 @@ import { resolveTypedPath } from '../cli/typed-path.ts';
 import { UsageError } from '../engine/usage-error.ts';
 import type { GradeTarget } from '../kit/manifest.ts';
 import { LABS, scenarioIds, type Lab } from '../labs/index.ts';
+import { listClass, type ClassList } from './class-list.ts';
+import { parseTime } from './download/parse-time.ts';
 import type { GradeSettings } from './grade-job.ts';
-import { isGradesTable } from './grades-table.ts';
 import { Journal } from './journal.ts';
-import { readHandIns, type HandIn } from './read-hand-ins.ts';
+import { createRowFinder } from './match-students.ts';
+import { Decisions } from './people/decisions.ts';
+import { readDownload } from './read-hand-ins.ts';
+import type { Roster } from './roster.ts';
+import { withoutArchiveEnd } from './submission/archives.ts';
+import { quote } from './submission/items.ts';
+import { journalFile } from './tables/class-files.ts';
+import { findGradebookColumn } from './tables/gradebook-column.ts';
 
-/** @throws UsageError */
-export function readSubmissionsFolder(typed: string | undefined): HandIn[] {
+export type ClassSources = {
+  readonly roster?: Roster | undefined;
+  readonly decisions?: Decisions;
+  /** What the command reads and writes besides, which may lie among the submissions. */
+  readonly ownFiles?: readonly string[];
+};
+
+/** The folder or archive with the submissions. @throws UsageError */
+export function findDownload(typed: string | undefined): string {
   if (typed === undefined)
     throw new UsageError('Name the folder of submissions: npm run class -- SUBMISSIONS/');
-  const folder = resolveTypedPath(typed);
-  if (!fs.existsSync(folder) || !fs.statSync(folder).isDirectory())
-    throw new UsageError(`There is no folder ${typed}.`);
-  const handIns = readHandIns(folder);
-  if (handIns.length > 0) return handIns;
-  throw new UsageError(`${typed} has no submissions: it needs a folder or a zip for each student.`);
+  const file = resolveTypedPath(typed);
+  if (!fs.existsSync(file)) throw new UsageError(`There is no folder or archive ${typed}.`);
+  if (fs.statSync(file).isDirectory() || withoutArchiveEnd(file) !== file) return file;
+  throw new UsageError(`${typed} is not a folder, a zip or a tar.gz with submissions.`);
+}
+
+/** Reads a download, and finds out whose each submission is. @throws UsageError */
+export async function readClass(
+  download: string,
+  targets: readonly GradeTarget[],
+  { roster, decisions = new Decisions(''), ownFiles = [] }: ClassSources = {},
+): Promise<ClassList> {
+  const wanted = [...new Set(targets.map(({ lab }) => lab))];
+  const found = await readDownload(download, {
+    wanted,
+    findRow: roster && createRowFinder(roster),
+    isIgnored: (name) => decisions.isIgnored(name),
+    ownFiles: ownFiles.filter((file) => fs.existsSync(file)).map((file) => fs.realpathSync(file)),
+  });
+  if (found.attempts.length > 0) return listClass(found, wanted, roster, decisions);
+  const odd = found.others.filter(({ isOdd }) => isOdd).map(({ path }) => quote(path));
+  throw new UsageError(
+    `${download} has no submissions: it needs a folder or a zip for each student.` +
+      (odd.length > 0 ? ` It has files such as ${odd.slice(0, 3).join(', ')}.` : ''),
+  );
 }
 
 /** `--only` may name a part, as a word does, or a scenario. */
@@ -56,29 +90,24 @@ export function readSettings({ only, salt, ...flags }: Flags): GradeSettings {
   };
 }
 
-/** The results behind a table: `grades.jsonl` beside `grades.csv`. */
-export const journalFile = (table: string): string =>
-  `${table.replace(/\.(csv|jsonl)$/i, '')}.jsonl`;
+/** The deadline, on the platform's clock. A day alone means its end. @throws UsageError */
+export function readDue({ due, reports }: Flags): number | undefined {
+  if (due === undefined) return undefined;
+  if (reports === undefined) throw new UsageError('--due needs --reports, which shows lateness.');
+  const time = parseTime(/^\d{4}-\d\d-\d\d$/.test(due) ? `${due} 23:59` : due);
+  if (time !== undefined) return time;
+  throw new UsageError(`--due needs a time such as 2026-03-04T23:59, not "${due}".`);
+}
 
-/**
- * The file of the table. A file that this command did not write is never overwritten.
- * @throws UsageError
- */
-export function readTableFile({ out: typed = 'grades.csv', roster }: Flags): string {
-  const file = resolveTypedPath(typed);
-  if (roster !== undefined && resolveTypedPath(roster) === file)
-    throw new UsageError('--out and --roster name the same file. Name another one after --out.');
-  if (/\.jsonl$/i.test(file)) throw new UsageError(`--out names a table, such as grades.csv.`);
-  if (!fs.existsSync(file)) return file;
-  const isTable =
-    fs.statSync(file).isFile() &&
-    fs.existsSync(journalFile(file)) &&
-    isGradesTable(fs.readFileSync(file, 'utf8'));
-  if (isTable) return file;
-  throw new UsageError(
-    `${typed} exists, and npm run class did not write it, or its .jsonl is gone. ` +
-      'Name another file after --out.',
-  );
+/** The column of the roster that `--column` names. @throws UsageError */
+export function readColumn({ column }: Flags, roster: Roster | undefined, targets: number) {
+  if (column === undefined) return undefined;
+  if (!roster) throw new UsageError('--column needs the gradebook that has it: add --roster FILE.');
+  if (targets > 1)
+    throw new UsageError(
+      '--column takes the scores of one lab: npm run class -- SUBMISSIONS/ lab3',
+    );
+  return findGradebookColumn(roster, column);
 }
 
 /** @throws UsageError */

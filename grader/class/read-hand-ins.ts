@@ -1,109 +1,229 @@
-/** Finds what a class has handed in: a folder or a zip for each student. */
+/** Reads what a class has handed in, as a platform hands it over. It does not ask whose it is. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { readPlainFile } from '../engine/loader/plain-file.ts';
+import { listLabFiles } from '../engine/lower-labs.ts';
+import { UsageError } from '../engine/usage-error.ts';
+import { LABS, type Lab } from '../labs/index.ts';
+import type { HandedInLabs } from './choose-files.ts';
+import { findHandInFolders, type HandInFolder } from './download/find-hand-ins.ts';
 import {
-  chooseFiles,
-  mayHoldLabs,
-  NoLabError,
+  parsePlainName,
+  parsePlatformName,
+  type ParsedName,
+  type Sender,
+} from './download/platform-names.ts';
+import { listZip } from './read-zip.ts';
+import { isArchive, openArchive, withoutArchiveEnd } from './submission/archives.ts';
+import { findOriginalName } from './submission/copy-names.ts';
+import {
+  arrangeEntries,
+  describeProblem,
+  formatLimit,
+  isClutter,
+  openOnDisk,
+  quote,
   RefusedError,
-  type FileEntry,
-  type HandedInLabs,
-} from './choose-files.ts';
-import { listZip, ZipError } from './read-zip.ts';
+  type Item,
+} from './submission/items.ts';
+import { MAX_ARCHIVE_BYTES, MAX_DOWNLOAD_BYTES, MAX_SUBMISSIONS } from './submission/limits.ts';
+import { asSubmission, readLabs, type SubmittedLabs } from './submission/read-labs.ts';
 
-/** What one student has handed in, or why it is not graded. */
+/** A submission that is graded. */
 export type HandIn = {
-  /** The name of the folder or zip. */
+  /** Its name in the download, under which its grades are saved. */
   readonly student: string;
-  /** When it was written, in ms. */
+  /** When it was handed in, in ms. */
   readonly at: number;
   readonly labs: HandedInLabs;
-  readonly refused?: string;
+  /** The labs for which it counts, if not for all that it has. */
+  readonly counts?: readonly string[];
 };
 
-const MAX_ZIP_BYTES = 200_000_000;
+/** What a student has handed in at one time. */
+export type Attempt = Pick<ParsedName, 'sender' | 'time' | 'order' | 'isLate'> & {
+  readonly name: string;
+  /** The name of the folder that it lies in. */
+  readonly folder: string;
+  /** Its files and folders, as the download has them. */
+  readonly paths: readonly string[];
+  /** The names that the student gave to them. */
+  readonly uploads: readonly string[];
+  readonly modified: number;
+  readonly read: SubmittedLabs;
+};
 
-function findKind(entry: fs.Dirent): FileEntry['kind'] {
-  if (entry.isSymbolicLink()) return 'link';
-  if (entry.isDirectory()) return 'folder';
-  return entry.isFile() ? 'file' : 'other';
+/** Something in the download that is not a submission. */
+export type OtherFile = { readonly path: string; readonly why: string; readonly isOdd?: true };
+
+export type Download = { readonly attempts: Attempt[]; readonly others: OtherFile[] };
+
+export type DownloadOptions = {
+  readonly wanted: readonly Lab[];
+  readonly findRow?: ((name: string) => number | undefined) | undefined;
+  /** Whether the instructor wants this name or path to be left out. */
+  readonly isIgnored?: (name: string) => boolean;
+  /** The files that the command itself reads and writes. */
+  readonly ownFiles?: readonly string[];
+};
+
+type NamedItem = ParsedName & { readonly item: Item };
+
+const WRITTEN = new Set(LABS.flatMap((lab) => listLabFiles(lab).written));
+
+/** The files of an attempt, under the names that the student gave to them. */
+function restoreNames(parts: readonly NamedItem[]): Item[] {
+  const items = parts.map(({ item, upload, order = 0 }) => {
+    const name = item.kind === 'folder' || upload === '' ? item.name : upload;
+    return withTime({ ...item, name }, order);
+  });
+  const isReplaced = ({ name, modified }: Item): boolean =>
+    WRITTEN.has(findOriginalName(name)) &&
+    items.some((o) => findOriginalName(o.name) === findOriginalName(name) && o.modified > modified);
+  return items.filter((item) => !isReplaced(item));
 }
 
-/** Lists a folder without following links, and only where labs can be. */
-function listFolder(top: string, below = ''): FileEntry[] {
-  return fs.readdirSync(path.join(top, below), { withFileTypes: true }).flatMap((found) => {
-    const name = below === '' ? found.name : `${below}/${found.name}`;
-    const kind = findKind(found);
-    if (!mayHoldLabs(name)) return [];
-    if (kind === 'folder') return listFolder(top, name);
-    const file = path.join(top, name);
-    const size = fs.lstatSync(file, { throwIfNoEntry: false })?.size ?? 0;
-    const read = (): Buffer => {
-      const { text, problem } = readPlainFile(file);
-      if (problem !== undefined) throw new RefusedError(`"${name}" ${problem}.`);
-      return Buffer.from(text);
+/** In a platform's download, the time of a file only says when it was unpacked. */
+const withTime = (item: Item, modified: number): Item => ({
+  ...item,
+  modified,
+  list: () => item.list().map((inner) => withTime(inner, modified)),
+});
+
+/** The first line of Blackboard's receipt is `Name: Ada Lovelace (ada)`. */
+async function readReceipt({ sender, item }: NamedItem): Promise<Sender> {
+  const bytes = item.kind === 'file' && item.size < 100_000 && (await item.read().catch(() => ''));
+  const [, login] = /^[^\n]*\(([^()\n]+)\)\s*\n/.exec(String(bytes)) ?? [];
+  return login && sender.key.endsWith(`_${login}`) ? { ...sender, text: login } : sender;
+}
+
+async function readParts(parts: readonly NamedItem[], options: DownloadOptions) {
+  const [first] = parts;
+  const { wanted, isIgnored } = options;
+  const problem = (text: string): SubmittedLabs => ({ labs: {}, problems: [{ path: '', text }] });
+  if (first?.item.kind === 'link') return problem('It is a link. Only plain files are graded.');
+  try {
+    const isWhole = first && !first.sender.platform && first.upload === '';
+    const top = isWhole
+      ? asSubmission(first.item)
+      : { name: '', path: first?.attempt ?? '', items: restoreNames(parts) };
+    return await readLabs(top, { wanted, isIgnored: (item) => isIgnored?.(item.path) ?? false });
+  } catch (error) {
+    return problem(describeProblem(error, first?.item ?? { path: '' }));
+  }
+}
+
+async function readAttempt(
+  [first, ...more]: readonly [NamedItem, ...NamedItem[]],
+  folder: string,
+  options: DownloadOptions,
+): Promise<Attempt> {
+  const parts = [first, ...more];
+  const whole = parts.find(({ item }) => item.kind !== 'file' || isArchive(item))?.item;
+  const receipt = parts.find(({ isReceipt }) => isReceipt);
+  const orders = parts.flatMap(({ order }) => order ?? []);
+  const read = await readParts(parts, options);
+  const archives = Object.values(read.labs).flatMap(({ paths }) =>
+    (paths[0] ?? '').split('/').filter((name) => withoutArchiveEnd(name) !== name),
+  );
+  const uploads = [...parts.map(({ upload }) => upload), ...archives];
+  return {
+    name: whole ? withoutArchiveEnd(whole.name) : first.attempt.replace(/^\//, ''),
+    folder,
+    sender: receipt ? await readReceipt(receipt) : first.sender,
+    time: first.time,
+    order: orders.length > 0 ? Math.max(...orders) : undefined,
+    ...(first.isLate !== undefined && { isLate: parts.some(({ isLate }) => isLate) }),
+    paths: parts.map(({ item }) => item.path),
+    uploads: uploads.filter((name) => name !== '').map(withoutArchiveEnd),
+    modified: Math.max(...parts.map(({ item }) => item.modified)),
+    read,
+  };
+}
+
+const IGNORED = 'You have decided to leave it out.';
+
+/** Why something is not a part of any submission. */
+function explainOther(named: NamedItem, options: DownloadOptions): OtherFile | undefined {
+  const { item, sender, attempt, upload } = named;
+  const other = (why: string): OtherFile => ({ path: item.path, why });
+  if (isClutter(item.name)) return other('A system or an editor has made it.');
+  if (options.ownFiles?.includes(item.file ?? '')) return other('It is a file of this command.');
+  const names = [item.path, item.name, withoutArchiveEnd(item.name), attempt, sender.key];
+  if (names.some((name) => options.isIgnored?.(name))) return other(IGNORED);
+  if (sender.platform || upload !== '' || item.kind !== 'file' || isArchive(item)) return undefined;
+  if (/^index\.html?$/i.test(item.name)) return other('It is a list that the platform has made.');
+  if (options.findRow?.(sender.text) !== undefined) return undefined;
+  return { ...other('It is not a folder or an archive, and names no student.'), isOdd: true };
+}
+
+async function readFolder(folder: HandInFolder, download: Download, options: DownloadOptions) {
+  const attempts = new Map<string, [NamedItem, ...NamedItem[]]>();
+  for (const item of folder.items) {
+    const parsed = parsePlatformName(item.name) ?? parsePlainName(item.name, item.kind === 'file');
+    const named = { ...parsed, item };
+    const other = explainOther(named, options);
+    if (other) download.others.push(other);
+    else if (!attempts.get(named.attempt)?.push(named)) attempts.set(named.attempt, [named]);
+  }
+  if (download.attempts.length + attempts.size > MAX_SUBMISSIONS)
+    throw new UsageError(`The download has more than ${formatLimit(MAX_SUBMISSIONS)} submissions.`);
+  for (const parts of attempts.values())
+    download.attempts.push(await readAttempt(parts, folder.name, options));
+}
+
+/** Submissions of one name in two folders may be of two students, so they get their paths. */
+function makeNamesDistinct(attempts: readonly Attempt[]): Attempt[] {
+  const findFolder = ({ paths }: Attempt): string => path.posix.dirname(paths[0] ?? '');
+  const folders = new Map<string, Set<string>>();
+  for (const one of attempts)
+    folders.set(one.name, (folders.get(one.name) ?? new Set<string>()).add(findFolder(one)));
+  return attempts.map((one) => {
+    if (folders.get(one.name)?.size === 1) return one;
+    const name = path.posix.join(findFolder(one), one.name);
+    return {
+      ...one,
+      name,
+      sender: one.sender.platform ? one.sender : { ...one.sender, key: name },
     };
-    return [{ path: name, kind, size, read }];
   });
 }
 
-function readZip(file: string): FileEntry[] {
-  if (fs.statSync(file).size > MAX_ZIP_BYTES)
-    throw new ZipError(`has more than ${MAX_ZIP_BYTES.toLocaleString('en')} bytes`);
-  return listZip(fs.readFileSync(file));
+/** A zip that is too large for one student can still be that of a class. */
+async function openLarge(item: Item, opened: number[]): Promise<readonly Item[]> {
+  if (item.kind === 'folder') return item.list();
+  if (item.size <= MAX_ARCHIVE_BYTES || !item.file || !/\.zip$/i.test(item.name))
+    return openArchive(item);
+  if (item.size > MAX_DOWNLOAD_BYTES)
+    throw new RefusedError(
+      `${quote(item.name)} has over ${formatLimit(MAX_DOWNLOAD_BYTES)} bytes.`,
+    );
+  const descriptor = fs.openSync(item.file, 'r');
+  opened.push(descriptor);
+  return arrangeEntries(await listZip(descriptor, item.name), item.path);
 }
 
-const isZipName = (name: string): boolean => /\.zip$/i.test(name);
-
-/** The labs in a student's folder; or in the zips there, where platforms put what was uploaded. */
-export function readFolder(folder: string): HandedInLabs {
+/** Reads a folder of submissions, or one archive of them. @throws UsageError */
+export async function readDownload(file: string, options: DownloadOptions): Promise<Download> {
+  const top = openOnDisk(fs.realpathSync(file), '');
+  const opened: number[] = [];
   try {
-    return chooseFiles(listFolder(folder));
-  } catch (error) {
-    const zips = fs
-      .readdirSync(folder, { withFileTypes: true })
-      .filter((one) => one.isFile() && isZipName(one.name))
-      .map(({ name }) => path.join(folder, name));
-    if (!(error instanceof NoLabError) || zips.length === 0) throw error;
-    // If a lab is in two of them, the newer one counts.
-    const byAge = zips.toSorted((a, b) => fs.statSync(a).mtimeMs - fs.statSync(b).mtimeMs);
-    return Object.assign({}, ...byAge.map((zip) => chooseFiles(readZip(zip)))) as HandedInLabs;
+    const items = await openLarge(top, opened).catch((error: unknown) => {
+      throw new UsageError(describeProblem(error, { path: top.name }));
+    });
+    const folders = await findHandInFolders(
+      { name: top.name, items },
+      {
+        findRow: options.findRow,
+        // What cannot be read here counts as a submission, and is refused with the reason.
+        open: (item) => openLarge(item, opened).catch(() => []),
+        isLeftOut: ({ path: shown, file: own = '' }) =>
+          Boolean(options.ownFiles?.includes(own) || options.isIgnored?.(shown)),
+      },
+    );
+    const download: Download = { attempts: [], others: [] };
+    for (const folder of folders) await readFolder(folder, download, options);
+    return { ...download, attempts: makeNamesDistinct(download.attempts) };
+  } finally {
+    for (const descriptor of opened) fs.closeSync(descriptor);
   }
-}
-
-/** Why a submission cannot be read, whatever is wrong with it. */
-function describeProblem(error: unknown): string {
-  if (error instanceof RefusedError) return error.message;
-  if (error instanceof ZipError) return `The zip ${error.message}.`;
-  return `It cannot be read: ${(error as NodeJS.ErrnoException).code ?? 'it is damaged'}.`;
-}
-
-function readHandIn(folder: string, name: string): HandIn {
-  const whole = path.join(folder, name);
-  const isZip = isZipName(name);
-  const student = isZip ? name.slice(0, -'.zip'.length) : name;
-  const stats = fs.lstatSync(whole);
-  const found = { student: student.normalize(), at: stats.mtimeMs };
-  try {
-    if (stats.isSymbolicLink())
-      throw new RefusedError('It is a link. Only plain files are graded.');
-    const labs = isZip && stats.isFile() ? chooseFiles(readZip(whole)) : readFolder(whole);
-    return { ...found, labs };
-  } catch (error) {
-    return { ...found, labs: {}, refused: describeProblem(error) };
-  }
-}
-
-/**
- * Reads all submissions of a folder, the newest first. If a student has handed in a folder and a
- * zip, the newer one counts. Other files, such as a list of the platform's, are left alone.
- */
-export function readHandIns(folder: string): HandIn[] {
-  const found = fs
-    .readdirSync(folder, { withFileTypes: true })
-    .filter((one) => !one.name.startsWith('.') && (!one.isFile() || isZipName(one.name)))
-    .map(({ name }) => readHandIn(folder, name))
-    .toSorted((a, b) => b.at - a.at || (a.student < b.student ? -1 : 1));
-  return found.filter(({ student }, i) => found.findIndex((o) => o.student === student) === i);
 }

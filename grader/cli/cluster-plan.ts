@@ -10,7 +10,8 @@ import type { NodeRoles } from '../kit/lab-kit.ts';
 import { LABS, type Lab } from '../labs/index.ts';
 import { parsePositive, readArgs, type Flags } from './args.ts';
 import { readTarget } from './targets.ts';
-import { requestedBase, requestedEntry } from './typed-path.ts';
+import { findTypedEntry } from './typed-entry.ts';
+import { requestedBase } from './typed-path.ts';
 
 const MAX_SERVERS = 7;
 const MAX_SLOWDOWN = 1000;
@@ -35,7 +36,7 @@ async function loadProgram(
   flags: Flags,
   command: string,
 ): Promise<Pick<ClusterPlan, 'program' | 'isUsable' | 'remarks'>> {
-  const entry = requestedEntry(lab, flags) ?? studentEntry(lab);
+  const entry = (await findTypedEntry(lab, flags)) ?? studentEntry(lab);
   const submission = await readSubmission(lab, entry, requestedBase(lab, flags));
   if (submission instanceof BundleError) throw new UsageError(submission.message);
   const missing = findMissingSteps(lab, submission.program);

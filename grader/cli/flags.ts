@@ -33,7 +33,7 @@ export const FLAGS = {
   entry: {
     commands: ['grade', 'replay', 'explore', 'play', 'open', 'cluster', 'mapreduce', 'crash-test'],
     value: 'FILE',
-    description: 'run other code: FILE is the index.ts of a submission',
+    description: 'run a submission: its folder, archive or index.ts',
   },
   base: {
     commands: ['grade', 'replay', 'explore', 'cluster', 'crash-test'],
@@ -135,7 +135,32 @@ export const FLAGS = {
   roster: {
     commands: ['class'],
     value: 'FILE',
-    description: 'list these students, in this order (CSV)',
+    description: 'list these students, in this order (CSV, TSV or xlsx)',
+  },
+  encoding: {
+    commands: ['class'],
+    value: 'NAME',
+    description: 'the encoding of the roster, such as windows-1250',
+  },
+  column: {
+    commands: ['class'],
+    value: 'NAME',
+    description: 'write the scores into this column of the roster',
+  },
+  decisions: {
+    commands: ['class'],
+    value: 'FILE',
+    description: 'keep your decisions about doubts and teams here',
+  },
+  reports: {
+    commands: ['class'],
+    value: 'DIR',
+    description: 'write a report for each student, and a page for you',
+  },
+  due: {
+    commands: ['class'],
+    value: 'TIME',
+    description: 'show who handed in after 2026-03-04T23:59',
   },
   queue: {
     commands: ['class', 'class-worker'],

@@ -127,7 +127,7 @@ const INSTRUCTOR_COMMANDS: Readonly<Record<string, CommandHelp>> = {
   class: {
     purpose: 'Grades what a whole class has handed in, into one table.',
     examples: [
-      ['-- SUBMISSIONS/', 'a folder or zip for each'],
+      ['-- SUBMISSIONS/', "a folder, or your platform's zip"],
       ['-- SUBMISSIONS/ lab3', 'one lab'],
       ['diff OLD.csv NEW.csv', 'whose score differs, and why'],
       ['similar SUBMISSIONS/ lab3', 'programs that behave alike'],

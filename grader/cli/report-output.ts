@@ -48,6 +48,11 @@ export class ReportOutput {
       fs.appendFileSync(summary, `${writeSummary(report, context)}\n`);
   }
 
+  /** What was handed in is not a submission: the report says why. */
+  refuse(why: string): void {
+    this.write(createErrorReport(this.#lab, this.#of, why));
+  }
+
   /** The grader itself has failed: the report says so. */
   fail(error: unknown): void {
     this.#writeNotGraded(

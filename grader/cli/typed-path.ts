@@ -52,12 +52,12 @@ function resolveProgram(flag: Flag, lab: Lab, typed: string): string {
   // Mutants and the like are single files of the course.
   if (isCourseFile(file) && fs.existsSync(file) && !isTypedFolder) return file;
   const folder = isTypedFolder ? file : path.dirname(file);
-  if (!fs.existsSync(folder) || isCourseFile(file))
+  if (!fs.existsSync(folder) || (isCourseFile(file) && !isTypedFolder))
     throw new UsageError(`There is no file ${typed}.${didYouMeanPath(file)}`);
   const index = path.join(folder, 'index.ts');
   assertSubmission(lab, index);
-  if (file === index) return file;
-  const advice = path.join(isTypedFolder ? typed : path.dirname(typed), 'index.ts');
+  if (file === index || isTypedFolder) return index;
+  const advice = path.join(path.dirname(typed), 'index.ts');
   throw new UsageError(
     `--${flag} needs the index.ts of a submission. Type: --${flag} ` +
       `${advice.replaceAll(path.sep, '/')}`,

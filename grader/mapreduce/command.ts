@@ -14,7 +14,8 @@ import { Keyboard } from '../cli/keyboard.ts';
 import { finishedLines, progressLine, type FinishedFile } from './job-lines.ts';
 import { detectStyle } from '../cli/terminal-style.ts';
 import { findTypedFiles } from '../cli/typed-files.ts';
-import { requestedEntry, resolveTypedPath } from '../cli/typed-path.ts';
+import { findTypedEntry } from '../cli/typed-entry.ts';
+import { resolveTypedPath } from '../cli/typed-path.ts';
 
 const FOLDER = path.join(GRADES_FOLDER, 'mapreduce');
 const APPS = ['wc', 'index', 'sort', 'grep'] as const;
@@ -115,7 +116,10 @@ function checkOutput({ choice, pieces, reducers, output }: job.FileJob): boolean
 
 async function readProgram(flags: Flags): Promise<Program> {
   const lab = findLab('lab2');
-  const submission = await readSubmission(lab, requestedEntry(lab, flags) ?? studentEntry(lab));
+  const submission = await readSubmission(
+    lab,
+    (await findTypedEntry(lab, flags)) ?? studentEntry(lab),
+  );
   if (submission instanceof Error) throw new UsageError(submission.message);
   return submission.program;
 }

@@ -5,6 +5,7 @@ import { parsePositive, readArgs } from '../args.ts';
 import { benchClass } from '../../class/queue/bench.ts';
 import { UsageError } from '../../engine/usage-error.ts';
 import type { KernelBench } from '../../bench/kernel.ts';
+import { benchClassSize } from '../../bench/class-size.ts';
 import { benchViewer } from '../../bench/viewer.ts';
 import { benchGroupCommit, DISK_LATENCY } from '../../bench/real-nodes.ts';
 import { benchHistories, compareWithPlainSearch } from '../../bench/linearizability.ts';
@@ -185,6 +186,13 @@ async function benchRealNodes(): Promise<boolean> {
   return ratio >= MIN_GROUP_COMMIT_RATIO;
 }
 
+/** Ten times the students must not cost much more than ten times as much. */
+async function benchLargeClass(): Promise<boolean> {
+  const results = await benchClassSize();
+  for (const { text, isFine } of results) console.log(`${checkMark(isFine)} class-size  ${text}`);
+  return results.every(({ isFine }) => isFine);
+}
+
 /** How many submissions a minute several machines would grade; here they share one. */
 async function benchQueue(): Promise<boolean> {
   const measured = await benchClass();
@@ -204,7 +212,17 @@ async function benchQueue(): Promise<boolean> {
  */
 export async function benchCommand(args: readonly string[]): Promise<number> {
   const { words, flags } = readArgs('bench', args);
-  const all = ['kernel', 'linearizability', 'viewer', 'site', 'real', 'grade', 'memory', 'class'];
+  const all = [
+    'kernel',
+    'linearizability',
+    'viewer',
+    'site',
+    'real',
+    'grade',
+    'class-size',
+    'memory',
+    'class',
+  ];
   const unknown = words.find((word) => !all.includes(word));
   if (unknown)
     throw new UsageError(
@@ -212,13 +230,16 @@ export async function benchCommand(args: readonly string[]): Promise<number> {
         'memory and class take minutes, and run only if they are named.',
     );
   const chosen =
-    words.length > 0 ? words : ['kernel', 'linearizability', 'viewer', 'site', 'real', 'grade'];
+    words.length > 0
+      ? words
+      : ['kernel', 'linearizability', 'viewer', 'site', 'real', 'grade', 'class-size'];
   const results: boolean[] = [];
   if (chosen.includes('kernel')) results.push(await benchKernel());
   if (chosen.includes('linearizability')) results.push(benchLinearizability(flags.histories));
   if (chosen.includes('viewer')) results.push(await benchRunPage());
   if (chosen.includes('site')) results.push(await benchSite());
   if (chosen.includes('real')) results.push(await benchRealNodes());
+  if (chosen.some((name) => name.startsWith('class'))) results.push(await benchLargeClass());
   if (chosen.includes('class')) results.push(await benchQueue());
   for (const lab of LABS) {
     if (chosen.includes('grade')) results.push(await benchGrade(lab));

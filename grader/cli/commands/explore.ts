@@ -11,7 +11,8 @@ import { readArgs, readSingleName } from '../args.ts';
 import { didYouMean } from '../did-you-mean.ts';
 import { failureLines } from '../report/failure-lines.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../terminal-style.ts';
-import { requestedBase, requestedEntry } from '../typed-path.ts';
+import { findTypedEntry } from '../typed-entry.ts';
+import { requestedBase } from '../typed-path.ts';
 import { createPrinter } from './grade.ts';
 
 const formatCount = (count: number): string => count.toLocaleString('en');
@@ -75,7 +76,7 @@ export async function exploreCommand(args: readonly string[]): Promise<number> {
   const style = detectStyle();
   const print = createPrinter(style);
   const kit = await loadKit(lab.id);
-  const typed = requestedEntry(lab, flags);
+  const typed = await findTypedEntry(lab, flags);
   const entry = typed ?? studentEntry(lab);
   const base = requestedBase(lab, flags);
   const showProgress = (text: string): void =>

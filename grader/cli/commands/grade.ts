@@ -11,6 +11,7 @@ import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
 import { hideScenarios } from '../../engine/suites/hide-scenarios.ts';
 import { loadSuite, type OutsideSuite } from '../../engine/suites/load-suite.ts';
 import { ReportOutput } from '../report-output.ts';
+import { NoSubmissionError, readTypedEntry } from '../typed-entry.ts';
 import { resolveTypedPath } from '../typed-path.ts';
 import { findDifference, readEarlierReport, seedsOfReport, verifyLines } from '../verify-report.ts';
 import { readArgs, readSingleName, type Flags } from '../args.ts';
@@ -77,8 +78,19 @@ async function gradeAll(flags: Flags): Promise<number> {
   return Math.max(...codes);
 }
 
-async function gradeOne(target: GradeTarget, flags: Flags, suite?: OutsideSuite): Promise<number> {
+/** A platform needs a report also if the student has handed in the wrong files. */
+async function readEntry(target: GradeTarget, flags: Flags, suite: OutsideSuite | undefined) {
+  try {
+    return await readTypedEntry(target.lab, flags);
+  } catch (error) {
+    if (error instanceof NoSubmissionError) openOutput(target, flags, suite)?.refuse(error.message);
+    throw error;
+  }
+}
+
+async function gradeOne(target: GradeTarget, typed: Flags, suite?: OutsideSuite): Promise<number> {
   const style = detectStyle();
+  const { flags, remarks } = await readEntry(target, typed, suite);
   if (flags.watch) return watchGrade(target, flags, titleLine(target.lab, flags, style), suite);
   const earlier = flags.verify === undefined ? undefined : readEarlierReport(flags.verify);
   const parsed = parseGradeOptions(target, flags);
@@ -88,11 +100,15 @@ async function gradeOne(target: GradeTarget, flags: Flags, suite?: OutsideSuite)
   // What is shown meanwhile is not known to be for everybody's eyes.
   const live = new LiveReport(style, !output?.isPrinted && !suite, chooseUrgent(target, flags));
   const kit = suite?.kit ?? (await loadKit(target.lab.id));
-  print(titleLine(target.lab, flags, style));
+  print(titleLine(target.lab, typed, style));
   try {
     const finished = await runGrade(options, flags, (event) => live.show(event), { suite });
     live.clear();
-    const result = suite ? hideScenarios(finished.result, suite) : finished.result;
+    const graded = {
+      ...finished.result,
+      remarks: [...remarks, ...(finished.result.remarks ?? [])],
+    };
+    const result = suite ? hideScenarios(graded, suite) : graded;
     const report = createReport(result);
     const [fixed] = finished.fixed;
     const journalQuestion = fixed === undefined ? undefined : askInJournal(fixed);

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import { findSkeleton } from '../../engine/loader/skeletons.ts';
-import { labFolder, ROOT } from '../../engine/paths.ts';
+import { ROOT } from '../../engine/paths.ts';
 import { listWrittenFiles } from '../../engine/provided-files.ts';
 import { quoteForShell } from '../../engine/quote-for-shell.ts';
 import { loadSuite } from '../../engine/suites/load-suite.ts';
@@ -60,10 +60,7 @@ export function createAutograder(
   suite: string | undefined,
 ): Uint8Array {
   const fillIn = (text: string): string =>
-    text
-      .replaceAll('FOLDER', path.basename(labFolder(lab)))
-      .replaceAll('LAB', lab.id)
-      .replaceAll('FLAGS', () => flags.join(' '));
+    text.replaceAll('LAB', lab.id).replaceAll('FLAGS', () => flags.join(' '));
   const script = (name: string): Zippable[string] => [
     strToU8(fillIn(readScript(name))),
     { attrs: EXECUTABLE, os: 3 },

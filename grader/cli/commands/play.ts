@@ -15,7 +15,7 @@ import { BundleError } from '../../engine/loader/bundle-submission.ts';
 import { didYouMean } from '../did-you-mean.ts';
 import { experimentLines } from '../experiments.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../terminal-style.ts';
-import { requestedEntry } from '../typed-path.ts';
+import { findTypedEntry } from '../typed-entry.ts';
 import { createPrinter } from './grade.ts';
 
 type PlayedRun = ScenarioRun & { /** Whose program it was. */ readonly code: string };
@@ -127,7 +127,7 @@ export async function playCommand(args: readonly string[]): Promise<number> {
   const experiment = experiments.find(({ id }) => id === story);
   const style = detectStyle();
   const lines = play
-    ? playLines(lab, play, style, requestedEntry(lab, flags))
+    ? playLines(lab, play, style, await findTypedEntry(lab, flags))
     : experiment && experimentLines(lab, experiment, style);
   if (!lines) {
     const ids = [...plays, ...experiments].map(({ id }) => id);

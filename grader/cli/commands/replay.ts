@@ -2,7 +2,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describeEvent, nodesInTrace, type TimelineOptions } from '#harness';
 import { readSingleName, parsePositive, readArgs, type Flags } from '../args.ts';
-import { requestedBase, requestedEntry, resolveTypedPath } from '../typed-path.ts';
+import { findTypedEntry } from '../typed-entry.ts';
+import { requestedBase, resolveTypedPath } from '../typed-path.ts';
 import { UsageError } from '../../engine/usage-error.ts';
 import { ATTACH_HELP, DEBUG_PORT, assertPortFree } from '../inspector.ts';
 import { CapsuleError, readCapsule, type Capsule } from '../../engine/saved/capsule.ts';
@@ -109,7 +110,7 @@ async function requestCapsuleReplay(word: string, flags: Flags): Promise<ReplayR
   const lab = LABS.find(({ id }) => id === saved.lab);
   if (!lab)
     throw new UsageError(`${word} belongs to ${saved.lab}, but this course has no such lab.`);
-  const other = requestedEntry(lab, flags);
+  const other = await findTypedEntry(lab, flags);
   const capsule = await shrinkCapsule(saved);
   const entry = other ?? capsuleEntryFile(capsule);
   const base = requestedBase(lab, flags) ?? (other ? undefined : capsule.base);
@@ -120,10 +121,10 @@ async function requestCapsuleReplay(word: string, flags: Flags): Promise<ReplayR
   return { id, lab, seed: { number: seed.number, seed: seed.text }, options, known, capsule, run };
 }
 
-function requestScenarioReplay(id: string, flags: Flags): ReplayRequest {
+async function requestScenarioReplay(id: string, flags: Flags): Promise<ReplayRequest> {
   const lab = LABS.find((one) => scenarioIds(one).includes(id));
   if (!lab) throw new UsageError(describeUnknownScenario(id));
-  const other = requestedEntry(lab, flags);
+  const other = await findTypedEntry(lab, flags);
   const entry = other ?? studentEntry(lab);
   const last = findLastFailedRun(lab, id);
   const base = requestedBase(lab, flags) ?? (other ? undefined : last.base);
@@ -149,7 +150,7 @@ async function requestSuiteReplay(id: string, flags: Flags): Promise<ReplayReque
   const { lab } = suite;
   if (!scenarioIds(lab).includes(id))
     throw new UsageError(describeUnknownScenario(id, scenarioIds(lab)));
-  const entry = requestedEntry(lab, flags) ?? studentEntry(lab);
+  const entry = (await findTypedEntry(lab, flags)) ?? studentEntry(lab);
   const base = requestedBase(lab, flags);
   const program = { entry, base };
   const number =

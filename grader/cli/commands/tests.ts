@@ -3,7 +3,7 @@ import { readArgs } from '../args.ts';
 import { readTarget } from '../targets.ts';
 import { ROOT } from '../../engine/paths.ts';
 import { nameTestedProgram } from '../../engine/tested-program.ts';
-import { requestedEntry } from '../typed-path.ts';
+import { findTypedEntry } from '../typed-entry.ts';
 import { runNodeScript } from '../run-node-script.ts';
 import { SHORT_TESTS_ENV } from '../short-tests.ts';
 
@@ -16,7 +16,7 @@ const VITEST = path.join(ROOT, 'node_modules/vitest/vitest.mjs');
 export async function openCommand(args: readonly string[]): Promise<number> {
   const { words, flags } = readArgs('open', args);
   const { lab, part } = readTarget('open', words);
-  const entry = requestedEntry(lab, flags);
+  const entry = await findTypedEntry(lab, flags);
   const options = [
     ...(entry ? ['--config=grader/cli/tested-program.config.ts'] : []),
     ...(flags.ui ? ['--ui', '--open=false'] : ['run', '--reporter=verbose']),

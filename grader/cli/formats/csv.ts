@@ -1,14 +1,19 @@
 import type { GradeReport } from '../../engine/saved/grade-reports.ts';
 import { listProblems, listTests, SEEDS_CUT, type ReportWriter } from './results.ts';
 
-/**
- * A cell of a table. A text that begins as a formula does would be computed by a spreadsheet, so it
- * gets an apostrophe.
- */
-export function formatCell(value: string | number): string {
+/** A number with a sign, as any language writes it; or the dash that stands for no number. */
+const HARMLESS = /^[+-](\d+([.,]\d+)*|[.,]\d+)(e[+-]?\d+)? ?%? *$|^- *$/i;
+
+/** Whether a spreadsheet would compute this text. */
+export const isFormula = (text: string): boolean =>
+  /^[=+\-@\t\r]/.test(text) && !HARMLESS.test(text);
+
+/** A cell of a table. A formula gets an apostrophe, so that it stays a text. */
+export function formatCell(value: string | number, separator = ','): string {
   if (typeof value === 'number') return String(value);
-  const text = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value;
-  return /[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  const text = isFormula(value) ? `'${value}` : value;
+  const needsQuotes = /["\n\r]/.test(text) || text.includes(separator);
+  return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
 const NOT_GRADED = 'not graded';
@@ -35,5 +40,5 @@ export const writeCsv: ReportWriter = (report) =>
     ]),
     [report.lab, '', 'total', ...totalCells(report)],
   ]
-    .map((row) => row.map(formatCell).join(','))
+    .map((row) => row.map((cell) => formatCell(cell)).join(','))
     .join('\n');

@@ -18,6 +18,13 @@ function findFileProblem(stats: fs.Stats): string | undefined {
   return undefined;
 }
 
+/** The text of a source file. Some programs of Windows save UTF-16, and begin it with a mark. */
+export function decodeSource(bytes: Buffer): string {
+  const mark = bytes.toString('hex', 0, 2);
+  if (bytes.length % 2 === 1 || (mark !== 'fffe' && mark !== 'feff')) return bytes.toString('utf8');
+  return (mark === 'fffe' ? bytes : Buffer.from(bytes).swap16()).toString('utf16le', 2);
+}
+
 // Windows has neither; there a link is found before the file is opened.
 const { O_RDONLY, O_NOFOLLOW = 0, O_NONBLOCK = 0 } = fs.constants;
 
@@ -35,7 +42,7 @@ export function readPlainFile(file: string): PlainFile {
     const other = findFileProblem(stats);
     if (other) return { problem: other };
     const bytes = Buffer.alloc(stats.size);
-    return { text: bytes.toString('utf8', 0, fs.readSync(opened, bytes)) };
+    return { text: decodeSource(bytes.subarray(0, fs.readSync(opened, bytes))) };
   } finally {
     fs.closeSync(opened);
   }

@@ -1,10 +1,12 @@
-import { expect, test } from 'vitest';
+import fs from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { formatCsv, parseCsv } from '../../class/csv.ts';
 import { compareGrades, changeLines } from '../../class/diff.ts';
 import type { JobResult } from '../../class/grade-job.ts';
-import { createGradesTable } from '../../class/grades-table.ts';
-import { parseRoster } from '../../class/roster.ts';
+import type { RunTasks } from '../../class/grade-class.ts';
+import { Journal } from '../../class/journal.ts';
 import { readKillTestTable } from '../../class/kill-test.ts';
+import { makeFolder, runClass, tryClass, work, writeFiles } from './try-class.ts';
 
 const result = (score: number, rule?: string): JobResult => ({
   score,
@@ -29,53 +31,108 @@ test('a table comes back as it was written', () => {
 });
 
 test('no text becomes a formula in a spreadsheet, and no number a text', () => {
-  const odd = ['=1+1', '+1', '-1', '@x', '\tx', '=HYPERLINK("http://x")'];
+  const odd = ['=1+1', '+x', '-1+2', '@x', '\tx', '=HYPERLINK("http://x")'];
   const cells = parseCsv(formatCsv([odd]))[0] ?? [];
   expect(cells).toEqual(odd.map((text) => `'${text}`));
+  const plain = ['-2.5', '-2,5', '+1', '-1e3', '-5%', '-'];
+  expect(parseCsv(formatCsv([plain]))).toEqual([plain]);
   expect(formatCsv([[-1, 2.5]])).toBe('\uFEFF-1,2.5\r\n');
 });
 
-test('each student of the roster has one row, in its order, and others follow', () => {
-  const text = 'Name,Login\nBert,bert\n"Ada, Countess",ada\nAda again,ada\nMary,mary\n';
-  const handIns = ['ada', 'bert', 'zed'].map((student) => ({ student, at: 0, labs: {} }));
-  const table = createGradesTable({
-    roster: parseRoster(text, ['ada', 'bert', 'zed']),
-    handIns: handIns.map((one) => (one.student === 'zed' ? { ...one, refused: 'A link.' } : one)),
-    columns: ['lab1', 'lab2'],
-    findResult: (student, column) =>
-      student === 'ada' && column === 'lab1' ? result(7) : undefined,
-    findError: (student) => (student === 'bert' ? 'no memory' : undefined),
-  });
-  expect(table).toEqual([
+test('each student of the roster has one row, in its order, and others follow', async () => {
+  const runTasks: RunTasks = async (tasks, onEnd) => {
+    for (const task of tasks)
+      onEnd(task, task.student === 'bert' ? new Error('no memory') : result(7));
+  };
+  const { read, code } = await tryClass(
+    'Name,Login\nBert,bert\n"Ada, Countess",ada\nMary,mary\n',
+    { 'ada.zip': work(7), 'bert.zip': work(1), 'zed/essay.txt': '', '__MACOSX/._ada.zip': '' },
+    { labs: ['lab1', 'lab2'], runTasks },
+  );
+  expect(code).toBe(2);
+  expect(read('grades.csv')).toEqual([
     ['Name', 'Login', 'lab1', 'lab2', 'remarks'],
-    ['Bert', 'bert', '', '', 'lab1: not graded: no memory lab2: not graded: no memory'],
-    ['Ada, Countess', 'ada', 7, '', ''],
+    ['Bert', 'bert', '', '', 'lab1: not graded: no memory'],
+    ['Ada, Countess', 'ada', '7', '', ''],
     ['Mary', 'mary', '', '', ''],
-    ['', 'zed', '', '', 'A link.'],
+    ['', 'zed', '', '', expect.stringMatching(/^It has no files of a lab.* Not on the roster.$/)],
   ]);
 });
 
-test('a student whose newest submission is refused keeps the grade, and the remark says so', () => {
-  const [, row] = createGradesTable({
-    roster: parseRoster('Login\nada\n', ['ada']),
-    handIns: [{ student: 'ada', at: 0, labs: {}, refused: 'A link.' }],
-    columns: ['lab1'],
-    findResult: () => result(7),
-    findError: () => undefined,
-  });
-  expect(row).toEqual(['ada', 7, 'A link. The grade is that of an earlier submission.']);
+test('a student whose newest submission is refused keeps the grade, with a remark', async () => {
+  const top = makeFolder({ 'in/ada.zip': work(7) });
+  await runClass(top);
+  writeFiles(top, { 'in/ada.zip': 'half' });
+  const { rows, said } = await runClass(top);
+  const why = 'The zip "ada.zip" is damaged, or is not a zip.';
+  expect(rows).toEqual([['ada', '7', `${why} The grade is that of an earlier submission.`]]);
+  expect(said).toContain('The grade is that of an earlier submission:\n  ! ada: lab1');
 });
 
-test('the column of a suite says how many points there are', () => {
-  const [header] = createGradesTable({
-    roster: parseRoster('Login\nada\n', ['ada']),
-    handIns: [{ student: 'ada', at: 0, labs: {} }],
-    columns: ['my-suite'],
-    hasMaximum: true,
-    findResult: () => result(7),
-    findError: () => undefined,
+test('a table and a journal of version 1.0.0 are continued under the same names', async () => {
+  const names = ['Ilka Brandvold_5201_assignsubmission_file_', 'quennellosric_4102_90211_lab1'];
+  const lines = names.map((student) => ({ student, column: 'lab1', key: '0', result: result(3) }));
+  const journal = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+  const top = makeFolder({
+    [`in/${names[0]}/lab1.zip`]: work(7),
+    [`in/${names[1]}.zip`]: work(8),
+    'grades.csv': formatCsv([
+      ['student', 'lab1', 'remarks'],
+      ...names.map((name) => [name, 3, '']),
+    ]),
+    'grades.jsonl': journal,
   });
-  expect(header).toEqual(['Login', 'my-suite (of 10)', 'remarks']);
+  const before = new Journal(`${top}/grades.jsonl`).lines;
+  expect((await runClass(top)).rows).toEqual(names.map((name, i) => [name, `${7 + i}`, '']));
+  const changes = compareGrades(before, new Journal(`${top}/grades.jsonl`).lines);
+  expect(changes.map((one) => [one.before, one.after])).toEqual([
+    [3, 7],
+    [3, 8],
+  ]);
+});
+
+test('a table is kept under another name if its journal has lost a grade', async () => {
+  for (const [rest, copy] of [
+    ['{"stud', 'grades.before-line-2.csv'],
+    ['', 'grades.before.csv'],
+  ]) {
+    const top = makeFolder({ 'in/ada.zip': work(7), 'in/bert.zip': work(8) });
+    await runClass(top);
+    const [first] = fs.readFileSync(`${top}/grades.jsonl`, 'utf8').split('\n');
+    writeFiles(top, { 'grades.jsonl': `${first}\n${rest}`, 'in/ada.zip': 'half' });
+    const { scores, said, read } = await runClass(top);
+    expect(scores).toEqual(['', '8']);
+    expect(read(`${copy}`)[1]).toEqual(['ada', '7', '']);
+    expect(said).toContain(`It is kept as ${top}/${copy}`);
+    expect(/Line 2 of .* cannot be read/.test(said)).toBe(rest !== '');
+    expect(fs.readFileSync(`${top}/grades.jsonl`, 'utf8')).toContain(`${first}\n${rest}`);
+    expect((await runClass(top)).said).not.toContain('It is kept');
+  }
+});
+
+test('a journal of a newer format stops the command before it writes anything', async () => {
+  const line = { student: 'ada', column: 'lab1', key: '0', result: { ...result(3), bonus: 1 } };
+  for (const newer of [JSON.stringify(line), '{"format":2}']) {
+    const top = makeFolder({ 'in/ada.zip': work(7), 'grades.jsonl': newer });
+    await expect(runClass(top)).rejects.toThrow(/Line 1 of .* update the course/);
+    expect(fs.readdirSync(top).toSorted()).toEqual(['grades.jsonl', 'in']);
+    expect(fs.readFileSync(`${top}/grades.jsonl`, 'utf8')).toBe(newer);
+  }
+});
+
+test('a table that is locked during the grading costs no grade, and gets a sentence', async () => {
+  const top = makeFolder({ 'in/ada.zip': work(7), 'in/bert.zip': work(8) });
+  const runTasks: RunTasks = async (tasks, onEnd) => {
+    const locked = vi.spyOn(fs, 'renameSync').mockImplementation(() => {
+      throw Object.assign(new Error('locked'), { code: 'EPERM' });
+    });
+    onTestFinished(() => locked.mockRestore());
+    for (const task of tasks) onEnd(task, result(5));
+  };
+  await expect(runClass(top, { runTasks })).rejects.toThrow('has it open, close the file.');
+  vi.mocked(fs.renameSync).mockRestore();
+  const { scores, said } = await runClass(top);
+  expect([scores, said]).toEqual([['5', '5'], expect.stringContaining('0 new grades')]);
 });
 
 test('a difference names the student, the scenario and the rule', () => {

@@ -10,7 +10,7 @@ export type ZipFile = {
 };
 
 /** A zip as other programs write it, or with a lie in its list. */
-export function writeZip(files: readonly ZipFile[]): Buffer {
+export function writeZip(files: readonly ZipFile[], { isZip64 = false } = {}): Buffer {
   const bodies: Buffer[] = [];
   const list: Buffer[] = [];
   let at = 0;
@@ -28,7 +28,14 @@ export function writeZip(files: readonly ZipFile[]): Buffer {
     listed.writeUInt32LE(mode * 2 ** 16, 6);
     listed.writeUInt32LE(at, 10);
     const body = Buffer.concat([Buffer.from('PK\u0003\u0004'), fields, path, packed]);
-    list.push(Buffer.from('PK\u0001\u0002\u0014\u0003'), fields, listed, path);
+    // ZIP64 marks the size as unknown, and has it in an extra field with the id 1.
+    const extra = Buffer.from(isZip64 ? '010008000000000000000000' : '', 'hex');
+    if (isZip64) {
+      extra.writeUInt32LE(content.length, 4);
+      fields.writeUInt32LE(0xffffffff, 18);
+      fields.writeUInt16LE(extra.length, 24);
+    }
+    list.push(Buffer.from('PK\u0001\u0002\u0014\u0003'), fields, listed, path, extra);
     bodies.push(body);
     at += body.length;
   }

@@ -84,9 +84,13 @@ const readStyle = (name: string): string =>
 
 const DATA_BEGIN = '<script type="text/plain" id="run">';
 
+/** A class has a page for each student, and all of them have the same script. */
+const viewers = new Map<string, string>();
+
 /** A page that shows runs of a lab, and needs nothing beside itself. */
 export async function createRunPage(labFolder: string, shown: RunDocument): Promise<string> {
-  const script = await bundleViewer(labFolder);
+  const script = viewers.get(labFolder) ?? (await bundleViewer(labFolder));
+  viewers.set(labFolder, script);
   const style = ['colours', 'run-diagram', 'run-page', 'run-screens'].map(readStyle).join('\n');
   return `<!doctype html>
 <html lang="en">

@@ -1,0 +1,112 @@
+/** Finds the student in a name that somebody has chosen, such as `ada_4711_lab3` or `lab1-ada`. */
+import { LABS } from '../../labs/index.ts';
+import { listRows, type IdHit, type People } from './people.ts';
+import { dropAccents, splitPlainWords } from './spelling.ts';
+
+export type Match =
+  /** One student, who may be listed twice, or a team. */
+  | { readonly kind: 'found'; readonly rows: readonly number[]; readonly isByName?: boolean }
+  /** It is of one of these, perhaps. `why` is a sentence, if the rows do not explain the doubt. */
+  | { readonly kind: 'doubt'; readonly rows: readonly number[]; readonly why?: string }
+  /** It is of nobody on the roster, but these students have something in common with its name. */
+  | { readonly kind: 'unknown'; readonly rows: readonly number[] };
+
+/** The match if exactly these rows fit. */
+export function judgeRows(people: People, rows: readonly number[], isByName = false): Match {
+  if (rows.length === 0) return { kind: 'unknown', rows };
+  return people.areSame(rows) ? { kind: 'found', rows, isByName } : { kind: 'doubt', rows };
+}
+
+export type NameContext = {
+  /** Words that the names of the whole class have, such as those of the assignment's title. */
+  readonly shared: ReadonlySet<string>;
+  /** The platform puts the login at the end: `ada-2` is another account than `ada`. */
+  readonly isLoginLast: boolean;
+};
+
+const LAB_WORDS = LABS.flatMap(({ folder }) => folder.split('-').slice(1)).join('|');
+
+/** Words that say what was handed in, and are nobody's login. */
+const FILLER = new RegExp(
+  String.raw`^(\d+|v\d+|(lab|hw|homework|assignment|project|part|attempt|version)s?(\d+[a-e]?)?|` +
+    `${LAB_WORDS}|(re)?submission|solution|final|late|new|old|fixed|updated|copy|main|master|` +
+    'partial|failure|distributed|systems|abgabe)$',
+);
+
+/** A part of the name that is an id; `from` and `to` count words, and `to` is not in it. */
+type Span = { readonly from: number; readonly to: number; readonly hits: readonly IdHit[] };
+
+/** More words than any name of a submission has. */
+const MAX_WORDS = 24;
+
+/** The ids in a name. Of `ada` and `ada.l`, the longer one is meant. */
+function findSpans(people: People, text: string, words: readonly RegExpExecArray[]): Span[] {
+  const { github } = people.roster.columns;
+  const spans = words.flatMap((first, from) =>
+    words.slice(from).flatMap((last, i) => {
+      const id = text.slice(first.index, last.index + last[0].length);
+      // A short number marks a second upload, or a lab.
+      const all = /^\d{1,2}$/.test(id) ? [] : people.findId(id);
+      // An account on GitHub can have the name that another student has as a login.
+      const accounts = all.filter(({ column }) => github.includes(column));
+      const hits = accounts.length > 0 ? accounts : all;
+      return hits.length > 0 ? [{ from, to: from + i + 1, hits }] : [];
+    }),
+  );
+  const isWithin = (a: Span, b: Span): boolean => a !== b && b.from <= a.from && a.to <= b.to;
+  return spans.filter((span) => !spans.some((other) => isWithin(span, other)));
+}
+
+/** Whether the rest of the name leaves no room for a longer login of somebody else. */
+function isProof(people: People, span: Span, words: readonly string[], context: NameContext) {
+  const { from, to, hits } = span;
+  const [before, after] = [words.slice(0, from), words.slice(to)];
+  const { github } = people.roster.columns;
+  if (context.isLoginLast) {
+    const isAccount = github.length === 0 || hits.some(({ column }) => github.includes(column));
+    const isTitle = before.every((word) => FILLER.test(word) || context.shared.has(word));
+    return isAccount && isTitle && after.every((word) => /^(main|master)$/.test(word));
+  }
+  if (to === from + 1 && /^\d{5,}$|^(?!20[2-4])\d{4}$/.test(words[from] ?? '')) return true;
+  const own = listRows(hits).flatMap((row) => [
+    ...people.listNameWords(row),
+    ...people.listIds(row).flatMap(splitPlainWords),
+  ]);
+  const isOwnName = (rest: readonly string[]): boolean =>
+    listRows(people.findName(rest)).some((row) => listRows(hits).includes(row));
+  const rest = [...before, ...after].filter((one) => !FILLER.test(one) && !context.shared.has(one));
+  return rest.every((word) => own.includes(word)) || isOwnName(rest);
+}
+
+export function matchPlainName(people: People, name: string, context: NameContext): Match {
+  const exact = listRows(people.findId(name));
+  if (exact.length > 0) return judgeRows(people, exact);
+  const text = name.normalize('NFKC').toLowerCase();
+  const found = [...text.matchAll(/[\p{L}\p{M}\p{N}]+/gu)].slice(0, MAX_WORDS);
+  const words = found.map(([word]) => dropAccents(word));
+  const isFiller = (word: string): boolean => FILLER.test(word) || context.shared.has(word);
+  const telling = words.filter((word) => !isFiller(word));
+  const isGithub = people.roster.columns.github.length > 0;
+  const canBeName = !context.isLoginLast || (isGithub && /\s/.test(name));
+  const byName = [words, telling].map((some) => listRows(canBeName ? people.findName(some) : []));
+  const named = byName.find((rows) => rows.length > 0) ?? [];
+  const wordsOf = ({ from, to }: Span): string[] => words.slice(from, to);
+  // Within a whole name, a first name that is also somebody's login is only a first name.
+  const isPartOfName = (span: Span): boolean =>
+    named.length > 0 &&
+    wordsOf(span).length < telling.length &&
+    wordsOf(span).every((word) => telling.includes(word));
+  const spans = findSpans(people, text, found).filter((span) => !isPartOfName(span));
+  const proofs = spans.filter((span) => isProof(people, span, words, context));
+  const proven = listRows(proofs.flatMap(({ hits }) => hits));
+  const own = new Set(proven.flatMap((row) => people.listNameWords(row)));
+  const rivals = spans.filter(
+    (span) => !wordsOf(span).every((one) => own.has(one) || isFiller(one)),
+  );
+  const rows = [...new Set([...proven, ...listRows(rivals.flatMap(({ hits }) => hits))])];
+  if (proven.length === 0 && named.length > 0) return judgeRows(people, named, true);
+  const isContradicted = named.length > 0 && !proven.some((row) => named.includes(row));
+  if (isContradicted) return { kind: 'doubt', rows: [...rows, ...named] };
+  if (proven.length > 0) return judgeRows(people, rows);
+  return { kind: rivals.length > 1 && rows.length > 1 ? 'doubt' : 'unknown', rows };
+}

@@ -1,0 +1,94 @@
+/** Finds the student whose name and number Canvas, Moodle or Brightspace has written. */
+import type { Sender } from '../download/platform-names.ts';
+import { judgeRows, type Match } from './match-plain-name.ts';
+import { listRows, type NameHit, type People } from './people.ts';
+import { dropAccents, splitName, splitPlainWords } from './spelling.ts';
+
+/** The rows with this whole name: with the first name first, or with its parts in another order. */
+export type NamedRows = { readonly inOrder: number[]; readonly turned: number[] };
+
+export function findNamedRows(people: People, name: string): NamedRows {
+  const words = splitName(name);
+  const plain = (some: readonly string[]): string[] => some.map(dropAccents);
+  const sorted = (some: readonly string[]): string => plain(some).toSorted().join(' ');
+  const hits = people
+    .findName(words)
+    .filter((hit) => words.length === 1 || sorted(hit.words) === sorted(words));
+  const isInOrder = (hit: NameHit): boolean => plain(hit.words).join('') === plain(words).join('');
+  const all = hits.filter(isInOrder);
+  const withAccents = all.filter((hit) => hit.words.join(' ') === words.join(' '));
+  const inOrder = listRows(withAccents.length > 0 ? withAccents : all);
+  return { inOrder, turned: listRows(hits.filter((hit) => !isInOrder(hit))) };
+}
+
+/** How many names of the download fit the roster only as they stand, and only if turned. */
+export type NameOrder = { readonly inOrder: number; readonly turned: number };
+
+/** A site shows all names in one order: Wei Li is Li Wei only if the others are turned too. */
+function matchWholeName(people: People, name: string, order: NameOrder): Match {
+  const { inOrder, turned } = findNamedRows(people, name);
+  const hasFixedOrder = /\p{Script=Latin}/u.test(name);
+  if (turned.length === 0 || (order.turned === 0 && inOrder.length > 0))
+    return judgeRows(people, inOrder, true);
+  if (inOrder.length === 0 && (order.turned > order.inOrder || !hasFixedOrder))
+    return judgeRows(people, turned, true);
+  return { kind: 'doubt', rows: [...new Set([...inOrder, ...turned])] };
+}
+
+/** Some sites put the login or the group before the name: `ada1 Ada Lovelace`. */
+function matchLabel(people: People, { platform, text }: Sender, order: NameOrder): Match {
+  // Canvas writes `Lovelace, Ada` as `lovelaceada`.
+  if (platform === 'Canvas')
+    return judgeRows(people, listRows(people.findName(splitPlainWords(text))), true);
+  const whole = matchWholeName(people, text, order);
+  if (whole.kind !== 'unknown') return whole;
+  const parts = text.split(/[\s_]+/);
+  const byLogin = parts.flatMap((part, i) => {
+    const named = listRows(people.findName(splitName(parts.toSpliced(i, 1).join(' '))));
+    const isNoName = /\d{3}|\p{L}\d|@/u.test(part);
+    return listRows(people.findId(part)).filter((row) => isNoName || named.includes(row));
+  });
+  if (byLogin.length > 0) return judgeRows(people, [...new Set(byLogin)]);
+  return matchWholeName(people, text.split(' - ').at(-1) ?? '', order);
+}
+
+/** If the roster has the platform's own numbers, they decide. */
+function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
+  const { platform, number = '' } = sender;
+  const { Canvas } = people.roster.columns;
+  const rows =
+    platform === 'Moodle'
+      ? people.findParticipant(number)
+      : listRows(people.findId(number).filter(({ column }) => column === Canvas));
+  if (rows.length === 0 && label.kind === 'unknown') return label;
+  if (rows.length === 0) {
+    const why = `The roster has this name, but with another number than ${number}.`;
+    return { kind: 'doubt', rows: label.rows, why };
+  }
+  // Moodle gives new numbers for each assignment, so the worksheet may be that of another one.
+  const isOfOther = label.kind === 'found' && !label.rows.some((row) => rows.includes(row));
+  if (platform !== 'Moodle' || !isOfOther) return judgeRows(people, rows);
+  const why = 'Its number and its name are of two students. Is the worksheet of this assignment?';
+  return { kind: 'doubt', rows: [...rows, ...label.rows], why };
+}
+
+export function matchPlatformName(people: People, sender: Sender, order: NameOrder): Match {
+  const { platform, text, number = '' } = sender;
+  const { columns } = people.roster;
+  const team = platform === 'Moodle' ? people.findGroup(text) : [];
+  if (team.length > 0) return { kind: 'found', rows: team };
+  const label = matchLabel(people, sender, order);
+  if ((platform === 'Canvas' || platform === 'Moodle') && columns[platform] !== undefined)
+    return matchOwnNumber(people, sender, label);
+  // The roster's numbers may be others, such as those of the university, and be equal by chance.
+  const numbered = number.length > 2 ? listRows(people.findId(number)) : [];
+  const hasNames = columns.names.length > 0;
+  const agreeing = numbered.filter((row) => !hasNames || label.rows.includes(row));
+  if (agreeing.length > 0) return judgeRows(people, agreeing);
+  if (label.kind !== 'unknown') return label;
+  // A name such as `ada_4711_2_lab3` only looks like one of Canvas.
+  const byLogin = platform === 'Canvas' ? listRows(people.findId(text)) : [];
+  return byLogin.length > 0
+    ? judgeRows(people, byLogin, true)
+    : { kind: 'unknown', rows: numbered };
+}

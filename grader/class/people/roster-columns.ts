@@ -1,0 +1,131 @@
+/** Which columns of a roster say who a student is. Their names decide, and then their cells. */
+import { isFilled } from '../csv.ts';
+import { splitPlainWords } from './spelling.ts';
+
+/** Columns are counted from 0. */
+export type RosterColumns = {
+  /** Logins, numbers and addresses. */
+  readonly ids: readonly number[];
+  /** Columns with an unknown name, whose cells might be ids. */
+  readonly possibleIds: readonly number[];
+  /** Each entry makes a whole name: one column, or the first and the last name. */
+  readonly names: readonly (readonly number[])[];
+  /** The numbers by which Canvas and Moodle know a student in their downloads. */
+  readonly Canvas: number | undefined;
+  readonly Moodle: number | undefined;
+  /** The accounts and repositories of GitHub Classroom. */
+  readonly github: readonly number[];
+  readonly group: number | undefined;
+};
+
+const anyOf = (words: string): RegExp => new RegExp(`^(${words.replaceAll(/,\s*/g, '|')})$`);
+
+const FIRST_NAME = anyOf(`first, first ?name, given ?names?, forename, vorname, prenom, voornaam,
+  nombre, nome, nome proprio, fornavn, fornamn, etunimi, imie, имя, 名`);
+const LAST_NAME = anyOf(`last, last ?name, surname, family ?name, nachname, familienname,
+  nom de famille, apellido ?s?, cognome, sobrenome, apelido, achternaam, etternavn, efternavn,
+  efternamn, sukunimi, nazwisko, фамилия, 姓`);
+const NAME = anyOf(`name, nom, naam, student, (full|student|display|sortable) ?name,
+  vollstandiger name, nom complet, (nombre|nome) completo, volledige naam, полное имя`);
+const LOGIN = new RegExp(
+  String.raw`\b(id|login|user|user ?name|userid|netid|uid|account|orgdefinedid|identifi\w+|` +
+    String.raw`github|e ?mail|repository name|(benutzer|anmelde)name|kennung|usuario|` +
+    String.raw`utilisateur|gebruikersnaam)\b`,
+);
+const NUMBER = /\b(number|no|nr|\w*nummer|numero|matri[ck]\w+)\b/;
+const GROUP = anyOf('group, group name, team, team name, gruppe, groupe, grupo, gruppo, groep');
+/** These columns are about somebody or something else. */
+const FOREIGN = new RegExp(
+  String.raw`\b(partner|tutor|ta|teacher|instructor|advis[eo]r|marker|grader|parent|group|team|` +
+    String.raw`section|course|assignment|points|pts|score|grade|phone|url|room|seat)\b`,
+);
+/** What Moodle writes before the number of a participant. */
+const PARTICIPANT = /^(parti[cz]ip|partecip|teilnehm|deelnem|delta[gk]|uczestn|участн)/i;
+
+const simplify = (header: string): string => splitPlainWords(header).join(' ');
+
+/** How many cells of a line are usual names of columns. */
+export const countKnownHeaders = (cells: readonly string[]): number =>
+  cells
+    .map(simplify)
+    .filter(
+      (name) =>
+        [FIRST_NAME, LAST_NAME, NAME].some((known) => known.test(name)) ||
+        (name.split(' ').length <= 3 && !/\d/.test(name) && LOGIN.test(name)),
+    ).length;
+
+type Column = { readonly place: number; readonly name: string; readonly cells: readonly string[] };
+
+const mostly = ({ cells }: Column, pattern: RegExp): boolean =>
+  cells.filter((cell) => pattern.test(cell)).length > cells.length / 2;
+
+/** Names begin with a capital, or are in a script that has none. */
+const isWords = (column: Column): boolean => mostly(column, /^[\p{Lu}\p{Lo}][^\d@]*$/u);
+const hasSeveralWords = (column: Column): boolean => mostly(column, /^\p{L}[^\d@]*[ ,]\p{L}/u);
+const isDistinct = ({ cells }: Column): boolean => new Set(cells).size > cells.length / 2;
+
+/** Row numbers and points, which are no proof of a person. */
+const isSmallNumbers = (column: Column): boolean =>
+  mostly(column, /^-?\d{1,3}([.,]\d{0,2})?$/) ||
+  (column.cells.includes('1') && column.cells.every((cell) => /^\d+$/.test(cell)));
+
+function findNames(columns: readonly Column[]): Column[][] {
+  const find = (pattern: RegExp) => columns.find(({ name }) => pattern.test(name));
+  const [first, last] = [find(FIRST_NAME), find(LAST_NAME)];
+  const whole = columns.filter(({ name }) => NAME.test(name));
+  if (first && last) return [[first, last], ...whole.map((one) => [one])];
+  // Beside a first name, "Name" is the last name, and the reverse.
+  const [other] = whole;
+  if (other && (first ?? last))
+    return [[first ?? other, last ?? other], ...(hasSeveralWords(other) ? [[other]] : [])];
+  if (other) return whole.map((one) => [one]);
+  const [one, next] = columns.filter((it) => isWords(it) && !LOGIN.test(it.name));
+  if (!one) return [];
+  const isPair = next?.place === one.place + 1 && !hasSeveralWords(one);
+  return isPair ? [[one, next]] : one === last ? [] : [[one]];
+}
+
+/** Moodle's worksheet has `Participant 5201`, or `Teilnehmer/in5201`. */
+function isParticipants({ place, cells }: Column, width: number): boolean {
+  const words = new Set(cells.map((cell) => /^(\D+)\d+$/.exec(cell)?.[1]));
+  const [word, other] = words;
+  if (word === undefined || words.size > 1 || other) return false;
+  return (
+    PARTICIPANT.test(word) || (place === 0 && width > 6 && /^(\p{Lu}\p{Ll}{4}|\p{Lo})/u.test(word))
+  );
+}
+
+export function findColumns(
+  header: readonly string[],
+  rows: readonly (readonly string[])[],
+): RosterColumns {
+  const all = header.map((name, place) => {
+    const cells = rows.map((row) => row[place]?.trim() ?? '').filter(isFilled);
+    return { place, name: simplify(name), cells };
+  });
+  const own = all.filter(({ name }) => !FOREIGN.test(name) && !GROUP.test(name));
+  const isId = (one: Column): boolean =>
+    LOGIN.test(one.name) ||
+    mostly(one, /^\S+@\S+$/) ||
+    (NUMBER.test(one.name) && !isSmallNumbers(one));
+  const ids = own.filter(isId);
+  const names = findNames(own.filter((one) => !ids.includes(one)));
+  const isNamePart = (one: Column): boolean =>
+    [FIRST_NAME, LAST_NAME].some((part) => part.test(one.name)) ||
+    names.some((parts) => parts.length > 1 && parts.includes(one));
+  const possible = own.filter(
+    (one) => !ids.includes(one) && !isNamePart(one) && isDistinct(one) && !isSmallNumbers(one),
+  );
+  const isCanvas = all.some(({ name }) => /^(section|sis \w+ id)$/.test(name));
+  const places = (some: readonly Column[]): number[] => some.map(({ place }) => place);
+  return {
+    ids: places(ids),
+    possibleIds: places(possible),
+    // In GitHub Classroom, the instructor chooses whether "identifier" is a name.
+    names: [...names, ...ids.filter(hasSeveralWords).map((one) => [one])].map(places),
+    Canvas: isCanvas ? all.slice(1, 3).find(({ name }) => name === 'id')?.place : undefined,
+    Moodle: all.find((one) => isParticipants(one, all.length))?.place,
+    github: places(ids.filter(({ name }) => /github(?! id)|repository/.test(name))),
+    group: all.find(({ name }) => GROUP.test(name))?.place,
+  };
+}

@@ -1,0 +1,172 @@
+/** One page about a whole class. It has no script, and loads nothing. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { formatCount } from '../../cli/report/crash-test-lines.ts';
+import { ROOT } from '../../engine/paths.ts';
+import type { Rule } from '../../kit/monitor.ts';
+import { escapeHtml } from '../../viewer/file/escape-html.ts';
+import { describeStudent, type ClassList, type Student } from '../class-list.ts';
+import type { JobResult } from '../grade-job.ts';
+import type { GradeColumn, StudentGrade } from '../grades-table.ts';
+import { listQuestions } from '../summary.ts';
+import type { HandInTime } from './hand-in-times.ts';
+
+/** One student in one column. */
+export type ReportRow = {
+  readonly student: Student;
+  readonly grade: StudentGrade;
+  readonly submission?: string;
+  readonly time?: HandInTime;
+  /** The files of the report and of the run page. */
+  readonly text?: string;
+  readonly page?: string;
+};
+
+/** A column of a table: its heading, and the HTML of its cell in a row. */
+type Column<T> = readonly [string, (row: T) => string];
+
+/** A column that has nothing in any row is left out. */
+function formatTable<T>(kind: string, rows: readonly T[], all: readonly Column<T>[]): string {
+  const columns = all.filter(([, cell]) => rows.some((row) => cell(row) !== ''));
+  const head = columns.map(([heading]) => `<th scope="col">${heading}</th>`).join('');
+  const body = rows.map(
+    (row) => `<tr>${columns.map(([, cell]) => `<td>${cell(row)}</td>`).join('')}</tr>`,
+  );
+  return `<div class="${kind}"><table><thead><tr>${head}</tr></thead>
+<tbody>${body.join('\n')}</tbody></table></div>`;
+}
+
+const formatBar = (count: number, most: number): string =>
+  `<span class="bar" style="width:${((80 * count) / most).toFixed(1)}%"></span>${count}`;
+
+/** Ten ranges of scores at most, and a row of its own for full marks. */
+function formatDistribution(results: readonly JobResult[], of: number): string {
+  const step = Math.max(1, Math.ceil(of / 10));
+  const starts = [
+    of,
+    ...Array.from({ length: Math.ceil(of / step) }, (_, i) => i * step).toReversed(),
+  ];
+  const ranges = starts.map((from, i) => {
+    const next = starts[i - 1] ?? Infinity;
+    const count = results.filter(({ score }) => score >= from && score < next).length;
+    return { name: i === 0 || next - from <= 1 ? `${from}` : `${from}–${next - 1}`, count };
+  });
+  const most = Math.max(1, ...ranges.map(({ count }) => count));
+  return formatTable('scores', ranges, [
+    ['Points', ({ name }) => name],
+    ['Students', ({ count }) => formatBar(count, most)],
+  ]);
+}
+
+const MAX_RULES = 10;
+
+function formatRules(results: readonly JobResult[], rules: readonly Rule[]): string {
+  const counts = new Map<string, number>();
+  for (const { scenarios } of results)
+    for (const id of new Set(scenarios.flatMap(({ rule }) => rule ?? [])))
+      counts.set(id, (counts.get(id) ?? 0) + 1);
+  if (counts.size === 0) return '<p>No program breaks a rule.</p>';
+  const rows = [...counts]
+    .toSorted(([a, ofA], [b, ofB]) => ofB - ofA || (a < b ? -1 : 1))
+    .slice(0, MAX_RULES)
+    .map(([id, count]) => ({ id, count, rule: rules.find((one) => one.id === id) }));
+  return formatTable('rules', rows, [
+    [
+      'Rule',
+      ({ id, rule }) => `<code>${escapeHtml(id)}</code><br>${escapeHtml(rule?.sentence ?? '')}`,
+    ],
+    ['Students', ({ count }) => formatBar(count, results.length)],
+  ]);
+}
+
+const formatLink = (file: string | undefined, text: string): string =>
+  file
+    ? `<a href="./${escapeHtml(file.split('/').map(encodeURIComponent).join('/'))}">${text}</a>`
+    : '';
+
+function formatLateness(time: HandInTime | undefined): string {
+  if (!time?.isLate) return '';
+  const minutes = time.minutesLate;
+  if (minutes === undefined) return escapeHtml(time.status.split(' - ').at(-1) || 'late');
+  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+}
+
+function formatRemarks({ student, grade: { error, isKept } }: ReportRow): string {
+  const remarks = [
+    ...(error === undefined ? [] : [`Not graded: ${error}`]),
+    ...(isKept ? ['The grade is that of an earlier submission.'] : []),
+    ...describeStudent(student),
+  ];
+  const isMissing = remarks.length === 0 && student.attempts.length === 0;
+  const text = isMissing ? 'Nothing was handed in.' : remarks.join(' ');
+  return text && `<small>${escapeHtml(text)}</small>`;
+}
+
+function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly Rule[]): string {
+  const results = rows.flatMap(({ grade }) => grade.result ?? []);
+  const heading = `<h2>${escapeHtml(name)}</h2>`;
+  const students = formatTable('students', rows, [
+    ['Student', ({ student }) => escapeHtml(student.label)],
+    ['Points', ({ grade }) => `${grade.result?.score ?? '–'}`],
+    ['Handed in', ({ time }) => escapeHtml(time?.at ?? '')],
+    ['Late', ({ time }) => formatLateness(time)],
+    [
+      'Files',
+      ({ text, page }) => `${formatLink(text, 'report')} ${formatLink(page, 'run')}`.trim(),
+    ],
+    ['Remarks', formatRemarks],
+  ]);
+  if (!results[0]) return `<section>${heading}<p>Nobody has a grade.</p>${students}</section>`;
+  const scores = results.map(({ score }) => score).toSorted((a, b) => a - b);
+  const median = ((scores[(scores.length - 1) >> 1] ?? 0) + (scores[scores.length >> 1] ?? 0)) / 2;
+  const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;
+  const late = rows.filter(({ time }) => time?.isLate).length;
+  const have = results.length === 1 ? 'has' : 'have';
+  return `<section>${heading}
+<p>${results.length} of ${formatCount(rows.length, 'student')} ${have} a grade.
+The median is ${median} of ${results[0].of} points, and the mean is ${mean.toFixed(1)}.
+${late > 0 ? `${late} handed in late.` : ''}</p>
+<div class="charts">
+<div><h3>Distribution of scores</h3>${formatDistribution(results, results[0].of)}</div>
+<div><h3>Rules that most students break</h3>${formatRules(results, rules)}</div></div>
+<h3>Students</h3>${students}</section>`;
+}
+
+const STYLES = ['viewer/page/colours.css', 'class/reports/instructor-page.css'];
+
+const readStyle = (file: string): string =>
+  fs.readFileSync(path.join(ROOT, 'grader', file), 'utf8');
+
+export function createInstructorPage(
+  list: ClassList,
+  columns: readonly GradeColumn[],
+  rows: readonly ReportRow[],
+  rules: ReadonlyMap<string, readonly Rule[]>,
+): string {
+  const sections = columns
+    .map((column) => ({ column, own: rows.filter(({ grade }) => grade.column === column) }))
+    .filter(({ own }) => columns.length === 1 || own.some(({ submission }) => submission));
+  const title = escapeHtml(`The class: ${sections.map(({ column }) => column.name).join(', ')}`);
+  const questions = [...listQuestions(list)].map(
+    ([name, text]) => `<li><b>${escapeHtml(name)}</b>: ${escapeHtml(text)}</li>`,
+  );
+  const parts = sections.map(({ column, own }) =>
+    formatColumn(column.name, own, rules.get(column.lab) ?? []),
+  );
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta name="viewport" content="width=device-width">
+<title>${title}</title>
+<style>${STYLES.map(readStyle).join('\n')}</style>
+<main>
+<h1>The class</h1>
+<p>This page is for you: give each student only their own folder. Scores and times are also in
+<a href="hand-ins.csv">hand-ins.csv</a>. Times are those of the platform's clock.</p>
+${questions.length > 0 ? `<h2>For you to decide</h2><ul>${questions.join('\n')}</ul>` : ''}
+${parts.join('\n')}
+</main>
+</html>
+`;
+}

@@ -1,0 +1,92 @@
+/** What a student may see of a grade. It travels with the result, so that nothing is run twice. */
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { findFirstFailure } from '../../cli/report/failures.ts';
+import { gradeReportLines } from '../../cli/report/grade-report.ts';
+import { createStyle } from '../../cli/terminal-style.ts';
+import { escapeLine } from '../../engine/escape-control-chars.ts';
+import type { Grade } from '../../engine/grade.ts';
+import { activeRules } from '../../engine/run.ts';
+import type { ResultRow } from '../../engine/score.ts';
+import { shownRun } from '../../engine/shown-run.ts';
+import { readSuite } from '../../engine/suite.ts';
+import { hideScenarios } from '../../engine/suites/hide-scenarios.ts';
+import type { OutsideSuite } from '../../engine/suites/load-suite.ts';
+import type { LabKit } from '../../kit/lab-kit.ts';
+import { packDocument, unpackDocument, type PackedDocument } from '../../viewer/packed-document.ts';
+import type { RunDocument } from '../../viewer/run-document.ts';
+
+export type StudentReport = {
+  readonly text: string;
+  /** The run of the failure that the text is about. */
+  readonly run?: RunDocument;
+};
+
+const FILE_STYLE = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
+
+/** The command that replays a run needs the salt, and a folder that is gone. */
+function withoutReplay(row: ResultRow): ResultRow {
+  if (!row.failure) return row;
+  const { replay: _, ...failure } = row.failure;
+  return { ...row, failure };
+}
+
+const hideSecrets = (grade: Grade, suite: OutsideSuite | undefined): Grade =>
+  suite ? hideScenarios(grade, suite) : { ...grade, rows: grade.rows.map(withoutReplay) };
+
+/** The scenario whose run a student will see. */
+export const findShownScenario = (grade: Grade, kit: LabKit, suite?: OutsideSuite) =>
+  findFirstFailure(hideSecrets(grade, suite), kit)?.id;
+
+async function findRun(grade: Grade, kit: LabKit, suite: OutsideSuite | undefined) {
+  const row = findFirstFailure(grade, kit);
+  const run = row?.failure && shownRun(row.failure);
+  if (!row || !run || run.tail.length === 0) return undefined;
+  const entries = suite?.entries ?? (await readSuite(grade.lab));
+  const scenario = entries.find(({ id }) => id === row.id)?.scenario;
+  const rules = (scenario ? activeRules(kit.rules, scenario) : []).map(
+    ({ id, sentence, question }) => ({ id, sentence, ...(question && { question }) }),
+  );
+  const { tail: events, eventCount, digest } = run;
+  const name = row.failure?.story ? 'Shortest run' : 'Whole run';
+  const runs = [{ name, events, eventCount, digest }];
+  return packDocument({ lab: grade.lab.id, scenario: row.id, title: row.title, rules, runs });
+}
+
+/**
+ * The report of a grade, without its seeds, and without what a suite hides.
+ * @param folder the beginning of the program's paths, which the student does not know
+ */
+export async function packReport(
+  grade: Grade,
+  kit: LabKit,
+  suite: OutsideSuite | undefined,
+  folder: string,
+): Promise<string> {
+  // Paths are shortened before the lines are wrapped.
+  const shorten = <T>(value: T): T =>
+    JSON.parse(JSON.stringify(value).replaceAll(JSON.stringify(folder).slice(1, -1), '')) as T;
+  const { rows, remarks = [], substitutions = [], unreadable, ...rest } = hideSecrets(grade, suite);
+  const result = {
+    ...rest,
+    ...shorten({ rows, remarks, substitutions, ...(unreadable && { unreadable }) }),
+  };
+  const nothing = { typeErrors: [], fileErrors: [], fixed: [], completed: [] };
+  const finished = { result, isOwnCode: false, asked: rows.length, ...nothing };
+  const text = gradeReportLines(finished, kit, FILE_STYLE, false).map(escapeLine).join('\n');
+  return gzipSync(JSON.stringify({ text, run: await findRun(result, kit, suite) })).toString(
+    'base64',
+  );
+}
+
+const MAX_REPORT_BYTES = 50_000_000;
+
+/** @returns undefined if it is damaged */
+export function unpackReport(packed: string): StudentReport | undefined {
+  try {
+    const json = gunzipSync(Buffer.from(packed, 'base64'), { maxOutputLength: MAX_REPORT_BYTES });
+    const { text, run } = JSON.parse(json.toString()) as { text: string; run?: PackedDocument };
+    return { text: text.trim(), ...(run && { run: unpackDocument(run) }) };
+  } catch {
+    return undefined;
+  }
+}

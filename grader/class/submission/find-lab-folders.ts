@@ -1,0 +1,154 @@
+/** Searches a submission for folders that hold a lab, at any depth, and also in archives. */
+import { listLabFiles } from '../../engine/lower-labs.ts';
+import { LABS, type Lab } from '../../labs/index.ts';
+import { isArchive, openArchive } from './archives.ts';
+import { findOriginalName } from './copy-names.ts';
+import {
+  describeProblem,
+  formatLimit,
+  isClutter,
+  quote,
+  RefusedError,
+  type Item,
+} from './items.ts';
+import { MAX_ARCHIVES, MAX_DEPTH, MAX_ENTRIES } from './limits.ts';
+
+/** A folder, or the top of an archive, with files of a lab. */
+export type LabFolder = {
+  readonly lab: Lab;
+  readonly path: string;
+  readonly items: readonly Item[];
+  /** The outermost archive that it is in. */
+  readonly archive: Item | undefined;
+  /** It has the name that the course gives to the lab's folder. */
+  readonly isNamed: boolean;
+  /** How many folders are around it, within its archive. `labs/` does not count. */
+  readonly depth: number;
+};
+
+export type SearchOptions = {
+  /** The labs that will be graded. They decide if the names of the files fit several. */
+  readonly wanted: readonly Lab[];
+  /** What the instructor wants to be left out. */
+  readonly isIgnored?: (item: Item) => boolean;
+};
+
+export type SearchResult = {
+  readonly folders: readonly LabFolder[];
+  /** What could not be searched, and why. */
+  readonly problems: readonly { readonly path: string; readonly text: string }[];
+};
+
+type Place = Pick<LabFolder, 'path' | 'archive' | 'depth'> & {
+  readonly name: string;
+  /** It is in the folder of this lab, so its files are not those of another. */
+  readonly within?: Lab | undefined;
+};
+
+const WRITTEN = new Map(LABS.map((lab) => [lab, listLabFiles(lab).written]));
+
+const listOwnFiles = (lab: Lab, items: readonly Item[]): Item[] =>
+  items.filter(
+    ({ name, kind }) => kind !== 'folder' && WRITTEN.get(lab)?.includes(findOriginalName(name)),
+  );
+
+const findNamedLab = (name: string): Lab | undefined =>
+  LABS.find(({ folder }) => folder === name.toLowerCase());
+
+/** Whether these are the files of a lab, or the top of a clone. */
+export const looksLikeWork = (items: readonly Item[]): boolean =>
+  items.some(({ name }) => name === 'labs' || findNamedLab(name)) ||
+  LABS.some((lab) => listOwnFiles(lab, items).length > 0);
+
+/** The lab that has most of these names. @throws RefusedError if they do not tell */
+function guessLab(items: readonly Item[], wanted: readonly Lab[]): Lab | undefined {
+  const counts = LABS.map((lab) => listOwnFiles(lab, items).length);
+  const best = LABS.filter((_, i) => counts[i] === Math.max(1, ...counts));
+  const [lab, other] = best.length > 1 ? best.filter((one) => wanted.includes(one)) : best;
+  if (!best[0] || (lab && !other)) return lab;
+  const names = listOwnFiles(best[0], items).map(({ name }) => quote(name));
+  throw new RefusedError(
+    `Which lab is it? It has ${names.join(', ')}, and no folder like labs/${best[0].folder}.`,
+  );
+}
+
+/** A clone of the course has programs of its own, which nobody hands in. */
+function isOfCourse({ name, kind, list }: Item, beside: readonly Item[]): boolean {
+  if (kind !== 'folder') return false;
+  if (name === 'harness') return true;
+  if (name === 'grader') return list().some((one) => one.name === 'labs');
+  const isInClone = (): boolean => beside.some((one) => ['labs', 'grader'].includes(one.name));
+  return (name === 'solutions' || name === 'notes') && isInClone();
+}
+
+class Search implements SearchResult {
+  readonly folders: LabFolder[] = [];
+  readonly problems: { path: string; text: string }[] = [];
+  readonly #options: SearchOptions;
+  #entries = 0;
+  #archives = 0;
+
+  constructor(options: SearchOptions) {
+    this.#options = options;
+  }
+
+  async visit(all: readonly Item[], place: Place, level: number): Promise<void> {
+    const { wanted, isIgnored } = this.#options;
+    const items = all.filter((item) => !isClutter(item.name) && !isIgnored?.(item));
+    const named = findNamedLab(place.name);
+    const within = named ?? place.within;
+    await this.#try(place, async () => {
+      const lab = within ?? guessLab(items, wanted);
+      if (lab && listOwnFiles(lab, items).length > 0)
+        this.folders.push({ ...place, lab, items, isNamed: lab === named });
+    });
+    for (const item of items)
+      if (++this.#entries <= MAX_ENTRIES)
+        await this.#try(item, async () => {
+          if (!isOfCourse(item, items)) await this.#enter(item, { ...place, within }, level + 1);
+        });
+  }
+
+  async #enter(item: Item, outer: Place, level: number): Promise<void> {
+    const { name, path, kind } = item;
+    if (this.#entries === MAX_ENTRIES)
+      throw new RefusedError(`It has more than ${formatLimit(MAX_ENTRIES)} files.`);
+    if (kind === 'link' && (name === 'labs' || findNamedLab(name)))
+      throw new RefusedError(`${quote(path)} is a link. Only plain files are graded.`);
+    if (kind !== 'folder' && !isArchive(item)) return;
+    if (level > MAX_DEPTH)
+      throw new RefusedError(`${quote(path)} lies more than ${MAX_DEPTH} folders deep.`);
+    if (kind === 'folder') {
+      const depth = outer.depth + (name === 'labs' ? 0 : 1);
+      return this.visit(item.list(), { ...outer, name, path, depth }, level);
+    }
+    if (++this.#archives > MAX_ARCHIVES)
+      throw new RefusedError(
+        `${quote(path)} was not opened: the limit is ${MAX_ARCHIVES} archives.`,
+      );
+    const inside = { name: '', path, archive: outer.archive ?? item, depth: 0 };
+    return this.visit(await openArchive(item), inside, level);
+  }
+
+  async #try(place: Pick<Item, 'path'>, search: () => Promise<void>): Promise<void> {
+    try {
+      await search();
+    } catch (error) {
+      this.problems.push({ path: place.path, text: describeProblem(error, place) });
+    }
+  }
+}
+
+/** @param top what one student has handed in, and the folder in which that lies */
+export async function findLabFolders(
+  top: Pick<Item, 'name' | 'path'> & { readonly items: readonly Item[] },
+  options: SearchOptions,
+): Promise<SearchResult> {
+  const search = new Search(options);
+  await search.visit(
+    top.items,
+    { name: top.name, path: top.path, archive: undefined, depth: 0 },
+    0,
+  );
+  return search;
+}

@@ -1,0 +1,166 @@
+/** Reads one submission. `--entry`, `npm run class` and the autograder all come here. */
+import { findSkeleton } from '../../engine/loader/skeletons.ts';
+import { normalizeLineEnds } from '../../engine/loader/use-provided-files.ts';
+import { listLabFiles, lowerLabs } from '../../engine/lower-labs.ts';
+import { LABS, type Lab } from '../../labs/index.ts';
+import { chooseFiles, type ChosenFiles, type LabFiles } from '../choose-files.ts';
+import { findOriginalName } from './copy-names.ts';
+import {
+  findLabFolders,
+  type LabFolder,
+  type SearchOptions,
+  type SearchResult,
+} from './find-lab-folders.ts';
+import { describeProblem, quote, type Item } from './items.ts';
+
+/** What a submission has of one lab: a program, or a reason why none can be graded. */
+export type HandedInLab = {
+  readonly files?: LabFiles;
+  readonly refused?: string;
+  /** The paths of its files. */
+  readonly paths: readonly string[];
+  readonly remarks: readonly string[];
+  /** It has nothing but skeletons. */
+  readonly isUntouched: boolean;
+};
+
+export type SubmittedLabs = {
+  /** By the id of the lab. */
+  readonly labs: Readonly<Record<string, HandedInLab>>;
+  readonly problems: SearchResult['problems'];
+};
+
+type Program = LabFolder & ChosenFiles & { readonly refused?: string };
+
+const skeletons = new Map<string, string | undefined>();
+
+function isSkeleton(lab: Lab, name: string, text: string): boolean {
+  const file = `labs/${lab.folder}/${name}`;
+  if (!listLabFiles(lab).written.includes(name)) return false;
+  if (!skeletons.has(file)) skeletons.set(file, findSkeleton(file));
+  return skeletons.get(file) === normalizeLineEnds(text).replace(/^\uFEFF/, '');
+}
+
+const isUntouched = ({ lab, files, refused }: Program): boolean =>
+  refused === undefined &&
+  Object.entries(files).every(([name, text]) => isSkeleton(lab, name, text));
+
+async function readProgram(folder: LabFolder): Promise<Program> {
+  try {
+    return { ...folder, ...(await chooseFiles(folder.lab, folder.items)) };
+  } catch (error) {
+    return { ...folder, files: {}, remarks: [], refused: describeProblem(error, folder) };
+  }
+}
+
+/** Files of one lab that lie in several folders, each file once, are one program. */
+function joinScattered(folders: readonly LabFolder[]): readonly LabFolder[] {
+  const [first] = folders;
+  if (!first || folders.some((one) => one.isNamed || one.archive !== first.archive)) return folders;
+  const items = folders.flatMap((one) => one.items);
+  const { written } = listLabFiles(first.lab);
+  const names = items.map(({ name }) => findOriginalName(name)).filter((n) => written.includes(n));
+  return new Set(names).size === names.length ? [{ ...first, items }] : folders;
+}
+
+const keepBest = <T>(all: readonly T[], rate: (one: T) => number): T[] => {
+  const best = all.reduce((most, one) => Math.max(most, rate(one)), -Infinity);
+  return all.filter((one) => rate(one) === best);
+};
+
+/** Within one upload, the folder with the lab's name goes first, and then the outermost. */
+const ratePlace = ({ isNamed, depth }: Program): number => (isNamed ? 0 : -100) - depth;
+
+/** The programs that may count: work before skeletons, and the newest upload before others. */
+function findCounting(programs: readonly Program[]): Program[] {
+  const written = keepBest(programs, (one) => Number(!isUntouched(one)));
+  const uploads = [...new Set(written.map(({ archive }) => archive))].flatMap((archive) =>
+    keepBest(
+      written.filter((one) => one.archive === archive),
+      ratePlace,
+    ),
+  );
+  if (new Set(uploads.map(({ archive }) => archive)).size === 1) return uploads;
+  const findTime = ({ archive, items }: Program): number =>
+    archive?.modified ?? Math.max(0, ...items.map(({ modified }) => modified));
+  return keepBest(uploads, findTime);
+}
+
+const isSame = (a: Program, b: Program): boolean =>
+  a.refused === b.refused && JSON.stringify(a.files) === JSON.stringify(b.files);
+
+/** A file of the program: its folder may be the top, which has no name. */
+const showProgram = ({ items, path }: Program): string => quote(items[0]?.path ?? path);
+
+function chooseProgram(programs: readonly Program[]): HandedInLab[] {
+  const [chosen, ...tied] = findCounting(programs);
+  if (!chosen) return [];
+  const rival = tied.find((one) => !isSame(one, chosen));
+  const refused = rival
+    ? `It has two programs, ${showProgram(chosen)} and ${showProgram(rival)}, and nothing ` +
+      'says which one counts.'
+    : chosen.refused;
+  if (refused !== undefined) {
+    const paths = [chosen, ...tied].flatMap(({ items }) => items.map(({ path }) => path));
+    return [{ refused, paths, remarks: [], isUntouched: false }];
+  }
+  const others = programs.filter((one) => !isSame(one, chosen)).map(showProgram);
+  const passedOver =
+    others.length === 0
+      ? []
+      : [`The program of ${showProgram(chosen)} was graded, not that of ${others.join(' or ')}.`];
+  const { files, items, remarks } = chosen;
+  const paths = items.map(({ path }) => path);
+  return [{ files, paths, remarks: [...passedOver, ...remarks], isUntouched: isUntouched(chosen) }];
+}
+
+/** A lab must not run on the reference because the student's own lab below it was refused. */
+function refuseAbove(labs: Record<string, HandedInLab>): void {
+  for (const lab of LABS) {
+    const own = labs[lab.id];
+    const lower = lowerLabs(lab).find(({ id }) => labs[id]?.refused !== undefined);
+    if (!own?.files || !lower) continue;
+    const refused = `It runs on ${lower.id}, which is refused: ${labs[lower.id]?.refused}`;
+    labs[lab.id] = { refused, paths: own.paths, remarks: [], isUntouched: false };
+  }
+}
+
+/** What lies in a folder, as a submission. Anything else is a submission of one file. */
+export const asSubmission = (item: Item): Parameters<typeof findLabFolders>[0] =>
+  item.kind === 'folder' ? { ...item, items: item.list() } : { ...item, name: '', items: [item] };
+
+/** Finds the wanted labs in a submission, and those that they stand on. */
+export async function readLabs(
+  top: Parameters<typeof findLabFolders>[0],
+  options: SearchOptions,
+): Promise<SubmittedLabs> {
+  const { folders, problems } = await findLabFolders(top, options);
+  const needed = new Set(options.wanted.flatMap((lab) => [lab, ...lowerLabs(lab)]));
+  const labs: Record<string, HandedInLab> = {};
+  for (const lab of needed) {
+    const programs: Program[] = [];
+    for (const folder of joinScattered(folders.filter((one) => one.lab === lab)))
+      programs.push(await readProgram(folder));
+    for (const chosen of chooseProgram(programs)) labs[lab.id] = chosen;
+  }
+  refuseAbove(labs);
+  return { labs, problems };
+}
+
+/** The programs of a submission, as they are graded. */
+export const listPrograms = ({ labs }: SubmittedLabs): Record<string, LabFiles> =>
+  Object.fromEntries(
+    Object.entries(labs).flatMap(([id, { files }]) => (files ? [[id, files]] : [])),
+  );
+
+/** Why a submission has no program for any of these labs. */
+export function explainAbsence({ problems }: SubmittedLabs, wanted: readonly Lab[]): string {
+  if (problems.length > 0)
+    return problems
+      .map(({ text }) => text)
+      .slice(0, 3)
+      .join(' ');
+  const [lab, other] = wanted;
+  if (!lab || other) return `It has no files of a lab, such as labs/${LABS[0]?.folder}/client.ts.`;
+  return `It has no files of ${lab.id}: none of ${listLabFiles(lab).written.join(', ')}.`;
+}

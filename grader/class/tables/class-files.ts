@@ -1,0 +1,100 @@
+/** The files that the command writes. It never overwrites a file that it did not write itself. */
+import fs from 'node:fs';
+import type { Flags } from '../../cli/args.ts';
+import { resolveTypedPath } from '../../cli/typed-path.ts';
+import { describeWriteError } from '../../engine/saved/write-errors.ts';
+import { writeFileWhole } from '../../engine/saved/write-file-whole.ts';
+import { UsageError } from '../../engine/usage-error.ts';
+import { parseCsv, SEPARATORS } from '../csv.ts';
+import { isGradesTable, REMARKS_HEADER } from '../grades-table.ts';
+import { decodeText } from '../../engine/decode-text.ts';
+import { FILES_HEADER } from './files-table.ts';
+
+export type ClassFiles = {
+  readonly table: string;
+  readonly journal: string;
+  /** With `--column`, the remarks and the strangers. */
+  readonly remarks: string;
+  /** What became of each file of the download. */
+  readonly files: string;
+  readonly decisions: string;
+};
+
+const nameBeside = (table: string, end: string): string =>
+  `${table.replace(/\.(csv|jsonl)$/i, '')}.${end}`;
+
+/** The results behind a table: `grades.jsonl` beside `grades.csv`. */
+export const journalFile = (table: string): string => nameBeside(table, 'jsonl');
+
+const BEGINNING_BYTES = 1 << 18;
+
+function readBeginning(file: string): string {
+  if (!fs.statSync(file, { throwIfNoEntry: false })?.isFile()) return '';
+  const opened = fs.openSync(file, 'r');
+  try {
+    const bytes = Buffer.alloc(BEGINNING_BYTES);
+    return decodeText(bytes.subarray(0, fs.readSync(opened, bytes))).text;
+  } finally {
+    fs.closeSync(opened);
+  }
+}
+
+const hasHeader = (file: string, header: readonly string[]): boolean =>
+  SEPARATORS.some((one) => parseCsv(readBeginning(file), one)[0]?.join() === header.join());
+
+/** @throws UsageError */
+export function findClassFiles(flags: Flags): ClassFiles {
+  const { out: typed = 'grades.csv', roster, column, decisions } = flags;
+  const table = resolveTypedPath(typed);
+  if (/\.jsonl$/i.test(table)) throw new UsageError(`--out names a table, such as grades.csv.`);
+  if (column !== undefined && /\.xlsx$/i.test(table))
+    throw new UsageError('The table comes back as CSV, also from an xlsx. Type: --out grades.csv');
+  const all: ClassFiles = {
+    table,
+    journal: journalFile(table),
+    remarks: nameBeside(table, 'remarks.csv'),
+    files: nameBeside(table, 'files.csv'),
+    decisions: decisions ? resolveTypedPath(decisions) : nameBeside(table, 'decisions.csv'),
+  };
+  if (roster !== undefined && resolveTypedPath(roster) === table)
+    throw new UsageError('--out and --roster name the same file. Name another one after --out.');
+  if (new Set(Object.values(all)).size < Object.values(all).length)
+    throw new UsageError('--decisions names a file that the command writes. Name another one.');
+  const hasRemarks = hasHeader(all.remarks, REMARKS_HEADER);
+  const isOurs = fs.existsSync(all.journal) && (hasRemarks || isGradesTable(readBeginning(table)));
+  if (fs.existsSync(table) && !isOurs)
+    throw new UsageError(
+      `${typed} exists, and npm run class did not write it, or its .jsonl is gone. ` +
+        'Name another file after --out.',
+    );
+  const foreign = [
+    ...(column === undefined || hasRemarks ? [] : [all.remarks]),
+    ...(hasHeader(all.files, FILES_HEADER) ? [] : [all.files]),
+  ].find((file) => fs.existsSync(file));
+  if (foreign === undefined) return all;
+  throw new UsageError(
+    `${foreign} exists, and npm run class did not write it. Name another file after --out.`,
+  );
+}
+
+/** On Windows, a spreadsheet locks the file that it shows. */
+const LOCKED = new Set(['EPERM', 'EBUSY', 'EACCES']);
+
+/** Runs what writes a file. @throws UsageError with what to do if that fails */
+export function explainFailedWrite<T>(file: string, write: () => T): T {
+  try {
+    return write();
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === undefined) throw error;
+    const close = LOCKED.has(code) ? ' If a spreadsheet has it open, close the file.' : '';
+    throw new UsageError(
+      `${file} cannot be written: ${describeWriteError(error)}.${close} Then type the same ` +
+        'command again: it keeps the grades that it has saved.',
+    );
+  }
+}
+
+/** @throws UsageError */
+export const writeClassFile = (file: string, content: string | Uint8Array): void =>
+  explainFailedWrite(file, () => writeFileWhole(file, content));

@@ -1,0 +1,57 @@
+/** Accounts for everything in a download: it is graded, superseded, or named with a reason. */
+import type { ClassList, Student } from '../class-list.ts';
+import { showAttempt } from '../download/choose-attempt.ts';
+import { addTo } from '../people/people.ts';
+import type { Attempt } from '../read-hand-ins.ts';
+import { explainAbsence } from '../submission/read-labs.ts';
+
+export const FILES_HEADER = ['file', 'student', 'outcome', 'why'];
+
+type Outcome = 'graded' | 'superseded' | 'refused' | 'in doubt' | 'not used';
+
+const isWithin = (inner: string, outer: string): boolean => `${inner}/`.startsWith(`${outer}/`);
+
+function judgeFile(
+  path: string,
+  attempt: Attempt,
+  owners: readonly Student[],
+  { wanted }: ClassList,
+): [Outcome, string] {
+  const { labs, problems } = attempt.read;
+  const counted = wanted
+    .filter(({ id }) => owners.some(({ counting }) => counting.get(id) === attempt))
+    .flatMap(({ id }) => labs[id] ?? []);
+  const hasFile = Object.values(labs).some(({ paths }) => paths.some((one) => isWithin(one, path)));
+  if (hasFile && counted.some(({ files }) => files)) return ['graded', ''];
+  const refused =
+    problems.find((one) => one.path === '' || isWithin(one.path, path))?.text ??
+    counted.find((one) => one.refused !== undefined)?.refused;
+  if (refused !== undefined) return ['refused', refused];
+  if (counted.length > 0) return ['not used', 'No file of the graded program is in it.'];
+  const [id = ''] = wanted.map((lab) => lab.id).filter((one) => labs[one]);
+  const doubt = owners.map(({ doubts }) => doubts.get(id)).find(Boolean);
+  if (doubt) return ['in doubt', doubt];
+  const later = owners.map(({ counting }) => counting.get(id)).find(Boolean);
+  if (later) return ['superseded', `${showAttempt(later)} counts.`];
+  if (owners.length === 0) return ['not used', 'You have decided to leave it out.'];
+  return ['not used', explainAbsence(attempt.read, wanted)];
+}
+
+/** A row for each file and folder among the submissions. */
+export function createFilesTable(list: ClassList): string[][] {
+  const owners = new Map<Attempt, Student[]>();
+  for (const student of list.students)
+    for (const attempt of student.attempts) addTo(owners, attempt, student);
+  const questions = new Map(list.questions.map((one) => [one.attempt, one]));
+  const rows = list.download.attempts.flatMap((attempt) =>
+    attempt.paths.map((path) => {
+      const [question, own] = [questions.get(attempt), owners.get(attempt) ?? []];
+      if (question?.kind === 'doubt') return [path, '', 'in doubt', question.text];
+      const [outcome, why] = judgeFile(path, attempt, own, list);
+      const names = question ? '' : own.map(({ label }) => label).join(' + ');
+      return [path, names, outcome, `${why} ${question?.text ?? ''}`.trim()];
+    }),
+  );
+  const others = list.download.others.map(({ path, why }) => [path, '', 'not used', why]);
+  return [FILES_HEADER, ...[...rows, ...others].toSorted(([a = ''], [b = '']) => (a < b ? -1 : 1))];
+}

@@ -1,0 +1,88 @@
+/** Writes the grades into a column that the platform's gradebook already has: `--column`. */
+import { formatCell, isFormula } from '../../cli/formats/csv.ts';
+import { UsageError } from '../../engine/usage-error.ts';
+import type { CsvLine } from '../csv.ts';
+import { isPointsPossible, type Roster } from '../roster.ts';
+import { quote } from '../submission/items.ts';
+import { encodeText } from '../../engine/decode-text.ts';
+
+const simplify = (name: string): string =>
+  name.normalize().toLowerCase().replaceAll(/\s+/g, ' ').trim();
+
+const MAX_NAMED_COLUMNS = 30;
+
+/** The column with this name, or the only one whose name begins so. @throws UsageError */
+export function findGradebookColumn(roster: Roster, typed: string): number {
+  const { header, file, columns, rows } = roster;
+  const wanted = simplify(typed);
+  const find = (fits: (name: string) => boolean): number[] =>
+    header.flatMap((name, i) => (fits(simplify(name)) ? [i] : []));
+  const list = (places: readonly number[]): string =>
+    places
+      .slice(0, MAX_NAMED_COLUMNS)
+      .map((i) => quote(header[i] ?? ''))
+      .join(', ');
+  const exact = find((name) => name === wanted);
+  const found = exact.length > 0 ? exact : find((name) => name.startsWith(wanted));
+  const [column, other] = found;
+  if (column === undefined) {
+    const near = find((name) => name.includes(wanted));
+    const has = near.length > 0 ? `Did you mean ${list(near)}?` : `It has ${list(find(Boolean))}.`;
+    throw new UsageError(`No column of ${file} begins with ${quote(typed)}. ${has}`);
+  }
+  if (other !== undefined)
+    throw new UsageError(
+      `Several columns of ${file} begin with ${quote(typed)}: ${list(found)}. ` +
+        (exact.length > 0 ? 'Rename one of them.' : 'Type more of the name after --column.'),
+    );
+  const isOfPerson = [...columns.ids, ...columns.names.flat()].includes(column);
+  if (isOfPerson && rows.every((row) => isPointsPossible(row) || row[column]?.trim() || !row[0]))
+    throw new UsageError(`${list(found)} says who a student is. Name a column for grades.`);
+  if (/read only/.test(rows.find(isPointsPossible)?.[column] ?? ''))
+    throw new UsageError(
+      `Canvas computes ${list(found)} itself. Name the column of an assignment.`,
+    );
+  return column;
+}
+
+/** `100`, `100.00`, `100,00` or `1,000.00`. */
+function parsePoints(text = ''): number | undefined {
+  const [, whole, part = '0'] = /^(\d[\d.,]*?)(?:[.,](\d\d?|\d{4,}))?$/.exec(text.trim()) ?? [];
+  return whole === undefined ? undefined : Number(`${whole.replaceAll(/\D/g, '')}.${part}`);
+}
+
+/** Brightspace has `<Numeric MaxPoints:100>`, and Blackboard `[Total Pts: 100 Score] |66120`. */
+const MAXIMUM_IN_NAME =
+  /MaxPoints:\s*([\d.,]+)|\[[^[\]:]*:[^[\]\d]*([\d.,]+)[^[\]]*\]\s*(?:\|\d+)?$/;
+
+/** The points that the platform allows in a column, if its table says so. */
+export function findColumnMaximum({ header, rows, columns }: Roster, column: number) {
+  const [, brightspace, blackboard] = MAXIMUM_IN_NAME.exec(header[column]?.trim() ?? '') ?? [];
+  const canvas = rows.find(isPointsPossible)?.[column];
+  // Moodle's worksheet and GitHub's grades have it in the next column of each row.
+  const hasNext = columns.Moodle !== undefined || /maxim|available/i.test(header[column + 1] ?? '');
+  return parsePoints(brightspace ?? blackboard ?? canvas ?? (hasNext ? rows[0]?.[column + 1] : ''));
+}
+
+/** The roster as it was, byte for byte, except for the scores and the apostrophes of formulas. */
+export function fillColumn(
+  { sheet, places }: Roster,
+  column: number,
+  scores: readonly (number | undefined)[],
+): Buffer {
+  const { separator } = sheet;
+  const byLine = new Map(places.map((place, row) => [place, scores[row]]));
+  const formatLine = ({ cells, written, end }: CsvLine, score: number | undefined): string => {
+    const length = Math.max(cells.length, score === undefined ? 0 : column + 1);
+    const all = Array.from({ length }, (_, i) => {
+      const [cell = '', old = ''] = [cells[i], written[i]];
+      const isScore = i === column && score !== undefined;
+      if (!isScore && !isFormula(cell)) return old;
+      const text = formatCell(isScore ? score : cell, separator);
+      return old.startsWith('"') && !text.startsWith('"') ? `"${text}"` : text;
+    });
+    return all.join(separator) + end;
+  };
+  const text = sheet.lines.map((line, i) => formatLine(line, byLine.get(i))).join('');
+  return encodeText(sheet.mark + text, sheet.encoding);
+}

@@ -1,0 +1,140 @@
+/** Reads a table that somebody else has saved: CSV, TSV or xlsx. */
+import fs from 'node:fs';
+import { formatCell } from '../../cli/formats/csv.ts';
+import { UsageError } from '../../engine/usage-error.ts';
+import {
+  BYTE_ORDER_MARK,
+  isFilled,
+  SEPARATORS,
+  splitCsv,
+  type CsvLine,
+  type Separator,
+} from '../csv.ts';
+import { listZip } from '../read-zip.ts';
+import { formatLimit } from '../submission/items.ts';
+import {
+  MAX_TABLE_BYTES,
+  MAX_TABLE_COLUMNS,
+  MAX_TABLE_ROWS,
+  MAX_WORKBOOK_BYTES,
+} from '../submission/limits.ts';
+import { decodeText } from '../../engine/decode-text.ts';
+
+/** A table, with all that is needed to write it again in the same form. */
+export type Sheet = {
+  readonly lines: readonly CsvLine[];
+  readonly separator: Separator;
+  readonly encoding: string;
+  /** What the text begins with: a byte order mark, or nothing. */
+  readonly mark: string;
+  /** What the instructor should know about how it was read. */
+  readonly remarks: readonly string[];
+};
+
+/** So many letters are enough to see which separator a table has. */
+const SAMPLE_LENGTH = 100_000;
+
+/** The separator that most lines have, and that gives most lines the same number of cells. */
+function findSeparator(text: string): Separator {
+  const named = SEPARATORS.find((one) =>
+    text.replace(BYTE_ORDER_MARK, '').startsWith(`sep=${one}`),
+  );
+  const rated = SEPARATORS.map((separator) => {
+    const widths = Array.from(splitCsv(text.slice(0, SAMPLE_LENGTH), separator))
+      .map(({ cells }) => cells.length)
+      .filter((width) => width > 1)
+      .toSorted((a, b) => a - b);
+    const usual = widths[widths.length >> 1] ?? 0;
+    return { separator, usual, lines: widths.length + widths.filter((w) => w === usual).length };
+  });
+  const [best] = rated.toSorted((a, b) => b.lines - a.lines || b.usual - a.usual);
+  return named ?? (best?.lines ? best.separator : ',');
+}
+
+/** Takes lines until there are too many. Spreadsheets often add empty ones. @throws UsageError */
+function takeLines(all: Iterable<CsvLine>, file: string): CsvLine[] {
+  const lines: CsvLine[] = [];
+  let filled = 0;
+  for (const line of all) {
+    const width = line.cells.findLastIndex(isFilled) + 1;
+    if (width > 0 && ++filled > MAX_TABLE_ROWS)
+      throw new UsageError(`${file} has more than ${formatLimit(MAX_TABLE_ROWS)} lines.`);
+    if (width > MAX_TABLE_COLUMNS)
+      throw new UsageError(`${file} has more than ${formatLimit(MAX_TABLE_COLUMNS)} columns.`);
+    if (width > 0 || lines.length < MAX_TABLE_ROWS) lines.push(line);
+  }
+  return lines;
+}
+
+const hasOpenQuote = ({ written }: CsvLine): boolean =>
+  written.some((cell) => cell.trimStart().startsWith('"') && cell.split('"').length % 2 === 0);
+
+/** @throws UsageError */
+export function parseSheet(bytes: Buffer, file: string, asked?: string): Sheet {
+  const { text, encoding, isGuessed } = decodeText(bytes, asked);
+  const separator = findSeparator(text);
+  const lines = takeLines(splitCsv(text, separator), file);
+  const [odd] = /[\p{L}\p{M}]{0,20}[^\0-\x7F][\p{L}\p{M}]{0,20}/u.exec(isGuessed ? text : '') ?? [];
+  const guess =
+    `${file} is not in UTF-8. I read it as ${encoding.replace(/^w/, 'W')}: is "${odd}" correct? ` +
+    'If not, name its encoding after --encoding.';
+  const open = lines.findIndex(hasOpenQuote);
+  const remarks = [
+    ...(isGuessed ? [guess] : []),
+    ...(open < 0 ? [] : [`Line ${open + 1} of ${file} has a quotation mark that is not closed.`]),
+  ];
+  const mark = text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
+  return { lines, separator, encoding, mark, remarks };
+}
+
+/** A cell as a spreadsheet shows it: it saves 0.3 as 0.30000000000000004. */
+function formatValue(value: unknown): string {
+  if (value instanceof Date)
+    return value
+      .toISOString()
+      .replace(/(T00:00:00)?\.\d+Z$/, '')
+      .replace('T', ' ');
+  return String(typeof value === 'number' ? Number(value.toPrecision(15)) : (value ?? ''));
+}
+
+const SAVE_AS_CSV = 'Open it in a spreadsheet, and save it as CSV or xlsx.';
+
+/** The first sheet of an xlsx that has a table. @throws UsageError */
+async function parseWorkbook(bytes: Buffer, file: string): Promise<Sheet> {
+  const unreadable = new UsageError(
+    `${file} is not a CSV or xlsx file, or is damaged. ${SAVE_AS_CSV}`,
+  );
+  const entries = await listZip(bytes, file).catch(() => Promise.reject(unreadable));
+  if (entries.reduce((sum, { size }) => sum + size, 0) > MAX_WORKBOOK_BYTES)
+    throw new UsageError(`${file} unpacks to more than ${formatLimit(MAX_WORKBOOK_BYTES)} bytes.`);
+  const { default: readWorkbook } = await import('read-excel-file/node');
+  // The library believes the sizes in the list, so they are checked first.
+  const sheets = await Promise.all(entries.map(({ read }) => read()))
+    .then(() => readWorkbook(bytes, { trim: false }))
+    .catch(() => Promise.reject(unreadable));
+  const [first, other] = sheets.filter(({ data }) => data.length > 1);
+  const rows = (first?.data ?? []).map((row) => row.map(formatValue));
+  const all = rows.map((cells) => ({
+    cells,
+    written: cells.map((c) => formatCell(c)),
+    end: '\r\n',
+  }));
+  const remarks = other ? [`${file} has several sheets. I read "${first?.sheet}".`] : [];
+  const lines = takeLines(all, file);
+  return { lines, separator: ',', encoding: 'utf-8', mark: BYTE_ORDER_MARK, remarks };
+}
+
+/** The bytes decide, not the name: the `.xls` of Blackboard is a text. @throws UsageError */
+export async function readSheet(file: string, encoding?: string): Promise<Sheet> {
+  const stats = fs.statSync(file, { throwIfNoEntry: false });
+  if (!stats?.isFile()) throw new UsageError(`There is no file ${file}.`);
+  if (stats.size > MAX_TABLE_BYTES)
+    throw new UsageError(
+      `${file} has ${formatLimit(stats.size)} bytes; the limit is ${formatLimit(MAX_TABLE_BYTES)}.`,
+    );
+  const bytes = fs.readFileSync(file);
+  const begin = bytes.toString('hex', 0, 4);
+  if (begin === 'd0cf11e0')
+    throw new UsageError(`${file} is in Excel's old format, or has a password. ${SAVE_AS_CSV}`);
+  return begin === '504b0304' ? parseWorkbook(bytes, file) : parseSheet(bytes, file, encoding);
+}
