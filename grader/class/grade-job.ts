@@ -9,6 +9,7 @@ import { displayPath } from '../engine/paths.ts';
 import { modifiedHarnessFiles } from '../engine/provided-files.ts';
 import { loadKit } from '../engine/run-scenario.ts';
 import { sumScores, type ResultRow } from '../engine/score.ts';
+import { readSuite } from '../engine/suite.ts';
 import { openSuite, type OutsideSuite } from '../engine/suites/load-suite.ts';
 import type { GradeTarget } from '../kit/manifest.ts';
 import { LABS } from '../labs/index.ts';
@@ -105,6 +106,14 @@ function summarizeGrade({ parts, rows, unreadable = [], remarks = [] }: Grade): 
       ? []
       : [`The program cannot be built, so nothing was graded: ${first}`, ...others];
   return { score, of, scenarios, remarks: [...unbuilt, ...zero, ...remarks] };
+}
+
+/**
+ * Loads the scenarios of labs before the work begins. The loader of TypeScript has a bundler of its
+ * own, which nobody can replace if it dies during a class.
+ */
+export async function preloadLabs(ids: readonly string[]): Promise<void> {
+  for (const lab of LABS) if (ids.includes(lab.id)) await Promise.all([readSuite(lab), loadKit(lab.id)]);
 }
 
 /** Grades a submission on this machine. @throws if the grader itself could not grade */

@@ -1,6 +1,6 @@
 import { describeWriteError } from '../engine/saved/write-errors.ts';
 import type { OutsideSuite } from '../engine/suites/load-suite.ts';
-import { gradeJob } from './grade-job.ts';
+import { gradeJob, preloadLabs } from './grade-job.ts';
 import type { ClassTask, RunTasks } from './grade-class.ts';
 
 /**
@@ -10,6 +10,7 @@ import type { ClassTask, RunTasks } from './grade-class.ts';
 export const runHere =
   (jobs?: number, suite?: OutsideSuite): RunTasks =>
   async (tasks, onEnd) => {
+    if (!suite) await preloadLabs(tasks.map(({ job }) => job.lab));
     const attempt = ({ job }: ClassTask) =>
       gradeJob(job, jobs, suite).catch((error: unknown) => new Error(describeWriteError(error)));
     const failed: ClassTask[] = [];

@@ -1,3 +1,4 @@
+import { GraderFault } from '../engine/faults/grader-fault.ts';
 import { UsageError } from '../engine/usage-error.ts';
 import { saveGraderError } from '../engine/saved/grade-reports.ts';
 import { recordFirstReleaseProgress } from '../engine/saved/first-release-progress.ts';
@@ -53,7 +54,8 @@ export async function main([name = '', ...args]: readonly string[]): Promise<num
     return await command(args);
   } catch (error) {
     const text = error instanceof UsageError ? error.message : reportInternalError(error);
-    console.error(escapeControlChars(text, 'error'));
+    const verdict = error instanceof GraderFault ? 'Not graded. ' : '';
+    console.error(escapeControlChars(verdict + text, 'error'));
     return 2;
   } finally {
     for (const notice of takeNotices()) console.error(escapeControlChars(notice, 'error'));

@@ -4,8 +4,9 @@ import { parsePositive, readArgs } from '../../cli/args.ts';
 import { escapeControlChars } from '../../engine/escape-control-chars.ts';
 import { describeWriteError } from '../../engine/saved/write-errors.ts';
 import { UsageError } from '../../engine/usage-error.ts';
+import { LABS } from '../../labs/index.ts';
 import { readCourseVersion } from '../course-version.ts';
-import { gradeJob, GradeJob } from '../grade-job.ts';
+import { gradeJob, GradeJob, preloadLabs } from '../grade-job.ts';
 import { describeQueueError, openWorker, RETRY_MS, type Worker } from './connect.ts';
 import { PatientQueue } from './patient-queue.ts';
 
@@ -75,6 +76,7 @@ export async function classWorkerCommand(args: readonly string[]): Promise<numbe
     );
   const jobs = parsePositive('jobs', flags.jobs);
   const course = readCourseVersion();
+  await preloadLabs(LABS.map(({ id }) => id));
   const worker = await connect(flags.queue, course, createGrader(jobs));
   console.log(`Waits for submissions, for course version ${course}. Ctrl-C ends it.`);
   await once(process, 'SIGINT');

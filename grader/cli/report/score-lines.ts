@@ -1,3 +1,4 @@
+import { explainNotGraded } from '../../engine/faults/not-graded.ts';
 import type { Grade } from '../../engine/grade.ts';
 import { sumScores, type PartScore, type ResultRow } from '../../engine/score.ts';
 import { hasFailed, isPassed, isStillToCome, isUntouched } from '../finished-grade.ts';
@@ -73,10 +74,11 @@ export function partLines(
 
 /** "RPC: 67/100 +0/20 extra  (your best so far: 70)". */
 export function scoreLine(
-  { lab, parts }: Grade,
+  result: Grade,
   best: number | undefined,
   style: TerminalStyle,
 ): string {
+  const { lab, parts, stopped } = result;
   const { score, of } = sumScores(parts);
   const bonus = parts
     .filter(({ part }) => part.challenge)
@@ -84,5 +86,6 @@ export function scoreLine(
   // Where nothing but a challenge was asked for, there is nothing else to sum up.
   const sums = [...(of > 0 ? [`${score}/${of}`] : []), ...bonus].join(' ');
   const before = best !== undefined && best > score ? `  (your best so far: ${best})` : '';
-  return style.bold(`${lab.title}: ${sums}`) + before;
+  const isGrade = stopped || explainNotGraded(result) === undefined;
+  return style.bold(`${lab.title}: ${isGrade ? sums : `not graded (${sums} so far)`}`) + before;
 }

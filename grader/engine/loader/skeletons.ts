@@ -29,7 +29,11 @@ function readBlob(hash: string): string | undefined {
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'ignore'],
     });
-  } catch {
+  } catch (error) {
+    const { code, signal } = error as NodeJS.ErrnoException & { signal?: string | null };
+    // That git was ended, or could not start, does not show that it lacks the text.
+    if (signal || code === 'EAGAIN' || code === 'ENOMEM' || code === 'EMFILE')
+      throw Object.assign(new Error('git could not be asked for a skeleton'), { code: 'EAGAIN' });
     return undefined;
   }
 }

@@ -88,8 +88,10 @@ export class EndlessLoops {
   async #probe(code: string, task: RunTask, hang: Hang, runCode: RunCode): Promise<Hang> {
     const { alarm, done } = hang;
     if (alarm.kind !== 'hung' && alarm.kind !== 'memory') return hang;
-    // Most grades never need the parser.
-    const { findLoops, guardLoops } = await import('./guard-loops.ts');
+    // Most grades never need the parser, and without it a grade is only slower.
+    const parser = await import('./guard-loops.ts').catch(() => undefined);
+    if (!parser) return hang;
+    const { findLoops, guardLoops } = parser;
     const suspect = this.#suspect(code);
     const lines = listLines(alarm.stack);
     const loops = (suspect.loops ??= findLoops(code)).filter(({ firstLine, lastLine }) =>
