@@ -113,7 +113,8 @@ function summarizeGrade({ parts, rows, unreadable = [], remarks = [] }: Grade): 
  * own, which nobody can replace if it dies during a class.
  */
 export async function preloadLabs(ids: readonly string[]): Promise<void> {
-  for (const lab of LABS) if (ids.includes(lab.id)) await Promise.all([readSuite(lab), loadKit(lab.id)]);
+  for (const lab of LABS)
+    if (ids.includes(lab.id)) await Promise.all([readSuite(lab), loadKit(lab.id)]);
 }
 
 /** Grades a submission on this machine. @throws if the grader itself could not grade */

@@ -73,11 +73,7 @@ export function partLines(
 }
 
 /** "RPC: 67/100 +0/20 extra  (your best so far: 70)". */
-export function scoreLine(
-  result: Grade,
-  best: number | undefined,
-  style: TerminalStyle,
-): string {
+export function scoreLine(result: Grade, best: number | undefined, style: TerminalStyle): string {
   const { lab, parts, stopped } = result;
   const { score, of } = sumScores(parts);
   const bonus = parts

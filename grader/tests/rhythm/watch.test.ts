@@ -4,6 +4,8 @@ import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { FinishedGrade } from '../../cli/finished-grade.ts';
 import { findLastFixed } from '../../cli/watch-session.ts';
+import { findLab } from '../../engine/run-scenario.ts';
+import { writeSuite } from '../../engine/suites/write-suite.ts';
 import { Course } from '../bad-input/course.ts';
 
 const CLIENT = 'labs/lab1-rpc/client.ts';
@@ -102,4 +104,15 @@ test('w asks what was wrong with what is fixed, and letters are no keys meanwhil
   expect(lines.at(-1)).toMatch(/^(\d{4}-\d\d-\d\d: )?quite forgot a copy$/);
   // Nothing is asked a second time.
   expect(lines.filter((line) => line.includes('What was wrong?')).length).toBeLessThanOrEqual(1);
+}, 120_000);
+
+test('a suite is watched with its own scenarios, and keeps what it hides', async () => {
+  writeSuite(findLab('lab1'), course.path('suite'));
+  course.change('suite/lab.ts', /shows: '\w+'/, "shows: 'nothing'");
+  const watching = course.start(['grade', 'lab1', '--suites', 'suite', '--watch']);
+  const out = await waitFor(watching, 'RPC: ');
+  watching.stdin?.write('q');
+  await once(watching, 'close');
+  expect(out).toContain('1 scenario is hidden, and counted.');
+  expect(out).toMatch(/RPC: ([1-9]\d*)\/\1/);
 }, 120_000);
