@@ -21,6 +21,14 @@ const crashAfterMap = definePlay({
     story.startJob({ inputs: FOUR_FILES, reducers: 1, workers: 2 });
     await story.untilOrDone(() => story.mappedInputs.size === 4);
     story.nemesis.crash('w2');
+    // A timeline may cut this reply short. Your own protocol may have other words for it.
+    let isLossReported = false;
+    story.on('send', ({ node, to, message }) => {
+      const isReport = node === 'w1' && to === COORDINATOR;
+      isLossReported ||= isReport && JSON.stringify(message).includes('"missing"');
+    });
+    await story.untilOrDone(() => isLossReported);
+    if (isLossReported) story.note('This reply of w1 says that it cannot fetch its lists from w2.');
     await story.untilDone();
   },
 });
@@ -32,11 +40,11 @@ const straggler = definePlay({
     'Three workers map four files. w3 has become fifty times slower: perhaps its disk is ' +
     'failing, or another program uses its processor. It still answers.',
   question: 'How much longer will the job take?',
-  choices: ['Hardly longer', 'Twice as long', 'Fifty times as long'],
-  correct: 'Hardly longer',
+  choices: ['A third longer', 'Twice as long', 'Fifty times as long'],
+  correct: 'A third longer',
   isDecisive: isMapRun(2),
   answer:
-    'Hardly longer. w3 is not dead, so it does not help to wait until it is silent. But an idle ' +
+    'A third longer. w3 is not dead, so it does not help to wait until it is silent. But an idle ' +
     'worker can run the same task, and the first result counts.',
   async run(story) {
     story.startJob({ inputs: FOUR_FILES, reducers: 1, workers: 3 });
