@@ -203,7 +203,10 @@ const COURSE_COMMANDS: Readonly<Record<string, CommandHelp>> = {
   },
   bench: {
     purpose: 'Measures the speed of the simulator and of a grade.',
-    examples: [['kernel', 'the simulator; or linearizability, viewer, site, real, …']],
+    examples: [
+      ['kernel', 'the simulator; or linearizability, viewer, site, real, …'],
+      ['ratios', 'failing and repeated grades, against a passing one'],
+    ],
   },
 };
 

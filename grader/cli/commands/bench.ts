@@ -6,6 +6,7 @@ import { benchClass } from '../../class/queue/bench.ts';
 import { UsageError } from '../../engine/usage-error.ts';
 import type { KernelBench } from '../../bench/kernel.ts';
 import { benchClassSize } from '../../bench/class-size.ts';
+import { GRADE_CASES, measureGradeRatios } from '../../bench/grades/grade-ratios.ts';
 import { benchViewer } from '../../bench/viewer.ts';
 import { benchGroupCommit, DISK_LATENCY } from '../../bench/real-nodes.ts';
 import { benchHistories, compareWithPlainSearch } from '../../bench/linearizability.ts';
@@ -92,6 +93,24 @@ async function benchGrade(lab: Lab): Promise<boolean> {
     console.log(`  grade   ${lab.id}, ${name}: ${result}`);
   }
   return true;
+}
+
+/** The grades that students wait for, each against a first passing grade of the same lab. */
+async function benchRatios(names: readonly string[]): Promise<boolean> {
+  if (process.platform === 'win32') {
+    console.log('  ratios  not measured: it takes a POSIX shell to time all processes of a grade');
+    return true;
+  }
+  let isFast = true;
+  for await (const { title, seconds, against, limit } of measureGradeRatios(names)) {
+    const ratio = seconds / against;
+    isFast &&= ratio <= limit;
+    console.log(
+      `${checkMark(ratio <= limit)} ratios  ${title}: ${formatNumber(ratio, 3)} (at most ` +
+        `${limit}); ${formatNumber(seconds, 1)} s against ${formatNumber(against, 1)} s`,
+    );
+  }
+  return isFast;
 }
 
 /** Memory of one host over many seeds of the swarm that makes the most events. */
@@ -212,27 +231,18 @@ async function benchQueue(): Promise<boolean> {
  */
 export async function benchCommand(args: readonly string[]): Promise<number> {
   const { words, flags } = readArgs('bench', args);
-  const all = [
-    'kernel',
-    'linearizability',
-    'viewer',
-    'site',
-    'real',
-    'grade',
-    'class-size',
-    'memory',
-    'class',
-  ];
-  const unknown = words.find((word) => !all.includes(word));
+  const usual = ['kernel', 'linearizability', 'viewer', 'site', 'real', 'ratios', 'grade', 'class-size'];
+  const all = [...usual, 'memory', 'class'];
+  const cases = Object.keys(GRADE_CASES);
+  const unknown = words.find((word) => !all.includes(word) && !cases.includes(word));
   if (unknown)
     throw new UsageError(
       `There is no bench "${unknown}". There is: ${all.join(', ')}; ` +
-        'memory and class take minutes, and run only if they are named.',
+        'memory and class take minutes, and run only if they are named. ' +
+        `Single ratios: ${cases.join(', ')}.`,
     );
-  const chosen =
-    words.length > 0
-      ? words
-      : ['kernel', 'linearizability', 'viewer', 'site', 'real', 'grade', 'class-size'];
+  const chosen = words.length > 0 ? words : usual;
+  const ratios = cases.filter((name) => chosen.includes('ratios') || chosen.includes(name));
   const results: boolean[] = [];
   if (chosen.includes('kernel')) results.push(await benchKernel());
   if (chosen.includes('linearizability')) results.push(benchLinearizability(flags.histories));
@@ -241,6 +251,7 @@ export async function benchCommand(args: readonly string[]): Promise<number> {
   if (chosen.includes('real')) results.push(await benchRealNodes());
   if (chosen.some((name) => name.startsWith('class'))) results.push(await benchLargeClass());
   if (chosen.includes('class')) results.push(await benchQueue());
+  if (ratios.length > 0) results.push(await benchRatios(ratios));
   for (const lab of LABS) {
     if (chosen.includes('grade')) results.push(await benchGrade(lab));
     if (chosen.includes('memory'))

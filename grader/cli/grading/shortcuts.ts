@@ -11,7 +11,7 @@ const showsOneRun = ({ verbose, json, format, output }: Flags): boolean =>
   !verbose && !json && format === undefined && output === undefined;
 
 /** Variables that services for continuous integration set. */
-const CI_VARIABLES = ['CI', 'TF_BUILD', 'JENKINS_URL'];
+export const CI_VARIABLES = ['CI', 'TF_BUILD', 'JENKINS_URL'];
 
 /** Flags of a grade that a program reads, or that somebody else relies on. */
 const COUNTING_FLAGS = ['json', 'format', 'output', 'verify', 'suites', 'salt', 'budget'] as const;

@@ -1,0 +1,116 @@
+/** What the grades of a student's evening cost, each against a first passing grade of its lab. */
+import { CourseCopy } from './course-copy.ts';
+
+/** A grade, and what it must print: otherwise something else would have been measured. */
+type MeasuredGrade = {
+  readonly args: readonly string[];
+  readonly prints: RegExp;
+  /** It is measured only until it has printed that. */
+  readonly isInterrupted?: true;
+};
+
+type GradeCase = {
+  readonly title: string;
+  readonly grade: MeasuredGrade;
+  readonly against: MeasuredGrade;
+  /** It follows a grade with the same arguments. */
+  readonly isRepeated?: true;
+  /** The most that the ratio may be. */
+  readonly limit: number;
+};
+
+const FULL_SCORE = /^[^:\n]+: ([1-9]\d*)\/\1\b/m;
+const gradeSolution = (target: string): MeasuredGrade => ({
+  args: [target, '--solution'],
+  prints: FULL_SCORE,
+});
+const [LAB2, LAB3, LAB4B] = [gradeSolution('lab2'), gradeSolution('lab3'), gradeSolution('lab4b')];
+
+const RL_01 = 'grader/labs/lab3-raft/mutants/rl-01-counts-replicas-of-old-terms.ts';
+const LIVELOCK = 'grader/labs/lab2-mapreduce/mutants/mr-16-lost-output-stays-lost.ts';
+const HANG = 'grader/tests/programs/hangs-when-used.ts';
+/** The reference Raft under another name: the grader takes it for a student's, and watches it. */
+const OWN_RAFT = 'solutions/lab3-raft/own.ts';
+
+export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
+  failing: {
+    title: 'a failing grade (Lab 3, rl-01)',
+    grade: { args: ['lab3', '--entry', RL_01], prints: /^ +Replay: /m },
+    against: LAB3,
+    limit: 0.7,
+  },
+  livelock: {
+    title: 'a program that livelocks (Lab 2, mr-16)',
+    grade: { args: ['lab2', '--entry', LIVELOCK], prints: /^✗ finishes/m },
+    against: LAB2,
+    limit: 1.5,
+  },
+  hang: {
+    title: 'a program that hangs (Lab 3, a loop in propose)',
+    grade: { args: ['lab3', '--entry', HANG], prints: /the program was stopped/ },
+    against: LAB3,
+    limit: 1.5,
+  },
+  'first-failure': {
+    title: 'until the first failure is on the screen (Lab 3, rl-01)',
+    grade: { args: ['lab3', '--entry', RL_01], prints: /grading: \S+ breaks/, isInterrupted: true },
+    against: LAB3,
+    limit: 0.25,
+  },
+  again: {
+    title: 'an unchanged program again (Lab 3)',
+    grade: LAB3,
+    against: LAB3,
+    isRepeated: true,
+    limit: 0.1,
+  },
+  'not-started': {
+    title: '"not started" (Lab 3)',
+    grade: { args: ['lab3'], prints: /^Not started/m },
+    against: LAB3,
+    limit: 0.04,
+  },
+  'own-raft': {
+    title: 'part 4B on a student’s own Raft',
+    grade: { ...LAB4B, args: [...LAB4B.args, '--base', OWN_RAFT] },
+    against: LAB4B,
+    limit: 1.4,
+  },
+};
+
+export type GradeRatio = Pick<GradeCase, 'title' | 'limit'> & {
+  /** Processor time of all its processes, and the same of the passing grade. */
+  readonly seconds: number;
+  readonly against: number;
+};
+
+async function measure(course: CourseCopy, grade: MeasuredGrade): Promise<number> {
+  const { args, prints, isInterrupted } = grade;
+  const { seconds, output } = await course.grade(args, isInterrupted && prints);
+  if (prints.test(output)) return seconds;
+  throw new Error(`grade ${args.join(' ')} has not printed ${String(prints)}:\n${output}`);
+}
+
+/** Measures these cases, one after another. */
+export async function* measureGradeRatios(names: readonly string[]): AsyncGenerator<GradeRatio> {
+  const cases = names.flatMap((name) => GRADE_CASES[name] ?? []);
+  const course = new CourseCopy();
+  const passing = new Map<MeasuredGrade, number>();
+  try {
+    course.copyFile('solutions/lab3-raft/index.ts', OWN_RAFT);
+    // The grader bundles itself once after each update of the course, and not for each grade.
+    for (const { args } of new Set(cases.map(({ against }) => against)))
+      await course.grade([`${args[0]?.slice(0, 4)}a1`, '--solution', '--seed', '1']);
+    // A repeated grade is measured first: it needs what the passing one has kept.
+    const repeatedFirst = cases.toSorted((a, b) => Number(!a.isRepeated) - Number(!b.isRepeated));
+    for (const { title, grade, against, isRepeated, limit } of repeatedFirst) {
+      course.forgetGrades();
+      const base = passing.get(against) ?? (await measure(course, against));
+      passing.set(against, base);
+      if (!isRepeated) course.forgetGrades();
+      yield { title, limit, seconds: await measure(course, grade), against: base };
+    }
+  } finally {
+    course.remove();
+  }
+}
