@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import { UsageError } from '../engine/usage-error.ts';
 import { didYouMean, findNearest } from './did-you-mean.ts';
 import { flagDefinition, FLAGS, flagsOf, type Flag, type Flags } from './flags.ts';
+import { mayBePowerShell } from './terminal-style.ts';
 import { quoteForShell } from '../engine/quote-for-shell.ts';
 
 export type { Flags } from './flags.ts';
@@ -19,11 +20,14 @@ export function flagsTakenByNpm(
   });
 }
 
+const QUOTED_DASHES = "'--'";
+
 /** The line that the user meant. */
 function suggestCommand(
   command: string,
   args: readonly string[],
   lost: readonly { flag: Flag; value: string }[],
+  dashes: string,
 ): string {
   const isWithoutValue = ({ flag, value }: (typeof lost)[number]): boolean =>
     flagDefinition(flag).value !== undefined && value === 'true';
@@ -31,15 +35,37 @@ function suggestCommand(
   // such flags, nobody knows which value belongs to which.
   if (lost.filter(isWithoutValue).length > 1) {
     const flags = lost.map(({ flag }) => [`--${flag}`, flagDefinition(flag).value ?? []].flat());
-    return [`npm run ${command}`, '…', '--', ...flags.flat()].join(' ');
+    return [`npm run ${command}`, '…', dashes, ...flags.flat()].join(' ');
   }
-  const words = args.filter((arg) => !lost.some(({ value }) => value === arg));
+  const words = args.filter(
+    (arg) => arg !== QUOTED_DASHES && !lost.some(({ value }) => value === arg),
+  );
   const last = lost.some(isWithoutValue) && words.length > 1 ? words.pop() : undefined;
   const flags = lost.map((one) => {
     if (flagDefinition(one.flag).value === undefined) return `--${one.flag}`;
     return `--${one.flag} ${isWithoutValue(one) ? (last ?? '…') : quoteForShell(one.value)}`;
   });
-  return [`npm run ${command}`, ...words, '--', ...flags].join(' ');
+  return [`npm run ${command}`, ...words, dashes, ...flags].join(' ');
+}
+
+function describeLostFlags(
+  command: string,
+  args: readonly string[],
+  lost: readonly { flag: Flag; value: string }[],
+  machine: Parameters<typeof mayBePowerShell>[0],
+): string {
+  const kept = `npm kept ${lost.map(({ flag }) => `--${flag}`).join(', ')} for itself, because`;
+  // Only cmd.exe hands on the quotes.
+  if (!mayBePowerShell(machine) || args.includes(QUOTED_DASHES))
+    return (
+      `${kept} there was no -- before it. Type this instead:\n\n` +
+      `  ${suggestCommand(command, args, lost, '--')}\n`
+    );
+  return (
+    `${kept} no -- reached it. PowerShell takes a plain -- away, so put it in quotes:\n\n` +
+    `  ${suggestCommand(command, args, lost, QUOTED_DASHES)}\n` +
+    (machine.platform === 'win32' ? '\nIn cmd.exe, leave out the quotes.\n' : '')
+  );
 }
 
 /** Reads a command line. @throws UsageError */
@@ -47,16 +73,12 @@ export function readArgs(
   command: string,
   args: readonly string[],
   env = process.env,
+  platform: string = process.platform,
 ): { words: string[]; flags: Flags } {
   const known = flagsOf(command);
   const lost = flagsTakenByNpm(env, known).filter(({ flag }) => !args.includes(`--${flag}`));
-  if (lost.length > 0) {
-    const names = lost.map(({ flag }) => `--${flag}`).join(', ');
-    throw new UsageError(
-      `npm kept ${names} for itself, because there was no -- before it. Type this instead:\n\n` +
-        `  ${suggestCommand(command, args, lost)}\n`,
-    );
-  }
+  if (lost.length > 0)
+    throw new UsageError(describeLostFlags(command, args, lost, { env, platform }));
   const options = known.map((flag) => {
     const { value, many = false } = flagDefinition(flag);
     return [flag, { type: value === undefined ? 'boolean' : 'string', multiple: many }] as const;

@@ -4,6 +4,8 @@ export type TerminalStyle = {
   readonly width: number;
   /** One line may be rewritten while work goes on. */
   readonly canRewriteLine: boolean;
+  /** Commands are printed so that they can be pasted into PowerShell. */
+  readonly quotesDashes?: boolean;
   bold(text: string): string;
   dim(text: string): string;
   red(text: string): string;
@@ -17,6 +19,17 @@ type TerminalEnvironment = {
   readonly columns: number | undefined;
   readonly platform: string;
 };
+
+/** PowerShell sets this variable on other systems, too. */
+export const mayBePowerShell = ({
+  env,
+  platform,
+}: Pick<TerminalEnvironment, 'env' | 'platform'>): boolean =>
+  platform === 'win32' || env['PSModulePath'] !== undefined;
+
+/** PowerShell takes a plain `--` away. Double quotes do no harm in any other shell. */
+export const quoteDashes = (line: string): string =>
+  line.replaceAll(/(npm run [^`]*?) -- /g, '$1 "--" ');
 
 /** Pure, for tests: what an environment says of its terminal. NO_COLOR: no-color.org. */
 export function createStyle({ env, tty, columns, platform }: TerminalEnvironment): TerminalStyle {
@@ -36,6 +49,7 @@ export function createStyle({ env, tty, columns, platform }: TerminalEnvironment
     unicode,
     width: Math.max(60, Math.min(columns ?? (Number(env['COLUMNS']) || 100), 100)),
     canRewriteLine: tty && !env['CI'] && env['TERM'] !== 'dumb',
+    quotesDashes: tty && mayBePowerShell({ env, platform }),
     bold: paint(1),
     dim: paint(2),
     red: paint(31),

@@ -1,4 +1,6 @@
+import path from 'node:path';
 import { compareWithReference } from './compare-with-reference.ts';
+import { addFirstTodo } from './first-todo.ts';
 import type { GradeEvent } from './grade-events.ts';
 import { useKeptResults } from './grading/kept-results.ts';
 import { chooseSeeds, runScenarios, type ScenarioOptions } from './grading/run-scenarios.ts';
@@ -26,7 +28,7 @@ export type GradeOptions = ScenarioOptions & {
   readonly jobs?: number | undefined;
   /** Runs nothing again whose result an earlier grade has kept. Never for a grade that counts. */
   readonly keepsResults?: boolean;
-  /** The program is the course's skeleton: if one scenario finds it not started, all would. */
+  /** The program is the course's skeleton, which every scenario finds not started. */
   readonly isUntouched?: boolean;
   /** Finds the shortest story of each failure. */
   readonly shrinkWith?: LabKit | undefined;
@@ -90,9 +92,9 @@ export async function* grade(
   const { supervisor, suite } = pool ?? (await openSupervisor(lab, options.jobs));
   try {
     const chosen = chooseScenarios(suite, target, options.only);
-    // With kept results, it may turn out that no host is needed.
-    if (!pool && !options.keepsResults)
-      supervisor.startHosts(options.isUntouched ? 1 : chosen.length);
+    // With kept results or an untouched lab, it may turn out that no host is needed.
+    if (!pool && !options.keepsResults && !options.isUntouched)
+      supervisor.startHosts(chosen.length);
     const submission = await readSubmission(lab, options.entry ?? studentEntry(lab), options.base);
     // Ctrl-C ends the bundler too, which then looks like a text that cannot be read.
     if (signal?.aborted) return { lab, rows: [], parts: [], stopped: true };
@@ -125,7 +127,7 @@ export async function* grade(
 /** The hosts of one grade, and what it asks in their place. */
 type GradeHosts = OpenSuite & { readonly runner: TaskRunner };
 
-/** Runs the chosen scenarios; on the course's own skeletons, only the first of them. */
+/** Runs the chosen scenarios; on the course's own skeletons, one of them at most. */
 async function* runChosen(
   chosen: readonly SuiteEntry[],
   submission: Submission,
@@ -137,14 +139,20 @@ async function* runChosen(
     loadError === undefined && submission.forScenario(id).ownLabs.length === 0;
   if (!options.isUntouched || !chosen.every(isKnown))
     return yield* runScenarios(chosen, submission, hosts, options);
-  const rows = yield* runScenarios(chosen.slice(0, 1), submission, hosts, options);
-  const others = chosen.slice(1);
+  // Only a run can say which `todo` a later part or step reaches first.
+  const tried = chosen.slice(0, chosen[0] === hosts.suite[0] ? 0 : 1);
+  const rows = yield* runScenarios(tried, submission, hosts, options);
+  const others = chosen.slice(tried.length);
   if (options.signal?.aborted) return rows;
-  if (rows[0]?.verdict !== 'not-started')
+  if (rows.some(({ verdict }) => verdict !== 'not-started'))
     return [...rows, ...(yield* runScenarios(others, submission, hosts, options))];
-  const unstarted = others.map((entry) =>
-    createUnstartedRow(entry, chooseSeeds(entry, options).enough),
-  );
+  const { lab } = options.target;
+  const folder = path.dirname(options.entry ?? studentEntry(lab));
+  const unstarted = others.map((entry) => {
+    const { enough } = chooseSeeds(entry, options);
+    if (entry !== hosts.suite[0]) return createUnstartedRow(entry, enough);
+    return addFirstTodo(createUnstartedRow(entry, enough, entry.part.steps[0]?.id), lab, folder);
+  });
   for (const row of unstarted) yield { type: 'row', row };
   return [...rows, ...unstarted];
 }

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { LABS, type Lab } from '../labs/index.ts';
 import { listLabFiles } from './lower-labs.ts';
+import { findCommitWithTexts } from './loader/find-commit.ts';
 import { normalizeLineEnds } from './loader/use-provided-files.ts';
 import { readPlainFile } from './loader/plain-file.ts';
 import { ROOT } from './paths.ts';
@@ -28,12 +29,15 @@ function listProvidedFiles(): string[] {
 export const listWrittenFiles = (): string[] =>
   LABS.flatMap((lab) => listLabFiles(lab).written.map((file) => `labs/${lab.folder}/${file}`));
 
+const checksumText = (text: string): string =>
+  createHash('sha256').update(normalizeLineEnds(text)).digest('hex').slice(0, 32);
+
 function checksum(file: string): string {
   const whole = path.join(ROOT, file);
   if (!fs.existsSync(whole)) return 'missing';
   const { text, problem } = readPlainFile(whole);
   if (problem !== undefined) return problem;
-  return createHash('sha256').update(normalizeLineEnds(text)).digest('hex').slice(0, 32);
+  return checksumText(text);
 }
 
 /** The list as it would be written of the files that now stand there. */
@@ -49,17 +53,26 @@ function findModifiedFiles(folder: string, listed: string): string[] {
   return files.filter((file) => !listed.includes(`${checksum(file)} ${file}\n`));
 }
 
+/** Undefined unless git has a commit with the given text of all these files. */
+function findRestoringCommand(files: readonly string[], listed: string): string | undefined {
+  const commit = findCommitWithTexts(files, (file, text) =>
+    listed.includes(`${checksumText(text)} ${file}\n`),
+  );
+  return commit && `git checkout ${commit} -- ${files.join(' ')}`;
+}
+
 /** Why a lab is not graded: what is wrong with the given files that it stands on. */
 export function modifiedProvidedFiles(lab: Lab, listed = readChecksums()): string[] {
   const files = findModifiedFiles(`labs/${lab.folder}`, listed);
   if (files.length === 0) return [];
   const are = files.length === 1 ? 'is a given file, and has' : 'are given files, and have';
-  return [
-    `${files.join(', ')} ${are} been changed. Write what you need in a file of your own. ` +
-      'Then copy the given text from a fresh download of the course, or type:',
-    // On a line of its own, to be copied.
-    `git checkout origin/main -- ${files.join(' ')}`,
-  ];
+  const advice = 'Write what you need in a file of your own.';
+  const changed = `${files.join(', ')} ${are} been changed. ${advice}`;
+  const command = findRestoringCommand(files, listed);
+  if (command === undefined)
+    return [`${changed} Then copy the given text from a fresh download of the course.`];
+  // On a line of its own, to be copied.
+  return [`${changed} Then restore the text that the course gives:`, command];
 }
 
 /** Said beside a grade whose world is not the course's. */

@@ -16,7 +16,7 @@ import { findTestedProgram } from './tested-program.ts';
 import { runOnce } from './run.ts';
 import { openSubmission } from './submission.ts';
 import type { LabKit, NodeProgram, RunOutcome } from '../kit/lab-kit.ts';
-import type { Scenario } from '../kit/scenario.ts';
+import { completeOwnTest, type OwnTest } from '../kit/own-test.ts';
 
 export {
   ONE_WAY_LATENCY,
@@ -79,13 +79,29 @@ function renderRun(
   return `${violation.rule}: ${violation.text}\n\n${timeline}`;
 }
 
+/** What stands above the timeline, if the mistake may be in the test and not in the program. */
+function explainOutcome({ steps }: OwnTest, run: RunOutcome, { rules }: LabKit): string {
+  if (run.verdict === 'broken') return `The story itself has failed: ${run.error}\n\n`;
+  const rule = rules.rules.find(({ id }) => id === run.violation?.rule);
+  if (steps !== undefined || !rule || rule.lab !== undefined || rule.from <= 'A1') return '';
+  return (
+    `${rule.id} is checked from ${rule.from} on. If you are not there yet, name your step in the ` +
+    "test, such as steps: ['A1'].\n\n"
+  );
+}
+
 /** Tells a story once. If it comes to a step without code, `run.step` names this step. */
 export async function recordScenario(
-  scenario: Scenario,
+  test: OwnTest,
   options: RunScenarioOptions,
 ): Promise<ScenarioRun> {
+  if (options?.lab === undefined)
+    throw new TypeError(
+      `runScenario must know the lab: runScenario(test, { lab: '${LABS[0]?.id}' })`,
+    );
   const kit = await loadKit(options.lab);
   const lab = findLab(options.lab);
+  const scenario = completeOwnTest(test, lab);
   const part = scenario.steps[0].charAt(0);
   const tested = findTestedProgram();
   const own = tested?.lab === lab ? tested.entry : studentEntry(lab);
@@ -97,6 +113,7 @@ export async function recordScenario(
     run,
     events,
     timeline: (width = 100) =>
+      explainOutcome(test, run, kit) +
       renderRun(run, events, { width, showsWholeTexts: true, ...kit.labels }),
   };
 }
@@ -106,7 +123,7 @@ export async function recordScenario(
  * @throws TodoError if the story comes to a step without code
  */
 export async function runScenario(
-  scenario: Scenario,
+  scenario: OwnTest,
   options: RunScenarioOptions,
 ): Promise<ScenarioRun> {
   const recorded = await recordScenario(scenario, options);

@@ -24,7 +24,7 @@ import { findNextLab, labLine, totalLines } from '../report/overview.ts';
 import { parseGradeOptions, runGrade, trySettingCurrentLab } from '../run-grade.ts';
 import { NOTHING_TO_SHOW, showCapsulePage } from '../run-page.ts';
 import { parseTarget, targetNames } from '../targets.ts';
-import { detectStyle, toAscii, type TerminalStyle } from '../terminal-style.ts';
+import { detectStyle, quoteDashes, toAscii, type TerminalStyle } from '../terminal-style.ts';
 import { watchGrade } from './watch.ts';
 
 /** They speak of one program, or one report. */
@@ -198,5 +198,6 @@ export function exitCode(
 export const createPrinter =
   (style: TerminalStyle) =>
   (...lines: string[]): void => {
-    for (const line of lines) console.log(escapeLine(style.unicode ? line : toAscii(line)));
+    for (const line of style.quotesDashes ? lines.map(quoteDashes) : lines)
+      console.log(escapeLine(style.unicode ? line : toAscii(line)));
   };

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { describeEvent, nodesInTrace, type TimelineOptions } from '#harness';
+import { describeEvent, nodesInTrace } from '#harness';
 import { readSingleName, parsePositive, readArgs, type Flags } from '../args.ts';
 import { findTypedEntry } from '../typed-entry.ts';
 import { requestedBase, resolveTypedPath } from '../typed-path.ts';
@@ -31,6 +31,7 @@ import { notStartedLines } from '../report/next-step.ts';
 import { failureLines } from '../report/failure-lines.ts';
 import { stepOfFailure } from '../report/failures.ts';
 import { runTimelineLines } from '../report/run-timeline.ts';
+import { parseView, type TimelineView } from '../report/timeline-view.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../terminal-style.ts';
 import { showRunPage } from '../run-page.ts';
 import { createPrinter } from './grade.ts';
@@ -47,27 +48,6 @@ function findLastFailedRun(lab: Lab, id: string): FailedRun {
   const { scenarios = [], base, course: release } = readLastReport(lab) ?? {};
   const { number = 1, digest } = scenarios.find((one) => one.id === id)?.failure?.seed ?? {};
   return { number, release, ...(digest !== undefined && { digest }), ...(base && { base }) };
-}
-
-function parseMillis(flag: 'from' | 'to', value: string | undefined): number | undefined {
-  if (value === undefined) return undefined;
-  if (!/^\d+(\.\d+)?$/.test(value))
-    throw new UsageError(`--${flag} needs virtual milliseconds, not "${value}".`);
-  return Number(value);
-}
-
-type TimelineView = Pick<TimelineOptions, 'from' | 'to' | 'nodes'>;
-
-function parseView({ node, ...flags }: Flags): TimelineView {
-  const from = parseMillis('from', flags.from);
-  const to = parseMillis('to', flags.to);
-  if (from !== undefined && to !== undefined && from > to)
-    throw new UsageError(`--from ${from} comes after --to ${to}: nothing lies between them.`);
-  return {
-    ...(from !== undefined && { from }),
-    ...(to !== undefined && { to }),
-    ...(node && { nodes: node }),
-  };
 }
 
 /** What the command line asks for. */

@@ -2,7 +2,7 @@ import type { Grade } from '../../engine/grade.ts';
 import type { FailedStep } from '../../engine/saved/grade-reports.ts';
 import { stepProgress, type ResultRow } from '../../engine/score.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
-import type { RuleBook } from '../../kit/monitor.ts';
+import { NO_THROW, type RuleBook } from '../../kit/monitor.ts';
 import { hasFailed, listPartsToCome } from '../finished-grade.ts';
 import { wrapText, type TerminalStyle } from '../terminal-style.ts';
 import { failureLines, findRule, type Detail, type ReportedFailure } from './failure-lines.ts';
@@ -91,10 +91,35 @@ function rankOfRule({ rules }: RuleBook, id: string | undefined): number {
 }
 
 /**
+ * A lack of progress is an effect. If the first step that fails shows nothing else, its cause may
+ * show in a later step: as a broken rule that holds in the first step, too. That counts only if the
+ * later step is written, which a scenario shows by passing; otherwise it fails for what is missing.
+ * @returns the failures, those of such a cause with the first step
+ */
+function pullCausesForward(
+  failures: readonly Pick<ReportedFailure, 'row' | 'step'>[],
+  all: readonly ResultRow[],
+  kit: LabKit,
+): Pick<ReportedFailure, 'row' | 'step'>[] {
+  const [first = ''] = failures.map(({ step }) => step).toSorted();
+  const isEffect = (row: ResultRow): boolean =>
+    row.verdict === 'vacuous' || findRule(row, kit)?.judgesSpeed === true;
+  if (!failures.every(({ row, step }) => step !== first || isEffect(row))) return [...failures];
+  const isWritten = (step: string): boolean =>
+    all.some(({ steps, verdict }) => steps[0] === step && verdict === 'pass');
+  return failures.map(({ row, step }) => {
+    const rule = findRule(row, kit);
+    const isCause = rule && !isEffect(row) && rule.id !== NO_THROW && rule.from <= first;
+    return { row, step: isCause && isWritten(row.steps[0] ?? '') ? first : step };
+  });
+}
+
+/**
  * Failures in the order in which to fix them: by step; in a step those that broke a rule first;
- * then those of one story, which runs at fewer seeds, before those of swarms; then causes before
- * effects, as the lab lists its rules; then the scenarios of that very step, those whose note is
- * the rule's own, and the shortest run first.
+ * then causes before effects, as the lab lists its rules, whichever scenario shows them; then those
+ * of one story, which runs at fewer seeds, before those of swarms; then the scenarios of that very
+ * step, those whose note is the rule's own, and the shortest run first. Shrinking changes nothing
+ * of this, so a grade knows beforehand which run it will show.
  */
 function orderFailures(
   rows: readonly ResultRow[],
@@ -102,8 +127,8 @@ function orderFailures(
   kit: LabKit,
 ): ReportedFailure[] {
   const progress = stepProgress(lab, all);
-  const failures = rows.map((row) => {
-    const step = stepOfFailure(row, progress, kit);
+  const placed = rows.map((row) => ({ row, step: stepOfFailure(row, progress, kit) }));
+  const failures = pullCausesForward(placed, all, kit).map(({ row, step }) => {
     const place = progress.findIndex((one) => one.step === step);
     const length = row.failure?.trace?.eventCount ?? Number.MAX_VALUE;
     const rank = rankOfRule(kit.rules, row.failure?.violation?.rule);
@@ -113,8 +138,8 @@ function orderFailures(
     const order = [
       place,
       isVacuous,
-      row.seeds.asked,
       rank,
+      row.seeds.asked,
       isForStep,
       isAboutRule,
       length,

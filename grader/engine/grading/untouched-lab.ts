@@ -20,6 +20,7 @@ export const isUntouchedLab = (lab: Lab, entry: string): boolean =>
 export const createUnstartedRow = (
   { id, part, scenario }: SuiteEntry,
   asked: number,
+  step = scenario.steps[0],
 ): ResultRow => ({
   id,
   part: part.id,
@@ -33,5 +34,5 @@ export const createUnstartedRow = (
   events: 0,
   virtual: 0,
   wall: 0,
-  failure: { step: scenario.steps[0], places: [] },
+  failure: { step, places: [] },
 });

@@ -208,7 +208,8 @@ const rulesForPartialRuns = (
 async function shrinkRun(task: ShrinkTask, bench: TaskContext): Promise<ShrunkRun> {
   const { kit, program, watchdog } = bench;
   const { violation, options, isBrief } = task;
-  const whole = kit.rules.rules.find(({ id }) => id === violation.rule)?.needsWholeRun ?? false;
+  const rule = kit.rules.rules.find(({ id }) => id === violation.rule);
+  const whole = rule?.needsWholeRun ?? false;
   const rules = whole ? task.rules : rulesForPartialRuns(task.rules, kit);
   const runs: RunScript = async (script) => {
     let bytes = 0;
@@ -220,7 +221,12 @@ async function shrinkRun(task: ShrinkTask, bench: TaskContext): Promise<ShrunkRu
     return { run, cost: run.events + bytes * COST_PER_BYTE };
   };
   const propose = kit.simplifyRoles;
-  const settings = { whole, isBrief, ...(propose && { propose }) };
+  const settings = {
+    whole,
+    isBrief,
+    isAboutSpeed: rule?.judgesSpeed ?? false,
+    ...(propose && { propose }),
+  };
   const short = await shrinkScript(task.script, violation, runs, settings);
   const replayed = await replayScript(
     { ...task, type: 'replay', script: short.script, rules, marks: [] },

@@ -10,12 +10,12 @@ export type ScenarioRecord = ReadonlyMap<string, LatestResult>;
 
 /** A line for each change, `lab1 1b-ghost fail 0 5`. */
 const RECORD = 'scenarios.txt';
+const LINE = /^(\S+) (\S+) (\S+) (\d+) (\d+)\s*$/;
 
 export function readScenarioRecord({ id: lab }: Lab): ScenarioRecord {
   const record = new Map<string, LatestResult>();
-  for (const line of readRecord(RECORD)) {
-    const [, of, id = '', verdict = '', score, points] =
-      /^(\S+) (\S+) (\S+) (\d+) (\d+)\s*$/.exec(line) ?? [];
+  for (const line of readRecord(RECORD, LINE)) {
+    const [, of, id = '', verdict = '', score, points] = LINE.exec(line) ?? [];
     if (of === lab) record.set(id, { id, verdict, score: Number(score), points: Number(points) });
   }
   return record;

@@ -9,6 +9,7 @@ import { isSameFailure } from './shrink.ts';
 import type { SuiteEntry } from '../suite.ts';
 import type { TaskOutcome } from '../host/task-outcome.ts';
 import { MAX_TRACE_EVENTS } from '../trace-tail.ts';
+import { RUN_ENDS } from '../verdict.ts';
 
 type RunShrinkTask = (id: string, task: ShrinkTask) => Promise<TaskOutcome<ShrinkTask>>;
 
@@ -23,6 +24,8 @@ async function shrinkFailure(
   const { violation, trace } = row.failure ?? {};
   const scenario = suite.find(({ id }) => id === row.id)?.scenario;
   if (!row.failure || !violation || !trace?.script || !scenario) return row;
+  // A run without end cannot be shortened, and its scenario repeats it as well as a saved file.
+  if (isBrief && violation.rule === RUN_ENDS) return row;
   const rules = scenario.explores ? rulesOfExplored(kit.rules, violation.rule) : kit.rules;
   const settled = await run(row.id, {
     type: 'shrink',

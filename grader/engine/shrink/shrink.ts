@@ -36,6 +36,13 @@ export type ShrinkResult = {
  * seconds, so the same failure shrinks to the same story on every machine.
  */
 const BUDGET = 1_200_000;
+/** A run with more events than this is too long to read, however many faults it has. */
+const MAX_READABLE_EVENTS = 1000;
+/**
+ * A run that shows a lack of progress must last until the time is up, so it may stay long. Then
+ * the search ends when so much has been spent on it without a real gain.
+ */
+const PATIENCE = 50_000;
 /** What a run costs besides: making its world, and evaluating the program. */
 const RUN_COST = 500;
 
@@ -52,18 +59,30 @@ export function isSameFailure(violation: Violation, other: Violation | undefined
 class ShrinkTrials {
   readonly #violation: Violation;
   readonly #run: RunScript;
+  readonly #isAboutSpeed: boolean;
   #left = BUDGET;
+  /** The last real gain: a fault less, or a tenth fewer events; and what was left to spend then. */
+  #gain = { events: Infinity, faults: Infinity, left: BUDGET };
   runs = 0;
   /** What the last run has cost. */
   lastCost = 0;
 
-  constructor(violation: Violation, run: RunScript) {
+  constructor(violation: Violation, run: RunScript, isAboutSpeed: boolean) {
+    this.#isAboutSpeed = isAboutSpeed;
     this.#violation = violation;
     this.#run = run;
   }
 
   get isBudgetSpent(): boolean {
-    return this.#left <= 0;
+    const { events, left } = this.#gain;
+    const staysLong = this.#isAboutSpeed && events > MAX_READABLE_EVENTS;
+    return this.#left <= 0 || (staysLong && left - this.#left > PATIENCE);
+  }
+
+  #noteGain(events: number, script: Script): void {
+    const faults = faultPieces(script).length;
+    if (events <= 0.9 * this.#gain.events || faults < this.#gain.faults)
+      this.#gain = { events, faults, left: this.#left };
   }
 
   /** The script up to where it breaks the same rule, if it does. */
@@ -73,7 +92,10 @@ class ShrinkTrials {
     this.runs++;
     this.lastCost = cost;
     this.#left -= cost + RUN_COST;
-    return isSameFailure(this.#violation, run.violation) ? cutScriptAt(script, run.at) : undefined;
+    if (!isSameFailure(this.#violation, run.violation)) return undefined;
+    const cut = cutScriptAt(script, run.at);
+    if (this.#isAboutSpeed) this.#noteGain(run.events, cut);
+    return cut;
   }
 }
 
@@ -148,6 +170,8 @@ async function tryOtherSeeds(script: Script, trials: ShrinkTrials): Promise<Scri
 export type ShrinkOptions = {
   /** The rule speaks of the whole story, so all of it is needed. */
   readonly whole?: boolean;
+  /** The rule limits how long something may take. */
+  readonly isAboutSpeed?: boolean;
   /** The run will not be shown, so it is only cut where it fails. */
   readonly isBrief?: boolean;
   /** How the nodes of this lab can have less to do. */
@@ -163,14 +187,14 @@ export async function shrinkScript(
   script: Script,
   violation: Violation,
   run: RunScript,
-  { whole = false, isBrief = false, propose }: ShrinkOptions = {},
+  { whole = false, isBrief = false, isAboutSpeed = false, propose }: ShrinkOptions = {},
 ): Promise<ShrinkResult> {
   // A story that never ended was waiting for something that a script does not know of.
   if (whole || violation.rule === RUN_ENDS)
     return { script, minimal: false, runs: 0, isCutShort: false };
   const cut = cutScriptAt(script, violation.at);
   if (isBrief) return { script: cut, minimal: false, runs: 0, isCutShort: true };
-  const trials = new ShrinkTrials(violation, run);
+  const trials = new ShrinkTrials(violation, run, isAboutSpeed);
   // A long story costs too much to ask it of each fault: first it must have less to do.
   const isLong = (await trials.runIfFailing(cut)) !== undefined && trials.lastCost > LONG_RUN_COST;
   const simpler = propose

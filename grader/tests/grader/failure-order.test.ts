@@ -11,18 +11,25 @@ const RULES = [
 ];
 const kit = { rules: { rules: RULES, monitors: [] } } as unknown as LabKit;
 
-type Failure = { readonly id: string; readonly rule: string; readonly note?: string };
+type Failure = {
+  readonly id: string;
+  /** Without a rule, the scenario passes. */
+  readonly rule?: string;
+  readonly note?: string;
+  readonly step?: string;
+  readonly seeds?: number;
+};
 
-/** The scenario to fix first, of failures that are of one step. */
+/** The scenario to fix first, of failures that are of step B3 unless they say. */
 function firstOf(...failures: readonly Failure[]): string | undefined {
   const lab = findLab('lab3');
-  const rows = failures.map(({ id, rule, note = '' }) => ({
+  const rows = failures.map(({ id, rule, note = '', step = 'B3', seeds = 10 }) => ({
     id,
     note,
-    part: 'B',
-    steps: ['B3'],
-    verdict: 'fail',
-    seeds: { asked: 10, ran: 1, passed: 0 },
+    part: step[0],
+    steps: [step],
+    verdict: rule ? 'fail' : 'pass',
+    seeds: { asked: seeds, ran: 1, passed: 0 },
     failure: { places: [], violation: { rule, node: 'n1', at: 0, text: '', proof: [] } },
   }));
   return findFirstFailure({ lab, rows, parts: [] } as unknown as Grade, kit)?.id;
@@ -44,4 +51,20 @@ test('of two that break one rule, the scenario that is about it is told', () => 
     { id: '3b-own', rule: 'commit-majority', note: 'commit' },
   ];
   expect(firstOf(other, own)).toBe('3b-own');
+});
+
+test('a cause that a swarm has found is told before its effect in a story', () => {
+  const story = { id: '3b-story', rule: 'makes-progress', seeds: 8 };
+  const swarm = { id: '3b-swarm', rule: 'commit-majority', seeds: 20 };
+  expect(firstOf(story, swarm)).toBe('3b-swarm');
+  expect(firstOf(swarm, { ...story, rule: 'commit-majority' })).toBe('3b-story');
+});
+
+test('a cause in a later step is told before a lack of progress, if that step is written', () => {
+  const slow = { id: '3b-slow', rule: 'makes-progress' };
+  const cause = { id: '3c-cause', rule: 'commit-majority', step: 'C1' };
+  const passing = { id: '3c-passes', step: 'C1' };
+  expect(firstOf(slow, cause, passing)).toBe('3c-cause');
+  expect(firstOf(slow, cause)).toBe('3b-slow');
+  expect(firstOf({ ...slow, rule: 'commit-majority' }, cause, passing)).toBe('3b-slow');
 });

@@ -121,6 +121,26 @@ test('a lab that is complete says what comes next', () => {
   ]);
 });
 
+/** A grade of one part that passes for the first time, after these steps were complete. */
+function gradePartAfter(id: string, isComplete: (step: string) => boolean): FinishedGrade {
+  const grade = gradeWith(['pass', 'pass', 'pass', 'pass'], id);
+  const parts = grade.result.parts.filter(({ part }) => part.id === id);
+  const steps = grade.result.lab.parts.flatMap((part) => part.steps.map((step) => step.id));
+  const record = new Map(steps.filter(isComplete).map((step) => [step, 'complete'] as const));
+  const rows = parts.flatMap((one) => one.rows);
+  return { ...grade, record, result: { ...grade.result, parts, rows } };
+}
+
+test('what comes next is not a step that is complete, nor a challenge', () => {
+  const nextAfter = (part: string, before: string): string | undefined =>
+    nextStepLines(
+      gradePartAfter(part, (step) => step < before),
+      style,
+    )[1];
+  expect(nextAfter('B', 'D2')).toMatch(/^Next: step D2 /);
+  expect(nextAfter('D', 'E')).toMatch(/^Lab 1 is complete\./);
+});
+
 test('the sections of an assignment that reports name are there', () => {
   for (const lab of LABS) {
     const text = fs.readFileSync(path.join(labFolder(lab), 'README.md'), 'utf8');

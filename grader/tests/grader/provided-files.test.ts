@@ -30,8 +30,7 @@ test('a lab on changed given files is not graded, and each of them is named', ()
   expect(lines(modifiedProvidedFiles(lab, before('labs/lab1-rpc/bank.ts')))).toMatchInlineSnapshot(`
     [
       "labs/lab1-rpc/bank.ts is a given file, and has been changed. Write what you need in a file",
-      "of your own. Then copy the given text from a fresh download of the course, or type: git",
-      "checkout origin/main -- labs/lab1-rpc/bank.ts",
+      "of your own. Then copy the given text from a fresh download of the course.",
     ]
   `);
   expect(modifiedProvidedFiles(lab, before('labs/harness/network.ts'))).toEqual([]);

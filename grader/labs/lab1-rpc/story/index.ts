@@ -1,7 +1,7 @@
 /** The vocabulary of Lab 1's scenarios. */
 import { lab1Rules } from '../rules/index.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
-import type { ScenarioOf } from '../../../kit/scenario.ts';
+import { createDefineScenario } from '../../../kit/own-test.ts';
 import { labels } from './labels.ts';
 import { createBankBoot } from './boot.ts';
 import { createMessageNamer } from './message-names.ts';
@@ -16,7 +16,7 @@ export { alterMessage, createKeyring } from './alter-message.ts';
 export { drawBadNetwork } from '../../../kit/bad-network.ts';
 
 /** Checks the shape of a scenario, and gives its story the words of the bank. */
-export const defineScenario = (one: ScenarioOf<BankStory>): ScenarioOf<BankStory> => one;
+export const defineScenario = createDefineScenario<BankStory>();
 
 export const kit: LabKit = {
   rules: lab1Rules,

@@ -1,6 +1,6 @@
 /** The vocabulary of Lab 2's scenarios. */
 import type { LabKit } from '../../../kit/lab-kit.ts';
-import type { ScenarioOf } from '../../../kit/scenario.ts';
+import { createDefineScenario } from '../../../kit/own-test.ts';
 import { lab2Rules } from '../rules/index.ts';
 import { createMapReduceBoot } from './boot.ts';
 import { createMessageNamer, labels } from './labels.ts';
@@ -17,10 +17,7 @@ export { runSequentially } from './sequential.ts';
 const LIMITS = { events: 60_000 };
 
 /** Checks the shape of a scenario, and gives its story the words of a job. */
-export const defineScenario = (one: ScenarioOf<MapReduceStory>): ScenarioOf<MapReduceStory> => ({
-  limits: LIMITS,
-  ...one,
-});
+export const defineScenario = createDefineScenario<MapReduceStory>({ limits: LIMITS });
 
 export const kit: LabKit = {
   rules: lab2Rules,

@@ -1,7 +1,7 @@
 /** The vocabulary of Lab 3's scenarios. */
 import { lab3Rules } from '../rules/index.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
-import type { ScenarioOf } from '../../../kit/scenario.ts';
+import { createDefineScenario } from '../../../kit/own-test.ts';
 import { createServerBoot } from './boot.ts';
 import { labels } from './labels.ts';
 import { createMessageNamer } from './message-names.ts';
@@ -57,7 +57,7 @@ export type { Puppet } from './puppet.ts';
 export { PuppetVoter } from './puppet-voter.ts';
 
 /** Checks the shape of a scenario, and gives its story the words of Raft. */
-export const defineScenario = (one: ScenarioOf<RaftStory>): ScenarioOf<RaftStory> => one;
+export const defineScenario = createDefineScenario<RaftStory>();
 
 export const kit: LabKit = {
   rules: lab3Rules,

@@ -1,6 +1,6 @@
 /** The vocabulary of Lab 4's scenarios. */
 import type { LabKit } from '../../../kit/lab-kit.ts';
-import type { ScenarioOf } from '../../../kit/scenario.ts';
+import { createDefineScenario } from '../../../kit/own-test.ts';
 import { lab4Rules } from '../rules/index.ts';
 import { createKvBoot } from './boot.ts';
 import { KvStory } from './kv-story.ts';
@@ -58,7 +58,7 @@ export {
 } from './wire.ts';
 
 /** Checks the shape of a scenario, and gives its story the words of the store. */
-export const defineScenario = (one: ScenarioOf<KvStory>): ScenarioOf<KvStory> => one;
+export const defineScenario = createDefineScenario<KvStory>();
 
 export const kit: LabKit = {
   rules: lab4Rules,

@@ -1,6 +1,6 @@
 /** The vocabulary of Lab 5's scenarios. */
 import type { LabKit } from '../../../kit/lab-kit.ts';
-import type { ScenarioOf } from '../../../kit/scenario.ts';
+import { createDefineScenario } from '../../../kit/own-test.ts';
 import { lab5Rules } from '../rules/index.ts';
 import { createShardBoot } from './boot.ts';
 import { createMessageNamer, labels } from './labels.ts';
@@ -38,7 +38,7 @@ export { matchSteps, parseStep, parseStepReply } from './wire.ts';
 export { configKey, FIRST_CONFIG, shardOf } from '../../../../labs/lab5-sharding/types.ts';
 
 /** Checks the shape of a scenario, and gives its story the words of a sharded store. */
-export const defineScenario = (one: ScenarioOf<ShardStory>): ScenarioOf<ShardStory> => one;
+export const defineScenario = createDefineScenario<ShardStory>();
 
 export const kit: LabKit = {
   rules: lab5Rules,

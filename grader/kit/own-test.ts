@@ -1,0 +1,36 @@
+import type { Lab } from './manifest.ts';
+import type { Scenario, ScenarioOf } from './scenario.ts';
+import type { Story } from './story.ts';
+
+/** A scenario that a student writes for `runScenario`: it needs only a title and a story. */
+export type OwnTest = Pick<Scenario, 'title' | 'run'> & Partial<Scenario>;
+
+export type OwnTestOf<S extends Story> = Omit<OwnTest, 'run'> & { run(story: S): Promise<void> };
+
+/** The `defineScenario` of a lab. A scenario that gives points must have all its fields. */
+export type DefineScenario<S extends Story> = {
+  (one: ScenarioOf<S>): ScenarioOf<S>;
+  (one: OwnTestOf<S>): OwnTestOf<S>;
+};
+
+/** Makes the `defineScenario` of a lab, whose scenarios have these fields unless they say. */
+export const createDefineScenario =
+  <S extends Story>(defaults: Partial<Omit<Scenario, 'run'>> = {}): DefineScenario<S> =>
+  <T extends OwnTestOf<S>>(one: T): T => ({ ...defaults, ...one });
+
+/**
+ * Fills in what an own test leaves out. Without steps, the rules of the whole lab are checked,
+ * except for those of its challenges.
+ * @throws TypeError if it is not a test
+ */
+export function completeOwnTest(test: OwnTest, { parts }: Lab): Scenario {
+  if (typeof test?.run !== 'function')
+    throw new TypeError('a test needs a story: { title: "…", async run(story) { … } }');
+  const known = parts.flatMap((part) => part.steps.map(({ id }) => id));
+  const last = parts.findLast(({ challenge }) => !challenge)?.steps.at(-1)?.id ?? '';
+  const { steps = [last], points = 0, note = '', shape = 'story', witnesses = {} } = test;
+  const isKnown = (step: string): boolean => known.some((id) => id.charAt(0) === step[0]);
+  if (!Array.isArray(steps) || !isKnown(steps[0] ?? ''))
+    throw new TypeError(`steps must be a list such as ['A2']; this lab has ${known.join(', ')}`);
+  return { ...test, steps: steps as Scenario['steps'], points, note, shape, witnesses };
+}
