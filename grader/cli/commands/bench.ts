@@ -231,7 +231,16 @@ async function benchQueue(): Promise<boolean> {
  */
 export async function benchCommand(args: readonly string[]): Promise<number> {
   const { words, flags } = readArgs('bench', args);
-  const usual = ['kernel', 'linearizability', 'viewer', 'site', 'real', 'ratios', 'grade', 'class-size'];
+  const usual = [
+    'kernel',
+    'linearizability',
+    'viewer',
+    'site',
+    'real',
+    'ratios',
+    'grade',
+    'class-size',
+  ];
   const all = [...usual, 'memory', 'class'];
   const cases = Object.keys(GRADE_CASES);
   const unknown = words.find((word) => !all.includes(word) && !cases.includes(word));

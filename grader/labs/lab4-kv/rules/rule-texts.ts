@@ -130,6 +130,24 @@ const table = [
     question: 'The server has forgotten your clerk. What must your clerk forget, too?',
   },
   {
+    id: 'replicas-agree',
+    sentence: 'Servers that have applied the same entries hold the same data.',
+    from: 'A2',
+    note: `${STORE}#deterministic`,
+    question:
+      'When your server executes a command, does it use anything except its data and the ' +
+      'command: a clock, a random number, its own name?',
+  },
+  {
+    id: 'restores-its-state',
+    sentence: 'After `restore`, a server holds the data as it was at the index of the snapshot.',
+    from: 'C1',
+    note: `${STORE}#a-short-log`,
+    question:
+      'Which index and which state did you give to raft.snapshot? Does restore put back all of ' +
+      'this state, and nothing else?',
+  },
+  {
     id: 'exactly-once',
     sentence: 'Each write takes effect at most once.',
     from: 'A2',
@@ -191,24 +209,6 @@ const table = [
     note: `${STORE}#session-reads`,
     cites: TERRY,
     question: 'What does your clerk tell the server about the calls that it has made before?',
-  },
-  {
-    id: 'replicas-agree',
-    sentence: 'Servers that have applied the same entries hold the same data.',
-    from: 'A2',
-    note: `${STORE}#deterministic`,
-    question:
-      'When your server executes a command, does it use anything except its data and the ' +
-      'command: a clock, a random number, its own name?',
-  },
-  {
-    id: 'restores-its-state',
-    sentence: 'After `restore`, a server holds the data as it was at the index of the snapshot.',
-    from: 'C1',
-    note: `${STORE}#a-short-log`,
-    question:
-      'Which index and which state did you give to raft.snapshot? Does restore put back all of ' +
-      'this state, and nothing else?',
   },
   {
     id: 'log-stays-short',
