@@ -21,7 +21,8 @@ export class Watchers<W extends { readonly [E in keyof W]?: Handler }> {
 
   /** Most events concern few groups, and there are many events. */
   #collectHandlers(event: keyof W): readonly Handler[] {
-    const handlers: readonly Handler[] = this.#all.flatMap((one) => one[event] ?? []);
+    const handlers: Handler[] = [];
+    for (const one of this.#all) if (one[event]) handlers.push(one[event]);
     this.#handlers.set(event, handlers);
     return handlers;
   }

@@ -143,9 +143,10 @@ export class CommitKnowledge {
       const claims = this.#claimsOf(term);
       commit = Math.max(commit, claims.commit);
       let { matched } = claims;
-      for (const delivery of claims.undecided)
-        if (lastSentIndex(delivery) > matched && plausible(delivery))
-          matched = lastSentIndex(delivery);
+      if (matched < commit)
+        for (const delivery of claims.undecided)
+          if (lastSentIndex(delivery) > matched && plausible(delivery))
+            matched = lastSentIndex(delivery);
       this.committed = Math.max(this.committed, Math.min(commit, matched));
     }
     return this.committed;

@@ -69,17 +69,25 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   /** What was applied first at each index. */
   readonly #firstApplied = new Map<Index, { command: Command; node: string; at: Millis }>();
 
-  /** By leader: the last acknowledgment that it received, and what that proves. */
-  readonly #lastAck = new Map<NodeId, Evidence>();
+  /** By leader: the last acknowledgment that it received. */
+  readonly #lastAck = new Map<NodeId, DeliveredReply>();
 
-  recordReply({ method, reply, request, server, from, at }: DeliveredReply): void {
-    if (method !== 'AppendEntries' || request.method !== method || !reply.success) return;
-    const { term, prevLogIndex, entries } = request.args;
+  recordReply(delivered: DeliveredReply): void {
+    const { method, reply, request, server } = delivered;
+    if (method === 'AppendEntries' && request.method === method && reply.success)
+      this.#lastAck.set(server.id, delivered);
+  }
+
+  #proveLastAck(leader: NodeId): Evidence | undefined {
+    const ack = this.#lastAck.get(leader);
+    if (ack?.request.method !== 'AppendEntries') return undefined;
+    const { from, at } = ack;
+    const { term, prevLogIndex, entries } = ack.request.args;
     const last = prevLogIndex + entries.length;
-    const text = (): string =>
+    const text =
       `${from} has accepted prevLogIndex ${prevLogIndex} with ${entries.length} entries in term ` +
       `${term}: that proves that it has entries up to ${last}, but not more`;
-    this.#lastAck.set(server.id, proof(at, server.id, text));
+    return proof(at, leader, text);
   }
 
   /** Up to where a server can know that its log is committed. */
@@ -163,7 +171,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const entry = this.facts.leaders.termAt(term, index) ?? view.termAt(index) ?? term;
     const what = position({ index, term: entry });
     const start = `${id} leads term ${term} and treats ${what} as committed`;
-    const lastAck = this.#lastAck.get(id);
+    const lastAck = this.#proveLastAck(id);
     const proven = events.length === 0 && lastAck ? [lastAck] : events;
     const tell = (rule: (typeof RULES)[number], why: string): void =>
       this.report(rule, id, `${start}; ${why}`, [...proven, now]);

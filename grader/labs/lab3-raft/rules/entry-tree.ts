@@ -100,6 +100,7 @@ export class CommittedPrefix {
     if (!all) this.#accepted.set(term, (all = new Map()));
     if ((all.get(node) ?? 0) >= index) return;
     all.set(node, index);
+    if (index <= this.lastIndex) return;
     const most = majorityIndexOf([...all.values()], servers);
     if (most > this.lastIndex) this.recordCommitted({ index: most, term }, term, at);
   }

@@ -93,7 +93,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 
 class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
   #leadership: Leadership | undefined;
-  #proposals: readonly AcceptedProposal[] = [];
+  readonly #proposals: AcceptedProposal[] = [];
 
   #leadershipOf(server: ServerState, term: Term): Leadership | undefined {
     if (term > (this.#leadership?.term ?? 0)) this.#leadership = new Leadership(server, term);
@@ -102,7 +102,7 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   recordProposal(accepted: AcceptedProposal): void {
-    this.#proposals = [...this.#proposals, accepted].slice(-MAX_PROPOSALS);
+    if (this.#proposals.push(accepted) > MAX_PROPOSALS) this.#proposals.shift();
   }
 
   recordSentRequest(request: SentRequest, server: ServerState): void {
@@ -110,10 +110,9 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     const reign = this.#leadershipOf(server, args.term);
     if (!reign) return;
     this.#checkInterval(reign, request);
-    const recent = [...reign.lastReplyFrom.values()].filter(
-      (then) => then >= at - RECENT_REPLY_TIME,
-    );
-    const hadMajority = recent.length + 1 >= this.facts.majority;
+    let recent = 0;
+    reign.lastReplyFrom.forEach((then) => (recent += Number(then >= at - RECENT_REPLY_TIME)));
+    const hadMajority = recent + 1 >= this.facts.majority;
     reign.lastSentTo.set(to, { at, awakeTime: server.awakeTime(at), request, hadMajority });
   }
 

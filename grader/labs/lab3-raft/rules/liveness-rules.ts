@@ -84,7 +84,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   /** How often each server has asked for votes again in the same term. */
   readonly #repeatedRequests = new Map<NodeId, number>();
   readonly #trail = new ReplicationTrail();
-  readonly #answeredRequests = new WeakSet<SentRequest>();
+  readonly #answeredRequests = new Set<SentRequest>();
   /** The first answers to calls that had ended. */
   #lateReplies: DeliveredReply[] = [];
 

@@ -19,18 +19,14 @@ export const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean
 export class LogView {
   readonly base: Position;
   readonly entries: readonly Entry[];
+  readonly lastIndex: Index;
+  readonly lastPosition: Position;
 
   constructor(base: Position, entries: readonly Entry[]) {
     this.base = base;
     this.entries = entries;
-  }
-
-  get lastIndex(): Index {
-    return this.base.index + this.entries.length;
-  }
-
-  get lastPosition(): Position {
-    return { index: this.lastIndex, term: this.entries.at(-1)?.term ?? this.base.term };
+    this.lastIndex = base.index + entries.length;
+    this.lastPosition = { index: this.lastIndex, term: entries.at(-1)?.term ?? base.term };
   }
 
   entryAt(index: Index): Entry | undefined {
@@ -83,19 +79,21 @@ function recoverLog(log: LogCell, snapshot: Snapshot | undefined): LogView {
   return new LogView(covered, goesOn ? log.entries.slice(covered.index - base.index) : []);
 }
 
+/** In a save, a cell that is dropped is null. */
+const readCell = <T>(saved: Plain | undefined, before: T, empty: T): T =>
+  saved === undefined ? before : ((saved ?? empty) as T);
+
 /** The disk after a save. */
 export function diskAfterSave(
   disk: ServerDisk,
   cells: { readonly [cell: string]: Plain },
 ): ServerDisk {
-  const cell = <T>(name: string, before: T, empty: T): T =>
-    name in cells ? ((cells[name] ?? empty) as T) : before;
-  const log = cell<LogCell>('log', disk.log, EMPTY_LOG);
-  const snapshot = cell<Snapshot | undefined>('snapshot', disk.snapshot, undefined);
+  const log = readCell<LogCell>(cells['log'], disk.log, EMPTY_LOG);
+  const snapshot = readCell<Snapshot | undefined>(cells['snapshot'], disk.snapshot, undefined);
   const same = log === disk.log && snapshot === disk.snapshot;
   return {
-    term: cell('currentTerm', disk.term, 0),
-    votedFor: cell<NodeId | null>('votedFor', disk.votedFor, null),
+    term: readCell(cells['currentTerm'], disk.term, 0),
+    votedFor: readCell<NodeId | null>(cells['votedFor'], disk.votedFor, null),
     log,
     snapshot,
     view: same ? disk.view : recoverLog(log, snapshot),

@@ -48,14 +48,13 @@ export function conflictIndex(view: LogView, { method, args }: RequestBody): Ind
     return view.holds({ index: args.lastIncludedIndex, term: args.lastIncludedTerm })
       ? undefined
       : 1;
-  const other = (index: Index, term: Term): boolean => {
-    const own = index > view.base.index ? view.termAt(index) : undefined;
-    return own !== undefined && own !== term;
-  };
   const { prevLogIndex, prevLogTerm, entries } = args;
-  if (other(prevLogIndex, prevLogTerm)) return prevLogIndex;
-  const i = entries.findIndex((entry, at) => other(prevLogIndex + 1 + at, entry.term));
-  return i < 0 ? undefined : prevLogIndex + 1 + i;
+  const last = Math.min(prevLogIndex + entries.length, view.lastIndex);
+  for (let index = Math.max(prevLogIndex, view.base.index + 1); index <= last; index++) {
+    const sent = index === prevLogIndex ? prevLogTerm : entries[index - prevLogIndex - 1]?.term;
+    if (view.termAt(index) !== sent) return index;
+  }
+  return undefined;
 }
 
 const hasAllEntries = (view: LogView, { prevLogIndex, entries }: AppendEntriesArgs): boolean => {
@@ -142,7 +141,8 @@ export class ServerState extends NodeFacts {
 
   /** The highest term that this life has led. */
   get leadingTerm(): Term {
-    return Math.max(0, ...this.termsLedInThisLife.keys());
+    const terms = this.termsLedInThisLife;
+    return terms.size === 0 ? 0 : Math.max(...terms.keys());
   }
 
   /** Whether its log in memory is the one on its disk. */
@@ -163,6 +163,7 @@ export class ServerState extends NodeFacts {
   }
 
   #hasOpenAppends(): boolean {
+    if (this.pending.size === 0) return false;
     for (const { request, isStale } of this.pending.values())
       if (request.method !== 'RequestVote' && !isStale) return true;
     return false;

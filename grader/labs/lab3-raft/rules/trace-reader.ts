@@ -58,12 +58,12 @@ export class TraceReader {
     const before = server.disk;
     const truncatableFrom = server.truncatableFrom;
     server.recordSave(cells, at);
-    const changes = compareLogs(before.view, server.view);
-    const change = { server, at, cells, before, truncatableFrom, ...changes };
+    const { firstNew, firstLost } = compareLogs(before.view, server.view);
+    const change = { server, at, cells, before, truncatableFrom, firstNew, firstLost };
     this.#facts.watchers.notify('onSaveDurable', change);
     const { view } = server;
     const { lastPosition } = view;
-    for (let index = changes.firstNew ?? Infinity; index <= view.lastIndex; index++) {
+    for (let index = firstNew ?? Infinity; index <= view.lastIndex; index++) {
       const entry = view.entryAt(index);
       if (entry)
         this.#facts.entryTree.record(index, entry, view.termAt(index - 1), {
