@@ -27,8 +27,15 @@ export type FuzzedRun = {
   readonly exception: string | undefined;
 };
 
-/** A place in a value of a run. `number` counts the values of the run. */
-type Place = { readonly number: number; readonly channel: string; readonly path: Path };
+/** A place in a value of a run. */
+type Place = {
+  /** It counts the values of the run. */
+  readonly number: number;
+  readonly channel: string;
+  readonly path: Path;
+  /** Channel and path, without the names and numbers that differ from value to value. */
+  readonly kind: string;
+};
 type Fuzzer = LabParts & FuzzOptions & { readonly program: NodeProgram };
 
 async function runTapped(fuzzer: Fuzzer, entry: SuiteEntry, tap: Tap, events: TraceEvent[] = []) {
@@ -45,18 +52,14 @@ async function runTapped(fuzzer: Fuzzer, entry: SuiteEntry, tap: Tap, events: Tr
   return { entry, run, events, script };
 }
 
-/** The places of a run, by their kind: names and numbers in a path make no new kind. */
-async function findPlaces(fuzzer: Fuzzer, entry: SuiteEntry): Promise<Map<string, Place[]>> {
-  const places = new Map<string, Place[]>();
+async function findPlaces(fuzzer: Fuzzer, entry: SuiteEntry): Promise<Place[]> {
+  const places: Place[] = [];
   let count = 0;
   await runTapped(fuzzer, entry, (channel, value) => {
     const number = count++;
     for (const path of listPaths(value)) {
-      const kind = [channel, ...path.map((key) => (/^[a-z]{2,}$/i.test(key) ? key : '*'))].join(
-        '.',
-      );
-      if (!places.has(kind)) places.set(kind, []);
-      places.get(kind)?.push({ number, channel, path });
+      const fields = path.map((key) => (/^[a-z]{2,}$/i.test(key) ? key : '*'));
+      places.push({ number, channel, path, kind: `${channel}: ${fields.join('.')}` });
     }
     return value;
   });
@@ -92,12 +95,20 @@ async function tryValue(fuzzer: Fuzzer, entry: SuiteEntry, place: Place, wrong: 
   }
 }
 
-/** Draws one of the kinds that have been tried least often. */
-function drawKind(dice: Dice, kinds: readonly string[], tries: Map<string, number>): string {
-  const least = Math.min(...kinds.map((kind) => tries.get(kind) ?? 0));
-  const kind = dice.pick(kinds.filter((one) => (tries.get(one) ?? 0) === least));
-  tries.set(kind, least + 1);
-  return kind;
+/** Draws one of the names that have been tried least often. */
+function drawRare(dice: Dice, names: readonly string[], tries: Map<string, number>): string {
+  const least = Math.min(...names.map((name) => tries.get(name) ?? 0));
+  const name = dice.pick(names.filter((one) => (tries.get(one) ?? 0) === least));
+  tries.set(name, least + 1);
+  return name;
+}
+
+/** First a channel: otherwise the many places in saved logs would take all the runs. */
+function drawPlace(dice: Dice, places: readonly Place[], tries: Map<string, number>): Place {
+  const channel = drawRare(dice, [...new Set(places.map((one) => one.channel))], tries);
+  const inChannel = places.filter((one) => one.channel === channel);
+  const kind = drawRare(dice, [...new Set(inChannel.map((one) => one.kind))], tries);
+  return dice.pick(inChannel.filter((one) => one.kind === kind));
 }
 
 export async function* fuzzLab(lab: Lab, options: FuzzOptions): AsyncGenerator<FuzzedRun> {
@@ -109,8 +120,8 @@ export async function* fuzzLab(lab: Lab, options: FuzzOptions): AsyncGenerator<F
   const tries = new Map<string, number>();
   for (const entry of dice.shuffled(suite).slice(0, options.scenarios)) {
     const places = await findPlaces(fuzzer, entry);
-    for (let i = 0; i < options.runsPerScenario && places.size > 0; i++) {
-      const place = dice.pick(places.get(drawKind(dice, [...places.keys()], tries)) ?? []);
+    for (let i = 0; i < options.runsPerScenario && places.length > 0; i++) {
+      const place = drawPlace(dice, places, tries);
       const wrong = WRONG_VALUES[dice.integer(0, WRONG_VALUES.length - 1)];
       const where = [place.channel, ...place.path].join('.');
       const description = `${entry.id}, value ${place.number}: ${where} = ${JSON.stringify(wrong)}`;
