@@ -44,10 +44,19 @@ export type Evidence = Omit<Proof, 'text'> & { readonly text: string | (() => st
 /** Names in it are the program's, and may be as long as it likes. */
 export const truncateText = (text: string): string => text.slice(0, 5000);
 
+/** Words that are made late may meet data of a wrong form. The violation stands all the same. */
+function writeOut(text: () => string): string {
+  try {
+    return text();
+  } catch {
+    return 'acts on data that does not have the form of types.ts';
+  }
+}
+
 export const toProof = ({ at, node, text }: Evidence): Proof => ({
   at,
   node,
-  text: truncateText(typeof text === 'string' ? text : text()),
+  text: truncateText(typeof text === 'string' ? text : writeOut(text)),
 });
 
 /** Tells of a violation. The grader ends the run after the event; nothing is thrown. */

@@ -14,6 +14,7 @@ import { oldSessionsRule } from './old-sessions-rule.ts';
 import { progressRules } from './progress-rules.ts';
 import { raftRulesMonitor, raftRuleTexts } from './raft-rules.ts';
 import { readRules } from './read-rules.ts';
+import { resultMonitor } from './result-forms.ts';
 import { ruleTexts } from './rule-texts.ts';
 import { RunFacts, type RunWatcher } from './run-facts.ts';
 import { sessionReadRules } from './session-read-rules.ts';
@@ -52,6 +53,7 @@ export const lab4Rules: RuleBook = {
   monitors: [
     raftRulesMonitor,
     wireMonitor,
+    resultMonitor,
     storeMonitor,
     givenNameMonitor,
     createKvMonitor(groups),

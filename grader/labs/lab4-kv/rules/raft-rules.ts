@@ -7,6 +7,8 @@ import { kit as raftKit } from '#kit/lab3';
 import {
   isChecked,
   safetyRules,
+  type Monitor,
+  type MonitorContext,
   type MonitorFactory,
   type ReportViolation,
   type Rule,
@@ -40,12 +42,36 @@ function toCall(event: TraceEvent & { readonly type: 'probe' }): TraceEvent | un
     : { at, type: 'return', node, life, call, method: 'propose', value: where };
 }
 
+/**
+ * Lab 3's rules under other names. The form of Raft's data is Lab 3's business, unless it is so
+ * wrong that these rules cannot read it.
+ */
+function watchRaft(context: MonitorContext): Monitor {
+  let reportForm: (() => void) | undefined;
+  const report: ReportViolation = (rule, node, text, events) => {
+    // Servers of this lab may have messages of their own.
+    if (rule === 'wire-format' && !/ message(\.method)? should /.test(text))
+      reportForm = () => context.report(rule, node, `${text} This is data of Lab 3.`, events);
+    context.report(PREFIX + rule, node, text, events);
+  };
+  const ignores = (rule: string): boolean => !isChecked(context, PREFIX + rule);
+  const inner = raftMonitor?.create({ ...context, report: Object.assign(report, { ignores }) });
+  return {
+    observe(event) {
+      try {
+        inner?.observe(event);
+      } catch (error) {
+        reportForm?.();
+        throw error;
+      }
+    },
+  };
+}
+
 export const raftRulesMonitor: MonitorFactory = {
   rules: raftRuleTexts.map(({ id }) => id),
   create(context) {
-    const report: ReportViolation = (rule, ...said) => context.report(PREFIX + rule, ...said);
-    const ignores = (rule: string): boolean => !isChecked(context, PREFIX + rule);
-    const inner = raftMonitor?.create({ ...context, report: Object.assign(report, { ignores }) });
+    const inner = watchRaft(context);
     const clients = new Set<NodeId>();
     return {
       observe(event) {
@@ -55,14 +81,14 @@ export const raftRulesMonitor: MonitorFactory = {
             return;
           case 'send':
           case 'deliver':
-            if (!clients.has(event.node) && !isKvMessage(event.message)) inner?.observe(event);
+            if (!clients.has(event.node) && !isKvMessage(event.message)) inner.observe(event);
             return;
           case 'probe':
             if (event.name === 'clerks') clients.add(event.node);
-            if (!clients.has(event.node)) inner?.observe(toCall(event) ?? event);
+            if (!clients.has(event.node)) inner.observe(toCall(event) ?? event);
             return;
           default:
-            if (!('node' in event && clients.has(event.node))) inner?.observe(event);
+            if (!('node' in event && clients.has(event.node))) inner.observe(event);
         }
       },
     };

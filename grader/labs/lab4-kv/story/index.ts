@@ -12,6 +12,7 @@ export { HISTORY_RULES } from '../rules/explain-violation.ts';
 export { historyRules } from '../rules/history-rules.ts';
 export { createKvMonitor } from '../rules/index.ts';
 export { raftRulesMonitor, raftRuleTexts } from '../rules/raft-rules.ts';
+export { isValue, kvResultForms } from '../rules/result-forms.ts';
 export { ruleTexts as kvRuleTexts } from '../rules/rule-texts.ts';
 export { sessionRules } from '../rules/session-rules.ts';
 export { wireMonitor } from '../rules/wire-rules.ts';

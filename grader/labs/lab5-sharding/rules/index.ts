@@ -7,6 +7,7 @@ import { decisionMonitor } from './decision-rules.ts';
 import { mapRules } from './map-rules.ts';
 import { progressRules } from './progress-rules.ts';
 import { raftRulesMonitor } from './raft-rules.ts';
+import { resultMonitor } from './result-forms.ts';
 import { ruleTexts } from './rule-texts.ts';
 import { RunFacts } from './run-facts.ts';
 import { sessionRules } from './session-rules.ts';
@@ -40,6 +41,7 @@ export const lab5Rules: RuleBook = {
   monitors: [
     raftRulesMonitor,
     wireMonitor,
+    resultMonitor,
     shardMonitor,
     storeMonitor,
     decisionMonitor,

@@ -1,10 +1,10 @@
 /** The map: what balance.ts returns, what controllers write, and what they tell of it. */
 import type { Plain } from '#harness';
 import type { Change, Config } from '../../../../labs/lab5-sharding/types.ts';
-import { isDeepEqual, proof } from '../../../kit/values.ts';
+import { isDeepEqual, proof, toText } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import { formatChange } from '../story/labels.ts';
-import { parseConfig, type ConfigWrite } from '../story/map-tracker.ts';
+import { isConfig, isOwners, parseConfig, type ConfigWrite } from '../story/map-tracker.ts';
 import {
   findBalanceProblem,
   findChangeProblem,
@@ -26,6 +26,9 @@ const RULES = [
 ] as const;
 type Context = RuleContext<typeof RULES>;
 
+const OWNERS_FORM = 'an array with the name of a group for each shard';
+const CONFIG_FORM = 'a Config: { num, shards, groups }, as types.ts defines it';
+
 export const mapRules = {
   rules: RULES,
   watch(context: Context, facts: RunFacts): RunWatcher {
@@ -40,8 +43,14 @@ export const mapRules = {
 
 class MapRules extends RulesWithFacts<Context, RunFacts> {
   checkPlan({ method, args, value, node, at }: PlannedMap): void {
+    const isBalancing = method === 'balanced';
+    if (!(isBalancing ? isOwners(value) : isConfig(value))) {
+      const text = `${method} should return ${isBalancing ? OWNERS_FORM : CONFIG_FORM}.`;
+      const returned = proof(at, node, `${method} returned ${toText(value)}`);
+      return this.report('shards-have-owners', node, text, [returned]);
+    }
     const said = `${method} returned ${describeMap(value)}`;
-    if (method === 'balanced') {
+    if (isBalancing) {
       const [before, groups] = args as [Config['shards'], readonly string[]];
       const problem = findBalanceProblem(before, value as Config['shards'], groups);
       const asked = `balanced(${formatOwners(before)}; ${groups.join(', ')})`;
@@ -65,7 +74,11 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
     const last = this.facts.map.configs[num - 1];
     const config = parseConfig(text);
     const written = proof(at, node, `applies configuration ${num}: ${text}`);
-    if (before === undefined && last && config) {
+    if (!config) {
+      const said = `Configuration ${num} in the directory should be the JSON of ${CONFIG_FORM}.`;
+      return this.report('shards-have-owners', node, said, [written]);
+    }
+    if (before === undefined && last) {
       const problem = findConfigProblem(last, config) ?? this.#findOtherChange(last, config);
       return this.#reportProblem(problem, node, [written]);
     }

@@ -24,13 +24,24 @@ export function configNumber(key: string): number | undefined {
   return num === undefined ? undefined : Number(num);
 }
 
+export const isOwners = (value: Plain | undefined): value is Config['shards'] =>
+  Array.isArray(value) && value.every((owner) => owner === null || typeof owner === 'string');
+
+const isNames = (value: Plain): boolean =>
+  Array.isArray(value) && value.every((name) => typeof name === 'string');
+
+/** Whether a value has the form of a configuration. Rules say whether it is the right one. */
+export function isConfig(value: Plain): value is Config {
+  const { num, shards, groups } = isFields(value) ? value : {};
+  const hasGroups = isFields(groups) && Object.values(groups).every(isNames);
+  return Number.isInteger(num) && isOwners(shards) && hasGroups;
+}
+
 /** A configuration as it is written in the directory; undefined if the text is none. */
 export function parseConfig(text: string | null): Config | undefined {
   try {
     const config = JSON.parse(text ?? '') as Plain;
-    const isConfig =
-      isFields(config) && Array.isArray(config['shards']) && isFields(config['groups']);
-    return isConfig ? (config as unknown as Config) : undefined;
+    return isConfig(config) ? config : undefined;
   } catch {
     return undefined;
   }
@@ -142,7 +153,7 @@ export class MapTracker {
       if (num === undefined || value === null) continue;
       this.#onWrite({ num, text: value, before: before ?? undefined, at, node });
       const config = num === this.configs.length ? parseConfig(value) : undefined;
-      if (config) this.configs.push(config);
+      if (config) this.configs.push({ ...config, num });
     }
   }
 

@@ -1,0 +1,20 @@
+/** That the functions of a program return what types.ts defines. */
+import { createResultMonitor, type ResultForm } from '../../../kit/result-forms.ts';
+import { isFields } from '../../../kit/values.ts';
+
+export const isValue = (value: unknown): boolean => value === null || typeof value === 'string';
+
+/** `honest-outcome` reports a call that returns nothing, or another status. */
+export const kvResultForms: Readonly<Record<string, ResultForm>> = {
+  call: {
+    fits: (outcome) =>
+      outcome === null ||
+      (isFields(outcome) &&
+        typeof outcome['status'] === 'string' &&
+        (outcome['status'] !== 'ok' || isValue(outcome['answer']))),
+    expected: "{ status: 'ok', answer } with a text or null as answer, or { status: 'unknown' }",
+  },
+  peek: { fits: isValue, expected: 'a text or null' },
+};
+
+export const resultMonitor = createResultMonitor('wire-format', kvResultForms);
