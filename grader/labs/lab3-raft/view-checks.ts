@@ -121,6 +121,7 @@ export const CHECKS = {
     'pauses-during-transfer',
     'leads-on-after-failed-transfer',
     'read-is-fresh',
+    'read-is-confirmed',
     'read-is-answered',
     'accepts-permitted-change',
     'one-change-at-a-time',

@@ -30,6 +30,8 @@ export class ChallengeHistory {
   /** The first refusal of a pre-vote that carried the highest term of all refusals. */
   refusal: TermMessage | undefined;
   lastRefuser: NodeId | undefined;
+  /** When it was last asked for a pre-vote. */
+  lastAskedAt: Millis | undefined;
   /** The last TimeoutNow that arrived, and the terms of all of them. */
   timeoutNow: TermMessage | undefined;
   readonly timeoutNowTerms = new Set<Term>();
@@ -48,6 +50,7 @@ export class ChallengeHistory {
 
   recordDelivered(message: Plain, from: NodeId, now: ServerMoment): void {
     const received = parseChallengeMessage(message);
+    if (received?.name === 'PreVote request') this.lastAskedAt = now.at;
     if (!received || received.name === 'PreVote request' || received.isGrant) return;
     const { name, term } = received;
     this.newestTerm = Math.max(this.newestTerm, term);

@@ -2,7 +2,7 @@
 import type { NodeId, Plain } from '#harness';
 import { isFields } from '../../../kit/values.ts';
 import type { Command, Configuration, Index } from '../../../../labs/lab3-raft/types.ts';
-import type { LogView } from './server-disk.ts';
+import type { LogView, ServerDisk } from './server-disk.ts';
 
 /** A configuration, and where it stands; the first one stands at 0. */
 export type PlacedConfiguration = Configuration & { readonly index: Index };
@@ -12,6 +12,15 @@ export function isConfiguration(command: Command): command is Configuration {
   const servers: Plain | undefined = command['servers'];
   return Array.isArray(servers) && servers.every((one) => typeof one === 'string');
 }
+
+/** The servers of the newest configuration on a disk; `first` if it has none. */
+export const findNewestServers = (
+  { view, snapshot }: ServerDisk,
+  first: readonly NodeId[],
+): readonly NodeId[] =>
+  view.entries.map(({ command }) => command).findLast(isConfiguration)?.servers ??
+  snapshot?.servers ??
+  first;
 
 /** How many servers are in one of two sets, and not in the other. */
 export function countDifferences(one: readonly NodeId[], other: readonly NodeId[]): number {

@@ -6,7 +6,7 @@
 import type { Millis, NodeId } from '#harness';
 import { formatMs } from '../../../kit/values.ts';
 import type { Index } from '../../../../labs/lab3-raft/types.ts';
-import { isConfiguration } from './configurations.ts';
+import { findNewestServers } from './configurations.ts';
 import { describeLogEnd, describeReply, describeRequest } from './descriptions.ts';
 import type { DeliveredRequest } from './requests.ts';
 import type { DurableSave } from './run-watcher.ts';
@@ -155,11 +155,8 @@ export function describeVoteRefusal(
   { request, at, knownTerm }: DeliveredRequest,
   firstMembers: readonly NodeId[] | undefined,
 ): string {
-  const { id, view, disk, lastHeartbeatAt = -Infinity, leadingTerm } = server;
-  const commands = view.entries.map(({ command }) => command);
-  const members =
-    firstMembers &&
-    (commands.findLast(isConfiguration)?.servers ?? disk.snapshot?.servers ?? firstMembers);
+  const { id, disk, lastHeartbeatAt = -Infinity, leadingTerm } = server;
+  const members = firstMembers && findNewestServers(disk, firstMembers);
   if (members && !members.includes(request.from))
     return (
       ` ${request.from} is not in the newest configuration that ${id} has. That is not a reason ` +

@@ -14,6 +14,7 @@ import { replicationRules } from './replication-rules.ts';
 import { membershipMonitor } from './membership-rules.ts';
 import { electionTimeoutRule } from './election-timeout.ts';
 import { preVoteMonitor } from './pre-vote-rules.ts';
+import { readConfirmationMonitor } from './read-confirmation.ts';
 import { readMonitor } from './read-rules.ts';
 import { retryRule } from './retries-immediately.ts';
 import { ruleTexts } from './rule-texts.ts';
@@ -51,5 +52,12 @@ const raftMonitor: MonitorFactory = {
 
 export const lab3Rules: RuleBook = {
   rules: ruleTexts,
-  monitors: [raftMonitor, preVoteMonitor, transferMonitor, readMonitor, membershipMonitor],
+  monitors: [
+    raftMonitor,
+    preVoteMonitor,
+    transferMonitor,
+    readMonitor,
+    readConfirmationMonitor,
+    membershipMonitor,
+  ],
 };

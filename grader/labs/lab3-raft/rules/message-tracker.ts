@@ -124,6 +124,7 @@ export class MessageTracker {
     const server = this.#facts.server(event.node);
     if (!isMessage(event.message)) {
       const now = { at, awake: server.awakeTime(at) };
+      this.#facts.watchers.notify('onChallengeDelivered', server, at);
       if (!event.late) server.challenges.recordDelivered(event.message, from, now);
       return;
     }

@@ -96,6 +96,17 @@ export const challengeRuleTexts = [
       'more commands?',
   },
   {
+    id: 'read-is-confirmed',
+    sentence: 'A leader answers a read only after new replies show that it still leads.',
+    from: 'E3',
+    onRequest: true,
+    note: `${CHALLENGES}#reads`,
+    cites: READS,
+    question:
+      'Which replies does your leader count for a read? When were their requests sent, and can ' +
+      'one server count twice?',
+  },
+  {
     id: 'read-ends',
     sentence: 'Every read ends and returns a value or `undefined`.',
     from: 'E3',

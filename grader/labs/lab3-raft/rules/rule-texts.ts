@@ -68,6 +68,7 @@ const RULE_ORDER = [
   'refuses-while-led',
   'pauses-during-transfer',
   'read-is-fresh',
+  'read-is-confirmed',
   'one-change-at-a-time',
   'own-term-first',
   'counts-by-newest',

@@ -46,6 +46,8 @@ export type RunWatcher = {
   readonly onReply?: (reply: SentReply) => void;
   /** A request has reached a server. */
   readonly onRequestDelivered?: (delivery: DeliveredRequest, server: ServerState) => void;
+  /** A PreVote or a TimeoutNow, or the reply to one, has reached a server. */
+  readonly onChallengeDelivered?: (server: ServerState, at: Millis) => void;
   readonly onReplyDelivered?: (delivered: DeliveredReply) => void;
   /** An answer comes when its call has ended: the program is not told. */
   readonly onLateReply?: (delivered: DeliveredReply) => void;

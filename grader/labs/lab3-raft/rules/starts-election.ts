@@ -5,6 +5,7 @@ import type { RuleContext } from './rule-texts.ts';
 import { formatMs, proof } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import type { ServerMoment } from './challenge-history.ts';
+import { findNewestServers } from './configurations.ts';
 import { describeRequest } from './descriptions.ts';
 import type { DeliveredRequest } from './requests.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -42,6 +43,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       if (request.method === 'RequestVote' || isStale) wait.refused = delivery;
       else rule.reset(server, at, 'receives a message from its leader');
     },
+    onChallengeDelivered: (server, at) => void rule.check(server, at),
     onReply: ({ server, method, reply, at }) => {
       if (method === 'RequestVote' && reply.voteGranted) rule.reset(server, at, 'grants a vote');
     },
@@ -64,8 +66,10 @@ class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
         ? known
         : { at: server.startedAt, awake: server.awakeAtStart, life: server.life, event: 'starts' };
     if (wait !== known) this.#waits.set(server, wait);
-    // Where servers come and go, some of them need not start elections.
-    if (at - wait.at <= MAX_WAIT || this.facts.members) return wait;
+    if (at - wait.at <= MAX_WAIT) return wait;
+    // Where servers come and go, only members must start elections.
+    const { members } = this.facts;
+    if (members && !findNewestServers(server.disk, members).includes(server.id)) return wait;
     const since = findLastReset(server, wait);
     if (!since) return wait;
     // A sleep that began on a slow clock stays long, even if the clock is correct again.
@@ -74,10 +78,11 @@ class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
     return wait;
   }
 
-  #report({ id }: ServerState, since: Wait, at: Millis): void {
+  #report({ id, challenges }: ServerState, since: Wait, at: Millis): void {
     const { refused } = since;
     const events: Evidence[] = [proof(since.at, id, since.event)];
-    let cause = '';
+    const isAsked = (challenges.lastAskedAt ?? 0) > since.at;
+    let cause = isAsked ? ' Meanwhile it was asked for a pre-vote, which resets nothing.' : '';
     if (refused) {
       const { request } = refused;
       events.push(

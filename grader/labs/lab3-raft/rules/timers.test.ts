@@ -68,7 +68,7 @@ describe('election-timeout', () => {
     lingering.deliver(lingering.requestVote('n3', 'n1', 2));
     lingering.at(lingering.now + 25).append('n1', 'n2', 1, [0, 0]);
     lingering.at(lingering.now + 230).requestVote('n1', 'n2', 3);
-    expect(lingering.violations.map(({ rule }) => rule)).not.toContain('election-timeout');
+    expect(lingering.violations.filter(({ node }) => node === 'n1')).toEqual([]);
     const skew = { type: 'fault', id: 's1', text: 'fast', nodes: ['n2'], rate: 2 } as const;
     expect(stands('n2', 125, beats(lead().emit({ ...skew, phase: 'begin' }), 1000))).toEqual([]);
   });

@@ -32,15 +32,17 @@ export default defineScenario({
     const cut = nemesis.isolate(behind);
     const last = await reachAgreement(story, 2);
     story.note(`${leader} crashes. ${behind} lacks its last entry, and is the first to ask.`);
-    const slow = nemesis.beginFault({ kind: 'skew', node: other, rate: 0.3 });
+    // With a fast clock it asks so often that the other never stands, if asking resets its timer.
+    const clock = dice.chance(0.5) ? { node: other, rate: 0.3 } : { node: behind, rate: 4 };
+    const skew = nemesis.beginFault({ kind: 'skew', ...clock });
     story.crash(leader);
     cut.end();
     story.on('deliver', ({ node, from, message }) => {
       const asked = isQuestion(message) && from === behind && node === other;
       story.witness('asked', asked && last !== undefined && !story.isApplied(last.index, [behind]));
     });
-    await story.sleep(dice.between(800, 1200));
-    slow.end();
+    await story.sleep(dice.between(1400, 1600));
+    skew.end();
     await story.waitForLeader({ among: [other] });
     story.witness('next', story.isLeader(other));
     await story.healCluster();

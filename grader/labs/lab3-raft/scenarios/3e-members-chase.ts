@@ -8,6 +8,7 @@ import {
   RULES_OF_PRE_VOTES,
   startChanges,
   startReads,
+  startTransfers,
   startWideTraffic,
 } from '#kit/lab3';
 
@@ -21,7 +22,13 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §4.1',
   shape: 'swarm',
   seeds: 12,
-  extraRules: [...RULES_OF_MEMBERSHIP, ...RULES_OF_PRE_VOTES, 'read-is-fresh', 'read-ends'],
+  extraRules: [
+    ...RULES_OF_MEMBERSHIP,
+    ...RULES_OF_PRE_VOTES,
+    'read-is-fresh',
+    'read-is-confirmed',
+    'read-ends',
+  ],
   // Leaders leave, and those who have left are not heard.
   ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
   witnesses: {
@@ -35,11 +42,13 @@ export default defineScenario({
     startWideTraffic(story, { for: BUSY, gap: dice.between(80, 200) });
     const change = startChanges(story, { for: BUSY, gap: dice.between(40, 120) });
     const read = startReads(story, { for: BUSY, gap: 400 });
+    startTransfers(story, { for: BUSY, gap: 1500 });
     const onCutOff = (leader: string): void => {
-      read(leader);
       change(leader);
+      read(leader);
     };
-    const reign = dice.pick([400, 1000]);
+    // Under a leader that stays, many changes follow each other.
+    const reign = dice.pick([400, 1500, 10_000]);
     story.witness('leaders', (await chaseCluster(story, { for: BUSY, reign, onCutOff })) >= 2);
     await story.healCluster();
     const servers = dice.shuffled(ids).slice(0, dice.integer(2, 4));

@@ -1,4 +1,4 @@
-import { transferLeadership, defineScenario } from '#kit/lab3';
+import { agreeAfterCalm, transferLeadership, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E2'],
@@ -7,7 +7,9 @@ export default defineScenario({
   note: '23-raft-challenges#leadership-transfer',
   cites: 'Ongaro, dissertation §3.10',
   shape: 'story',
-  extraRules: ['pauses-during-transfer', 'leads-on-after-failed-transfer'],
+  extraRules: ['pauses-during-transfer', 'leads-on-after-failed-transfer', 'hands-over'],
+  // In the end the leader leaves, and that is what was asked of it.
+  ignoredRules: ['steady-leader'],
   witnesses: { still: 'the leader accepted a proposal after its successor had not come' },
   async run(story) {
     const { dice } = story;
@@ -22,8 +24,16 @@ export default defineScenario({
     await story.propose(leader);
     await story.sleep(dice.between(600, 800));
     if (story.isLeader(leader)) story.witness('still', (await story.propose(leader)) !== undefined);
+    if (dice.chance(0.5)) {
+      transferLeadership(story, leader, successor);
+      await story.sleep(700);
+      await story.propose(leader);
+    }
     await story.healCluster();
-    await story.proposeToLeader();
-    await story.sleep(1500);
+    await story.sleep(200);
+    story.note(`${successor} is back, so the next transfer succeeds.`);
+    if (story.isLeader(leader)) transferLeadership(story, leader, successor);
+    await story.sleep(300);
+    await agreeAfterCalm(story);
   },
 });

@@ -7,7 +7,7 @@ export default defineScenario({
   note: '16-membership#one-at-a-time',
   cites: 'Ongaro, dissertation §4.1, §6.4',
   shape: 'story',
-  extraRules: ['read-is-fresh', 'read-ends'],
+  extraRules: ['read-is-fresh', 'read-is-confirmed', 'read-ends'],
   ignoredRules: RULES_OF_FIXED_CLUSTERS,
   witnesses: {
     moved: 'a leader that heard one of four others was read, when they had committed without it',

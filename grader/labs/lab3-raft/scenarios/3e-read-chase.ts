@@ -4,7 +4,7 @@ import {
   defineScenario,
   drawClusterSize,
   drawSnapshotOptions,
-  readFrom,
+  reachAgreement,
   startReads,
   startWideTraffic,
 } from '#kit/lab3';
@@ -18,7 +18,7 @@ export default defineScenario({
   note: '23-raft-challenges#reads',
   shape: 'swarm',
   seeds: 10,
-  extraRules: ['read-is-fresh', 'read-ends', 'read-is-answered'],
+  extraRules: ['read-is-fresh', 'read-is-confirmed', 'read-ends', 'read-is-answered'],
   witnesses: {
     leaders: 'two terms had a leader',
     read: 'a read was answered after a second leader had been elected',
@@ -36,8 +36,15 @@ export default defineScenario({
     await agreeAfterCalm(story);
     const leader = story.leader();
     if (leader === undefined) return;
-    let open = 3;
-    for (let n = open; n > 0; n--) void readFrom(story, leader).then(() => open--);
-    await story.until(() => open === 0, 800);
+    // This crash outlasts the calm: a read must not wait for all followers.
+    const node = dice.pick(story.otherServers(leader));
+    if (story.serverIds.length > 2) story.world.beginFault({ kind: 'crash', node });
+    story.world.declareCalm();
+    await reachAgreement(story);
+    for (const pause of [0, 1, 20, 100]) {
+      await story.sleep(pause);
+      read(leader);
+    }
+    await story.sleep(750);
   },
 });

@@ -20,6 +20,7 @@ export default defineScenario({
     ...RULES_OF_PRE_VOTES,
     'pauses-during-transfer',
     'read-is-fresh',
+    'read-is-confirmed',
     'read-ends',
     'read-is-answered',
   ],

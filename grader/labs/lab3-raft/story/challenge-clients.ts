@@ -27,7 +27,7 @@ function startAsking(
     ({ message }) => (isFromLeader(message) ? messageTerm(message) : undefined),
     ({ node }) => {
       leaders.unshift(node);
-      if (dice.chance(0.5)) run.soon(30, () => askIfUp(node));
+      if (dice.chance(Math.min(0.5, 100 / options.gap))) run.soon(30, () => askIfUp(node));
     },
   );
   const askAny = (): void => {
@@ -36,7 +36,7 @@ function startAsking(
     askIfUp(dice.pick([last, last, former, any]));
     run.after(dice.between(0, 2 * options.gap), askAny);
   };
-  run.after(options.gap, askAny);
+  run.after(dice.between(0, options.gap), askAny);
   return askIfUp;
 }
 

@@ -9,7 +9,7 @@ import {
   type RunFollower,
 } from '../../../kit/wide/index.ts';
 import type { RaftStory } from './raft-story.ts';
-import { outlastTimeouts } from './long-outage.ts';
+import { isolateAll, outlastTimeouts } from './long-outage.ts';
 import { proposeMany } from './wide-clients.ts';
 import { isFromLeader, messageTerm } from './wire.ts';
 
@@ -63,8 +63,8 @@ function cutOffLeader(story: RaftStory, run: RunFollower, node: NodeId, options:
 /**
  * Cuts off each new leader soon after its election, harms servers right after each kind of message
  * and save, and delivers late copies at new terms and snapshots. Each run draws how much of each,
- * and half of the runs then outlast every timeout. Resolves with the number of terms that had a
- * leader. Some faults may still be in force.
+ * and most runs then outlast every timeout of a call or of an election. Resolves with the number of
+ * terms that had a leader. Some faults may still be in force.
  */
 export async function chaseCluster(story: RaftStory, options: ChaseOptions): Promise<number> {
   const { crashes = true, commands = true, onCutOff } = options;
@@ -103,5 +103,6 @@ export async function chaseCluster(story: RaftStory, options: ChaseOptions): Pro
   });
   await story.sleep(options.for);
   if (dice.chance(0.5)) await outlastTimeouts(story);
+  else if (dice.chance(0.6)) await isolateAll(story);
   return leaders;
 }

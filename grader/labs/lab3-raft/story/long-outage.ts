@@ -15,6 +15,12 @@ export async function outlastTimeouts(story: RaftStory): Promise<void> {
   await story.sleep(lasting + story.dice.between(1, 300));
 }
 
+/** Each server is alone for longer than the longest timeout, so each timer must run out. */
+export async function isolateAll(story: RaftStory): Promise<void> {
+  for (const node of story.serverIds) story.nemesis.isolate(node);
+  await story.sleep(story.dice.between(1300, 1800));
+}
+
 /** Keeps a server away while `meanwhile` runs, and then for longer than a call waits. */
 export async function keepAway(
   story: RaftStory,
