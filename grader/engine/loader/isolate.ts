@@ -18,6 +18,19 @@ type SesGlobals = {
 const ses = globalThis as unknown as SesGlobals;
 
 /**
+ * SES makes `localeCompare` compare as `<` does, so a wrong sort would be right in a grade alone.
+ * This one has the order of one language on every machine.
+ */
+function createEnglishComparison() {
+  const { localeCompare } = String.prototype;
+  return {
+    localeCompare(this: string, that: string, ...[, options]: [unknown?, Intl.CollatorOptions?]) {
+      return localeCompare.call(this, that, 'en', options);
+    },
+  };
+}
+
+/**
  * Freezes the intrinsics of this process. Once, before any submission is loaded, after everything
  * that patches them. Values from the measured ones: other tamings empty stacks, or make honest code
  * throw.
@@ -25,6 +38,7 @@ const ses = globalThis as unknown as SesGlobals;
 export function lockRealm(): void {
   const { escape } = RegExp as { escape?: unknown };
   const { isError } = Error as { isError?: unknown };
+  const english = createEnglishComparison();
   // SES would take the library's class for the engine's, and remove its methods.
   Reflect.deleteProperty(globalThis, 'Float16Array');
   Reflect.deleteProperty(Date.prototype, 'toTemporalInstant');
@@ -43,6 +57,8 @@ export function lockRealm(): void {
     [Error.prototype, 'isError', isError],
   ] as const)
     Object.defineProperty(constructor, name, { value, writable: true, configurable: true });
+  // oxlint-disable-next-line no-extend-native -- SES has just replaced the same method
+  Object.defineProperty(String.prototype, 'localeCompare', { value: english.localeCompare });
   ses.hardenIntrinsics();
   ses.harden(createSampleIterators());
 }
