@@ -16,3 +16,10 @@ export function drawCount(dice: Dice, min = 1, max = 130): number {
   const [low, high] = dice.pick(ranges.filter(([from, to]) => from <= to));
   return dice.integer(low, high);
 }
+
+/**
+ * Which seed of its scenario a run has, from 1. A scenario can keep a costly world for a few of its
+ * seeds, and be sure that every grade has it.
+ */
+export const seedNumber = ({ seed }: { readonly seed: string }): number =>
+  Number(/\/(\d+)(\/|$)/.exec(seed)?.[1] ?? 1);

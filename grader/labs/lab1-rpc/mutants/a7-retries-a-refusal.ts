@@ -8,7 +8,7 @@ export const declaration = defineMutant({
   bug: 'own A7',
   mistake: 'A client ignores a refusal, and asks again.',
   killers: ['1a-nobody-there'],
-  rule: 'honest-outcome',
+  rule: 'quiet-after-end',
 });
 
 class Mutant extends RpcClient {

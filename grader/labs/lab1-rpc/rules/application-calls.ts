@@ -3,6 +3,7 @@ import type { EventOf, Millis, Plain } from '#harness';
 import { isFields } from '../../../kit/values.ts';
 import type { WorldFacts } from '../../../kit/facts.ts';
 import type { Watchers } from '../../../kit/watchers.ts';
+import { formatName } from '../story/format-name.ts';
 import type { OutcomeQuery, Call } from './calls.ts';
 import type { NodeState } from './node-state.ts';
 import type { RunWatcher } from './run-watcher.ts';
@@ -70,7 +71,10 @@ export class ApplicationCalls {
     if (known && (known.memo === readMemo(args) || known.intent?.promisedAt !== undefined))
       return known;
     const what = { to: String(to), method: String(method), args: args ?? null, deadline: Infinity };
-    const call = this.#addCall(event, { ...what, intent: { name, memoriesBefore: memorySaves } });
+    const call = this.#addCall(event, {
+      ...what,
+      intent: { name: formatName(name), memoriesBefore: memorySaves },
+    });
     if (call) intents.set(name, call);
     return call;
   }

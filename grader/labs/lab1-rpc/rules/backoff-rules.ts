@@ -8,7 +8,12 @@ import { median, formatMs, proof } from '../../../kit/values.ts';
 const RULES = ['backs-off', 'adds-jitter'] as const;
 type Context = RuleContext<typeof RULES>;
 
+/** In any nine seconds without a reply. */
 const MAX_TRIES = 40;
+const TRIES_WINDOW: Millis = 9000;
+/** A crowd's pauses have collapsed if their median falls below this part of an earlier one. */
+const COLLAPSE = 1 / 20;
+const MIN_CROWD = 15;
 /** The longer of the last two pauses, at the median, against the first. */
 const MIN_PAUSE_GROWTH = 2;
 const STEP_WINDOW: Millis = 10;
@@ -18,20 +23,52 @@ const MAX_PART_IN_STEP = 14 / 20;
 /** Asked for with `silenceUntil`: up to that moment, no client has heard anything. */
 export const backoffRules = { rules: RULES, watch };
 
-function watch(context: Context): RunWatcher {
+function watch(context: Context): RunWatcher[] {
   const until = context.options['silenceUntil'];
-  if (typeof until !== 'number') return {};
+  if (typeof until !== 'number') return [];
   const tries = new Map<Call, Millis[]>();
   context.after(until - context.now(), () => {
     checkBackoff(tries, context);
     checkJitter(tries, context);
   });
-  return {
+  const beginning: RunWatcher = {
     onCall: (call) => {
       if (call.at < until) tries.set(call, []);
     },
     onRequestSent: ({ at, call }) => {
       if (call && at < until) tries.get(call)?.push(at);
+    },
+  };
+  return [beginning, watchLongSilence(context)];
+}
+
+/** Pauses that have grown stay long, however long the silence lasts. */
+function watchLongSilence(context: Context): RunWatcher {
+  const tries = new Map<Call, Millis[]>();
+  /** By the number of a try: the pause before it, in each call. */
+  const pauses: Millis[][] = [];
+  let longest = 0;
+  return {
+    onRequestSent({ at, call }) {
+      if (!call || call.receivedReplies.length > 0) return;
+      const times = tries.get(call) ?? [];
+      tries.set(call, times);
+      const before = times.at(-1);
+      const count = times.push(at);
+      if (at - (times.at(-1 - MAX_TRIES) ?? -Infinity) < TRIES_WINDOW)
+        return reportTooManyTries(call, times.slice(-1 - MAX_TRIES), context);
+      if (before === undefined || (pauses[count] ??= []).push(at - before) !== MIN_CROWD) return;
+      const pause = median(pauses[count] ?? []);
+      longest = Math.max(longest, pause);
+      if (at - call.at < TRIES_WINDOW || pause >= COLLAPSE * longest) return;
+      const text =
+        `Nobody replies, but the pauses have become short again. In ${MIN_CROWD} calls, the ` +
+        `median pause had grown to ${formatMs(longest)}; before request number ${count} it is ` +
+        `${formatMs(pause)}. Does the number that you double overflow?`;
+      context.report('backs-off', call.node, text, [
+        proof(before, call.node, `request number ${count - 1} for ${call.memo}`),
+        proof(at, call.node, `request number ${count} for ${call.memo}`),
+      ]);
     },
   };
 }
@@ -41,8 +78,7 @@ type TriesByCall = ReadonlyMap<Call, readonly Millis[]>;
 function checkBackoff(tries: TriesByCall, context: Context): void {
   const firsts: number[] = [];
   const lasts: number[] = [];
-  for (const [call, times] of tries) {
-    if (times.length > MAX_TRIES) return reportTooManyTries(call, times, context);
+  for (const times of tries.values()) {
     const pauses = times.slice(1).map((at, i) => at - (times[i] ?? at));
     const [first] = pauses;
     if (first === undefined) continue;
@@ -67,10 +103,10 @@ function reportTooManyTries(
   times: readonly Millis[],
   context: Context,
 ): void {
+  const ends = [times[0] ?? 0, times.at(-1) ?? 0] as const;
   const text =
-    `${node} sent ${times.length} requests for ${memo}, although nobody replied. The limit is ` +
-    `${MAX_TRIES}.`;
-  const ends = [times[0] ?? 0, times.at(-1) ?? 0];
+    `${node} sent ${times.length} requests for ${memo} within ${formatMs(ends[1] - ends[0])}, ` +
+    `although nobody replied. The limit is ${MAX_TRIES} in ${formatMs(TRIES_WINDOW)}.`;
   context.report(
     'backs-off',
     node,

@@ -38,6 +38,7 @@ export type Call = {
 };
 
 export type Intent = {
+  /** As reports show it. */
   readonly name: string;
   /** How often its node's memory had become durable when it was intended. */
   readonly memoriesBefore: number;

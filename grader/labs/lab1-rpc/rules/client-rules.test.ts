@@ -88,8 +88,8 @@ describe('honest-outcome', () => {
   });
 
   test('a refusal that came, and an answer of the very instant of the deadline, are honest', () => {
-    const run = new HandWrittenBankRun().call('c1', 'm1').call('c1', 'm2', { within: 1000 });
-    run.deliver(run.request('m1'));
+    const run = new HandWrittenBankRun().call('c1', 'm1', { method: 'closeAccount' });
+    run.call('c1', 'm2', { within: 1000 }).deliver(run.request('m1'));
     run.deliver(run.refuse('m1')).returnOutcome('m1', refused);
     run.deliver(run.request('m2'));
     const value = run.executeDeposit('m2');

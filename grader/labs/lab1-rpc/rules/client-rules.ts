@@ -174,12 +174,28 @@ class ClientRules extends RulesWithFacts<Context, RunFacts> {
     const ended =
       call.settled ??
       (reported && (reported.life === request.life || call.isOver) ? reported : undefined);
-    if (!ended) return;
+    if (!ended) return this.#checkAfterRefusal(request, call);
     const text =
       `${describeCall(call)} had ended, and ${formatMs(at - ended.at)} later its client sent ` +
       'another request for it.';
     this.report('quiet-after-end', node, text, [
       proof(ended.at, node, `${call.memo} settled`),
+      proof(at, node, `${describeRequest(request)}, sent`),
+    ]);
+  }
+
+  /** A refusal ends a call when it arrives. An intent may lose it in a crash. */
+  #checkAfterRefusal(request: Request, call: Call): void {
+    const { at, node } = request;
+    const refusal = call.receivedReplies.find(
+      (one) => one.status === 'refused' && one.isUntouched && !one.hasSharedId,
+    );
+    if (!refusal || call.intent || at <= refusal.at + TIMER_TOLERANCE) return;
+    const text =
+      `${refusal.from} had refused ${describeCall(call)}, and ${formatMs(at - refusal.at)} later ` +
+      'its client sent another request for it. A refusal ends a call.';
+    this.report('quiet-after-end', node, text, [
+      proof(refusal.at, node, `the refusal of ${call.memo} arrives`),
       proof(at, node, `${describeRequest(request)}, sent`),
     ]);
   }

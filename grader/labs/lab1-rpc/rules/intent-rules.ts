@@ -79,7 +79,7 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
       const text =
         `${node} accepted the intent ${intent.name}, ${call.method} ${memo}. No fault has ` +
         `affected ${node} or ${to} for ${formatMs(ANSWER_DEADLINE)}, but ${to} has not executed ` +
-        'it.';
+        `it.${describeIgnored(call, since)}`;
       this.report('intent-is-kept', node, text, [
         intentProof(call),
         proof(
@@ -132,7 +132,7 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
       const text =
         `The application has asked for the outcome of ${intent.name}, ${describeCall(call)}. No ` +
         `fault has affected ${node} or ${to} for ${formatMs(ANSWER_DEADLINE)}, but ${node} has ` +
-        'not reported it.';
+        `not reported it.${describeIgnored(call, since)}`;
       this.report('answers-eventually', node, text, [
         proof(at, node, `the application asks for the outcome of ${intent.name}`),
         proof(since, to, `from here on, no fault affects ${node} or ${to}`),
@@ -190,6 +190,19 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
       proof(at, node, `reports the outcome: ${toText(result)}`),
     ]);
   }
+}
+
+/** A server that receives requests and never replies may have been told that the call has ended. */
+function describeIgnored(
+  { to, requestArrivals, repliedAt = -1, last }: Call,
+  since: Millis,
+): string {
+  const { length } = requestArrivals.filter((at) => at >= since);
+  if (length === 0 || repliedAt >= since) return '';
+  return (
+    ` In that time ${to} has received ${length} request${length === 1 ? '' : 's'} for it, with ` +
+    `the id ${last?.id}, and has not replied. Did a request tell ${to} that this call had ended?`
+  );
 }
 
 /** If all faults have ended, a client has asked again by then, and has received its reply. */

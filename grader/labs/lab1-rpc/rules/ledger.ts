@@ -4,6 +4,7 @@
  */
 import type { Millis, NodeId, Plain } from '#harness';
 import type { Books, Entry, Payment, PutReply } from '../../../../labs/lab1-rpc/types.ts';
+import { formatName } from '../story/format-name.ts';
 import type { Call } from './calls.ts';
 import { PAGE_ENTRIES } from './wire.ts';
 import { findOwn, isDeepEqual, isFields } from '../../../kit/values.ts';
@@ -204,15 +205,15 @@ export class BankLedger {
     for (const account of new Set([...Object.keys(balances), ...this.#balances.keys()])) {
       const [has, wants] = [findOwn(balances, account) ?? 0, this.#balance(account)];
       if (has !== wants)
-        return `Account ${account} has ${has}, but its entries add up to ${wants}.`;
+        return `Account ${formatName(account)} has ${has}, but its entries add up to ${wants}.`;
     }
     if (owners === this.books?.owners) return undefined;
     for (const account of new Set([...Object.keys(owners), ...this.#owners.keys()])) {
       const [has, wants] = [findOwn(owners, account), this.#owners.get(account)];
       if (has !== wants)
         return (
-          `The owner of account ${account} is ${has}, but according to its entries it should be ` +
-          `${wants}.`
+          `The owner of account ${formatName(account)} is ${has}, but according to its entries ` +
+          `it should be ${wants}.`
         );
     }
     return undefined;

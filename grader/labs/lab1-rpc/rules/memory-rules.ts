@@ -8,7 +8,7 @@ import type { NodeState } from './node-state.ts';
 import type { RunWatcher } from './run-watcher.ts';
 import { ANSWER_DEADLINE } from './deadlines.ts';
 import type { RunFacts } from './run-facts.ts';
-import { formatInteger, formatMs, proof } from '../../../kit/values.ts';
+import { formatInteger, formatMs, isDeepEqual, proof, toText } from '../../../kit/values.ts';
 import { MAX_ID, MAX_SPAN } from './wire.ts';
 
 const RULES = ['bounds-server-memory', 'bounds-client-memory'] as const;
@@ -55,11 +55,13 @@ function watchServerMemory(context: Context, facts: RunFacts): RunWatcher {
       if (bytes <= most) return;
       const made = facts.server(node).entries.length;
       const open = [...facts.calls.values()].filter((call) => call.to === node && !call.isOver);
+      const stuck = findStuckClient([...facts.calls.values()].filter((call) => call.to === node));
       const who = clients.size === 1 ? '1 client' : `${clients.size} clients`;
       const text =
         `After ${made} entries, the memory of ${node} has ${formatInteger(bytes)} bytes; the ` +
-        `limit for ${who} is ${formatInteger(most)}.`;
+        `limit for ${who} is ${formatInteger(most)}.${stuck?.text ?? ''}`;
       context.report('bounds-server-memory', node, text, [
+        ...(stuck ? [stuck.proof] : []),
         proof(
           at,
           node,
@@ -69,6 +71,22 @@ function watchServerMemory(context: Context, facts: RunFacts): RunWatcher {
       ]);
     },
   };
+}
+
+/** A client whose `extra` has not changed for many calls no longer says which calls have ended. */
+function findStuckClient(calls: readonly Call[]) {
+  const latest = calls.findLast(({ first }) => first?.extra !== undefined);
+  const extra = latest?.first?.extra;
+  if (!latest || extra === undefined) return undefined;
+  const own = calls.filter(({ node, client }) => node === latest.node && client === latest.client);
+  const same = own.filter(({ first }) => isDeepEqual(first?.extra, extra));
+  const [oldest] = same;
+  if (!oldest?.settled || same.filter(({ isOver }) => isOver).length <= MAX_SPAN) return undefined;
+  const { at, outcome } = oldest.settled;
+  const text =
+    ` Look at the client, too: ${latest.node} has sent the same extra, ${toText(extra)}, with ` +
+    `${same.length} calls. The first of them, ${oldest.memo}, returned ${toText(outcome)}.`;
+  return { text, proof: proof(at, oldest.node, `${oldest.memo} returns ${toText(outcome)}`) };
 }
 
 /**

@@ -8,6 +8,7 @@ import {
   type LedgerEntry,
   type SavedBooks,
 } from './ledger.ts';
+import { formatName } from '../story/format-name.ts';
 import { entryProof } from './server-rules.ts';
 import { findOwn, proof, isDeepEqual, toText, isFields } from '../../../kit/values.ts';
 
@@ -45,7 +46,8 @@ function checkPaidOnce(saved: SavedBooks, context: Context): void {
   const changed = findChangedPayment(saved);
   if (changed === undefined) return;
   const now = findOwn(after?.payments, changed);
-  const text = `Payment ${changed} was already made, but ${node} has changed it in its books.`;
+  const name = formatName(changed);
+  const text = `Payment ${name} was already made, but ${node} has changed it in its books.`;
   context.report('paid-once', node, text, [
     proof(at, node, `it was ${toText(findOwn(before?.payments, changed))}`),
     proof(at, node, now ? `it is ${toText(now)}` : 'it is gone'),
@@ -83,13 +85,19 @@ function checkPutResult(
 /** Which payment is put, and how it differs from the one that was paid under its id. */
 function explainPut(server: BankLedger, { memo, paidBefore }: LedgerEntry): string {
   const args = callArguments(server, memo);
-  const id = String(args['payment']);
-  const paid = paidBefore === undefined ? undefined : server.paid.get(id);
+  const id = formatName(String(args['payment']));
+  const paid = paidBefore === undefined ? undefined : server.paid.get(String(args['payment']));
   if (!paid) return `${memo} puts ${id}.`;
   const other = (['amount', 'from', 'to'] as const).filter((name) => args[name] !== paid[name]);
   if (other.length === 0) return `${memo} puts ${id} again, with the same details.`;
   const say = (from: { readonly [name: string]: unknown }): string =>
-    other.map((name) => `${name === 'amount' ? 'with' : name} ${String(from[name])}`).join(' ');
+    other
+      .map((name) =>
+        name === 'amount'
+          ? `with ${String(from[name])}`
+          : `${name} ${formatName(String(from[name]))}`,
+      )
+      .join(' ');
   return `${memo} puts ${id} again, ${say(args)}; ${id} was paid ${say(paid)}.`;
 }
 
@@ -109,5 +117,5 @@ const callArguments = (server: BankLedger, memo: string): { readonly [name: stri
   (server.callOf(memo)?.args ?? {}) as { readonly [name: string]: unknown };
 
 function describePayment({ server }: Pick<SavedBooks, 'server'>, { memo }: LedgerEntry): string {
-  return `${String(callArguments(server, memo)['payment'])} (${memo})`;
+  return `${formatName(String(callArguments(server, memo)['payment']))} (${memo})`;
 }

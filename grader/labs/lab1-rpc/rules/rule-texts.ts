@@ -217,7 +217,7 @@ const table = [
     cites: 'Liskov et al., Efficient At-Most-Once Messages Based on Synchronized Clocks (1991)',
     question:
       'Which stored results can your server delete, because no client will ask for them ' +
-      'again? How does it learn that?',
+      'again? How does it learn that, also of a call that has ended with `unknown`?',
   },
   {
     id: 'paid-once',

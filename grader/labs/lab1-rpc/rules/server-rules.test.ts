@@ -175,7 +175,7 @@ describe('refused-is-final', () => {
     const run = asked();
     run.refuse('m1');
     run.executeDeposit('m1');
-    expect(run.brokenRules).toEqual(['refused-is-final']);
+    expect(run.brokenRules).toEqual(['correct-result', 'refused-is-final']);
     const other = asked();
     other.executeDeposit('m1');
     other.refuse('m1');
@@ -183,8 +183,8 @@ describe('refused-is-final', () => {
   });
 
   test('a call that is refused twice is refused', () => {
-    const run = asked();
-    run.refuse('m1');
+    const run = new HandWrittenBankRun().call('c1', 'm1', { method: 'closeAccount' });
+    run.deliver(run.request('m1')).refuse('m1');
     run.refuse('m1');
     expect(run.brokenRules).toEqual([]);
   });

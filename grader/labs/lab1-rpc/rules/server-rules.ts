@@ -83,6 +83,9 @@ function reportUnanswered(call: Call, since: Millis, context: Context): void {
   context.report('answers-eventually', node, text, [made, ...asked, open]);
 }
 
+/** Nobody reads a reply to a call that has ended, or has had its reply. */
+const isAwaited = (call: Call): boolean => !call.isOver && call.receivedReplies.length === 0;
+
 type FirstReply = { readonly at: Millis; readonly value: Plain };
 
 class ServerRules extends Rules<Context> {
@@ -190,6 +193,12 @@ class ServerRules extends Rules<Context> {
         entryProof(node, entry),
         proof(at, node, `${call.memo} is refused`),
       ]);
+    else if (isAwaited(call) && (addsLedgerEntry(call.method) || call.method === 'balance')) {
+      const text =
+        `${node} refused ${describeCall(call)} with no-such-method, although the bank offers ` +
+        `${call.method} and the call is still open.`;
+      this.report('correct-result', node, text, [proof(at, node, `${call.memo} is refused`)]);
+    }
     const key = `${node} ${call.memo}`;
     if (!this.#refused.has(key)) this.#refused.set(key, at);
   }

@@ -1,6 +1,11 @@
 import { defineScenario } from '#kit/lab1';
+import { seedNumber } from '#kit/wide';
 
 const SILENCE = 9000;
+/** By then a client has tried more than 32 times, and `1 << tries` has overflowed. */
+const LONG_SILENCE = 80_000;
+/** By then it has tried more than 1,024 times, and `2 ** tries` is Infinity. */
+const LONGEST_SILENCE = 2_200_000;
 
 export default defineScenario({
   steps: ['A4'],
@@ -22,17 +27,22 @@ export default defineScenario({
     story.addGivenBank({ think: dice.integer(0, 20) });
     story.addClients(clients);
 
+    const silence = seedNumber(story) % 8 === 1 ? LONG_SILENCE : SILENCE;
     story.note('The bank is dead, and twenty clients call it within one millisecond.');
     nemesis.crash('bank');
     for (const client of clients) {
-      const call = () => story.deposit(client, dice.integer(1, 50), { within: 15_000 });
+      const call = () => story.deposit(client, dice.integer(1, 50), { within: silence + 6000 });
       void story.sleep(dice.uniform()).then(call);
     }
-    await story.sleep(SILENCE + dice.between(1, 100));
+    await story.sleep(silence + dice.between(1, 100));
     story.witness('tries', Math.min(...tries.values()) >= 4);
 
     story.note('The bank comes back.');
     nemesis.endAllFaults();
     await story.waitForCalls();
+    if (seedNumber(story) % 8 !== 2) return;
+
+    story.note('One client calls a name that no node has, for more than half an hour.');
+    await story.deposit('c1', 1, { to: 'nobody', within: LONGEST_SILENCE });
   },
 });

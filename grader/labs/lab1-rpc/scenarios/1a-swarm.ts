@@ -1,19 +1,12 @@
-import { generateSwarm, type Plain } from '#harness';
-import { drawBadNetwork, defineScenario, startTraffic } from '#kit/lab1';
-
-/** What comes through the network and is no message. */
-const JUNK: readonly Plain[] = [
-  null,
-  7,
-  '',
-  [],
-  {},
-  { kind: 'reply' },
-  { kind: 'reply', id: 7, result: { status: 'ok', value: null } },
-  { kind: 'reply', id: 'x', result: null },
-  { kind: 'request', id: 'x' },
-  { kind: 'note' },
-];
+import { generateSwarm } from '#harness';
+import {
+  drawBadNetwork,
+  defineScenario,
+  harassCalls,
+  JUNK,
+  startTraffic,
+  widenWorkload,
+} from '#kit/lab1';
 
 const BUSY = 3000;
 
@@ -38,15 +31,18 @@ export default defineScenario({
     nemesis.schedulePlan(
       generateSwarm(story.seed, { nodes: ['bank', ...nodes], until: BUSY, kinds }),
     );
-    const deadlines = [60, 600, 2500, 5000];
-    const calls = startTraffic(story, {
+    const deadlines = [0, 2, 60, 60, 600, 600, 2500, 2500, 5000, 5000];
+    const workload = widenWorkload(story, {
+      busy: BUSY,
       nodes,
       clients: 2,
       open: 8,
       gap: dice.between(200, 1000),
       calls: 42,
-      within: () => Math.round(dice.pick(deadlines) * dice.between(0.5, 1)),
+      within: () => dice.pick(deadlines) * dice.between(0.5, 1),
     });
+    const calls = startTraffic(story, workload);
+    harassCalls(story, workload.busy, { crashing: nodes, surviving: ['bank'] });
     // The bank offers no such method, and says so whenever it is asked.
     const args = { account: 'alice', amount: dice.integer(1, 30) };
     void story.call('c1', 'closeAccount' as 'deposit', args, { within: 2 * BUSY });
@@ -55,7 +51,7 @@ export default defineScenario({
       if (dice.chance(0.5)) nemesis.forge('bank', dice.pick(nodes), dice.pick(JUNK));
       else nemesis.forge(dice.pick(nodes), 'bank', dice.pick(JUNK));
     }
-    await story.sleep(Math.max(0, BUSY - story.now()));
+    await story.sleep(Math.max(0, workload.busy - story.now()));
     nemesis.endAllFaults();
     await story.sleep(1000);
     calls.stop();

@@ -1,6 +1,8 @@
 import { defineScenario } from '#kit/lab1';
+import { drawDuration, seedNumber } from '#kit/wide';
 
-const THINK = 300;
+/** ms that the bank works on the call: a mark that expires must not let a copy in. */
+const THINK = [300, 150_000];
 
 export default defineScenario({
   steps: ['B3'],
@@ -12,7 +14,8 @@ export default defineScenario({
   witnesses: { early: 'two requests for one call were delivered before its entry was made' },
   async run(story) {
     const { nemesis, dice } = story;
-    story.addBank({ think: THINK });
+    const think = THINK[seedNumber(story) - 1] ?? Math.round(drawDuration(dice, 300, 30_000));
+    story.addBank({ think });
     story.addClients(['c1']);
     const memo = story.nextMemo();
     let requests = 0;
@@ -23,22 +26,22 @@ export default defineScenario({
       // The copies come while the bank works on the first, the last of them in its last moment.
       if (requests > 1 || copied) return;
       copied = true;
-      for (const after of [dice.between(5, 20), dice.between(50, 200), THINK - 1]) {
+      for (const after of [dice.between(5, 20), dice.between(50, 200), think - 1]) {
         nemesis.forge(from, node, message, after);
       }
     });
 
-    story.note('The bank works on a deposit for 300 ms; copies of its request come meanwhile.');
+    story.note(
+      `The bank works on a deposit for ${think} ms; copies of its request come meanwhile.`,
+    );
     const { askedAgain } = story.dropReplies([memo]);
-    const deposit = story.call('c1', 'deposit', {
-      memo,
-      account: 'alice',
-      amount: dice.integer(1, 50),
-    });
-    await story.until(() => askedAgain.size > 0);
+    const args = { memo, account: 'alice', amount: dice.integer(1, 50) };
+    const deposit = story.call('c1', 'deposit', args, { within: think + 10_000 });
+    await story.until(() => askedAgain.size > 0, think + 60_000);
     story.note('The replies were lost so far, and the client has asked again.');
     nemesis.endAllFaults();
     await deposit;
-    await story.balance('c1');
+    // A copy that was let in ends by then. A new call would take longer than the rules allow.
+    await (think > 1000 ? story.sleep(think) : story.balance('c1'));
   },
 });

@@ -1,4 +1,23 @@
-import { defineScenario } from '#kit/lab1';
+import { defineScenario, type BankStory } from '#kit/lab1';
+import { seedNumber } from '#kit/wide';
+
+/** More calls than a server may keep in a window of a fixed size. */
+const MANY = 140;
+
+/** One call is not executed and one is not answered, while their client makes many others. */
+async function overtakeOften(story: BankStory): Promise<void> {
+  story.note(`Two calls stay open while ${MANY} later ones are made.`);
+  const [unheard, unanswered] = [story.nextMemo(), story.nextMemo()];
+  story.nemesis.drop({ from: 'c1', where: story.matchCalls(unheard) });
+  story.nemesis.drop({ from: 'bank', where: story.matchCalls(unanswered) });
+  const calls = [unheard, unanswered].map((memo) =>
+    story.call('c1', 'deposit', { memo, account: 'alice', amount: 1 }, { within: 3_600_000 }),
+  );
+  for (let left = MANY; left > 0; left -= 10)
+    await Promise.all(Array.from({ length: 10 }, () => story.deposit('c1', 1)));
+  story.nemesis.endAllFaults();
+  await Promise.all(calls);
+}
 
 export default defineScenario({
   steps: ['B4'],
@@ -40,5 +59,6 @@ export default defineScenario({
     nemesis.endAllFaults();
     await Promise.all(calls);
     await story.balance('c1');
+    if (seedNumber(story) % 8 === 2) await overtakeOften(story);
   },
 });

@@ -1,5 +1,14 @@
 import { generateStorm, generateSwarm, type Plain } from '#harness';
-import { drawBadNetwork, defineScenario, startTraffic } from '#kit/lab1';
+import {
+  drawBadNetwork,
+  defineScenario,
+  drawStrangeMessage,
+  forgeStrangeExtras,
+  harassCalls,
+  startTraffic,
+  widenWorkload,
+  type BankStory,
+} from '#kit/lab1';
 
 /** Fields ride along that neither side has ever seen: formats grow. */
 function withMoreInExtra(message: Plain): Plain | undefined {
@@ -20,6 +29,19 @@ const STRANGE: readonly Plain[] = [
 
 const BUSY = 2500;
 
+function watchWitnesses(story: BankStory): void {
+  const highestNumbers = new Map<string, number>();
+  story.on('deliver', ({ node, from, message }) => {
+    if (node !== 'bank') return;
+    const memo = story.memoOf(message, from, node) ?? '';
+    story.witness('duplicate', story.isExecuted(memo));
+    const number = Number(memo.slice(1));
+    story.witness('crossing', number < (highestNumbers.get(from) ?? 0) && !story.isExecuted(memo));
+    highestNumbers.set(from, Math.max(number, highestNumbers.get(from) ?? 0));
+  });
+  story.on('invoke', ({ life }) => story.witness('life', life > 1));
+}
+
 export default defineScenario({
   steps: ['B4'],
   points: 4,
@@ -34,19 +56,7 @@ export default defineScenario({
   async run(story) {
     const { nemesis, dice } = story;
     const nodes = ['c1', 'c2', 'c3'];
-    const highestNumbers = new Map<string, number>();
-    story.on('deliver', ({ node, from, message }) => {
-      if (node !== 'bank') return;
-      const memo = story.memoOf(message, from, node) ?? '';
-      story.witness('duplicate', story.isExecuted(memo));
-      const number = Number(memo.slice(1));
-      story.witness(
-        'crossing',
-        number < (highestNumbers.get(from) ?? 0) && !story.isExecuted(memo),
-      );
-      highestNumbers.set(from, Math.max(number, highestNumbers.get(from) ?? 0));
-    });
-    story.on('invoke', ({ life }) => story.witness('life', life > 1));
+    watchWitnesses(story);
     const banks = ['bank', 'branch'];
     for (const id of banks) story.addBank({ think: dice.integer(0, 40) }, id);
     story.addClients(nodes, 2);
@@ -61,7 +71,8 @@ export default defineScenario({
     nemesis.schedulePlan(
       generateStorm(story.seed, crashes).map((fault) => ({ ...fault, id: `crash-${fault.id}` })),
     );
-    const calls = startTraffic(story, {
+    const workload = widenWorkload(story, {
+      busy: BUSY,
       nodes,
       banks,
       clients: 2,
@@ -71,10 +82,15 @@ export default defineScenario({
       // A call that ends unknown, and was perhaps never executed, must not bar those after it.
       within: () => (dice.chance(0.2) ? dice.between(50, 500) : 10_000),
     });
+    const calls = startTraffic(story, workload);
+    harassCalls(story, workload.busy, { crashing: nodes, surviving: banks });
+    forgeStrangeExtras(story, nodes);
+    for (let i = 0; i < 5; i++)
+      nemesis.forge('stranger', 'bank', drawStrangeMessage(dice), dice.between(0, BUSY));
     for (const strange of STRANGE) {
       nemesis.forge(dice.pick(nodes), 'bank', strange, dice.between(0, BUSY));
     }
-    await story.sleep(BUSY);
+    await story.sleep(workload.busy);
     nemesis.endAllFaults();
     await story.sleep(1000);
     calls.stop();

@@ -21,7 +21,7 @@ async function setOwner(
 
 export default defineScenario({
   steps: ['C2'],
-  points: 5,
+  points: 4,
   title: "a server's memory stays small after hundreds of calls.",
   note: '05-exactly-once#forgetting',
   cites: 'Liskov, Shrira & Wroclawski 1991',

@@ -1,5 +1,28 @@
 import type { NodeId } from '#harness';
-import { defineScenario } from '#kit/lab1';
+import { defineScenario, drawNames, type BankStory } from '#kit/lab1';
+import { AWKWARD_KEYS, seedNumber } from '#kit/wide';
+
+/** Pays under every awkward id, and puts each again when the last page of the books has lost it. */
+async function payUnderAllNames(story: BankStory): Promise<void> {
+  story.note('Payments with all kinds of names are put, and later put again.');
+  const { dice } = story;
+  const payments = drawNames(dice, AWKWARD_KEYS.length - 1).map((payment, i) => {
+    // If the fields are joined, the two accounts read the same with the separator moved.
+    const separator = ['', ' ', ',', ':', '|', '-', '/'][i % 7];
+    const first = { payment, from: 'a', to: `b${separator}c`, amount: i % 3 };
+    const changes = [
+      { from: `a${separator}b`, to: 'c' },
+      { from: first.to, to: 'a' },
+      { from: 'A' },
+    ];
+    if (i < 7) return [first, { ...first, ...changes[0] }] as const;
+    const own = dice.chance(0.15) ? { ...first, to: 'a' } : first;
+    return [own, dice.chance(0.5) ? own : { ...own, ...dice.pick(changes) }] as const;
+  });
+  await story.deposit('c1', 1000, { account: 'a' });
+  for (const [first] of payments) await story.call('c1', 'putPayment', first);
+  for (const [, second] of payments) await story.call('c2', 'putPayment', second);
+}
 
 export default defineScenario({
   steps: ['C3'],
@@ -55,5 +78,6 @@ export default defineScenario({
     await put('c2', bill);
     nemesis.endAllFaults();
     await story.balance('c1', 'bob');
+    if (seedNumber(story) % 4 === 2) await payUnderAllNames(story);
   },
 });

@@ -1,5 +1,13 @@
 import { generateStorm } from '#harness';
-import { drawBadNetwork, crashWhenBusy, defineScenario, startTraffic } from '#kit/lab1';
+import {
+  drawBadNetwork,
+  crashWhenBusy,
+  createCallDrawer,
+  defineScenario,
+  harassCalls,
+  startTraffic,
+  widenWorkload,
+} from '#kit/lab1';
 
 const BUSY = 2000;
 
@@ -9,7 +17,7 @@ export default defineScenario({
   title: 'calls take effect exactly once, even if the server keeps crashing.',
   note: '05-exactly-once#one-save',
   shape: 'swarm',
-  seeds: 10,
+  seeds: 12,
   witnesses: {
     lives: 'the bank led five lives',
     torn: 'the bank crashed within a save',
@@ -24,17 +32,12 @@ export default defineScenario({
     nemesis.setDials(drawBadNetwork(dice));
     nemesis.schedulePlan(generateStorm(story.seed, { victims: ['bank'], until: BUSY }));
     for (let i = 0; i < 4; i++) crashWhenBusy(story, 'bank');
-    const calls = startTraffic(story, { nodes, clients: 2, open: 6, gap: 500, calls: 12 });
-    for (let left = 7; left > 0; left--) {
-      await story.sleep(dice.between(0, BUSY / 4));
-      const [from = '', to = ''] = dice.pick([
-        ['alice', 'bob'],
-        ['bob', 'carol'],
-      ]);
-      const payment = { payment: `p${dice.integer(1, 2)}`, from, to, amount: dice.pick([5, 10]) };
-      void story.call(dice.pick(nodes), 'putPayment', payment);
-    }
-    await story.sleep(Math.max(0, BUSY - story.now()));
+    const drawCall = createCallDrawer(dice, { payments: true });
+    const traffic = { nodes, clients: 2, open: 6, gap: 500, calls: 24, drawCall };
+    const workload = widenWorkload(story, { ...traffic, busy: BUSY });
+    const calls = startTraffic(story, workload);
+    harassCalls(story, workload.busy, { crashing: ['bank', ...nodes] });
+    await story.sleep(workload.busy);
     nemesis.endAllFaults();
     await story.sleep(500);
     calls.stop();

@@ -1,52 +1,72 @@
-import { generateStorm, type NodeId } from '#harness';
+import { generateStorm, type Millis, type NodeId } from '#harness';
 import {
   drawBadNetwork,
   crashWhenBusy,
+  createCallDrawer,
   defineScenario,
+  drawNames,
+  harassCalls,
+  isOffered,
   startTraffic,
   type BankStory,
+  type DrawnCall,
 } from '#kit/lab1';
+import { drawDuration, seedNumber } from '#kit/wide';
 
 const BUSY = 4000;
 const NODES = ['c1', 'c2'];
 
 /** What a user wants of a node, and how far it has come. */
-class Wish {
+type Wish = DrawnCall & {
   readonly node: NodeId;
   readonly to: NodeId;
+  readonly name: string;
   readonly memo: string;
-  readonly amount: number;
-  promised = false;
-  hasOutcome = false;
-  forgotten = false;
   /** The nodes that crashed after they accepted it, before they returned its outcome. */
-  readonly crashed = new Set<NodeId>();
-
-  constructor(node: NodeId, { to, memo, amount }: Pick<Wish, 'to' | 'memo' | 'amount'>) {
-    this.node = node;
-    this.to = to;
-    this.memo = memo;
-    this.amount = amount;
-  }
-}
+  readonly crashed: Set<NodeId>;
+  promised?: true;
+  hasOutcome?: true;
+  forgotten?: true;
+};
 
 /** In one life of a node: has it promised, waits for its outcome, and forgets it perhaps. */
 async function pursue(story: BankStory, wish: Wish): Promise<void> {
   const { dice, world } = story;
-  const { node, to, memo, amount } = wish;
+  const { node, to, name, memo, method, args } = wish;
   const lives = () => world.nodes.get(node)?.lifeCount;
   const life = lives();
-  if (!wish.promised) {
-    await story.sleep(dice.between(0, BUSY / 2));
-    if (lives() !== life) return;
-    await story.intend(node, memo, 'deposit', { memo, account: 'alice', amount }, to);
-    wish.promised = true;
+  const isAfter = async (ms: Millis): Promise<boolean> => {
+    await story.sleep(ms);
+    return lives() === life;
+  };
+  if (!wish.promised && !(await isAfter(dice.between(0, BUSY / 2)))) return;
+  // An application may ask again for what was promised, in the same life or in a later one.
+  if (!wish.promised || dice.chance(0.2))
+    await story.intend(node, name, method, { memo, ...args }, to);
+  wish.promised = true;
+  if (dice.chance(0.3) && !(await isAfter(drawDuration(dice, 1, BUSY / 2)))) return;
+  // A refusal that nobody waits for leaves no trace by which a rule could know of it.
+  if (!isOffered(method) || dice.chance(0.9)) {
+    await story.outcome(node, name);
+    wish.hasOutcome = true;
+    if (dice.chance(0.7)) return;
   }
-  await story.outcome(node, memo);
-  wish.hasOutcome = true;
-  if (dice.chance(0.7)) return;
   wish.forgotten = true;
-  await story.forget(node, memo);
+  await story.forget(node, name);
+}
+
+/** Twelve wishes of two nodes; or of one node, as many as it may have open. */
+function drawWishes(story: BankStory): Wish[] {
+  const isCrowded = seedNumber(story) % 4 === 2;
+  const drawCall = createCallDrawer(story.dice);
+  return drawNames(story.dice, isCrowded ? 16 : 12).map((name, i) => ({
+    node: isCrowded || i < 6 ? 'c1' : 'c2',
+    to: i % 4 === 3 ? 'branch' : 'bank',
+    name,
+    memo: story.nextMemo(),
+    crashed: new Set(),
+    ...drawCall(),
+  }));
 }
 
 export default defineScenario({
@@ -58,10 +78,8 @@ export default defineScenario({
   witnesses: { both: 'a client and the bank both crashed while an intent was open' },
   async run(story) {
     const { nemesis, dice } = story;
-    const wishes = [...NODES, ...NODES, ...NODES, ...NODES, ...NODES, ...NODES].map((node, i) => {
-      const to = i % 4 === 3 ? 'branch' : 'bank';
-      return new Wish(node, { to, memo: story.nextMemo(), amount: dice.integer(1, 50) });
-    });
+    const wishes = drawWishes(story);
+    const busy = seedNumber(story) % 4 === 3 ? drawDuration(dice, 15_000) : BUSY;
     story.on('crash', ({ node: down }) => {
       for (const { node, promised, hasOutcome, crashed } of wishes) {
         if (promised && !hasOutcome) crashed.add(down);
@@ -81,10 +99,11 @@ export default defineScenario({
     );
     for (const node of victims) crashWhenBusy(story, node);
     const calls = startTraffic(story, { nodes: NODES, clients: 1, open: 2, gap: 800, calls: 15 });
-    await story.sleep(BUSY);
+    harassCalls(story, busy, { crashing: [...victims, 'branch'] });
+    await story.sleep(busy);
     nemesis.endAllFaults();
     calls.stop();
     await story.waitForCalls();
-    await story.until(() => wishes.every(({ hasOutcome }) => hasOutcome), 5000);
+    await story.until(() => wishes.every(({ hasOutcome }) => hasOutcome), 8000);
   },
 });

@@ -52,17 +52,19 @@ async function nextAtOnce(story: BankStory, answered: string, next: string): Pro
 }
 
 /** An intent whose outcome nobody wants is a promise still, whatever crashes before it is made. */
-async function forgottenFirst(story: BankStory, memo: string): Promise<void> {
+async function forgottenFirst(story: BankStory, memo: string, length = 0): Promise<void> {
   const lost = story.nemesis.drop({ from: 'c1' });
-  await intend(story, memo);
+  // The second returns the name that the first sets: if that is long and stays, it shows.
+  const memos = [memo, story.nextMemo()];
+  for (const one of memos) await intend(story, one, one.padEnd(length, ' of the house'));
   await story.sleep(story.dice.between(0, 100));
-  await story.forget('c1', memo);
+  for (const one of memos) await story.forget('c1', one);
   story.witness('unfinished', !story.isExecuted(memo));
   if (story.dice.chance(0.5)) await crashClient(story);
   await story.sleep(story.dice.between(0, 500));
   lost.lift();
   story.nemesis.endAllFaults();
-  await story.until(() => story.isExecuted(memo), 8000);
+  await story.until(() => memos.every((one) => story.isExecuted(one)), 8000);
   // Longer than the answer takes: what the client has done with it must be on the disk by then.
   await story.sleep(story.dice.between(20, 100));
   await crashClient(story);
@@ -134,5 +136,8 @@ export default defineScenario({
     story.witness('long', long === LONG);
     nemesis.endAllFaults();
     await story.sleep(5000);
+
+    story.note('Two long intents are forgotten while the bank cannot be reached.');
+    await forgottenFirst(story, story.nextMemo(), LENGTH);
   },
 });

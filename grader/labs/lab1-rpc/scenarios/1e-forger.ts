@@ -54,7 +54,7 @@ async function callAgainAndAgain(story: BankStory, node: NodeId, times: number):
 
 export default defineScenario({
   steps: ['E1'],
-  points: 7,
+  points: 6,
   title: 'an altered or forged message has no effect.',
   note: '05-exactly-once#middleman',
   cites: 'RFC 2104; Needham & Schroeder 1978',

@@ -2,6 +2,7 @@ import { shorten, type TimelineLabels, type NodeId, type Plain } from '#harness'
 import type { Application } from '../../../../labs/lab1-rpc/node.ts';
 import type { Message } from '../../../../labs/lab1-rpc/types.ts';
 import { guardLabels } from '../../../kit/guard-labels.ts';
+import { formatName } from './format-name.ts';
 
 const round = (ms: number): number => Number(ms.toFixed(3));
 
@@ -48,10 +49,13 @@ function describe(message: Plain): string {
   }
 }
 
+const formatArgument = (value: Plain): string =>
+  typeof value === 'string' && value.length < 12 ? formatName(value) : shorten(value);
+
 /** A call of the bank by its values: `deposit m1 alice 10`, `transfer m2 alice → bob 5`. */
 function showCall(to: NodeId, method: string, args: object): string {
   const values = Object.entries(args).map(([key, value]: [string, Plain]) =>
-    key === 'to' ? `→ ${shorten(value)}` : shorten(value),
+    key === 'to' ? `→ ${formatArgument(value)}` : formatArgument(value),
   );
   return `${[method, ...values].join(' ')}${to === 'bank' ? '' : `, at ${to}`}`;
 }
@@ -70,12 +74,12 @@ function describeCall(name: string, args: readonly Plain[]): string {
     }
     case 'intend': {
       const [intent, to, method, values] = args as unknown as Arguments['intend'];
-      return `intend ${intent}: ${showCall(to, method, values)}`;
+      return `intend ${formatName(intent)}: ${showCall(to, method, values)}`;
     }
     case 'outcome':
-      return `outcome of ${String(args[0])}?`;
+      return `outcome of ${formatName(String(args[0]))}?`;
     case 'forget':
-      return `forget ${String(args[0])}`;
+      return `forget ${formatName(String(args[0]))}`;
     // Programs of a play offer functions of their own.
     default:
       return `${name}(${args.map((arg) => shorten(arg)).join(', ')})`;

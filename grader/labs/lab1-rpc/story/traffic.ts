@@ -1,6 +1,7 @@
 /** Applications that call again and again, and begin anew when their node does. */
 import { exponential, type Millis, type NodeId } from '#harness';
 import type { BankStory } from './bank-story.ts';
+import type { DrawnCall } from './wide-calls.ts';
 
 export type TrafficOptions = {
   readonly nodes: readonly NodeId[];
@@ -16,6 +17,8 @@ export type TrafficOptions = {
   readonly calls: number;
   /** Draws the deadline of a call; that of types.ts unless said. */
   readonly within?: () => Millis;
+  /** Draws each call; by default, ordinary calls about three ordinary accounts. */
+  readonly drawCall?: () => DrawnCall;
 };
 
 export type RunningTraffic = { stop(): void };
@@ -64,7 +67,10 @@ export function startTraffic(story: BankStory, options: TrafficOptions): Running
       if (left <= 0 || world.nodes.get(node)?.life?.number !== life) return;
       left--;
       const to = banks.length > 1 ? dice.pick(banks) : (banks[0] ?? 'bank');
-      await makeRandomCall(story, node, { client, to, ...(within && { within: within() }) });
+      const callOptions = { client, to, ...(within && { within: within() }) };
+      const drawn = options.drawCall?.();
+      if (drawn) await story.call(node, drawn.method, drawn.args, callOptions);
+      else await makeRandomCall(story, node, callOptions);
     }
   };
   const begin = (node: NodeId, life: number): void => {

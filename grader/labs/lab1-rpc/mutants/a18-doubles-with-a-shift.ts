@@ -1,0 +1,20 @@
+import type { Millis } from '#harness';
+import { defineMutant } from '#kit/mutant';
+import { RpcClient } from '../../../../solutions/lab1-rpc/client.ts';
+import { startWithClient } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own A18',
+  mistake: 'A client doubles its pause with `<<`, which overflows after about 24 tries.',
+  killers: ['1a-herd'],
+  rule: 'backs-off',
+});
+
+class Mutant extends RpcClient {
+  protected override nextPause(attempt: number, patience: Millis, draw: number): Millis {
+    const longest = Math.min(patience << (attempt + 1), 1900);
+    return Math.max(0, longest * (0.5 + draw / 2));
+  }
+}
+
+export const start = startWithClient(Mutant);

@@ -1,0 +1,19 @@
+import { defineMutant } from '#kit/mutant';
+import type { Outcome } from '../../../../labs/lab1-rpc/types.ts';
+import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.ts';
+import { startWithClient } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own A19',
+  mistake: 'A client returns `refused` only when a second try is refused, too.',
+  killers: ['1a-nobody-there'],
+  rule: 'quiet-after-end',
+});
+
+class Mutant extends RpcClient {
+  protected override settle(call: OpenCall, outcome: Outcome): void {
+    if (outcome.status !== 'refused' || call.tries > 1) super.settle(call, outcome);
+  }
+}
+
+export const start = startWithClient(Mutant);

@@ -1,0 +1,25 @@
+import { defineMutant } from '#kit/mutant';
+import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.ts';
+import { startWithClient } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own C15',
+  mistake: 'A call that has returned `unknown` stays in the table, so the watermark stops there.',
+  killers: ['1c-forgetting'],
+  rule: 'bounds-server-memory',
+});
+
+class Mutant extends RpcClient {
+  readonly #expired = new Set<OpenCall>();
+
+  protected override giveUp(call: OpenCall): void {
+    this.#expired.add(call);
+    call.settle(this.outcomeAtDeadline());
+  }
+
+  protected override mayAskAgain(call: OpenCall): boolean {
+    return super.mayAskAgain(call) && !this.#expired.has(call);
+  }
+}
+
+export const start = startWithClient(Mutant);

@@ -1,0 +1,20 @@
+import type { NodeId } from '#harness';
+import { defineMutant } from '#kit/mutant';
+import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.ts';
+import { startWithDurableClient } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D20',
+  mistake: 'The client takes the first intent in its table for the oldest, but "9" comes first.',
+  killers: ['1d-storm'],
+  rule: 'answers-eventually',
+});
+
+class Mutant extends DurableRpcClient {
+  protected override watermark(to: NodeId): number {
+    const first = this.unfinished().find(([, one]) => one.to === to);
+    return first?.[1].number ?? this.memory.nextNumber;
+  }
+}
+
+export const start = startWithDurableClient(Mutant);

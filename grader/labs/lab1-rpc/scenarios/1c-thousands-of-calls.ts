@@ -1,0 +1,33 @@
+import { defineScenario } from '#kit/lab1';
+
+/** Enough that an id for each deposit, or a result for each read, is more than may be kept. */
+const CALLS = 5600;
+const TOGETHER = 8;
+
+export default defineScenario({
+  steps: ['C2'],
+  points: 1,
+  title: 'after thousands of calls, a server keeps not even their ids.',
+  note: '05-exactly-once#forgetting',
+  shape: 'story',
+  seeds: 1,
+  extraRules: ['bounds-server-memory'],
+  witnesses: { many: `${CALLS} calls ended` },
+  async run(story) {
+    story.addBank();
+    story.addClients(['c1']);
+    story.note('The bank crashes before it has answered the first call. A copy of it is kept.');
+    const memo = story.nextMemo();
+    const copy = story.nemesis.holdCopy({ from: 'c1', where: story.matchCalls(memo), times: 1 });
+    story.nemesis.crashAtEndOfSave('bank', 50, () => story.isExecuted(memo));
+    await story.call('c1', 'deposit', { memo, account: 'alice', amount: 1 });
+    story.world.declareCalm();
+    // A read makes no entry, but a server may remember it, too.
+    const makeCall = (i: number) => (i < 2 ? story.balance('c1') : story.deposit('c1', 1));
+    for (let made = 0; made < CALLS; made += TOGETHER)
+      await Promise.all(Array.from({ length: TOGETHER }, (_, i) => makeCall(i)));
+    story.witness('many');
+    copy.release();
+    await story.sleep(100);
+  },
+});

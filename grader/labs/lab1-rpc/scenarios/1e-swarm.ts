@@ -1,0 +1,52 @@
+import {
+  createKeyring,
+  defineScenario,
+  drawBadNetwork,
+  harassCalls,
+  JUNK,
+  startTraffic,
+  widenWorkload,
+} from '#kit/lab1';
+import { drawValue, followRun } from '#kit/wide';
+
+const NODES = ['c1', 'c2'];
+
+export default defineScenario({
+  steps: ['E1', 'E2'],
+  points: 2,
+  title: 'behind a seal, calls survive a bad network, restarts and junk.',
+  note: '05-exactly-once#middleman',
+  shape: 'swarm',
+  seeds: 8,
+  witnesses: { restart: 'a node restarted' },
+  async run(story) {
+    const { nemesis, dice } = story;
+    story.on('start', ({ life }) => story.witness('restart', life > 1));
+    const keys = createKeyring(story.seed, ['bank', ...NODES]);
+    story.addBank({ keys: keys('bank'), think: dice.integer(0, 20) });
+    for (const node of NODES) story.addNode(node, { clients: 2, keys: keys(node) });
+    nemesis.setDials(drawBadNetwork(dice));
+    followRun(story).on('send', ({ forged, node, to, message }) => {
+      if (forged || !dice.chance(0.3)) return;
+      const extra = drawValue(dice);
+      // A table of keys may seem to have one for a stranger who is called `constructor`.
+      const stranger = dice.pick(['constructor', '__proto__', 'mallory']);
+      if (dice.chance(0.3)) nemesis.forge(stranger, to, message);
+      else
+        nemesis.forge(
+          node,
+          to,
+          dice.chance(0.5) ? (dice.shuffled(JUNK)[0] ?? null) : { ...(message as object), extra },
+        );
+    });
+    const traffic = { nodes: NODES, clients: 2, open: 4, gap: 500, calls: 20 };
+    const workload = widenWorkload(story, { ...traffic, busy: 2500 });
+    const calls = startTraffic(story, workload);
+    harassCalls(story, workload.busy, { crashing: ['bank', ...NODES] });
+    await story.sleep(workload.busy);
+    nemesis.endAllFaults();
+    await story.sleep(500);
+    calls.stop();
+    await story.waitForCalls();
+  },
+});

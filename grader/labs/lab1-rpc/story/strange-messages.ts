@@ -1,0 +1,48 @@
+/** What other programs on the same network may send. */
+import { isFields, type Dice, type NodeId, type Plain } from '#harness';
+import { drawValue, followRun } from '../../../kit/wide/index.ts';
+import type { BankStory } from './bank-story.ts';
+import { drawNames } from './wide-calls.ts';
+
+/** What comes through the network and is no message. */
+export const JUNK: readonly Plain[] = [
+  null,
+  7,
+  '',
+  [],
+  {},
+  { kind: 'reply' },
+  { kind: 'reply', id: 7, result: { status: 'ok', value: null } },
+  { kind: 'reply', id: 'x', result: null },
+  { kind: 'request', id: 'x' },
+  { kind: 'note' },
+];
+
+/** A request or a note of another program. It only reads, so it may be executed by mistake. */
+export function drawStrangeMessage(dice: Dice): Plain {
+  const extra = drawValue(dice);
+  if (dice.chance(0.2)) return { kind: 'note', extra };
+  const args = { memo: '?', account: 'alice' };
+  return { kind: 'request', id: dice.pick(drawNames(dice, 3)), method: 'balance', args, extra };
+}
+
+/** A value of another type: it cannot have the form that the client uses. */
+const changeType = (value: Plain): Plain => (typeof value === 'number' ? 'x' : 7);
+
+function changeForm(extra: Plain, dice: Dice): Plain {
+  if (!isFields(extra) || dice.chance(0.3)) return dice.chance(0.5) ? null : changeType(extra);
+  // The type of a field that is null now is not known.
+  const [field] = dice.shuffled(Object.entries(extra).filter(([, value]) => value !== null));
+  return field ? { ...extra, [field[0]]: changeType(field[1]) } : null;
+}
+
+/** Until the calm, copies of some requests arrive first, with an `extra` of another form. */
+export function forgeStrangeExtras(story: BankStory, clients: readonly NodeId[]): void {
+  const run = followRun(story);
+  run.on('send', ({ forged, node, to, message }) => {
+    if (forged || !clients.includes(node) || !isFields(message)) return;
+    const { kind, extra = null } = message;
+    if (kind !== 'request' || extra === null || !run.dice.chance(0.05)) return;
+    story.nemesis.forge(node, to, { ...message, extra: changeForm(extra, run.dice) }, 0.1);
+  });
+}

@@ -1,0 +1,47 @@
+/** Calls of every kind that the contract allows, with awkward names and amounts. */
+import type { Dice } from '#harness';
+import type { Args, Method, Payment } from '../../../../labs/lab1-rpc/types.ts';
+import { drawKeys, drawText } from '../../../kit/wide/index.ts';
+
+export type DrawnCall = { readonly method: Method; readonly args: Omit<Args<Method>, 'memo'> };
+
+/** Accounts, payments and intents may have any other name. */
+const NAMES = { isAllowed: (name: string): boolean => name !== '__proto__' };
+const UNKNOWN_METHODS = ['closeAccount', 'constructor', 'Deposit', ''];
+
+export const drawNames = (dice: Dice, count: number): string[] => drawKeys(dice, count, NAMES);
+
+export const isOffered = (method: string): boolean => !UNKNOWN_METHODS.includes(method);
+
+/** Draws calls about a few accounts. With `payments`, many of them put a payment, often again. */
+export function createCallDrawer(dice: Dice, { payments = false } = {}): () => DrawnCall {
+  const accounts = drawNames(dice, 3);
+  const account = (): string => dice.pick(accounts);
+  const amount = (): number => (dice.chance(0.1) ? 0 : dice.integer(1, 30));
+  const ids = payments ? drawNames(dice, 8) : [];
+  const earlier: Payment[] = [];
+  const drawPayment = (): Payment => {
+    const fresh = { payment: dice.pick(ids), from: account(), to: account(), amount: amount() };
+    const old = earlier.length > 0 && dice.chance(0.6) ? dice.pick(earlier) : fresh;
+    const field = dice.pick(['payment', 'from', 'to', 'amount'] as const);
+    const payment = dice.chance(0.4) ? { ...old, [field]: fresh[field] } : old;
+    earlier.push(payment);
+    return payment;
+  };
+  const deposit = () => ['deposit', { account: account(), amount: amount() * 3 }] as const;
+  const put = () => ['putPayment', drawPayment()] as const;
+  const kinds: readonly (() => readonly [string, object])[] = [
+    deposit,
+    deposit,
+    deposit,
+    () => ['transfer', { from: account(), to: account(), amount: amount() }],
+    () => ['setOwner', { account: account(), owner: drawText(dice, { maxLength: 2000 }) }],
+    () => ['balance', { account: account() }],
+    () => (dice.chance(0.5) ? deposit() : [dice.pick(UNKNOWN_METHODS), deposit()[1]]),
+    ...(payments ? [put, put, put] : []),
+  ];
+  return () => {
+    const [method, args] = dice.pick(kinds)();
+    return { method: method as Method, args };
+  };
+}

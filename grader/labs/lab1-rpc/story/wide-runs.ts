@@ -1,0 +1,69 @@
+/** What the swarms share: runs of several sizes, and faults that follow them. */
+import type { Millis, NodeId } from '#harness';
+import {
+  drawCount,
+  drawDuration,
+  followRun,
+  keepLateCopies,
+  seedNumber,
+  strikeAfterEachKind,
+  type RunFollower,
+} from '../../../kit/wide/index.ts';
+import type { BankStory } from './bank-story.ts';
+import type { TrafficOptions } from './traffic.ts';
+import { createCallDrawer } from './wide-calls.ts';
+
+export type Workload = TrafficOptions & { /** How long the faults go on. */ readonly busy: Millis };
+
+/**
+ * Gives a workload awkward calls. In one of four runs, a single client makes all calls, and more of
+ * them. In another, everything takes up to minutes, and some calls wait that long.
+ */
+export function widenWorkload(story: BankStory, usual: Workload): Workload {
+  const { dice } = story;
+  const wide = { drawCall: createCallDrawer(dice), ...usual };
+  if (seedNumber(story) % 4 === 2) {
+    const calls = drawCount(dice, 25, 130);
+    const gap = usual.busy / calls;
+    return { ...wide, nodes: usual.nodes.slice(0, 1), clients: 1, calls, gap };
+  }
+  if (seedNumber(story) % 4 !== 3) return wide;
+  const busy = drawDuration(dice, 15_000);
+  const within = (): Millis => (dice.chance(0.5) ? busy : drawDuration(dice, 1, busy));
+  return { ...wide, busy, gap: (usual.gap * busy) / usual.busy, within };
+}
+
+/** Loses all requests of some calls for a while, or all replies, while other calls go on. */
+function starveCalls(story: BankStory, run: RunFollower, longest: Millis): void {
+  const seen = new Set<string>();
+  run.on('send', ({ node, to, message }) => {
+    const memo = story.memoOf(message, node, to);
+    if (memo === undefined || seen.has(memo)) return;
+    if (!run.dice.chance(1 / (seen.add(memo).size + 5))) return;
+    const lost = story.nemesis.drop({
+      from: run.dice.pick([node, to]),
+      where: story.matchCalls(memo),
+    });
+    run.after(drawDuration(run.dice, longest / 10, longest), () => lost.lift());
+  });
+}
+
+type Victims = {
+  readonly crashing: readonly NodeId[];
+  /** They are paused or cut off, but keep their memory. */
+  readonly surviving?: readonly NodeId[];
+};
+
+/** Until the calm: harm after each kind of message and save, starved calls, and late copies. */
+export function harassCalls(story: BankStory, busy: Millis, victims: Victims): void {
+  const { crashing, surviving = [] } = victims;
+  const run = followRun(story);
+  const limits = { lasting: [2, busy / 2], maxDown: 2, max: 3 } as const;
+  strikeAfterEachKind(run, { ...limits, victims: crashing, harms: ['crash'] });
+  const harms = ['pause', 'silence', 'mute', 'deaf'] as const;
+  strikeAfterEachKind(run, { ...limits, victims: [...crashing, ...surviving], harms });
+  starveCalls(story, run, busy);
+  const copies = keepLateCopies(run, { late: [50, 2 * busy], originals: 0.2, max: 40 });
+  // A message from an earlier life does most harm when the new life has made its first calls.
+  run.on('start', () => run.soon(busy / 4, () => copies.release(run.dice.integer(1, 6))));
+}
