@@ -11,8 +11,11 @@ const restart = defineScenario({
   shape: 'story',
   witnesses: {},
   async run(story) {
-    story.startJob({ lengths: [200, 200, 200, 200, 200, 200], workers: 3 });
-    await story.untilOrDone(() => story.mappedInputs.size >= 3);
+    // Unequal tasks: equal ones would go to the same workers again, which still have their output.
+    story.startJob({ lengths: [500, 100, 300, 200, 600, 150, 400, 2600, 2800, 3000], workers: 3 });
+    await story.untilOrDone(() => story.mappedInputs.size >= 7);
+    // A task that was completed half a second before the crash must not run again.
+    await story.sleep(600);
     story.nemesis.crash(COORDINATOR, { for: 50 });
     await story.sleep(60);
     story.nemesis.endAllFaults();

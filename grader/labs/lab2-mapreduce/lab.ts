@@ -64,6 +64,7 @@ export const lab2: LabManifest = {
         '2c-unreachable-peer',
         '2c-all-crash',
         '2c-both-crash',
+        '2c-death-at-each-step',
         '2c-presumed-dead',
         '2c-former-life',
         '2c-swarm',

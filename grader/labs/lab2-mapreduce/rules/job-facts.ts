@@ -1,10 +1,13 @@
 /** What the output of a job must be, and how long its tasks take. */
 import type { Millis } from '#harness';
-import { apps } from '../../../../labs/lab2-mapreduce/apps.ts';
-import type { FileName, Key } from '../../../../labs/lab2-mapreduce/types.ts';
+import { outputName, type FileName, type Key } from '../../../../labs/lab2-mapreduce/types.ts';
 import type { JobOptions } from '../story/boot.ts';
 import { runSequentially } from '../story/sequential.ts';
+import { simulatedApps } from '../story/simulated-apps.ts';
 import { COST } from '../story/simulated-job.ts';
+
+/** Keys may hold tabs and other characters that nobody sees. */
+export const quote = (text: string | undefined): string => JSON.stringify(text ?? '');
 
 /** What is known of one key before the job begins. */
 export type KeyFacts = {
@@ -20,7 +23,7 @@ export class JobFacts {
 
   constructor(options: JobOptions) {
     this.options = options;
-    const app = apps[options.app];
+    const app = simulatedApps[options.app];
     this.output = runSequentially(app, options.inputs, options.reducers);
     const keys = new Map<Key, { partition: number; inputs: FileName[] }>();
     for (const [input, text] of Object.entries(options.inputs))
@@ -36,10 +39,18 @@ export class JobFacts {
     return Object.keys(this.options.inputs);
   }
 
+  /** The keys of an output file, each with its correct line, in order. */
+  linesOf(name: FileName): readonly { readonly key: Key; readonly text: string }[] {
+    const keys = [...this.keys].filter(([, { partition }]) => outputName(partition) === name);
+    const texts = this.output.get(name)?.split('\n') ?? [];
+    const sorted = keys.map(([key]) => key).toSorted();
+    return sorted.map((key, i) => ({ key, text: texts[i] ?? '' }));
+  }
+
   /** The key of a line: values may hold spaces, and so may keys. The longest key that fits. */
   keyOf(line: string): Key | undefined {
-    for (let end = line.lastIndexOf(' '); end > 0; end = line.lastIndexOf(' ', end - 1))
-      if (this.keys.has(line.slice(0, end))) return line.slice(0, end);
+    for (let end = line.length - 1; end >= 0; end--)
+      if (line[end] === ' ' && this.keys.has(line.slice(0, end))) return line.slice(0, end);
     return undefined;
   }
 

@@ -140,6 +140,16 @@ describe('keeps-completed-work', () => {
   test('what ended right before the crash may be repeated', () => {
     expect(restartAfter(100).brokenRules).toEqual([]);
   });
+
+  test.each([
+    ['w1', []],
+    ['w2', ['keeps-completed-work']],
+  ])('if w1 has mapped the file and %s crashes too, it breaks %j', (victim, rules) => {
+    const run = new HandWrittenJob().map('w1', 'a').map('w2', 'b').at(600);
+    for (const node of ['coordinator', victim]) run.crash(node).start(node);
+    run.probe('coordinator', 'workers', ['w1', 'w2']).map('w2', 'a');
+    expect(run.brokenRules).toEqual(rules);
+  });
 });
 
 describe('finishes', () => {
@@ -151,6 +161,13 @@ describe('finishes', () => {
     const finishes = run.violations.find(({ rule }) => rule === 'finishes');
     expect(finishes?.text).toMatch(/w2 began to map b and crashed/);
   });
+
+  test('a worker that has reduced its keys and never commits them is named', () => {
+    const run = reduced().commit('w1', 'out-0', 'the 3\n').calm();
+    run.waitUntil(60_000);
+    const finishes = run.violations.find(({ rule }) => rule === 'finishes');
+    expect(finishes?.text).toMatch(/w2 had reduced all keys of out-1 at 0 ms, but has not written/);
+  });
 });
 
 describe('parallel-speed and backs-up-stragglers', () => {
@@ -158,5 +175,18 @@ describe('parallel-speed and backs-up-stragglers', () => {
     const run = reduced().commit('w1', 'out-0', 'the 3\n');
     run.waitUntil(10_000);
     expect(run.brokenRequestedRules).toEqual(['parallel-speed', 'backs-up-stragglers']);
+  });
+});
+
+describe('lines that are almost right', () => {
+  test('a line for a key that no map task emits is reported', () => {
+    const run = reduced().commit('w1', 'out-0', 'the 3\nundefined 1\n');
+    expect(run.brokenRules).toEqual(['same-as-sequential']);
+  });
+
+  test('the last line needs no line break, but must still come from `reduce`', () => {
+    expect(reduced().commit('w1', 'out-0', 'the 3').brokenRules).toEqual([]);
+    const mapped = new HandWrittenJob().map('w1', 'a').map('w2', 'b');
+    expect(mapped.commit('w1', 'out-0', 'the 3').brokenRules).toEqual(['runs-the-job']);
   });
 });

@@ -1,10 +1,11 @@
 /** What an output file holds, each time it changes. */
-import type { Millis, NodeId } from '#harness';
+import type { Millis } from '#harness';
 import type { Key } from '../../../../labs/lab2-mapreduce/types.ts';
 import { proof } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import type { OutputChange } from '../story/file-store.ts';
-import type { JobFacts } from './job-facts.ts';
+import { quote, type JobFacts } from './job-facts.ts';
+import { describeChangedKey, findWhyMissing } from './missing-pairs.ts';
 import type { RuleContext } from './rule-texts.ts';
 import type { RunFacts, RunWatcher } from './run-facts.ts';
 
@@ -26,9 +27,6 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
   const rules = new OutputRules(context, facts);
   return { onOutput: (change, at) => rules.check(change, at) };
 }
-
-/** Keys may hold tabs and other characters that nobody sees. */
-const quote = (text: string | undefined): string => JSON.stringify(text ?? '');
 
 type Line = { readonly text: string; readonly key: Key };
 
@@ -75,7 +73,11 @@ class OutputRules extends RulesWithFacts<Context, RunFacts> {
 
   #checkLines(change: OutputChange, at: Millis, job: JobFacts): void {
     const lines = change.text.split('\n').filter((text) => text !== '');
-    const parsed = lines.map((text): Line => ({ text, key: job.keyOf(text) ?? text }));
+    const right = new Map(job.linesOf(change.name).map(({ key, text }) => [text, key]));
+    const parsed = lines.map((text) => ({ text, key: right.get(text) ?? job.keyOf(text) ?? text }));
+    if (this.#checkChangedKeys(change, parsed, at, job)) return;
+    const extra = parsed.find(({ key }) => !job.keys.has(key));
+    if (extra) return this.#reportExtraLine(change, extra, at);
     this.#checkPartition(change, parsed, at, job);
     const keys = new Set<Key>();
     for (const { key } of parsed) {
@@ -84,6 +86,16 @@ class OutputRules extends RulesWithFacts<Context, RunFacts> {
     }
     this.#checkOrder(change, parsed, at);
     this.#checkValues(change, parsed, at, job);
+  }
+
+  /** A key that changed on its way to `reduce` also looks lost, doubled or out of order. */
+  #checkChangedKeys(change: OutputChange, lines: readonly Line[], at: Millis, job: JobFacts) {
+    const text = describeChangedKey(change, new Set(lines.map(({ key }) => key)), this.facts, job);
+    if (text !== undefined)
+      this.report('same-as-sequential', change.by, text, [
+        proof(at, change.by, `${change.name} is committed`),
+      ]);
+    return text !== undefined;
   }
 
   #checkPartition({ name, by }: OutputChange, lines: readonly Line[], at: Millis, job: JobFacts) {
@@ -120,23 +132,15 @@ class OutputRules extends RulesWithFacts<Context, RunFacts> {
   #checkValues(change: OutputChange, lines: readonly Line[], at: Millis, job: JobFacts): void {
     const texts = new Map(lines.map(({ key, text }) => [key, text]));
     const { reductions } = this.facts.world.node(change.by);
-    const expected = (job.output.get(change.name) ?? '').split('\n').filter((text) => text !== '');
-    const wrong = expected
-      .map((line) => ({ line, key: job.keyOf(line) ?? line }))
-      .filter(({ line, key }) => texts.get(key) !== line);
-    // If a worker has not reduced a key, it may have given its values to another key.
-    const unknown = wrong.find(({ key }) => !texts.has(key) && !reductions.has(key));
-    const [other] = [...reductions].filter(
-      ([key, { count }]) => count > (job.keys.get(key)?.inputs.length ?? 0),
-    );
-    const surplus =
-      unknown && other ? ` But ${quote(other[0])} was reduced with too many values.` : '';
-    for (const { line, key } of unknown ? [unknown] : wrong) {
+    const expected = job.linesOf(change.name);
+    const wrong = expected.filter(({ key, text }) => texts.get(key) !== text);
+    if (wrong.length === 0) return this.#checkOrigin(change, at, job);
+    for (const { text: line, key } of wrong) {
       const text = texts.get(key);
       const count = reductions.get(key)?.count ?? 0;
       const needed = job.keys.get(key)?.inputs.length ?? 0;
       const found = text === undefined ? 'no line for it' : `${quote(text)}`;
-      const right = `It should be ${quote(line)}; ${change.name} has ${found}.${surplus}`;
+      const right = `It should be ${quote(line)}; ${change.name} has ${found}.`;
       if (text !== undefined && count > needed)
         this.#reportTwice(change, key, { count, needed }, right, at);
       else if (text === undefined || count < needed)
@@ -151,6 +155,13 @@ class OutputRules extends RulesWithFacts<Context, RunFacts> {
         );
       return;
     }
+  }
+
+  #reportExtraLine({ name, by }: OutputChange, { text }: Line, at: Millis): void {
+    const said = `${name} has the line ${quote(text)}`;
+    const form =
+      'Each line is a key that a map task emits, one space, and the result for that key.';
+    this.report('same-as-sequential', by, `${said}. ${form}`, [proof(at, by, said)]);
   }
 
   #reportTwice(
@@ -185,7 +196,7 @@ class OutputRules extends RulesWithFacts<Context, RunFacts> {
     job: JobFacts,
   ): void {
     const reducedAt = this.facts.world.node(by).reductions.get(key)?.at ?? at;
-    const cause = this.#findCause(job.keys.get(key)?.inputs ?? [], reducedAt, by);
+    const cause = findWhyMissing(this.facts, job.keys.get(key)?.inputs ?? [], reducedAt, by);
     const reduced =
       count === 0
         ? `${quote(key)} is not reduced`
@@ -203,71 +214,15 @@ class OutputRules extends RulesWithFacts<Context, RunFacts> {
     );
   }
 
-  /** Why pairs were missing at that moment: not mapped yet, lost in a crash, or out of reach. */
-  #findCause(inputs: readonly string[], at: Millis, reducer: NodeId) {
-    const attempts = this.facts.mapAttempts;
-    for (const input of inputs) {
-      const own = attempts.filter((one) => one.input === input && one.startedAt <= at);
-      if (own.some(({ endedAt = Infinity }) => endedAt <= at)) continue;
-      const running = own.at(-1);
-      const node = running?.node ?? this.facts.coordinator ?? '';
-      return {
-        text: `At that moment ${input} had not been mapped. `,
-        proof: running
-          ? [proof(running.startedAt, node, `begins to map ${input}, and is still working on it`)]
-          : [proof(at, node, `nobody has begun to map ${input}`)],
-      };
-    }
-    return this.#findLostOutput(inputs, at) ?? this.#findCutOutput(inputs, at, reducer);
-  }
-
-  #findLostOutput(inputs: readonly string[], at: Millis) {
-    for (const input of inputs) {
-      const done = this.facts.mapAttempts.filter(
-        ({ input: own, endedAt = Infinity }) => own === input && endedAt <= at,
-      );
-      const isLost = done.every(({ node, life }) => !this.#isAlive(node, life));
-      const [first] = done;
-      if (!isLost || !first) continue;
-      const { node, endedAt = at } = first;
-      const text = `${node} had mapped ${input}, but lost the output in a crash. `;
-      return { text, proof: [proof(endedAt, node, `has mapped ${input}; later it crashes`)] };
-    }
-    return undefined;
-  }
-
-  /** Finds output that still exists on a worker that the reducing worker cannot reach. */
-  #findCutOutput(inputs: readonly string[], at: Millis, reducer: NodeId) {
-    const { mapAttempts, world } = this.facts;
-    const cut = mapAttempts.find(
-      ({ input, node, endedAt = Infinity }) =>
-        inputs.includes(input) &&
-        endedAt <= at &&
-        world.lastCutBetween(node, reducer) !== undefined &&
-        !mapAttempts.some((one) => one.input === input && one.node === reducer),
-    );
-    if (!cut) return { text: '', proof: [] };
-    const { node, input, endedAt = at } = cut;
-    const text = `${node} has the output of ${input}, but ${reducer} could not reach ${node}. `;
-    return { text, proof: [proof(endedAt, node, `has mapped ${input}`)] };
-  }
-
-  #isAlive(id: NodeId, life: number): boolean {
-    const node = this.facts.world.node(id);
-    return node.isUp && node.life === life;
-  }
-
   // ---- runs-the-job ----
 
   /**
    * The text is correct, but was not computed with `map` and `reduce`. That would take no time in
    * the simulator.
    */
-  #checkOrigin({ name, text, by }: OutputChange, at: Millis, job: JobFacts): void {
+  #checkOrigin({ name, by }: OutputChange, at: Millis, job: JobFacts): void {
     const reductions = this.facts.workers.map((id) => this.facts.world.node(id).reductions);
-    for (const line of text.split('\n')) {
-      const key = job.keyOf(line);
-      if (key === undefined) continue;
+    for (const { key, text: line } of job.linesOf(name)) {
       const inputs = job.keys.get(key)?.inputs ?? [];
       const isReduced = reductions.some((all) => (all.get(key)?.count ?? 0) >= inputs.length);
       const unmapped = inputs.find((input) => !this.#isMapped(input));

@@ -1,7 +1,8 @@
 /** That a job ends, and that it is done then. */
 import type { Millis } from '#harness';
 import type { Evidence } from '../../../kit/monitor.ts';
-import { formatInteger, formatMs, proof } from '../../../kit/values.ts';
+import { formatInteger, formatMs, joinNames, proof } from '../../../kit/values.ts';
+import { describeMissingOutput, findReducers, type Cause } from './missing-output.ts';
 import type { RuleContext } from './rule-texts.ts';
 import type { MapAttempt, RunFacts, RunWatcher } from './run-facts.ts';
 
@@ -22,19 +23,37 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 }
 
 function checkOutputs(at: Millis, context: Context, facts: RunFacts): void {
-  const { job, outputs, coordinator = '', world, workers } = facts;
+  const { job, outputs, coordinator = '' } = facts;
   const missing = [...(job?.output.keys() ?? [])].filter((name) => !outputs.has(name));
   const [first] = missing;
   if (first === undefined) return;
-  const busy = workers.map((id) => world.node(id)).find(({ tasks }) => tasks > 0);
-  const said = `${coordinator} says that the job is done`;
-  const text = `${said}, but there is no ${missing.join(' and no ')}.`;
-  context.report('done-means-done', coordinator, text, [
-    ...(busy
-      ? [proof(busy.lastWork?.at ?? at, busy.id, 'is still working on a task')]
-      : [proof(at, coordinator, `nobody has written ${first}`)]),
-    proof(at, coordinator, 'runJob resolves'),
-  ]);
+  const absent =
+    missing.length > 3
+      ? `${first} and ${missing.length - 1} other files are missing`
+      : `there is no ${missing.join(' and no ')}`;
+  const causes = [describeMissingOutput(first, facts), ...describeLateMap(first, facts)];
+  const said = `${coordinator} says that the job is done, but ${absent}.`;
+  context.report(
+    'done-means-done',
+    coordinator,
+    [said, ...causes.map(({ text }) => text)].join(' '),
+    [
+      ...causes.flatMap((cause) => cause.proof).toSorted((a, b) => a.at - b.at),
+      proof(at, coordinator, 'runJob resolves'),
+    ],
+  );
+}
+
+/** A second report for a map task may be mistaken for one about the reduce task of its number. */
+function describeLateMap(missing: string, { job, mapAttempts }: RunFacts): Cause[] {
+  const number = Number(missing.slice('out-'.length));
+  const ends = mapAttempts
+    .filter(({ input, endedAt }) => input === job?.inputs[number] && endedAt !== undefined)
+    .toSorted((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0));
+  const last = ends.at(-1);
+  if (!last || ends.length < 2) return [];
+  const text = `${last.node} completed map task ${number} again. Did that count for a reduce task?`;
+  return [{ text, proof: [proof(last.endedAt ?? 0, last.node, `has mapped ${last.input} again`)] }];
 }
 
 function expectEnd(context: Context, facts: RunFacts): void {
@@ -56,38 +75,63 @@ function expectEnd(context: Context, facts: RunFacts): void {
 function reportNoEnd(calmSince: Millis, context: Context, facts: RunFacts): void {
   const { coordinator = '' } = facts;
   const passed = formatMs(Math.round(context.now() - calmSince));
-  const cause = findOpenTask(facts);
-  const text = `The job is still not done, ${passed} after the last fault. ${cause.text}`;
+  const cause = findOpenTask(context, facts);
+  const text =
+    `The job is still not done, although no new fault has begun for ${passed}. ` + cause.text;
   context.report('finishes', coordinator, text, [
     ...cause.proof,
     proof(context.now(), coordinator, 'the job is still not done'),
   ]);
 }
 
-type Cause = { readonly text: string; readonly proof: readonly Evidence[] };
-
 /** What the job waits for: a map task, its output that is gone, or an output file. */
-function findOpenTask(facts: RunFacts): Cause {
+function findOpenTask(context: Context, facts: RunFacts): Cause {
   const { job, mapAttempts, outputs } = facts;
   const attemptsAt = (input: string) => mapAttempts.filter((one) => one.input === input);
   const unmapped = job?.inputs.find((input) =>
     attemptsAt(input).every(({ endedAt }) => endedAt === undefined),
   );
   if (unmapped !== undefined) return describeUnmapped(unmapped, attemptsAt(unmapped), facts);
+  const missing = [...(job?.output.keys() ?? [])].find((name) => !outputs.has(name));
+  if (missing === undefined) {
+    const text = 'All output files exist, but runJob has not resolved.';
+    return { text, proof: describeLastWork(facts) };
+  }
   const lost = job?.inputs.find((input) =>
     attemptsAt(input).every((one) => findCrash(one, facts) !== undefined),
   );
   const last = lost === undefined ? undefined : attemptsAt(lost).at(-1);
-  if (last) return describeLost(last, facts);
-  const missing = [...(job?.output.keys() ?? [])].find((name) => !outputs.has(name));
-  const open =
-    missing === undefined
-      ? 'All output files exist, but runJob has not resolved.'
-      : `Nobody has written ${missing}.${describeRewritten(facts)}`;
+  // A worker that has reduced all keys needs no map output any more.
+  const isReduced = findReducers(missing, facts).some(({ crashAt }) => crashAt === undefined);
+  if (last && !isReduced) return describeLost(last, facts);
+  const cause = describeMissingOutput(missing, facts);
+  const idleness = describeIdleness(context, facts);
+  const repeats = [describeRepeats, describeRemapped, describeRewritten].map((one) => one(facts));
+  const question = isReduced ? '' : ' Does the coordinator give this task to a worker that is up?';
   return {
-    text: open + describeCut(facts) + describeRepeats(facts),
-    proof: describeLastWork(facts),
+    text: cause.text + describeCut(facts) + (idleness ? idleness + question : repeats.join('')),
+    proof: cause.proof.length > 0 ? cause.proof : describeLastWork(facts),
   };
+}
+
+/** The task was not given out, or its worker waits for something that never comes. */
+function describeIdleness(context: Context, { workers, world }: RunFacts): string {
+  const awake = workers.map((id) => world.node(id)).filter(({ isAwake }) => isAwake);
+  const since = Math.max(...awake.map(({ idleSince }) => idleSince));
+  if (awake.length === 0 || awake.some(({ tasks }) => tasks > 0)) return '';
+  if (context.now() - since < PATIENCE / 2) return '';
+  const up = joinNames(awake.map(({ id }) => id));
+  return ` Since ${formatMs(Math.round(since))}, no worker has computed anything (up: ${up}).`;
+}
+
+/** A map task that runs again and again does not help the worker that needs its output. */
+function describeRemapped({ job, mapAttempts }: RunFacts): string {
+  const [most] = (job?.inputs ?? [])
+    .map((input) => mapAttempts.filter((one) => one.input === input))
+    .toSorted((a, b) => b.length - a.length);
+  if (!most?.[0] || most.length < 5) return '';
+  const nodes = joinNames([...new Set(most.map(({ node }) => node))].toSorted());
+  return ` ${most[0].input} was mapped ${formatInteger(most.length)} times, by ${nodes}.`;
 }
 
 /** Map output that was lost in a crash, and was missed one task at a time. */
@@ -119,7 +163,7 @@ function describeRewritten({ outputs }: RunFacts): string {
 function describeCut({ world, workers }: RunFacts): string {
   const pairs = workers.flatMap((a, i) => workers.slice(i + 1).map((b) => [a, b] as const));
   const cut = pairs.find(([a, b]) => world.lastCutBetween(a, b) !== undefined);
-  return cut ? ` Messages between ${cut[0]} and ${cut[1]} are lost.` : '';
+  return cut ? ` ${cut[0]} and ${cut[1]} cannot reach each other, and that cut lasts.` : '';
 }
 
 const findCrash = ({ node, life }: MapAttempt, { world }: RunFacts): Millis | undefined =>

@@ -48,7 +48,9 @@ const table = [
     from: 'A',
     note: `${NOTE}#partitions`,
     cites: `${PAPER}, §4.2`,
-    question: 'When your code sorts the output lines, what does it compare?',
+    question:
+      'When your code sorts, what does it compare, and does it use `<`? Does the order survive ' +
+      'afterwards? An object lists keys such as "9" and "10" first.',
   },
   {
     id: 'no-pair-twice',
@@ -63,8 +65,8 @@ const table = [
     from: 'A',
     note: `${NOTE}#the-barrier`,
     question:
-      'What does your worker do when a map output is missing? How does the coordinator learn of ' +
-      'it?',
+      'Follow the pair from `map` to `reduce`: where can it get lost? What does your worker do ' +
+      'when a map output is missing, or a request for it gets no reply?',
   },
   {
     id: 'same-as-sequential',
@@ -72,8 +74,8 @@ const table = [
     from: 'A',
     note: `${NOTE}#the-model`,
     question:
-      'The report names a line of the output. What did `map` and `reduce` return for the key ' +
-      'of that line?',
+      'Follow the key that the report names from `map` to the output file. Keys and values may ' +
+      'be any text: where does your code join, split or trim them?',
   },
   {
     id: 'runs-the-job',
@@ -88,8 +90,8 @@ const table = [
     from: 'A',
     note: `${NOTE}#the-barrier`,
     question:
-      'Before your coordinator ends the job, does it count the tasks that have started or the ' +
-      'tasks that are completed?',
+      'When does your worker report a reduce task as completed: before or after `rename` has ' +
+      'resolved? Which reports does your coordinator count for that task?',
   },
   {
     id: 'few-reruns',
@@ -156,7 +158,9 @@ const table = [
     from: 'A',
     judgesSpeed: true,
     note: `${NOTE}#execute-again`,
-    question: 'Which task is still not completed? Which worker is your coordinator waiting for?',
+    question:
+      'Which task is still not completed? What keeps your coordinator from giving it to a ' +
+      'running worker, or that worker from completing it?',
   },
 ] as const satisfies readonly Rule[];
 

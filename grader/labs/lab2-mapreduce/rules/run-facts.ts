@@ -8,7 +8,7 @@ import { NodeFacts, WorldFacts } from '../../../kit/facts.ts';
 import type { MonitorContext, RuleGroup } from '../../../kit/monitor.ts';
 import { Watchers } from '../../../kit/watchers.ts';
 import type { JobOptions } from '../story/boot.ts';
-import type { OutputChange } from '../story/file-store.ts';
+import { FILE_STORE, parseRename, parseWrite, type OutputChange } from '../story/file-store.ts';
 import { JobFacts } from './job-facts.ts';
 
 /** One run of a map task. */
@@ -34,6 +34,8 @@ export class WorkerFacts extends NodeFacts {
   /** What it has done last, in words. */
   lastWork: { readonly at: Millis; readonly text: string } | undefined;
   readonly reductions = new Map<Key, Reduction>();
+  /** The last file of which it has sent all the text. */
+  lastWrite: { readonly at: Millis; readonly name: FileName } | undefined;
   /** It has crashed, or was paused. */
   hasFailed = false;
   /** By life: when it ended. */
@@ -93,8 +95,12 @@ export class RunFacts {
   readonly begunKeys = new Set<Key>();
   /** The output files as they are now, and how often each has been written. */
   readonly outputs = new Map<FileName, OutputChange & { readonly at: Millis; writes: number }>();
+  /** By the new name: the last rename that a worker has asked for. */
+  readonly renames = new Map<FileName, { at: Millis; node: NodeId; from: FileName }>();
   /** When the first fault began, or the first message was lost. */
   firstFaultAt: Millis | undefined;
+  /** Something else than a crash has gone wrong, so a message may have been lost or late. */
+  isDisturbed = false;
   coordinator: NodeId | undefined;
   /** When each life of the coordinator began and ended. */
   readonly coordinatorLives: { readonly startedAt: Millis; endedAt: Millis }[] = [];
@@ -115,6 +121,8 @@ export class RunFacts {
     switch (event.type) {
       case 'probe':
         return this.#observeProbe(event);
+      case 'send':
+        return event.to === FILE_STORE ? this.#observeFileRequest(event) : undefined;
       case 'start':
         return this.#checkComplete(event.at);
       case 'crash':
@@ -123,7 +131,11 @@ export class RunFacts {
       case 'pause':
       case 'drop':
         return this.#recordFault(event.at);
+      case 'hold':
+        this.isDisturbed = true;
+        return;
       case 'fault':
+        this.isDisturbed ||= !event.text.startsWith('crash ');
         return event.phase === 'begin' ? this.#recordFault(event.at) : undefined;
       case 'calm':
         return this.#watchers.notify('onCalm');
@@ -135,6 +147,12 @@ export class RunFacts {
         this.doneAt = event.at;
         return this.#watchers.notify('onDone', event.at);
     }
+  }
+
+  #observeFileRequest({ node, at, message }: EventOf<'send'>): void {
+    const [write, rename] = [parseWrite(message), parseRename(message)];
+    if (write?.isLast) this.world.node(node).lastWrite = { at, name: write.name };
+    if (rename) this.renames.set(rename.to, { at, node, from: rename.from });
   }
 
   #recordFault(at: Millis): void {

@@ -66,20 +66,22 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
 
   checkJournal({ input, node, startedAt }: MapAttempt): void {
     const { coordinator, coordinatorLives, mapAttempts } = this.facts;
-    if (coordinator === undefined || coordinatorLives.length < 2 || this.#hasWorkerFailed()) return;
-    const before = mapAttempts.find(
-      (one) =>
-        one.input === input &&
-        one.endedAt !== undefined &&
-        coordinatorLives
-          .slice(0, -1)
-          .some((life) => this.#couldRecord(one.endedAt ?? Infinity, life)),
+    if (coordinator === undefined || coordinatorLives.length < 2) return;
+    // If messages are lost or late, a coordinator cannot know in time which tasks are completed.
+    if (this.facts.isDisturbed) return;
+    const own = mapAttempts.filter((one) => one.input === input);
+    // The attempt that begins now is the last. If a worker of another has failed, output is lost.
+    if (own.slice(0, -1).some((one) => this.facts.world.node(one.node).hasFailed)) return;
+    // A later life may not know a task that an earlier one gave out, and wait for a failed worker.
+    const lives = coordinatorLives.slice(0, this.#hasWorkerFailed() ? 1 : -1);
+    const before = own.find(({ endedAt = Infinity }) =>
+      lives.some((life) => this.#couldRecord(endedAt, life)),
     );
     if (before?.endedAt === undefined) return;
     const began = coordinatorLives.at(-1)?.startedAt ?? startedAt;
     const text =
       `${node} maps ${input} again. ${before.node} had completed that task ` +
-      `${formatMs(began - before.endedAt)} before the coordinator restarted, and no worker failed.`;
+      `${formatMs(began - before.endedAt)} before the coordinator restarted, and has not failed.`;
     this.report('keeps-completed-work', coordinator, text, [
       proof(before.endedAt, before.node, `has mapped ${input}`),
       proof(began, coordinator, 'restarts with the data on its disk'),

@@ -1,4 +1,5 @@
-import { defineScenario } from '#kit/lab2';
+import { dealIntoFiles, defineScenario, drawPairLines } from '#kit/lab2';
+import { AWKWARD_KEYS, seedNumber } from '#kit/wide';
 
 /** What may follow a word: some of it sorts before the space that ends a key in the output. */
 const ENDS = ['', '', '', ' 10', ' 2', '\t7', '!', ', the'];
@@ -6,7 +7,7 @@ const ENDS = ['', '', '', ' 10', ' 2', '\t7', '!', ', the'];
 export default defineScenario({
   steps: ['A2'],
   points: 2,
-  title: 'keys with spaces, tabs or digits appear unchanged in the output.',
+  title: 'keys and values of any text appear unchanged and in order in the output.',
   note: '09-mapreduce#partitions',
   shape: 'story',
   witnesses: { longer: 'a key was the beginning of another one, and occurred several times' },
@@ -15,14 +16,14 @@ export default defineScenario({
     const lines = ['apple', 'river'].flatMap((word) =>
       [...ENDS, ...ENDS].map((end) => `${word}${end}`),
     );
-    const shuffled = dice.shuffled(lines);
-    const inputs = {
-      'file-0': shuffled.slice(0, 12).join('\n'),
-      'file-1': shuffled.slice(12).join('\n'),
-    };
     story.onOutputChange(({ text }) => story.witness('longer', text.includes('apple 6\n')));
-    story.startJob({ app: 'sort', inputs });
-    story.nemesis.endAllFaults();
-    await story.untilDone();
+    if (seedNumber(story) % 3 === 2)
+      story.startJob({ app: 'sort', inputs: dealIntoFiles(dice, lines, 2) });
+    else {
+      const inputs = dealIntoFiles(dice, drawPairLines(dice, AWKWARD_KEYS.length), 3);
+      // Two keys can be in the wrong order only if they are in one file.
+      story.startJob({ app: 'pairs', inputs, reducers: seedNumber(story) % 3 === 1 ? 1 : 3 });
+    }
+    await story.finishJob();
   },
 });

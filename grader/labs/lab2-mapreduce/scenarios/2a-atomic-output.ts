@@ -13,6 +13,7 @@ export default defineScenario({
     story.onWrite(() => story.witness('slow', ++writes > 1));
     story.startJob({ lengths: [1, 2, 3].map(() => dice.integer(40, 100)) });
     nemesis.delay({ kind: 'rpc', method: 'WriteFile' }, dice.integer(150, 190));
+    nemesis.delay({ kind: 'rpc', method: 'RenameFile' }, dice.integer(20, 190));
     world.declareCalm();
     await story.untilDone();
   },

@@ -1,24 +1,40 @@
 import { defineScenario } from '#kit/lab2';
+import { drawDuration, seedNumber } from '#kit/wide';
+
+/** A timeout of a fixed length must be under 30 s for part C. This task outlasts two of those. */
+const LONGEST = 65_000;
+const CHARACTERS_PER_MS = 2;
+const MS_PER_VALUE = 4;
 
 export default defineScenario({
-  steps: ['B1', 'B3'],
+  steps: ['B1', 'B3', 'C1'],
   points: 3,
   title: 'a long task is not restarted while its worker is healthy.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
+  seeds: 6,
   witnesses: { long: 'a map task took longer than a call waits for its reply' },
+  // A program may ask every few milliseconds for over a minute.
+  limits: { events: 600_000 },
   async run(story) {
     const { dice } = story;
-    // 9 s of processor time; a call gives up after 7 s, unless it is told otherwise.
-    const lengths = dice.shuffled([18_000, ...[1, 2, 3, 4, 5].map(() => dice.integer(60, 150))]);
     const startedAt = new Map<string, number>();
     const inputOf = (data: unknown) => (data as { readonly input: string }).input;
     story.onProbe('map', ({ data, at }) => void startedAt.set(inputOf(data), at));
     story.onProbe('mapped', ({ data, at }) =>
       story.witness('long', at - (startedAt.get(inputOf(data)) ?? at) > 7000),
     );
-    story.startJob({ lengths, workers: 4 });
-    story.nemesis.endAllFaults();
-    await story.untilDone();
+    // A call gives up after 7 s, unless it is told otherwise.
+    const time = seedNumber(story) % 6 === 1 ? LONGEST : drawDuration(dice, 8000, 16_000);
+    if (seedNumber(story) % 3 === 0) {
+      story.note('One key has thousands of values, so its reduce task is long.');
+      const text = 'k=\n'.repeat(time / MS_PER_VALUE / 4);
+      const files = [0, 1, 2, 3].map((i) => [`file-${i}`, text] as const);
+      story.startJob({ app: 'pairs', inputs: Object.fromEntries(files), workers: 4 });
+    } else {
+      const short = [1, 2, 3, 4, 5].map(() => dice.integer(60, 150));
+      story.startJob({ lengths: dice.shuffled([time * CHARACTERS_PER_MS, ...short]), workers: 4 });
+    }
+    await story.finishJob();
   },
 });

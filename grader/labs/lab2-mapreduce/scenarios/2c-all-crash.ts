@@ -1,4 +1,5 @@
 import { defineScenario } from '#kit/lab2';
+import { drawDuration } from '#kit/wide';
 
 export default defineScenario({
   steps: ['C2'],
@@ -7,6 +8,8 @@ export default defineScenario({
   note: '09-mapreduce#execute-again',
   shape: 'story',
   witnesses: { none: 'no worker was up, and the job was not done' },
+  // A program may ask every few milliseconds for minutes.
+  limits: { events: 600_000 },
   async run(story) {
     const { dice, nemesis } = story;
     const lengths = Array.from({ length: 9 }, () => dice.integer(80, 200));
@@ -14,7 +17,7 @@ export default defineScenario({
     const enough = dice.integer(1, 8);
     await story.untilOrDone(() => story.mappedInputs.size >= enough);
     story.witness('none', !story.isDone);
-    const down = dice.integer(2000, 3000);
+    const down = drawDuration(dice, 2000, 180_000);
     for (const worker of story.workers) nemesis.crash(worker, { for: down });
     await story.sleep(down + 1);
     nemesis.endAllFaults();

@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C2'],
-  points: 3,
+  points: 2,
   title: 'if a worker crashes during the last task, an idle worker takes it over.',
   note: '09-mapreduce#execute-again',
   shape: 'story',

@@ -1,4 +1,5 @@
 import { COORDINATOR, defineScenario } from '#kit/lab2';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['C2'],
@@ -7,6 +8,8 @@ export default defineScenario({
   note: '09-mapreduce#execute-again',
   shape: 'story',
   witnesses: { long: 'for ten seconds nobody reached the coordinator, and map output was lost' },
+  // A program may ask every few milliseconds for minutes.
+  limits: { events: 600_000 },
   async run(story) {
     const { dice, nemesis } = story;
     const lengths = Array.from({ length: 9 }, () => dice.integer(80, 200));
@@ -17,7 +20,9 @@ export default defineScenario({
     await story.untilOrDone(() => hasOutput() && story.mappedInputs.size >= enough);
     nemesis.isolate(COORDINATOR);
     nemesis.crash(victim, { for: dice.integer(5, 90) });
-    await story.sleep(dice.integer(10_000, 20_000));
+    // Pauses that double without a limit, and tries that are counted, show only after minutes.
+    const scale = seedNumber(story) % 3 === 1 ? 15 : 1;
+    await story.sleep(scale * dice.integer(10_000, 20_000));
     story.witness('long', hasOutput() && !story.isDone);
     nemesis.endAllFaults();
     await story.untilDone();

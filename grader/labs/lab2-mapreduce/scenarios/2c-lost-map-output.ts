@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C2'],
-  points: 4,
+  points: 3,
   title: 'map output that is lost in a crash is produced again.',
   note: '09-mapreduce#execute-again',
   shape: 'story',

@@ -1,5 +1,6 @@
 import { generateStorm } from '#harness';
-import { defineScenario } from '#kit/lab2';
+import { defineScenario, drawJob, harassJob } from '#kit/lab2';
+import { drawDuration } from '#kit/wide';
 
 export default defineScenario({
   steps: ['C2', 'C3'],
@@ -8,34 +9,29 @@ export default defineScenario({
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
   witnesses: { crashes: 'workers crashed twice or more, and the job was done' },
+  // Twelve workers may each ask every few milliseconds.
+  limits: { events: 600_000 },
   async run(story) {
     const { dice, nemesis } = story;
     let crashes = 0;
     story.on('crash', () => void crashes++);
-    const lengths = Array.from({ length: dice.integer(3, 12) }, () =>
-      dice.chance(0.15) ? 0 : dice.integer(40, 300),
-    );
-    const app = dice.pick(['wordCount', 'invertedIndex', 'grep', 'sort'] as const);
     nemesis.setDials({
       loss: dice.between(0, 0.15),
       duplication: dice.between(0, 0.15),
       latency: { kind: 'exponential', min: 1, mean: dice.between(1, 20) },
     });
-    story.startJob({ app, lengths, reducers: dice.integer(1, 8), workers: dice.integer(2, 4) });
-    const victims = dice.shuffled(story.workers).slice(1);
-    const busy = dice.between(500, 2500);
-    for (const kind of ['crash', 'pause'] as const) {
-      const storm = { victims, until: busy, kind, gap: [100, 900], down: [20, 1500] } as const;
-      nemesis.schedulePlan(
-        generateStorm(`${story.seed}/${kind}`, storm).map((fault) => ({
-          ...fault,
-          id: `${kind}-${fault.id}`,
-        })),
-      );
-    }
-    await story.sleep(busy + 1500);
-    nemesis.endAllFaults();
-    const isDone = await story.untilDone();
+    story.startJob(drawJob(story));
+    const victims = story.workers;
+    const busy = drawDuration(dice, 1000, 20_000);
+    const until = Math.min(busy, 2500);
+    const kind = dice.pick(['crash', 'crash', 'pause'] as const);
+    const storm = { victims, from: 1, until, kind, gap: [100, 900], down: [20, 1500] } as const;
+    nemesis.schedulePlan(generateStorm(story.seed, storm));
+    await harassJob(story, victims, busy);
+    await story.sleep(Math.max(0, until + 1 - story.now()));
+    const isDone = await story.finishJob();
     story.witness('crashes', isDone && crashes >= 2);
+    // Workers that are still at work must not damage the output.
+    await story.sleep(500);
   },
 });

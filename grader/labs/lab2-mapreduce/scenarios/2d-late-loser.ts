@@ -1,4 +1,5 @@
 import { defineScenario } from '#kit/lab2';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['D2'],
@@ -11,14 +12,19 @@ export default defineScenario({
   async run(story) {
     const { dice, nemesis } = story;
     const lengths = Array.from({ length: 8 }, () => dice.integer(100, 160));
-    story.startJob({ app: 'invertedIndex', lengths, reducers: 3, workers: 3 });
+    const recovers = seedNumber(story) % 2 === 0;
+    story.startJob({ app: 'invertedIndex', lengths, reducers: recovers ? 8 : 3, workers: 3 });
     const slow = dice.pick(story.workers);
     const enough = dice.integer(0, lengths.length);
+    let isReducing = false;
+    story.onProbe('reduce', () => void (isReducing = true));
     story.onProbe('mapped', ({ node }) => story.witness('late', story.isDone && node === slow));
     story.onProbe('reduced', ({ node }) => story.witness('late', story.isDone && node === slow));
     await story.untilOrDone(() => story.mappedInputs.size >= enough);
-    nemesis.beginFault({ kind: 'slow-node', node: slow, factor: 50 });
+    const fault = nemesis.beginFault({ kind: 'slow-node', node: slow, factor: 50 });
     story.world.declareCalm();
+    // A worker that recovers reports its map task while the others are at their reduce tasks.
+    if (recovers && (await story.untilOrDone(() => isReducing))) fault.end();
     await story.untilDone();
     // The loser goes on, and has to end without doing any harm.
     await story.sleep(6000);

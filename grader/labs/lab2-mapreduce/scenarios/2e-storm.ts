@@ -1,5 +1,25 @@
 import { generateStorm } from '#harness';
-import { COORDINATOR, defineScenario } from '#kit/lab2';
+import { COORDINATOR, defineScenario, drawJob, harassJob, type MapReduceStory } from '#kit/lab2';
+import { drawDuration, followRun, seedNumber, strikeAfterEachKind } from '#kit/wide';
+
+/** Any job, on a bad network; the coordinator crashes after each kind of message and save. */
+async function runWideJob(story: MapReduceStory): Promise<void> {
+  const { dice, nemesis } = story;
+  nemesis.setDials({ loss: dice.between(0, 0.1), duplication: dice.between(0, 0.1) });
+  story.startJob(drawJob(story));
+  const busy = drawDuration(dice, 2000, 60_000);
+  await story.sleep(0.01);
+  strikeAfterEachKind(followRun(story), {
+    victims: [COORDINATOR],
+    harms: ['crash'],
+    lasting: [1, busy / 2],
+    chance: (nth) => 1 / (nth + 3),
+    max: 10,
+  });
+  await harassJob(story, story.workers, busy);
+  await story.finishJob();
+  await story.sleep(500);
+}
 
 export default defineScenario({
   steps: ['E2'],
@@ -7,6 +27,9 @@ export default defineScenario({
   title: 'the output is correct even if coordinator and workers crash often.',
   note: '09-mapreduce#the-journal',
   shape: 'swarm',
+  seeds: 30,
+  // Twelve workers may each ask every few milliseconds.
+  limits: { events: 600_000 },
   witnesses: { twice: 'the coordinator crashed twice before the job was done' },
   async run(story) {
     const { dice, nemesis } = story;
@@ -14,6 +37,7 @@ export default defineScenario({
     story.on('crash', ({ node }) => {
       if (node === COORDINATOR && !story.isDone) story.witness('twice', ++crashes >= 2);
     });
+    if (seedNumber(story) % 3 === 0) return runWideJob(story);
     const busy = dice.between(2000, 4000);
     // The workers live long enough to show whether a restarted coordinator trusts them.
     const from = busy / 2;

@@ -1,14 +1,14 @@
 import type { BootNode, Env, NodeId, Plain } from '#harness';
-import { apps, type AppName } from '../../../../labs/lab2-mapreduce/apps.ts';
 import type { NodeConfig } from '../../../../labs/lab2-mapreduce/node.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 import { createFiles, serveFiles } from './file-store.ts';
 import type { InputTexts } from './sequential.ts';
+import { simulatedApps, type SimulatedAppName } from './simulated-apps.ts';
 import { createSimulatedJob } from './simulated-job.ts';
 
 /** The job as its file system knows it: what the rules compare the output with. */
 export type JobOptions = {
-  readonly app: AppName;
+  readonly app: SimulatedAppName;
   readonly inputs: InputTexts;
   readonly reducers: number;
 };
@@ -24,7 +24,7 @@ export type NodeOptions =
     }
   | {
       readonly role: 'worker';
-      readonly app: AppName;
+      readonly app: SimulatedAppName;
       readonly inputs: readonly string[];
       readonly reducers: number;
       readonly coordinator: NodeId;
@@ -58,7 +58,7 @@ function createConfig(
   }
   return Object.freeze({
     role: 'worker',
-    job: createSimulatedJob(env, life, apps[options.app], plan),
+    job: createSimulatedJob(env, life, simulatedApps[options.app], plan),
     files: createFiles(env as never, life),
     coordinator: options.coordinator,
   });

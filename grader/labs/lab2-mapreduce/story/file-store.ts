@@ -33,6 +33,12 @@ export function parseWrite(message: Plain): WritePart | undefined {
   return kind === 'rpc' && method === 'WriteFile' ? (args as WritePart) : undefined;
 }
 
+/** The request to rename a file, if a message is one. */
+export function parseRename(message: Plain): { from: FileName; to: FileName } | undefined {
+  const { kind, method, args } = (message ?? {}) as { [name: string]: unknown };
+  return kind === 'rpc' && method === 'RenameFile' ? (args as never) : undefined;
+}
+
 /** What is told to the rules whenever an output file changes. */
 export type OutputChange = {
   readonly name: FileName;

@@ -1,17 +1,17 @@
 import type { EventOf, Millis, NodeId, Plain, World } from '#harness';
-import type { AppName } from '../../../../labs/lab2-mapreduce/apps.ts';
 import type { Application } from '../../../../labs/lab2-mapreduce/node.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import { Story } from '../../../kit/story.ts';
 import { createMapReduceBoot, type NodeOptions } from './boot.ts';
 import { FILE_STORE, parseWrite, type OutputChange, type WritePart } from './file-store.ts';
 import type { InputTexts } from './sequential.ts';
+import type { SimulatedAppName } from './simulated-apps.ts';
 import { drawText } from './texts.ts';
 
 export const COORDINATOR: NodeId = 'coordinator';
 
 export type JobSetup = {
-  readonly app?: AppName;
+  readonly app?: SimulatedAppName;
   /** How many characters each input file has; the words are drawn. */
   readonly lengths?: readonly number[];
   /** Or the texts themselves, by file name. */
@@ -101,6 +101,12 @@ export class MapReduceStory extends Story {
   /** Waits until the job is done, and says whether it is. */
   untilDone(within: Millis = 60_000): Promise<boolean> {
     return this.until(() => this.isDone, within);
+  }
+
+  /** Ends all faults, and waits for the job longer than the rule `finishes` does. */
+  finishJob(): Promise<boolean> {
+    this.nemesis.endAllFaults();
+    return this.untilDone(3_600_000);
   }
 
   /** Waits for something that a job may do without: also ends when the job is done. */

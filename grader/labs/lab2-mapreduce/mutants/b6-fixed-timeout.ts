@@ -1,0 +1,19 @@
+import { defineMutant } from '#kit/mutant';
+import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
+import { startWithCoordinator } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own B6',
+  mistake:
+    'The coordinator gives a task to one more worker every 25 seconds, although all are healthy.',
+  killers: ['2b-long-task'],
+  rule: 'few-reruns',
+});
+
+class Mutant extends Coordinator {
+  protected override wantsBackup({ attempts }: Task): boolean {
+    return this.env.now() - Math.max(...attempts.values()) > 25_000;
+  }
+}
+
+export const start = startWithCoordinator(Mutant);

@@ -1,0 +1,20 @@
+import { defineMutant } from '#kit/mutant';
+import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
+import type { MissingOutput } from '../../../../solutions/lab2-mapreduce/protocol.ts';
+import { startWithCoordinator } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own E5',
+  mistake: 'If one map output is lost, the coordinator has all map tasks run again.',
+  killers: ['2e-storm'],
+  rule: 'keeps-completed-work',
+});
+
+class Mutant extends Coordinator {
+  protected override loseOutput({ map, source }: MissingOutput): void {
+    if (this.maps[map]?.completedBy !== source) return;
+    for (const task of this.maps) task.completedBy = undefined;
+  }
+}
+
+export const start = startWithCoordinator(Mutant);

@@ -1,0 +1,20 @@
+import type { NodeId } from '#harness';
+import { defineMutant } from '#kit/mutant';
+import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
+import { startWithCoordinator } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'MR-05',
+  mistake: 'The coordinator counts a late report of a map task for the reduce task of that number.',
+  killers: ['2d-late-loser'],
+  rule: 'done-means-done',
+});
+
+class Mutant extends Coordinator {
+  protected override completeTask(task: Task, worker: NodeId): void {
+    const phase = this.mayReduce() ? this.reduces : this.maps;
+    super.completeTask(phase[task.index] ?? task, worker);
+  }
+}
+
+export const start = startWithCoordinator(Mutant);

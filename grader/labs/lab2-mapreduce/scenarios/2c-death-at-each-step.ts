@@ -1,0 +1,43 @@
+import { defineScenario } from '#kit/lab2';
+import { followRun, seedNumber, strikeAfterEachKind } from '#kit/wide';
+
+/** Each run takes every so many-th kind of message or save, so that four runs take them all. */
+const RUNS = 4;
+/** If nobody has died for so many ms, the job has nothing new to show. */
+const LULL = 8000;
+
+export default defineScenario({
+  steps: ['C2', 'C3'],
+  points: 2,
+  title: 'the job finishes, whichever message is the last that a worker sends.',
+  note: '09-mapreduce#execute-again',
+  shape: 'swarm',
+  seeds: 3 * RUNS,
+  witnesses: { deaths: 'three workers died for good, and the job was done' },
+  // Seven workers may each ask every few milliseconds.
+  limits: { events: 600_000 },
+  async run(story) {
+    const { dice } = story;
+    const lengths = Array.from({ length: dice.integer(3, 7) }, () => dice.integer(20, 60));
+    story.startJob({ lengths, reducers: dice.integer(1, 3), workers: 7 });
+    // The rules about time begin when all nodes have started.
+    await story.sleep(0.01);
+    const chosen = new Map<string, boolean>();
+    const maxDeaths = story.workers.length - 1;
+    const deaths = strikeAfterEachKind(followRun(story), {
+      victims: story.workers,
+      harms: ['death'],
+      maxDeaths,
+      maxDown: maxDeaths,
+      chance(_nth, kind) {
+        if (!chosen.has(kind)) chosen.set(kind, (chosen.size + seedNumber(story)) % RUNS === 0);
+        return chosen.get(kind) && !deaths.some((death) => death.kind === kind) ? 1 : 0;
+      },
+    });
+    for (let seen = -1; seen < deaths.length && !story.isDone;) {
+      seen = deaths.length;
+      await story.untilOrDone(() => deaths.length > seen, LULL);
+    }
+    story.witness('deaths', (await story.finishJob()) && deaths.length >= 3);
+  },
+});

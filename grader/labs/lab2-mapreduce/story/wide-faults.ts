@@ -1,0 +1,36 @@
+/** Faults that follow a job, whatever protocol its nodes speak. */
+import type { Millis, NodeId } from '#harness';
+import {
+  drawDuration,
+  followRun,
+  keepLateCopies,
+  restartAtAnyMoment,
+  strikeAfterEachKind,
+} from '../../../kit/wide/index.ts';
+import type { MapReduceStory } from './map-reduce-story.ts';
+
+/**
+ * For so many ms, or until the job is done: crashes, pauses and silence after each kind of message
+ * and save, one slow worker, and late copies of all messages.
+ */
+export async function harassJob(
+  story: MapReduceStory,
+  victims: readonly NodeId[],
+  busy: Millis,
+): Promise<void> {
+  // The rules about time begin when all nodes have started.
+  await story.sleep(0.01);
+  const run = followRun(story);
+  const { dice } = run;
+  const options = { victims, lasting: [5, busy] as const, maxDown: victims.length, max: 8 };
+  strikeAfterEachKind(run, options);
+  restartAtAnyMoment(run, { ...options, max: 4 });
+  const copies = keepLateCopies(run, { late: [5, busy], originals: 0.3, max: 60 });
+  // An old message does most harm when its sender or its task has changed.
+  run.on('start', () => run.soon(500, () => copies.release(dice.integer(0, 8))));
+  run.on('probe', ({ name }) => name === 'output' && run.soon(20, () => copies.release(2)));
+  const factor = Math.round(drawDuration(dice, 1, 50));
+  const slow = { kind: 'slow-node', node: dice.pick(story.workers), factor } as const;
+  run.soon(1000, () => story.nemesis.beginFault(slow, { for: drawDuration(dice, 100, busy) }));
+  await story.untilDone(busy);
+}

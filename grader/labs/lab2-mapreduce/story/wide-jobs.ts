@@ -1,0 +1,55 @@
+/** Jobs of every shape that the contract allows, with awkward keys, values and file names. */
+import type { Dice } from '#harness';
+import type { Story } from '../../../kit/story.ts';
+import { drawKeys, drawText as drawValue, seedNumber } from '../../../kit/wide/index.ts';
+import type { JobSetup } from './map-reduce-story.ts';
+import type { InputTexts } from './sequential.ts';
+import { drawText } from './texts.ts';
+
+/** An output file has one line for each key, and `=` ends a key in the input of `pairs`. */
+const IN_A_LINE = { isAllowed: (text: string): boolean => !/[\n=]/.test(text) };
+/** Plain data has no field `__proto__`, and the file system is told its files as plain data. */
+const FILE_NAMES = {
+  isAllowed: (name: string): boolean => name !== '' && name !== '__proto__' && !name.includes('\n'),
+};
+
+/** Lines `key=value`: up to three for each of so many keys, and some lines twice. */
+export function drawPairLines(dice: Dice, keys: number): string[] {
+  const lines = drawKeys(dice, keys, IN_A_LINE).flatMap((key) =>
+    Array.from({ length: dice.integer(1, 3) }, () => `${key}=${drawValue(dice, IN_A_LINE)}`),
+  );
+  return dice.shuffled([...lines, ...lines.filter(() => dice.chance(0.2))]);
+}
+
+/** Deals lines out to so many files, of which some may stay empty. */
+export function dealIntoFiles(dice: Dice, lines: readonly string[], files: number): InputTexts {
+  const names = dice.chance(0.3)
+    ? drawKeys(dice, files, FILE_NAMES)
+    : Array.from({ length: files }, (_, i) => `file-${i}`);
+  const dealt = names.map((): string[] => []);
+  for (const line of lines) dice.pick(dealt).push(line);
+  return Object.fromEntries(names.map((name, i) => [name, dealt[i]?.join('\n') ?? '']));
+}
+
+function drawShape(dice: Dice, seed: number): Record<'files' | 'reducers' | 'workers', number> {
+  const many = (): number => dice.integer(12, 14);
+  if (seed % 10 === 3) return { files: many(), reducers: many(), workers: 12 };
+  // Each reduce task fetches from each map task, so their product decides what a run costs.
+  if (seed % 10 === 6)
+    return { files: dice.integer(102, 130), reducers: 1, workers: dice.integer(1, 2) };
+  return { files: dice.integer(1, 12), reducers: dice.integer(1, 8), workers: dice.integer(1, 4) };
+}
+
+/** Sometimes one file, one reduce task or one worker; in some seeds more than ten, or a hundred. */
+export function drawJob({ dice, seed }: Pick<Story, 'dice' | 'seed'>): JobSetup {
+  const { files, reducers, workers } = drawShape(dice, seedNumber({ seed }));
+  const app = dice.pick(['pairs', 'pairs', 'wordCount', 'invertedIndex', 'grep', 'sort'] as const);
+  const words = app === 'pairs' ? [] : drawText(dice, dice.integer(200, 1500)).split('\n');
+  const lines = [...drawPairLines(dice, dice.integer(5, app === 'pairs' ? 50 : 12)), ...words];
+  // In a large job, every file has a pair that can be missed.
+  const inputs = Object.entries(dealIntoFiles(dice, lines, files)).map(([name, text], i) => [
+    name,
+    files > 11 ? `${text}\nthe=${i}` : text,
+  ]);
+  return { app, inputs: Object.fromEntries(inputs), reducers, workers };
+}
