@@ -177,8 +177,8 @@ const COURSE_COMMANDS: Readonly<Record<string, CommandHelp>> = {
   matrix: {
     purpose: 'Runs all wrong programs of a lab, and says which scenarios kill them.',
     examples: [
-      ['lab1', 'the files of mutants/, in all scenarios'],
-      ['lab1 -- --mechanical', 'the solution without one statement, and the like'],
+      ['lab1', 'the files of mutants/'],
+      ['lab1 -- --mechanical', 'mutants that a machine makes'],
     ],
   },
   soak: {

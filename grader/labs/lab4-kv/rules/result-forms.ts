@@ -5,15 +5,17 @@ import { isFields } from '../../../kit/values.ts';
 export const isValue = (value: unknown): boolean => value === null || typeof value === 'string';
 
 /** `honest-outcome` reports a call that returns nothing, or another status. */
-export const kvResultForms: Readonly<Record<string, ResultForm>> = {
-  call: {
-    fits: (outcome) =>
-      outcome === null ||
-      (isFields(outcome) &&
-        typeof outcome['status'] === 'string' &&
-        (outcome['status'] !== 'ok' || isValue(outcome['answer']))),
-    expected: "{ status: 'ok', answer } with a text or null as answer, or { status: 'unknown' }",
+const OUTCOME: ResultForm = {
+  fits(outcome) {
+    const { status, answer } = isFields(outcome) ? outcome : {};
+    return outcome === null || (status === 'ok' ? isValue(answer) : typeof status === 'string');
   },
+  expected: "{ status: 'ok', answer } with a text or null as answer, or { status: 'unknown' }",
+};
+
+export const kvResultForms: Readonly<Record<string, ResultForm>> = {
+  call: OUTCOME,
+  ask: OUTCOME,
   peek: { fits: isValue, expected: 'a text or null' },
 };
 
