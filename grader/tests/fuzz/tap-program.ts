@@ -51,14 +51,16 @@ function tapConfig(config: Members, tap: Tap): Members {
   return mapFunctions(Object.fromEntries(members), wrap);
 }
 
-export const tapProgram =
-  (program: NodeProgram, tap: Tap): NodeProgram =>
-  (life) => ({
-    start(env, config) {
-      const { start } = program(life);
-      const api = start(tapEnv(env, tap) as never, tapConfig(config, tap) as never) as Members;
-      return mapFunctions(api, (one, name) => {
+export function tapProgram(program: NodeProgram, tap: Tap): NodeProgram {
+  return (life) => {
+    const exported = program(life);
+    const start = (env: TappedEnv, config: Members): Members => {
+      const api = exported.start(tapEnv(env, tap) as never, tapConfig(config, tap) as never);
+      return mapFunctions(api as Members, (one, name) => {
         return (...args) => tapResult(tap, `${name} result`, one(...args));
       });
-    },
-  });
+    };
+    // `start` also carries the parts of the program.
+    return { ...exported, start: Object.assign(start, exported.start) };
+  };
+}
