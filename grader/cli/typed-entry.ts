@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findOriginalName } from '../class/submission/copy-names.ts';
+import { GraderFault, MACHINE_ERRORS } from '../engine/faults/grader-fault.ts';
 import { isInside } from '../engine/loader/find-file.ts';
 import { isCourseFile } from '../engine/loader/program-folder.ts';
 import { listLabFiles } from '../engine/lower-labs.ts';
@@ -49,6 +50,8 @@ export async function readTypedEntry(lab: Lab, flags: Flags): Promise<TypedEntry
   // Only this needs the libraries for archives, which take a while to load.
   const { unpackEntry } = await import('../class/submission/unpack-entry.ts');
   const unpacked = await unpackEntry(lab, file);
+  if (unpacked instanceof Error && MACHINE_ERRORS.test(unpacked.message))
+    throw new GraderFault(`${unpacked.message} That is a fault of this machine: grade again.`);
   if (unpacked instanceof Error)
     throw new NoSubmissionError(`${typed} is not a submission for ${lab.id}. ${unpacked.message}`);
   return { flags: { ...flags, entry: unpacked.entry }, remarks: unpacked.remarks };

@@ -1,3 +1,4 @@
+import { GraderFault } from '../../engine/faults/grader-fault.ts';
 import type { GradeEvent } from '../../engine/grade-events.ts';
 import { createReport, findCurrentLab } from '../../engine/saved/grade-reports.ts';
 import { readCourseVersion } from '../../engine/saved/course-release.ts';
@@ -84,6 +85,8 @@ async function readEntry(target: GradeTarget, flags: Flags, suite: OutsideSuite 
     return await readTypedEntry(target.lab, flags);
   } catch (error) {
     if (error instanceof NoSubmissionError) openOutput(target, flags, suite)?.refuse(error.message);
+    else if (error instanceof GraderFault || !(error instanceof UsageError))
+      openOutput(target, flags, suite)?.fail(error);
     throw error;
   }
 }

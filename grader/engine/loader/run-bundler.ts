@@ -5,7 +5,7 @@
 import childProcess, { type ChildProcess, type SpawnOptions } from 'node:child_process';
 import { build, stop, type BuildFailure, type BuildOptions, type BuildResult } from 'esbuild';
 import { startAwakeTimer, type AwakeTimer } from '../faults/awake-timer.ts';
-import { GraderFault, MAX_TRIES } from '../faults/grader-fault.ts';
+import { GraderFault, MACHINE_ERRORS, MAX_TRIES } from '../faults/grader-fault.ts';
 
 /**
  * How long a build may take, in ms; a machine may be busy. Of a name that is put together the
@@ -16,9 +16,6 @@ const MAX_BUNDLE_MS = 20_000;
 const MAX_CONTROL_MS = 500;
 /** A process closes its pipes a moment before its parent learns how it has ended. */
 const MAX_EXIT_MS = 2000;
-
-/** Errors of a machine that say nothing of the file that was being read. */
-const MACHINE_ERRORS = /^(EMFILE|ENFILE|EIO|ENOMEM|ENOSPC|EDQUOT|EAGAIN|ESTALE|ETIMEDOUT)$/;
 
 /** The input has ended or held up a fresh bundler too, on a machine where other input does not. */
 export class BundlerOverwhelmed extends Error {}

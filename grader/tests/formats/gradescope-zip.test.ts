@@ -38,8 +38,9 @@ function runAutograder(files: Readonly<Record<string, string>>) {
     fs.writeFileSync(inBox(`submission/${name}`), text);
   }
   const env = { ...process.env, AUTOGRADER: box };
-  spawnSync('bash', [inBox('source/run_autograder')], { env, cwd: box });
-  return Gradescope.parse(JSON.parse(fs.readFileSync(inBox('results/results.json'), 'utf8')));
+  const { status } = spawnSync('bash', [inBox('source/run_autograder')], { env, cwd: box });
+  const results: unknown = JSON.parse(fs.readFileSync(inBox('results/results.json'), 'utf8'));
+  return { ...Gradescope.parse(results), status };
 }
 
 const readSolution = (): Record<string, string> => {
@@ -74,9 +75,18 @@ test.skipIf(isWindows)('a missing file costs only what belongs in it', () => {
 });
 
 test.skipIf(isWindows)('what is no submission has results too, which say why', () => {
-  const { score, output } = runAutograder({ 'essay.txt': 'It was late.' });
-  expect(score).toBe(0);
+  const { score, output, status } = runAutograder({ 'essay.txt': 'It was late.' });
+  expect([score, status]).toEqual([0, 0]);
   expect(output).toContain('is not a submission for lab1');
+});
+
+test.skipIf(isWindows)('an autograder that cannot start says that nothing was graded', () => {
+  const start = inBox('source/course/grader/start.mjs');
+  fs.renameSync(start, `${start}.away`);
+  const { output, extra_data: extra, status } = runAutograder(readSolution());
+  fs.renameSync(`${start}.away`, start);
+  expect(output).toMatch(/^Not graded/);
+  expect([extra, status]).toEqual([{ not_graded: true }, 2]);
 });
 
 test('the salt of a new autograder is printed, so that the next one can have it too', () => {
