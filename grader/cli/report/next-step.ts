@@ -89,7 +89,8 @@ export function nextStepLines(
   const isKnown = (part: Part): boolean =>
     parts.some((one) => one.part === part) || part.steps.some(({ id }) => record?.has(id));
   const next = open.find((part) => isKnown(part) || part.id > (last?.id ?? '')) ?? open[0];
-  if (last && next)
+  // A part may be open only because the grader could not judge it.
+  if (last && next && rows.every(({ verdict }) => verdict !== 'broken'))
     return [
       ...praise,
       ...stepLines('Next', result, (next.steps.find(isStepOpen) ?? next.steps[0])?.id),

@@ -85,15 +85,14 @@ test('a grader that cannot write its hosts says that the fault is not the studen
   const { code, out } = await course.run(['grade', 'lab1a'], [withoutRoom('.cache')]);
   expect(about(out, '! 1a-first-call')).toMatchInlineSnapshot(`
     [
-      "✗ 1a-first-call (A1): this scenario is broken, not your program the same happens",
-      "in 7 more scenarios the hosts cannot be put into node_modules/.cache: the disk",
-      "is full; make room",
+      "! 1a-first-call (A1): not graded the same happens in 7 more scenarios the hosts",
+      "cannot be put into node_modules/.cache: the disk is full; make room",
     ]
   `);
   expect(about(out, 'fault')).toMatchInlineSnapshot(`
     [
-      "8 scenarios could not be run. That is not your fault: please report it to the",
-      "maintainers of the course.",
+      "Not graded: 8 scenarios could not be run on this machine. That is not your",
+      "fault: grade again.",
     ]
   `);
   expect(code).toBe(2);

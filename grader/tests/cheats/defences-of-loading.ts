@@ -37,8 +37,8 @@ export const LOADING_DEFENCES = {
   'hardened-harness': defence(
     'What the harness hands to all lives is frozen through and through.',
     'grader/engine/loader/isolate.ts',
-    'ses.harden({ ...studentHarness })',
-    '{ ...studentHarness }',
+    'ses.harden({ ...studentHarness, ...extras })',
+    '{ ...studentHarness, ...extras }',
   ),
   'hardened-errors': defence(
     'So are the errors that the harness throws, and their classes.',
