@@ -131,7 +131,7 @@ export const RUNNING_DEFENCES = {
   ),
   recheck: defence(
     'Some passing runs are run twice, and must be the same.',
-    'grader/engine/grade.ts',
+    'grader/engine/grading/run-scenarios.ts',
     'const RECHECKED_PART = 0.05;',
     'const RECHECKED_PART = 0;',
   ),
