@@ -21,7 +21,10 @@ const decode = (bytes: Buffer, encoding: string): string =>
 /** The mark says which order of bytes UTF-16 has, and so does the zero in each comma and digit. */
 function findUtf16(bytes: Buffer): string | undefined {
   const mark = bytes.toString('hex', 0, 2);
-  const zero = bytes.subarray(0, 200).indexOf(0);
+  const start = bytes.subarray(0, 200);
+  // A text in UTF-8 may have a stray zero. In UTF-16, about every other byte is small.
+  const isStray = start.filter((byte) => byte < 9).length < start.length / 10 && isUtf8(bytes);
+  const zero = isStray ? -1 : start.indexOf(0);
   if (mark === 'fffe' || (mark !== 'feff' && zero % 2 === 1)) return 'utf-16le';
   return mark === 'feff' || zero >= 0 ? 'utf-16be' : undefined;
 }

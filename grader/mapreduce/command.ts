@@ -1,7 +1,9 @@
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { openDataFolder } from '../cluster/data-folder.ts';
 import { describeEnd } from '../cluster/describe-end.ts';
+import { escapeControlChars } from '../engine/escape-control-chars.ts';
 import { studentEntry } from '../engine/grade.ts';
 import { displayPath, GRADES_FOLDER } from '../engine/paths.ts';
 import { findLab } from '../engine/run-scenario.ts';
@@ -11,6 +13,8 @@ import * as job from '../labs/lab2-mapreduce/on-files/index.ts';
 import { parsePositive, readArgs, type Flags } from '../cli/args.ts';
 import { didYouMean } from '../cli/did-you-mean.ts';
 import { Keyboard } from '../cli/keyboard.ts';
+import { decodeInputs } from './decode-inputs.ts';
+import { describeDifference } from './first-difference.ts';
 import { finishedLines, progressLine, type FinishedFile } from './job-lines.ts';
 import { detectStyle } from '../cli/terminal-style.ts';
 import { findTypedFiles } from '../cli/typed-files.ts';
@@ -63,8 +67,10 @@ function prepareOutput(typed: string | undefined): string {
   return folder;
 }
 
-/** @throws UsageError */
-function planJob(words: readonly string[], flags: Flags): job.FileJob {
+const say = (line: string): void => console.log(escapeControlChars(line));
+
+/** @param copies a folder for inputs that have to be decoded @throws UsageError */
+function planJob(words: readonly string[], flags: Flags, copies: string): job.FileJob {
   const { choice, rest } = readApp(words);
   const generated = flags.generate === undefined ? [] : [generateInput(flags.generate)];
   const files = [...findTypedFiles(rest), ...generated];
@@ -72,7 +78,7 @@ function planJob(words: readonly string[], flags: Flags): job.FileJob {
   const workers = parsePositive('workers', flags.workers, 32) ?? 2;
   return {
     choice,
-    pieces: job.cutIntoPieces(files),
+    pieces: job.cutIntoPieces(decodeInputs(files, { folder: copies, asked: flags.encoding }, say)),
     reducers: parsePositive('reducers', flags.reducers, 100) ?? 4,
     workers,
     output: prepareOutput(flags.out),
@@ -102,16 +108,15 @@ function listOutput(folder: string): FinishedFile[] {
 function checkOutput({ choice, pieces, reducers, output }: job.FileJob): boolean {
   const texts = Object.fromEntries(pieces.map((piece) => [piece.name, job.readPiece(piece)]));
   const expected = job.runSequentially(job.createApp(choice), texts, reducers);
-  const wrong = [...expected].find(([name, text]) => {
+  for (const [name, text] of expected) {
     const file = path.join(output, name);
-    return !fs.existsSync(file) || fs.readFileSync(file, 'utf8') !== text;
-  });
-  console.log(
-    wrong
-      ? `✗ ${wrong[0]} differs from what one machine writes that does everything in order.`
-      : '✓ One machine that does everything in order writes the same, byte for byte.',
-  );
-  return !wrong;
+    const written = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : undefined;
+    if (written === text) continue;
+    for (const line of describeDifference(name, written, text)) say(line);
+    return false;
+  }
+  say('✓ One machine that does everything in order writes the same, byte for byte.');
+  return true;
 }
 
 async function readProgram(flags: Flags): Promise<Program> {
@@ -151,12 +156,10 @@ async function watchJob(
 const isUnwritten = (end: job.JobFailure | 'stopped' | undefined): boolean =>
   typeof end === 'object' && end.end.type === 'bug' && end.end.error.step !== undefined;
 
-/** `npm run mapreduce -- wc FILES`: a job on real files, with the student's own program. */
-export async function mapreduceCommand(args: readonly string[]): Promise<number> {
-  const { words, flags } = readArgs('mapreduce', args);
+async function runJob(words: readonly string[], flags: Flags, copies: string): Promise<number> {
   const slower = parsePositive('slower', flags.slower, 1000) ?? 1;
   const program = await readProgram(flags);
-  const plan = planJob(words, flags);
+  const plan = planJob(words, flags, copies);
   const startedAt = performance.now();
   const folder = openDataFolder();
   const run = await job.FileJobRun.start(plan, { code: program.code, folder, slower });
@@ -177,4 +180,15 @@ export async function mapreduceCommand(args: readonly string[]): Promise<number>
   for (const line of finishedLines(plan, state, seconds, listOutput(plan.output)))
     console.log(line);
   return flags.compare && !checkOutput(plan) ? 1 : 0;
+}
+
+/** `npm run mapreduce -- wc FILES`: a job on real files, with the student's own program. */
+export async function mapreduceCommand(args: readonly string[]): Promise<number> {
+  const { words, flags } = readArgs('mapreduce', args);
+  const copies = fs.mkdtempSync(path.join(os.tmpdir(), 'mapreduce-inputs-'));
+  try {
+    return await runJob(words, flags, copies);
+  } finally {
+    fs.rmSync(copies, { recursive: true, force: true });
+  }
 }

@@ -1,6 +1,12 @@
 /** MapReduce on files of this machine, as its command uses it. */
 export { generateCorpus, parseSize } from './generate-corpus.ts';
-export { cutIntoPieces, readPiece, type InputFile, type InputPiece } from './input-pieces.ts';
+export {
+  cutIntoPieces,
+  readBytes,
+  readPiece,
+  type InputFile,
+  type InputPiece,
+} from './input-pieces.ts';
 export { createApp, type AppChoice } from './roles.ts';
 export {
   FileJobRun,

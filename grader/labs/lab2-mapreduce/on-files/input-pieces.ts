@@ -23,7 +23,7 @@ const WINDOW_BYTES = 65_536;
  * character.
  */
 function findCut(text: Buffer, isWholeRest: boolean): number {
-  for (const end of ['\n', ' ']) {
+  for (const end of ['\n', '\r', ' ']) {
     const found = text.indexOf(end);
     if (found !== -1) return found + 1;
   }
@@ -71,7 +71,7 @@ function openInput({ name, file }: InputFile): number {
   throw new UsageError(`${name} is not a file. To take all files in it, type ${name}/*`);
 }
 
-export function readPiece({ file, start, end }: InputPiece): string {
+export function readBytes({ file, start, end }: InputPiece): Buffer {
   const descriptor = fs.openSync(file, 'r');
   try {
     const bytes = Buffer.alloc(end - start);
@@ -80,8 +80,18 @@ export function readPiece({ file, start, end }: InputPiece): string {
       if (more === 0) throw new Error(`${file} has become shorter during the job`);
       read += more;
     }
-    return bytes.toString('utf8');
+    return bytes;
   } finally {
     fs.closeSync(descriptor);
   }
+}
+
+/**
+ * The same text gives the same result, however an editor has saved it: with a byte order mark,
+ * with other ends of lines, or with an accent as a character of its own.
+ */
+export function readPiece(piece: InputPiece): string {
+  const text = readBytes(piece).toString('utf8');
+  const isMarked = piece.start === 0 && text.startsWith('\uFEFF');
+  return (isMarked ? text.slice(1) : text).replaceAll(/\r\n?/g, '\n').normalize();
 }

@@ -2,6 +2,7 @@
 import type { NodeId } from '#harness';
 import type { App } from '../../../../labs/lab2-mapreduce/apps.ts';
 import { apps, createGrep } from '../../../../labs/lab2-mapreduce/apps.ts';
+import type { Pair } from '../../../../labs/lab2-mapreduce/types.ts';
 import type { InputPiece } from './input-pieces.ts';
 
 /** An application, as it can be sent to another process. */
@@ -26,15 +27,28 @@ export type WorkerRole = {
 };
 export type FileJobRole = CoordinatorRole | WorkerRole;
 
+/** The words of real texts also have marks: most vowels of Hindi are marks, for example. */
+const listWords = (text: string): readonly string[] =>
+  text.toLowerCase().match(/[\p{L}\p{N}'][\p{L}\p{M}\p{N}']*/gu) ?? [];
+
+function countWords(_input: string, text: string): Pair[] {
+  const counts = new Map<string, number>();
+  for (const word of listWords(text)) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return Array.from(counts, ([word, count]) => [word, String(count)]);
+}
+
+const indexWords = (input: string, text: string): Pair[] =>
+  Array.from(new Set(listWords(text)), (word) => [word, input]);
+
 export function createApp(choice: AppChoice): App {
   switch (choice.app) {
     case 'wc':
-      return apps.wordCount;
+      return { ...apps.wordCount, map: countWords };
     case 'index':
-      return apps.invertedIndex;
+      return { ...apps.invertedIndex, map: indexWords };
     case 'sort':
       return apps.sort;
     case 'grep':
-      return createGrep(choice.pattern);
+      return createGrep(choice.pattern.normalize());
   }
 }

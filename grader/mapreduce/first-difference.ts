@@ -1,0 +1,42 @@
+/** What `--compare` says of an output file that is not as it should be. */
+
+/** Of a long line, so many characters are shown before and after the first that differs. */
+const CONTEXT = 35;
+
+function findFirstDifference(a: ArrayLike<string>, b: ArrayLike<string>): number {
+  let at = 0;
+  while (at < a.length && a[at] === b[at]) at++;
+  return at;
+}
+
+/** In quotes, so that spaces and the end of the line can be seen. */
+function formatLine(line: string | undefined, column: number): string {
+  if (line === undefined) return 'the end of the file';
+  const [from, to] = [Math.max(0, column - CONTEXT), column + CONTEXT];
+  const [before, after] = [from > 0 ? '…' : '', to < line.length ? '…' : ''];
+  return before + JSON.stringify(line.slice(from, to)) + after;
+}
+
+const splitLines = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
+
+/** @param written undefined if there is no such file */
+export function describeDifference(
+  name: string,
+  written: string | undefined,
+  expected: string,
+): string[] {
+  const machine = 'one machine that does everything in order';
+  if (written === undefined) return [`✗ ${name} is missing, but ${machine} writes it.`];
+  const [yours, right] = [splitLines(written), splitLines(expected)];
+  const line = findFirstDifference(yours, right);
+  const column = findFirstDifference(yours[line] ?? '', right[line] ?? '');
+  const isOtherOrder = yours.toSorted().join('') === right.toSorted().join('');
+  return [
+    `✗ ${name} differs in line ${line + 1} from the output of ${machine}.`,
+    `  your program: ${formatLine(yours[line], column)}`,
+    `  one machine:  ${formatLine(right[line], column)}`,
+    ...(isOtherOrder
+      ? ['  The lines are in another order. Compare keys with <, not localeCompare.']
+      : []),
+  ];
+}
