@@ -138,9 +138,9 @@ export const FLAGS = {
     description: 'list these students, in this order (CSV, TSV or xlsx)',
   },
   encoding: {
-    commands: ['class'],
+    commands: ['class', 'mapreduce'],
     value: 'NAME',
-    description: 'the encoding of the roster, such as windows-1250',
+    description: 'the encoding of a roster or text, such as windows-1250',
   },
   column: {
     commands: ['class'],
@@ -186,6 +186,16 @@ export const FLAGS = {
   ui: { commands: ['open'], description: 'show the tests in a browser' },
   yes: { commands: ['reset'], description: 'do it; without this flag, nothing is changed' },
   fix: { commands: ['check'], description: 'write the snippets and runs in the notes again' },
+  model: {
+    commands: ['linearizable'],
+    value: 'NAME',
+    description: 'register, or kv, in which "" means that a key holds nothing',
+  },
+  initial: {
+    commands: ['linearizable'],
+    value: 'VALUE',
+    description: 'what each key holds in the beginning, such as 0; nil: nothing',
+  },
   fuzz: {
     commands: ['linearizable'],
     value: 'N',

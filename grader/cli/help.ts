@@ -188,17 +188,17 @@ const COURSE_COMMANDS: Readonly<Record<string, CommandHelp>> = {
   linearizable: {
     purpose: 'Checks saved histories: does one order explain them?',
     examples: [
-      ['-- DIR', 'all histories of a folder'],
+      ['history.edn', 'Jepsen’s EDN or log, or our JSON'],
+      ['DIR', 'its .json and .edn files'],
       ['-- --fuzz 1000000', 'random ones: tests the checker'],
     ],
     details: [
-      'A history is a file that ends with .json, such as:',
+      'docs/histories.md has the formats. In our JSON, a history is:',
       ...HISTORY_EXAMPLE,
       'call and return are times; return is null if nobody knows the outcome.',
       'op is get (output: what it read), put or append (input: what it wrote), or',
       'cas (input: [expected, new], output: true if it wrote).',
-      'expected: whether one order explains it. model: register, or kv, whose',
-      "empty value is '' instead of null.",
+      'name, model and expected (whether one order explains it) can be left out.',
     ],
   },
   bench: {

@@ -1,100 +1,85 @@
+import { constants } from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
-import { z } from 'zod';
-import type { StoreCommand, StoreOperation, StoreValue } from '#harness';
+import { getHeapStatistics } from 'node:v8';
+import type { StoreOperation } from '#harness';
+import { decodeText } from '../engine/decode-text.ts';
 import { UsageError } from '../engine/usage-error.ts';
+import { readJepsenHistory } from './formats/jepsen-history.ts';
+import { readJsonHistory } from './formats/json-history.ts';
+import { applyReading, HistoryError, type RecordedHistory } from './formats/recorded-history.ts';
+import { chooseReading } from './judge-history.ts';
 
-const value = z.union([z.string(), z.number(), z.null()]);
-const common = {
-  client: z.union([z.string(), z.number()]),
-  key: z.string().optional(),
-  call: z.number(),
-  /** null: nobody knows the outcome. */
-  return: z.number().nullable(),
-};
-const operation = z.discriminatedUnion('op', [
-  z.object({ ...common, op: z.literal('get'), output: value.optional() }),
-  z.object({ ...common, op: z.literal('put'), input: value }),
-  z.object({ ...common, op: z.literal('append'), input: z.string() }),
-  z.object({
-    ...common,
-    op: z.literal('cas'),
-    /** What the client expected, and what it wanted to write. */
-    input: z.tuple([value, value]),
-    output: z.boolean().nullish(),
-  }),
-]);
-const historyFile = z.object({
-  name: z.string(),
-  /** In a `register`, null is nothing. A store of the kind `kv` says '' for nothing. */
-  model: z.enum(['register', 'kv']),
-  expected: z.boolean(),
-  ops: z.array(operation),
-});
+/** How much memory a history takes while it is checked, for each byte of its file. */
+const MEMORY_PER_BYTE = { json: 15, jepsen: 40 };
+
+/** Refuses a file that would fill the memory that Node allows itself. @throws UsageError */
+function assertSize(file: string, size: number, format: RecordedHistory['format']): void {
+  const limit = Math.min(
+    getHeapStatistics().heap_size_limit / MEMORY_PER_BYTE[format],
+    constants.MAX_STRING_LENGTH,
+  );
+  if (size <= limit) return;
+  throw new UsageError(
+    `${file} has ${Math.ceil(size / 1e6)} MB, and the limit on this machine is ` +
+      `${Math.floor(limit / 1e6)} MB. Each key can be checked in a file of its own.`,
+  );
+}
+
+function readText(file: string): string {
+  let bytes: Buffer;
+  try {
+    assertSize(file, fs.statSync(file).size, 'json');
+    bytes = fs.readFileSync(file);
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(`${file} cannot be read: ${(error as Error).message}.`);
+  }
+  // Whichever encoding is guessed, different bytes stay different texts.
+  return decodeText(bytes)
+    .text.replace(/^\uFEFF/, '')
+    .replaceAll(/\r\n?/g, '\n');
+}
+
+/** Reads our JSON, or Jepsen's EDN or log, whatever the name of the file is. @throws UsageError */
+export function readHistoryFile(file: string): RecordedHistory {
+  const text = readText(file);
+  const isJson = /^[\s[]*\{\s*"/.test(text) || (/\.json$/i.test(file) && !/\{\s*:/.test(text));
+  if (!isJson) assertSize(file, text.length, 'jepsen');
+  try {
+    return isJson ? readJsonHistory(text) : readJepsenHistory(text);
+  } catch (error) {
+    if (error instanceof HistoryError)
+      throw new UsageError(`${file} is not a history: ${error.message}.`);
+    throw error;
+  }
+}
+
+/** A file, or the histories in a folder. @throws UsageError */
+export function listHistoryFiles(place: string): string[] {
+  if (!fs.existsSync(place)) throw new UsageError(`There is no file or folder ${place}.`);
+  if (!fs.statSync(place).isDirectory()) return [place];
+  const names = fs.readdirSync(place).filter((name) => /^[^.].*\.(json|edn)$/i.test(name));
+  if (names.length === 0)
+    throw new UsageError(
+      `There is no history in ${place}: none of its files ends with .json or .edn.`,
+    );
+  // Jepsen keeps the results of a test beside its history.
+  const isResult = (name: string): boolean => /^(results|test)\.edn$/.test(name);
+  const histories = names.includes('history.edn') ? names.filter((one) => !isResult(one)) : names;
+  return histories.toSorted().map((name) => path.join(place, name));
+}
 
 export type SavedHistory = {
   readonly name: string;
-  readonly isLinearizable: boolean;
+  readonly isLinearizable: boolean | undefined;
   readonly operations: readonly StoreOperation[];
 };
 
-function readOperation(one: z.infer<typeof operation>): StoreOperation {
-  const { key = '', call } = one;
-  const read = (raw: string | number | null | undefined): StoreValue =>
-    raw === null || raw === undefined || raw === '' ? null : String(raw);
-  const who = {
-    client: typeof one.client === 'number' ? `client ${one.client}` : one.client,
-    call,
-    return: one.return ?? Infinity,
-  };
-  const tell = (command: StoreCommand) => ({ ...who, operation: command });
-  const isKnown = one.return !== null;
-  switch (one.op) {
-    case 'get':
-      return { ...tell({ op: 'get', key }), answer: isKnown ? read(one.output) : undefined };
-    case 'put':
-      return tell({ op: 'put', key, value: read(one.input) });
-    case 'append':
-      // Here nothing and '' are the same, so an append of '' does nothing.
-      return tell(one.input === '' ? { op: 'get', key } : { op: 'append', key, value: one.input });
-    case 'cas': {
-      const [expected, wanted] = one.input;
-      const command = { op: 'cas', key, expected: read(expected), value: read(wanted) } as const;
-      return { ...tell(command), succeeded: isKnown ? (one.output ?? undefined) : undefined };
-    }
-  }
-}
-
-function readHistoryFile(file: string): SavedHistory {
-  const parse = (): unknown => {
-    try {
-      return JSON.parse(fs.readFileSync(file, 'utf8'));
-    } catch (error) {
-      throw new UsageError(`${file} is not JSON: ${(error as Error).message}`);
-    }
-  };
-  const { success, data, error } = historyFile.safeParse(parse());
-  if (!success) {
-    const [issue] = error.issues;
-    const place = issue?.path.join('.') || 'the file';
-    throw new UsageError(`${file} is not a history: at ${place}, ${issue?.message}.`);
-  }
-  const late = data.ops.findIndex((one) => one.return !== null && one.return < one.call);
-  if (late >= 0)
-    throw new UsageError(`${file} is not a history: operation ${late} returned before its call.`);
-  return {
-    name: data.name,
-    isLinearizable: data.expected,
-    operations: data.ops.map((one) => readOperation(one)),
-  };
-}
-
-/** The histories of a folder, by the names of their files. @throws UsageError */
-export function readHistoryFolder(folder: string): SavedHistory[] {
-  if (!fs.existsSync(folder) || !fs.statSync(folder).isDirectory())
-    throw new UsageError(`There is no folder ${folder}.`);
-  const files = fs.readdirSync(folder).filter((file) => file.endsWith('.json'));
-  if (files.length === 0)
-    throw new UsageError(`There is no history in ${folder}: none of its files ends with .json.`);
-  return files.toSorted().map((file) => readHistoryFile(path.join(folder, file)));
-}
+/** The histories of a folder, as the checker takes them. @throws UsageError */
+export const readHistoryFolder = (folder: string): SavedHistory[] =>
+  listHistoryFiles(folder).map((file) => {
+    const history = readHistoryFile(file);
+    const { name = path.basename(file), isLinearizable } = history;
+    return { name, isLinearizable, operations: applyReading(history, chooseReading(history, {})) };
+  });

@@ -121,6 +121,7 @@ export function readCourse(): Chapter[] {
         readReference('language', 'docs/language.md'),
         readReference('papers', 'notes/papers.md'),
         readReference('bring-your-own', 'notes/bring-your-own.md'),
+        readReference('histories', 'docs/histories.md'),
         { ...readReference('about', 'README.md'), title: 'About the course', label: 'About' },
       ],
     },

@@ -1,9 +1,19 @@
-import { checkStore, type StoreOperation, type Verdict } from '#harness';
+import path from 'node:path';
+import type { StoreOperation, Verdict } from '#harness';
+import { escapeControlChars } from '../../engine/escape-control-chars.ts';
 import { UsageError } from '../../engine/usage-error.ts';
 import { fuzzChecker } from '../../linearizability/fuzz.ts';
 import { fuzzTransactionChecker } from '../../serializability/fuzz.ts';
-import { readHistoryFolder, type SavedHistory } from '../../linearizability/history-file.ts';
-import { parsePositive, readArgs } from '../args.ts';
+import {
+  MODELS,
+  readNumber,
+  type RecordedHistory,
+  type Value,
+} from '../../linearizability/formats/recorded-history.ts';
+import { listHistoryFiles, readHistoryFile } from '../../linearizability/history-file.ts';
+import { judgeHistory, type ReadingOptions } from '../../linearizability/judge-history.ts';
+import { parsePositive, readArgs, type Flags } from '../args.ts';
+import { formatCount } from '../report/crash-test-lines.ts';
 import { resolveTypedPath } from '../typed-path.ts';
 
 const VERDICTS: Readonly<Record<Verdict['status'], string>> = {
@@ -12,18 +22,85 @@ const VERDICTS: Readonly<Record<Verdict['status'], string>> = {
   unknown: 'unknown',
 };
 
-/** Checks one history, and prints a line. */
-function checkSaved({ name, isLinearizable, operations }: SavedHistory): boolean {
+/** The most operations of a proof that are named. */
+const MAX_PLACES = 10;
+const [EXIT_GOOD, EXIT_BAD, EXIT_NO_VERDICT] = [0, 1, 2];
+
+function readInitial(typed: string): Value {
+  if (typed === 'nil' || typed === 'null') return null;
+  return /^-?\d+(\.\d+)?$/.test(typed) ? readNumber(typed) : { text: typed, kind: 'text' };
+}
+
+/** @throws UsageError */
+function readOptions(flags: Flags): ReadingOptions {
+  const model = MODELS.find((one) => one === flags.model);
+  if (model !== flags.model)
+    throw new UsageError(`There is no model "${flags.model}". There is: ${MODELS.join(', ')}.`);
+  return { model, initial: flags.initial === undefined ? undefined : readInitial(flags.initial) };
+}
+
+/** Why a history is not linearizable, and where its file has the operations that prove it. */
+function explainVerdict(verdict: Verdict, { operations, format }: RecordedHistory): string {
+  if (verdict.status === 'yes') return '';
+  if (verdict.status === 'unknown') return '  The search gave up: too many operations overlap.';
+  const core = verdict.core.flatMap((index) => operations[index] ?? []);
+  const places = core
+    .map(({ place }) => place)
+    .toSorted((a, b) => a - b)
+    .slice(0, MAX_PLACES);
+  const unit = (format === 'json' ? 'operation' : 'line') + (core.length > 1 ? 's' : '');
+  const more = core.length > MAX_PLACES ? `, and ${core.length - MAX_PLACES} more` : '';
+  const readsNil = format === 'jepsen' && core.some(({ op, value }) => op === 'get' && !value);
+  const remark = readsNil
+    ? ' A read of nil has found nothing; Knossos would accept it anywhere.'
+    : '';
+  return `  ${verdict.reason} See ${unit} ${places.join(', ')}${more}.${remark}`;
+}
+
+type FileResult = { readonly code: number; readonly hasExpectation?: boolean };
+
+/** Checks one history, and prints a line. @throws UsageError */
+function checkFile(file: string, options: ReadingOptions): FileResult {
+  const history = readHistoryFile(file);
+  const { name = path.basename(file), isLinearizable, operations } = history;
   const started = performance.now();
-  const verdict = checkStore(operations);
+  const verdict = judgeHistory(history, options);
   const ms = (performance.now() - started).toFixed(1);
-  const expected = isLinearizable ? 'yes' : 'no';
+  if (typeof verdict === 'string')
+    throw new UsageError(`${file} gets no verdict, because that depends on ${verdict}.`);
+  const hasExpectation = isLinearizable !== undefined;
+  const expected = isLinearizable === false ? 'no' : 'yes';
   const isRight = verdict.status === expected;
-  const outcome = VERDICTS[verdict.status].padEnd(16);
   const difference = isRight ? 'as expected' : `expected: ${VERDICTS[expected]}`;
-  const reason = verdict.status === 'no' ? `  ${verdict.reason}` : '';
-  console.log(`${isRight ? '✓' : '✗'} ${name}  ${outcome}  ${difference}  ${ms} ms${reason}`);
-  return isRight;
+  const columns = [
+    `${isRight ? '✓' : '✗'} ${name}`,
+    VERDICTS[verdict.status].padEnd(16),
+    hasExpectation ? difference : formatCount(operations.length, 'operation'),
+    `${ms} ms${explainVerdict(verdict, history)}`,
+  ];
+  console.log(escapeControlChars(columns.join('  ')));
+  if (verdict.status === 'unknown' && !hasExpectation) return { code: EXIT_NO_VERDICT };
+  return { code: isRight ? EXIT_GOOD : EXIT_BAD, hasExpectation };
+}
+
+/** A file that cannot be read does not keep the others from their verdicts. @returns exit codes */
+function checkFiles(files: readonly string[], options: ReadingOptions): number[] {
+  const results = files.map((file): FileResult => {
+    try {
+      return checkFile(file, options);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      console.error(escapeControlChars(error.message));
+      return { code: EXIT_NO_VERDICT };
+    }
+  });
+  const count = (code: number): number => results.filter((one) => one.code === code).length;
+  const hasExpectations = results.some(({ hasExpectation }) => hasExpectation);
+  const good = hasExpectations ? 'as expected' : 'linearizable';
+  const without = count(EXIT_NO_VERDICT) > 0 ? `, ${count(EXIT_NO_VERDICT)} without a verdict` : '';
+  if (results.length > 1 || hasExpectations)
+    console.log(`${count(EXIT_GOOD)} of ${results.length} histories ${good}${without}`);
+  return results.map(({ code }) => code);
 }
 
 const formatOperation = ({ client, operation, ...rest }: StoreOperation): string =>
@@ -57,17 +134,16 @@ function runTransactionFuzz(histories: number): boolean {
   return false;
 }
 
-/** `npm run linearizable -- DIR`, and `-- --fuzz N`. */
+/** `npm run linearizable FILE`, or a folder, and `-- --fuzz N`. */
 export function linearizableCommand(args: readonly string[]): Promise<number> {
   const { words, flags } = readArgs('linearizable', args);
   const histories = parsePositive('fuzz', flags.fuzz);
   if (words.length === 0 && histories === undefined)
-    throw new UsageError('Name a folder of histories: npm run linearizable -- DIR');
-  const results = words
-    .flatMap((word) => readHistoryFolder(resolveTypedPath(word)))
-    .map((saved) => checkSaved(saved));
-  if (words.length > 0)
-    console.log(`${results.filter(Boolean).length} of ${results.length} histories as expected`);
-  if (histories !== undefined) results.push(runFuzz(histories), runTransactionFuzz(histories));
-  return Promise.resolve(results.every(Boolean) ? 0 : 1);
+    throw new UsageError('Name a history, or a folder of them: npm run linearizable FILE');
+  const files = words.flatMap((word) => listHistoryFiles(resolveTypedPath(word)));
+  const codes = checkFiles(files, readOptions(flags));
+  if (histories !== undefined)
+    for (const run of [runFuzz, runTransactionFuzz])
+      codes.push(run(histories) ? EXIT_GOOD : EXIT_BAD);
+  return Promise.resolve(Math.max(...new Set(codes)));
 }

@@ -1,0 +1,106 @@
+/**
+ * Reads the maps of a file of EDN. The library rounds long numbers, names no lines, and accepts
+ * brackets that do not match. So it gets one whole map at a time, with its numbers as texts.
+ */
+import { parseEDNString } from 'edn-data';
+import { HistoryError } from './recorded-history.ts';
+
+export type Edn =
+  | null
+  | boolean
+  | string
+  | readonly Edn[]
+  | { readonly number: string }
+  | { readonly key: string }
+  | { readonly map: EdnEntries }
+  | { readonly set: readonly Edn[] };
+
+type EdnEntries = readonly (readonly [Edn, Edn])[];
+
+export type EdnMap = {
+  readonly line: number;
+  /** By the names of their keywords. */
+  readonly fields: ReadonlyMap<string, Edn>;
+};
+
+/** A text, a comment, a character, a bracket, a word, or the end of a line. */
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|;[^\n]*|\\\S\w*|#\{|#_|[()[\]{}"\n]|[^\s,;()[\]{}"]+/gs;
+const NUMBER = /^\+?(-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)[NM]?$/;
+const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '#{': '}' };
+
+function protectToken(token: string): string {
+  const [, number] = NUMBER.exec(token) ?? [];
+  if (number !== undefined) return `#number "${number}"`;
+  return token.startsWith('\\') || token.startsWith('##')
+    ? `#atom ${JSON.stringify(token)}`
+    : token;
+}
+
+const OPTIONS = {
+  listAs: 'array',
+  tagHandlers: { number: (number: unknown) => ({ number }), inst: (inst: unknown) => ({ inst }) },
+} as const;
+
+export const readKeyword = (value: Edn | undefined): string | undefined =>
+  typeof value === 'object' && value !== null && 'key' in value ? value.key : undefined;
+
+/** The library drops a last key without a value. With this pair after it, that can be seen. */
+const LAST_FIELD = 'partial-failure/end';
+
+function parseMap(tokens: readonly string[], line: number): EdnMap {
+  let map: EdnEntries;
+  try {
+    const text = `${tokens.slice(0, -1).join(' ')} :${LAST_FIELD} nil }`;
+    ({ map } = parseEDNString(text, OPTIONS) as { map: EdnEntries });
+  } catch (error) {
+    throw new HistoryError(`line ${line} is not EDN: ${(error as Error).message}`);
+  }
+  const wrong = `in line ${line}, each field needs a keyword of its own, and a value`;
+  const fields = new Map<string, Edn>();
+  for (const [key, value] of map) {
+    const name = readKeyword(key);
+    if (name === undefined || fields.has(name)) throw new HistoryError(wrong);
+    fields.set(name, value);
+  }
+  if (!fields.delete(LAST_FIELD)) throw new HistoryError(wrong);
+  return { line, fields };
+}
+
+/**
+ * The maps of a text: one after the other, or all in one vector or list.
+ * @throws HistoryError
+ */
+export function readEdnMaps(text: string, firstLine = 1): EdnMap[] {
+  const maps: EdnMap[] = [];
+  const closers: string[] = [];
+  let line = firstLine;
+  let open:
+    | { readonly tokens: string[]; readonly line: number; readonly depth: number }
+    | undefined;
+  let isDiscarded = false;
+  for (const [token] of text.matchAll(TOKEN)) {
+    if (token.includes('\n')) line += token.split('\n').length - 1;
+    if (token === '\n' || token.startsWith(';')) continue;
+    if (token === '"') throw new HistoryError(`a text in line ${line} has no end`);
+    const closer = Object.hasOwn(CLOSERS, token) ? CLOSERS[token] : undefined;
+    const isCloser = token === ')' || token === ']' || token === '}';
+    if (token === '{') open ??= { tokens: [], line, depth: closers.length };
+    const isFrame =
+      isCloser || (closer ? closers.length === 0 && token !== '#{' : token[0] === '#');
+    if (!open && !isFrame)
+      throw new HistoryError(`line ${line} has ${token.slice(0, 20)} where a map must begin`);
+    if (!open && token === '#_') isDiscarded = true;
+    if (closer) closers.push(closer);
+    if (isCloser && closers.pop() !== token)
+      throw new HistoryError(`the ${token} in line ${line} closes nothing`);
+    open?.tokens.push(protectToken(token));
+    if (open?.depth !== closers.length) continue;
+    if (!isDiscarded) maps.push(parseMap(open.tokens, open.line));
+    [open, isDiscarded] = [undefined, false];
+  }
+  if (closers.length > 0)
+    throw new HistoryError(
+      `it ends in line ${line} before its last ${closers.at(-1)}: is it cut off?`,
+    );
+  return maps;
+}

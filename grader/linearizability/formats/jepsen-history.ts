@@ -1,0 +1,204 @@
+/** Histories of Jepsen, Knossos, Maelstrom and Porcupine: each call and answer is an event. */
+import { compareNumber } from 'lossless-json';
+import { readEdnMaps, readKeyword, type Edn, type EdnMap } from './edn.ts';
+import {
+  HistoryError,
+  readNumber,
+  type RecordedHistory,
+  type RecordedOperation,
+  type Value,
+} from './recorded-history.ts';
+
+const OPS: Readonly<Record<string, RecordedOperation['op']>> = {
+  read: 'get',
+  get: 'get',
+  write: 'put',
+  put: 'put',
+  append: 'append',
+  cas: 'cas',
+};
+const TYPES = ['invoke', 'ok', 'fail', 'info'];
+
+type HistoryEvent = EdnMap & {
+  readonly position: number;
+  readonly client: string;
+  readonly type: string;
+  readonly f: string;
+};
+type Call = { readonly invoke: HistoryEvent; end?: HistoryEvent };
+
+const refuse = ({ line }: EdnMap, what: string): HistoryError =>
+  new HistoryError(`line ${line} ${what}`);
+
+function readField(event: EdnMap, name: string): Edn {
+  const value = event.fields.get(name);
+  if (value === undefined) throw refuse(event, `has no :${name}`);
+  return value;
+}
+
+const isPair = (value: Edn | undefined): value is readonly [Edn, Edn] =>
+  Array.isArray(value) && value.length === 2;
+
+/** Equal values get equal texts: the order within a set or a map means nothing. */
+function formatEdn(value: Edn): string {
+  if (value === null) return 'nil';
+  if (typeof value !== 'object') return JSON.stringify(value);
+  if ('number' in value) return readNumber(value.number).text;
+  if ('key' in value) return `:${value.key}`;
+  if ('set' in value) return `#{${value.set.map(formatEdn).toSorted().join(' ')}}`;
+  if (Array.isArray(value)) return `[${value.map(formatEdn).join(' ')}]`;
+  if (!('map' in value)) return `#${JSON.stringify(value)}`;
+  const { map } = value as Extract<Edn, { readonly map: readonly unknown[] }>;
+  return `{${map
+    .map((entry) => entry.map(formatEdn).join(' '))
+    .toSorted()
+    .join(', ')}}`;
+}
+
+function readValue(value: Edn): Value {
+  if (value === null) return null;
+  if (typeof value === 'string') return { text: value, kind: 'text' };
+  const isNumber = typeof value === 'object' && 'number' in value;
+  return { text: formatEdn(value), kind: isNumber ? 'number' : 'other' };
+}
+
+function findNumber({ fields }: EdnMap, name: string): string | undefined {
+  const value = fields.get(name);
+  return typeof value === 'object' && value !== null && 'number' in value
+    ? value.number
+    : undefined;
+}
+
+/** Nothing for the nemesis: it disturbs the store, and does not use it. */
+function readEvent(map: EdnMap, position: number): HistoryEvent[] {
+  const process = readField(map, 'process');
+  if (readKeyword(process) === 'nemesis') return [];
+  const [type = '', f = ''] = ['type', 'f'].map((name) => readKeyword(readField(map, name)));
+  if (!TYPES.includes(type)) throw refuse(map, `needs one of :${TYPES.join(', :')} as its :type`);
+  if (!Object.hasOwn(OPS, f)) {
+    const known = `:${Object.keys(OPS).join(', :')}`;
+    throw refuse(map, `has :f ${formatEdn(readField(map, 'f'))}. The checker knows only ${known}`);
+  }
+  return [{ ...map, position, client: `process ${formatEdn(process)}`, type, f }];
+}
+
+function pairEvents(events: readonly HistoryEvent[]): Call[] {
+  const calls: Call[] = [];
+  const open = new Map<string, Call>();
+  for (const event of events) {
+    const call = open.get(event.client);
+    if (event.type === 'invoke') {
+      if (call)
+        throw refuse(event, `invokes ${event.client}, which is still in line ${call.invoke.line}`);
+      calls.push({ invoke: event });
+      open.set(event.client, calls.at(-1) as Call);
+    } else {
+      if (call?.invoke.f !== event.f)
+        throw refuse(event, `ends a :${event.f} that ${event.client} has not invoked`);
+      call.end = event;
+      open.delete(event.client);
+    }
+  }
+  return calls;
+}
+
+/** `jepsen.independent` writes [key value] for each value: a read asks [k nil], a cas [k [a b]]. */
+function hasKeyInValue({ invoke: { f, fields } }: Call): boolean {
+  const value = fields.get('value');
+  if (fields.has('key') || !isPair(value)) return false;
+  return OPS[f] === 'get'
+    ? value[1] === null
+    : f === 'cas' && isPair(value[1]) && !Array.isArray(value[0]);
+}
+
+type KeyPlace = 'field' | 'value' | 'none';
+
+function readKeyAndValue(event: HistoryEvent, keys: KeyPlace): readonly [Edn, Edn] {
+  const isQuestion = event.type === 'invoke' && OPS[event.f] === 'get' && keys !== 'value';
+  const value = isQuestion ? null : readField(event, 'value');
+  if (keys !== 'value') return [keys === 'field' ? readField(event, 'key') : null, value];
+  if (!isPair(value)) throw refuse(event, 'needs [key value] as its :value, as other lines have');
+  return value;
+}
+
+/** What a read has found. All else in an :ok must be as it was invoked. */
+function readAnswer({ invoke, end }: Required<Call>, keys: KeyPlace): Edn {
+  const isRead = OPS[invoke.f] === 'get';
+  if (!isRead && (end.fields.get('value') ?? null) === null) return null;
+  const [asked, told] = [readKeyAndValue(invoke, keys), readKeyAndValue(end, keys)];
+  if (formatEdn(isRead ? asked[0] : asked) !== formatEdn(isRead ? told[0] : told))
+    throw refuse(end, `has another key or value than its :invoke in line ${invoke.line}`);
+  return told[1];
+}
+
+/** After :info, or without an end, the operation may take effect at any later time, or never. */
+function readCall({ invoke, end }: Call, keys: KeyPlace): RecordedOperation {
+  const [key, input] = readKeyAndValue(invoke, keys);
+  const ok = end?.type === 'ok' ? end : undefined;
+  const answer = ok ? readAnswer({ invoke, end: ok }, keys) : null;
+  const [called, returned] = [findNumber(invoke, 'time'), ok ? findNumber(ok, 'time') : null];
+  const facts = {
+    place: (ok ?? invoke).line,
+    client: invoke.client,
+    key: readValue(key),
+    call: String(invoke.position),
+    return: ok ? String(ok.position) : null,
+    ...(called && returned !== undefined && { times: { call: called, return: returned } }),
+  };
+  const op = OPS[invoke.f];
+  if (op === 'get' || op === 'put')
+    return { op, value: readValue(op === 'get' ? answer : input), ...facts };
+  if (op === 'append') {
+    if (typeof input !== 'string') throw refuse(invoke, 'appends something that is not a text');
+    return { op, value: { text: input, kind: 'text' }, ...facts };
+  }
+  if (!isPair(input)) throw refuse(invoke, 'is a :cas, and needs [expected new]');
+  const [expected, value] = [readValue(input[0]), readValue(input[1])];
+  return { op: 'cas', expected, value, succeeded: ok && true, ...facts };
+}
+
+/** The first event whose number in this field is less than that of the event before it. */
+const findStepBack = (events: readonly EdnMap[], name: string): EdnMap | undefined =>
+  events.find((event, i) => {
+    const [before, now] = [findNumber(events[i - 1] ?? event, name), findNumber(event, name)];
+    return before !== undefined && now !== undefined && compareNumber(now, before) < 0;
+  });
+
+/** A line of `history.txt`, or of a log: `INFO  jepsen.util - 3 :invoke :cas [1 4]`. */
+const LOG_LINE = /^(?:.* jepsen\.\w+ - )?(\d+)\s+(:(?:invoke|ok|fail|info))\s+(:\S+)\s+(.*)/;
+
+function readLog(text: string): EdnMap[] {
+  return text.split('\n').flatMap((line, i) => {
+    const [, process, type, f, rest = ''] = LOG_LINE.exec(line) ?? [];
+    if (process === undefined) return [];
+    // An error, in any form, may follow the value. The value of a failure is not needed.
+    const value = type === ':fail' || type === ':info' ? 'nil' : rest.split('\t')[0];
+    return readEdnMaps(`{:process ${process} :type ${type} :f ${f} :value ${value}}`, i + 1);
+  });
+}
+
+/** @throws HistoryError */
+export function readJepsenHistory(text: string): RecordedHistory {
+  const isEdn = /^[;#{[(]/.test(text.trimStart());
+  const events = (isEdn ? readEdnMaps(text) : readLog(text)).flatMap(readEvent);
+  if (events.length === 0)
+    throw new HistoryError("it has no operations, in our JSON, or in Jepsen's EDN or log");
+  const early = findStepBack(events, 'index');
+  if (early) throw refuse(early, 'is not in the order of :index');
+  const calls = pairEvents(events);
+  const hasKeyField = events.some(({ fields }) => fields.has('key'));
+  const keys = hasKeyField ? 'field' : calls.some(hasKeyInValue) ? 'value' : 'none';
+  // An operation that has failed has not happened.
+  const operations = calls.flatMap((one) => (one.end?.type === 'fail' ? [] : readCall(one, keys)));
+  // The store of Porcupine's histories has :get, and never answers it with nil.
+  const isKv =
+    events.some(({ f }) => f === 'get') &&
+    !operations.some((one) => one.op === 'get' && one.return !== null && one.value === null);
+  return {
+    format: 'jepsen',
+    model: isKv ? 'kv' : 'register',
+    operations,
+    hasOtherTimeOrder:
+      operations.every(({ times }) => times) && findStepBack(events, 'time') !== undefined,
+  };
+}
