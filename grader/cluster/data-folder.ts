@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { readJournals } from '../../labs/harness/real/journal-file.ts';
 import { describeWriteError } from '../engine/saved/write-errors.ts';
 import { UsageError } from '../engine/usage-error.ts';
 
@@ -24,6 +25,20 @@ function createFolder(folder: string): void {
   fs.mkdirSync(folder);
 }
 
+/** No node starts unless all can: the others would go on without what one of them has saved. */
+function assertDisksReadable(folder: string): void {
+  try {
+    for (const node of fs.readdirSync(folder, { withFileTypes: true }))
+      if (node.isDirectory()) readJournals(path.join(folder, node.name));
+  } catch (error) {
+    const why = (error as Error).message;
+    throw new UsageError(
+      `The cluster cannot start: ${why}. Nothing was changed. ` +
+        `To start with empty disks, name another folder.`,
+    );
+  }
+}
+
 /**
  * The folder in which nodes keep their disks: the one that the user named, or a new one that goes
  * with the process. Two clusters in one folder would each write into the other's journals, and a
@@ -43,11 +58,12 @@ export function openDataFolder(named?: string, lab = ''): string {
     const owner = fs.existsSync(lock) ? Number(fs.readFileSync(lock, 'utf8')) : 0;
     if (owner > 0 && isAlive(owner))
       throw new UsageError(`Another cluster runs in ${named} (process ${owner}). End it first.`);
-    const former = fs.existsSync(labFile) ? fs.readFileSync(labFile, 'utf8') : lab;
+    const former = fs.existsSync(labFile) ? fs.readFileSync(labFile, 'utf8').trim() : lab;
     if (former !== lab)
       throw new UsageError(
         `${named} holds the disks of ${former}. Name another folder for ${lab}.`,
       );
+    assertDisksReadable(named);
     fs.writeFileSync(labFile, lab);
     fs.writeFileSync(lock, String(process.pid));
   } catch (error) {

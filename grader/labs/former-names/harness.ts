@@ -1,5 +1,12 @@
 /** `#harness`, with the names of release 39f4c18. */
-import { RandomStream, RunDigest, World, type TraceEvent } from '../../../labs/harness/index.ts';
+import {
+  NotPlainError,
+  RandomStream,
+  Recorder,
+  RunDigest,
+  World,
+  type TraceEvent,
+} from '../../../labs/harness/index.ts';
 import { Kernel } from '../../../labs/harness/kernel.ts';
 import { Network } from '../../../labs/harness/network.ts';
 import { Node } from '../../../labs/harness/node.ts';
@@ -79,9 +86,22 @@ const NODE = {
   /** @deprecated */ wanted: 'shouldRun',
   /** @deprecated */ down: 'crashFaults',
   /** @deprecated */ paused: 'pauseFaults',
+  /** @deprecated */ slowDisk: 'diskSlowdowns',
+  /** @deprecated */ slowNode: 'cpuSlowdowns',
+  /** @deprecated */ rates: 'clockRates',
   /** @deprecated */ timers: 'timerCount',
   /** @deprecated */ draws: 'drawCount',
   /** @deprecated */ saves: 'saveCount',
+} as const;
+
+const RECORDER = {
+  /** @deprecated */ enter: 'beforeEvent',
+  /** @deprecated */ leave: 'afterEvent',
+  /** @deprecated */ act: 'recordAction',
+} as const;
+
+const NOT_PLAIN_ERROR = {
+  /** @deprecated */ anew: 'withFreshStack',
 } as const;
 
 const RANDOM_STREAM = {
@@ -97,6 +117,8 @@ addAliases(World.prototype, WORLD);
 addAliases(Network.prototype, NETWORK);
 addAliases(Kernel.prototype, KERNEL);
 addAliases(Node.prototype, NODE);
+addAliases(Recorder.prototype, RECORDER);
+addAliases(NotPlainError.prototype, NOT_PLAIN_ERROR);
 addAliases(RandomStream.prototype, RANDOM_STREAM);
 addAliases(RunDigest.prototype, RUN_DIGEST);
 
@@ -117,4 +139,10 @@ declare module '../../../labs/harness/network.ts' {
 }
 declare module '../../../labs/harness/kernel.ts' {
   interface Kernel extends Aliases<Kernel, typeof KERNEL> {}
+}
+declare module '../../../labs/harness/recorder.ts' {
+  interface Recorder extends Aliases<Recorder, typeof RECORDER> {}
+}
+declare module '../../../labs/harness/not-plain-error.ts' {
+  interface NotPlainError extends Aliases<NotPlainError, typeof NOT_PLAIN_ERROR> {}
 }

@@ -7,7 +7,7 @@ import {
   loadKit,
   loadProgram as loadProgramOfLab,
   recordScenario,
-  type Play,
+  type Play as PresentPlay,
   type PlayDefinition,
   type RunScenarioOptions,
   type ScenarioRun,
@@ -68,6 +68,12 @@ export const loadProgram = (
   lab: Lab = guessLab(entry),
   part?: string,
 ): Promise<NodeProgram> => loadProgramOfLab(entry, lab, part);
+
+export type Play = PresentPlay & {
+  /** @deprecated */ readonly decisive?: PresentPlay['isDecisive'];
+  /** @deprecated */ readonly mended?: string;
+  readonly scenario: FormerOptions;
+};
 
 /** @deprecated */
 export type Tale<S extends Story> = Omit<PlayDefinition<S>, 'choices' | 'correct' | 'isDecisive'> &

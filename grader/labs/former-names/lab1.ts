@@ -1,6 +1,6 @@
 /** `#kit/lab1`, with the names of release 39f4c18. */
 import type { ScenarioOf } from '../../kit/scenario.ts';
-import { kit } from '../lab1-rpc/story/index.ts';
+import { kit as presentKit } from '../lab1-rpc/story/index.ts';
 import { addAliases } from './add-aliases.ts';
 import {
   FORMER_KIT,
@@ -24,4 +24,4 @@ export const scenario = (
   one: ScenarioOf<FormerBankStory> & FormerOptions,
 ): ScenarioOf<FormerBankStory> & FormerOptions => toPresentScenario(one);
 
-addAliases(kit, FORMER_KIT);
+export const kit = addAliases(presentKit, FORMER_KIT);

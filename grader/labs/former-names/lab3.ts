@@ -1,12 +1,13 @@
 /** `#kit/lab3`, with the names of release 39f4c18. */
 import type { ScenarioOf } from '../../kit/scenario.ts';
 import {
-  kit,
+  kit as presentKit,
   PuppetCluster,
   PuppetLeader,
   PuppetVoter,
   reachAgreement,
   SnapshotSender,
+  type RaftStory,
 } from '../lab3-raft/story/index.ts';
 import { addAliases, type Aliases } from './add-aliases.ts';
 import {
@@ -63,10 +64,12 @@ export type Accepted = Omit<AcceptedAt, 'at'> & Partial<AcceptedAt>;
 
 /** @deprecated */
 export const agree = reachAgreement as (
-  ...args: Parameters<typeof reachAgreement>
+  story: RaftStory,
+  count?: number,
+  within?: number,
 ) => Promise<AcceptedAt | undefined>;
 
-addAliases(kit, FORMER_KIT);
+export const kit = addAliases(presentKit, FORMER_KIT);
 
 const SNAPSHOT_SENDER = {
   /** @deprecated */ command: 'commandAt',

@@ -28,19 +28,27 @@ export function encodeRecord(content: JournalStart | CellChanges): Buffer {
   return record;
 }
 
-/** All records up to the first that is torn. */
-function decodeRecords(bytes: Buffer): unknown[] {
+/** The text of the record that begins here, if it is whole. */
+function findRecord(bytes: Buffer, at: number): Buffer | undefined {
+  if (at + HEADER_BYTES > bytes.length) return undefined;
+  const end = at + HEADER_BYTES + bytes.readUInt32BE(at);
+  // A power cut can leave zeros. They would pass as an empty record, which nobody writes.
+  if (end === at + HEADER_BYTES || end > bytes.length) return undefined;
+  const text = bytes.subarray(at + HEADER_BYTES, end);
+  return crc32(text) === bytes.readUInt32BE(at + 4) ? text : undefined;
+}
+
+/** All records up to the first that is torn. @throws Error if whole ones follow that one */
+function readRecords(file: string): unknown[] {
+  const bytes = fs.readFileSync(file);
   const records: unknown[] = [];
   let at = 0;
-  while (at + HEADER_BYTES <= bytes.length) {
-    const end = at + HEADER_BYTES + bytes.readUInt32BE(at);
-    const text = bytes.subarray(at + HEADER_BYTES, end);
-    // A power cut can leave zeros. They would pass as an empty record, which nobody writes.
-    if (text.length === 0 || end > bytes.length || crc32(text) !== bytes.readUInt32BE(at + 4))
-      break;
+  for (let text; (text = findRecord(bytes, at)); at += HEADER_BYTES + text.length)
     records.push(JSON.parse(text.toString()));
-    at = end;
-  }
+  // A crash tears the end. To go on after damage elsewhere would lose saves that were durable.
+  for (let later = at + 1; later < bytes.length; later++)
+    if (findRecord(bytes, later))
+      throw new Error(`${file} is damaged at byte ${at}, and has whole saves after it`);
   return records;
 }
 
@@ -65,14 +73,16 @@ function isTornFirstRecord(bytes: Buffer): boolean {
 /**
  * What the disk holds. A new journal replaces the old one when its first record is complete, so the
  * newest that has one counts.
- * @throws Error if there are journals, and none can be read
+ * @throws Error if a journal is damaged, or of a newer format
  */
 export function readJournals(folder: string): JournalStart {
   const numbers = listJournals(folder);
   for (const number of numbers) {
-    const records = decodeRecords(fs.readFileSync(journalPath(folder, number)));
+    const records = readRecords(journalPath(folder, number));
     if (records.length === 0) continue;
     const [start, ...changes] = records as [JournalStart, ...CellChanges[]];
+    if ('format' in start && start.format !== 1)
+      throw new Error(`the journal in ${folder} has a newer format: update the course`);
     const cells = changes.reduce(applyChanges, start.cells);
     const saves = start.saves + changes.length;
     return { life: start.life, saves, cells: copyParsed(cells) as JournalStart['cells'] };

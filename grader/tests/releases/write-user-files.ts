@@ -1,0 +1,105 @@
+/** Writes into a clone of a release what its students and instructors would have written. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { typeCommand } from './recording.ts';
+
+const read = (...at: string[]): string => fs.readFileSync(path.join(...at), 'utf8');
+const list = (...at: string[]): string[] => fs.readdirSync(path.join(...at)).toSorted();
+
+/** Path in the clone → text. */
+export type UserFiles = Map<string, string>;
+
+const findImports = (index: string): Map<string, string> =>
+  new Map(
+    [...index.matchAll(/import \{ (\w+) \} from '\.\/([\w-]+)\.ts'/g)].map(
+      ([, name = '', file = '']) => [name, file],
+    ),
+  );
+
+/** The solution as a student's files. The given index.ts may expect a function in another file. */
+function addProgram(files: UserFiles, root: string, lab: string): void {
+  const wanted = findImports(read(root, 'labs', lab, 'index.ts'));
+  const moved = [...findImports(read(root, 'solutions', lab, 'index.ts'))].flatMap(
+    ([name, file]) => {
+      const expected = wanted.get(name) ?? file;
+      return expected === file ? [] : [{ name, file, expected }];
+    },
+  );
+  for (const name of list(root, 'solutions', lab).filter((one) => /^(?!index).*\.ts$/.test(one))) {
+    const text = moved.reduce(
+      (all, { expected }) => all.replaceAll(`'./${expected}.ts'`, `'./plain-${expected}.ts'`),
+      read(root, 'solutions', lab, name).replaceAll(`../../labs/${lab}/`, './'),
+    );
+    const isInTheWay = moved.some(({ expected }) => name === `${expected}.ts`);
+    files.set(`labs/${lab}/${isInTheWay ? 'plain-' : ''}${name}`, text);
+  }
+  for (const { name, file, expected } of moved)
+    files.set(`labs/${lab}/${expected}.ts`, `export { ${name} } from './${file}.ts';\n`);
+}
+
+/** Copies of the open tests, and the plays as a student who has edited them keeps them. */
+function addTestsAndPlays(files: UserFiles, root: string, lab: string): void {
+  for (const name of list(root, 'labs', lab).filter((one) => one.endsWith('.test.ts'))) {
+    const text = read(root, 'labs', lab, name);
+    files.set(`labs/${lab}/${text.includes("from './") ? '' : 'mine/'}released-${name}`, text);
+  }
+  const plays = list(root, 'labs', lab, 'plays').filter((name) => name !== 'define.ts');
+  for (const name of ['play.ts', ...plays.map((one) => `plays/${one}`)])
+    files.set(`labs/${lab}/${name}`, read(root, 'labs', lab, name));
+}
+
+const SCENARIO_COUNT = 5;
+
+/** Stories from all over the lab, as a suite: so they run without being listed in the course. */
+function addScenarios(files: UserFiles, root: string, lab: string): void {
+  const folders = [`grader/labs/${lab}/scenarios`, `grader/suites/${lab}`];
+  const folder = folders.find((one) => fs.existsSync(path.join(root, one))) ?? '';
+  const stories = list(root, folder).filter((name) =>
+    read(root, folder, name).includes("shape: 'story'"),
+  );
+  const suite = `released/scenarios-${lab.slice(0, 4)}`;
+  const parts: Record<string, string[]> = {};
+  for (let i = 0; i < SCENARIO_COUNT; i++) {
+    const name = stories[Math.floor(((i + 0.5) * stories.length) / SCENARIO_COUNT)] ?? '';
+    files.set(`${suite}/scenarios/${name}`, read(root, folder, name));
+    (parts[name.charAt(1).toUpperCase()] ??= []).push(path.basename(name, '.ts'));
+  }
+  const manifest = { lab: lab.slice(0, 4), parts, seeds: { story: 4 } };
+  files.set(`${suite}/lab.ts`, `export default ${JSON.stringify(manifest)};\n`);
+}
+
+/** The files of the suites guide: each of its examples begins with the name of its file. */
+function addGuideSuite(files: UserFiles, root: string): void {
+  const guide = ['docs', 'notes']
+    .map((folder) => path.join(root, folder, 'instructors/suites.md'))
+    .find((file) => fs.existsSync(file));
+  for (const [, name, text = ''] of read(guide ?? '').matchAll(
+    /^```ts\n\/\/ (\S+)\n([^]*?)^```$/gm,
+  ))
+    files.set(`released/suite-lab3/${name}`, text);
+}
+
+/** @returns the files that were written into `labs/`; all others are in `released/` */
+export async function writeUserFiles(root: string, hasSuites: boolean): Promise<string[]> {
+  const files: UserFiles = new Map();
+  for (const lab of list(root, 'solutions')) {
+    addProgram(files, root, lab);
+    addTestsAndPlays(files, root, lab);
+    addScenarios(files, root, lab);
+    const id = lab.slice(0, 4);
+    if (hasSuites) await typeCommand(root, `suite new ${id} released/suite-${id}`);
+  }
+  if (hasSuites) {
+    addGuideSuite(files, root);
+    for (const name of ['client.ts', 'server.ts']) {
+      const file = `labs/lab1-rpc/${name}`;
+      files.set(`released/submissions/ada/${file}`, files.get(file) ?? '');
+      files.set(`released/submissions/bob/${file}`, read(root, file));
+    }
+  }
+  for (const [name, text] of files) {
+    fs.mkdirSync(path.dirname(path.join(root, name)), { recursive: true });
+    fs.writeFileSync(path.join(root, name), text);
+  }
+  return [...files.keys()].filter((name) => name.startsWith('labs/'));
+}
