@@ -16,14 +16,12 @@ export default defineScenario({
   },
   async run(story) {
     const { nemesis } = story;
-    story.startServers(3);
+    const servers = story.startServers(3);
     story.startClients(['c1', 'c5']);
     story.startClients(['c2', 'c3', 'c4'], CLERKS);
-    await story.waitForLeader();
+    const leader = (await story.waitForLeader()) ?? 'n1';
     // Also of its first call, which must not open a session again.
-    const copies = nemesis.holdCopy(
-      matchClientRequests({ from: 'c1', to: story.leader() ?? 'n1' }),
-    );
+    const copies = nemesis.holdCopy(matchClientRequests({ from: 'c1', to: leader }));
     for (let i = 0; i < 3; i++) await story.append('c1');
     copies.lift();
     // The write is executed. c1 learns nothing of it before its session is forgotten.
@@ -39,7 +37,15 @@ export default defineScenario({
       () => story.get('c5'),
       () => story.cas('c5', 'other'),
     ]);
+    const restartAt = story.dice.integer(15, 60);
     for (let clerk = 0; clerk < CLERKS; clerk++) {
+      // A snapshot has to know which sessions were used last, too: c5 has the oldest name.
+      if (clerk === restartAt) {
+        await story.sleep(100);
+        story.crash(...servers);
+        story.restart(...servers);
+        await story.makeLeader(leader);
+      }
       const value = (): string => story.nextValue().padStart(200, '.');
       const writes = ['c2', 'c3', 'c4'].map((client) => story.put(client, { clerk }, value()));
       await Promise.all([...writes, callAgain()]);

@@ -16,7 +16,8 @@ export default defineScenario({
     const servers = story.startReadIndexServers(3);
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;
-    await story.askPut('c1', 'n1', 1000);
+    await story.askPut('c1', 'n1');
+    await readWhileCatchingUp(story);
     await readWhileBehind(story, drawDuration(dice, 300, 20_000), () =>
       story.ask('c1', 'n1', { op: 'put', key: 'x', value: dice.pick(['', null, 'new']) }),
     );
@@ -35,6 +36,19 @@ export default defineScenario({
     await story.settle();
   },
 });
+
+/** n3 applies the entries that it lacks one by one. With a slow clock, it stays a follower. */
+async function readWhileCatchingUp(story: KvStory): Promise<void> {
+  const slow = story.nemesis.beginFault({ kind: 'skew', node: 'n3', rate: 0.1 });
+  const late = story.nemesis.hold(matchRequests('AppendEntries', { to: 'n3' }));
+  for (let i = 0; i < 3; i++) await story.askPut('c1', 'n1').then(() => story.sleep(120));
+  const read = story.askGet('c2', 'n3', 4000);
+  await story.sleep(30);
+  late.lift();
+  late.release();
+  slow.end();
+  await read;
+}
 
 /** n3 can still ask the others for an index, but its Raft hears nothing, and is not heard. */
 async function readWhileBehind(story: KvStory, lag: number, write: () => Promise<unknown>) {

@@ -8,7 +8,7 @@ export const declaration = defineMutant({
   bug: 'own D4',
   mistake: 'A snapshot leaves out the locks.',
   killers: ['5d-stalled'],
-  rule: 'tx/fresh-answers',
+  rule: 'tx/no-lost-update',
 });
 
 class Mutant extends TransactionGroup {

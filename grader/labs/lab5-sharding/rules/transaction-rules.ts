@@ -18,8 +18,8 @@ import { SerialStore } from './serial-store.ts';
 type Context = RuleContext<typeof TRANSACTION_RULES>;
 
 /**
- * Only part D has it. If calls overlap there, clients write nothing but by `cas`, and each writes
- * another value.
+ * Only part D has it. If calls overlap there, clients write nothing but by `cas` and `put`, and
+ * each writes another value.
  */
 export const transactionMonitor: MonitorFactory = {
   rules: TRANSACTION_RULES,
@@ -69,7 +69,7 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
   #isDistinct(operation: Operation): boolean {
     if (operation.op === 'get') return true;
     const version = JSON.stringify([operation.key, operation.value]);
-    if (operation.op !== 'cas' || operation.value === null || this.#versions.has(version))
+    if (operation.op === 'append' || operation.value === null || this.#versions.has(version))
       return false;
     this.#versions.add(version);
     return true;
@@ -96,6 +96,8 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     const answers = parseAnswers(value);
     if (!one || !answers) return;
     this.#history.set(one, { at: this.#history.get(one)?.at ?? at, endedAt: at });
+    if (this.#operations.get(call)?.[0]?.op === 'put')
+      Object.assign(one.operations[0] ?? {}, { expected: answers[0] });
     const error = this.#checker.answer(one, answers);
     if (!error) return;
     const { rule, text, transactions } = explainError(error, this.#history);
@@ -126,6 +128,8 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
 
 function toTransactionOperation(operation: Operation): TransactionOperation {
   if (operation.op === 'get' || operation.op === 'cas') return operation;
+  // A put is a cas that expects whatever it finds. That is filled in when it is answered.
+  if (operation.op === 'put') return { ...operation, op: 'cas' } as TransactionOperation;
   throw new Error(`a story with transactions calls ${operation.op}, which no rule can judge`);
 }
 

@@ -50,8 +50,8 @@ export default defineScenario({
 
 /** Those who are asked for the step, the directory, or both, for longer than a call may take. */
 async function goAway(story: ShardStory, groups: readonly string[]): Promise<void> {
-  const nodes = story.dice.pick([groups, ['s1'], [...groups, 's1']]);
+  const nodes = story.dice.pick([groups, groups, ['s1'], [...groups, 's1']]);
   story.crash(...nodes);
-  await story.sleep(drawDuration(story.dice, 11_000, 90_000));
+  await story.sleep(drawDuration(story.dice, 15_000, 120_000));
   story.restart(...nodes);
 }

@@ -5,6 +5,8 @@ import {
   copyRequests,
   defineScenario,
   drawShardKeys,
+  moveKey,
+  parseStep,
   parseStepReply,
   restartGroupsAfterSnapshots,
   shardOf,
@@ -36,6 +38,17 @@ export default defineScenario({
       if (isAnswer) story.witness('answered', ++answered >= 10);
     });
     await story.join(dice.shuffled(GROUPS).slice(0, 2));
+    const keys = drawShardKeys(dice, 3);
+    // Late steps then meet configurations whose numbers have one digit more.
+    const early = followRun(story);
+    copyRequests(early, {
+      where: (event) => 'message' in event && !!parseStep(event.message),
+      chance: () => 0.5,
+      late: [200, 2000],
+    });
+    for (let i = dice.pick([0, 10]); i > 0; i--) await moveKey(story, keys[0] ?? 'a');
+    early.stop();
+    const first = story.map.newest.num;
     nemesis.setDials({
       loss: dice.pick([0, 0.02, 0.05]),
       duplication: dice.between(0, 0.2),
@@ -56,7 +69,6 @@ export default defineScenario({
       if (!parseStepReply(message) || story.now() >= until || !story.isUp(to)) return;
       if (dice.chance(0.1)) nemesis.crash(to, { for: dice.between(20, 300) });
     });
-    const keys = drawShardKeys(dice, 3);
     const changes = changeMapsUntil(story, CONTROLLERS, GROUPS, until, keys.map(shardOf));
     const operations = new OperationDice(story, keys, 64);
     const traffic = runWideClerks(story, {
@@ -69,6 +81,6 @@ export default defineScenario({
     await story.healCluster();
     await Promise.all([traffic, changes]);
     await story.settle('c1');
-    story.witness('moved', story.map.newest.num > 3);
+    story.witness('moved', story.map.newest.num > first + 2);
   },
 });

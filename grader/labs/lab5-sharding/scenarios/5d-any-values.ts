@@ -30,7 +30,7 @@ export default defineScenario({
       return { op: 'cas', key, expected, value } as const;
     };
     // One call after another: only then can a rule judge values that are written twice.
-    await story.put('c2', { key: dice.pick(keys) });
+    await story.append('c2', { key: dice.pick(keys) });
     for (let i = Math.max(25, drawCount(dice, 1, 120)); i > 0; i--) {
       const operations = dice
         .shuffled(keys)

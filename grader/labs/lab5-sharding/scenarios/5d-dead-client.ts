@@ -1,4 +1,13 @@
-import { defineScenario, matchDecisions, onPrepared, readKeys, replaceKeys } from '#kit/lab5';
+import {
+  crowdShard,
+  defineScenario,
+  matchDecisions,
+  onPrepared,
+  readKeys,
+  replaceKeys,
+  startExtras,
+  type ShardStory,
+} from '#kit/lab5';
 
 const KEYS = ['a', 'b'];
 
@@ -35,6 +44,20 @@ export default defineScenario({
     await replaceKeys(story, 'c2', KEYS, found.answers, { within: 200 });
     loss.lift();
     await readKeys(story, 'c3', KEYS);
+    if (story.dice.chance(0.5)) await decideUnheard(story);
     await story.settle('c2');
   },
 });
+
+/** The directory has the decision of c2, and forgets its session before c2 learns of that. */
+async function decideUnheard(story: ShardStory): Promise<void> {
+  startExtras(story);
+  const read = await readKeys(story, 'c2', KEYS);
+  if (read.status !== 'ok') return;
+  const loss = story.nemesis.drop(matchDecisions('c2', 'answered'));
+  const write = replaceKeys(story, 'c2', KEYS, read.answers);
+  await story.until(() => loss.count > 0, 1000);
+  await crowdShard(story, 'c');
+  loss.lift();
+  await write;
+}

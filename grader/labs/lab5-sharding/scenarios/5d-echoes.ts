@@ -4,6 +4,7 @@ import {
   crowdShard,
   defineScenario,
   drawShardKeys,
+  EXTRAS,
   moveKey,
   restartOwner,
   runTransactions,
@@ -47,7 +48,9 @@ export default defineScenario({
       await standStill(story, ['s1', 'g1', 'g2']);
       await transfer(story, 'c2', keys);
     }
-    if (dice.chance(0.5)) await moveKey(story, key);
+    if (dice.chance(0.6)) await story.get(EXTRAS, { key });
+    // The copies are addressed to the first owner, so the shard comes back.
+    for (let i = dice.pick([0, 2]); i > 0; i--) await moveKey(story, key);
     if (dice.chance(0.5)) await restartOwner(story, key);
     // The first copies find no locks, and later ones meet those of other transactions.
     copies.release(Math.ceil(copies.count / 2));

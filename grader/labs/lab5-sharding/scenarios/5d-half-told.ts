@@ -17,6 +17,7 @@ export default defineScenario({
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
     await story.move(1, 'g2');
+    await readKeys(story, 'c2', KEYS);
     const read = await readKeys(story, 'c1', KEYS);
     if (read.status !== 'ok') return;
     let informed: string | undefined;
@@ -37,6 +38,12 @@ export default defineScenario({
     others.lift();
     for (const group of ['g1', 'g2'])
       if (group !== informed) story.nemesis.crash(group, { for: 10 });
+    // As long as c2 cannot ask the directory, it must leave the locks alone.
+    await story.sleep(20);
+    const cut = nemesis.cut('c2', 's1');
+    await readKeys(story, 'c2', KEYS, { within: 1000 });
+    await story.get('c2', { key: informed === 'g1' ? 'b' : 'a', within: 1000 });
+    cut.end();
     // If it finds one of the new values, it finds the other one, too.
     for (const key of ['a', 'b', 'a']) await story.get('c2', { key });
     await readKeys(story, 'c2', KEYS);

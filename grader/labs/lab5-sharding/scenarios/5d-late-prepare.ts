@@ -1,6 +1,7 @@
-import { defineScenario, readKeys, replaceKeys } from '#kit/lab5';
+import { defineScenario, readKeys, replaceKeys, type ShardStory } from '#kit/lab5';
 
 const KEYS = ['a', 'b'];
+const PREPARE = { kind: 'rpc', method: 'PrepareTransaction' };
 
 export default defineScenario({
   steps: ['D3'],
@@ -20,8 +21,7 @@ export default defineScenario({
     await story.move(1, 'g2');
     const first = await readKeys(story, 'c1', KEYS);
     if (first.status !== 'ok') return;
-    const prepare = { kind: 'rpc', method: 'PrepareTransaction' };
-    const copies = story.nemesis.holdCopy(prepare);
+    const copies = story.nemesis.holdCopy(PREPARE);
     await replaceKeys(story, 'c1', KEYS, first.answers);
     copies.lift();
     const second = await readKeys(story, 'c1', KEYS);
@@ -33,16 +33,12 @@ export default defineScenario({
     story.witness('copied', copies.count > 1);
     const read = await readKeys(story, 'c2', KEYS);
     if (read.status !== 'ok') return;
-    const slow = story.nemesis.hold({ ...prepare, from: 'c1', to: 'g2' });
-    const reading = readKeys(story, 'c1', KEYS);
-    await story.until(() => slow.count > 0, 500);
-    story.witness('late', slow.count > 0);
-    await replaceKeys(story, 'c2', KEYS, read.answers);
-    slow.lift();
-    slow.release();
-    await reading;
+    await readSlowly(story, () => replaceKeys(story, 'c2', KEYS, read.answers));
+    await readSlowly(story, async () => {
+      for (const key of KEYS) await story.put('c2', { key });
+    });
     // c1 does not learn that it has a lock, until c2 has aborted its transaction.
-    const unheard = story.nemesis.drop({ ...prepare, kind: 'rpc-reply', to: 'c1' });
+    const unheard = story.nemesis.drop({ ...PREPARE, kind: 'rpc-reply', to: 'c1' });
     const aborted = readKeys(story, 'c1', KEYS);
     await story.until(() => unheard.count > 0, 500);
     await readKeys(story, 'c2', KEYS, { within: 3000 });
@@ -51,3 +47,15 @@ export default defineScenario({
     await story.settle('c2');
   },
 });
+
+/** c1 has locked the first key, and reaches the second only after c2 has written both. */
+async function readSlowly(story: ShardStory, write: () => Promise<unknown>): Promise<void> {
+  const slow = story.nemesis.hold({ ...PREPARE, from: 'c1', to: 'g2' });
+  const reading = readKeys(story, 'c1', KEYS);
+  await story.until(() => slow.count > 0, 500);
+  story.witness('late', slow.count > 0);
+  await write();
+  slow.lift();
+  slow.release();
+  await reading;
+}

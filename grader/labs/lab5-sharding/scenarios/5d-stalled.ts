@@ -43,10 +43,13 @@ export default defineScenario({
     await transfer(story, 'c2', keys);
     const read = await readKeys(story, 'c1', keys);
     if (read.status !== 'ok') return;
-    const stall = stopAfterReplies(story, dice.integer(1, 4), dice.pick(HARMS));
+    const stall = stopAfterReplies(story, dice.pick([1, 1, 2, 3, 4]), dice.pick(HARMS));
     const write = { isOver: false };
     const within = dice.pick([1000, 10_000, 60_000]);
-    void replaceKeys(story, 'c1', keys, read.answers, { within }).then(() => (write.isOver = true));
+    const transaction = dice.chance(0.3)
+      ? readKeys(story, 'c1', keys, { within })
+      : replaceKeys(story, 'c1', keys, read.answers, { within });
+    void transaction.then(() => (write.isOver = true));
     story.witness('stopped', await story.until(() => stall.fault !== undefined, 1000));
     for (const act of drawInterludes(story, keys)) await act();
     const hasCrashed = !story.isUp('c1');
@@ -84,6 +87,11 @@ function drawInterludes(story: ShardStory, keys: readonly string[]): (() => Prom
     await story.get('c2', { key: dice.pick(keys), within: 1000 });
     cut.end();
   };
+  // In the order in which most clerks lock them.
+  const putEach = async (): Promise<void> => {
+    for (const key of keys.toSorted((a, b) => shardOf(a) - shardOf(b)))
+      await story.put('c2', { key });
+  };
   const survived: readonly Interlude[] = [
     [0.4, forBoth(restartOwner)],
     [0.4, forBoth(moveKey)],
@@ -92,6 +100,7 @@ function drawInterludes(story: ShardStory, keys: readonly string[]): (() => Prom
   ];
   const met: readonly Interlude[] = [
     [0.3, withoutDirectory],
+    [0.5, putEach],
     [0.4, () => transfer(story, 'c2', dice.shuffled(keys).slice(0, dice.integer(1, 3)))],
     [0.4, () => story.get('c2', { key: dice.pick(keys) })],
   ];
