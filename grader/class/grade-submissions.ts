@@ -24,7 +24,7 @@ import {
   readSettings,
   readTargets,
 } from './read-class-args.ts';
-import { readReportList, writeReports } from './reports/write-reports.ts';
+import { readReportList, writeReportList, writeReports } from './reports/write-reports.ts';
 import { readRoster } from './roster.ts';
 import { runHere } from './run-here.ts';
 import {
@@ -50,7 +50,7 @@ async function readRequest([typed, ...words]: readonly string[], flags: Flags) {
   const targets = readTargets(words, flags, suite?.lab);
   const [settings, due, files] = [readSettings(flags), readDue(flags), findClassFiles(flags)];
   const reports = flags.reports === undefined ? undefined : resolveTypedPath(flags.reports);
-  if (reports !== undefined) readReportList(reports);
+  const earlier = reports === undefined ? {} : readReportList(reports);
   const rosterFile = flags.roster && resolveTypedPath(flags.roster);
   const roster = rosterFile ? await readRoster(rosterFile, flags.encoding) : undefined;
   const column = readColumn(flags, roster, targets.length);
@@ -60,9 +60,9 @@ async function readRequest([typed, ...words]: readonly string[], flags: Flags) {
   const named = {
     remarks: path.basename(column === undefined ? files.table : files.remarks),
     files: path.basename(files.files),
-    decisions: files.decisions,
+    decisions: flags.decisions ?? path.basename(files.decisions),
   };
-  return { suite, targets, settings, due, files, named, reports, column, decisions, list };
+  return { suite, targets, settings, due, files, named, reports, earlier, column, decisions, list };
 }
 
 type Request = Awaited<ReturnType<typeof readRequest>>;
@@ -107,6 +107,7 @@ export async function gradeSubmissions(
   const { suite, targets, settings, files, named, column, decisions, list } = request;
   const runner = runTasks ?? chooseRunner(flags, suite);
   const journal = explainFailedWrite(files.journal, () => new Journal(files.journal));
+  if (request.reports !== undefined) writeReportList(request.reports, request.earlier);
   const style = detectStyle();
   const print = createPrinter(style);
   print(...modifiedHarnessFiles(), ...(list.roster?.sheet.remarks ?? []));

@@ -2,7 +2,7 @@
 import type { Sender } from './download/platform-names.ts';
 import { judgeRows, matchPlainName, type Match } from './people/match-plain-name.ts';
 import { findNamedRows, matchPlatformName } from './people/match-platform-name.ts';
-import { addTo, People } from './people/people.ts';
+import { addTo, listRows, People } from './people/people.ts';
 import { splitPlainWords } from './people/spelling.ts';
 import type { Attempt } from './read-hand-ins.ts';
 import type { Roster } from './roster.ts';
@@ -33,6 +33,9 @@ function findSharedWords(people: People, claims: readonly Claim[]): Set<string> 
 
 /** A repository of a team has the name of the team where others have a login. */
 function matchRepositoryOfTeam(people: People, name: string, shared: ReadonlySet<string>) {
+  const { header } = people.roster;
+  const members = people.findId(name).filter((hit) => /repository/.test(header[hit.column] ?? ''));
+  if (members.length > 0) return listRows(members);
   const words = splitPlainWords(name);
   const rests = words.map((_, i) => words.slice(i).join(' '));
   const isTitle = (word: string): boolean => shared.has(word) || /^lab\d*$|^\d+$/.test(word);
@@ -91,18 +94,21 @@ function matchAll(people: People, claims: readonly Claim[]): Match[] {
   });
 }
 
-/** The roster may have only one of two students with the same name. */
-function doubtNamesakes(claims: readonly Claim[], matches: readonly Match[]): Match[] {
+/** Two users of a platform are two people, although the roster may have only one of them. */
+function separateUsers(claims: readonly Claim[], matches: readonly Match[]): Match[] {
   const senders = new Map<number, Sender[]>();
   for (const [i, { sender }] of claims.entries())
     if (matches[i]?.kind === 'found' && sender.number !== undefined)
       for (const row of matches[i].rows) addTo(senders, row, sender);
   return matches.map((match, i) => {
     const { platform, number } = claims[i]?.sender ?? {};
-    if (match.kind !== 'found' || !match.isByName || number === undefined) return match;
-    const rival = match.rows
-      .flatMap((row) => senders.get(row) ?? [])
-      .find((one) => one.platform === platform && one.number !== number);
+    if (number === undefined) return match;
+    const findRival = (row: number): Sender | undefined =>
+      senders.get(row)?.find((one) => one.platform === platform && one.number !== number);
+    if (match.kind === 'unknown')
+      return { ...match, rows: match.rows.filter((row) => !findRival(row)) };
+    const rival =
+      match.kind === 'found' && match.isByName && match.rows.map(findRival).find(Boolean);
     if (!rival) return match;
     const why = `"${rival.key}" fits the same row, and is of another user of ${platform}.`;
     return { kind: 'doubt', rows: match.rows, why };
@@ -137,7 +143,7 @@ export function matchStudents(
   claims: readonly Claim[],
 ): { people: People; matches: Match[] } {
   const people = choosePeople(roster, claims);
-  return { people, matches: doubtNamesakes(claims, matchAll(people, claims)) };
+  return { people, matches: separateUsers(claims, matchAll(people, claims)) };
 }
 
 /** Says roughly whether a name is that of a student's submission, before all names are known. */

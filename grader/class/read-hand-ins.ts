@@ -188,6 +188,19 @@ function makeNamesDistinct(attempts: readonly Attempt[]): Attempt[] {
   });
 }
 
+/** Grades are saved by name. Of a folder and a zip with the same name, the newer one keeps it. */
+function numberNamesakes(attempts: readonly Attempt[]): Attempt[] {
+  const counts = new Map<string, number>();
+  return attempts
+    .toSorted((a, b) => b.modified - a.modified)
+    .map((one) => {
+      const count = (counts.get(one.name) ?? 0) + 1;
+      counts.set(one.name, count);
+      return count === 1 ? one : { ...one, name: `${one.name}/${count}` };
+    })
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1));
+}
+
 /** A zip that is too large for one student can still be that of a class. */
 async function openLarge(item: Item, opened: number[]): Promise<readonly Item[]> {
   if (item.kind === 'folder') return item.list();
@@ -222,7 +235,7 @@ export async function readDownload(file: string, options: DownloadOptions): Prom
     );
     const download: Download = { attempts: [], others: [] };
     for (const folder of folders) await readFolder(folder, download, options);
-    return { ...download, attempts: makeNamesDistinct(download.attempts) };
+    return { ...download, attempts: numberNamesakes(makeNamesDistinct(download.attempts)) };
   } finally {
     for (const descriptor of opened) fs.closeSync(descriptor);
   }

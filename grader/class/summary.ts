@@ -55,8 +55,8 @@ export function describeDownload(
     ...[...listQuestions(list)].map(([name, text]) => `? ${name}: ${text}`),
   ];
   const advice = [
-    `  To decide, edit ${named.decisions}, and type the same command again. Beside the name of`,
-    '  a submission, write a login, several with + between them, or - to leave it out.',
+    `  To decide, edit ${named.decisions}, and type the same command again. Beside the`,
+    '  name of a submission, write a login, several with + between them, or - to leave it out.',
   ];
   const odd = list.download.others.filter(({ isOdd }) => isOdd).map(({ path }) => quote(path));
   const unused = decisions.listUnused().map((one) => `${one.place}: ${quote(one.submission)}`);
@@ -75,7 +75,7 @@ export function describeDownload(
       inRemarks,
     ),
     ...listSection(
-      'Not graded, because they are of no student, and are not archives',
+      'Not graded, because these files are not archives, and name no student',
       odd,
       inFiles,
     ),

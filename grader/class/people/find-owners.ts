@@ -74,10 +74,13 @@ function describeQuestion(people: People, match: Match): string {
   const names = match.rows.slice(0, MAX_CANDIDATES).map((row) => people.describe(row));
   const candidates = names.join(' or ') + (match.rows.length > names.length ? ' or others' : '');
   if (match.kind !== 'doubt')
-    return `Not on the roster.${names.length > 0 ? ` Is it of ${candidates}?` : ''}`;
+    return `Not on the roster.${names.length > 0 ? ` Does it belong to ${candidates}?` : ''}`;
   const count = names.length === 2 ? 'two' : 'several';
   const why = match.why ?? (names.length > 1 ? `It fits ${count} students.` : '');
-  return `No grade, because it is ambiguous. ${why} Is it of ${candidates}?`.replace('  ', ' ');
+  return `No grade, because it is ambiguous. ${why} Does it belong to ${candidates}?`.replace(
+    '  ',
+    ' ',
+  );
 }
 
 /** Stops before the grading if the list cannot be that of the class. @throws UsageError */

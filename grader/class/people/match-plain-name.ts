@@ -57,25 +57,35 @@ function findSpans(people: People, text: string, words: readonly RegExpExecArray
   return spans.filter((span) => !spans.some((other) => isWithin(span, other)));
 }
 
+/** The words that could continue a login. A word such as `lab1` ends it for certain. */
+function takeNear(words: readonly string[]): readonly string[] {
+  const end = words.findIndex((word) => FILLER.test(word) && !/^\d+$/.test(word));
+  return end < 0 ? words : words.slice(0, end);
+}
+
+/** A student's number, or a login such as `s4711`. A year is not one. */
+const LONG_NUMBER = /^(?!20[2-4]\d$)(\d{4,}|\p{L}+\d{3,}\p{L}*)$/u;
+
 /** Whether the rest of the name leaves no room for a longer login of somebody else. */
 function isProof(people: People, span: Span, words: readonly string[], context: NameContext) {
   const { from, to, hits } = span;
-  const [before, after] = [words.slice(0, from), words.slice(to)];
+  const [before, after] = [takeNear(words.slice(0, from).toReversed()), words.slice(to)];
+  const isTelling = (word: string): boolean => !FILLER.test(word) && !context.shared.has(word);
   const { github } = people.roster.columns;
   if (context.isLoginLast) {
     const isAccount = github.length === 0 || hits.some(({ column }) => github.includes(column));
-    const isTitle = before.every((word) => FILLER.test(word) || context.shared.has(word));
-    return isAccount && isTitle && after.every((word) => /^(main|master)$/.test(word));
+    const isBranch = after.every((word) => /^(main|master)$/.test(word));
+    return isAccount && isBranch && !before.some(isTelling);
   }
-  if (to === from + 1 && /^\d{5,}$|^(?!20[2-4])\d{4}$/.test(words[from] ?? '')) return true;
-  const own = listRows(hits).flatMap((row) => [
+  if (to === from + 1 && LONG_NUMBER.test(words[from] ?? '')) return true;
+  const rows = listRows(hits);
+  const own = rows.flatMap((row) => [
     ...people.listNameWords(row),
     ...people.listIds(row).flatMap(splitPlainWords),
   ]);
-  const isOwnName = (rest: readonly string[]): boolean =>
-    listRows(people.findName(rest)).some((row) => listRows(hits).includes(row));
-  const rest = [...before, ...after].filter((one) => !FILLER.test(one) && !context.shared.has(one));
-  return rest.every((word) => own.includes(word)) || isOwnName(rest);
+  const rest = [...before.toReversed(), ...takeNear(after)].filter(isTelling);
+  const isOwnName = people.findName(rest).some(({ row }) => rows.includes(row));
+  return isOwnName || rest.every((word) => own.includes(word));
 }
 
 export function matchPlainName(people: People, name: string, context: NameContext): Match {

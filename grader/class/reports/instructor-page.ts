@@ -121,11 +121,11 @@ function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly 
   const median = ((scores[(scores.length - 1) >> 1] ?? 0) + (scores[scores.length >> 1] ?? 0)) / 2;
   const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;
   const late = rows.filter(({ time }) => time?.isLate).length;
+  const andLate = late > 0 ? `, and ${late} handed in late` : '';
   const have = results.length === 1 ? 'has' : 'have';
   return `<section>${heading}
-<p>${results.length} of ${formatCount(rows.length, 'student')} ${have} a grade.
-The median is ${median} of ${results[0].of} points, and the mean is ${mean.toFixed(1)}.
-${late > 0 ? `${late} handed in late.` : ''}</p>
+<p>${results.length} of ${formatCount(rows.length, 'student')} ${have} a grade${andLate}.
+The median is ${median} of ${results[0].of} points, and the mean is ${mean.toFixed(1)}.</p>
 <div class="charts">
 <div><h3>Distribution of scores</h3>${formatDistribution(results, results[0].of)}</div>
 <div><h3>Rules that most students break</h3>${formatRules(results, rules)}</div></div>

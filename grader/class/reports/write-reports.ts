@@ -22,8 +22,10 @@ const ReportList = z.record(
   z.array(z.string().regex(/^[^./\\][^/\\]*\/[^./\\][^/\\]*$/)),
 );
 
+type ReportList = z.infer<typeof ReportList>;
+
 /** The reports of earlier runs. @throws UsageError if the folder has other files instead */
-export function readReportList(folder: string): Record<string, string[]> {
+export function readReportList(folder: string): ReportList {
   const stats = fs.statSync(folder, { throwIfNoEntry: false });
   if (!stats) return {};
   const file = path.join(folder, LIST_FILE);
@@ -39,9 +41,13 @@ export function readReportList(folder: string): Record<string, string[]> {
   }
 }
 
+/** The list also shows the next run that this folder is ours. @throws UsageError */
+export const writeReportList = (folder: string, list: ReportList): void =>
+  writeClassFile(path.join(folder, LIST_FILE), JSON.stringify(list));
+
 /** A name that every system allows for a file. */
 const toFileName = (text: string): string =>
-  [...text.replaceAll(/[^\p{L}\p{M}\p{N}_@+.-]+/gu, '-').replaceAll(/^[-.]+|[-.]+$/g, '')]
+  [...text.replaceAll(/[^\p{L}\p{M}\p{N}_@+.]+/gu, '-').replaceAll(/^[-.]+|[-.]+$/g, '')]
     .slice(0, 60)
     .join('')
     .replace(/^(con|prn|aux|nul|com\d|lpt\d|index\.html|hand-ins\.csv|)(?=\.|$)/i, '$&_');
@@ -118,7 +124,7 @@ function replaceList(folder: string, columns: readonly string[], rows: readonly 
     }
     list[name] = [...files];
   }
-  writeClassFile(path.join(folder, LIST_FILE), JSON.stringify(list));
+  writeReportList(folder, list);
 }
 
 /** @returns how many reports there are, and how many grades have none @throws UsageError */
@@ -126,8 +132,6 @@ export async function writeReports(
   plan: ReportPlan,
 ): Promise<{ written: number; missing: number }> {
   const { folder, list, known, rules, due } = plan;
-  // The list comes first: it shows the next run that this folder is ours.
-  replaceList(folder, [], []);
   const findTime = createTimeFinder(list.roster, due);
   const students = list.students.filter(
     ({ row }) => row === undefined || list.people?.isStudent(row),

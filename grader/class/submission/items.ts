@@ -52,7 +52,7 @@ function findKind(stats: fs.Stats): Item['kind'] {
 const { O_RDONLY, O_NOFOLLOW = 0, O_NONBLOCK = 0 } = fs.constants;
 
 /** Reads no more than was there at first: the file may have been exchanged since. */
-function readFile(file: string, size: number): Buffer {
+function readFile(file: Buffer, size: number): Buffer {
   const opened = fs.openSync(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
   try {
     const bytes = Buffer.alloc(size);
@@ -62,16 +62,21 @@ function readFile(file: string, size: number): Buffer {
   }
 }
 
-/** A file or folder of the disk. Links in it are never followed. */
-export function openOnDisk(file: string, shown: string): Item {
-  const stats = fs.lstatSync(file);
+/**
+ * A file or folder of the disk. Links in it are never followed.
+ * @param place its path, as bytes if a name in it might not be in UTF-8
+ */
+export function openOnDisk(place: string | Buffer, shown: string): Item {
+  const [bytes, file] = [Buffer.from(place), place.toString()];
+  const stats = fs.lstatSync(bytes);
   const { size, mtimeMs: modified } = stats;
-  const list = (): Item[] =>
-    fs
-      .readdirSync(file)
-      .map((name) => openOnDisk(path.join(file, name), joinPath(shown, name.normalize())))
-      .toSorted(byName);
-  const read = async (): Promise<Buffer> => readFile(file, size);
+  const openInner = (name: Buffer): Item =>
+    openOnDisk(
+      Buffer.concat([bytes, Buffer.from(path.sep), name]),
+      joinPath(shown, name.toString().normalize()),
+    );
+  const list = (): Item[] => fs.readdirSync(bytes, 'buffer').map(openInner).toSorted(byName);
+  const read = async (): Promise<Buffer> => readFile(bytes, size);
   const name = path.basename(file).normalize();
   return { name, path: shown, kind: findKind(stats), size, modified, file, read, list };
 }

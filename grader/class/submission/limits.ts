@@ -13,6 +13,8 @@ export const MAX_TAR_BYTES = 500_000_000;
 export const MAX_ENTRIES = 200_000;
 /** The archives that are opened in one submission: an archive can even contain itself. */
 export const MAX_ARCHIVES = 20;
+/** The folders with files of a lab in one submission. Each of them is read. */
+export const MAX_LAB_FOLDERS = 50;
 export const MAX_DEPTH = 32;
 
 /** The zip of a whole class, which is read from the disk piece by piece. */

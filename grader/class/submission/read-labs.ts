@@ -12,6 +12,7 @@ import {
   type SearchResult,
 } from './find-lab-folders.ts';
 import { describeProblem, quote, type Item } from './items.ts';
+import { MAX_LAB_FOLDERS } from './limits.ts';
 
 /** What a submission has of one lab: a program, or a reason why none can be graded. */
 export type HandedInLab = {
@@ -139,8 +140,13 @@ export async function readLabs(
   const labs: Record<string, HandedInLab> = {};
   for (const lab of needed) {
     const programs: Program[] = [];
-    for (const folder of joinScattered(folders.filter((one) => one.lab === lab)))
-      programs.push(await readProgram(folder));
+    const own = folders.filter((one) => one.lab === lab);
+    if (own.length > MAX_LAB_FOLDERS) {
+      const refused = `It has files of ${lab.id} in more than ${MAX_LAB_FOLDERS} folders.`;
+      labs[lab.id] = { refused, paths: [], remarks: [], isUntouched: false };
+      continue;
+    }
+    for (const folder of joinScattered(own)) programs.push(await readProgram(folder));
     for (const chosen of chooseProgram(programs)) labs[lab.id] = chosen;
   }
   refuseAbove(labs);

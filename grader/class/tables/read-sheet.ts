@@ -132,7 +132,9 @@ export async function readSheet(file: string, encoding?: string): Promise<Sheet>
     throw new UsageError(
       `${file} has ${formatLimit(stats.size)} bytes; the limit is ${formatLimit(MAX_TABLE_BYTES)}.`,
     );
-  const bytes = fs.readFileSync(file);
+  const bytes = await fs.promises.readFile(file).catch(({ code }: NodeJS.ErrnoException) => {
+    throw new UsageError(`${file} cannot be read: ${code}.`);
+  });
   const begin = bytes.toString('hex', 0, 4);
   if (begin === 'd0cf11e0')
     throw new UsageError(`${file} is in Excel's old format, or has a password. ${SAVE_AS_CSV}`);

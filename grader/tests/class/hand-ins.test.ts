@@ -3,9 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { packTar } from 'modern-tar';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { readDownload } from '../../class/read-hand-ins.ts';
 import { explainAbsence, listPrograms } from '../../class/submission/read-labs.ts';
+import { unpackLabs } from '../../class/unpack-labs.ts';
 import { findSkeleton } from '../../engine/loader/skeletons.ts';
 import { findLab } from '../../engine/run-scenario.ts';
 import { LABS } from '../../labs/index.ts';
@@ -90,6 +91,23 @@ test.skipIf(process.platform === 'win32')('a tar.gz of another program is read',
   const [source, top] = [makeFolder({ [CLIENT]: 'mine' }), makeFolder()];
   execFileSync('tar', ['czf', path.join(top, 'ada.tgz'), '.'], { cwd: source });
   expect((await readFirst(top)).labs).toEqual(MINE);
+});
+
+test.runIf(process.platform === 'linux')('a name that is not in UTF-8 does no harm', async () => {
+  const top = makeFolder({ 'ada/client.ts': 'mine' });
+  fs.writeFileSync(Buffer.from(`${top}/ada/Übung.pdf`, 'latin1'), '');
+  expect((await readFirst(top)).labs).toEqual(MINE);
+});
+
+test.skipIf(process.platform === 'win32')('files are unpacked under their real path', () => {
+  const top = makeFolder({ 'real/empty': '' });
+  fs.symlinkSync(`${top}/real`, `${top}/link`);
+  vi.stubEnv('TMPDIR', `${top}/link`);
+  try {
+    expect(path.dirname(unpackLabs(MINE))).toBe(`${top}/real`);
+  } finally {
+    vi.unstubAllEnvs();
+  }
 });
 
 test('a source in UTF-16 is the same text', async () => {

@@ -96,6 +96,12 @@ export const PEOPLE: readonly Person[] = [
   { first: 'Tova', last: 'Marsk', login: 'tmarsk' },
 ];
 
+export const NAMESAKES: readonly Person[] = ['ibrand', 'ibrand2'].map((login) => ({
+  first: 'Ilka',
+  last: 'Brandvold',
+  login,
+}));
+
 const table =
   (header: string, row: (one: Person, i: number) => string) =>
   (people: readonly Person[] = PEOPLE): string =>

@@ -1,16 +1,15 @@
-import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { formatTime, parseTime } from '../../class/download/parse-time.ts';
 import {
   CLIENT,
   makeFolder,
+  NAMESAKES,
   PEOPLE,
   ROSTERS,
   runClass,
   tryClass,
   within,
   work,
-  writeFiles,
   zip,
   type Files,
 } from './try-class.ts';
@@ -26,7 +25,6 @@ const blackboard = (login: string, day = '04'): string =>
 const GERMAN =
   'ID,"Vollständiger Name",Status,Gruppe,Bewertung\nTeilnehmer/in5201,"Ilka Brandvold",-,Team A,\n';
 const OLIVERS = [person('Oliver', 'Li', 'oli4'), person('Danuta', 'Oliver', 'doliv')];
-const NAMESAKES = [person('Ilka', 'Brandvold', 'ibrand'), person('Ilka', 'Brandvold', 'ibrand2')];
 
 describe('the first student gets the grade', () => {
   test.each([
@@ -35,6 +33,9 @@ describe('the first student gets the grade', () => {
     [ROSTERS.plain(), 'lab1_ibrand_4711_final (2).zip'],
     [ROSTERS.plain(), 'lab_1_2026_ibrand.zip'],
     [ROSTERS.plain(), 'Brandvold_Ilka.zip'],
+    [ROSTERS.plain(), 'cs425_lab1_ibrand.zip'],
+    ['Login\nib4711\n', 'ib4711_mywork.zip'],
+    [ROSTERS.github(), 'ds26-lab1-ibrand.zip'],
     [ROSTERS.plain(), 'Ilka Brandvold (ibrand).zip'],
     [ROSTERS.plain(), 'brandvoldilka_4101_90211_oquen.zip'],
     [ROSTERS.plain(), 'lab1-submissions/lab1-ibrand.zip'],
@@ -70,8 +71,8 @@ describe('nobody on the roster gets the grade, and the candidates are named', ()
     [ROSTERS.plain(NAMESAKES), 'Ilka Brandvold.zip', /two students.*\(ibrand\) or .*\(ibrand2\)/],
     [ROSTERS.brightspace(NAMESAKES), brightspace(1, 'Ilka Brandvold'), /ibrand\) or .*ibrand2/],
     [ROSTERS.plain(), 'ibrand_oquen.zip', /ambiguous.*ibrand\) or .*oquen/],
-    [ROSTERS.plain(), 'ibrand-k.zip', /Not on the roster. Is it of Ilka Brandvold/],
-    [ROSTERS.plain(), 'Marsk.zip', /Is it of Tova Marsk/],
+    [ROSTERS.plain(), 'ibrand-k.zip', /Not on the roster. Does it belong to Ilka Brandvold/],
+    [ROSTERS.plain(), 'Marsk.zip', /Does it belong to Tova Marsk/],
     [ROSTERS.github(), 'lab1-ibrand-2.zip', /Not on the roster/],
     [ROSTERS.blackboard(), `${blackboard('x_ibrand')}_ibrand.zip`, /Not on the roster/],
     [ROSTERS.moodle(), moodle('Ilka Zorvath', 5202), /Ilka Zorvath_5202: Not on the roster/],
@@ -120,6 +121,8 @@ test('the groups of Moodle and GitHub are teams, and a student may be listed twi
   ]);
   const github = 'identifier,github_username,group_name\na,ada,Red Fox\nb,bo,Fox\nc,cy,Red Fox\n';
   expect((await tryClass(github, { 'lab1-red-fox.zip': work(7) })).scores).toEqual(['7', '', '7']);
+  const grades = 'github_username,student_repository_name\nada,x-fox\nbo,x-owl\ncy,x-fox\n';
+  expect((await tryClass(grades, { 'x-fox.zip': work(7) })).scores).toEqual(['7', '', '7']);
   expect((await tryClass('Login\nada\nada\n', { 'ada.zip': work(7) })).scores).toEqual(['7', '7']);
 });
 
@@ -243,52 +246,4 @@ test('the summary is silent about what is fine, and names what would vanish', as
   expect(said).toMatch(
     /✗ Quennell.*no files of lab1.*\n.*✗ Marsk.*is a 7z archive[^]*"notes.docx"/,
   );
-});
-
-describe('decisions', () => {
-  const FILES = { 'Ilka Brandvold.zip': work(7), 'team.zip': work(8), 'test.zip': work(9) };
-  const start = (decisions?: string) =>
-    makeFolder({
-      'roster.csv': ROSTERS.plain([...NAMESAKES, ...PEOPLE.slice(1)]),
-      ...within('in', FILES),
-      ...(decisions && { 'grades.decisions.csv': decisions }),
-    });
-
-  test('the command asks, the instructor answers, and later runs keep the answers', async () => {
-    const top = start();
-    const first = await runClass(top);
-    expect([first.code, first.scores]).toEqual([1, ['', '', '', '', '8', '9']]);
-    const answers = fs
-      .readFileSync(`${top}/grades.decisions.csv`, 'utf8')
-      .replace('Ilka Brandvold,', '$&ibrand2')
-      .replace('team,', '$&oquen + Tova Marsk')
-      .replace('test,', '$&-');
-    writeFiles(top, { 'grades.decisions.csv': answers, 'in/zed.zip': work(5) });
-    const second = await runClass(top);
-    expect([second.code, second.scores]).toEqual([0, ['', '7', '8', '8', '5']]);
-    expect(fs.readFileSync(`${top}/grades.decisions.csv`, 'utf8')).toBe(
-      `${answers}zed,,Not on the roster.\r\n`,
-    );
-  });
-
-  test('a decision can leave out one of two programs, and one about nothing is named', async () => {
-    const top = makeFolder({
-      'in/ada.zip': zip({ [`a/${CLIENT}`]: '1', [`b/${CLIENT}`]: '7' }),
-      'grades.decisions.csv': 'submission;students\nada.zip/a;-\nada;ada + bo\nadda;ada\n',
-    });
-    const { rows, said } = await runClass(top);
-    expect(rows.map(String)).toEqual(['ada,7,', 'bo,7,']);
-    expect(said).toMatch(/not in the download:\n {2}Line 4 of .*: "adda"/);
-  });
-
-  test.each([
-    ['submission,students\nteam,oquen + nobody\n', /Line 2 of .*"nobody" is not exactly one/],
-    ['submission,students\nteam,Ilka Brandvold\n', /"Ilka Brandvold" is not exactly one/],
-    ['submission,students\nteam,oquen\nteam,tmarsk\n', /Line 3 .* a second time/],
-    ['team,oquen\n', /must begin with this line/],
-  ])('a wrong file stops the grading, and stays as it is: %#', async (text, sentence) => {
-    const top = start(text);
-    await expect(runClass(top)).rejects.toThrow(sentence);
-    expect(fs.readFileSync(`${top}/grades.decisions.csv`, 'utf8')).toBe(text);
-  });
 });

@@ -28,16 +28,11 @@ test('a wrong command leaves no report: a typo must not become a zero', () => {
   expect(status).toBe(2);
 });
 
-test.each(['grade', 'replay'])(
-  '%s says of an entry that is a folder to name its file',
-  (command) => {
-    const { status, out } = run(command, '1a-first-call', '--entry', 'labs/lab1-rpc');
-    expect(out).toBe(
-      '--entry needs the index.ts of a submission. Type: --entry labs/lab1-rpc/index.ts\n',
-    );
-    expect(status).toBe(2);
-  },
-);
+test.each(['grade', 'replay'])('%s takes a folder as its entry', (command) => {
+  const { status, out } = run(command, '1a-first-call', '--entry', 'solutions/lab1-rpc');
+  expect(out).toContain('1a-first-call');
+  expect(status).toBe(0);
+});
 
 /** Copies an alternate of Lab 3, without its entry; it imports given files from `given`. */
 function copyRaft(folder: string, given: string): void {
