@@ -158,7 +158,7 @@ test.skipIf(isWindows)('Ctrl-C keeps what was graded, and says so', async () => 
   );
   course.change(
     'grader/labs/lab1-rpc/lab.ts',
-    "['1e-forger', '1e-replayer', '1e-thrift']",
+    "['1e-forger', '1e-replayer', '1e-swarm', '1e-thrift']",
     "['1e-thrift']",
   );
   const rewrites = "tty && !env['CI'] && env['TERM'] !== 'dumb'";
@@ -175,7 +175,7 @@ test.skipIf(isWindows)('Ctrl-C keeps what was graded, and says so', async () => 
   const { code, out } = await collectOutput(child);
   expect(about(out, 'Stopped')).toMatchInlineSnapshot(`
     [
-      "Stopped after 28 of 29 scenarios; the others have no score here. The report is",
+      "Stopped after 29 of 30 scenarios; the others have no score here. The report is",
       "in .grades/lab1.json.",
     ]
   `);
