@@ -10,4 +10,5 @@ export class GraderFault extends UsageError {}
 export const MAX_TRIES = 3;
 
 /** Errors of a machine, which say nothing of the file that was being read. */
-export const MACHINE_ERRORS = /\b(EMFILE|ENFILE|EIO|ENOMEM|ENOSPC|EDQUOT|EAGAIN|ESTALE|ETIMEDOUT)\b/;
+export const MACHINE_ERRORS =
+  /\b(EMFILE|ENFILE|EIO|ENOMEM|ENOSPC|EDQUOT|EAGAIN|ESTALE|ETIMEDOUT)\b/;

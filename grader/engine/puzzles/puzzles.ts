@@ -1,5 +1,4 @@
 /** Programs with one wrong decision each, for students to find. */
-import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
@@ -7,7 +6,7 @@ import type { Lab, Part } from '../../labs/index.ts';
 import { finishGrade, grade, openSupervisor, type Grade } from '../grade.ts';
 import { loadMutants, type Mutant } from '../implementations.ts';
 import { lowerLabs } from '../lower-labs.ts';
-import { GRADES_FOLDER, labFolder, solutionFolder } from '../paths.ts';
+import { GRADES_FOLDER, gradingFolder, labFolder, solutionFolder } from '../paths.ts';
 import { addToRecord, readRecord } from '../saved/record-file.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import {
@@ -38,16 +37,23 @@ function readSolution(lab: Lab): SourceFiles {
   return new Map(files.map((file) => [file, fs.readFileSync(path.join(folder, file), 'utf8')]));
 }
 
-const hashName = (name: string): string => createHash('sha256').update(name).digest('hex');
+/**
+ * The mutants that are puzzles, in an order that says nothing. Students keep their copies under
+ * numbers, so a new mutant must not get in between.
+ */
+export const listPuzzleNames = (lab: Lab): string[] =>
+  fs
+    .readFileSync(path.join(gradingFolder(lab), 'puzzles.txt'), 'utf8')
+    .trim()
+    .split(/\s+/);
 
 type Exercise = { readonly mutant: Mutant; readonly part: Part; readonly puzzle: Puzzle };
 
-/** Mutants that can be written into the solution, part by part, in an order that says nothing. */
+/** Mutants that can be written into the solution, part by part. */
 async function listExercises(lab: Lab, index: string): Promise<Exercise[]> {
   const solution = readSolution(lab);
-  const mutants = (await loadMutants(lab)).toSorted((a, b) =>
-    hashName(a.name) < hashName(b.name) ? -1 : 1,
-  );
+  const all = await loadMutants(lab);
+  const mutants = listPuzzleNames(lab).flatMap((name) => all.filter((one) => one.name === name));
   const exercises = lab.parts.flatMap((part) =>
     mutants
       .filter(({ declaration }) => part.scenarios.includes(declaration.killers[0]))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { choosePuzzleParts, isWrongLine, MAX_PUZZLES } from '../../cli/commands/fix.ts';
-import { listPuzzles } from '../../engine/puzzles/puzzles.ts';
+import { listPuzzleNames, listPuzzles } from '../../engine/puzzles/puzzles.ts';
 import { makePuzzle, readOverride } from '../../engine/puzzles/puzzle-source.ts';
 import { findLab } from '../../engine/run-scenario.ts';
 import type { StepRecord } from '../../engine/saved/step-record.ts';
@@ -135,3 +135,8 @@ test('for each part of Lab 3, there are ten programs', async () => {
     expect((await listPuzzles(lab, chosen)).length).toBeGreaterThanOrEqual(MAX_PUZZLES);
   }
 }, 60_000);
+
+test.each(LABS)('the puzzles of $id keep their numbers', async (lab) => {
+  const puzzles = await listPuzzles(lab, lab.parts);
+  expect(puzzles.map(({ name }) => name)).toEqual(listPuzzleNames(lab));
+});
