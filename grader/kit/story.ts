@@ -65,10 +65,19 @@ export class Story {
     return undefined;
   }
 
+  /** A program may have applied or returned values that a story cannot put into words. */
+  #tryToDescribeProgress(): string | undefined {
+    try {
+      return this.describeProgress();
+    } catch {
+      return undefined;
+    }
+  }
+
   /** What happened in the place of what was not witnessed, as far as it is known. */
   explainMissedWitnesses(): Readonly<Record<string, string>> {
     const isMissed = Object.keys(this.#witnesses).some((name) => !this.witnessed.has(name));
-    const progress = isMissed ? this.describeProgress() : undefined;
+    const progress = isMissed ? this.#tryToDescribeProgress() : undefined;
     return {
       ...(progress !== undefined && { [ANY_WITNESS]: `when a run ended, ${progress}` }),
       ...this.missedWitnessReasons,

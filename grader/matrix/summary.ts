@@ -109,8 +109,9 @@ A *declared* mutant is a file in \`mutants/\`, and \`npm test all\` checks that 
 negated condition, a moved boundary, a dropped field or a dropped \`await\`. The last five columns
 count the mechanical ones. The scenarios of challenges count as killers.
 
-A survivor has passed seed 1 to *seeds* of every scenario, and *runs* of these runs reach the
-change. The reasons are model-labelled: they come from reading the code, and are not proofs.
+When a survivor was last run, it passed seed 1 to *seeds* of every scenario, and *runs* of these
+runs reached the change. The reasons are model-labelled: they come from reading the code, and are
+not proofs.
 `;
 
 export function formatSummary(all: readonly LabMutants[]): string {
