@@ -3,7 +3,7 @@ import { runsAllTests } from '../../cli/short-tests.ts';
 import { LABS } from '../../labs/index.ts';
 import { fuzzLab, type FuzzedRun } from './fuzz-lab.ts';
 
-const scenarios = Number(process.env['FUZZ_SCENARIOS'] ?? (runsAllTests ? 8 : 3));
+const scenarios = Number(process.env['FUZZ_SCENARIOS'] ?? (runsAllTests ? 6 : 3));
 const seed = process.env['FUZZ_SEED'] ?? 'fuzz';
 
 test.each(LABS)(

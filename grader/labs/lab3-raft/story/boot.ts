@@ -1,7 +1,7 @@
 import type { BootNode, NodeId, Plain } from '#harness';
 import type { NodeConfig } from '../../../../labs/lab3-raft/node.ts';
-import type { Command, Index, Snapshot } from '../../../../labs/lab3-raft/types.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
+import { createServiceProbes } from './service-probes.ts';
 
 /** What a scenario says of a server; what reaches its service is told to the monitors besides. */
 export type NodeOptions = Omit<NodeConfig, 'applied' | 'restored'>;
@@ -16,12 +16,7 @@ export function createServerBoot(program: NodeProgram, role: Plain): BootNode {
     return Object.freeze({
       ...options,
       servers,
-      applied: Object.freeze((index: Index, command: Command) =>
-        life.probe('apply', { index, command }),
-      ),
-      restored: Object.freeze(({ lastIncludedIndex, lastIncludedTerm, data }: Snapshot) =>
-        life.probe('restore', { lastIncludedIndex, lastIncludedTerm, data }),
-      ),
+      ...createServiceProbes(life),
     });
   });
 }

@@ -54,6 +54,7 @@ export {
 } from './wire.ts';
 export type { OngoingFault } from '../../../kit/nemesis.ts';
 export type { Puppet } from './puppet.ts';
+export { createServiceProbes } from './service-probes.ts';
 export { PuppetVoter } from './puppet-voter.ts';
 
 /** Checks the shape of a scenario, and gives its story the words of Raft. */

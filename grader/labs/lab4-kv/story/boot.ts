@@ -1,5 +1,6 @@
 /** What runs on the nodes of a story, and what their given code tells the monitors. */
 import type { BootNode, LifeHandle, NodeId, Plain } from '#harness';
+import { createServiceProbes } from '#kit/lab3';
 import type { NodeConfig, RaftWatcher, Start } from '../../../../labs/lab4-kv/node.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 import { startFrozenStore } from './frozen-store.ts';
@@ -40,9 +41,6 @@ export function createRaftWatcher(life: LifeHandle): RaftWatcher {
     proposed: Object.freeze((command, where) =>
       life.probe('proposed', { command, n: count, where: where ?? null }),
     ),
-    applied: Object.freeze((index, command) => life.probe('apply', { index, command })),
-    restored: Object.freeze(({ lastIncludedIndex, lastIncludedTerm, data }) =>
-      life.probe('restore', { lastIncludedIndex, lastIncludedTerm, data }),
-    ),
+    ...createServiceProbes(life),
   };
 }
