@@ -48,7 +48,7 @@ test('what the course supplies need not be handed in, and is imported from besid
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'own-raft-'));
   const graded = (): string => run('grade', '3a-one-vote', '--entry', `${folder}/index.ts`).out;
   copyRaft(folder, '.');
-  expect(graded()).toMatch(/✓ +2\/2 +3a-one-vote/);
+  expect(graded()).toMatch(/✓ +1\/1 +3a-one-vote/);
   copyRaft(folder, '../labs/lab3-raft');
   expect(graded().replaceAll(/\s+/g, ' ')).toContain(
     'The course supplies ./types.ts, ./service.ts, ./node.ts there.',

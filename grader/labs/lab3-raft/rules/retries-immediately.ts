@@ -22,9 +22,7 @@ type LastRequest = { readonly request: SentRequest; refused?: ServerMoment };
 
 export const retryRule = { rules: RULES, watch };
 
-function watch({ report, options }: Context): RunWatcher {
-  // Only a story that counts round trips has refusals without lost or late messages.
-  if (options['roundTrips'] === undefined) return {};
+function watch({ report }: Context): RunWatcher {
   const lastRequests = new Map<string, LastRequest>();
   let delays = 0;
   return {

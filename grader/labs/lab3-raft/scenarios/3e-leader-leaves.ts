@@ -18,7 +18,7 @@ export default defineScenario({
   witnesses: {
     waits: 'with one of the two others down, its going was not committed',
     stays: 'the one that went led until that was committed, and applied it',
-    gone: 'another led, and committed without it',
+    gone: 'another server led, and both members applied its command',
   },
   async run(story) {
     const { dice } = story;
@@ -42,9 +42,9 @@ export default defineScenario({
     await story.healCluster();
     const last = await story.proposeToLeader();
     await story.until(() => last !== undefined && story.isApplied(last.index, rest), 1000);
-    const without =
-      last !== undefined && story.isApplied(last.index, rest) && last.leader !== leader;
-    story.witness('gone', without && !story.isApplied(last.index, [leader]));
+    // The new leader may still send entries to the server that has left.
+    const isApplied = last !== undefined && story.isApplied(last.index, rest);
+    story.witness('gone', isApplied && last.leader !== leader);
     await changeServersTo(story, all);
     await story.sleep(1500);
   },
