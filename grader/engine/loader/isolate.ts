@@ -125,8 +125,9 @@ export function isolatedProgram(code: string, extras: object = {}): NodeProgram 
     const { start } = compiled.evaluate(life);
     if (typeof start !== 'function')
       throw new TypeError('index.ts exports no function named start');
-    return {
-      start: (env, world) => start(ses.harden(env), ses.harden(world)) as unknown,
-    };
+    const isolated = (env: never, world: never): unknown =>
+      start(ses.harden(env), ses.harden(world));
+    // From Lab 4 on, `start` also carries the pure functions of the program.
+    return { start: Object.assign(isolated, start) };
   };
 }

@@ -5,6 +5,7 @@ import {
   type NodeId,
   type Plain,
   type TraceEvent,
+  type World,
 } from '#harness';
 import type { Index, Proposed } from '#lab3';
 import { RaftStory, type ServerOptions } from '#kit/lab3';
@@ -17,6 +18,7 @@ import type {
   Outcome,
   Value,
 } from '../../../../labs/lab4-kv/types.ts';
+import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import { createKvBoot, type NodeOptions } from './boot.ts';
 import { operationsIn, parseClientReply, parseClientRequest } from './wire.ts';
 
@@ -42,8 +44,8 @@ export class KvStory extends RaftStory {
   /** By delivery: the server that has received a request, and has not replied. */
   readonly #unanswered = new Map<number, NodeId>();
 
-  constructor(...given: ConstructorParameters<typeof RaftStory>) {
-    super(...given);
+  constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
+    super(world, witnesses, program);
     this.world.observe((event) => this.#observeRequests(event));
   }
 

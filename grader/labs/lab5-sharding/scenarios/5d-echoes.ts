@@ -17,7 +17,7 @@ const CLIENTS = ['c1', 'c2'];
 const FOREVER = 1e8;
 
 export default defineScenario({
-  steps: ['D4'],
+  steps: ['D3', 'D4'],
   points: 1,
   title: 'copies of all earlier requests change nothing, in whichever order they arrive.',
   note: '20-transactions#late-messages',
