@@ -32,7 +32,7 @@ export default defineScenario({
     nemesis.setDials(drawBadNetwork(dice));
     nemesis.schedulePlan(generateStorm(story.seed, { victims: ['bank'], until: BUSY }));
     for (let i = 0; i < 4; i++) crashWhenBusy(story, 'bank');
-    const drawCall = createCallDrawer(dice, { payments: true });
+    const drawCall = createCallDrawer(story, { payments: true });
     const traffic = { nodes, clients: 2, open: 6, gap: 500, calls: 24, drawCall };
     const workload = widenWorkload(story, { ...traffic, busy: BUSY });
     const calls = startTraffic(story, workload);

@@ -58,7 +58,7 @@ async function pursue(story: BankStory, wish: Wish): Promise<void> {
 /** Twelve wishes of two nodes; or of one node, as many as it may have open. */
 function drawWishes(story: BankStory): Wish[] {
   const isCrowded = seedNumber(story) % 4 === 2;
-  const drawCall = createCallDrawer(story.dice);
+  const drawCall = createCallDrawer(story);
   return drawNames(story.dice, isCrowded ? 16 : 12).map((name, i) => ({
     node: isCrowded || i < 6 ? 'c1' : 'c2',
     to: i % 4 === 3 ? 'branch' : 'bank',

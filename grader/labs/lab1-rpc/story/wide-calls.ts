@@ -1,7 +1,8 @@
 /** Calls of every kind that the contract allows, with awkward names and amounts. */
 import type { Dice } from '#harness';
 import type { Args, Method, Payment } from '../../../../labs/lab1-rpc/types.ts';
-import { drawKeys, drawText } from '../../../kit/wide/index.ts';
+import type { Story } from '../../../kit/story.ts';
+import { drawKeys, drawText, seedNumber } from '../../../kit/wide/index.ts';
 
 export type DrawnCall = { readonly method: Method; readonly args: Omit<Args<Method>, 'memo'> };
 
@@ -14,8 +15,11 @@ export const drawNames = (dice: Dice, count: number): string[] => drawKeys(dice,
 export const isOffered = (method: string): boolean => !UNKNOWN_METHODS.includes(method);
 
 /** Draws calls about a few accounts. With `payments`, many of them put a payment, often again. */
-export function createCallDrawer(dice: Dice, { payments = false } = {}): () => DrawnCall {
-  const accounts = drawNames(dice, 3);
+export function createCallDrawer(story: Story, { payments = false } = {}): () => DrawnCall {
+  const { dice } = story;
+  const awkward = drawNames(dice, 3);
+  // Most mistakes show with the first seed, and ordinary names make that report easier to read.
+  const accounts = seedNumber(story) === 1 ? ['alice', 'bob', 'carol'] : awkward;
   const account = (): string => dice.pick(accounts);
   const amount = (): number => (dice.chance(0.1) ? 0 : dice.integer(1, 30));
   const ids = payments ? drawNames(dice, 8) : [];

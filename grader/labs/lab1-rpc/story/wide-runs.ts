@@ -21,7 +21,7 @@ export type Workload = TrafficOptions & { /** How long the faults go on. */ read
  */
 export function widenWorkload(story: BankStory, usual: Workload): Workload {
   const { dice } = story;
-  const wide = { drawCall: createCallDrawer(dice), ...usual };
+  const wide = { drawCall: createCallDrawer(story), ...usual };
   if (seedNumber(story) % 4 === 2) {
     const calls = drawCount(dice, 25, 130);
     const gap = usual.busy / calls;
