@@ -4,6 +4,7 @@ import type { Evidence } from '../../../kit/monitor.ts';
 import type { Term } from '../../../../labs/lab3-raft/types.ts';
 import { formatMs, proof } from '../../../kit/values.ts';
 import { isUpToDate } from './server-disk.ts';
+import { findNewestServers } from './configurations.ts';
 import { describeLogEnd } from './descriptions.ts';
 import type { ServerState } from './server-state.ts';
 import type { DeliveredReply } from './run-watcher.ts';
@@ -29,9 +30,10 @@ export function explainNoLeader(
   group: readonly ServerState[],
   elections: readonly Election[],
   missed: readonly DeliveredReply[],
+  firstMembers?: readonly NodeId[],
 ): Explanation {
   const electable = findElectableServers(group);
-  const preVotes = elections.length === 0 ? explainFailedPreVotes(electable) : undefined;
+  const preVotes = elections.length === 0 && explainFailedPreVotes(electable, group, firstMembers);
   if (preVotes) return preVotes;
   const [idle] = electable;
   const asked = new Set(elections.map(({ node }) => node));
@@ -64,7 +66,11 @@ export function explainNoLeader(
 }
 
 /** A server that could win asks for pre-votes, but never starts the election. */
-function explainFailedPreVotes(electable: readonly ServerState[]): Explanation | undefined {
+function explainFailedPreVotes(
+  electable: readonly ServerState[],
+  group: readonly ServerState[],
+  firstMembers: readonly NodeId[] | undefined,
+): Explanation | undefined {
   const server = electable.find(({ challenges }) => challenges.preVote);
   const { preVote, refusal } = server?.challenges ?? {};
   if (!server || !preVote) return undefined;
@@ -74,9 +80,16 @@ function explainFailedPreVotes(electable: readonly ServerState[]): Explanation |
     `${id} could win, with ${describeLogEnd(view)}. It last asked for pre-votes at ` +
     `${formatMs(preVote.at)}, for term ${preVote.term}`;
   if (!refusal || refusal.term < preVote.term || refusal.at > preVote.at) {
-    const refuser = server.challenges.lastRefuser;
-    const refused = refuser === undefined ? '' : ` The last refusal came from ${refuser}.`;
-    return { node: id, text: `${start}, but has started no election.${refused}`, proof: [asks] };
+    const refuser = group.find((one) => one.id === server.challenges.lastRefuser);
+    const isStranger =
+      refuser && firstMembers && !findNewestServers(refuser.disk, firstMembers).includes(id);
+    const refused = refuser ? ` The last refusal came from ${refuser.id}.` : '';
+    const why = isStranger
+      ? ` ${id} is not in the newest configuration that ${refuser.id} has, but that is not a ` +
+        `reason to refuse: ${refuser.id} lacks the entry that adds ${id}.`
+      : '';
+    const text = `${start}, but has started no election.${refused}${why}`;
+    return { node: isStranger ? refuser.id : id, text, proof: [asks] };
   }
   const { from, term, at } = refusal;
   return {

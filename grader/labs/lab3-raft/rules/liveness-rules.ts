@@ -167,6 +167,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       group,
       campaigns,
       this.#lateReplies.filter(({ at }) => at >= since),
+      this.facts.members,
     );
     const text =
       `No fault has occurred since ${formatMs(since)}, and ${names} are up. But ` +
