@@ -134,7 +134,8 @@ function choosePeople(roster: Roster, claims: readonly Claim[]): People {
   if (best === undefined) return known;
   const rival = new People(roster, [...ids, best]);
   const found = countFound(matchAll(known, claims));
-  return ids.length === 0 || countFound(matchAll(rival, claims)) > 2 * found ? rival : known;
+  const isBetter = (votes.get(best) ?? 0) > found && countFound(matchAll(rival, claims)) > found;
+  return ids.length === 0 || isBetter ? rival : known;
 }
 
 /** @returns a match for each claim, in the same order */

@@ -34,7 +34,7 @@ function findHeader(lines: readonly CsvLine[]): CsvLine | undefined {
 
 /** Canvas has this line, and sometimes others, between the header and the students. */
 export const isPointsPossible = (row: readonly string[]): boolean =>
-  row[0]?.trim() === 'Points Possible';
+  row.some((cell) => /^\s*Points\sPossible\s*$/.test(cell));
 
 /** @throws UsageError */
 export function parseRoster(sheet: Sheet, file: string): Roster {

@@ -82,12 +82,15 @@ function parseBrightspace(name: string): ParsedName | undefined {
   return { sender, attempt, upload, time, order: time };
 }
 
+/** The whole download of Blackboard has a name like that of an attempt. */
+const BLACKBOARD_DOWNLOAD = /^gradebook_.*_\d{4}(-\d\d){5}(\.zip)?$/s;
+
 /** No file system has longer names, and the patterns would take long for them. */
 const MAX_NAME_LENGTH = 500;
 
 /** Reads a name that a platform has made. A student's own name for a file is always at its end. */
 export function parsePlatformName(name: string): ParsedName | undefined {
-  if (name.length > MAX_NAME_LENGTH) return undefined;
+  if (name.length > MAX_NAME_LENGTH || BLACKBOARD_DOWNLOAD.test(name)) return undefined;
   const readings = [parseMoodle, parseBlackboard, parseBrightspace].flatMap((p) => p(name) ?? []);
   const [first] = readings.toSorted((a, b) => a.attempt.length - b.attempt.length);
   // The pattern of Canvas fits many names. A long number of a file shows that it is meant.

@@ -86,8 +86,8 @@ export function matchPlatformName(people: People, sender: Sender, order: NameOrd
   const agreeing = numbered.filter((row) => !hasNames || label.rows.includes(row));
   if (agreeing.length > 0) return judgeRows(people, agreeing);
   if (label.kind !== 'unknown') return label;
-  // A name such as `ada_4711_2_lab3` only looks like one of Canvas.
-  const byLogin = platform === 'Canvas' ? listRows(people.findId(text)) : [];
+  // A name such as `ada_4711_2_lab3` only looks like one of Canvas, and some sites show logins.
+  const byLogin = listRows(people.findId(text));
   return byLogin.length > 0
     ? judgeRows(people, byLogin, true)
     : { kind: 'unknown', rows: numbered };

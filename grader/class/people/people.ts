@@ -103,8 +103,11 @@ export class People {
     const ids = (columns.ids.length > 0 ? columns.ids : columns.possibleIds)
       .map((column) => rows[row]?.[column]?.trim().replace(/^#/, '') ?? '')
       .filter(isFilled);
-    const rate = (id: string): number =>
-      /\s/.test(id) ? 3 : /^\d+$/.test(id) ? 2 : +id.includes('@');
+    const participant = rows[row]?.[columns.Moodle ?? -1]?.trim();
+    const rate = (id: string): number => {
+      if (id === participant || /\s/.test(id)) return 3;
+      return /\p{L}/u.test(id) ? Number(id.includes('@')) : 2;
+    };
     return ids.toSorted((a, b) => rate(a) - rate(b));
   }
 

@@ -39,6 +39,8 @@ const FOREIGN = new RegExp(
   String.raw`\b(partner|tutor|ta|teacher|instructor|advis[eo]r|marker|grader|parent|group|team|` +
     String.raw`section|course|assignment|points|pts|score|grade|phone|url|room|seat)\b`,
 );
+/** Platforms add this to the title of an assignment, which can have any word in it. */
+const OF_GRADES = /(\(\d+\)|\(Real\)|\|\d+|>)\s*$/;
 /** What Moodle writes before the number of a participant. */
 const PARTICIPANT = /^(parti[cz]ip|partecip|teilnehm|deelnem|delta[gk]|uczestn|участн)/i;
 
@@ -82,7 +84,8 @@ function findNames(columns: readonly Column[]): Column[][] {
   const [one, next] = columns.filter((it) => isWords(it) && !LOGIN.test(it.name));
   if (!one) return [];
   const isPair = next?.place === one.place + 1 && !hasSeveralWords(one);
-  return isPair ? [[one, next]] : one === last ? [] : [[one]];
+  if (isPair) return [[one, next]];
+  return one === last || !isDistinct(one) ? [] : [[one]];
 }
 
 /** Moodle's worksheet has `Participant 5201`, or `Teilnehmer/in5201`. */
@@ -103,7 +106,10 @@ export function findColumns(
     const cells = rows.map((row) => row[place]?.trim() ?? '').filter(isFilled);
     return { place, name: simplify(name), cells };
   });
-  const own = all.filter(({ name }) => !FOREIGN.test(name) && !GROUP.test(name));
+  const own = all.filter(
+    ({ name, place }) =>
+      !FOREIGN.test(name) && !GROUP.test(name) && !OF_GRADES.test(header[place] ?? ''),
+  );
   const isId = (one: Column): boolean =>
     LOGIN.test(one.name) ||
     mostly(one, /^\S+@\S+$/) ||

@@ -27,3 +27,4 @@ export const MAX_TABLE_ROWS = 20_000;
 export const MAX_TABLE_COLUMNS = 2000;
 /** What is in an xlsx, unpacked. */
 export const MAX_WORKBOOK_BYTES = 100_000_000;
+export const MAX_WORKBOOK_CELLS = 5_000_000;

@@ -47,7 +47,9 @@ export function findGradebookColumn(roster: Roster, typed: string): number {
 
 /** `100`, `100.00`, `100,00` or `1,000.00`. */
 function parsePoints(text = ''): number | undefined {
-  const [, whole, part = '0'] = /^(\d[\d.,]*?)(?:[.,](\d\d?|\d{4,}))?$/.exec(text.trim()) ?? [];
+  if (/^[\d.]+e[+-]?\d+$/i.test(text)) return Number(text);
+  const [, whole, part = '0'] =
+    /^(\d[\d.,]*?)(?:[.,](\d\d?|\d{4,}))?$/.exec(text.normalize('NFKC').trim()) ?? [];
   return whole === undefined ? undefined : Number(`${whole.replaceAll(/\D/g, '')}.${part}`);
 }
 

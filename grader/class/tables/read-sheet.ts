@@ -17,6 +17,7 @@ import {
   MAX_TABLE_COLUMNS,
   MAX_TABLE_ROWS,
   MAX_WORKBOOK_BYTES,
+  MAX_WORKBOOK_CELLS,
 } from '../submission/limits.ts';
 import { decodeText } from '../../engine/decode-text.ts';
 
@@ -99,19 +100,37 @@ function formatValue(value: unknown): string {
 
 const SAVE_AS_CSV = 'Open it in a spreadsheet, and save it as CSV or xlsx.';
 
+const FILLED_CELL = /<(?:\w+:)?c\s[^<>]*?\br="([A-Z]+)(\d+)"[^<>]*(?<!\/)>\s*<(?!\/)/g;
+
+/** The library makes room for all cells up to the last one that is filled. */
+function countCells(xml: string): number {
+  let [rows, columns] = [0, 0];
+  for (const [, letters = '', row] of xml.matchAll(FILLED_CELL)) {
+    rows = Math.max(rows, Number(row));
+    columns = Math.max(
+      columns,
+      [...letters].reduce((sum, one) => 26 * sum + one.charCodeAt(0) - 64, 0),
+    );
+  }
+  return rows * columns;
+}
+
 /** The first sheet of an xlsx that has a table. @throws UsageError */
 async function parseWorkbook(bytes: Buffer, file: string): Promise<Sheet> {
-  const unreadable = new UsageError(
-    `${file} is not a CSV or xlsx file, or is damaged. ${SAVE_AS_CSV}`,
-  );
-  const entries = await listZip(bytes, file).catch(() => Promise.reject(unreadable));
+  const fail = (): never => {
+    throw new UsageError(`${file} is not a CSV or xlsx file, or is damaged. ${SAVE_AS_CSV}`);
+  };
+  const entries = await listZip(bytes, file).catch(fail);
   if (entries.reduce((sum, { size }) => sum + size, 0) > MAX_WORKBOOK_BYTES)
     throw new UsageError(`${file} unpacks to more than ${formatLimit(MAX_WORKBOOK_BYTES)} bytes.`);
+  // Reading each part also checks its size, which the library would believe.
+  const parts = await Promise.all(entries.map(({ read }) => read())).catch(fail);
+  if (
+    parts.reduce((sum, part) => sum + countCells(part.toString('latin1')), 0) > MAX_WORKBOOK_CELLS
+  )
+    throw new UsageError(`${file} spans more than ${formatLimit(MAX_WORKBOOK_CELLS)} cells.`);
   const { default: readWorkbook } = await import('read-excel-file/node');
-  // The library believes the sizes in the list, so they are checked first.
-  const sheets = await Promise.all(entries.map(({ read }) => read()))
-    .then(() => readWorkbook(bytes, { trim: false }))
-    .catch(() => Promise.reject(unreadable));
+  const sheets = await readWorkbook(bytes, { trim: false }).catch(fail);
   const [first, other] = sheets.filter(({ data }) => data.length > 1);
   const rows = (first?.data ?? []).map((row) => row.map(formatValue));
   const all = rows.map((cells) => ({

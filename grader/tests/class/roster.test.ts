@@ -93,6 +93,7 @@ test.each([
   ['half an xlsx', 'PK\u0003\u0004', 'save it as CSV or xlsx'],
   ['an old Excel file', Buffer.from('d0cf11e0a1b11ae1', 'hex'), "Excel's old format"],
   ['too many lines', `Login\n${'ada\n'.repeat(20_000)}`, 'more than 20,000 lines'],
+  ['a far cell', zip({ 'a.xml': '<c r="XFD1048576"><v>1</v></c>' }), 'more than 5,000,000 cells'],
   ['too many bytes', Buffer.alloc(20_000_001), 'the limit is 20,000,000'],
 ])('a list with %s stops the grading', async (_, content, sentence) => {
   await expect(tryClass(content, ADA)).rejects.toThrow(sentence);
