@@ -9,6 +9,7 @@ import { checkFormerNames } from './former-names.ts';
 import { checkImports } from './imports.ts';
 import { checkLabNames } from './lab-names.ts';
 import { checkLinks, parsePages } from './links.ts';
+import { checkMutants } from './mutants.ts';
 import { checkNotes } from './notes.ts';
 import { formatProblem, type Check, type Problem } from './problem.ts';
 import { checkRules, type LoadRules } from './rules.ts';
@@ -56,6 +57,7 @@ function createChecks(fix: boolean): Check[] {
     { name: 'snippets', run: () => checkSnippets(tree, pages, { playOutput: runPlay, fix }) },
     { name: 'scenarios', run: () => checkScenarios(tree, pages, LABS, loadHeading) },
     { name: 'rules', run: () => checkRules(pages, LABS, loadRules) },
+    { name: 'mutants', run: () => checkMutants(tree, fix) },
     { name: 'style', run: () => checkStyle(tree) },
   ];
 }

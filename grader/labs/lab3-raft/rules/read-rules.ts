@@ -149,8 +149,10 @@ class ReadRules extends Rules<Context> implements Monitor {
   }
 }
 
-const readAppliedIndex = (value: Plain): number | undefined =>
-  (value as { readonly applied?: number } | null)?.applied;
+function readAppliedIndex(value: Plain): number | undefined {
+  const applied = (value as { readonly applied?: Plain } | null)?.applied;
+  return typeof applied === 'number' ? applied : undefined;
+}
 
 export const readMonitor: MonitorFactory = {
   rules: RULES,

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { Plain } from '#harness';
+import { raftRulesMonitor } from './raft-rules.ts';
+
+const WHO = { at: 1, node: 'n1', life: 1 } as const;
+
+function watch() {
+  const reports: string[] = [];
+  const monitor = raftRulesMonitor.create({
+    report: (rule, _node, text) => void reports.push(`${rule}: ${text}`),
+    now: () => 1,
+    after: () => {},
+    options: {},
+  });
+  monitor.observe({ type: 'start', ...WHO });
+  const save = (log: Plain): void => {
+    monitor.observe({ type: 'save', ...WHO, save: 0, cells: { log }, bytes: 0 });
+    monitor.observe({ type: 'durable', ...WHO, save: 0, cells: { log } });
+  };
+  return { save, listOwnReports: () => reports.filter((one) => !one.startsWith('raft/')) };
+}
+
+test("a log that Lab 3's rules cannot read breaks wire-format", () => {
+  const { save, listOwnReports } = watch();
+  expect(() => save([])).toThrow(TypeError);
+  expect(listOwnReports()).toEqual([
+    'wire-format: In a save of n1, cell log should be an object. This is data of Lab 3.',
+  ]);
+});
+
+test('a wrong form that they can read is left to Lab 3', () => {
+  const { save, listOwnReports } = watch();
+  save({ lastIncludedIndex: 0, lastIncludedTerm: -1, entries: [] });
+  expect(listOwnReports()).toEqual([]);
+});
