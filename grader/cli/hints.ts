@@ -41,7 +41,7 @@ export function describePlaces(places: readonly SourcePlace[], rule?: string): s
 
 /** The lines that acted. If no run can name any, the step's own hint says where to look. */
 async function actingLines(
-  { lab, failure }: StepTopic,
+  { lab, scenario, failure }: StepTopic,
   where: Hint | undefined,
 ): Promise<string[]> {
   const { rule, capsule, replay: command } = failure ?? {};
@@ -50,7 +50,8 @@ async function actingLines(
     ...(command === undefined ? [] : [`See the whole run: ${command}`]),
   ];
   const noRun = [
-    'The grader has no short run of this failure, so it cannot name lines.',
+    'The grader has no short run of this failure, so it cannot name lines. It looks for one if ' +
+`you grade the scenario alone: npm run grade ${scenario}`,
     ...instead,
   ];
   if (capsule === undefined) return noRun;

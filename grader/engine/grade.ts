@@ -66,11 +66,12 @@ export async function openSupervisor(
   lab: Lab,
   jobs?: number,
   inspect?: number,
+  mayStayIdle = false,
 ): Promise<OpenSuite> {
   const options = { jobs, inspect };
   const hopeful = new Supervisor({ lab: lab.folder, scenarios: scenarioFiles(lab) }, options);
   // Their program is made while the parent reads the suite itself.
-  hopeful.prepareProgram();
+  if (!mayStayIdle) hopeful.prepareProgram();
   const suite = await readSuite(lab);
   if (!suite.some(({ loadError }) => loadError)) return { supervisor: hopeful, suite };
   const whole = suite.filter(({ loadError }) => !loadError);
@@ -89,7 +90,7 @@ export async function* grade(
 ): AsyncGenerator<GradeEvent, Grade> {
   const { target, signal, savedFailures = [], shrinkWith: kit } = options;
   const { lab } = target;
-  const { supervisor, suite } = pool ?? (await openSupervisor(lab, options.jobs));
+  const { supervisor, suite } = pool ?? (await openSupervisor(lab, options.jobs, undefined, options.isUntouched));
   try {
     const chosen = chooseScenarios(suite, target, options.only);
     // With kept results or an untouched lab, it may turn out that no host is needed.
@@ -99,7 +100,7 @@ export async function* grade(
     // Ctrl-C ends the bundler too, which then looks like a text that cannot be read.
     if (signal?.aborted) return { lab, rows: [], parts: [], stopped: true };
     if (submission instanceof BundleError) return gradeUnreadable(lab, chosen, suite, submission);
-    const name = options.keepsResults ? await supervisor.identifyHosts() : undefined;
+    const name = options.keepsResults && !options.isUntouched ? await supervisor.identifyHosts() : undefined;
     const runner = name === undefined ? supervisor : useKeptResults(supervisor, name);
     const hosts = { supervisor, runner, suite };
     if (savedFailures.length > 0) {

@@ -119,6 +119,7 @@ export function readCourse(): Chapter[] {
       pages: [
         readReference('glossary', 'notes/glossary.md'),
         readReference('language', 'docs/language.md'),
+        readReference('own-tests', 'docs/own-tests.md'),
         readReference('papers', 'notes/papers.md'),
         readReference('bring-your-own', 'notes/bring-your-own.md'),
         readReference('histories', 'docs/histories.md'),

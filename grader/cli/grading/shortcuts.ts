@@ -31,11 +31,12 @@ export function chooseShortcuts(
   { target: { lab }, entry = studentEntry(lab), shrinkWith: kit }: GradeOptions,
   flags: Flags,
   isOwnCode: boolean,
-): Pick<GradeOptions, 'findShown' | 'currentStep' | 'isUntouched' | 'keepsResults'> {
+): Pick<GradeOptions, 'findShown' | 'showsOneRun' | 'currentStep' | 'isUntouched' | 'keepsResults'> {
   const isShort = showsOneRun(flags);
   const needsAllRuns = flags.fresh || flags.verify !== undefined || flags.suites !== undefined;
   return {
     findShown: kit && isShort ? (result) => findFirstFailure(result, kit)?.id : undefined,
+    showsOneRun: isShort,
     currentStep: isOwnCode ? findCurrentStep(lab) : undefined,
     isUntouched: isShort && !needsAllRuns && isUntouchedLab(lab, entry),
     keepsResults: !needsAllRuns && isGradeAtHome(flags),

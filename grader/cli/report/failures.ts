@@ -130,7 +130,7 @@ function orderFailures(
   const placed = rows.map((row) => ({ row, step: stepOfFailure(row, progress, kit) }));
   const failures = pullCausesForward(placed, all, kit).map(({ row, step }) => {
     const place = progress.findIndex((one) => one.step === step);
-    const length = row.failure?.trace?.eventCount ?? Number.MAX_VALUE;
+    const length = row.failure?.trace?.run.events ?? Number.MAX_VALUE;
     const rank = rankOfRule(kit.rules, row.failure?.violation?.rule);
     const isForStep = row.steps.includes(step) ? 0 : 1;
     const isVacuous = row.verdict === 'vacuous' ? 1 : 0;

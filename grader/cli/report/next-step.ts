@@ -28,11 +28,13 @@ function stepLines(
   const part = lab.parts.find(({ steps }) => steps.some((step) => step.id === id));
   const title = part?.steps.find((step) => step.id === id)?.title;
   const place = rows.find(({ failure }) => failure?.step === id)?.failure?.places[0];
+  // A part begins in its first file; a later step may be in any of them.
+  const files = part?.files.slice(0, part.steps[0]?.id === id ? 1 : undefined) ?? [];
   return [
     `${heading}: step ${id} (${title}).`,
     place
       ? `Open ${place.file} and fill in ${functionName(place)}, at line ${place.line}.`
-      : `Open labs/${lab.folder}/${part?.files[0]}.`,
+      : `Open labs/${lab.folder}/${files.join(' or ')}.`,
     `The assignment: labs/${lab.folder}/README.md, "Part ${part?.id}"`,
   ];
 }

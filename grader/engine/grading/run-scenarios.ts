@@ -23,6 +23,12 @@ import { ScenarioRun } from './scenario-run.ts';
 /** The part of the passing runs that is run twice: a nondeterministic program shows itself. */
 const RECHECKED_PART = 0.05;
 
+/**
+ * A run that shows a lack of progress can hardly be shortened. Repeating a longer one than this, to
+ * trace it and to save it, takes as long as several scenarios.
+ */
+const MAX_TRACED_EVENTS = 4000;
+
 /** What is run, with which seeds, and in which order. */
 export type ScenarioOptions = {
   readonly target: GradeTarget;
@@ -40,6 +46,8 @@ export type ScenarioOptions = {
   readonly seed?: number | undefined;
   readonly salt?: string | undefined;
   readonly keepGoing?: boolean | undefined;
+  /** The report shows one run at most, which can be traced later. */
+  readonly showsOneRun?: boolean;
   /** Failures of earlier grades, which are run first. */
   readonly savedFailures?: readonly Capsule[];
   /** Ends the grade early, with what has an end by then. */
@@ -86,7 +94,7 @@ function createRun(
   { entry: { id, loadError }, seeds, enough }: ScenarioTask,
   submission: Submission,
   runner: TaskRunner,
-  { keepGoing = false }: ScenarioOptions,
+  { keepGoing = false, showsOneRun = false }: ScenarioOptions,
 ): ScenarioRun {
   const program = submission.forScenario(id);
   const task = {
@@ -98,6 +106,7 @@ function createRun(
     recheck: RECHECKED_PART,
     tail: MAX_TRACE_EVENTS,
     leavesEndlessUntraced: true,
+    ...(showsOneRun && { maxTracedEvents: MAX_TRACED_EVENTS }),
     ownLabs: program.ownLabs.map((lab) => lab.id),
   } as const;
   return new ScenarioRun(task, async (part) =>

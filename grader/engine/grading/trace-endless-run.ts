@@ -4,8 +4,8 @@ import type { Submission } from '../submission.ts';
 import { MAX_TRACE_EVENTS } from '../trace-tail.ts';
 
 /**
- * A run that makes events without end takes as long as many scenarios, so a grade runs it only
- * once, without a trace. This repeats the one that will be shown.
+ * A run that makes events without end, or very many, takes as long as several scenarios, so a grade
+ * runs it only once, without a trace. This repeats the one that will be shown.
  * @returns the rows, that one with its trace
  */
 export async function traceEndlessRun(

@@ -108,13 +108,15 @@ async function rerunAndCompare(
 
 /** Repeats a run that has failed, and some that have passed. */
 async function repeatIfDoubted(
-  { recheck, always, tail, leavesEndlessUntraced }: RunTask,
+  { recheck, always, tail, leavesEndlessUntraced, maxTracedEvents = Infinity }: RunTask,
   options: SeedlessOptions,
   at: Seed,
   run: RunOutcome,
 ): Promise<TracedRun | undefined> {
   const isEndless = run.violation?.rule === RUN_ENDS && run.events >= MAX_EVENTS_AT_ONCE;
-  if (isEndless && leavesEndlessUntraced)
+  const rule = options.kit.rules.rules.find(({ id }) => id === run.violation?.rule);
+  const isLong = rule?.judgesSpeed && run.events > maxTracedEvents;
+  if (isLong || (isEndless && leavesEndlessUntraced))
     return { ...at, run, tail: [], eventCount: run.events, isUntraced: true };
   const doubted = run.verdict !== 'pass' || drawUniform(at.seed, 'recheck', '', 0) < recheck;
   return doubted || always ? rerunAndCompare(options, at, run, tail) : undefined;

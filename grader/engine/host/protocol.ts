@@ -33,6 +33,8 @@ export type RunTask = {
   readonly tail: number;
   /** Do not repeat a run that makes events without end: it is sent without a trace. */
   readonly leavesEndlessUntraced?: boolean;
+  /** The same for a run that shows a lack of progress after more events than this. */
+  readonly maxTracedEvents?: number;
   /** What came of the only seed in an earlier task: it is just repeated, with a trace. */
   readonly known?: RunOutcome;
   /** Send the trace of a passing run too. */
