@@ -7,6 +7,7 @@ import {
   createVoteRefusal,
   HandWrittenRaftRun,
 } from './hand-written-run.ts';
+import { lab3Rules } from './index.ts';
 import { readConfirmationMonitor } from './read-confirmation.ts';
 
 describe('read-is-confirmed', () => {
@@ -70,4 +71,15 @@ test('grants-vote: a refusal does not use up the vote of a term', () => {
   };
   expect(refuses('n2', 0)).toEqual([]);
   expect(refuses('n3', 1)).toEqual(['grants-vote']);
+});
+
+test('elects-a-leader: servers that are not members make no majority', () => {
+  const withoutLeader = (...down: string[]): readonly string[] => {
+    const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
+    const run = new HandWrittenRaftRun({}, all, all.slice(0, 3), lab3Rules.monitors);
+    for (const id of down) run.crash(id);
+    return run.calm().at(4000).brokenRules;
+  };
+  expect(withoutLeader('n1', 'n2')).toEqual([]);
+  expect(withoutLeader('n1', 'n4')).toEqual(['elects-a-leader']);
 });

@@ -9,6 +9,8 @@ import { formatMs, proof } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import { SteadyLeaderRule } from './steady-leader.ts';
+import { findNewestServers } from './configurations.ts';
+import { isUpToDate } from './server-disk.ts';
 import { formatPosition as position } from './descriptions.ts';
 import type { SentRequest } from './requests.ts';
 import type { ServerState } from './server-state.ts';
@@ -69,6 +71,18 @@ function connectedServers(facts: RunFacts): ServerState[] {
     (all, one) => (all.some((other) => cut(one, other)) ? all : [...all, one]),
     [],
   );
+}
+
+/** Where servers come and go, those that are connected may be no majority of the members. */
+function hasElectableMember({ members, serverNames }: RunFacts, group: ServerState[]): boolean {
+  if (!members || group.length === serverNames.length) return true;
+  return group.some(({ id, disk, view }) => {
+    const servers = findNewestServers(disk, members);
+    const voters = group.filter(
+      (one) => servers.includes(one.id) && isUpToDate(view.lastPosition, one.view.lastPosition),
+    );
+    return servers.includes(id) && voters.length > servers.length / 2;
+  });
 }
 
 const newestTerm = (servers: readonly ServerState[]): Term =>
@@ -152,6 +166,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       if (calmSince === undefined || this.#hasLeader()) return;
       const group = connectedServers(this.facts);
       if (group.length < majority || serverNames.length === 1) return;
+      if (!hasElectableMember(this.facts, group)) return;
       // What was lost meanwhile, or who came later, has put it off.
       const ready = Math.max(calmSince, ...group.map((one) => one.awakeSince));
       if (ready > since) return this.#expectLeader(ready);

@@ -8,6 +8,7 @@ import {
   countDifferences,
   isConfiguration,
   describeConfiguration,
+  majoritySize,
   type AppliedConfigurations,
   type PlacedConfiguration,
 } from './configurations.ts';
@@ -62,6 +63,8 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
       const awake = members
         .map((id) => this.facts.server(id))
         .filter((one) => one.isAwake && one.awakeSince <= at);
+      const running = now.servers.filter((id) => this.facts.server(id).isAwake);
+      if (running.length < majoritySize(now)) return;
       const behind = awake.find((one) => one.lastApplied < proposed.index);
       if (behind) this.#reportBehind(behind, awake, now, { server, at, proposed });
     });
