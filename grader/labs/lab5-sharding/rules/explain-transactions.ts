@@ -1,6 +1,6 @@
 /** Why no order explains some transactions. Every sentence is true of the calls. */
 import type { Dependency, Millis, Transaction, TransactionError } from '#harness';
-import { formatValue } from '#kit/lab4';
+import { formatKey, formatValue } from '#kit/lab4';
 import type { Key, Value } from '#lab4';
 import { formatMs } from '../../../kit/values.ts';
 
@@ -24,7 +24,8 @@ export type Explanation = {
   readonly transactions: readonly Transaction[];
 };
 
-export const formatFound = (key: Key, value: Value): string => `${key} = ${formatValue(value)}`;
+export const formatFound = (key: Key, value: Value): string =>
+  `${formatKey(key)} = ${formatValue(value)}`;
 
 export function explainError(error: TransactionError, history: History): Explanation {
   if (error.type === 'cycle') return explainCycle(error.dependencies, history);

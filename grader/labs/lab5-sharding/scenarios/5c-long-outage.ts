@@ -12,7 +12,7 @@ export default defineScenario({
   title: 'a move is finished, however long a group or the directory is away.',
   note: '19-sharding#finish-what-others-began',
   shape: 'swarm',
-  seeds: 12,
+  seeds: 18,
   witnesses: { stopped: 'a move was held up at one of its steps' },
   async run(story) {
     const { dice, nemesis } = story;
@@ -35,9 +35,13 @@ export default defineScenario({
     if (isCrowded) await crowdShard(story, staying);
     steps.lift();
     steps.release();
+    const restarts = !isCrowded && method !== 'DeleteShard' && dice.chance(0.35);
+    if (restarts) nemesis.crash('k1', { for: 5000 });
     if (!isCrowded) await goAway(story, method === 'InstallShard' ? ['g1', 'g2'] : ['g3']);
     const { num } = story.map.newest;
-    if (await story.until(() => leave.isAnswered && story.map.isFinished(num), 20_000)) {
+    const isOver = (): boolean => (restarts || leave.isAnswered) && story.map.isFinished(num);
+    // A group is switched off only after `change` has resolved.
+    if ((await story.until(isOver, 20_000)) && leave.isAnswered) {
       await story.sleep(PAUSE);
       story.crash('g3');
     }
@@ -50,7 +54,8 @@ export default defineScenario({
 
 /** Those who are asked for the step, the directory, or both, for longer than a call may take. */
 async function goAway(story: ShardStory, groups: readonly string[]): Promise<void> {
-  const nodes = story.dice.pick([groups, groups, ['s1'], [...groups, 's1']]);
+  const both = [...groups, 's1'];
+  const nodes = story.dice.pick([groups, groups, ['s1'], both, both]);
   story.crash(...nodes);
   await story.sleep(drawDuration(story.dice, 15_000, 120_000));
   story.restart(...nodes);
