@@ -90,7 +90,8 @@ export async function* grade(
 ): AsyncGenerator<GradeEvent, Grade> {
   const { target, signal, savedFailures = [], shrinkWith: kit } = options;
   const { lab } = target;
-  const { supervisor, suite } = pool ?? (await openSupervisor(lab, options.jobs, undefined, options.isUntouched));
+  const { supervisor, suite } =
+    pool ?? (await openSupervisor(lab, options.jobs, undefined, options.isUntouched));
   try {
     const chosen = chooseScenarios(suite, target, options.only);
     // With kept results or an untouched lab, it may turn out that no host is needed.
@@ -100,7 +101,8 @@ export async function* grade(
     // Ctrl-C ends the bundler too, which then looks like a text that cannot be read.
     if (signal?.aborted) return { lab, rows: [], parts: [], stopped: true };
     if (submission instanceof BundleError) return gradeUnreadable(lab, chosen, suite, submission);
-    const name = options.keepsResults && !options.isUntouched ? await supervisor.identifyHosts() : undefined;
+    const name =
+      options.keepsResults && !options.isUntouched ? await supervisor.identifyHosts() : undefined;
     const runner = name === undefined ? supervisor : useKeptResults(supervisor, name);
     const hosts = { supervisor, runner, suite };
     if (savedFailures.length > 0) {

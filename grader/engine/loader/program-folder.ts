@@ -38,12 +38,12 @@ export const isCourseFile = (entry: string): boolean =>
 
 const COURSE_PREFIX = '#course/';
 
-/** The file that a mutant outside of the course imports: of the course by name, or beside it. */
+/** The file that a mutant of a suite imports: of the course by name, or beside it. */
 export function findImportOfSuite(wanted: string, resolveDir: string): string | undefined {
   const file = path.resolve(resolveDir, wanted);
-  if (isInside(resolveDir, ROOT) || !isCourseFile(path.join(resolveDir, 'any.ts')))
-    return undefined;
+  if (!isCourseFile(path.join(resolveDir, 'any.ts'))) return undefined;
   if (wanted.startsWith(COURSE_PREFIX)) return path.join(ROOT, wanted.slice(COURSE_PREFIX.length));
+  if (isInside(resolveDir, ROOT)) return undefined;
   return wanted.startsWith('.') && isCourseFile(file) ? file : undefined;
 }
 

@@ -23,7 +23,6 @@ const inClone = (file: string): string => path.join(root, file);
 const commands = listCommands(root);
 const labs = fs.readdirSync(inClone('solutions'));
 
-const CLASS = 'class released/submissions';
 /** They leave what users store. */
 const EVENING = [
   'grade lab1a',
@@ -33,8 +32,7 @@ const EVENING = [
   'hint',
   'journal Half-is-no-majority.',
   'fix lab1',
-  `${CLASS} lab1a --only 1a-first-call --seeds 1 --out released/grades.csv`,
-  `${CLASS} lab1b --only 1b-ghost --seeds 1 --out released/grades.csv`,
+  'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/grades.csv',
 ];
 /** Scripts rely on their exit codes, and on the fields of their JSON. */
 const SCRIPTED = [

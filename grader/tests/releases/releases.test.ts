@@ -132,27 +132,18 @@ describe.each(listReleases())('after an update from release %s', (release) => {
     );
   });
 
-  test.runIf(has('suite'))(
-    'the suite of its guide, with mutants and a rule, is sound',
-    { timeout: LONG },
-    async () => {
+  // That of Lab 3 also has the scenario, the mutant and the rule of the guide.
+  test.runIf(has('suite')).each(allOrFirst([...new Set(['lab3', ...labs])]))(
+    'its suite for %s is sound',
+    async (lab) => {
       expect(clone.read('released/suite-lab3/rules/index.ts')).toContain('small-messages');
-      const { stdout, stderr, code } = await clone.type('suite check released/suite-lab3');
+      const { stdout, stderr, code } = await clone.type(`suite check released/suite-${lab}`);
       expect(stdout + stderr).toContain(
         'Every scenario kills a mutant, and every mutant is killed.',
       );
       expect(code).toBe(0);
     },
-  );
-
-  test.runIf(has('suite') && runsAllTests).each(labs.filter((lab) => lab !== 'lab3'))(
-    'what `suite new` wrote for %s kills its mutant',
-    async (lab) => {
-      const suite = `released/suite-${lab}`;
-      const mutant = clone.files.find((file) => file.startsWith(`${suite}/mutants/`));
-      const { scenarios } = await grade(`${lab} --suites ${suite} --entry ${mutant}`);
-      expect(scenarios.map(({ verdict }) => verdict)).toEqual(['fail']);
-    },
+    LONG,
   );
 
   test.runIf(has('class'))('a class keeps its table and its journal', async () => {
@@ -160,14 +151,14 @@ describe.each(listReleases())('after an update from release %s', (release) => {
       clone.read('released/grades.csv'),
       clone.read('released/grades.jsonl'),
     ];
-    expect(table).toMatch(/lab1a.*lab1b/);
-    const { code } = await clone.type(
-      'class released/submissions lab1a --only 1a-first-call --seeds 1 --out released/grades.csv',
+    const { code, stdout, stderr } = await clone.type(
+      'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/grades.csv',
     );
     expect(code).toBe(0);
-    const scores = (text: string) =>
-      text.split('\n').map((row) => row.match(/^\W*\w+|lab1\w|(?<=,)\d+(?=,)/g));
+    // Remarks are for people.
+    const scores = (text: string) => text.split('\n').map((row) => row.split(',').slice(0, 2));
     expect(scores(clone.read('released/grades.csv'))).toEqual(scores(table));
+    expect(stdout + stderr).not.toMatch(/cannot be read|damaged/);
     expect(clone.read('released/grades.jsonl').slice(0, journal.length)).toBe(journal);
   });
 

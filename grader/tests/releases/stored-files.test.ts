@@ -52,6 +52,8 @@ test('files of a newer format get a sentence, and stay where they are', async ()
 });
 
 test('files that an editor or PowerShell has saved again are read as before', async () => {
+  // The lab whose report was written last is the current one.
+  for (const file of STORED) rewrite(file, (text) => text);
   const before = await clone.type('progress');
   rewrite('.grades/steps.txt', (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`);
   for (const file of ['.grades/scores.txt', ...STORED])
