@@ -51,7 +51,7 @@ async function actingLines(
   ];
   const noRun = [
     'The grader has no short run of this failure, so it cannot name lines. It looks for one if ' +
-`you grade the scenario alone: npm run grade ${scenario}`,
+      `you grade the scenario alone: npm run grade ${scenario}`,
     ...instead,
   ];
   if (capsule === undefined) return noRun;

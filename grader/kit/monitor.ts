@@ -20,6 +20,8 @@ export type Rule = {
    * so this rule judges simulated runs alone.
    */
   readonly judgesSpeed?: true;
+  /** Breaking it breaks other rules too, and no later step that is still missing can break it. */
+  readonly isRootCause?: true;
   /** The note, and the place in it, to read: `05-exactly-once#keep-the-answer`. */
   readonly note: string;
   /** Where the rule is argued, if not in the notes alone. */

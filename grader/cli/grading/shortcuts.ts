@@ -31,7 +31,10 @@ export function chooseShortcuts(
   { target: { lab }, entry = studentEntry(lab), shrinkWith: kit }: GradeOptions,
   flags: Flags,
   isOwnCode: boolean,
-): Pick<GradeOptions, 'findShown' | 'showsOneRun' | 'currentStep' | 'isUntouched' | 'keepsResults'> {
+): Pick<
+  GradeOptions,
+  'findShown' | 'showsOneRun' | 'currentStep' | 'isUntouched' | 'keepsResults'
+> {
   const isShort = showsOneRun(flags);
   const needsAllRuns = flags.fresh || flags.verify !== undefined || flags.suites !== undefined;
   return {

@@ -94,6 +94,7 @@ function rankOfRule({ rules }: RuleBook, id: string | undefined): number {
  * A lack of progress is an effect. If the first step that fails shows nothing else, its cause may
  * show in a later step: as a broken rule that holds in the first step, too. That counts only if the
  * later step is written, which a scenario shows by passing; otherwise it fails for what is missing.
+ * A rule that its lab calls a root cause needs neither condition.
  * @returns the failures, those of such a cause with the first step
  */
 function pullCausesForward(
@@ -104,13 +105,14 @@ function pullCausesForward(
   const [first = ''] = failures.map(({ step }) => step).toSorted();
   const isEffect = (row: ResultRow): boolean =>
     row.verdict === 'vacuous' || findRule(row, kit)?.judgesSpeed === true;
-  if (!failures.every(({ row, step }) => step !== first || isEffect(row))) return [...failures];
+  const lacksCause = failures.every(({ row, step }) => step !== first || isEffect(row));
   const isWritten = (step: string): boolean =>
     all.some(({ steps, verdict }) => steps[0] === step && verdict === 'pass');
   return failures.map(({ row, step }) => {
     const rule = findRule(row, kit);
-    const isCause = rule && !isEffect(row) && rule.id !== NO_THROW && rule.from <= first;
-    return { row, step: isCause && isWritten(row.steps[0] ?? '') ? first : step };
+    if (!rule || rule.from > first || rule.id === NO_THROW || isEffect(row)) return { row, step };
+    const isCause = rule.isRootCause || (lacksCause && isWritten(row.steps[0] ?? ''));
+    return { row, step: isCause ? first : step };
   });
 }
 

@@ -149,6 +149,7 @@ test.runIf(runsAllTests)(
 const isWindows = process.platform === 'win32';
 
 test.skipIf(isWindows)('Ctrl-C keeps what was graded, and says so', async () => {
+  fs.rmSync(course.path('.grades'), { recursive: true, force: true });
   course.write('labs/lab1-rpc/sealed-net.ts', HANGS);
   // One host hangs in part E until it is stopped; the other has the time to grade the rest.
   course.change(
@@ -184,7 +185,7 @@ test.skipIf(isWindows)('Ctrl-C keeps what was graded, and says so', async () => 
   expect(stopped).toBe(true);
   expect(scenarios.map(({ id }) => id)).toContain('1d-storm');
   expect(scenarios.map(({ verdict }) => verdict)).not.toContain('hung');
-  expect(files()).toEqual(['lab1.json', 'scenarios.txt', 'scores.txt']);
+  expect(files()).toEqual(['lab1.json', 'scores.txt']);
   course.change('grader/cli/terminal-style.ts', 'canRewriteLine: true', 'canRewriteLine: false');
   course.change(
     'grader/engine/host/watchdog.ts',

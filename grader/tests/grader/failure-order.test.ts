@@ -6,6 +6,7 @@ import type { LabKit } from '../../kit/lab-kit.ts';
 
 const RULES = [
   { id: 'wire-format', from: 'A1', note: 'form' },
+  { id: 'same-logs', from: 'B1', note: 'logs', isRootCause: true },
   { id: 'commit-majority', from: 'B3', note: 'commit' },
   { id: 'makes-progress', from: 'B3', note: 'progress', judgesSpeed: true },
 ];
@@ -67,4 +68,9 @@ test('a cause in a later step is told before a lack of progress, if that step is
   expect(firstOf(slow, cause, passing)).toBe('3c-cause');
   expect(firstOf(slow, cause)).toBe('3b-slow');
   expect(firstOf({ ...slow, rule: 'commit-majority' }, cause, passing)).toBe('3b-slow');
+});
+
+test('a root cause is told first, whichever step shows it', () => {
+  const effect = { id: '3b-effect', rule: 'commit-majority' };
+  expect(firstOf(effect, { id: '3c-root', rule: 'same-logs', step: 'C1' })).toBe('3c-root');
 });

@@ -65,6 +65,7 @@ const table = [
     id: 'answers-after-commit',
     sentence: 'A server confirms a write only after the write is committed.',
     from: 'A2',
+    isRootCause: true,
     note: `${STORE}#wait-for-the-log`,
     cites: `${THESIS}, §6.3`,
     question:
@@ -133,6 +134,7 @@ const table = [
     id: 'replicas-agree',
     sentence: 'Servers that have applied the same entries hold the same data.',
     from: 'A2',
+    isRootCause: true,
     note: `${STORE}#deterministic`,
     question:
       'When your server executes a command, does it use anything except its data and the ' +
