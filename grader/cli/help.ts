@@ -175,7 +175,7 @@ const COURSE_COMMANDS: Readonly<Record<string, CommandHelp>> = {
     examples: [['-- --fix', 'also writes the snippets and runs in the notes again']],
   },
   matrix: {
-    purpose: 'Runs all wrong programs of a lab, and says which scenarios kill them.',
+    purpose: 'Runs the wrong programs of a lab, and says what kills them.',
     examples: [
       ['lab1', 'the files of mutants/'],
       ['lab1 -- --mechanical', 'mutants that a machine makes'],
