@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Message } from 'esbuild';
+import { GraderFault } from '../faults/grader-fault.ts';
 import { ROOT, displayPath } from '../paths.ts';
 import { EXPORTS_VARIABLE } from './evaluate.ts';
 import { escapeControlChars } from '../escape-control-chars.ts';
@@ -132,6 +133,8 @@ function toBundleError(error: BuildError, read: ApprovedFiles): Error {
   if (error instanceof BundlerOverwhelmed)
     return new BundleError(places.length > 0 ? places : [NESTING_ERROR]);
   if (!errors) return error;
+  const ours = errors.find(({ detail }) => detail instanceof GraderFault);
+  if (ours) return ours.detail as GraderFault;
   const named = errors.some(({ text }) => text === DYNAMIC_IMPORT_ERROR);
   if (!named) return new BundleError(errors.map(formatBuildError));
   return new BundleError(places.length > 0 ? places : [`${DYNAMIC_IMPORT_ERROR}.`]);

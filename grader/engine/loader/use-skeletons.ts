@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
+import { GraderFault } from '../faults/grader-fault.ts';
 import { ROOT } from '../paths.ts';
 import { findFileWithOtherCase, findSuppliedFile, isInside } from './find-file.ts';
 import type { ProgramFolder } from './program-folder.ts';
@@ -11,6 +12,10 @@ const LABS_FOLDER = path.join(ROOT, 'labs');
 /** The files that students write, by the place that each has in a program: path → skeleton. */
 const listSkeletons = ({ own, given }: ProgramFolder): [string, string][] =>
   (given?.written ?? []).map((file) => [path.join(own, file), `labs/${given?.folder}/${file}`]);
+
+const describeLostSkeleton = (file: string): string =>
+  `${path.basename(file)} was not handed in, and this copy of the course has lost its skeleton: ` +
+  `${file} has been changed. Grade with a fresh clone.`;
 
 /**
  * Puts the course's skeletons in the place of files that were not handed in. In the course's own
@@ -32,7 +37,7 @@ export function useSkeletons(programs: readonly ProgramFolder[], missing: string
         if (texts.has(file)) return { path: file };
         if (fs.existsSync(file) || findFileWithOtherCase(file) !== undefined) return undefined;
         const text = findSkeleton(skeleton);
-        if (text === undefined) return undefined;
+        if (text === undefined) throw new GraderFault(describeLostSkeleton(skeleton));
         texts.set(file, text);
         missing.push(path.relative(programs[0]?.own ?? '', file).replaceAll(path.sep, '/'));
         return { path: file };
