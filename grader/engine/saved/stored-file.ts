@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { z } from 'zod';
 import { displayPath } from '../paths.ts';
 
-/** Its message says what is wrong with a file, as the rest of a sentence that begins with its name. */
+/** Its message says what is wrong, as the rest of a sentence that begins with the file's name. */
 export class StoredFileError extends Error {
   /** A later version of the course has written it, and can still read it. */
   readonly isNewer: boolean;
@@ -101,7 +101,7 @@ export function readStored<T>(file: string, parse: ParseStored<T>): T | undefine
 
 /**
  * Makes sure that writing to this name destroys nothing unknown: a damaged file gets another name.
- * @returns false if the file is of a newer format, and must stay where the newer course looks for it
+ * @returns false if the file is of a newer format: it stays where the newer course looks for it
  * @throws what renaming a file throws
  */
 export function makeRoomFor<T>(file: string, parse: ParseStored<T>): boolean {

@@ -1,5 +1,5 @@
 /**
- * The names that code outside of the course can reach, as the compiler sees them. A line of the list
+ * The names that users' code can reach, as the compiler sees them. A line of the list
  * is a path and what is there: `#kit/lab1 BankStory nemesis: drop hold …`. On a path, `(0)` is the
  * first argument, `()` the result, and `[]` what an array, a map or a promise holds.
  */

@@ -1,4 +1,4 @@
-/** What users type, link to and read in reports. Each word is a line, such as `flag grade --json`. */
+/** What users type, link to and read in reports. A line each, such as `flag grade --json`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { parsePages } from '../../check/links.ts';

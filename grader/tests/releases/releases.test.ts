@@ -82,7 +82,7 @@ describe.each(listReleases())('after an update from release %s', (release) => {
     },
   );
 
-  test('progress shows what was graded, also after the next grade has replaced the report', async () => {
+  test('progress shows what was graded, also after the next grade', async () => {
     const before = await clone.type('progress');
     expect(before.stdout).toMatch(/Lab 1 .* 25\/100 .* A ✓/);
     expect(before.stderr).toBe('');
