@@ -6,7 +6,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { gradeWithinBudget } from '../../engine/grade-within-budget.ts';
 import { finishGrade, grade, openSupervisor, type OpenSuite } from '../../engine/grade.ts';
 import { findLoops, guardLoops } from '../../engine/host/loops/guard-loops.ts';
-import { findLab } from '../../engine/run-scenario.ts';
+import { ROOT } from '../../engine/paths.ts';
+import { findLab, loadKit } from '../../engine/run-scenario.ts';
 import { createReport } from '../../engine/saved/grade-reports.ts';
 import { makeClass, unchanged } from '../class/make-class.ts';
 
@@ -32,9 +33,9 @@ afterAll(() => {
 });
 
 test('all scenarios of a program that hangs are judged; one waits for the watchdog', async () => {
-  const { rows } = await finishGrade(grade({ target, entry: entryOf('hangs'), seeds: 1 }, pool));
+  const { rows } = await finishGrade(grade({ target, entry: entryOf('hangs'), seeds: 3 }, pool));
   const hung = rows.filter(({ verdict }) => verdict === 'hung');
-  expect(hung.length).toBeGreaterThan(3);
+  expect(hung.length, rows.map(({ id, verdict }) => id + verdict).join()).toBeGreaterThan(3);
   // Scenarios before and after the hangs keep their points.
   const passed = rows.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
   expect(passed).toEqual(expect.arrayContaining(['1a-first-call', '1a-nobody-there']));
@@ -66,6 +67,21 @@ test('a budget ends a hang, keeps what was graded, and says that it has cut seed
   ]);
   expect(report).toMatchObject({ score: 3, of: 7, seedsCut: true });
   expect(report.notGraded).toContain('1 scenario did not end within the budget');
+});
+
+test('of the livelocks of a program, only the one that is shown is run again', async () => {
+  const { rows } = await finishGrade(
+    grade({
+      target: { lab: findLab('lab3') },
+      entry: path.join(ROOT, 'grader/tests/programs/spins.ts'),
+      only: ['3a-first-leader', '3a-quiet-leader'],
+      jobs: 1,
+      shrinkWith: await loadKit('lab3'),
+      findShown: () => '3a-quiet-leader',
+    }),
+  );
+  expect(rows.map(({ failure }) => failure?.violation?.rule)).toEqual(['run-ends', 'run-ends']);
+  expect(rows.map(({ failure }) => failure?.story !== undefined)).toEqual([false, true]);
 });
 
 /** Loops of every form, in each other, with labels and without braces. */
