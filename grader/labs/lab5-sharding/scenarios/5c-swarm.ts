@@ -11,6 +11,7 @@ import {
   restartGroupsAfterSnapshots,
   shardOf,
   strikeNodes,
+  type ShardStory,
 } from '#kit/lab5';
 import { followRun } from '#kit/wide';
 
@@ -39,15 +40,7 @@ export default defineScenario({
     });
     await story.join(dice.shuffled(GROUPS).slice(0, 2));
     const keys = drawShardKeys(dice, 3);
-    // Late steps then meet configurations whose numbers have one digit more.
-    const early = followRun(story);
-    copyRequests(early, {
-      where: (event) => 'message' in event && !!parseStep(event.message),
-      chance: () => 0.5,
-      late: [200, 2000],
-    });
-    for (let i = dice.pick([0, 10]); i > 0; i--) await moveKey(story, keys[0] ?? 'a');
-    early.stop();
+    await moveOften(story, keys[0] ?? 'a');
     const first = story.map.newest.num;
     nemesis.setDials({
       loss: dice.pick([0, 0.02, 0.05]),
@@ -84,3 +77,15 @@ export default defineScenario({
     story.witness('moved', story.map.newest.num > first + 2);
   },
 });
+
+/** In some runs, late steps then meet configurations whose numbers have one digit more. */
+async function moveOften(story: ShardStory, key: string): Promise<void> {
+  const early = followRun(story);
+  copyRequests(early, {
+    where: (event) => 'message' in event && !!parseStep(event.message),
+    chance: () => 0.5,
+    late: [200, 2000],
+  });
+  for (let i = story.dice.pick([0, 10]); i > 0; i--) await moveKey(story, key);
+  early.stop();
+}
