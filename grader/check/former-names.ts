@@ -31,6 +31,7 @@ export async function findFormerNamesInCode(root: string, tree: FileTree): Promi
   }
 }
 
+const STORY_TABLE = /^const (?:\w+_STORY|NEMESIS|WORLD) = \{[^}]*\}/gm;
 const MEMBER = /@deprecated \*\/ (\w+): '/g;
 const EXPORT =
   /@deprecated\s*\*\/\s*(?:(?:type )?\w+ as |export (?:async )?(?:const|function|type) )(\w+)/g;
@@ -39,14 +40,18 @@ const MEMBERS_IN_USE = new Set(['append', 'settle']);
 
 /** Pages have no types: what counts is a member of a story or its world, and an import. */
 export function findFormerNamesInPages({ files, read }: FileTree): Problem[] {
-  const sources = files.filter((file) => file.startsWith(FORMER_NAMES)).map(read);
-  const listNames = (pattern: RegExp): string =>
-    [...sources.join('\n').matchAll(pattern)]
+  const sources = files
+    .filter((file) => file.startsWith(FORMER_NAMES))
+    .map(read)
+    .join('\n');
+  const tables = sources.match(STORY_TABLE)?.join('\n') ?? '';
+  const listNames = (text: string, pattern: RegExp): string =>
+    [...text.matchAll(pattern)]
       .flatMap(([, name = '']) => (MEMBERS_IN_USE.has(name) ? [] : name))
       .join('|');
   const uses = new RegExp(
-    `\\b(?:story|nemesis|world)\\.(${listNames(MEMBER)})\\b|` +
-      `import (?:type )?\\{[^}]*\\b(${listNames(EXPORT)})\\b[^}]*\\} from '#`,
+    `\\b(?:story|nemesis|world)\\.(${listNames(tables, MEMBER)})\\b|` +
+      `import (?:type )?\\{[^}]*\\b(${listNames(sources, EXPORT)})\\b[^}]*\\} from '#`,
     'g',
   );
   return files
