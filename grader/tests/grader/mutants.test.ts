@@ -9,8 +9,11 @@ const banks = await Promise.all(
   LABS.map(async (lab) => ({ lab, id: lab.id, all: await loadMutants(lab) })),
 );
 
-/** In a report: code of the grader, or a value that it has forgotten to describe. */
-const UNFINISHED_TEXT = /=>|\$\{|\.\w+\(|\bNaN\b|\[object /;
+/**
+ * In a report: code of the grader, or a value that it has forgotten to describe. In quotes, NaN is
+ * a text of the workload, and [object Object] is from a message of Node.
+ */
+const UNFINISHED_TEXT = /=>|\$\{|\.\w+\(|(?<!")\bNaN\b|(?<!')\[object /;
 
 describe.each(banks)('$id', ({ lab, all }) => {
   let pool: OpenSuite;

@@ -5,7 +5,8 @@ import type { RuleContext } from './rule-texts.ts';
 import { describeCall, type Call } from './calls.ts';
 import type { RunWatcher } from './run-watcher.ts';
 import type { LedgerEntry, SavedBooks } from './ledger.ts';
-import { entryProof } from './server-rules.ts';
+import { entryProof, isExecutionResult } from './server-rules.ts';
+import { addsLedgerEntry } from './wire.ts';
 import type { RunFacts } from './run-facts.ts';
 import { proof, isDeepEqual, toText, isFields } from '../../../kit/values.ts';
 
@@ -20,7 +21,10 @@ function watch(context: Context, facts: RunFacts): RunWatcher[] {
 
 function watchForgeries(context: Context, facts: RunFacts): RunWatcher {
   return {
-    onSettled: (call, at, outcome) => checkForgedReply(call, at, outcome, context),
+    onSettled: (call, at, outcome) => {
+      checkForgedReply(call, at, outcome, context);
+      checkAnswerToForgery(facts, call, at, outcome, context);
+    },
     onOutcomeReported: (call, at, _life, result) => checkForgedReply(call, at, result, context),
     onBooksSaved: (saved) => {
       for (const entry of saved.newEntries) checkForgedRequest(facts, saved, entry, context);
@@ -45,6 +49,28 @@ function checkForgedReply(call: Call, at: Millis, outcome: Plain, { report }: Co
       `a forged reply with id ${first.id} arrives, which ${first.from} has not sent: ` +
         `${first.status} ${toText(first.value)}`,
     ),
+    proof(at, call.node, `${call.memo} settled`),
+  ]);
+}
+
+/** The reply itself may be true, but answer a request that somebody else has written. */
+function checkAnswerToForgery(
+  { forgedRequests, servers }: RunFacts,
+  call: Call,
+  at: Millis,
+  outcome: Plain,
+  { report }: Context,
+): void {
+  const forged = forgedRequests.get(`${call.to} ${call.memo}`);
+  const server = servers.get(call.to);
+  const { status, value = null } = isFields(outcome) ? outcome : {};
+  if (!forged || !server || status !== 'ok' || !addsLedgerEntry(call.method)) return;
+  if (server.hasEntry(call.memo) && isExecutionResult(server, call, value)) return;
+  const text =
+    `${describeCall(call)} returned ${toText(outcome)}, which is not the result of its execution. ` +
+    `${call.to} has received a forged request for this call.`;
+  report('ignores-forgeries', call.to, text, [
+    proof(forged.at, call.to, `a forged request with id ${forged.id} arrives`),
     proof(at, call.node, `${call.memo} settled`),
   ]);
 }

@@ -232,7 +232,7 @@ class ServerRules extends Rules<Context> {
  * If the call has an entry, the value must come from the step that made the entry. Otherwise it may
  * come from any step of the call.
  */
-function isExecutionResult(server: BankLedger, { memo }: Call, value: Plain): boolean {
+export function isExecutionResult(server: BankLedger, { memo }: Call, value: Plain): boolean {
   const entries = server.byMemo.get(memo);
   const steps = entries?.length
     ? entries.flatMap((entry) => server.stepsOf(entry))

@@ -13,15 +13,17 @@ export default defineScenario({
   async run(story) {
     const { dice, nemesis } = story;
     const lengths = Array.from({ length: 12 }, () => dice.integer(150, 250));
-    story.startJob({ app: 'invertedIndex', lengths, reducers: 4, workers: 4 });
-    const slow = dice.pick(story.workers);
+    // An only task has no others of its kind to be compared with.
+    const reducers = dice.pick([4, 1]);
+    story.startJob({ app: 'invertedIndex', lengths, reducers, workers: 4 });
+    const chosen = dice.pick(story.workers);
     let reducer: NodeId | undefined;
     story.onProbe('reduce', ({ node }) => {
-      if (node === slow) reducer ??= node;
+      if (node === chosen || reducers === 1) reducer ??= node;
     });
     await story.untilOrDone(() => reducer !== undefined);
     story.witness('slow', reducer !== undefined && !story.isDone);
-    nemesis.beginFault({ kind: 'slow-node', node: slow, factor: 50 });
+    nemesis.beginFault({ kind: 'slow-node', node: reducer ?? chosen, factor: 50 });
     story.world.declareCalm();
     await story.untilDone();
   },

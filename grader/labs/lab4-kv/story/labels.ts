@@ -48,12 +48,17 @@ export function formatValue(value: Value): string {
   return quoteIfHidden(text.replace(/\b\.$/, ''));
 }
 
+/** A report would seem to say these words itself. */
+const MISLEADING = /^(NaN|undefined|null|nothing|false|true)$/;
+
 /** Tabs, line breaks, and spaces at an end would be invisible in a sentence. */
 const quoteIfHidden = (text: string): string =>
-  /[\t\n\r]|^ | $/.test(text) ? JSON.stringify(text) : text;
+  /[\t\n\r]|^ | $/.test(text) || MISLEADING.test(text) ? JSON.stringify(text) : text;
 
 export const formatKey = (key: Key): string =>
-  shorten(typeof key === 'string' ? key.replace(LONG_RUN, '…') : key);
+  typeof key === 'string' && MISLEADING.test(key)
+    ? JSON.stringify(key)
+    : shorten(typeof key === 'string' ? key.replace(LONG_RUN, '…') : key);
 
 const formatSession = (session: Session | undefined): string =>
   session ? ` [${shorten(session.clientId)} #${session.sequenceNum}]` : '';

@@ -33,11 +33,7 @@ export default defineScenario({
     const { dice, nemesis } = story;
     story.startCluster({ groups: GROUPS.length, controllers: CONTROLLERS.length });
     story.startClients(['c1', 'c2', 'c3']);
-    let answered = 0;
-    story.on('return', ({ method, value }) => {
-      const isAnswer = method === 'call' && (value as { status: string }).status === 'ok';
-      if (isAnswer) story.witness('answered', ++answered >= 10);
-    });
+    witnessAnswers(story);
     await story.join(dice.shuffled(GROUPS).slice(0, 2));
     const keys = drawShardKeys(dice, 3);
     await moveOften(story, keys[0] ?? 'a');
@@ -57,11 +53,7 @@ export default defineScenario({
     else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
     copyRequests(run);
     restartGroupsAfterSnapshots(story, run, GROUPS);
-    // The node that moves a shard is often stopped between two steps.
-    story.on('send', ({ to, message }) => {
-      if (!parseStepReply(message) || story.now() >= until || !story.isUp(to)) return;
-      if (dice.chance(0.1)) nemesis.crash(to, { for: dice.between(20, 300) });
-    });
+    crashBetweenSteps(story, until);
     const changes = changeMapsUntil(story, CONTROLLERS, GROUPS, until, keys.map(shardOf));
     const operations = new OperationDice(story, keys, 64);
     const traffic = runWideClerks(story, {
@@ -88,4 +80,21 @@ async function moveOften(story: ShardStory, key: string): Promise<void> {
   });
   for (let i = story.dice.pick([0, 10]); i > 0; i--) await moveKey(story, key);
   early.stop();
+}
+
+/** The node that moves a shard is often stopped between two steps. */
+function crashBetweenSteps(story: ShardStory, until: number): void {
+  const { dice, nemesis } = story;
+  story.on('send', ({ to, message }) => {
+    if (!parseStepReply(message) || story.now() >= until || !story.isUp(to)) return;
+    if (dice.chance(0.1)) nemesis.crash(to, { for: dice.between(20, 300) });
+  });
+}
+
+function witnessAnswers(story: ShardStory): void {
+  let answered = 0;
+  story.on('return', ({ method, value }) => {
+    const isAnswer = method === 'call' && (value as { status: string }).status === 'ok';
+    if (isAnswer) story.witness('answered', ++answered >= 10);
+  });
 }

@@ -1,0 +1,18 @@
+import { defineMutant } from '#kit/mutant';
+import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
+import { startWithCoordinator } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  bug: 'own D2',
+  mistake: 'The coordinator starts no backup until another task of the same kind has ended.',
+  killers: ['2d-slow-reduce'],
+  rule: 'backs-up-stragglers',
+});
+
+class Mutant extends Coordinator {
+  protected override wantsBackup(task: Task): boolean {
+    return this.durations[task.kind].length > 0 && super.wantsBackup(task);
+  }
+}
+
+export const start = startWithCoordinator(Mutant);
