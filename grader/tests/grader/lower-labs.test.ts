@@ -200,7 +200,6 @@ test.each([
   ['lab1', 'solution', '--base is for labs that stand on earlier labs. lab1 does not.'],
   ['upper', 'solutions', '--base takes solution, mine, or the index.ts of a submission for lab3'],
   ['upper', 'labs/lab1-rpc/index.ts', '--base takes solution, mine, or the index.ts'],
-  ['upper', 'labs/lab3-raft', '--base needs the index.ts of a submission. Type: --base labs/lab3'],
   ['upper', 'labs/lab3-raft/rfat.ts', '--base needs the index.ts of a submission. Type: --base'],
   ['upper', 'solutions/lab3-raft/x.ts', 'There is no file solutions/lab3-raft/x.ts.'],
 ])('on %s, --base %s says what is wrong', (id, base, said) => {
@@ -216,4 +215,8 @@ test('of many seeds those are compared that end with the one that failed', () =>
   const numbers = (failed: number) => chooseComparedSeeds(seeds, failed).map((one) => one.number);
   expect([numbers(3)[0], numbers(3).length]).toEqual([1, 40]);
   expect([numbers(70)[0], numbers(70).at(-1)]).toEqual([31, 70]);
+});
+
+test('--base takes the folder of a lab, as --entry does', () => {
+  expect(requestedBase(upper, { base: 'labs/lab3-raft' })).toBe('labs/lab3-raft/index.ts');
 });

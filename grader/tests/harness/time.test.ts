@@ -222,8 +222,7 @@ test('in about a third of the seeds one instant is in order, unless the world sa
 
 test('a time that is no time is a bug of the node that asks for it', async () => {
   for (const [method, ms] of [
-    ['sleep', -1],
-    ['work', -0.5],
+    ['work', null],
     ['sleep', 'soon'],
   ] as [string, Plain][]) {
     const run = new TestRun().start({ n1: worker });
@@ -234,4 +233,11 @@ test('a time that is no time is a bug of the node that asks for it', async () =>
       error: { name: 'RangeError' },
     });
   }
+});
+
+test('a negative sleep is a sleep of 0, as with setTimeout', async () => {
+  const run = new TestRun().start({ n1: worker });
+  await run.runToEnd((world) => world.invoke('n1', 'sleep', -1));
+  expect(run.of('bug')).toEqual([]);
+  expect(run.of('return').map(({ at }) => at)).toEqual([0]);
 });

@@ -11,8 +11,8 @@ export type UserFiles = Map<string, string>;
 
 const findImports = (index: string): Map<string, string> =>
   new Map(
-    [...index.matchAll(/import \{ (\w+) \} from '\.\/([\w-]+)\.ts'/g)].map(
-      ([, name = '', file = '']) => [name, file],
+    [...index.matchAll(/import \{ ([^}]+) \} from '\.\/([\w-]+)\.ts'/g)].flatMap(
+      ([, names = '', file = '']) => names.split(', ').map((name) => [name, file] as const),
     ),
   );
 
