@@ -64,6 +64,7 @@ test.runIf(runsAllTests)(
   async () => {
     const folder = `submissions/${EVIL.replaceAll('/', ':')}`;
     fs.mkdirSync(course.path(folder), { recursive: true });
+    fs.cpSync(course.path('labs/lab1-rpc'), course.path(folder), { recursive: true });
     course.write(`${folder}/client.ts`, `import '${EVIL}';\n`);
     const entry = path.join(folder, 'index.ts');
     const lines = [

@@ -46,7 +46,7 @@ test('hints are about the rule and the step that the report shows first', async 
     return { id, part: 'A', steps, verdict: 'fail', seeds, failure };
   };
   const rows = [
-    failed('4a-later', ['B1'], 'replicas-agree'),
+    failed('4a-later', ['B1'], 'exactly-once'),
     failed('4a-first', ['A2', 'A3'], 'refusal-is-final'),
   ];
   const passed = { ...failed('4a-passed', ['A2'], ''), verdict: 'pass', failure: undefined };
