@@ -67,7 +67,7 @@ function checkAnswerToForgery(
   if (!forged || !server || status !== 'ok' || !addsLedgerEntry(call.method)) return;
   if (server.hasEntry(call.memo) && isExecutionResult(server, call, value)) return;
   const text =
-    `${describeCall(call)} returned ${toText(outcome)}, which is not the result of its execution. ` +
+    `${describeCall(call)} returned ${toText(outcome)}, which its execution did not return. ` +
     `${call.to} has received a forged request for this call.`;
   report('ignores-forgeries', call.to, text, [
     proof(forged.at, call.to, `a forged request with id ${forged.id} arrives`),
