@@ -6,7 +6,6 @@ import { describeCall, type Call } from './calls.ts';
 import type { RunWatcher } from './run-watcher.ts';
 import type { LedgerEntry, SavedBooks } from './ledger.ts';
 import { entryProof, isExecutionResult } from './server-rules.ts';
-import { addsLedgerEntry } from './wire.ts';
 import type { RunFacts } from './run-facts.ts';
 import { proof, isDeepEqual, toText, isFields } from '../../../kit/values.ts';
 
@@ -27,7 +26,12 @@ function watchForgeries(context: Context, facts: RunFacts): RunWatcher {
     },
     onOutcomeReported: (call, at, _life, result) => checkForgedReply(call, at, result, context),
     onBooksSaved: (saved) => {
-      for (const entry of saved.newEntries) checkForgedRequest(facts, saved, entry, context);
+      for (const entry of saved.newEntries) {
+        checkForgedRequest(facts, saved, entry, context);
+        const call = facts.calls.get(entry.memo);
+        if (call?.settled)
+          checkAnswerToForgery(facts, call, call.settled.at, call.settled.outcome, context);
+      }
     },
   };
 }
@@ -64,8 +68,9 @@ function checkAnswerToForgery(
   const forged = forgedRequests.get(`${call.to} ${call.memo}`);
   const server = servers.get(call.to);
   const { status, value = null } = isFields(outcome) ? outcome : {};
-  if (!forged || !server || status !== 'ok' || !addsLedgerEntry(call.method)) return;
-  if (server.hasEntry(call.memo) && isExecutionResult(server, call, value)) return;
+  if (!forged || !server || status !== 'ok') return;
+  // Only its entry shows what the call should have returned.
+  if (!server.hasEntry(call.memo) || isExecutionResult(server, call, value)) return;
   const text =
     `${describeCall(call)} returned ${toText(outcome)}, which its execution did not return. ` +
     `${call.to} has received a forged request for this call.`;
