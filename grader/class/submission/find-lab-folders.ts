@@ -73,16 +73,21 @@ function guessLab(items: readonly Item[], wanted: readonly Lab[]): Lab | undefin
   );
 }
 
-const hasDebrief = ({ name, kind, list }: Item): boolean =>
-  kind === 'folder' && !!findNamedLab(name) && list().some((one) => one.name === 'DEBRIEF.md');
+/** Each solution of the course has this file, and no lab has it. */
+export const isDebrief = ({ name }: Item): boolean => name === 'DEBRIEF.md';
+
+/** Students may also call the folder of their own work `solutions`. */
+const isOurSolutions = ({ name, list }: Item): boolean =>
+  name === 'solutions' &&
+  list().some(
+    (one) => one.kind === 'folder' && findNamedLab(one.name) && one.list().some(isDebrief),
+  );
 
 /** A clone or a workspace has programs of the course, which nobody hands in. */
 function isOfCourse({ name, kind, list }: Item, beside: readonly Item[]): boolean {
   if (kind !== 'folder') return false;
   if (name === 'harness') return true;
   if (name === 'grader') return list().some((one) => one.name === 'labs');
-  // The student's own work is what lies beside our solutions, whatever its folder is called.
-  if (name === 'solutions' && beside.length > 1 && list().some(hasDebrief)) return true;
   const isInClone = (): boolean => beside.some((one) => ['labs', 'grader'].includes(one.name));
   return (name === 'solutions' || name === 'notes') && isInClone();
 }
@@ -90,6 +95,8 @@ function isOfCourse({ name, kind, list }: Item, beside: readonly Item[]): boolea
 class Search implements SearchResult {
   readonly folders: LabFolder[] = [];
   readonly problems: { path: string; text: string }[] = [];
+  /** The path of the course's solutions, if the submission has them. */
+  solutions: string | undefined;
   readonly #options: SearchOptions;
   #entries = 0;
   #archives = 0;
@@ -111,7 +118,9 @@ class Search implements SearchResult {
     for (const item of items)
       if (++this.#entries <= MAX_ENTRIES)
         await this.#try(item, async () => {
-          if (!isOfCourse(item, items)) await this.#enter(item, { ...place, within }, level + 1);
+          if (item.kind === 'folder' && isOurSolutions(item)) this.solutions ??= item.path;
+          else if (!isOfCourse(item, items))
+            await this.#enter(item, { ...place, within }, level + 1);
         });
   }
 
@@ -156,5 +165,8 @@ export async function findLabFolders(
     { name: top.name, path: top.path, archive: undefined, depth: 0 },
     0,
   );
-  return search;
+  const { folders, problems, solutions } = search;
+  if (solutions === undefined || folders.length > 0) return { folders, problems };
+  const text = `It has only the course's own solutions, in ${quote(solutions)}.`;
+  return { folders, problems: [...problems, { path: solutions, text }] };
 }

@@ -7,6 +7,7 @@ import { chooseFiles, type ChosenFiles, type LabFiles } from '../choose-files.ts
 import { findOriginalName } from './copy-names.ts';
 import {
   findLabFolders,
+  isDebrief,
   type LabFolder,
   type SearchOptions,
   type SearchResult,
@@ -46,9 +47,15 @@ const isUntouched = ({ lab, files, refused }: Program): boolean =>
   refused === undefined &&
   Object.entries(files).every(([name, text]) => isSkeleton(lab, name, text));
 
+/** It is graded all the same: an instructor tries a platform with the solution. */
+const describeDebrief = ({ path }: Item): string =>
+  `The program lies beside ${quote(path)}, so it may be the course's own solution.`;
+
 async function readProgram(folder: LabFolder): Promise<Program> {
   try {
-    return { ...folder, ...(await chooseFiles(folder.lab, folder.items)) };
+    const chosen = await chooseFiles(folder.lab, folder.items);
+    const remarks = [...folder.items.filter(isDebrief).map(describeDebrief), ...chosen.remarks];
+    return { ...folder, ...chosen, remarks };
   } catch (error) {
     return { ...folder, files: {}, remarks: [], refused: describeProblem(error, folder) };
   }

@@ -63,6 +63,23 @@ test.each(['labs/lab1-rpc/', 'my-labs/lab1-rpc/', 'lab1-rpc/', 'answers/', ''])(
   },
 );
 
+test.each(['', 'my-labs/'])('our solutions alone in "%s" are not a submission', async (top) => {
+  const revealed = within(`${top}solutions/lab1-rpc`, { 'client.ts': 'ours', 'DEBRIEF.md': '' });
+  const { labs, refused } = await readOne({ 'ada.zip': zip(revealed) });
+  expect(labs).toEqual({});
+  expect(refused).toBe(`It has only the course's own solutions, in "ada.zip/${top}solutions".`);
+});
+
+test.each(['labs/lab1-rpc/', 'lab1-rpc/', ''])(
+  'a program beside a debrief in "%s" gets a remark',
+  async (folder) => {
+    const files = { [`${folder}client.ts`]: 'mine', [`${folder}DEBRIEF.md`]: '' };
+    const { labs, remarks } = await readOne({ 'ada.zip': zip(files) });
+    expect(labs).toEqual(MINE);
+    expect(remarks).toEqual([expect.stringContaining("may be the course's own solution")]);
+  },
+);
+
 test('students may call the folder of their own work "solutions"', async () => {
   const files = { 'solutions/lab1-rpc/client.ts': 'mine', 'README.md': '' };
   expect((await readOne({ 'ada.zip': zip(files) })).labs).toEqual(MINE);
