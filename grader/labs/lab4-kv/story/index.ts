@@ -30,6 +30,7 @@ export {
 } from './labels.ts';
 export { KvStory, type StoryCall } from './kv-story.ts';
 export { isolateLeaders, runClerks, runTraffic, type Traffic } from './traffic.ts';
+export { Turns } from './turns.ts';
 export { useSessionsAlone } from './use-sessions-alone.ts';
 export {
   copyStoreMessages,

@@ -20,6 +20,7 @@ import type {
 } from '../../../../labs/lab4-kv/types.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import { createKvBoot, type NodeOptions } from './boot.ts';
+import { Turns } from './turns.ts';
 import { operationsIn, parseClientReply, parseClientRequest } from './wire.ts';
 
 /** A single request that has no reply by then gets none. */
@@ -39,8 +40,7 @@ export class KvStory extends RaftStory {
   readonly #keys = new Set<Key>();
   #values = 0;
   readonly #crashes = new Map<NodeId, Promise<undefined>>();
-  /** For each call of a clerk that has not ended: whether its client is still in the same life. */
-  readonly #openCalls = new Set<() => boolean>();
+  readonly #calls = new Turns(this.world);
   /** By delivery: the server that has received a request, and has not replied. */
   readonly #unanswered = new Map<number, NodeId>();
 
@@ -117,7 +117,10 @@ export class KvStory extends RaftStory {
     return outcome as Outcome;
   }
 
-  /** The end of the story waits until all clerks have answered, and then reads these keys. */
+  /**
+   * The end of the story waits until all clerks have answered, and then reads these keys.
+   * @param args the first is the number of the clerk
+   */
   protected async askClerk(
     client: NodeId,
     keys: readonly Key[],
@@ -125,16 +128,8 @@ export class KvStory extends RaftStory {
     ...args: readonly Plain[]
   ): Promise<Plain> {
     for (const key of keys) this.#keys.add(key);
-    const isAlive = this.#watchLife(client);
-    this.#openCalls.add(isAlive);
-    const outcome = await this.world.invoke(client, method, ...args);
-    this.#openCalls.delete(isAlive);
+    const outcome = await this.#calls.invoke(client, Number(args[0]), method, ...args);
     return outcome;
-  }
-
-  #watchLife(node: NodeId): () => boolean {
-    const life = this.world.nodes.get(node)?.life;
-    return () => life !== undefined && this.world.nodes.get(node)?.life === life;
   }
 
   /** Resolves when the node crashes the next time. */
@@ -247,8 +242,7 @@ export class KvStory extends RaftStory {
   async settle(reader?: NodeId, traffic?: Promise<void>): Promise<void> {
     await this.healCluster();
     await traffic;
-    // A clerk makes one call at a time, and the reader's may not have ended its last one yet.
-    await this.until(() => ![...this.#openCalls].some((isAlive) => isAlive()), 12_000);
+    await this.until(() => !this.#calls.isAnyOpen, 12_000);
     if (reader !== undefined) for (const key of this.#keys) await this.get(reader, { key });
     await this.sleep(200);
     // A rule gives a server 2 seconds for a reply, even if the client has stopped waiting.

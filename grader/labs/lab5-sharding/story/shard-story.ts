@@ -1,5 +1,5 @@
 import type { BootNode, Millis, NodeId, Plain, World } from '#harness';
-import { KvStory } from '#kit/lab4';
+import { KvStory, Turns } from '#kit/lab4';
 import type { Application } from '../../../../labs/lab5-sharding/node.ts';
 import type {
   Change,
@@ -45,6 +45,7 @@ export class ShardStory extends KvStory {
   readonly map = new MapTracker();
   /** It is in shard 0. */
   protected override readonly defaultKey = 'a';
+  readonly #changes = new Turns(this.world);
   #forged = 0;
   #groups: Config['groups'] = {};
   #areStandIns = false;
@@ -128,7 +129,7 @@ export class ShardStory extends KvStory {
   /** Has a controller change the map. Its shards may still be on their way. */
   async changeMap(change: Change, controller: NodeId = 'k1'): Promise<number> {
     const answer: { num?: number } = {};
-    const asked = this.world.invoke(controller, 'change' satisfies keyof Application, change);
+    const asked = this.#changes.invoke(controller, 0, 'change' satisfies keyof Application, change);
     void asked.then((value) => void (answer.num = (value as Changed).num));
     // Some wrong programs ask a group that is switched off, again and again.
     await this.until(() => answer.num !== undefined, MAX_CHANGE_TIME);
