@@ -8,7 +8,7 @@ import {
   type TraceEvent,
 } from '#harness';
 import type { Operation } from '../../../../labs/lab4-kv/types.ts';
-import { formatOperation, formatValue } from '../story/labels.ts';
+import { formatKey, formatOperation, formatValue } from '../story/labels.ts';
 import { operationsIn, parseClientRequest } from '../story/wire.ts';
 import type { Evidence } from '../../../kit/monitor.ts';
 import { proof } from '../../../kit/values.ts';
@@ -28,6 +28,7 @@ export const commitRules = {
       onEvent(event) {
         rules.observeForwarding(event);
         if (event.type === 'probe' && event.name === 'apply') rules.recordApplied(event);
+        if (event.type === 'probe' && event.name === 'restore') rules.recordRestore(event);
       },
       onRequestDelivered: (request) => rules.countDelivery(request),
       onSaved: (cells, { id }, at) => rules.recordSave({ cells, node: id, at }),
@@ -39,6 +40,8 @@ export const commitRules = {
 };
 
 type Save = Pick<EventOf<'durable'>, 'cells' | 'node' | 'at'>;
+
+type RestoredCopy = Copy & { readonly restore: EventOf<'probe'> | undefined };
 
 /** What has become of all requests with one operation. */
 type Fate = {
@@ -56,8 +59,10 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   readonly #received = new Map<NodeId, Fate[]>();
   /** What came out of the log last, by server. */
   readonly #lastApplied = new Map<NodeId, TraceEvent & { readonly type: 'probe' }>();
+  /** By server: the last snapshot that it has restored. */
+  readonly #restores = new Map<NodeId, EventOf<'probe'>>();
   /** By key, and by how far the log was applied. */
-  readonly #copies = new Map<string, Copy>();
+  readonly #copies = new Map<string, RestoredCopy>();
 
   #fateOf(operation: Operation): Fate {
     const id = identifyOperation(operation);
@@ -106,6 +111,10 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
 
   recordApplied(event: TraceEvent & { readonly type: 'probe' }): void {
     this.#lastApplied.set(event.node, event);
+  }
+
+  recordRestore(event: EventOf<'probe'>): void {
+    this.#restores.set(event.node, event);
   }
 
   /**
@@ -171,21 +180,43 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     );
   }
 
-  checkCopy(copy: Copy): void {
-    const { server, applied, key, value, at } = copy;
+  checkCopy(peeked: Copy): void {
+    const { server, applied, key, value } = peeked;
     const place = canonical([key, applied]);
     const other = this.#copies.get(place);
-    if (!other) this.#copies.set(place, copy);
-    if (!other || other.value === value) return;
-    const text =
-      `${other.server} and ${server} have both applied the log up to entry ${applied}. For key ` +
-      `${key}, ${other.server} holds ${formatValue(other.value)}, but ${server} holds ` +
-      `${formatValue(value)}.`;
-    const holds = (node: NodeId, { value: held, at: when }: Copy) =>
-      proof(when, node, `holds ${formatValue(held)}`);
-    this.report('replicas-agree', server, text, [
-      holds(other.server, other),
-      proof(at, server, `holds ${formatValue(value)}`),
-    ]);
+    if (other?.value === value) return;
+    const copy = { ...peeked, restore: this.#restores.get(server) };
+    if (!other) return void this.#copies.set(place, copy);
+    const events = [other, copy].map((one) =>
+      proof(one.at, one.server, `holds ${formatValue(one.value)}`),
+    );
+    const restored = [copy, other].find(({ restore }) => restore)?.restore;
+    const text = describeDifference(other, copy);
+    if (!restored) return this.report('replicas-agree', server, text, events);
+    const { lastIncludedIndex } = restored.data as { readonly lastIncludedIndex: number };
+    const restores = proof(
+      restored.at,
+      restored.node,
+      `restores entries 1 to ${lastIncludedIndex}`,
+    );
+    this.report(
+      'replicas-agree',
+      server,
+      `${text} The data of ${restored.node} comes from a snapshot. ${SNAPSHOT_QUESTION}`,
+      [...events, restores].toSorted((a, b) => a.at - b.at),
+    );
   }
+}
+
+const SNAPSHOT_QUESTION =
+  'Does your snapshot hold all of the state, and does restore put back exactly that? If so, does ' +
+  "executing a command use a clock, a random number, or the server's name?";
+
+function describeDifference(first: Copy, { server, applied, key, value }: Copy): string {
+  const [before, now] = [formatValue(first.value), formatValue(value)];
+  return first.server === server
+    ? `${server} has twice had the log up to entry ${applied}. For key ${formatKey(key)}, it held ` +
+        `${before} the first time, but now it holds ${now}.`
+    : `${first.server} and ${server} have both applied the log up to entry ${applied}. For key ` +
+        `${formatKey(key)}, ${first.server} holds ${before}, but ${server} holds ${now}.`;
 }

@@ -177,6 +177,17 @@ describe('replicas-agree', () => {
     );
   });
 
+  test('if a copy comes from a snapshot, the report asks about the snapshot first', () => {
+    const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
+    run.peek('n1', 'v1.').crash('n1').start('n1');
+    run.probe('n1', 'restore', { lastIncludedIndex: 1, data: {} }).peek('n1', null);
+    expect(run.brokenRules).toEqual(['replicas-agree']);
+    expect(run.violations[0]?.text).toContain(
+      'n1 has twice had the log up to entry 1. For key x, it held v1 the first time, but now it ' +
+        'holds nothing. The data of n1 comes from a snapshot. Does your snapshot hold',
+    );
+  });
+
   test('a copy may lag behind, and a new life begins with nothing', () => {
     const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
     run.apply({ operation: put('v2.') }, ['n1']);
