@@ -40,6 +40,11 @@ function readBeginning(file: string): string {
 const hasHeader = (file: string, header: readonly string[]): boolean =>
   SEPARATORS.some((one) => parseCsv(readBeginning(file), one)[0]?.join() === header.join());
 
+/** A loss of power can leave a file that was just written empty, or full of zero bytes. */
+const isBlank = (file: string): boolean =>
+  fs.statSync(file, { throwIfNoEntry: false })?.isFile() === true &&
+  /^\0*$/.test(readBeginning(file));
+
 /** What the instructor has typed for the files, and the column of a gradebook. */
 type TypedFiles = { readonly [Name in 'out' | 'roster' | 'column' | 'decisions']?: string };
 
@@ -61,16 +66,16 @@ export function findClassFiles(named: TypedFiles, resolve: (typed: string) => st
     throw new UsageError('--out and --roster name the same file. Name another one after --out.');
   if (new Set(Object.values(all)).size < Object.values(all).length)
     throw new UsageError('--decisions names a file that the command writes. Name another one.');
-  const hasRemarks = hasHeader(all.remarks, REMARKS_HEADER);
+  const hasRemarks = hasHeader(all.remarks, REMARKS_HEADER) || isBlank(all.remarks);
   const isOurs = fs.existsSync(all.journal) && (hasRemarks || isGradesTable(readBeginning(table)));
-  if (fs.existsSync(table) && !isOurs)
+  if (fs.existsSync(table) && !isOurs && !isBlank(table))
     throw new UsageError(
       `${typed} exists, and npm run class did not write it, or its .jsonl is gone. ` +
         'Name another file after --out.',
     );
   const foreign = [
     ...(column === undefined || hasRemarks ? [] : [all.remarks]),
-    ...(hasHeader(all.files, FILES_HEADER) ? [] : [all.files]),
+    ...(hasHeader(all.files, FILES_HEADER) || isBlank(all.files) ? [] : [all.files]),
   ].find((file) => fs.existsSync(file));
   if (foreign === undefined) return all;
   throw new UsageError(

@@ -5,10 +5,12 @@ import { parseCsv } from '../../class/csv.ts';
 import { gradeJob } from '../../class/grade-job.ts';
 import { readSettings, readTargets } from '../../cli/commands/class/read-class-args.ts';
 import { runKillTest } from '../../class/kill-test.ts';
+import { findClassFiles } from '../../class/tables/class-files.ts';
 import { labFolder } from '../../engine/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import type { Lab } from '../../labs/index.ts';
 import { broken, makeClass, renamed, unchanged } from './make-class.ts';
+import { makeFolder } from './try-class.ts';
 import { runsAllTests } from '../../tools/vitest/short-tests.ts';
 import { runCommand } from '../../cli/main.ts';
 
@@ -54,6 +56,16 @@ test('a class is graded, and a second time only what has changed', async () => {
   expect(lines.at(-1)).toBe('1 changed score.');
   fs.rmSync(top, { recursive: true });
 });
+
+test.each(['', '\0\0\0'])(
+  'tables that a loss of power has left blank are written again',
+  (text) => {
+    const ends = ['csv', 'jsonl', 'files.csv', 'remarks.csv'];
+    const top = makeFolder(Object.fromEntries(ends.map((end) => [`grades.${end}`, text])));
+    for (const named of [{}, { column: 'Lab 1' }])
+      expect(() => findClassFiles(named, (typed) => path.join(top, typed))).not.toThrow();
+  },
+);
 
 test('a file that the command did not write is not overwritten', async () => {
   const top = makeClass({ ada: unchanged });
