@@ -1,4 +1,5 @@
 import type { ScenarioCheck, SuiteCheck } from '../../engine/suites/check-suite.ts';
+import { formatCount } from './format-count.ts';
 import { tableLines } from './table-lines.ts';
 
 /** What `npm run suite check` prints. Pure: the same findings give the same lines. */
@@ -46,7 +47,7 @@ export function suiteCheckLines(check: SuiteCheck, mutants: number): string[] {
   return [
     ...tableLines([headings, ...rows]),
     '',
-    `${points} points; correct programs: ${check.programs.join(', ')}.`,
+    `${formatCount(points, 'point')}; correct programs: ${check.programs.join(', ')}.`,
     ...(findings.length > 0
       ? ['', ...findings]
       : ['Every scenario kills a mutant, and every mutant is killed.']),
