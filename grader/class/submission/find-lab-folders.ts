@@ -64,7 +64,8 @@ export const looksLikeWork = (items: readonly Item[]): boolean =>
 function guessLab(items: readonly Item[], wanted: readonly Lab[]): Lab | undefined {
   const counts = LABS.map((lab) => listOwnFiles(lab, items).length);
   const best = LABS.filter((_, i) => counts[i] === Math.max(1, ...counts));
-  const asked = best.length > 1 ? best.filter((one) => wanted.includes(one)) : best;
+  const isWanted = (one: Lab): boolean => wanted.some(({ id }) => id === one.id);
+  const asked = best.length > 1 ? best.filter(isWanted) : best;
   const [lab, other] = asked.length > 1 ? asked.filter(({ elective }) => !elective) : asked;
   if (!best[0] || (lab && !other)) return lab;
   const names = listOwnFiles(best[0], items).map(({ name }) => quote(name));

@@ -147,7 +147,8 @@ export async function readLabs(
   const labs: Record<string, HandedInLab> = {};
   for (const lab of needed) {
     const programs: Program[] = [];
-    const own = folders.filter((one) => one.lab === lab);
+    // The lab of a suite is a copy of the course's, so only the ids are equal.
+    const own = folders.filter((one) => one.lab.id === lab.id);
     if (own.length > MAX_LAB_FOLDERS) {
       const refused = `It has files of ${lab.id} in more than ${MAX_LAB_FOLDERS} folders.`;
       labs[lab.id] = { refused, paths: [], remarks: [], isUntouched: false };

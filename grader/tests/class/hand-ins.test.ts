@@ -8,6 +8,8 @@ import { readDownload } from '../../class/read-hand-ins.ts';
 import { explainAbsence, listPrograms } from '../../class/submission/read-labs.ts';
 import { unpackLabs } from '../../class/unpack-labs.ts';
 import { findSkeleton } from '../../engine/loader/skeletons.ts';
+import { replaceScenarios } from '../../engine/suites/load-suite.ts';
+import { SuiteManifest } from '../../kit/suite.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import { LABS } from '../../labs/index.ts';
 import { CLIENT, makeFolder, within, zip, type Files } from './try-class.ts';
@@ -79,6 +81,15 @@ test.each(['labs/lab1-rpc/', 'lab1-rpc/', ''])(
     expect(remarks).toEqual([expect.stringContaining("may be the course's own solution")]);
   },
 );
+
+test.each([CLIENT, 'server.ts'])('"%s" is also found for the lab of a suite', async (file) => {
+  const ofSuite = replaceScenarios(
+    findLab('lab1'),
+    SuiteManifest.parse({ lab: 'lab1', parts: { A: ['1a-mine'] } }),
+  );
+  const { labs } = await readOne({ 'ada.zip': zip({ [file]: 'mine' }) }, [ofSuite]);
+  expect(labs).toEqual({ lab1: { [path.basename(file)]: 'mine' } });
+});
 
 test('students may call the folder of their own work "solutions"', async () => {
   const files = { 'solutions/lab1-rpc/client.ts': 'mine', 'README.md': '' };
