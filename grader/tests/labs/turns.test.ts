@@ -14,7 +14,7 @@ async function listCalls(lab: string, method: string, story: OwnTest) {
   );
 }
 
-test('a clerk gets its next call when the last has ended, and other clerks do not wait', async () => {
+test('a clerk gets its next call when the last has ended, and others do not wait', async () => {
   const story = defineKvScenario({
     title: 'three calls of two clients at once',
     async run(kv) {

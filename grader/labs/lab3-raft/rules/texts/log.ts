@@ -165,7 +165,7 @@ export const logRuleTexts = [
   {
     id: 'few-messages',
     sentence: 'Servers send no more messages than the assignment allows.',
-    from: 'B2',
+    from: 'A2',
     judgesSpeed: true,
     onRequest: true,
     needsWholeRun: true,
