@@ -168,7 +168,7 @@ async function runSeeds(task: RunTask, bench: TaskContext): Promise<ScenarioResu
 async function replayScript(task: ReplayTask, context: TaskContext): Promise<ReplayResult> {
   const result = await replayOnce(task, context);
   const proof = result.run.violation?.proof ?? [];
-  const from = result.tail[0]?.at ?? 0;
+  const from = result.tail.find(({ type }) => type !== 'fault')?.at ?? 0;
   return proof.every(({ at }) => at >= from) ? result : replayOnce(task, context, proof);
 }
 

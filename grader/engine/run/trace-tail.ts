@@ -18,11 +18,14 @@ const MAX_TRACE_BYTES = 20_000_000;
 /** Events of a failing run that a report keeps. */
 export const MAX_TRACE_EVENTS = 400;
 
-/** Keeps the last events of a run, and those of a proof, and says how many there were. */
+/**
+ * Keeps the last events of a run, those of a proof, and the beginning of each fault that lasts into
+ * the last events. It also counts all events.
+ */
 export class TraceTail {
   count = 0;
   #events: TraceEvent[] = [];
-  readonly #proved: TraceEvent[] = [];
+  readonly #proofsAndFaults: TraceEvent[] = [];
   readonly #maxEvents: number;
   readonly #proof: readonly Proof[];
 
@@ -36,9 +39,10 @@ export class TraceTail {
     const short = shortenEvent(event);
     this.#events.push(short);
     if (
+      event.type === 'fault' ||
       this.#proof.some(({ node, at }) => 'node' in event && event.node === node && event.at === at)
     )
-      this.#proved.push(short);
+      this.#proofsAndFaults.push(short);
     if (this.#events.length > 2 * this.#maxEvents)
       this.#events = this.#events.slice(-this.#maxEvents);
   };
@@ -49,8 +53,17 @@ export class TraceTail {
     let room = Math.min(MAX_TRACE_BYTES, this.#maxEvents * AVERAGE_EVENT_BYTES);
     const before = last.findLastIndex((event) => (room -= byteSize(event)) < 0);
     const tail = last.slice(before + 1);
-    return [...this.#proved.filter((event) => !tail.includes(event)), ...tail];
+    const shown = new Set(tail);
+    const earlier = this.#proofsAndFaults.filter((event) => !shown.has(event));
+    return [...omitEndedFaults(earlier), ...tail];
   }
+}
+
+function omitEndedFaults(events: readonly TraceEvent[]): TraceEvent[] {
+  const latest = new Map(events.filter((one) => one.type === 'fault').map((one) => [one.id, one]));
+  return events.filter(
+    (one) => one.type !== 'fault' || (one.phase === 'begin' && latest.get(one.id) === one),
+  );
 }
 
 /** Where two traces part, if they do. */

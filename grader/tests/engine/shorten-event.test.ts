@@ -37,3 +37,15 @@ test('a trace keeps its last events, and those that prove a violation', () => {
     tail.observe({ type: 'say', node: 'n1', life: 1, at, text: String(at) });
   expect(tail.events.map((event) => event.at)).toEqual([1, 7, 8]);
 });
+
+test('a trace keeps the beginning of a fault that lasts into its last events', () => {
+  const tail = new TraceTail(2);
+  const observeFault = (at: number, id: string, phase: 'begin' | 'end'): void =>
+    tail.observe({ type: 'fault', at, id, phase, text: id, nodes: [] });
+  for (const [at, id] of ['over', 'ends late', 'never ends'].entries())
+    observeFault(at, id, 'begin');
+  observeFault(3, 'over', 'end');
+  for (let at = 4; at < 9; at++) tail.observe({ type: 'note', at, text: '' });
+  observeFault(9, 'ends late', 'end');
+  expect(tail.events.map((event) => event.at)).toEqual([1, 2, 8, 9]);
+});

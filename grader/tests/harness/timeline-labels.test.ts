@@ -45,3 +45,20 @@ test.each<Plain>([null, 7, {}, { entries: 'none' }, { entries: [null] }, { entri
     expect(drawn(durable({ log, snapshot: log }))).toContain('■ saved');
   },
 );
+
+test('a save shows the numbers of a short list, and only the growth of other lists', () => {
+  const saves = [
+    { seen: [0, 1], items: ['a'] },
+    { seen: [2, 1], long: [1, 2, 3, 4, 5, 6] },
+  ];
+  const text = renderTimeline([start, ...saves.map(durable)], { width: 100 });
+  expect(text).toContain('items +1, seen [0, 1]');
+  expect(text).toContain('long +6, seen [0, 1]→[2, 1]');
+});
+
+test('the end of a fault is named even if its beginning is not in the trace', () => {
+  const text = 'cut n1';
+  expect(drawn({ at: 5, type: 'fault', id: 'f1', text, phase: 'end', nodes: ['n1'] })).toMatch(
+    /┗ over:[\s│]+cut[\s│]+n1/,
+  );
+});

@@ -66,7 +66,15 @@ const isSameValue = (a: Plain, b: Plain): boolean => a === b || canonical(a) ===
 /** Changes of single values, and of arrays. */
 type FoundChanges = readonly [string[], string[]];
 
-/** Says what changed below one path. Single values come first: an array says only how it grew. */
+/** So many numbers of a list are shown: a version vector of five nodes is whole. */
+const MAX_NUMBERS = 5;
+
+const isShortNumberList = (value: Plain): value is readonly number[] =>
+  Array.isArray(value) &&
+  value.length <= MAX_NUMBERS &&
+  value.every((item) => typeof item === 'number');
+
+/** Says what changed below one path. Values come first: most arrays say only how they grew. */
 function collectChanges(
   path: string,
   before: Plain | undefined,
@@ -86,7 +94,11 @@ function collectChanges(
     const [old, now] = [(before ?? []) as readonly Plain[], after as readonly Plain[]];
     const more = now.length - old.length;
     const grown = more > 0 && old.every((item, i) => isSameValue(item, now[i] as Plain));
-    if (grown) found[1].push(`${name}+${more}`);
+    // Of a list of numbers, `+2` would read as a number.
+    if (now.length > 0 && isShortNumberList(now) && isShortNumberList(old)) {
+      const was = before === undefined ? '' : `[${old.join(', ')}]→`;
+      found[0].push(`${name}${was}[${now.join(', ')}]`);
+    } else if (grown) found[1].push(`${name}+${more}`);
     else if (now.length > 0 || old.length > 0)
       found[1].push(`${name}${old.length}→${now.length} items`);
   } else {

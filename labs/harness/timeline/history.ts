@@ -141,14 +141,16 @@ class TraceFollower {
     }
     if (event.type !== 'fault') return undefined;
     const was = this.activeFaults;
-    if (event.phase === 'end') {
-      this.activeFaults = was.filter((force) => force.id !== event.id);
-      return was;
-    }
     let column = 0;
     while (was.some((force) => force.column === column)) column++;
-    this.activeFaults = [...was, { id: event.id, column, text: event.text }];
-    return undefined;
+    const withNew = [...was, { id: event.id, column, text: event.text }];
+    if (event.phase === 'begin') {
+      this.activeFaults = withNew;
+      return undefined;
+    }
+    this.activeFaults = was.filter((force) => force.id !== event.id);
+    // A part of a trace may have only the end of a fault, and that needs a column, too.
+    return was.some((force) => force.id === event.id) ? was : withNew;
   }
 
   /** The cells before a save: undefined if the trace does not go back so far. */
