@@ -65,10 +65,12 @@ export async function* grade(
       return gradeUnreadable(lab, chosen, suite, submission.sentences);
     const name =
       options.keepsResults && !options.isUntouched ? await supervisor.identifyHosts() : undefined;
-    const runner = name === undefined ? supervisor : useKeptResults(supervisor, name);
+    const kept = name === undefined ? undefined : useKeptResults(supervisor, name);
+    const runner = kept ?? supervisor;
     const flags = programFlags(lab, options.entry, options.base);
     const setup = { suite, submission, programFlags: flags, pool: supervisor, runner };
-    return yield* gradeSubmission(chosen, setup, options);
+    const graded = yield* gradeSubmission(chosen, setup, options);
+    return kept?.hasUsedAny ? { ...graded, hasKeptResults: true } : graded;
   } finally {
     if (!pool) supervisor.end();
   }

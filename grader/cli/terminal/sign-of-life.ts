@@ -14,7 +14,8 @@ export class SignOfLife {
   readonly #say: (text: string) => void;
   #failureTimer: NodeJS.Timeout | undefined;
   #judged = 0;
-  #shortened = '';
+  /** What goes on now. */
+  #detail = '';
 
   /** It goes to stderr, since a pipe or a file has the report. */
   constructor(say = (text: string): void => console.error(text)) {
@@ -25,13 +26,18 @@ export class SignOfLife {
 
   #describe(): string {
     const scenarios = `${this.#judged} scenario${this.#judged === 1 ? '' : 's'}`;
-    return `… still grading: ${scenarios} done${this.#shortened}`;
+    return `… still grading: ${scenarios} done${this.#detail}`;
   }
 
   show(event: GradeEvent): void {
-    if (event.type === 'verdict') this.#judged++;
+    if (event.type === 'progress')
+      this.#detail = `, ${event.id} at seed ${event.done} of ${Math.max(event.done, event.of)}`;
+    if (event.type === 'verdict') {
+      this.#judged++;
+      this.#detail = '';
+    }
     if (event.type === 'shrunk')
-      this.#shortened = `, ${event.done} of ${event.of} failing runs shortened`;
+      this.#detail = `, ${event.done} of ${event.of} failing runs shortened`;
   }
 
   /** The report comes only at the end, but this much is known now. */

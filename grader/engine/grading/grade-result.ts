@@ -14,6 +14,8 @@ export type Grade = {
   readonly notGraded?: string;
   /** A budget had no room for all seeds. */
   readonly seedsCut?: true;
+  /** Some runs were not repeated: an earlier grade had kept their results. */
+  readonly hasKeptResults?: true;
   /** What was asked to stand below it. */
   readonly base?: Base;
   /** Why the reference took the place of the student's lower labs. */

@@ -121,7 +121,8 @@ export function useKeptResults(
   hosts: string,
   folder = path.join(GRADES_FOLDER, 'results'),
   limits = LIMITS,
-): TaskRunner {
+): TaskRunner & { readonly hasUsedAny: boolean } {
+  let hasUsedAny = false;
   const runtime = describeRuntime();
   const files = new Map<string, ResultFile>();
   const openFile = (code: string): ResultFile => {
@@ -132,10 +133,14 @@ export function useKeptResults(
   };
   return {
     jobs: runner.jobs,
+    get hasUsedAny(): boolean {
+      return hasUsedAny;
+    },
     async run<T extends Task>(bundle: { readonly code: string }, task: T) {
       const file = openFile(bundle.code);
       const question = hashTexts(JSON.stringify(task));
       const kept = file.find(question);
+      hasUsedAny ||= kept !== undefined;
       if (kept !== undefined) return JSON.parse(kept) as TaskOutcome<T>;
       const settled = await runner.run(bundle, task);
       if (isRepeatable(settled)) file.add(question, JSON.stringify(settled));

@@ -1,4 +1,4 @@
-import type { Grade } from '../../engine/grade.ts';
+import type { Grade, GradeOptions } from '../../engine/grade.ts';
 import type { StepRecord } from '../../engine/saved/step-record.ts';
 import type { Part } from '../../labs/index.ts';
 import type { CostRecord } from '../../engine/saved/cost-record.ts';
@@ -8,6 +8,8 @@ export type FinishedGrade = {
   readonly result: Grade;
   /** The student's own program was graded, and not the solution or somebody else's. */
   readonly isOwnCode: boolean;
+  /** What was asked for, if that may be less than the lab at its usual seeds. */
+  readonly scope?: Pick<GradeOptions, 'target' | 'only' | 'seed' | 'seeds'>;
   /** How many scenarios were asked for. */
   readonly asked: number;
   readonly typeErrors: readonly string[];

@@ -45,6 +45,11 @@ const fixedLines = ({ fixed, journalQuestion }: FinishedGrade, style: TerminalSt
         text ? wrapText(text, style.width) : [],
       );
 
+const KEPT_RESULTS = 'Results of an earlier grade were used again. --fresh runs everything.';
+
+const keptResultLines = ({ result }: FinishedGrade, style: TerminalStyle): string[] =>
+  result.hasKeptResults ? wrapText(KEPT_RESULTS, style.width).map(style.dim) : [];
+
 /** The failures first, then what is known of each part, and the score as the last line. */
 export function gradeReportLines(
   finished: FinishedGrade,
@@ -53,9 +58,10 @@ export function gradeReportLines(
   isVerbose: boolean,
   detail?: Detail,
 ): string[] {
-  const { result, best, typeErrors } = finished;
+  const { result, scope, typeErrors } = finished;
   const { rows, parts, lab, stopped, unreadable } = result;
   const [first] = rows;
+  const step = scope?.only === undefined ? scope?.target.step : undefined;
   if (stopped && !first) return ['', 'Stopped before any scenario had been graded.'];
   const remarks = remarksOf(finished).map((text) => wrapText(text, style.width).map(style.yellow));
   const notes = [typeErrorLines(typeErrors, style), ...remarks];
@@ -68,10 +74,10 @@ export function gradeReportLines(
           failureSections(result, kit, style, isVerbose, detail),
           ...notes,
           fixedLines(finished, style),
-          unreadable ? [] : partLines(parts, style, isVerbose),
+          unreadable ? [] : partLines(parts, style, isVerbose, step),
           costLines(parts, finished.costs, style),
           nextStepLines(finished, style),
-          [scoreLine(result, best, style)],
+          [...keptResultLines(finished, style), scoreLine(finished, style)],
         ];
   return sections.flatMap((lines) =>
     lines.length === 0 || lines[0] === '' ? lines : ['', ...lines],

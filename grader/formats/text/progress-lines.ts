@@ -121,7 +121,8 @@ export function progressLines(
   const title = part.steps.find(({ id }) => id === step)?.title;
   const steps: StepRecord = labs.find((one) => one.lab === lab)?.steps ?? new Map();
   const ofPart = hoursLeft([{ lab: { ...lab, parts: [part] }, steps }]);
-  const partHours = ofPart[1] === 0 ? '' : `${formatHours(ofPart)} for part ${part.id}, `;
+  const partHours =
+    ofPart[1] === 0 ? '' : `${formatHours(ofPart)} for part ${part.id} of Lab ${lab.id.slice(3)}, `;
   const state = steps.get(step) === 'broken' ? ' It failed when it was last graded.' : '';
   return [
     ...rows,

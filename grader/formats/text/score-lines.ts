@@ -1,6 +1,8 @@
 import { explainNotGraded } from '../../engine/faults/not-graded.ts';
-import type { Grade } from '../../engine/grade.ts';
 import { sumScores, type PartScore, type ResultRow } from '../../engine/grading/score.ts';
+import type { Step } from '../../kit/manifest.ts';
+import type { FinishedGrade } from './finished-grade.ts';
+import { formatCount } from './format-count.ts';
 import type { TerminalStyle } from './terminal-style.ts';
 import { rowLines, truncateLine } from './grade-lines.ts';
 import {
@@ -19,8 +21,12 @@ export const formatScore = ({ part, score, of }: PartScore): string =>
 const COUNT_WIDTH = 18;
 const SCORE_WIDTH = 8;
 
-function markPart({ part, rows }: PartScore, isToCome: boolean, style: TerminalStyle): string {
-  const name = `Part ${part.id}`;
+function markPart(
+  name: string,
+  { rows }: PartScore,
+  isToCome: boolean,
+  style: TerminalStyle,
+): string {
   // All that was graded is hidden.
   if (rows.length === 0) return `  ${name}`;
   if (rows.every(isPassed)) return style.green(`✓ ${name}`);
@@ -33,6 +39,7 @@ function partLine(
   isToCome: boolean,
   titleWidth: number,
   style: TerminalStyle,
+  step: Step | undefined,
 ): string {
   const { part, rows } = one;
   const passed = rows.filter(isPassed).length;
@@ -43,27 +50,32 @@ function partLine(
         ? 'not started'
         : isToCome && !part.challenge
           ? 'still to do'
-          : `${passed} of ${rows.length} scenarios`;
-  const title = truncateLine(part.title, titleWidth).padEnd(titleWidth);
+          : `${passed} of ${formatCount(rows.length, 'scenario')}`;
+  const title = truncateLine((step ?? part).title, titleWidth).padEnd(titleWidth);
   const score = formatScore(one).padStart(SCORE_WIDTH);
-  return markPart(one, isToCome, style) + `  ${title}  ${count.padEnd(COUNT_WIDTH)}${score}`;
+  const name = step ? `Step ${step.id}` : `Part ${part.id}`;
+  return markPart(name, one, isToCome, style) + `  ${title}  ${count.padEnd(COUNT_WIDTH)}${score}`;
 }
 
 /**
  * A line for each part, and below it the scenarios that failed, unless the part is still to come.
  * Those that passed stand there too if one part was graded alone, and all of them if they are asked
- * for.
+ * for. If one step was graded alone, the line has its name: the score is not that of its part.
  */
 export function partLines(
   parts: readonly PartScore[],
   style: TerminalStyle,
   isVerbose: boolean,
+  stepId?: string,
 ): string[] {
   const [first, ...others] = parts.flatMap(({ rows }) => rows);
-  // One scenario is no part.
-  if (first && others.length === 0) return rowLines(first, style);
-  const room = style.width - '✓ Part A    '.length - COUNT_WIDTH - SCORE_WIDTH;
-  const titleWidth = Math.min(room, Math.max(...parts.map(({ part }) => part.title.length)));
+  const step = parts.flatMap(({ part }) => part.steps).find(({ id }) => id === stepId);
+  const isOneOfMany = !step && parts.some(({ part }) => part.scenarios.length > 1);
+  if (first && others.length === 0 && isOneOfMany) return rowLines(first, style);
+  const head = step ? '✓ Step A1    ' : '✓ Part A    ';
+  const room = style.width - head.length - COUNT_WIDTH - SCORE_WIDTH;
+  const titleLengths = parts.map(({ part }) => (step ?? part).title.length);
+  const titleWidth = Math.min(room, Math.max(...titleLengths));
   const isShown = (row: ResultRow): boolean =>
     isVerbose || hasFailed(row) || (parts.length === 1 && isPassed(row));
   const isBroken = ({ verdict }: ResultRow): boolean => verdict === 'broken';
@@ -71,14 +83,30 @@ export function partLines(
     const isToCome = isStillToCome(one, parts);
     const rows = isToCome && !isVerbose ? one.rows.filter(isBroken) : one.rows.filter(isShown);
     return [
-      partLine(one, isToCome, titleWidth, style),
+      partLine(one, isToCome, titleWidth, style, step),
       ...rows.flatMap((row) => rowLines(row, style)),
     ];
   });
 }
 
+/** ["step A2 only", "200 seeds"]: why a score is not that of the lab. */
+function describeScope({ scope, result }: FinishedGrade): string[] {
+  if (!scope) return [];
+  const { target, only, seed, seeds } = scope;
+  const { part, step } = target;
+  const scenarios = typeof only === 'object' ? formatCount(only.length, 'scenario') : only;
+  const graded = scenarios ?? (step ? `step ${step}` : part && `part ${part.id}`);
+  const hasSeeds = seed === undefined && typeof seeds === 'number' && !result.seedsCut;
+  return [
+    ...(graded === undefined ? [] : [`${graded} only`]),
+    ...(seed === undefined ? [] : [`seed ${seed}`]),
+    ...(hasSeeds ? [formatCount(seeds, 'seed')] : []),
+  ];
+}
+
 /** "RPC: 67/100 +0/20 extra  (your best so far: 70)". */
-export function scoreLine(result: Grade, best: number | undefined, style: TerminalStyle): string {
+export function scoreLine(finished: FinishedGrade, style: TerminalStyle): string {
+  const { result, best } = finished;
   const { lab, parts, stopped } = result;
   const { score, of } = sumScores(parts);
   const bonus = parts
@@ -86,7 +114,9 @@ export function scoreLine(result: Grade, best: number | undefined, style: Termin
     .map((one) => `${formatScore(one)} extra`);
   // Where nothing but a challenge was asked for, there is nothing else to sum up.
   const sums = [...(of > 0 ? [`${score}/${of}`] : []), ...bonus].join(' ');
-  const before = best !== undefined && best > score ? `  (your best so far: ${best})` : '';
+  const before = best !== undefined && best > score ? [`your best so far: ${best}`] : [];
+  const notes = [...describeScope(finished), ...before];
+  const after = notes.length > 0 ? `  (${notes.join(', ')})` : '';
   const isGrade = stopped || explainNotGraded(result) === undefined;
-  return style.bold(`${lab.title}: ${isGrade ? sums : `not graded (${sums} so far)`}`) + before;
+  return style.bold(`${lab.title}: ${isGrade ? sums : `not graded (${sums} so far)`}`) + after;
 }

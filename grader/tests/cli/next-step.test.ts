@@ -9,8 +9,8 @@ import { findNextLab, labLine, totalLines } from '../../formats/text/overview.ts
 import { createStyle } from '../../formats/text/terminal-style.ts';
 import { labFolder } from '../../engine/paths.ts';
 import { findLab, loadKit } from '../../labs/run-scenario.ts';
-import type { ResultRow, Verdict } from '../../engine/grading/score.ts';
-import { LABS } from '../../labs/index.ts';
+import type { PartScore, ResultRow, Verdict } from '../../engine/grading/score.ts';
+import { LABS, type Part } from '../../labs/index.ts';
 
 const style = createStyle({ env: {}, tty: false, columns: 80, platform: 'linux' });
 
@@ -76,6 +76,34 @@ test('of a part that is still to come, no scenario is listed unless all are aske
     expect.stringMatching(`^· Part C .* still to do`),
   );
   expect(countLines(true)).toBe(parts.length + parts.flatMap(({ rows }) => rows).length);
+});
+
+test('a score says what it is the score of, and whether results were kept', async () => {
+  const kit = await loadKit('lab1');
+  const whole = gradeWith(['pass']);
+  const { lab } = whole.result;
+  const parts = whole.result.parts.slice(0, 1);
+  const result = { lab, parts, rows: parts.flatMap(({ rows }) => rows) };
+  const show = (changes: Partial<FinishedGrade>): string =>
+    gradeReportLines({ ...whole, result, ...changes }, kit, style, false).join('\n');
+  const target = { lab, part: lab.parts[0] as Part };
+  expect(show({ scope: { target: { lab } } })).toMatch(/\n\nRPC: \d+\/\d+$/);
+  expect(show({ scope: { target, seeds: 200 } })).toMatch(/Part A .*\(part A only, 200 seeds\)$/s);
+  expect(show({ scope: { target: { ...target, step: 'A1' } } })).toMatch(
+    /✓ Step A1 {2}match .*\(step A1 only\)$/s,
+  );
+  expect(show({ scope: { target, only: '1a-swarm', seed: 3 } })).toMatch(
+    /\(1a-swarm only, seed 3\)$/,
+  );
+  expect(show({ result: { ...result, hasKeptResults: true } })).toMatch(/--fresh.*\nRPC: /);
+});
+
+test('a part that has only one scenario has its line, too', () => {
+  const [{ part, rows }] = gradeWith(['pass']).result.parts as [PartScore];
+  const one = { part, rows: rows.slice(0, 1), score: 1, of: 1 };
+  expect(partLines([one], style, false)).toHaveLength(1);
+  const small = { ...one, part: { ...part, scenarios: part.scenarios.slice(0, 1) } };
+  expect(partLines([small], style, false)[0]).toMatch(/^✓ Part A .* 1 of 1 scenario /);
 });
 
 test('a challenge is never still to do', () => {

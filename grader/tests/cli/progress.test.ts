@@ -39,7 +39,7 @@ test('the lines say what is done, what comes next, and what to check again', () 
       The assignment: labs/lab1-rpc/README.md, "Part A"
       To grade it:    npm run grade lab1a4
 
-    Estimated time left: 1 h for part A, 68–109 h for all labs."
+    Estimated time left: 1 h for part A of Lab 1, 68–109 h for all labs."
   `);
 });
 

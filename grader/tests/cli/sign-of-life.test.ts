@@ -19,3 +19,12 @@ test('a long grade says now and then how far it is, and a short one says nothing
     '… still grading: 0 scenarios done, 2 of 7 failing runs shortened',
   ]);
 });
+
+test('a scenario with many seeds says at which one it is', () => {
+  const said: string[] = [];
+  const life = new SignOfLife((text) => said.push(text));
+  life.show({ type: 'progress', id: '6c-swarm', done: 57, of: 200 });
+  vi.advanceTimersByTime(20_000);
+  life.end();
+  expect(said).toEqual(['… still grading: 0 scenarios done, 6c-swarm at seed 57 of 200']);
+});

@@ -130,7 +130,8 @@ export async function runGrade(
   const fileErrors = [...(warm ? takeNotices() : []), ...kept.fileErrors];
   const fixed = findFixed(rechecked, rows, shownBefore);
   const finished = { result, isOwnCode, asked: ids.length, typeErrors, fixed, ...kept, fileErrors };
-  return { ...finished, report, keptReport, exitCode: exitCode(rows, whole) };
+  const scope = warm?.isPartial ? { ...options, only: rows.map(({ id }) => id) } : options;
+  return { ...finished, scope, report, keptReport, exitCode: exitCode(rows, whole) };
 }
 
 /**

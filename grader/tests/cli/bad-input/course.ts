@@ -120,6 +120,9 @@ export const readSolution = (file: string): string =>
 /** Says that a grade goes on, if it takes long: so it comes on a busy machine only. */
 const SIGN_OF_LIFE = /^… still grading.*\n/gm;
 
+/** Whether a grade uses kept results depends on the tests before it, and on the variable `CI`. */
+const KEPT_RESULTS = /^Results of an earlier grade.*\n/gm;
+
 /** The first line of a report names the Node that runs the tests. */
 export const withoutNodeVersion = (text: string): string =>
   text.replaceAll(/ {2}Node [\d.]+$/gm, '');
@@ -131,7 +134,10 @@ export function collectOutput(child: ChildProcess): Promise<CommandOutput> {
   child.stderr?.on('data', (data: Buffer) => (out += data.toString()));
   return new Promise((resolve) =>
     child.on('close', (code) =>
-      resolve({ code, out: withoutNodeVersion(out.replaceAll(SIGN_OF_LIFE, '')) }),
+      resolve({
+        code,
+        out: withoutNodeVersion(out.replaceAll(SIGN_OF_LIFE, '').replaceAll(KEPT_RESULTS, '')),
+      }),
     ),
   );
 }

@@ -41,6 +41,16 @@ test('the same question is run once; another program, task or host is run again'
   expect(runs).toBe(4);
 });
 
+test('a runner knows whether it has used a kept result', async () => {
+  await ask();
+  const run = async (): Promise<unknown> => answerTo('a', 't');
+  const runner = useKeptResults({ jobs: 1, run } as unknown as TaskRunner, 'h', folder);
+  await runner.run({ code: 'a' }, { type: 'run', scenario: 't' } as RunTask);
+  expect(runner.hasUsedAny).toBe(false);
+  await runner.run({ code: 'a' }, { type: 'run', scenario: 's' } as RunTask);
+  expect(runner.hasUsedAny).toBe(true);
+});
+
 test.each([
   { kind: 'hung' },
   { kind: 'broken' },

@@ -111,6 +111,7 @@ export class LabGrader {
       const events = gradeSubmission(chosen, setup, options);
       grade = await finishGrade(events, emit).finally(() => pool.forgetTasks());
     }
-    return createPageResult(grade, { ...this.#packed, suite, asked: chosen.length }, request);
+    const context = { ...this.#packed, suite, asked: chosen.length, target: options.target };
+    return createPageResult(grade, context, request);
   }
 }

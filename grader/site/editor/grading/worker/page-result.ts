@@ -11,6 +11,7 @@ import type { FinishedGrade } from '../../../../formats/text/finished-grade.ts';
 import { gradeReportLines } from '../../../../formats/text/grade-report.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
 import type { LabKit } from '../../../../kit/lab-kit.ts';
+import type { GradeTarget } from '../../../../kit/manifest.ts';
 import {
   SHORTEST_RUN,
   toJudgingRule,
@@ -25,6 +26,7 @@ type GradeContext = {
   readonly suite: readonly SuiteEntry[];
   /** How many scenarios were asked for. */
   readonly asked: number;
+  readonly target: GradeTarget;
 };
 
 /** By the codes with which a terminal is told them. */
@@ -96,13 +98,14 @@ export function createPageResult(
   context: GradeContext,
   request: PageRequest,
 ): PageResult {
-  const { kit, suite, asked } = context;
+  const { kit, suite, asked, target } = context;
+  const { only, seed, seeds } = request;
   const {
     history: before = { steps: {}, verdicts: {} },
     columns = 100,
     detail = 'explained',
   } = request;
-  const hasUsualSeeds = request.seed === undefined && request.seeds === undefined;
+  const hasUsualSeeds = seed === undefined && seeds === undefined;
   const { history, steps } = extendHistory(grade, suite, before, hasUsualSeeds);
   const isNewPass = (id: string): boolean =>
     history.verdicts[id] === 'pass' && before.verdicts[id] !== 'pass';
@@ -110,6 +113,7 @@ export function createPageResult(
     result: grade,
     // The report of a stopped grade would send the student to a file of `.grades`.
     isOwnCode: !grade.stopped,
+    scope: { target, only, seed, seeds },
     asked,
     typeErrors: [],
     fileErrors: [],
