@@ -146,6 +146,8 @@ export function openQueue(url: string, course: string): QueueConnection {
 /** An error of a driver as a few words. Of a name with several addresses, it has no message. */
 export const describeQueueError = (error: unknown): string => {
   const { message, code } = error as NodeJS.ErrnoException;
+  if (message?.includes('client password must be'))
+    return 'the database asks for a password. Put it into the variable PGPASSWORD';
   return escapeControlChars(message || code || String(error)).replace(/\.$/, '');
 };
 

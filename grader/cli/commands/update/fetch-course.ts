@@ -58,6 +58,11 @@ function fetchCommit(repository: Repository, source: string, isRemote: boolean):
     complaint = `${stderr}`.trim().split('\n')[0] ?? '';
     if (!complaint.includes("couldn't find remote ref")) break;
   }
+  if (complaint.includes('shallow roots'))
+    throw refuseUpdate(
+      `${source} is a shallow clone, and an update needs the history of the course. ` +
+        'Name the address that it was cloned from, or type in it: git fetch --unshallow',
+    );
   throw refuseUpdate(`Git cannot fetch a course from ${source}. It says: ${complaint}`);
 }
 

@@ -147,6 +147,15 @@ test.each<[Texts, RegExp]>([
   expect(fs.readdirSync(student.path('.grades'))).toEqual([]);
 });
 
+test('a shallow clone of the course is refused, until it has the history', async () => {
+  const course = createCourse();
+  const student = course.clone().commit(WORK);
+  releaseNext(course).git('clone', '--quiet', '--depth=1', `file://${course.top}`, 'shallow');
+  await expectRefusal(student, course.path('shallow'), /git fetch --unshallow/);
+  course.git('-C', 'shallow', 'fetch', '--quiet', '--unshallow');
+  expect((await student.update(course.path('shallow'))).code).toBe(0);
+});
+
 test('what is no course, and a pull that has left conflicts, get a sentence', async () => {
   const course = createCourse();
   const student = course.clone().commit(WORK);
