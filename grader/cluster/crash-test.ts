@@ -17,7 +17,7 @@ const MAX_SILENCE: Millis = 120_000;
 
 export type CrashTestOptions = Omit<ClusterOptions, 'roles' | 'onFailure'> & {
   readonly test: CrashTest;
-  /** So many writes are acknowledged … */
+  /** At least so many writes are acknowledged … */
   readonly writes: number;
   /** … while so many processes are killed, one after another. */
   readonly kills: number;
@@ -147,10 +147,14 @@ class CrashTestRun {
 
   async run(): Promise<void> {
     const { writes } = this.#options;
+    let hasKillsLeft = true;
+    // A kill waits for an acknowledgment, and restarts may take longer than all the writes.
+    const needsWrite = (): boolean => this.#begun < writes || hasKillsLeft;
     const writing = this.#haveWorkers(async (worker) => {
-      while (this.#begun < writes) await this.#write(worker);
+      while (needsWrite()) await this.#write(worker);
     });
     await this.#killEach();
+    hasKillsLeft = false;
     await writing;
     await this.#killAll();
     await this.#client.readBack();

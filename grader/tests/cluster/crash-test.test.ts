@@ -28,7 +28,8 @@ const withoutGate: Plugin = {
 type Size = { readonly writes: number; readonly kills: number };
 
 const TRIED: readonly [string, Size][] = [
-  ['lab4', { writes: 100, kills: 1 }],
+  // Its writes are done before its kills.
+  ['lab4', { writes: 1, kills: 2 }],
   ['lab3', { writes: 1000, kills: 3 }],
   ['lab5', { writes: 20, kills: 0 }],
 ];

@@ -22,7 +22,7 @@ function createReporter(writes: number, print: (line: string) => void) {
   const started = performance.now();
   let last = '';
   return ({ acknowledged, kills }: CrashTestProgress): void => {
-    const tenth = Math.floor((10 * acknowledged) / writes);
+    const tenth = Math.min(10, Math.floor((10 * acknowledged) / writes));
     if (last === `${tenth} ${kills}`) return;
     last = `${tenth} ${kills}`;
     const seconds = Math.round((performance.now() - started) / 1000);

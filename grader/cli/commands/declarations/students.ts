@@ -98,7 +98,7 @@ export const STUDENT_COMMANDS = {
       base,
       open,
       slower,
-      writes: declareCount('make N writes; the default is 10,000'),
+      writes: declareCount('make at least N writes; the default is 10,000'),
       kills: declareCount('kill N processes; the default is 10'),
     },
     conflicts: [ONE_PROGRAM],
