@@ -21,7 +21,8 @@ export async function openCommand({ words, flags }: CommandLine<'open'>): Promis
   const entry = await findTypedEntry(lab, flags);
   const options = [
     ...(entry ? [`--config=${TESTED_PROGRAM_CONFIG}`] : []),
-    ...(flags.ui ? ['--ui', '--open=false'] : ['run', '--reporter=verbose']),
+    // Without `--watch`, the page ends with the tests wherever the input is not a terminal.
+    ...(flags.ui ? ['--ui', '--watch', '--open=false'] : ['run', '--reporter=verbose']),
     `labs/${lab.folder}/${part ? `${part.id.toLowerCase()}-` : ''}`,
   ];
   return runNodeScript(VITEST, options, entry ? nameTestedProgram({ lab, entry }) : {});
