@@ -79,7 +79,7 @@ function checkFile(file: string, options: ReadingOptions): FileResult {
     `${ms} ms${explainVerdict(verdict, history)}`,
   ];
   console.log(escapeControlChars(columns.join('  ')));
-  if (verdict.status === 'unknown' && !hasExpectation) return { code: EXIT_NO_VERDICT };
+  if (verdict.status === 'unknown') return { code: EXIT_NO_VERDICT, hasExpectation };
   return { code: isRight ? EXIT_GOOD : EXIT_BAD, hasExpectation };
 }
 
