@@ -3,8 +3,11 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Plugin } from 'esbuild';
+import type { NodeId } from '#harness';
 import { Cluster } from '../../cluster/cluster.ts';
+import { describeEnd } from '../../cluster/describe-end.ts';
 import { loadClusterLab } from '../../cluster/load-cluster-lab.ts';
+import type { NodeEnd } from '../../cluster/node-handle.ts';
 import { solutionEntry } from '../../engine/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import { openSubmission } from '../../engine/programs/submission.ts';
@@ -20,12 +23,12 @@ const GROUP_COMMIT = 'this.#committing ??= this.#commitAll();';
 const OWN_FSYNC = `
     this.#options.onCommit();
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, this.#options.latency);
-    writeFully(this.#file, Buffer.concat(this.#staged.splice(0)));
+    fs.writeFileSync(this.#file, Buffer.concat(this.#staged.splice(0)));
     fs.fdatasyncSync(this.#file);
     this.#options.onDurable(this.saves);`;
 
 /** Builds nodes that stand still in each save until it is durable. */
-const fsyncInEachSave: Plugin = {
+export const fsyncInEachSave: Plugin = {
   name: 'an fsync in each save',
   setup({ onLoad }) {
     onLoad({ filter: /real[/\\]journal\.ts$/ }, ({ path: file }) => {
@@ -43,7 +46,10 @@ async function measureWrites(plugins: readonly Plugin[]): Promise<number> {
   if (!load) throw new Error('Lab 3 says nothing of its clients');
   const { program } = await openSubmission(lab, solutionEntry(lab));
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-'));
-  const onFailure = (node: string): void => console.log(`  ${node} has ended`);
+  let failure: string | undefined;
+  const onFailure = (node: NodeId, end: NodeEnd): void => {
+    failure ??= describeEnd(node, end, program.findPlaces);
+  };
   const { roles } = load;
   const cluster = await Cluster.start({
     lab,
@@ -58,7 +64,11 @@ async function measureWrites(plugins: readonly Plugin[]): Promise<number> {
   try {
     const client = load.createClient({
       invoke: (node, method, ...args) => cluster.invoke(node, method, ...args),
-      sleep: (ms) => wait(ms),
+      async sleep(ms) {
+        // Otherwise the client would ask dead servers for ever.
+        if (failure !== undefined) throw new Error(`Nothing was measured: ${failure}`);
+        await wait(ms);
+      },
     });
     let next = 0;
     // The first one waits for a leader.
