@@ -96,7 +96,8 @@ function createDateWithoutClock(): unknown {
   Clockless.UTC = Date.UTC;
   Clockless.parse = Date.parse;
   Clockless.now = createStub('Date.now', CLOCK);
-  return Clockless;
+  const isDate = (value: unknown): boolean => value instanceof Date;
+  return Object.defineProperty(Clockless, Symbol.hasInstance, { value: isDate });
 }
 
 /**

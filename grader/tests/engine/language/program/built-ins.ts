@@ -17,6 +17,7 @@ export function useBuiltIns(): unknown[] {
   const buffer = new ArrayBuffer(4);
   const doubled = countToThree().flatMap((n) => [n, n]);
   const sets = [ab.union(bc), ab.intersection(bc), ab.difference(bc), ab.symmetricDifference(bc)];
+  deepEqual([new Date(0) instanceof Date, {} instanceof Date], [true, false]);
   const large = Iterator.from([1, 2, 3]).filter((n) => n > 1);
   return check([
     [new Map([[1, 2]]).values().some((n) => n > 1), true],
