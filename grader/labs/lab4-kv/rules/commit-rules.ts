@@ -215,8 +215,8 @@ const SNAPSHOT_QUESTION =
 function describeDifference(first: Copy, { server, applied, key, value }: Copy): string {
   const [before, now] = [formatValue(first.value), formatValue(value)];
   return first.server === server
-    ? `${server} has twice had the log up to entry ${applied}. For key ${formatKey(key)}, it held ` +
-        `${before} the first time, but now it holds ${now}.`
+    ? `${server} has twice had the log up to entry ${applied}. For key ${formatKey(key)}, it ` +
+        `held ${before} the first time, but now it holds ${now}.`
     : `${first.server} and ${server} have both applied the log up to entry ${applied}. For key ` +
         `${formatKey(key)}, ${first.server} holds ${before}, but ${server} holds ${now}.`;
 }
