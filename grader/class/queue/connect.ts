@@ -165,6 +165,12 @@ export const RETRY_MS = 1000;
 /** A machine may be killed as often as this during one job; then the job itself is the suspect. */
 const MAX_STALLED_COUNT = 10;
 
+/**
+ * A job is taken back when its lock of 30 s has run out, and two looks have found it so. With the
+ * 30 s that BullMQ leaves between two looks, that can take more than the minute that we promise.
+ */
+const LOOK_FOR_STALLED_MS = 10_000;
+
 export type WorkerTimes = Omit<WorkerOptions, 'maxStalledCount'>;
 
 /** Takes jobs until it is closed. */
@@ -180,6 +186,7 @@ export function openWorker(
   const options = {
     connection,
     maxStalledCount: MAX_STALLED_COUNT,
+    stalledInterval: LOOK_FOR_STALLED_MS,
     runRetryDelay: RETRY_MS,
     ...times,
   };
