@@ -6,6 +6,7 @@ import {
   listTests,
   SEEDS_CUT,
   type ReportWriter,
+  type TestResult,
 } from './results.ts';
 
 /** A clone of a student may lie anywhere in the workspace: GitHub wants the path in the clone. */
@@ -37,7 +38,11 @@ function writeAnnotation({ title, message, place }: Annotation): string {
   return `::error ${properties.join(',')}::${escapeData(message)}`;
 }
 
-/** What is wrong, each message once. A program that cannot be read fails no scenario of its own. */
+/** One rule that breaks at one line is one failure, on whichever node and at whatever time. */
+const identifyFailure = ({ rule, place, message }: TestResult): string =>
+  rule !== undefined && place !== undefined ? `${rule} ${place}` : message;
+
+/** What is wrong, each failure once. A program that cannot be read fails no scenario of its own. */
 function listAnnotations(report: GradeReport): Annotation[] {
   const problems = listProblems(report).map((message) => ({
     title: report.lab,
@@ -45,11 +50,10 @@ function listAnnotations(report: GradeReport): Annotation[] {
     place: /^(.+?\.[cm]?[jt]s:\d+):/.exec(message)?.[1],
   }));
   const failed = report.errors ? [] : listTests(report).filter(({ passed }) => !passed);
-  const messages = [...new Set(failed.map(({ message }) => message))];
-  const failures = messages.map((message) => {
-    const [first, ...others] = failed.filter((one) => one.message === message);
+  const failures = [...new Set(failed.map(identifyFailure))].map((key) => {
+    const [first, ...others] = failed.filter((one) => identifyFailure(one) === key);
     const more = others.length > 0 ? ` (and ${others.length} more)` : '';
-    return { title: `${first?.name}${more}`, message, place: first?.place };
+    return { title: `${first?.name}${more}`, message: first?.message ?? '', place: first?.place };
   });
   return [...problems, ...failures];
 }

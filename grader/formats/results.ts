@@ -26,6 +26,8 @@ export type TestResult = {
   readonly maxScore: number;
   /** What went wrong, in a few lines. */
   readonly message: string;
+  /** The id of the rule that was broken. */
+  readonly rule: string | undefined;
   /** `labs/lab3-raft/votes.ts:12`. */
   readonly place: string | undefined;
   readonly ms: number;
@@ -68,6 +70,7 @@ export function listTests({ parts, scenarios, notGraded }: GradeReport): TestRes
       score: isExtra ? 0 : one.score,
       maxScore: isExtra ? 0 : one.points,
       message: isNotGraded ? `Not graded: ${message}` : message,
+      rule: one.failure?.rule,
       place: one.failure?.places?.[0],
       ms: Math.round(one.wall),
     };
@@ -95,6 +98,7 @@ export const listProblemTests = (report: GradeReport): TestResult[] =>
     score: 0,
     maxScore: 0,
     message,
+    rule: undefined,
     place: undefined,
     ms: 0,
   }));

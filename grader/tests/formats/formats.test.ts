@@ -105,6 +105,19 @@ test('equal failures are one annotation, and those that GitHub would drop are co
   expect(lines.at(-1)).toContain('no room for 2 more');
 });
 
+test('one rule that breaks at one line is one annotation', () => {
+  const { scenarios } = failingWith(['n1 threw', 'n2 threw', 'n3 threw']);
+  const placed = scenarios.map((one, i) => ({
+    ...one,
+    failure: { text: '', ...one.failure, rule: 'no-throw', places: [`votes.ts:${i < 2 ? 3 : 9}`] },
+  }));
+  const lines = write('github', { ...sampleReport, scenarios: placed }).split('\n');
+  expect(lines.filter((line) => line.startsWith('::error'))).toEqual([
+    expect.stringMatching(/line=3.*\(and 1 more\)/),
+    expect.stringContaining('line=9'),
+  ]);
+});
+
 test('a summary makes no link, formula or emoji of what a program says', () => {
   const report = failingWith(['~~a~~ $b$ www.c.org https://d.org @e #1 :tada:']);
   expect(writeSummary(report, context)).toContain(
