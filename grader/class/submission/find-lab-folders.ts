@@ -88,6 +88,8 @@ const isOurSolutions = ({ name, list }: Item): boolean =>
 function isOfCourse({ name, kind, list }: Item, beside: readonly Item[]): boolean {
   if (kind !== 'folder') return false;
   if (name === 'harness') return true;
+  // A play can have the name of a file of the assignment.
+  if (name === 'plays') return looksLikeWork(beside);
   if (name === 'grader') return list().some((one) => one.name === 'labs');
   const isInClone = (): boolean => beside.some((one) => ['labs', 'grader'].includes(one.name));
   return (name === 'solutions' || name === 'notes') && isInClone();

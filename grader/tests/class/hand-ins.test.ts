@@ -5,9 +5,12 @@ import { gzipSync } from 'node:zlib';
 import { packTar } from 'modern-tar';
 import { describe, expect, test, vi } from 'vitest';
 import { readDownload } from '../../class/read-hand-ins.ts';
-import { explainAbsence, listPrograms } from '../../class/submission/read-labs.ts';
+import { findLabFolders } from '../../class/submission/find-lab-folders.ts';
+import { openOnDisk } from '../../class/submission/items.ts';
+import { asSubmission, explainAbsence, listPrograms } from '../../class/submission/read-labs.ts';
 import { unpackLabs } from '../../class/unpack-labs.ts';
 import { findSkeleton } from '../../engine/loader/skeletons.ts';
+import { ROOT } from '../../engine/paths.ts';
 import { replaceScenarios } from '../../engine/suites/load-suite.ts';
 import { SuiteManifest } from '../../kit/suite.ts';
 import { findLab } from '../../labs/run-scenario.ts';
@@ -89,6 +92,13 @@ test.each([CLIENT, 'server.ts'])('"%s" is also found for the lab of a suite', as
   );
   const { labs } = await readOne({ 'ada.zip': zip({ [file]: 'mine' }) }, [ofSuite]);
   expect(labs).toEqual({ lab1: { [path.basename(file)]: 'mine' } });
+});
+
+test('of the labs of the course, handed in whole, only the top folders are programs', async () => {
+  const top = asSubmission(openOnDisk(path.join(ROOT, 'labs'), 'labs'));
+  const { folders, problems } = await findLabFolders(top, { wanted: LABS });
+  expect(folders.map((one) => one.path)).toEqual(LABS.map(({ folder }) => `labs/${folder}`));
+  expect(problems).toEqual([]);
 });
 
 test('students may call the folder of their own work "solutions"', async () => {
