@@ -5,7 +5,7 @@ import { wrapText, type TerminalStyle } from './terminal-style.ts';
 import type { Detail } from './failure-lines.ts';
 import { failureSections } from './failures.ts';
 import { nextStepLines, notStartedLines } from './next-step.ts';
-import { partLines, scoreLine } from './score-lines.ts';
+import { partLines, scopeLines, scoreLine } from './score-lines.ts';
 import { costLines } from './cost-lines.ts';
 import { isUntouched } from '../../engine/grading/part-state.ts';
 
@@ -77,7 +77,11 @@ export function gradeReportLines(
           unreadable ? [] : partLines(parts, style, isVerbose, step),
           costLines(parts, finished.costs, style),
           nextStepLines(finished, style),
-          [...keptResultLines(finished, style), scoreLine(finished, style)],
+          [
+            ...keptResultLines(finished, style),
+            ...scopeLines(finished, style),
+            scoreLine(finished, style),
+          ],
         ];
   return sections.flatMap((lines) =>
     lines.length === 0 || lines[0] === '' ? lines : ['', ...lines],

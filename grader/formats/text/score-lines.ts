@@ -89,19 +89,20 @@ export function partLines(
   });
 }
 
-/** ["step A2 only", "200 seeds"]: why a score is not that of the lab. */
-function describeScope({ scope, result }: FinishedGrade): string[] {
+/** "Graded: step A2 only, 200 seeds." It has a line of its own, because scripts read the score. */
+export function scopeLines({ scope, result }: FinishedGrade, style: TerminalStyle): string[] {
   if (!scope) return [];
   const { target, only, seed, seeds } = scope;
   const { part, step } = target;
   const scenarios = typeof only === 'object' ? formatCount(only.length, 'scenario') : only;
   const graded = scenarios ?? (step ? `step ${step}` : part && `part ${part.id}`);
   const hasSeeds = seed === undefined && typeof seeds === 'number' && !result.seedsCut;
-  return [
+  const limits = [
     ...(graded === undefined ? [] : [`${graded} only`]),
     ...(seed === undefined ? [] : [`seed ${seed}`]),
     ...(hasSeeds ? [formatCount(seeds, 'seed')] : []),
   ];
+  return limits.length > 0 ? [style.dim(`Graded: ${limits.join(', ')}.`)] : [];
 }
 
 /** "RPC: 67/100 +0/20 extra  (your best so far: 70)". */
@@ -114,9 +115,7 @@ export function scoreLine(finished: FinishedGrade, style: TerminalStyle): string
     .map((one) => `${formatScore(one)} extra`);
   // Where nothing but a challenge was asked for, there is nothing else to sum up.
   const sums = [...(of > 0 ? [`${score}/${of}`] : []), ...bonus].join(' ');
-  const before = best !== undefined && best > score ? [`your best so far: ${best}`] : [];
-  const notes = [...describeScope(finished), ...before];
-  const after = notes.length > 0 ? `  (${notes.join(', ')})` : '';
+  const before = best !== undefined && best > score ? `  (your best so far: ${best})` : '';
   const isGrade = stopped || explainNotGraded(result) === undefined;
-  return style.bold(`${lab.title}: ${isGrade ? sums : `not graded (${sums} so far)`}`) + after;
+  return style.bold(`${lab.title}: ${isGrade ? sums : `not graded (${sums} so far)`}`) + before;
 }

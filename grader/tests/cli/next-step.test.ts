@@ -88,12 +88,12 @@ test('a score says what it is the score of, and whether results were kept', asyn
     gradeReportLines({ ...whole, result, ...changes }, kit, style, false).join('\n');
   const target = { lab, part: lab.parts[0] as Part };
   expect(show({ scope: { target: { lab } } })).toMatch(/\n\nRPC: \d+\/\d+$/);
-  expect(show({ scope: { target, seeds: 200 } })).toMatch(/Part A .*\(part A only, 200 seeds\)$/s);
+  expect(show({ scope: { target, seeds: 200 } })).toMatch(/part A only, 200 seeds.\nRPC: \S+$/);
   expect(show({ scope: { target: { ...target, step: 'A1' } } })).toMatch(
-    /✓ Step A1 {2}match .*\(step A1 only\)$/s,
+    /✓ Step A1 {2}match .*\nGraded: step A1 only.\n/s,
   );
   expect(show({ scope: { target, only: '1a-swarm', seed: 3 } })).toMatch(
-    /\(1a-swarm only, seed 3\)$/,
+    /\nGraded: 1a-swarm only, seed 3.\n/,
   );
   expect(show({ result: { ...result, hasKeptResults: true } })).toMatch(/--fresh.*\nRPC: /);
 });
