@@ -94,6 +94,7 @@ test('lives and nodes share nothing that any of them can change', async () => {
       "ifError",
       "includes",
       "indexOf",
+      "isDate",
       "join",
       "keys",
       "lastIndexOf",
