@@ -3,6 +3,8 @@
  *
  *     npx tsx grader/tools/browser/take-pictures.ts .grades/runs/3c-figure-8.html
  */
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '../../engine/paths.ts';
@@ -16,6 +18,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
   const page = await browser.newPage({ colorScheme, viewport: { width: 1280, height: 780 } });
   await page.goto(pathToFileURL(path.resolve(file)).href);
   await page.waitForSelector('[data-ready]');
-  await page.screenshot({ path: path.join(ROOT, `docs/pictures/run-${colorScheme}.png`) });
+  // With all its colours, a picture is heavier than a page of the site may be.
+  const picture = execFileSync('pngquant', ['256', '-'], { input: await page.screenshot() });
+  fs.writeFileSync(path.join(ROOT, `docs/pictures/run-${colorScheme}.png`), picture);
 }
 await browser.close();
