@@ -27,7 +27,7 @@ export type Page = {
   on(event: 'pageerror', listen: (error: Error) => void): void;
   on(event: 'console', listen: (message: { type(): string; text(): string }) => void): void;
   context(): { newCDPSession(page: Page): Promise<DevTools> };
-  screenshot(options: { readonly path: string }): Promise<unknown>;
+  screenshot(options?: { readonly path: string }): Promise<Buffer>;
   setDefaultTimeout(ms: number): void;
   close(): Promise<void>;
   readonly keyboard: { press(key: string): Promise<void> };
