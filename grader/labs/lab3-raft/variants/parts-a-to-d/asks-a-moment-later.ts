@@ -9,7 +9,8 @@ class Variant extends RaftServer {
   #undecided = 0;
 
   protected override persist(...more: Parameters<RaftServer['persist']>): void {
-    if (this.currentTerm !== this.#undecided) super.persist(...more);
+    // A snapshot cannot wait: the next save has the trimmed log, but not the snapshot.
+    if (this.currentTerm !== this.#undecided || more[0] !== undefined) super.persist(...more);
   }
 
   protected override becomeCandidate(): void {
