@@ -5,7 +5,8 @@ import { MembershipServer } from '../../../../../solutions/lab3-raft/membership.
 class Variant extends MembershipServer {
   protected override stepDown(): void {
     const { leadership } = this;
-    if (!leadership || !this.hasLeft) return super.stepDown();
+    // A newer term ends the farewell at once.
+    if (leadership?.term !== this.currentTerm || !this.hasLeft) return super.stepDown();
     this.env.spawn('farewell', async () => {
       await this.env.sleep(150);
       if (this.leadership === leadership && this.hasLeft) super.stepDown();
