@@ -10,7 +10,7 @@ function describeConflict(conflict: Conflict, typed: readonly string[]): string 
 }
 
 /** "takes --only and --jobs". */
-export const describeTakenFlags = (flags: readonly string[]): string =>
+const describeTakenFlags = (flags: readonly string[]): string =>
   `takes ${flags.map((flag) => `--${flag}`).join(' and ') || 'no flags'}`;
 
 /** Why these words and flags cannot be typed together, if they cannot. */

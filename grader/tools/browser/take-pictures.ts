@@ -2,6 +2,10 @@
  * The pictures at the top of the README: a page with a run, in light and in dark.
  *
  *     npx tsx grader/tools/browser/take-pictures.ts .grades/runs/3c-figure-8.html
+ *
+ * It needs Chromium and pngquant. `npm run grade 3c-figure-8 -- --open` writes that page. A page
+ * shows no code of a mutant, so first copy the solution into `labs/lab3-raft/`, and let its
+ * `mayCommit` return `true`.
  */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';

@@ -1,13 +1,13 @@
-import { describeTakenFlags } from '../../args/conflicts.ts';
-import type { CommandDeclaration, Conflict } from '../../args/declare-command.ts';
-import { COMMAND_GROUPS } from '../declarations/index.ts';
+import type { CommandDeclaration } from '../../args/declare-command.ts';
+import { COMMAND_GROUPS, COMMANDS } from '../declarations/index.ts';
 import { listExampleRows, listFlagRows } from '../help.ts';
 
 const INTRODUCTION = `# Commands
 
 Type a command in the folder of the course. Flags follow two dashes, or npm keeps them for itself:
 \`npm run grade lab1 -- --seed 7\`. In PowerShell, put these dashes in quotes: \`'--'\`.
-\`npm run help COMMAND\` prints the examples and flags of one command.
+\`npm run help COMMAND\` prints the examples and all flags of one command. The flags that several
+commands share are explained [at the end](#shared-flags).
 
 | exit code | meaning |
 |---|---|
@@ -18,40 +18,31 @@ Type a command in the folder of the course. Flags follow two dashes, or npm keep
 
 \`npm run check -- --fix\` writes this page from \`grader/cli/commands/declarations/\`.`;
 
-const quoteFlag = (flag: string): string => `\`--${flag}\``;
+type Row = readonly [typed: string, effect: string];
 
-function formatTable(header: string, rows: readonly (readonly [string, string])[]): string[] {
+const FLAG_ROWS = Object.values(COMMANDS).flatMap(listFlagRows);
+
+/** Whether another command has this flag too, with the same meaning. */
+const isShared = (row: Row): boolean =>
+  FLAG_ROWS.filter((other) => other.join() === row.join()).length > 1;
+
+function formatTable(header: string, rows: readonly Row[]): string[] {
   if (rows.length === 0) return [];
   const lines = rows.map(([typed, effect]) => `| \`${typed}\` | ${effect} |`);
   return [[`| ${header} | what it does |`, '|---|---|', ...lines].join('\n')];
 }
 
-function formatConflict(conflict: Conflict): string {
-  const flag = quoteFlag(conflict.flag);
-  if ('excludes' in conflict)
-    return `${flag} cannot be typed with ${quoteFlag(conflict.excludes)}.`;
-  if ('needs' in conflict) return `${flag} needs ${quoteFlag(conflict.needs)}.`;
-  return `${flag} can be typed only with ${conflict.allowsOnly.map(quoteFlag).join(', ')}.`;
-}
-
 function formatCommand(name: string, command: CommandDeclaration): string[] {
-  const { purpose, needs, conflicts = [], tasks = {}, details = [] } = command;
-  const limits = [
-    ...(needs === 'clone' ? ['It needs a clone of the course.'] : []),
-    ...(needs === 'sources' ? ['It needs a clone or the package, not a workspace.'] : []),
-    ...conflicts.map(formatConflict),
-    ...Object.entries(tasks).map(
-      ([task, flags]) =>
-        `\`${name} ${task}\` ${describeTakenFlags(flags).replaceAll(/--[\w-]+/g, '`$&`')}.`,
-    ),
-  ];
+  const { purpose, needs } = command;
+  const flags = listFlagRows(command);
+  const own = flags.filter((row) => !isShared(row));
+  const shared = flags.filter(isShared).map(([typed]) => `\`${typed.split(' ')[0]}\``);
   return [
     `### ${name}`,
-    purpose,
+    needs ? `${purpose} It needs a clone${needs === 'sources' ? ' or the package' : ''}.` : purpose,
     ...formatTable('example', listExampleRows(name, command)),
-    ...formatTable('flag', listFlagRows(command)),
-    ...(limits.length > 0 ? [limits.map((limit) => `- ${limit}`).join('\n')] : []),
-    ...(details.length > 0 ? [['```text', ...details, '```'].join('\n')] : []),
+    ...formatTable('flag', own),
+    ...(shared.length > 0 ? [`Shared flags: ${shared.join(', ')}.`] : []),
   ];
 }
 
@@ -61,5 +52,7 @@ export function formatCommandsPage(): string {
     `## ${title}`,
     ...Object.entries(commands).flatMap(([name, command]) => formatCommand(name, command)),
   ]);
-  return `${[INTRODUCTION, ...groups].join('\n\n')}\n`;
+  const shared = new Map(FLAG_ROWS.filter(isShared).map((row) => [row.join(), row]));
+  const end = ['## Shared flags', ...formatTable('flag', [...shared.values()])];
+  return `${[INTRODUCTION, ...groups, ...end].join('\n\n')}\n`;
 }
