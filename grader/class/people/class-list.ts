@@ -41,6 +41,7 @@ export type ClassList = {
   /** One for each row of the roster, in its order, and then one for each stranger. */
   readonly students: readonly Student[];
   readonly questions: readonly Question[];
+  readonly unchecked: Owners['unchecked'];
   readonly handIns: readonly HandIn[];
 };
 
@@ -181,12 +182,12 @@ function listHandIns(students: readonly Student[]): HandIn[] {
 export function listClass(
   download: Download,
   wanted: readonly Lab[],
-  { owners, questions, people, chosen }: Owners,
+  { owners, questions, people, chosen, unchecked }: Owners,
   findTerms: FindTerms = () => ({}),
 ): ClassList {
   const students = owners.map((owner) => chooseForStudent(owner, wanted, chosen, findTerms));
-  const roster = people?.roster;
-  return { roster, people, download, wanted, students, questions, handIns: listHandIns(students) };
+  const [roster, handIns] = [people?.roster, listHandIns(students)];
+  return { roster, people, download, wanted, students, questions, unchecked, handIns };
 }
 
 /** All that is known of a student's submissions, for the column `remarks`. */

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { matchStudents } from './match-students.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
-import type { Roster } from './roster.ts';
+import { explainRounding, type Roster } from './roster.ts';
 import { quote } from '../submission/items.ts';
 import { isAbsent, listEntries } from '../term/recall-attempts.ts';
 import {
@@ -51,6 +51,8 @@ export type Owners = {
   readonly matched: ReadonlyMap<Attempt, readonly number[]>;
   /** The attempts that a decision names by their own file. */
   readonly chosen: ReadonlySet<Attempt>;
+  /** The attempts whose id counts, although the roster lacks a word beside it. */
+  readonly unchecked: readonly Attempt[];
 };
 
 /** What earlier runs know. */
@@ -125,11 +127,11 @@ function assertRosterFits(roster: Roster, attempts: readonly Attempt[], placed: 
       `${file} needs a line with the names of the columns. Its first line is ${columns}.`,
     );
   if (placed.some(({ places, question }) => onRoster(question?.rows ?? places).length > 0)) return;
-  throw new UsageError(
-    `None of the submissions is of a student in ${file}. I read these columns: ${columns}. ` +
-      'They must have the login, the number or the whole name that a submission has, such as ' +
-      `${quote(attempts[0]?.name ?? '')}.`,
-  );
+  const [
+    why = `I read these columns: ${columns}. They must have the login, the number or the whole ` +
+      `name that a submission has, such as ${quote(attempts[0]?.name ?? '')}.`,
+  ] = explainRounding(roster);
+  throw new UsageError(`None of the submissions is of a student in ${file}. ${why}`);
 }
 
 type Sources = {
@@ -287,11 +289,13 @@ export function findOwners(
   if (people) decisions.assertWholeTeams(people);
   const sources = { people, decisions, memory };
   const members = new Set([...listDeclaredTeams(sources).values()].flat());
-  const accept = (match: Match | undefined): Match | undefined =>
-    match?.kind === 'doubt' && match.canBeGroup && match.rows.every((row) => members.has(row))
+  // Canvas writes the name of a group beside the number of one member.
+  const accept = ({ sender }: Attempt, match: Match | undefined): Match | undefined =>
+    sender.platform === 'Canvas' && match?.foreign && match.rows.every((row) => members.has(row))
       ? { kind: 'found', rows: match.rows }
       : match;
-  const shown = attempts.map((attempt, i) => placeByEvidence(attempt, accept(matches[i]), memory));
+  const accepted = attempts.map((attempt, i) => accept(attempt, matches[i]));
+  const shown = attempts.map((attempt, i) => placeByEvidence(attempt, accepted[i], memory));
   const placed = shareInTeams(
     shown.map((one) => applyDecision(one, sources)),
     sources,
@@ -317,5 +321,8 @@ export function findOwners(
   const certain = shown.filter((_, i) => !placed[i]?.isDecided);
   const matched = new Map(certain.map(({ attempt, places }) => [attempt, onRoster(places)]));
   const chosen = new Set(attempts.filter((one) => decisions.find(listOwnNames(one))));
-  return { owners, questions, people, matched, chosen };
+  const unchecked = placed.flatMap(({ attempt, question, isDecided }, i) =>
+    accepted[i]?.foreign && !question && !isDecided && !isAbsent(attempt) ? attempt : [],
+  );
+  return { owners, questions, people, matched, chosen, unchecked };
 }

@@ -4,9 +4,12 @@ import { quote } from '../submission/items.ts';
 import { listRows, type IdHit, type People } from './people.ts';
 import { dropAccents, splitPlainWords } from './spelling.ts';
 
-export type Match =
-  /** One student, who may be listed twice, or a team. */
+export type Match = {
+  /** The words beside its id that are nobody's on the roster. */
+  readonly foreign?: readonly string[];
+} & (
   | {
+      /** One student, who may be listed twice, or a team. */
       readonly kind: 'found';
       readonly rows: readonly number[];
       readonly isByName?: boolean;
@@ -14,15 +17,10 @@ export type Match =
       readonly warning?: string;
     }
   /** It is of one of these, perhaps. `why` is a sentence, if the rows do not explain the doubt. */
-  | {
-      readonly kind: 'doubt';
-      readonly rows: readonly number[];
-      readonly why?: string;
-      /** Canvas writes the name of a group beside the number of one member. */
-      readonly canBeGroup?: boolean;
-    }
+  | { readonly kind: 'doubt'; readonly rows: readonly number[]; readonly why?: string }
   /** It is of nobody on the roster, but these students have something in common with its name. */
-  | { readonly kind: 'unknown'; readonly rows: readonly number[] };
+  | { readonly kind: 'unknown'; readonly rows: readonly number[] }
+);
 
 /** The match if exactly these rows fit. */
 export function judgeRows(people: People, rows: readonly number[], isByName = false): Match {
@@ -102,7 +100,7 @@ function takeNear(words: readonly string[]): readonly string[] {
 }
 
 /** A student's number, or a login such as `s4711`. A year is not one. */
-const LONG_NUMBER = /^(?!20[2-4]\d$)(\d{4,}|\p{L}+\d{3,}\p{L}*)$/u;
+export const LONG_NUMBER = /^(?!20[2-4]\d$)(\d{4,}|\p{L}+\d{3,}\p{L}*)$/u;
 
 /** Whether the rest of the name leaves no room for a longer login of somebody else. */
 function isProof(people: People, span: Span, words: readonly string[], context: NameContext) {
@@ -178,11 +176,8 @@ export function checkBeside(people: People, words: readonly string[], match: Mat
     telling.filter((word) => !isOwn(word) && canCompare(word)),
   ];
   if (agreeing.length > 1 || others.length <= agreeing.length) return match;
-  return {
-    kind: 'doubt',
-    rows: match.rows,
-    why: `The roster does not have ${quote(others.join(' '))} beside its id.`,
-  };
+  const why = `The roster does not have ${quote(others.join(' '))} beside its id.`;
+  return { kind: 'doubt', rows: match.rows, why, foreign: others };
 }
 
 export function matchPlainName(people: People, name: string, context: NameContext): Match {

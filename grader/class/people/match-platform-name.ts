@@ -85,11 +85,7 @@ function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
   const words = splitPlainWords(sender.text);
   // An anonymous submission of Moodle has only the word for "participant".
   const isNamed = label.kind === 'unknown' && (platform === 'Canvas' || words.length > 1);
-  const match = checkBeside(people, isNamed ? words : [], judgeRows(people, rows));
-  if (!isOfOther)
-    return match.kind === 'doubt' && isNamed && platform === 'Canvas'
-      ? { ...match, canBeGroup: true }
-      : match;
+  if (!isOfOther) return checkBeside(people, isNamed ? words : [], judgeRows(people, rows));
   // Moodle gives new numbers for each assignment, so the worksheet may be that of another one.
   const ask = platform === 'Moodle' ? ' Is the worksheet of this assignment?' : '';
   const why = `Its number and its name are of two students.${ask}`;

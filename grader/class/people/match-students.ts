@@ -1,5 +1,6 @@
 /** Finds out whose each submission is. Nothing is guessed: a doubt is left to the instructor. */
 import type { Sender } from '../download/platform-names.ts';
+import { acceptTitles } from './accept-titles.ts';
 import {
   checkBeside,
   DISAGREEMENT,
@@ -102,7 +103,7 @@ function matchAll(people: People, claims: readonly Claim[]): Match[] {
     if (isOfOther) return { kind: 'doubt', rows: [...match.rows, ...team.rows] };
     return match.kind === 'found' && github.length === 0 ? match : team;
   };
-  return claims.map((claim) => {
+  const matches = claims.map((claim): Match => {
     const { sender, uploads } = claim;
     const match = hasChosenName(sender)
       ? compareReceipt(people, sender, matchChosen(sender))
@@ -120,6 +121,8 @@ function matchAll(people: People, claims: readonly Claim[]): Match[] {
     const hints = [match.rows, rows, findHints(people, claim)].find((some) => some.length > 0);
     return { kind: 'unknown', rows: hints ?? [] };
   });
+  const senders = claims.map(({ sender }) => sender);
+  return acceptTitles(people, senders, matches);
 }
 
 /** Two users of a platform are two people, although the roster may have only one of them. */

@@ -36,6 +36,13 @@ function findHeader(lines: readonly CsvLine[]): CsvLine | undefined {
 export const isPointsPossible = (row: readonly string[]): boolean =>
   row.some((cell) => /^\s*Points\sPossible\s*$/.test(cell));
 
+/** A spreadsheet saves the number 202601000123 as 2.02601E+11. */
+export function explainRounding({ file, rows, columns }: Roster): string[] {
+  const ids = rows.flatMap((row) => columns.ids.map((column) => row[column]?.trim() ?? ''));
+  const id = ids.find((one) => /^\d([.,]\d+)?E\+\d+$/i.test(one));
+  return id ? [`A spreadsheet has rewritten ids in ${file}, as in ${id}. Export it again.`] : [];
+}
+
 /** @throws UsageError */
 export function parseRoster(sheet: Sheet, file: string): Roster {
   const top = findHeader(sheet.lines.filter((line) => countFilled(line) > 0));

@@ -11,7 +11,7 @@ import { addTo } from '../people/people.ts';
 import { normalizeId } from '../people/spelling.ts';
 import type { Place } from '../people/teams.ts';
 import { quote } from '../submission/items.ts';
-import { isBefore } from './lateness.ts';
+import { isBefore, type Lateness } from './lateness.ts';
 import type { SavedGrade } from './ledger.ts';
 import { digestProgram } from './recall-attempts.ts';
 
@@ -97,7 +97,7 @@ export function findChanges(
 
 /**
  * An extension for a whole lab is unclear if it passes two deadlines of that lab in the table.
- * It probably belongs to the later one, so only a run for the earlier one stops.
+ * It probably belongs to the later one, so only a run for the earlier one stops, if it needs it.
  * @throws UsageError
  */
 export function explainExtension(
@@ -105,9 +105,12 @@ export function explainExtension(
   column: TableColumn,
   due: Moment | undefined,
   grades: readonly SavedGrade[],
+  { moment }: Partial<Lateness> = {},
 ): string[] {
   const own = change.due;
-  if (!own || !due || isFor(change, column, true) || change.lab !== column.lab) return [];
+  if (!own || !due || !moment || !isBefore(due, moment)) return [];
+  if (change.lab !== column.lab || column.name === column.lab) return [];
+  if (change.typedLab !== column.lab && isFor(change, column, true)) return [];
   const passed = grades
     .flatMap((one) => (one.lab === column.lab && one.column !== column.name && one.rule.due) || [])
     .filter((other) => other.time !== due.time && isBefore(other, own) && isBefore(due, own));

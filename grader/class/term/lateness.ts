@@ -6,11 +6,11 @@ import type { Roster } from '../people/roster.ts';
 import type { Entry, LateRule } from './ledger.ts';
 
 /** Moodle has "Last modified (submission)" and then "Last modified (grade)", in any language. */
-function findTimeColumn({ header, columns }: Roster): number {
-  const named = header.findIndex((name) => /\(submission\)$|^submission_timestamp$/.test(name));
-  const stems = header.map((name) => /^(.+)[(（].+[)）]$/.exec(name)?.[1]);
+function findTimeColumn(header: readonly string[], isWorksheet: boolean): number {
+  const named = header.findIndex((name) => /\(submission\)$|^submission.timestamp$/i.test(name));
+  const stems = header.map((name) => /^(.+)\(.+\)$/.exec(name)?.[1]);
   const first = stems.findIndex((stem, i) => stem !== undefined && stems.lastIndexOf(stem) > i);
-  return named >= 0 || columns.Moodle === undefined ? named : first;
+  return named >= 0 || !isWorksheet ? named : first;
 }
 
 const STATUS = /^(status|statut|estado|estatus|stato|состояние|статус)$/i;
@@ -21,12 +21,12 @@ export type Listed = NonNullable<Entry['listed']>;
 /** Reads what a row of the roster says about the student's last attempt. */
 export function createRowReader(roster: Roster): (row: number) => Listed {
   const isWorksheet = roster.columns.Moodle !== undefined;
-  const find = (name: RegExp): number =>
-    isWorksheet ? roster.header.findIndex((one) => name.test(one)) : -1;
-  const columns = [findTimeColumn(roster), find(STATUS), find(/^due date$/i)];
+  const header = roster.header.map((name) => name.normalize('NFKC').trim());
+  const find = (name: RegExp): number => header.findIndex((one) => isWorksheet && name.test(one));
+  const columns = [findTimeColumn(header, isWorksheet), find(STATUS), find(/^due date$/i)];
   // The other time with such a title is that of the grade.
-  const others = [...roster.header.entries()].filter(
-    ([, name]) => isWorksheet && columns[2] === -1 && !/[)）]$|^cut-off/i.test(name),
+  const others = [...header.entries()].filter(
+    ([, name]) => isWorksheet && columns[2] === -1 && !/\)$|^cut-off/i.test(name),
   );
   return (row) => {
     const dates = others.flatMap(([i]) => parseMoment(roster.rows[row]?.[i] ?? '')?.time ?? []);

@@ -12,7 +12,7 @@ import { listClass, type ClassList, type FindTerms } from '../people/class-list.
 import { Decisions, findNamedStudents } from '../people/decisions.ts';
 import { findOwners, NO_MEMORY, type Memory, type Owner } from '../people/find-owners.ts';
 import { LinePins } from '../people/line-pins.ts';
-import type { Roster } from '../people/roster.ts';
+import { explainRounding, type Roster } from '../people/roster.ts';
 import { describeRoster, type Person } from '../people/same-person.ts';
 import type { Place } from '../people/teams.ts';
 import { quote } from '../submission/items.ts';
@@ -226,6 +226,10 @@ export function openTerm(request: TermRequest): Term {
   const { layout, people, columns, ledger } = table;
   const moved = moveGrades(ledger.students, columns, layout, roster);
   const records = placeRecords(ledger, people);
+  const rounding = roster ? explainRounding(roster) : [];
+  const unplaced = new Set(people.flatMap(({ name }, row) => (records.has(row) ? [] : name)));
+  const lost = ledger.students.find((one) => one.stranger && unplaced.has(one.person.name));
+  if (rounding[0] && lost) throw new UsageError(`${lost.label} has lost their row. ${rounding[0]}`);
   const { memory, attempts, found, picked } = placeAttempts(request, table, records);
   const replaced = takeRows(records, roster, layout);
 
@@ -249,6 +253,7 @@ export function openTerm(request: TermRequest): Term {
   const relist = () => listClass({ ...request.download, attempts }, wanted, found, findTerms);
   const term = { ...table, files, column, changes, list: relist() };
   const remarks = [
+    ...rounding,
     ...moved,
     ...(request.ledger ? replaced : []),
     ...explainDeadlines(request, term),
@@ -258,7 +263,7 @@ export function openTerm(request: TermRequest): Term {
 
 /** Names the deadlines in the decisions that are unclear, or have no effect. @throws UsageError */
 function explainDeadlines(
-  { decisions, rule }: TermRequest,
+  { rule }: TermRequest,
   { list, columns, changes, ledger }: Pick<Term, 'list' | 'columns' | 'changes' | 'ledger'>,
 ): string[] {
   const grades = ledger.students.flatMap((one) => one.grades);
@@ -266,7 +271,9 @@ function explainDeadlines(
   const hasDue = present.some(({ place }) => changes.get(place)?.some(({ due }) => due));
   if (rule.late === undefined)
     return hasDue ? ['The decisions have a deadline, but without --late it changes no score.'] : [];
-  return decisions.changes.flatMap((line) =>
-    columns.flatMap((one) => explainExtension(line, one, rule.due, grades)),
+  return present.flatMap(({ place, times }) =>
+    (changes.get(place) ?? []).flatMap((line) =>
+      columns.flatMap((one) => explainExtension(line, one, rule.due, grades, times.get(one.lab))),
+    ),
   );
 }

@@ -90,6 +90,11 @@ export function describeDownload(
     ...new Set(zones),
     ...describeChoices(early, listQuestions(list), named),
     ...listSection(
+      `Graded by the id alone. If a word is a group's or a stranger's name, edit ${named.decisions}`,
+      list.unchecked.map(({ name }) => `! ${name}`),
+      '',
+    ),
+    ...listSection(
       'Refused',
       forEach(list, '✗', (one) => (isPresent(one) ? one.refusals : [])),
       inRemarks,

@@ -54,6 +54,8 @@ test('an attempt and an extension belong to one deadline', async () => {
   });
   expect(rows[0]?.slice(2, 4)).toEqual(['30', '18']);
   writeFiles(top, decide(',ibrand,lab1,2026-03-14'));
+  expect((await first()).code).toBe(0);
+  writeFiles(top, { [`in/${at('13')}`]: work(40) });
   await expect(first()).rejects.toThrow('could be for several deadlines');
 });
 
@@ -133,6 +135,8 @@ test('a table without its remarks goes on, but rounded numbers stop the run', as
   expect((await runClass(top)).scores).toEqual(['8']);
   writeFiles(top, { 'grades.csv': 'Name,Number,lab1\nJo Li,2.02601E+11,9\n' });
   await expect(runClass(top)).rejects.toThrow(/"Jo Li 202601000123", .* "Jo Li 2.02601E\+11"/);
+  writeFiles(top, { 'grades.csv': '', 'roster.csv': 'Name,Number\nJo Li,2.02601E+11\n' });
+  await expect(runClass(top)).rejects.toThrow(/lost their row.* rewritten ids in .*roster.csv/);
 });
 
 test('a date of a spreadsheet is read if it has one meaning', () => {
@@ -141,6 +145,16 @@ test('a date of a spreadsheet is read if it has one meaning', () => {
     expect(read(text), text).toBe('2026-03-19 23:59');
   for (const text of ['3/9/26', '27/03/26', '13/13/2026'])
     expect(parseDeadline(text), text).toBeUndefined();
+});
+
+test("spaces around the titles of Moodle's worksheet do not hide an extension", async () => {
+  const sheet = ROSTERS.worksheet()
+    .replace('Status', ' status ')
+    .replace('(submission)', '(Submission) ')
+    .replace('grading"', 'grading - Extension granted until: 9 March 2026, 1:00 PM"');
+  const files = { 'Ilka Brandvold_5201_assignsubmission_file/a.zip': work(50) };
+  const { code, scores } = await tryClass(sheet, files, { ...LATE, due: '2026-03-01' });
+  expect([code, scores[0]]).toEqual([0, '50']);
 });
 
 test("a date in Moodle's worksheet under an unknown title is a doubt", async () => {

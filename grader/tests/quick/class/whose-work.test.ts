@@ -37,7 +37,7 @@ describe('the first student gets the grade', () => {
     [ROSTERS.plain(), 'IBrand.zip'],
     [NUMBERS, 'Brandvold_412345_lab1.zip'],
     [NUMBERS, 'cs425_lab1_ibrand_412345_code.zip'],
-    [ADDRESSES, 'ib471@example.org_1_handin.zip'],
+    [ADDRESSES, 'ib471@example.org_1_raftlab.zip'],
     [GROUPS, moodle('C++', 71)],
     ['Login,Team\nada,Otters\nbo,Owls\n', 'Otters_lab1.zip'],
     [ROSTERS.plain(), 'ibrand-1.zip'],
@@ -130,6 +130,25 @@ describe('nobody on the roster gets the grade, and the candidates are named', ()
       scores: ['', '', ''],
     });
   });
+});
+
+test.each([
+  [NUMBERS, '7', '412345_someword'],
+  [NUMBERS, '7', '412345_someword', 'Quennell_412346'],
+  [NUMBERS, '', '412345_zorvath', '412346_quennell'],
+  [NUMBERS, '', '412345_Una_Zorvath', '412346'],
+  [NUMBERS, '', 'uzorv_412345', '412346'],
+  [NUMBERS, '7', 'uebung_412345', '412346', '412399_b'],
+  [ROSTERS.canvas(), '7', 'team4_4101_90211_a'],
+  [ROSTERS.canvas(), '7', 'otters_4101_90211_a', 'owls_4102_90212_a'],
+  [ROSTERS.canvas(), '', 'zorvathuna_4101_90211_a', 'quennellosric_4102_90212_a'],
+])('a word beside an id is a name where the download has names: %#', async (...given) => {
+  const [roster, score, ...names] = given;
+  const files = Object.fromEntries(names.map((name) => [`${name}.zip`, work(7)]));
+  const { code, rows, said } = await tryClass(roster, files);
+  const cells = rows.find((row) => row.join().includes('Ilka')) ?? [];
+  expect([code, cells.at(-2)]).toEqual([score ? 0 : 1, score]);
+  if (score) expect([cells.at(-1), said]).toEqual(['', expect.stringContaining(`! ${names[0]}`)]);
 });
 
 test('a name in another order counts only if the site turns all names', async () => {

@@ -1,0 +1,48 @@
+/**
+ * A word beside an id may be a stranger's name, but also the title of the work or of a group.
+ * The other submissions show which: a platform writes all names in one form.
+ */
+import type { Sender } from '../download/platform-names.ts';
+import { LONG_NUMBER, type Match } from './match-plain-name.ts';
+import type { People } from './people.ts';
+import { splitPlainWords } from './spelling.ts';
+
+const WORD = /[\p{L}\p{N}.+-]+@[\p{L}\p{N}.-]+|[\p{L}\p{M}\p{N}]+/gu;
+const GROUP = /\d|team|group|grup|groep|equip/;
+
+/** A place beside the id is for names, unless other words outnumber them by more than this. */
+const PLACES = { Canvas: 1, before: 2, after: 0 };
+type Places = Partial<Record<keyof typeof PLACES, string[]>>;
+
+/** Other platforms have nothing but a person's name beside the id. */
+function splitAtId(people: People, { platform, text }: Sender): Places {
+  if (platform) return platform === 'Canvas' ? { Canvas: splitPlainWords(text) } : {};
+  const words = text.normalize('NFKC').match(WORD) ?? [];
+  const at = words.findIndex(
+    (word) => /^\d{5,}$|@/.test(word) || (LONG_NUMBER.test(word) && people.findId(word).length > 0),
+  );
+  return at < 0 ? {} : { before: words.slice(0, at), after: words.slice(at + 1) };
+}
+
+/** Takes back the doubts about words that stand where the download has no names. */
+export function acceptTitles(people: People, senders: readonly Sender[], matches: Match[]) {
+  const places = new Map(senders.map((one) => [one.key, splitAtId(people, one)]));
+  const isKnown = (word: string): boolean =>
+    [people.findWord(word), people.findName([word]), people.findId(word)].some((all) => all.length);
+  const named = (['Canvas', 'before', 'after'] as const).filter((place) => {
+    const all = [...places.values()].flatMap((one) => one[place]?.join(' ') ?? []);
+    const names = all.filter((text) => splitPlainWords(text).some(isKnown)).length;
+    return all.length - names <= names + PLACES[place];
+  });
+  return matches.map((match, i): Match => {
+    const own = places.get(senders[i]?.key ?? '') ?? {};
+    if (match.kind !== 'doubt' || !match.foreign || !(own.Canvas ?? own.before)) return match;
+    const { rows, foreign } = match;
+    const pick = (words: readonly string[] = []): string[] =>
+      words.filter((word) => splitPlainWords(word).some((one) => foreign.includes(one)));
+    const capitals = pick(Object.values(own).flat()).filter((one) => /^\p{Lu}\p{L}+$/u.test(one));
+    const isName = capitals.length > 1 || named.some((place) => pick(own[place]).length > 0);
+    const isGroup = own.Canvas?.some((word) => GROUP.test(word));
+    return isName && !isGroup ? match : { kind: 'found', rows, foreign };
+  });
+}
