@@ -1,4 +1,4 @@
-/** Plays terms in any order, beside a model of what each student's cell must have. */
+/** Plays terms in any order, beside a model of what each student's cells must have. */
 import fs from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -7,23 +7,33 @@ import { findSkeleton } from '../../../engine/loader/skeletons.ts';
 import {
   CLIENT,
   makeFolder,
+  readScores,
   runClass,
   work,
   writeFiles,
   zip,
+  type ClassRun,
 } from '../../support/class/try-class.ts';
 
-/** Two are namesakes, and one has the login that is another's first name. */
+const NUMBER = '202601000123';
+/** Two are namesakes, one has the login that is another's first name, and one a long number. */
 const CLASS = [
   ['Wei Chen', 'wchen'],
   ['Wei Chen', 'wchen2'],
   ['Ann Lee', 'wei'],
-  ['Lee Ann', 'lann'],
+  ['Lee Ann', NUMBER],
 ] as const;
 const ALL = [...CLASS.keys()];
 
+/** The gradebook's titles. All work for `lab1a` is a day late, and all for `lab1b` two days. */
+const TITLES = { lab1a: 'Part A', lab1b: 'Part B', lab6: 'Choice', lab7: 'Choice' } as const;
+const DEADLINES = { lab1a: { day: 1, late: 1 }, lab1b: { day: 12, late: 2 } } as const;
+type Part = keyof typeof DEADLINES;
+const ELECTIVES = ['labs/lab6-gossip/gossip.ts', 'labs/lab7-project/register.ts'];
+const DATES = ['2026-M-D', 'M/D/2026', 'D/M/26', 'D.M.2026', 'M/D/26 11:59:00 PM'];
+
 const student = fc.constantFrom(...ALL);
-const Step = fc.oneof(
+const Action = fc.oneof(
   {
     weight: 3,
     arbitrary: fc.record({ uploads: fc.subarray(ALL, { minLength: 1 }), isWhole: fc.boolean() }),
@@ -31,8 +41,11 @@ const Step = fc.oneof(
   fc.record({ again: fc.nat() }),
   fc.record({ roster: fc.shuffledSubarray(ALL, { minLength: 3 }) }),
   fc.record({ bonus: student }),
-  fc.record({ extended: student }),
-  fc.record({ skeleton: student }),
+  { weight: 2, arbitrary: fc.record({ extended: student, month: fc.constantFrom(2, 3) }) },
+  { weight: 2, arbitrary: fc.record({ hollow: student, isSkeleton: fc.boolean() }) },
+  fc.record({ impostor: student }),
+  fc.record({ electives: fc.constant(true) }),
+  fc.record({ rounded: fc.constantFrom('grades.csv', 'roster.csv') }),
   {
     weight: 2,
     arbitrary: fc.record({
@@ -43,54 +56,63 @@ const Step = fc.oneof(
   },
   fc.record({ imports: fc.constant(true) }),
 );
+const Step = fc.tuple(Action, fc.constantFrom<Part>('lab1a', 'lab1b'), fc.constantFrom(...DATES));
 type Step = typeof Step extends fc.Arbitrary<infer T> ? T : never;
+
+const nameAttempt = (who: number, day: number, minute: number): string => {
+  const time = new Date(Date.UTC(2026, 2, day, 0, minute)).toISOString().slice(0, 19);
+  return `Lab 1_${CLASS[who]?.[1]}_attempt_${time.replaceAll(/\D/g, '-')}`;
+};
+
+const runTasks: ClassRun['runTasks'] = (tasks, onEnd) => {
+  for (const { job } of tasks) expect(job.settings.salt).toBe('pepper');
+  return readScores(tasks, onEnd);
+};
 
 class PlayedTerm {
   readonly top = makeFolder();
   readonly #hasColumn: boolean;
   #listed = ALL;
   #count = 0;
-  readonly #downloads: string[] = [];
-  /** By student: the score of the last upload, the mark that must stay, and the platform's cell. */
-  readonly #scores = new Map<number, number>();
+  readonly #graded = new Set<string>();
+  readonly #downloads = { lab1a: [] as string[], lab1b: [] as string[] };
+  /** By student: the last upload's score, and for `lab1a` a mark and the platform's cell. */
+  readonly #scores = { lab1a: new Map<number, number>(), lab1b: new Map<number, number>() };
   readonly #marks = new Map<number, string>();
   readonly #gradebook = new Map<number, string>();
-  readonly #bonuses: number[] = [];
-  readonly #extended = new Set<number>();
+  readonly #choices = new Map<number, string>();
+  /** An extension until 14 February is before both deadlines, and one until 14 March after them. */
+  readonly #lines: { who: number; part: Part; month?: number }[] = [];
 
   constructor(hasColumn: boolean) {
     this.#hasColumn = hasColumn;
   }
 
-  #readTable(): string[][] {
-    return parseCsv(fs.readFileSync(`${this.top}/grades.csv`, 'utf8'));
-  }
+  #read = (file: string): string => fs.readFileSync(`${this.top}/${file}`, 'utf8');
 
   #findRow(table: string[][], who: number): string[] | undefined {
     return table.find((row) => row[1] === CLASS[who]?.[1]);
   }
 
+  #listLines = (who: number, part: Part) =>
+    this.#lines.filter((one) => one.who === who && one.part === part);
+
   /** A folder of its own, with the new uploads, or with the last one of each student. */
-  #download(uploads: readonly number[], isWhole: boolean): string {
+  #download(part: Part, uploads: readonly number[], isWhole: boolean): void {
     const fresh = uploads.filter((who) => this.#listed.includes(who));
     for (const who of fresh.length > 0 ? fresh : this.#listed)
-      this.#scores.set(who, 10 * ++this.#count);
-    const name = `download${this.#downloads.length}`;
-    for (const [who, score] of this.#scores) {
-      const time = new Date(Date.UTC(2026, 2, 1, 0, score))
-        .toISOString()
-        .slice(0, 19)
-        .replaceAll(/\D/g, '-');
-      const file = `${name}/Lab 1_${CLASS[who]?.[1]}_attempt_${time}_a.zip`;
+      this.#scores[part].set(who, 10 * ++this.#count);
+    const name = `download${this.#count}`;
+    for (const [who, score] of this.#scores[part]) {
+      const file = `${name}/${nameAttempt(who, DEADLINES[part].day, score)}_a.zip`;
       if (isWhole || fresh.length === 0 || fresh.includes(who))
         writeFiles(this.top, { [file]: work(score) });
     }
-    this.#downloads.push(name);
-    return name;
+    this.#downloads[part].push(name);
   }
 
   #mark(who: number, mark: string, isOnPlatform: boolean): void {
-    const table = this.#readTable();
+    const table = parseCsv(this.#read('grades.csv'));
     const row = this.#findRow(table, who);
     if (!row || !this.#listed.includes(who)) return;
     // The same mark once more is no news to anybody.
@@ -101,73 +123,126 @@ class PlayedTerm {
     writeFiles(this.top, { 'grades.csv': formatCsv(table) });
   }
 
-  async play(step: Step): Promise<void> {
-    let download = this.#downloads.at(-1) ?? '';
-    if ('uploads' in step) download = this.#download(step.uploads, step.isWhole);
-    if ('again' in step) download = this.#downloads[step.again % this.#downloads.length] ?? '';
+  /** Only the first run has the salt, and only the first one of a lab has its column. */
+  async #run(lab: keyof typeof TITLES, flags: ClassRun): Promise<void> {
+    const salt = this.#graded.size === 0 && { salt: 'pepper' };
+    const column = this.#hasColumn && !this.#graded.has(lab) && { column: TITLES[lab] };
+    this.#graded.add(lab);
+    await runClass(this.top, { labs: [lab], runTasks, ...flags, ...salt, ...column });
+  }
+
+  /** All have the skeletons of both electives, and two of them have begun one. */
+  async #gradeElectives(): Promise<void> {
+    const download = `electives${++this.#count}`;
+    for (const who of this.#listed) {
+      const files = ELECTIVES.map((file, i) => [file, i === who ? '66' : findSkeleton(file)]);
+      const name = `${download}/${nameAttempt(who, 20, 0)}_a.zip`;
+      writeFiles(this.top, { [name]: zip(Object.fromEntries(files)) });
+      if (who < ELECTIVES.length) this.#choices.set(who, '66');
+    }
+    for (const lab of ['lab6', 'lab7'] as const) await this.#run(lab, { download });
+  }
+
+  #writeLists(date: string): void {
+    const rows = this.#listed.map((who) => [...(CLASS[who] ?? []), this.#gradebook.get(who) ?? '']);
+    const roster = [['Name', 'Login', ...new Set(Object.values(TITLES))], ...rows];
+    const lines = this.#lines.map(({ who, part, month }) => {
+      const due = month ? date.replace('M', `${month}`).replace('D', '14') : '';
+      return ['', CLASS[who]?.[1] ?? '', 'why', part, due ? '' : '+1', due];
+    });
+    const header = ['submission', 'students', 'note', 'lab', 'points', 'due'];
+    writeFiles(this.top, {
+      'roster.csv': formatCsv(roster.map((row) => (this.#hasColumn ? row : row.slice(0, 2)))),
+      'grades.decisions.csv': formatCsv([header, ...lines]),
+    });
+  }
+
+  async play([step, part, date]: Step): Promise<void> {
+    const [{ day, late }, downloads] = [DEADLINES[part], this.#downloads[part]];
+    const isListed = (who: number): boolean => this.#listed.includes(who);
+    if ('uploads' in step) this.#download(part, step.uploads, step.isWhole);
+    const download = downloads.at('again' in step ? step.again % downloads.length : -1) ?? '';
     if ('roster' in step) this.#listed = step.roster;
-    if ('bonus' in step && this.#listed.includes(step.bonus)) this.#bonuses.push(step.bonus);
-    // All work is late. Neither an older extension nor a punctual skeleton may change its score.
-    if ('extended' in step && this.#listed.includes(step.extended))
-      this.#extended.add(step.extended);
-    const early = 'skeleton' in step ? step.skeleton : -1;
-    const file = `${download}/Lab 1_${CLASS[early]?.[1]}_attempt_2026-02-01-10-00-00_a.zip`;
-    if (this.#listed.includes(early) && this.#scores.has(early))
-      writeFiles(this.top, { [file]: zip({ [CLIENT]: findSkeleton(CLIENT) ?? '' }) });
+    if ('bonus' in step && isListed(step.bonus)) this.#lines.push({ who: step.bonus, part });
+    if ('extended' in step && isListed(step.extended)) {
+      const first = this.#listLines(step.extended, part).find(({ month }) => month);
+      Object.assign(first ?? {}, { month: step.month });
+      if (!first) this.#lines.push({ who: step.extended, part, month: step.month });
+    }
+    // Neither a punctual upload without work, nor one with a stranger's name, changes a score.
+    if ('hollow' in step && isListed(step.hollow) && this.#scores[part].has(step.hollow)) {
+      const files = step.isSkeleton
+        ? { [CLIENT]: findSkeleton(CLIENT) ?? '' }
+        : { 'server.ts': '1' };
+      const file = `${download}/${nameAttempt(step.hollow, -9, ++this.#count)}_a.zip`;
+      writeFiles(this.top, { [file]: zip(files) });
+    }
+    if ('impostor' in step && isListed(step.impostor)) {
+      const name = `${download}/${nameAttempt(step.impostor, day, 1400)}`;
+      const receipt = `Name: Una Zorvath (${CLASS[step.impostor]?.[1]})\n`;
+      writeFiles(this.top, { [`${name}.txt`]: receipt, [`${name}_a.zip`]: work(1) });
+    }
     if ('marked' in step) this.#mark(step.marked, step.mark, step.isOnPlatform);
     if ('imports' in step)
       for (const who of this.#listed)
-        this.#gradebook.set(who, this.#findRow(this.#readTable(), who)?.[2] ?? '');
-    const rows = this.#listed.map((who) => [
-      ...(CLASS[who] ?? []),
-      ...(this.#hasColumn ? [this.#gradebook.get(who) ?? ''] : []),
-    ]);
-    writeFiles(this.top, {
-      'roster.csv': formatCsv([['Name', 'Login', ...(this.#hasColumn ? ['Lab 1'] : [])], ...rows]),
-      'grades.decisions.csv': formatCsv([
-        ['submission', 'students', 'note', 'points', 'due'],
-        ...[...this.#extended].map((who) => ['', CLASS[who]?.[1] ?? '', '', '', '2/14/2026']),
-        ...this.#bonuses.map((who) => ['', CLASS[who]?.[1] ?? '', 'why', '+1']),
-      ]),
-    });
-    const column = this.#hasColumn && 'uploads' in step && { column: 'Lab 1' };
-    await runClass(this.top, { download, due: '2026-02-28', late: '1/day', ...column });
+        this.#gradebook.set(who, this.#findRow(parseCsv(this.#read('grades.csv')), who)?.[2] ?? '');
+    this.#writeLists(date);
+    const due = new Date(Date.UTC(2026, 2, day - late)).toISOString().slice(0, 10);
+    const run = () => this.#run(part, { download, due, late: '1/day' });
+    if ('electives' in step) return this.#gradeElectives();
+    if (!('rounded' in step && this.#listed.includes(3))) return run();
+    const text = this.#read(step.rounded);
+    writeFiles(this.top, { [step.rounded]: text.replace(NUMBER, '2.02601E+11') });
+    await expect(run()).rejects.toThrow(/spreadsheet/);
+    writeFiles(this.top, { [step.rounded]: text });
+  }
+
+  #predict(who: number, part: Part): string {
+    const [score, lines] = [this.#scores[part].get(who), this.#listLines(who, part)];
+    const penalty = lines.some(({ month }) => month === 3) ? 0 : DEADLINES[part].late;
+    return score ? `${score - penalty + lines.filter(({ month }) => !month).length}` : '';
   }
 
   /** What the table has, and what it must have. */
   compare(): { found: string[]; wanted: string[] } {
-    const table = this.#readTable();
+    const [header = [], ...table] = parseCsv(this.#read('grades.csv'));
     // A gradebook has no room for a student who has left, but their cell must come back with them.
     const students = this.#hasColumn ? this.#listed : ALL;
+    const columns = this.#hasColumn
+      ? ['Part A', 'Part B', 'Choice']
+      : ['lab1a', 'lab1b', 'lab[67]'];
+    const readRow = (row: string[]): string[] =>
+      columns.map((name) => row.filter((_, i) => header[i]?.match(name)).join(''));
     const readCells = (who: number): string =>
-      table
-        .filter((row) => row[1] === CLASS[who]?.[1])
-        .map((row) => row[2])
-        .join();
+      table.flatMap((row) => (row[1] === CLASS[who]?.[1] ? readRow(row) : [])).join() || ',,';
     const wanted = students.map((who) => {
-      const score = this.#scores.get(who);
-      const bonus = this.#bonuses.filter((one) => one === who).length;
-      return this.#marks.get(who) ?? (score === undefined ? '' : `${score - 1 + bonus}`);
+      const first = this.#marks.get(who) ?? this.#predict(who, 'lab1a');
+      return [first, this.#predict(who, 'lab1b'), this.#choices.get(who)].join();
     });
     return { found: students.map(readCells), wanted };
   }
 }
 
+const START: readonly Step[] = [
+  [{ uploads: [0, 1, 2], isWhole: true }, 'lab1a', ''],
+  [{ uploads: [1, 2, 3], isWhole: true }, 'lab1b', ''],
+];
+
 test.each([false, true])(
   'no grade is lost or moved, and no mark overwritten; with --column: %s',
   async (hasColumn) => {
     const check = fc.asyncProperty(
-      fc.array(Step, { minLength: 8, maxLength: 12 }),
+      fc.array(Step, { minLength: 10, maxLength: 14 }),
       async (steps) => {
         const term = new PlayedTerm(hasColumn);
-        for (const step of [{ uploads: [0, 1, 2], isWhole: true }, ...steps]) {
+        for (const step of [...START, ...steps]) {
           await term.play(step);
           const { found, wanted } = term.compare();
           expect(found).toEqual(wanted);
         }
       },
     );
-    await fc.assert(check, { seed: 47, numRuns: 6 });
+    await fc.assert(check, { seed: 47 + Number(hasColumn), numRuns: 4, endOnFailure: true });
   },
   // It runs the command 60 times, which takes long on a busy machine.
   600_000,
