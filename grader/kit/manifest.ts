@@ -99,8 +99,5 @@ export function createLabs(
 export const scenarioIds = (lab: Lab): readonly string[] =>
   lab.parts.flatMap((part) => part.scenarios);
 
-export const createSteps = (part: string, ...titles: string[]): Step[] =>
-  titles.map((title, i) => ({ id: `${part}${i + 1}`, title }));
-
 /** Which scenarios: a lab, a part of it, or a step. */
 export type GradeTarget = { readonly lab: Lab; readonly part?: Part; readonly step?: string };

@@ -1,4 +1,5 @@
-import { createSteps, type LabManifest } from '../../kit/manifest.ts';
+import { createSteps } from '../../kit/create-steps.ts';
+import type { LabManifest } from '../../kit/manifest.ts';
 
 /** What is graded, in which order, for how much. */
 export const lab5: LabManifest = {

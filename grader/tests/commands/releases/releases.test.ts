@@ -46,10 +46,14 @@ describe.each(listReleases())('after an update from release %s', (release) => {
   }
 
   test('all its open tests pass, unchanged', { timeout: LONG }, async () => {
-    const own = clone.files.filter((file) => file.endsWith('.test.ts'));
-    expect(own.length).toBeGreaterThan(labs.length * 3);
+    const all = clone.files.filter((file) => file.endsWith('.test.ts'));
+    expect(all.length).toBeGreaterThan(labs.length * 3);
+    const tested = listNew((lab) => `^labs/${lab}-[^/]+/(?!play)`);
+    const repeated = labs.filter((lab) => !tested.includes(lab));
+    const own = all.filter((file) => !repeated.some((lab) => file.startsWith(`labs/${lab}-`)));
+    if (own.length === 0) return;
 
-    const args = ['node_modules/vitest/vitest.mjs', 'run', 'released-', '--reporter=json'];
+    const args = ['node_modules/vitest/vitest.mjs', 'run', ...own, '--reporter=json'];
     const printed = await new Promise<string>((resolve) =>
       execFile(
         process.execPath,

@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { unzipSync } from 'fflate';
+import { WITHOUT_CERTIFICATES } from '../quick-start.ts';
 
 export const RECORDED = path.join(import.meta.dirname, 'recorded');
 
@@ -114,7 +115,7 @@ export function typeCommand(
   const start = fs.existsSync(path.join(folder, '.course')) ? '.course' : 'grader';
   const child = spawn(process.execPath, [`${start}/start.mjs`, ...line.split(' ')], {
     cwd: folder,
-    env: { ...env, INIT_CWD: folder, NO_COLOR: '1', LC_ALL: 'C.UTF-8' },
+    env: { ...env, ...WITHOUT_CERTIFICATES, INIT_CWD: folder, NO_COLOR: '1', LC_ALL: 'C.UTF-8' },
   });
   let quit: NodeJS.Timeout | undefined;
   const printed = { stdout: '', stderr: '' };

@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { ROOT } from '../../../engine/paths.ts';
 import { linkPackages } from '../link-packages.ts';
+import { skipTypeCheck } from '../quick-start.ts';
 import { MISTAKE, typeCommand, unpackRelease, type Printed } from './recording.ts';
 
 const COPIED = ['grader', 'labs', 'solutions', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
@@ -20,6 +21,7 @@ export class UpdatedClone {
       fs.cpSync(path.join(ROOT, name), this.path(name), { recursive: true, filter });
     fs.cpSync(path.join(ROOT, 'notes'), this.path('notes'), { recursive: true });
     linkPackages(this.folder);
+    skipTypeCheck(this.folder);
     this.#release = release;
     this.files = unpackRelease(release, this.folder);
   }

@@ -2,13 +2,14 @@ import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '../../../../engine/paths.ts';
+import { WITHOUT_CERTIFICATES } from '../../../support/quick-start.ts';
 import type { Folder } from './folders.ts';
 
 const toUrl = (...parts: readonly string[]): string => pathToFileURL(path.join(...parts)).href;
 
 function runUntilKilled({ top }: Folder, change: number, args: readonly string[]): boolean {
   const killer = ['--import', toUrl(import.meta.dirname, 'kill-at.mjs')];
-  const env = { ...process.env, KILL_IN: top, KILL_AT: `${change}` };
+  const env = { ...process.env, ...WITHOUT_CERTIFICATES, KILL_IN: top, KILL_AT: `${change}` };
   return spawnSync(process.execPath, [...killer, ...args], { env }).status !== 0;
 }
 

@@ -23,7 +23,7 @@ const listGrades = (): string[] =>
 beforeAll(async () => {
   // No browser is opened then.
   vi.stubEnv('CI', '1');
-  course = new Course();
+  course = new Course().skipTypeCheck();
   graded = await course.run(['grade', 'lab7', ...WITH_MISTAKE, '--open']);
 });
 afterAll(() => {

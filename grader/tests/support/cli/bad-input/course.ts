@@ -4,6 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { ROOT } from '../../../../engine/paths.ts';
 import { linkPackages } from '../../link-packages.ts';
+import { skipTypeCheck, WITHOUT_CERTIFICATES } from '../../quick-start.ts';
 
 /** What a command printed, as its user sees it, and its exit code. */
 export type CommandOutput = { readonly code: number | null; readonly out: string };
@@ -75,22 +76,18 @@ export class Course {
     return this;
   }
 
-  /** Type errors, which take as long to find as a grade, are not looked for. */
   skipTypeCheck(): this {
-    this.change(
-      'grader/engine/programs/type-errors.ts',
-      "await runCompiler('labs', COMPILER_TIMEOUT)",
-      '{ lines: [] as string[], killed: false }',
-    );
+    skipTypeCheck(this.folder);
     return this;
   }
 
   /** Starts Node as a terminal would. */
   node(args: readonly string[]): ChildProcess {
+    const env = { ...process.env, ...WITHOUT_CERTIFICATES };
     return spawn(process.execPath, [...args], {
       cwd: this.folder,
       // npm says where a command was typed.
-      env: { ...process.env, INIT_CWD: this.folder, NO_COLOR: '1', LC_ALL: 'C.UTF-8' },
+      env: { ...env, INIT_CWD: this.folder, NO_COLOR: '1', LC_ALL: 'C.UTF-8' },
       stdio: ['pipe', 'pipe', 'pipe'],
       // A group of its own, as on a terminal, where Ctrl-C reaches all of it.
       detached: true,
