@@ -9,6 +9,7 @@ import { listLabFiles } from '../../engine/programs/lower-labs.ts';
 import { WORKSPACE } from '../../engine/paths.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import type { Lab } from '../../labs/index.ts';
+import { readLikeNodeEntry } from './like-node-entry.ts';
 import { requestedEntry, resolveTypedPath, type ProgramFlags } from './typed-path.ts';
 
 /** The command is correct, but the files that it names cannot be graded. */
@@ -50,6 +51,7 @@ export type TypedEntry = {
 /** Reads a folder or an archive after `--entry` as `npm run class` does. @throws UsageError */
 export async function readTypedEntry(lab: Lab, flags: ProgramFlags): Promise<TypedEntry> {
   const { entry: typed, watch = false } = flags;
+  if (flags['like-node']) return { entry: await readLikeNodeEntry(lab, flags), remarks: [] };
   const whole = typed ? resolveTypedPath(typed) : undefined;
   const [file, inner] = whole ? (splitAtArchive(whole) ?? [findHandedIn(lab, whole, watch)]) : [];
   if (file === undefined) return { entry: requestedEntry(lab, flags), remarks: [] };

@@ -65,7 +65,10 @@ function resolveProgram(flag: 'entry' | 'base', lab: Lab, typed: string): string
 }
 
 /** The flags that name a program, in all commands that run one. */
-export type ProgramFlags = Pick<Flags<'grade'>, 'entry' | 'solution' | 'base' | 'watch'>;
+export type ProgramFlags = Pick<
+  Flags<'grade'>,
+  'entry' | 'like-node' | 'solution' | 'base' | 'watch' | 'format'
+>;
 
 /** The program that `--entry` or `--solution` asks for, if either does. @throws UsageError */
 export function requestedEntry(lab: Lab, { entry, solution }: ProgramFlags): string | undefined {

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describeEvent, nodesInTrace, type TimelineOptions } from '#harness';
 import { readSingleName } from '../args/args.ts';
+import { restoreLikeNode } from '../args/like-node-entry.ts';
 import { findTypedEntry } from '../args/typed-entry.ts';
 import { requestedBase, resolveTypedPath } from '../args/typed-path.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -75,7 +76,7 @@ const isKeptForSuite = (word: string): boolean =>
   resolveTypedPath(word).startsWith(SUITE_FAILURES_FOLDER + path.sep);
 
 /** @throws UsageError */
-function loadCapsule(word: string): Capsule {
+function loadCapsule(word: string): { readonly saved: Capsule; readonly file: string } {
   const places = [word, path.join('.grades/failures', word)].map(resolveTypedPath);
   const file = places.find((place) => fs.existsSync(place));
   if (file === undefined) {
@@ -87,7 +88,7 @@ function loadCapsule(word: string): Capsule {
     );
   }
   try {
-    return readCapsule(file, LABS);
+    return { saved: readCapsule(file, LABS), file };
   } catch (error) {
     throw error instanceof CapsuleError ? new UsageError(error.message) : error;
   }
@@ -130,11 +131,12 @@ async function loadSuiteOfCapsule(
 }
 
 async function requestCapsuleReplay(word: string, flags: Flags<'replay'>): Promise<ReplayRequest> {
-  const saved = loadCapsule(word);
+  const { saved, file } = loadCapsule(word);
   const lab = LABS.find(({ id }) => id === saved.lab);
   if (!lab)
     throw new UsageError(`${word} belongs to ${saved.lab}, but this course has no such lab.`);
   const other = await findTypedEntry(lab, flags);
+  await restoreLikeNode(saved, file, other);
   const suite = await loadSuiteOfCapsule(word, saved, flags);
   const capsule = await shrinkCapsule(saved, lab, suite);
   const entry = other ?? capsuleEntryFile(capsule);

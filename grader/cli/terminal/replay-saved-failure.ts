@@ -6,6 +6,7 @@ import { readCapsule } from '../../engine/saved/capsule.ts';
 import { shrinkCapsule } from '../../engine/shrink/shrink-capsule.ts';
 import { loadSuite } from '../../engine/suites/load-suite.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
+import { useLikeNode } from '../args/like-node-entry.ts';
 import type { Replayed } from './collect-runs.ts';
 
 /** Replays a failure that a grade has kept. @param file its path in the workspace */
@@ -15,6 +16,7 @@ export async function replaySavedFailure(
   records: Extent,
 ): Promise<Replayed> {
   const saved = readCapsule(path.join(WORKSPACE, file), LABS);
+  if (saved.isLikeNode) await useLikeNode(capsuleEntryFile(saved));
   const suite =
     saved.suite === undefined ? undefined : await loadSuite(resolveDisplayPath(saved.suite), LABS);
   const capsule = await shrinkCapsule(saved, lab, suite);

@@ -11,7 +11,8 @@ export const readJson = (...parts) => JSON.parse(fs.readFileSync(path.join(...pa
 
 /** The folder of a package that the one in `from` needs, wherever npm has put it. */
 export function findPackage(name, from) {
-  const places = createRequire(path.join(from, 'package.json')).resolve.paths(name) ?? [];
+  // Without the slash, Node would take the package `events` for its own module.
+  const places = createRequire(path.join(from, 'package.json')).resolve.paths(`${name}/`) ?? [];
   const folders = places.map((place) => path.join(place, name));
   const found = folders.find((folder) => fs.existsSync(path.join(folder, 'package.json')));
   return found && fs.realpathSync(found);

@@ -37,6 +37,8 @@ const ADVICE: Readonly<Record<string, string>> = {
   localStorage: 'use env.disk',
 };
 
+export const GLOBALS_OF_NODE: readonly string[] = /* @__PURE__ */ Object.keys(ADVICE);
+
 const STRONG = 'use a Map, and delete what you no longer need';
 const ONE_THREAD = 'a node has one thread, so plain variables are enough';
 

@@ -6,6 +6,7 @@ import { WORKSPACE, displayPath } from '../paths.ts';
 import { EXPORTS_VARIABLE } from './evaluate.ts';
 import { escapeControlChars } from '../base/escape-control-chars.ts';
 import { DYNAMIC_IMPORT_ERROR, readApprovedFiles, type ApprovedFiles } from './approved-files.ts';
+import { DIALECTS } from './dialects.ts';
 import { realPath } from './find-file.ts';
 import {
   findProgramFolder,
@@ -33,6 +34,8 @@ export type SubmissionBundle = {
   readonly replaced: readonly string[];
   /** Files that were not handed in: the course's skeletons took their place. */
   readonly missing: readonly string[];
+  /** Only in a dialect: the inputs that it has added. All others belong to the program. */
+  readonly supplied?: readonly string[];
 };
 
 /** A submission that cannot be loaded: what, where, and what to do. */
@@ -61,13 +64,19 @@ function assertEntry({ entry, given }: LabProgram): void {
 }
 
 /** The bundler writes and prints nothing. */
-const IN_MEMORY = {
+export const AS_SCRIPT = {
   absWorkingDir: WORKSPACE,
   bundle: true,
   write: false,
   outfile: 'submission.js',
   metafile: true,
   logLevel: 'silent',
+  // What the entry exports is returned: no file of a submission can put another in its place.
+  format: 'iife',
+  globalName: EXPORTS_VARIABLE,
+  target: 'es2023',
+  charset: 'utf8',
+  sourcemap: 'external',
 } as const;
 
 /**
@@ -90,35 +99,28 @@ export async function bundleSubmission(
   const replaced: string[] = [];
   const missing: string[] = [];
   const read: ApprovedFiles = { approved: new Set(), texts: new Map() };
+  const dialect = DIALECTS.get(entry);
   try {
     const result = await runBundler(() => {
       // Each try begins without what an earlier one has found.
       replaced.length = missing.length = 0;
+      const supplying = [useProvidedFiles(folders, replaced), useSkeletons(folders, missing)];
+      if (dialect) return { ...dialect.chooseOptions(supplying, lower), ...AS_SCRIPT };
+      const guards = [restrictImports(folders, lower, read.approved), readApprovedFiles(read)];
       return {
         entryPoints: [entry],
-        ...IN_MEMORY,
-        // What the entry exports is returned: no file of a submission can put another in its place.
-        format: 'iife',
-        globalName: EXPORTS_VARIABLE,
+        ...AS_SCRIPT,
         platform: 'neutral',
-        target: 'es2023',
-        charset: 'utf8',
-        sourcemap: 'external',
-        plugins: [
-          ...first,
-          useProvidedFiles(folders, replaced),
-          useSkeletons(folders, missing),
-          restrictImports(folders, lower, read.approved),
-          readApprovedFiles(read),
-        ],
+        plugins: [...first, ...supplying, ...guards],
         // A tsconfig of the student's must not change the code.
         tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
       };
     });
     const file = (end: string) =>
       result.outputFiles.find((one) => one.path.endsWith(end))?.text ?? '';
-    const inputs = Object.keys(result.metafile.inputs);
-    return { code: file('.js'), map: file('.map'), inputs, replaced, missing: missing.toSorted() };
+    const [code, map, inputs] = [file('.js'), file('.map'), Object.keys(result.metafile.inputs)];
+    const bundle = { code, map, inputs, replaced, missing: missing.toSorted() };
+    return { ...bundle, ...dialect?.finish(bundle) };
   } catch (error) {
     const problem = toBundleError(error as BuildError, read);
     // The student's other files may ask the skeleton for more than it has.
@@ -169,6 +171,8 @@ function formatBuildError({ text: said, location }: Message): string {
   const text = said.startsWith('Top-level await') ? TOP_LEVEL_AWAIT_ERROR : said;
   const where = location ? `${location.file}:${location.line}:${location.column + 1}` : undefined;
   const missing = /^Could not resolve "(.+)"$/.exec(text);
+  if (missing && /^[\w@]/.test(missing[1] ?? '') && !path.isAbsolute(missing[1] ?? ''))
+    return `${where}: the package ${missing[1]} is not installed there, or not built yet.`;
   if (missing)
     return `${where ?? 'the entry'}: there is no file ${missing[1]}. Has it been moved or renamed?`;
   // oxlint-disable-next-line no-control-regex -- a file that is no text may have anything in it

@@ -39,3 +39,17 @@ export function findRefusedText(code: string, findSource: FindSource): string[] 
   // The two ends of one comment are one mistake.
   return [...new Set(all)];
 }
+
+/**
+ * Writes one character of each such text as an escape. In strings, patterns and names that means
+ * the same. The keyword `import` cannot be written so, and a compartment has no `eval`.
+ */
+export const escapeRefusedText = (code: string): string =>
+  REFUSED_PATTERNS.reduce(
+    (text, { found }) =>
+      text.replaceAll(found, (one) => {
+        const escape = `\\u${one.charCodeAt(2).toString(16).padStart(4, '0')}`;
+        return one.slice(0, 2) + escape + one.slice(3);
+      }),
+    code,
+  );

@@ -1,11 +1,13 @@
 import type { Lab } from '../../kit/manifest.ts';
 import { quoteForShell } from '../base/quote-for-shell.ts';
+import { DIALECTS } from '../loader/dialects.ts';
 import { displayPath, solutionEntry } from '../paths.ts';
 import type { Base } from './lower-labs.ts';
 
 /** The flags that name a program again, for a command that a report suggests. */
 export const programFlags = (lab: Lab, entry: string | undefined, base?: Base): string[] => [
   ...(entry === undefined ? [] : [entryFlag(lab, entry)]),
+  ...(DIALECTS.has(entry ?? '') ? ['--like-node'] : []),
   ...(base === undefined ? [] : [`--base ${quoteForShell(base)}`]),
 ];
 

@@ -79,7 +79,8 @@ const isProvidedEntry = (entry: string, lab: Lab): boolean =>
   existsSync(path.dirname(entry));
 
 /** Files that the student has not written: the given ones, and what the reference brings along. */
-function listForeignFiles(lab: Lab, entry: string, { inputs }: SubmissionBundle): string[] {
+function listForeignFiles(lab: Lab, entry: string, bundle: SubmissionBundle): string[] {
+  const { inputs, supplied = [] } = bundle;
   const given = [lab, ...lowerLabs(lab)].flatMap((one) =>
     [labFolder(one), path.join(ROOT, 'labs', one.folder)].flatMap((folder) =>
       one.given.map((file) => displayPath(path.join(folder, file))),
@@ -90,7 +91,7 @@ function listForeignFiles(lab: Lab, entry: string, { inputs }: SubmissionBundle)
     : inputs.filter((file) =>
         file.startsWith(`${displayPath(path.dirname(solutionFolder(lab)))}/`),
       );
-  return [...given, ...reference];
+  return [...given, ...reference, ...supplied];
 }
 
 async function bundleProgram(lab: Lab, entry: string, lower: LowerPrograms): Promise<Program> {
@@ -177,7 +178,7 @@ export async function openSubmission(lab: Lab, entry: string, base?: Base): Prom
     ],
     listRemarks: (parts) => listRemarks(program, lab, parts),
     async bundleTests(part) {
-      if (path.basename(entry) !== 'index.ts' || isCourseFile(entry)) return [];
+      if (path.basename(entry) !== 'index.ts' || isCourseFile(entry) || program.supplied) return [];
       const bundles = findTableFiles(lab, [part]).map((file) => {
         const plugin = useTestAsEntry(file, realpathSync(path.dirname(entry)));
         return bundleSubmission(entry, listLabFiles(lab), lower, [plugin]).catch(() => []);

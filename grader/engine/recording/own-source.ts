@@ -6,7 +6,7 @@ import { isInside } from '../loader/find-file.ts';
 import { readPlainFile } from '../loader/plain-file.ts';
 import { findProgramFolder, isCourseFile, type LabProgram } from '../loader/program-folder.ts';
 import { toShownFile } from '../loader/stack-mapper.ts';
-import { PUZZLES_FOLDER, WORKSPACE } from '../paths.ts';
+import { displayPath, PUZZLES_FOLDER, WORKSPACE } from '../paths.ts';
 import type { OwnSource } from './run-code.ts';
 
 /** A puzzle keeps in this folder what the solution has of later parts. */
@@ -21,7 +21,7 @@ const tidyLine = (line: string): string =>
 
 /** @param programs the graded one, and those below it */
 export function openOwnSource(
-  { map }: SubmissionBundle,
+  { map, supplied }: SubmissionBundle,
   programs: readonly LabProgram[],
 ): OwnSource {
   const folders = programs.filter(({ entry }) => !isCourseFile(entry)).map(findProgramFolder);
@@ -29,7 +29,9 @@ export function openOwnSource(
     files.map((file) => path.join(own, file)),
   );
   const isOwn = (file: string): boolean =>
-    folders.some(({ own }) => isInside(file, own)) &&
+    (supplied
+      ? !supplied.includes(displayPath(file))
+      : folders.some(({ own }) => isInside(file, own))) &&
     !given.includes(file) &&
     !isCourseFile(file) &&
     !isHiddenByPuzzle(file);
@@ -40,7 +42,7 @@ export function openOwnSource(
     // The file may have been edited since it was bundled.
     const text = isOwn(file) ? (sourcesContent?.[i] ?? readPlainFile(file).text) : undefined;
     const lines = text?.split(/\r\n|[\n\r\u2028\u2029]/).map(tidyLine);
-    const isBelow = !isInside(file, folders[0]?.own ?? '');
+    const isBelow = !supplied && !isInside(file, folders[0]?.own ?? '');
     return lines ? { file: shown, lines, ...(isBelow && { isBelow }) } : null;
   });
   return { mappings, files };

@@ -27,6 +27,8 @@ const CapsuleFile = z.object({
   seed: z.object({ number: z.int(), text: z.string() }),
   /** The index.ts that was graded, from the repository's folder. */
   entry: z.string(),
+  /** It was graded with `--like-node`. */
+  isLikeNode: z.boolean().optional(),
   /** What was asked to stand below it. */
   base: BaseSchema.optional(),
   /** The folder of the suite that has found it, and whose rules judge it. */

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { parseStoredCapsule, readCapsule, serializeCapsule, type Capsule } from './capsule.ts';
 import { writeAtomically } from './grade-reports.ts';
 import type { ShrunkRun } from '../host/protocol.ts';
+import { DIALECTS } from '../loader/dialects.ts';
 import type { Base } from '../programs/lower-labs.ts';
 import { displayPath, GRADES_FOLDER, resolveDisplayPath } from '../paths.ts';
 import type { ResultRow } from '../grading/score.ts';
@@ -44,7 +45,8 @@ export function loadSavedFailures(program: GradedProgram, ids: readonly string[]
   return ids
     .flatMap((id) => readStored(capsuleFile(id, suite), parse) ?? [])
     .filter((one) => one.lab === lab.id && one.suite === suite)
-    .filter((one) => one.entry === displayPath(entry) && one.base === base);
+    .filter((one) => one.entry === displayPath(entry) && one.base === base)
+    .filter((one) => (one.isLikeNode ?? false) === DIALECTS.has(entry));
 }
 
 type CapsuleHeading = Omit<Capsule, Exclude<keyof ShrunkRun, 'run'> | 'digest'>;
@@ -78,7 +80,10 @@ export function createCapsule(
   const { id: scenario, title, note, points } = row;
   const program = { entry: displayPath(entry), ...(base !== undefined && { base }) };
   const heading = { lab: lab.id, scenario, title, note, points, seed, ...program };
-  const origin = suite && { suite: displayPath(suite.folder) };
+  const origin = {
+    ...(suite && { suite: displayPath(suite.folder) }),
+    ...(DIALECTS.has(entry) && { isLikeNode: true }),
+  };
   return withStory({ ...heading, ...origin, rule: violation.rule }, story);
 }
 

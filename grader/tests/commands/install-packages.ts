@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { installFormatter } from '../../engine/install/formatter.ts';
 import { installPackages } from '../../engine/install/install-packages.mjs';
+import { installNodeModules } from '../../engine/like-node/allow-like-node.ts';
 import { ROOT } from '../../engine/paths.ts';
 import { installTools } from '../../tools/install-tools.ts';
 
@@ -8,6 +9,7 @@ import { installTools } from '../../tools/install-tools.ts';
 export default async function installPackagesOfTier(): Promise<void> {
   await installFormatter();
   await installTools();
+  await installNodeModules();
   await installPackages(path.join(ROOT, 'grader/site/editor'), 'the packages of the editor');
   await installPackages(path.join(ROOT, 'grader/class/queue'), 'the packages of the queue');
 }

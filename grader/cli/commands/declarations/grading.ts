@@ -23,6 +23,7 @@ export const GRADING_COMMANDS = {
       only,
       solution,
       entry,
+      'like-node': shared.likeNode,
       base,
       suites,
       json: { description: 'print the report as JSON, and nothing else' },
@@ -43,6 +44,7 @@ export const GRADING_COMMANDS = {
     },
     conflicts: [
       shared.ONE_PROGRAM,
+      shared.LIKE_NODE_NEEDS_ENTRY,
       {
         flag: 'seed',
         excludes: 'seeds',
@@ -57,6 +59,7 @@ export const GRADING_COMMANDS = {
           'only',
           'solution',
           'entry',
+          'like-node',
           'base',
           'suites',
           'jobs',
@@ -81,6 +84,7 @@ export const GRADING_COMMANDS = {
       salt,
       solution,
       entry,
+      'like-node': shared.likeNode,
       base,
       suites,
       verbose,
@@ -104,6 +108,7 @@ export const GRADING_COMMANDS = {
     },
     conflicts: [
       shared.ONE_PROGRAM,
+      shared.LIKE_NODE_NEEDS_ENTRY,
       {
         flag: 'code',
         excludes: 'inspect',
@@ -118,7 +123,7 @@ export const GRADING_COMMANDS = {
       ['3a-one-vote', 'what if this message is lost?'],
       ['3a-one-vote -- --solution', 'the same on the solution'],
     ],
-    flags: { solution, entry, base },
-    conflicts: [shared.ONE_PROGRAM],
+    flags: { solution, entry, 'like-node': shared.likeNode, base },
+    conflicts: [shared.ONE_PROGRAM, shared.LIKE_NODE_NEEDS_ENTRY],
   }),
 };

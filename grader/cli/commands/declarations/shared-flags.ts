@@ -32,3 +32,10 @@ export const ONE_PROGRAM = {
   excludes: 'entry',
   sentence: '--solution and --entry both name a program. Type only one of them.',
 } as const;
+
+export const likeNode = { description: 'with --entry: allow packages, timers and more of Node' };
+export const LIKE_NODE_NEEDS_ENTRY = {
+  flag: 'like-node',
+  needs: 'entry',
+  sentence: '--like-node is for a program outside labs/. Name its folder with --entry.',
+} as const;

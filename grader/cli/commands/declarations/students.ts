@@ -1,7 +1,16 @@
 import { declareCommand } from '../../args/declare-command.ts';
 import { declareCount } from '../../args/flag-values.ts';
 import { GRADING_COMMANDS } from './grading.ts';
-import { base, entry, ONE_PROGRAM, open, slower, solution } from './shared-flags.ts';
+import {
+  base,
+  entry,
+  LIKE_NODE_NEEDS_ENTRY,
+  likeNode,
+  ONE_PROGRAM,
+  open,
+  slower,
+  solution,
+} from './shared-flags.ts';
 
 /** For students, in the order in which they need them. */
 export const STUDENT_COMMANDS = {
@@ -74,10 +83,11 @@ export const STUDENT_COMMANDS = {
     flags: {
       solution,
       entry,
+      'like-node': likeNode,
       story: { value: 'ID', description: 'play this story' },
       all: { description: 'also show the nodes and messages that the story is not about' },
     },
-    conflicts: [ONE_PROGRAM],
+    conflicts: [ONE_PROGRAM, LIKE_NODE_NEEDS_ENTRY],
   }),
   cluster: declareCommand({
     purpose: 'Runs your code as real processes, which you can kill and cut off.',
@@ -90,6 +100,7 @@ export const STUDENT_COMMANDS = {
     flags: {
       solution,
       entry,
+      'like-node': likeNode,
       base,
       nodes: declareCount('start N servers; the default is 3', 7),
       slower,
@@ -98,7 +109,7 @@ export const STUDENT_COMMANDS = {
         description: 'keep the disks of the nodes here, for the next time too',
       },
     },
-    conflicts: [ONE_PROGRAM],
+    conflicts: [ONE_PROGRAM, LIKE_NODE_NEEDS_ENTRY],
   }),
   'crash-test': declareCommand({
     purpose: 'Kills real servers while a client writes: is anything lost?',

@@ -24,6 +24,8 @@ import { scenarioIds, type Lab } from '../../../labs/index.ts';
 import type { FinishedGrade } from '../../../formats/text/finished-grade.ts';
 import { listFailedSteps } from '../../../formats/text/failures.ts';
 import { isPassed } from '../../../engine/grading/part-state.ts';
+import { NO_THROW } from '../../../kit/monitor.ts';
+import { suggestLikeNode } from '../../args/like-node-entry.ts';
 import type { GradeRequest } from './grade-request.ts';
 import { revealIfPassed } from '../../workspace/reveal-solution.ts';
 import { exitCode } from './exit-code.ts';
@@ -104,6 +106,15 @@ function hideForReader(whole: Grade, { suite, keepsFailures }: GradeRequest): Gr
   return hideScenarios(addSuiteMistakes(whole, suite), suite, suiteFlag(suite.folder));
 }
 
+async function listRemarks(request: GradeRequest, graded: Grade): Promise<string[]> {
+  const { lab, rows, unreadable, remarks = [] } = graded;
+  const { entry, showsOneRun } = request.options;
+  const isRefused = unreadable ?? rows.some((row) => row.failure?.violation?.rule === NO_THROW);
+  // A report for a program may reach a student, who cannot choose the flags.
+  const advice = isRefused && showsOneRun && entry ? await suggestLikeNode(lab, entry) : [];
+  return [...request.remarks, ...remarks, ...advice];
+}
+
 /** Grades what was asked for, and keeps the result. */
 export async function runGrade(
   request: GradeRequest,
@@ -135,7 +146,7 @@ export async function runGrade(
     onEvent(event);
   });
   const rows = keepsFailures ? trySavingFailures(graded, entry, suite) : graded.rows;
-  const whole = { ...graded, rows, remarks: [...request.remarks, ...(graded.remarks ?? [])] };
+  const whole = { ...graded, rows, remarks: await listRemarks(request, graded) };
   const result = hideForReader(whole, request);
   const isCut = result.stopped || result.unreadable !== undefined;
   const typeErrors = isCut ? [] : await checkTypes();

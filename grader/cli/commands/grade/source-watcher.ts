@@ -10,14 +10,14 @@ const SETTLE_MS = 10;
 /** What tells that a file is as it was, for each file. */
 export type SourceState = ReadonlyMap<string, string>;
 
-/** Files of TypeScript in these folders, and in folders within them. */
+/** Files of code in these folders, and in folders within them. */
 function listSources(folder: string): string[] {
   const entries = listFolder(folder);
   return entries.flatMap((entry) => {
     const file = path.join(folder, entry.name);
     if (entry.stats.isDirectory())
       return /^\.|^node_modules$/.test(entry.name) ? [] : listSources(file);
-    return entry.name.endsWith('.ts') ? [file] : [];
+    return /\.[cm]?[jt]s$/.test(entry.name) ? [file] : [];
   });
 }
 

@@ -18,6 +18,7 @@ const read = (name: string): unknown => JSON.parse(readFileSync(new URL(name, ro
 const FOLDERS: [folder: string, tools: string[]][] = [
   ['.', ['esbuild', 'rollup', 'typescript']],
   ['grader/engine/install/formatter', ['oxfmt']],
+  ['grader/engine/install/like-node', []],
   ['grader/tools/packages', ['oxlint', 'rolldown']],
 ];
 const MACHINES = ['linux', 'darwin', 'win32'].flatMap((os) =>

@@ -1,0 +1,77 @@
+/**
+ * `--like-node`: the bundler takes packages and CommonJS, and adds Node's globals, made of `env`.
+ * All of it becomes part of the program's own text, so the isolation knows nothing of it.
+ */
+import path from 'node:path';
+import { parse, type Node } from 'acorn';
+import { simple } from 'acorn-walk';
+import { installPackages } from '../install/install-packages.mjs';
+import { DIALECTS } from '../loader/dialects.ts';
+import { realPath } from '../loader/find-file.ts';
+import { escapeRefusedText } from '../loader/refused-text.ts';
+import { displayPath, ROOT, WORKSPACE, packageFolder } from '../paths.ts';
+import { resolveLikeNode, RUNTIME } from './resolve-like-node.ts';
+import { OWN_GLOBALS, PACKAGED_GLOBALS } from './runtime/names.ts';
+
+const GLOBALS = [...OWN_GLOBALS, ...PACKAGED_GLOBALS].map((one) => [one, `$node.${one}`] as const);
+
+const runtimeFile = (name: string): string => path.join(RUNTIME, `${name}.ts`);
+
+/** @returns the folder with their node_modules */
+export const installNodeModules = (): Promise<string> =>
+  installPackages(path.join(ROOT, 'grader/engine/install/like-node'), 'the modules of --like-node');
+
+/**
+ * Modules load when the node starts, because some ask for the time while they load. In a lab that
+ * stands on another, `start` also carries pure functions, which the grader reads before that.
+ */
+const writeEntry = (entry: string, loadsEarly: boolean): string =>
+  `import ${JSON.stringify(runtimeFile('globals'))};
+  import { beginLife } from ${JSON.stringify(runtimeFile('life'))};
+  const load = () => require(${JSON.stringify(entry)}).start;
+  const begin = (env, world) => { const own = beginLife(env); return load()(own, world); };
+  export const start = Object.assign(begin, ${loadsEarly ? 'load()' : '{}'});`;
+
+/** Old packages assign to variables that nobody has declared, which strict code may not. */
+function declareAssignedNames(code: string): string {
+  const names = new Set<string>();
+  const add = ({ left }: { left: Node & { name?: string } }): void => {
+    if (left.name !== undefined && !(left.name in globalThis)) names.add(left.name);
+  };
+  const visitors = { AssignmentExpression: add, ForInStatement: add, ForOfStatement: add };
+  simple(parse(code, { ecmaVersion: 'latest' }), visitors);
+  // The first line is the banner, so no line or column of the program moves.
+  return names.size === 0 ? code : `var ${[...names].join()}; ${code}`;
+}
+
+/**
+ * From now on, this process bundles this program as Node would load it, from any file that it can
+ * read. So only the person at the command line may ask for it. @throws InstallError
+ */
+export async function allowLikeNode(entry: string): Promise<void> {
+  const packages = await installNodeModules();
+  const folders = [RUNTIME, path.join(packages, 'node_modules'), packageFolder('@noble/hashes')];
+  const ours = folders.map((folder) => displayPath(realPath(folder)));
+  const isOurs = (file: string): boolean =>
+    file.startsWith('like-node:') || ours.some((folder) => file.startsWith(`${folder}/`));
+  DIALECTS.set(entry, {
+    chooseOptions: (supplying, lower) => ({
+      entryPoints: [],
+      stdin: {
+        contents: writeEntry(entry, Object.keys(lower).length > 0),
+        resolveDir: WORKSPACE,
+        sourcefile: 'like-node:entry',
+      },
+      platform: 'node',
+      banner: { js: 'var $ambient = globalThis, $console = console, $node = {};' },
+      define: { ...Object.fromEntries(GLOBALS), 'import.meta.url': '"file:///index.js"' },
+      supported: { 'dynamic-import': false },
+      keepNames: true,
+      plugins: [...supplying, resolveLikeNode(entry, lower, packages)],
+    }),
+    finish: ({ code, inputs }) => ({
+      code: escapeRefusedText(declareAssignedNames(code)),
+      supplied: inputs.filter(isOurs),
+    }),
+  });
+}

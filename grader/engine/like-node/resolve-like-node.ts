@@ -1,0 +1,101 @@
+import fs from 'node:fs';
+import { createRequire, isBuiltin } from 'node:module';
+import path from 'node:path';
+import type { OnResolveArgs, OnResolveResult, Plugin, PluginBuild } from 'esbuild';
+import { NODE_MODULES } from '../language/assert.ts';
+import { findFile, realPath } from '../loader/find-file.ts';
+import type { LowerPrograms } from '../loader/program-folder.ts';
+import { ROOT } from '../paths.ts';
+
+export const RUNTIME = path.join(ROOT, 'grader/engine/like-node/runtime');
+
+/** The packages that take the place of Node's modules. runtime/modules.ts adds to them. */
+const PACKAGES: Readonly<Record<string, string>> = {
+  buffer: 'buffer/',
+  events: 'events/',
+  path: 'path-browserify',
+  'path/posix': 'path-browserify',
+  stream: 'readable-stream/lib/stream.js',
+  string_decoder: 'string_decoder/',
+  url: 'url/',
+  util: 'util/',
+};
+
+/** Marks a question that this plugin asks of the bundler itself. */
+const INNER = Symbol('inner');
+
+/** The functions of a real module, and of its `promises`, by name. */
+function listFunctions(name: string): string[] {
+  const list = (real: object): string[] =>
+    Object.entries(Object.getOwnPropertyDescriptors(real))
+      // Reading a getter can print a warning. Some of them stand for classes.
+      .filter(([key, { value, get }]) => typeof value === 'function' || (get && /^[A-Z]/.test(key)))
+      .map(([key]) => key);
+  const real = createRequire(path.join(ROOT, 'package.json'))(name) as { promises?: object };
+  return [...list(real), ...list(real.promises ?? {}).map((key) => `promises.${key}`)];
+}
+
+function writeModule(name: string, packages: string): string {
+  const from = PACKAGES[name];
+  const file = from && createRequire(path.join(packages, 'package.json')).resolve(from);
+  const base = file ? `require(${JSON.stringify(file)})` : '{}';
+  const facts = [name, listFunctions(`node:${name}`)].map((one) => JSON.stringify(one));
+  return `module.exports = require('./modules.ts').completeModule(${facts.join()}, ${base});`;
+}
+
+/** On Node, a package that is missing is in the way only when somebody requires it. */
+const writeMissing = (name: string): string =>
+  `throw Object.assign(new Error(${JSON.stringify(`Cannot find module '${name}'`)}), ` +
+  "{ code: 'MODULE_NOT_FOUND' });";
+
+const writeCompiled = (name: string): string =>
+  `module.exports = require('./life.ts').refuse(${JSON.stringify(`${name}, which is compiled,`)});`;
+
+const generate = (name: string, text: string): OnResolveResult => ({
+  path: name,
+  namespace: 'like-node',
+  pluginData: text,
+});
+
+/** A package with a part in C looks for that part in files, as soon as it is imported. */
+function isCompiled(file: string): boolean {
+  const home = /^.*[\\/]node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
+  return file.endsWith('.node') || (!!home && fs.existsSync(path.join(home, 'binding.gyp')));
+}
+
+async function findModule(
+  hooks: PluginBuild,
+  asked: OnResolveArgs,
+): Promise<OnResolveResult | null> {
+  const { path: wanted, kind, resolveDir, importer } = asked;
+  // Most imports are of this kind, and each question to the bundler takes time.
+  if (/^\.(?!.*\.node$)/.test(wanted) && findFile(path.resolve(resolveDir, wanted))) return null;
+  const found = await hooks.resolve(wanted, { kind, resolveDir, importer, pluginData: INNER });
+  if (isCompiled(found.path)) return generate(wanted, writeCompiled(wanted));
+  const isMissing = found.errors.length > 0 && kind !== 'import-statement';
+  return isMissing ? generate(wanted, writeMissing(wanted)) : null;
+}
+
+/** Finds modules as Node does, except for Node's own. */
+export const resolveLikeNode = (entry: string, lower: LowerPrograms, packages: string): Plugin => ({
+  name: 'like-node',
+  setup(hooks) {
+    hooks.onResolve({ filter: /.*/ }, (asked) => {
+      const { path: wanted, kind, importer, pluginData } = asked;
+      const below = wanted.startsWith('#') ? lower[wanted.slice(1)]?.entry : undefined;
+      if (pluginData === INNER) return undefined;
+      if (wanted === entry || below) return { path: realPath(below ?? entry) };
+      if (wanted === '#harness' || Object.hasOwn(NODE_MODULES, wanted))
+        return { path: wanted, external: true };
+      const short = wanted.replace(/^node:/, '');
+      if (isBuiltin(wanted)) return generate(`node:${short}`, writeModule(short, packages));
+      if (wanted === 'event-target-shim' && importer.startsWith(RUNTIME))
+        return hooks.resolve(wanted, { kind, resolveDir: packages, pluginData: INNER });
+      return findModule(hooks, asked);
+    });
+    hooks.onLoad({ filter: /.*/, namespace: 'like-node' }, ({ pluginData }) => ({
+      contents: pluginData as string,
+      resolveDir: RUNTIME,
+    }));
+  },
+});

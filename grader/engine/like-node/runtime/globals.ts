@@ -1,0 +1,127 @@
+/** The global object of one life. The bundler writes `$node.process` in the place of `process`. */
+import { findEnv, refuse } from './life.ts';
+import { PACKAGED_GLOBALS, type OwnGlobal } from './names.ts';
+import * as timers from './timers.ts';
+
+/** The frozen global object, and the console of this life. The banner of the bundle has them. */
+declare const $ambient: typeof globalThis;
+declare const $console: Console;
+declare const $node: Record<string, unknown>;
+
+const ignore = (): void => {};
+const readValues = (object: object): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(Object.getOwnPropertyDescriptors(object)).map(([key, one]) => [key, one.value]),
+  );
+
+const math = { ...readValues($ambient.Math), random: () => findEnv().random() } as Math;
+
+/** Packages add to built-in classes, which are frozen. A copy makes the same objects. */
+function copyClass(Real: object, more: object = {}, readDefault?: () => number): object {
+  const Class = Real as (...args: unknown[]) => unknown;
+  const { construct } = $ambient.Reflect;
+  function Copy(...args: unknown[]): unknown {
+    const all = readDefault && args.length === 0 ? [readDefault()] : args;
+    if (new.target) return construct(Class, all, new.target);
+    return readDefault ? String(construct(Class, all)) : Class(...args);
+  }
+  const { name, length: _, ...statics } = readValues(Real);
+  return Object.defineProperty(Object.assign(Copy, statics, more), 'name', { value: name });
+}
+
+/** The date at which each life begins: 1 January 2025. */
+const EPOCH = 1_735_689_600_000;
+const readDate = (): number => EPOCH + math.floor(findEnv().now());
+const ownDate = copyClass(
+  $ambient.Date,
+  { now: readDate, prototype: Object.getPrototypeOf(new $ambient.Date(0)) as object },
+  readDate,
+);
+
+function timeout(ms: number): AbortSignal {
+  const controller = new AbortController();
+  timers.setTimeout(() => controller.abort(new DOMException('Timed out', 'TimeoutError')), ms);
+  return controller.signal;
+}
+
+/** Old packages find their global object with `Function('return this')()`. */
+function ownFunction(text: unknown): unknown {
+  return /^return this;?$/.test(String(text)) ? () => $node : refuse('new Function(text)')();
+}
+ownFunction.prototype = Object.getPrototypeOf(ownFunction) as object;
+
+const performance = {
+  now: () => findEnv().now(),
+  timeOrigin: EPOCH,
+  mark: ignore,
+  measure: ignore,
+};
+
+function getRandomValues<T extends ArrayBufferView>(list: T): T {
+  const bytes = new Uint8Array(list.buffer, list.byteOffset, list.byteLength);
+  for (const i of bytes.keys()) bytes[i] = math.random() * 256;
+  return list;
+}
+const drawDigit = (kind: string): string =>
+  math.floor(kind === 'x' ? math.random() * 16 : 8 + math.random() * 4).toString(16);
+const randomUUID = (): string => 'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replace(/[xy]/g, drawDigit);
+const crypto = { getRandomValues, randomUUID, subtle: { digest: refuse('crypto.subtle') } };
+
+const readNanos = (): number => math.round(performance.now() * 1e6);
+function hrtime([seconds, nanos]: readonly [number, number] = [0, 0]): [number, number] {
+  const since = readNanos() - seconds * 1e9 - nanos;
+  return [math.floor(since / 1e9), since % 1e9];
+}
+const output = { write: (text: unknown) => ($console.log(String(text).trimEnd()), true) };
+const process: Record<string, unknown> = {
+  ...{ env: {}, argv: ['node'], execArgv: [], pid: 1, platform: 'linux', cwd: () => '/' },
+  ...{ version: 'v22.12.0', versions: { node: '22.12.0' }, release: { name: 'node' } },
+  ...{ stdout: output, stderr: output, emitWarning: $console.warn, exit: refuse('process.exit') },
+  hrtime: Object.assign(hrtime, { bigint: () => BigInt(readNanos()) }),
+  uptime: () => performance.now() / 1000,
+  nextTick: (act: (...args: unknown[]) => void, ...args: unknown[]) =>
+    timers.queueMicrotask(() => act(...args)),
+  [$ambient.Symbol.toStringTag]: 'process',
+};
+for (const name of ['on', 'once', 'off', 'addListener', 'removeListener', 'setMaxListeners'])
+  process[name] = () => process;
+
+const QUIET = ['assert', 'count', 'group', 'groupCollapsed', 'groupEnd', 'time', 'timeEnd'];
+const console = {
+  ...Object.fromEntries(QUIET.map((name) => [name, ignore])),
+  ...{ ...$console, dir: $console.log, table: $console.log, trace: $console.log },
+};
+
+/** Nothing is collected in the middle of a run, which these two allow. */
+class WeakRef {
+  readonly deref: () => unknown;
+
+  constructor(target: unknown) {
+    this.deref = () => target;
+  }
+}
+class FinalizationRegistry {
+  register = ignore;
+  unregister = ignore;
+}
+
+const own: Record<OwnGlobal, unknown> = {
+  ...timers,
+  ...{ global: $node, globalThis: $node, __dirname: '/', __filename: '/index.js' },
+  ...{ Math: math, Date: ownDate, Function: ownFunction, eval: refuse('eval') },
+  ...{ Error: copyClass($ambient.Error), Symbol: copyClass($ambient.Symbol) },
+  navigator: { userAgent: 'Node.js/22' },
+  Reflect: readValues($ambient.Reflect),
+  AbortSignal: copyClass($ambient.AbortSignal, { timeout }),
+  ...{ performance, crypto, process, console, WeakRef, FinalizationRegistry },
+  ...{ fetch: refuse('fetch'), URL: refuse('URL'), WebSocket: refuse('WebSocket') },
+  ...{ MessageChannel: refuse('MessageChannel'), BroadcastChannel: refuse('BroadcastChannel') },
+  ...{ WebAssembly: undefined, localStorage: undefined, XMLHttpRequest: undefined },
+};
+Object.assign($node, readValues($ambient), own);
+for (const name of PACKAGED_GLOBALS)
+  Object.defineProperty($node, name, {
+    // oxlint-disable-next-line typescript/no-require-imports -- it loads only if it is used
+    get: () => (require('./web.ts') as Record<string, unknown>)[name],
+    set: (value: unknown) => Object.defineProperty($node, name, { value, writable: true }),
+  });

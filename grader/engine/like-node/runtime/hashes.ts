@@ -1,0 +1,26 @@
+import { Buffer } from 'node:buffer';
+import { hmac } from '@noble/hashes/hmac.js';
+import { md5, sha1 } from '@noble/hashes/legacy.js';
+import { sha256, sha512 } from '@noble/hashes/sha2.js';
+import { refuse } from './life.ts';
+
+type Data = string | Uint8Array;
+type Hash = {
+  update(data: Data, encoding?: BufferEncoding): Hash;
+  digest(encoding?: BufferEncoding): Data;
+};
+
+const HASHES = new Map(Object.entries({ md5, sha1, sha256, sha512 }));
+const toBytes = (data: Data, encoding?: BufferEncoding): Uint8Array =>
+  typeof data === 'string' ? Buffer.from(data, encoding) : data;
+
+/** Node's `createHash`, or with a key its `createHmac`. */
+export function createHash(name: string, key?: Data): Hash {
+  const kind = HASHES.get(name.toLowerCase().replace('-', '')) ?? refuse(`the hash ${name}`)();
+  const state = key === undefined ? kind.create() : hmac.create(kind, toBytes(key));
+  const hash: Hash = {
+    update: (data, encoding) => (state.update(toBytes(data, encoding)), hash),
+    digest: (as) => (as ? Buffer.from(state.digest()).toString(as) : Buffer.from(state.digest())),
+  };
+  return hash;
+}

@@ -1,0 +1,45 @@
+/** The files of this folder become part of a program, so each life evaluates them afresh. */
+import type { Env } from '#harness';
+
+type AnyEnv = Env<Record<string, (args: unknown) => unknown>, Record<string, unknown>>;
+
+let current: AnyEnv | undefined;
+
+export function findEnv(): AnyEnv {
+  if (current) return current;
+  throw new TypeError('In this lab, timers, the clock and random numbers begin after the imports.');
+}
+
+/** What cannot be simulated. It also prints that, because a library may swallow the error. */
+export const refuse = (name: string) =>
+  function refused(): never {
+    const text = `${name} cannot be simulated. See docs/bring-your-own.md.`;
+    console.error(text);
+    throw new TypeError(text);
+  };
+
+/** Classes and `undefined` go, and what arrives can be changed. */
+const copy = <T>(value: T): T => {
+  const text = JSON.stringify(value);
+  return (text === undefined ? undefined : JSON.parse(text)) as T;
+};
+
+/** @returns an Env that copies messages and cells as JSON would */
+export function beginLife(env: AnyEnv): AnyEnv {
+  const { net, rpc, disk } = (current = env);
+  const copyCells = (cells: object) =>
+    Object.fromEntries(Object.entries(cells).map(([name, value]) => [name, copy(value)]));
+  const copyReply = (reply: unknown) => (reply instanceof Promise ? reply.then(copy) : copy(reply));
+  return {
+    ...env,
+    net: {
+      send: (to, message) => net.send(to, copy(message)),
+      receive: (receiver) => net.receive((message, from) => receiver(copy(message), from)),
+    },
+    rpc: {
+      call: (to, name, args, options) => rpc.call(to, name, copy(args), options).then(copy),
+      handle: (name, act) => rpc.handle(name, (args, from) => copyReply(act(copy(args), from))),
+    },
+    disk: { load: (cell) => copy(disk.load(cell)), save: (cells) => disk.save(copyCells(cells)) },
+  };
+}

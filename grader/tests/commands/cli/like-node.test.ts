@@ -1,0 +1,170 @@
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { ROOT } from '../../../engine/paths.ts';
+import { installTools } from '../../../tools/install-tools.ts';
+import { UpdatedClone } from '../../support/releases/updated-clone.ts';
+
+const course = new UpdatedClone('d8b91d15');
+const home = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'like-node-')));
+afterAll(() => [course.folder, home].forEach((one) => fs.rmSync(one, { recursive: true })));
+const MODULES = 'grader/engine/install/like-node/node_modules';
+fs.symlinkSync(path.join(ROOT, MODULES), course.path(MODULES), 'junction');
+
+/** The adapters of the manual, by the names in their first lines. */
+const page = fs.readFileSync(path.join(ROOT, 'docs/bring-your-own.md'), 'utf8');
+const ADAPTERS = Object.fromEntries(
+  [...page.matchAll(/^```[jt]s\n\/\/ (\S+)\n([^]*?)^```/gm)].map(([, name, text]) => [name, text]),
+);
+
+function write(name: string, files: Record<string, string | undefined>): string {
+  for (const [file, text] of Object.entries(files)) {
+    fs.mkdirSync(path.dirname(path.join(home, name, file)), { recursive: true });
+    fs.writeFileSync(path.join(home, name, file), text ?? '');
+  }
+  return path.join(home, name);
+}
+
+const type = async (line: string) => {
+  const { code, stdout, stderr } = await course.type(line);
+  return { code, stdout, said: (stdout + stderr).replaceAll(/\s+/g, ' ') };
+};
+
+/** A log whose first member always leads, written as packages were in 2014. */
+const MY_RAFT = `var EventEmitter = require('events'), util = require('util'), fs = require('fs');
+/** @type {import('./types').Raft} <!-- is refused unread --> */
+function Raft(options) {
+  EventEmitter.call(this);
+  var log = options.state || [], applied = 0, self = this;
+  this.isLeader = options.id === options.members[0];
+  function append(entries) {
+    options.save((log = log.concat(entries)));
+    setImmediate(function () { while (applied < log.length) self.emit('commit', log[applied++]); });
+  }
+  this.propose = append;
+  this.receive = function (message, from) {
+    if (self.isLeader) return options.send(from, { at: message.has, rest: log.slice(message.has) });
+    if (message.at === log.length && message.rest.length > 0) append(message.rest);
+  };
+  append([]);
+  if (!this.isLeader) setInterval(function () { options.send(options.members[0], { has: log.length }); }, 200);
+}
+util.inherits(Raft, EventEmitter);
+exports.Raft = Raft;`;
+
+const writeStore = (name: string, library: string): string =>
+  write(name, { ...ADAPTERS, 'node_modules/my-raft/index.js': library });
+
+test('Yjs passes part B of Lab 6 through the adapter of the manual, twice the same', async () => {
+  const folder = write('crdt', { 'gossip.ts': ADAPTERS['gossip.ts'] });
+  const packages = path.join(await installTools(), 'node_modules');
+  fs.symlinkSync(packages, path.join(folder, 'node_modules'), 'junction');
+  const grade = async () =>
+    JSON.parse((await type(`grade lab6b --like-node --entry ${folder} --seeds 1 --json`)).stdout);
+  const first = await grade();
+  expect(first).toMatchObject({ score: 30, of: 30 });
+  expect(first.scenarios[0].digests).toMatch(/^\w+$/);
+  expect(await grade()).toEqual(first);
+});
+
+test('the store of the manual survives what its log survives', async () => {
+  const flags = `--like-node --entry ${writeStore('store', MY_RAFT)} --seeds 3`;
+  for (const id of ['7c-any-text', '7c-loss', '7c-restart'])
+    expect(await type(`grade ${id} ${flags}`), id).toMatchObject({ code: 0 });
+});
+
+test('a failure names the lines of the library, and remembers the flag only here', async () => {
+  const folder = writeStore(
+    'wrong',
+    MY_RAFT.replace('append(message.rest)', 'append(message.rest.reverse())'),
+  );
+  const graded = await type(`grade 7c-loss --like-node --entry ${folder}`);
+  expect(graded.said).toMatch(/✗ linearizable.*my-raft\/index\.js.*--like-node/);
+  const file = '.grades/failures/7c-loss.json';
+  expect((await type(`replay ${file}`)).said).toContain('✗ linearizable');
+  await type('hint');
+  expect((await type('hint')).said).toContain('message.rest.length > 0');
+  fs.copyFileSync(course.path(file), path.join(home, 'sent.json'));
+  expect(await type(`replay ${home}/sent.json`)).toMatchObject({
+    code: 2,
+    said: expect.stringContaining('If you trust the program'),
+  });
+});
+
+/** What a library reports from a node of Lab 7. */
+async function runLibrary(name: string, library: string): Promise<string> {
+  const folder = write(name, {
+    'library.cjs': library,
+    'replicated-store.ts': `import look from './library.cjs';
+      const never = () => new Promise(() => {});
+      export const createStore = (env) => { look((text) => { throw new Error(text); }, env);
+        return { claim: { survives: [] }, get: never, put: never, cas: never }; };`,
+  });
+  const { said } = await type(`replay 7c-quiet --like-node --entry ${folder} --list`);
+  return said;
+}
+
+test('timers, modules and old habits give what they give on Node', async () => {
+  const library = `const log = []; const at = Date.now(); undeclared = 1;
+    const { promisify } = require('node:util'), crypto = require('crypto');
+    try { require('not-installed'); } catch (error) { log.push(error.code); }
+    Error.mark = global.mark = 2; class Own extends Error {}
+    const bytes = new Uint8Array(4);
+    log.push(new Own() instanceof Error, globalThis.mark, 'eval(<!--', new Date(5).toJSON(),
+      crypto.createHash('sha1').update('a').digest('hex').slice(0, 6), new Date() - at < 1e3,
+      new TextEncoder().encodeInto('aé€', bytes).read, Buffer.from('hi').toString('base64'));
+    const old = setTimeout(() => log.push('cleared'), 1); clearTimeout(old);
+    setTimeout((word) => log.push(word), 5, 'timer'); process.nextTick(() => log.push('tick'));
+    let n = 0; const beat = setInterval(() => ++n === 3 && clearInterval(beat), 2);
+    require('stream').Readable.from(['read']).on('data', (word) => log.push(word));
+    module.exports = (report) => setTimeout(() => report(log.concat(n).sort().join()), 500);`;
+  const folder = write('node', { 'library.cjs': library });
+  const script = "require('./library.cjs')(console.log)";
+  const onNode = execFileSync(process.execPath, ['-e', script], { cwd: folder, encoding: 'utf8' });
+  expect(await runLibrary('same', library)).toContain(`Error: ${onNode.trim()}`);
+});
+
+test('a library reaches neither another node nor the machine', async () => {
+  const library = `const tries = [() => (0, eval)('1'), () => \\u0065val('1'), () => Function('1'),
+      () => (() => {}).constructor('return process')(), () => require('fs').readFileSync('/'),
+      () => require('child_process').execSync('id'), () => ($ambient.mark = 1),
+      () => (Error.prototype.mark = 1), () => require(['f', 's'].join('')).statSync('/')];
+    const works = tries.filter((one) => { try { return one(), true; } catch {} });
+    const { EventEmitter } = require('events');
+    const marks = [global, Error, Math, process.env, Buffer, EventEmitter, require('fs')]
+      .map((one) => (one.lives = (one.lives ?? 0) + 1));
+    module.exports = (report, env) => env.id === 'n2' && report('works: ' + works + marks + '.');`;
+  const said = await runLibrary('cheat', library);
+  expect(said).toContain('works: 1,1,1,1,1,1,1.');
+  expect(said).toContain('fs.readFileSync cannot be simulated');
+});
+
+test('without the flag nothing in the folder turns it on, and all obstacles are named', async () => {
+  const folder = write('strict', {
+    'package.json': '{ "config": { "like-node": true } }',
+    '.npmrc': 'like-node=true',
+    'gossip.ts': `import 'yjs'; import '../secret.ts'; import { beat } from './beat.js';
+      export const createReplica = (process) => beat(process, Math.random(), new Date(0));`,
+    'beat.js': "exports.beat = () => setInterval(require('fs').sync, Date.now());",
+    '../secret.ts': 'fetch("secret");',
+  });
+  const { code, said } = await type(`grade 6a-first-write --entry ${folder}/index.ts`);
+  expect(code).toBe(1);
+  expect(said).toContain('this imports "../secret.ts"');
+  expect(/does not have: (.*)\. If it was written for Node, add --like-node/.exec(said)?.[1]).toBe(
+    'CommonJS, setInterval (beat.js:1), "fs" (beat.js:1), Date.now (beat.js:1), ' +
+      '"yjs" (gossip.ts:1), Math.random (gossip.ts:2)',
+  );
+});
+
+test.each([
+  ['grade lab7 --like-node', 'Name its folder with --entry'],
+  ['grade lab7 --like-node --entry labs/lab7-project', 'a lab has only its Env'],
+  ['grade lab7 --like-node --entry package.json', 'needs a folder'],
+  ['grade lab7 --like-node --entry . --format gradescope', 'is not for gradescope'],
+  ['class . lab7 --like-node', 'not to npm run class'],
+])('%s is refused', async (line, why) => {
+  expect(await type(line)).toMatchObject({ code: 2, said: expect.stringContaining(why) });
+});
