@@ -11,6 +11,7 @@ import { readSingleName } from '../args/args.ts';
 import { didYouMean } from '../args/did-you-mean.ts';
 import { failureLines } from '../../formats/text/failure-lines.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
+import { suggestLikeNode } from '../args/like-node-entry.ts';
 import { findTypedEntry } from '../args/typed-entry.ts';
 import { requestedBase } from '../args/typed-path.ts';
 import { createPrinter } from '../terminal/printer.ts';
@@ -98,7 +99,7 @@ export async function exploreCommand({ words, flags }: CommandLine<'explore'>): 
     return found.doesPass && !found.failure ? 0 : 1;
   } catch (error) {
     if (!(error instanceof BundleError)) throw error;
-    print(...error.sentences);
+    print(...error.sentences, ...(await suggestLikeNode(lab, entry)));
     return 1;
   }
 }

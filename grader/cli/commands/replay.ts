@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describeEvent, nodesInTrace, type TimelineOptions } from '#harness';
 import { readSingleName } from '../args/args.ts';
-import { restoreLikeNode } from '../args/like-node-entry.ts';
+import { restoreLikeNode, suggestLikeNode } from '../args/like-node-entry.ts';
 import { findTypedEntry } from '../args/typed-entry.ts';
 import { requestedBase, resolveTypedPath } from '../args/typed-path.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -378,7 +378,7 @@ export async function replayCommand({ words, flags }: CommandLine<'replay'>): Pr
     return EXIT_CODES[row.verdict] ?? 1;
   } catch (error) {
     if (!(error instanceof BundleError)) throw error;
-    print(...error.sentences);
+    print(...error.sentences, ...(await suggestLikeNode(wanted.lab, wanted.options.entry)));
     return 1;
   }
 }

@@ -11,6 +11,7 @@ import type { NodeRoles } from '../../../kit/lab-kit.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 import { LABS, type Lab, type Part } from '../../../labs/index.ts';
 import { readTarget } from '../../args/targets.ts';
+import { suggestLikeNode } from '../../args/like-node-entry.ts';
 import { findTypedEntry } from '../../args/typed-entry.ts';
 import { requestedBase } from '../../args/typed-path.ts';
 import type { Flags } from '../declarations/index.ts';
@@ -47,7 +48,8 @@ async function loadProgram(
   const { lab } = target;
   const entry = (await findTypedEntry(lab, flags)) ?? studentEntry(lab);
   const submission = await readSubmission(lab, entry, requestedBase(lab, flags));
-  if (submission instanceof BundleError) throw new UsageError(submission.message);
+  if (submission instanceof BundleError)
+    throw new UsageError([submission.message, ...(await suggestLikeNode(lab, entry))].join('\n'));
   const missing = findMissingSteps(lab, submission.program);
   const chosen = choosePart(target, missing);
   const name = lab.id + (chosen?.id.toLowerCase() ?? '');

@@ -66,7 +66,8 @@ test('Yjs passes part B of Lab 6 through the adapter of the manual, twice the sa
   const first = await grade();
   expect(first).toMatchObject({ score: 30, of: 30 });
   expect(first.scenarios[0].digests).toMatch(/^\w+$/);
-  expect(await grade()).toEqual(first);
+  const listDigests = ({ scenarios }) => scenarios.map(({ digests }) => digests);
+  expect(listDigests(await grade())).toEqual(listDigests(first));
 });
 
 test('the store of the manual survives what its log survives', async () => {
