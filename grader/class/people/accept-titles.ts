@@ -10,7 +10,7 @@ import { splitPlainWords } from './spelling.ts';
 const WORD = /[\p{L}\p{N}.+-]+@[\p{L}\p{N}.-]+|[\p{L}\p{M}\p{N}]+/gu;
 const GROUP = /\d|team|group|grup|groep|equip/;
 
-/** A place beside the id is for names, unless other words outnumber them by more than this. */
+/** A place beside the id is for names, unless most submissions lack one, and more than so many. */
 const PLACES = { Canvas: 1, before: 2, after: 0 };
 type Places = Partial<Record<keyof typeof PLACES, string[]>>;
 
@@ -32,7 +32,7 @@ export function acceptTitles(people: People, senders: readonly Sender[], matches
   const named = (['Canvas', 'before', 'after'] as const).filter((place) => {
     const all = [...places.values()].flatMap((one) => one[place]?.join(' ') ?? []);
     const names = all.filter((text) => splitPlainWords(text).some(isKnown)).length;
-    return all.length - names <= names + PLACES[place];
+    return all.length - names <= Math.max(names, PLACES[place]);
   });
   return matches.map((match, i): Match => {
     const own = places.get(senders[i]?.key ?? '') ?? {};

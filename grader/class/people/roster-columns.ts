@@ -90,12 +90,13 @@ function findNames(columns: readonly Column[]): Column[][] {
 
 /** Moodle's worksheet has `Participant 5201`, or `Teilnehmer/in5201`. */
 function isParticipants({ place, cells }: Column, width: number): boolean {
+  // The instructor may have added a line, such as one of sums.
+  const known = cells.filter((cell) => PARTICIPANT.test(cell) && /^\D+\d+$/.test(cell));
+  if (known.length > cells.length / 2) return true;
   const words = new Set(cells.map((cell) => /^(\D+)\d+$/.exec(cell)?.[1]));
   const [word, other] = words;
   if (word === undefined || words.size > 1 || other) return false;
-  return (
-    PARTICIPANT.test(word) || (place === 0 && width > 6 && /^(\p{Lu}\p{Ll}{4}|\p{Lo})/u.test(word))
-  );
+  return place === 0 && width > 6 && /^(\p{Lu}\p{Ll}{4}|\p{Lo})/u.test(word);
 }
 
 /** Classroom 50 calls the account `username`: only `github_id` shows that it is one on GitHub. */

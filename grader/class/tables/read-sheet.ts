@@ -102,6 +102,7 @@ function formatValue(value: unknown): string {
 const SAVE_AS_CSV = 'Open it in a spreadsheet, and save it as CSV or xlsx.';
 
 const FILLED_CELL = /<(?:\w+:)?c\s[^<>]*?\br="([A-Z]+)(\d+)"[^<>]*(?<!\/)>\s*<(?!\/)/g;
+const ERROR_CELL = /<(?:\w+:)?c(?=[^<>]*\st="e")\s[^<>]*?\br="(\w+)"/;
 
 /** The library makes room for all cells up to the last one that is filled. */
 function countCells(xml: string): number {
@@ -151,6 +152,8 @@ async function parseWorkbook(bytes: Buffer, file: string): Promise<Sheet> {
     end: '\r\n',
   }));
   const remarks = other ? [`${file} has several sheets. I read "${first?.sheet}".`] : [];
+  const [broken] = texts.flatMap((text) => ERROR_CELL.exec(text)?.[1] ?? []);
+  if (broken) remarks.push(`${file} has an error in cell ${broken}. I read such cells as empty.`);
   const lines = takeLines(all, file);
   return { lines, separator: ',', encoding: 'utf-8', mark: BYTE_ORDER_MARK, remarks };
 }

@@ -1,8 +1,9 @@
 /**
  * Adds the attempts of earlier runs to a download, so that a late folder is not the whole class.
  */
+import { findSkeleton } from '../../engine/loader/skeletons.ts';
 import { lowerLabs } from '../../engine/programs/lower-labs.ts';
-import type { Lab } from '../../labs/index.ts';
+import { LABS, type Lab } from '../../labs/index.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
 import { addTo } from '../people/people.ts';
 import { explainAbsence } from '../submission/read-labs.ts';
@@ -31,8 +32,15 @@ export function digestProgram({ read, past }: Attempt, lab: Lab): string {
   );
 }
 
+/** In a ledger of 1.2.0, only the digest shows that an attempt had nothing but skeletons. */
+function hasSkeletons({ lab, files, digest }: Entry): boolean {
+  const { folder } = LABS.find(({ id }) => id === lab) ?? {};
+  const texts = files.map((name) => [name, findSkeleton(`labs/${folder}/${name}`)]);
+  return digest === digestOf(JSON.stringify([Object.fromEntries(texts), undefined, []]));
+}
+
 export function recallAttempt(entry: Entry): Attempt {
-  const { lab, digest, refused, remarks, isUntouched = false } = entry;
+  const { lab, digest, refused, remarks, isUntouched = hasSkeletons(entry) } = entry;
   const files = Object.fromEntries(entry.files.map((name) => [name, '…']));
   const program = refused === undefined ? { files } : { refused };
   const own = { ...program, paths: entry.attempt.paths, remarks, isUntouched };

@@ -33,7 +33,7 @@ export function recallFlags(
   const [known, saved] = [ledger?.flags?.[name ?? ''], grades.find((one) => one.column === name)];
   // A ledger of 1.2.0 has only what its grades show.
   const title = saved && ledger?.layout.roster.includes(saved.key) && findTitle(showKey(saved.key));
-  const shown = { ...typed, ...(title && { column: title }) };
+  const shown = { ...(title && { column: title }), ...typed };
   const before = known ?? (saved && describeFlags(shown, saved.rule));
   const { salt } = known ?? Object.values(ledger?.flags ?? {}).at(-1) ?? {};
   const column = name === whole && before?.['column'];

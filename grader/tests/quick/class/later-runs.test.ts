@@ -37,6 +37,20 @@ test.each([
   expect([scores[0], said]).toEqual([score, expect.stringMatching(sentence)]);
 });
 
+test('a ledger of 1.2.0 shows a punctual skeleton, and its column is no other one', async () => {
+  const top = makeFolder({
+    'roster.csv': 'Login,Lab 1\nibrand,\n',
+    [`in/${at('04')}`]: zip({ [CLIENT]: findSkeleton(CLIENT) ?? '' }),
+    [`two/${at('05')}`]: work(80),
+  });
+  await runClass(top, { ...LATE, column: 'Lab 1' });
+  const ledger = fs.readFileSync(`${top}/grades.ledger.json`, 'utf8');
+  const old = ledger.replaceAll(/"(isUntouched|columns|flags)":/g, '"unknown":');
+  writeFiles(top, { 'grades.ledger.json': old });
+  const { rows, said } = await runClass(top, { ...LATE, column: 'Lab 1', download: 'two' });
+  expect([rows, said]).toEqual([[['ibrand', '72']], expect.not.stringContaining('before had')]);
+});
+
 test('an attempt and an extension belong to one deadline', async () => {
   const top = makeFolder({
     ...roster,
@@ -147,8 +161,8 @@ test('a date of a spreadsheet is read if it has one meaning', () => {
     expect(parseDeadline(text), text).toBeUndefined();
 });
 
-test("spaces around the titles of Moodle's worksheet do not hide an extension", async () => {
-  const sheet = ROSTERS.worksheet()
+test("edited titles and a line of sums in Moodle's worksheet hide no extension", async () => {
+  const sheet = `${ROSTERS.worksheet()}Sum,,,,0\r\n`
     .replace('Status', ' status ')
     .replace('(submission)', '(Submission) ')
     .replace('grading"', 'grading - Extension granted until: 9 March 2026, 1:00 PM"');

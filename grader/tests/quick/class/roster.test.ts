@@ -30,7 +30,9 @@ function writeWorkbook(
   const formatCell = (value: string | number, place: string): string =>
     typeof value === 'number'
       ? `<c r="${place}"><v>${value}</v></c>`
-      : `<c r="${place}" t="inlineStr"><is><t>${value}</t></is></c>`;
+      : value === '#NAME?'
+        ? `<c r="${place}" t="e"><v>${value}</v></c>`
+        : `<c r="${place}" t="inlineStr"><is><t>${value}</t></is></c>`;
   const lines = rows.map((row, i) => {
     const cells = row.map((one, j) => formatCell(one, `${'ABCD'[j]}${i + 1}`));
     return `<row r="${i + 1}">${cells.join('')}</row>`;
@@ -196,4 +198,9 @@ describe('--column', () => {
       await expect(runClass(top, { column })).rejects.toThrow(`${name} exists`);
     }
   });
+});
+
+test('a cell of an xlsx with an error is named', async () => {
+  const roster = writeWorkbook([CELLS[0] ?? [], ['#NAME?', 'ada']]);
+  expect((await tryClass(roster, { 'ada.zip': work(7) })).said).toContain('an error in cell A2');
 });

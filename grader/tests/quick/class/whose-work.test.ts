@@ -140,7 +140,7 @@ test.each([
   [NUMBERS, '', 'uzorv_412345', '412346'],
   [NUMBERS, '7', 'uebung_412345', '412346', '412399_b'],
   [ROSTERS.canvas(), '7', 'team4_4101_90211_a'],
-  [ROSTERS.canvas(), '7', 'otters_4101_90211_a', 'owls_4102_90212_a'],
+  [ROSTERS.canvas(), '7', 'otters_4101_901_a', 'owls_4102_902_a', 'marsktova_4103_903_a'],
   [ROSTERS.canvas(), '', 'zorvathuna_4101_90211_a', 'quennellosric_4102_90212_a'],
 ])('a word beside an id is a name where the download has names: %#', async (...given) => {
   const [roster, score, ...names] = given;
