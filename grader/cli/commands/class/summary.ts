@@ -90,7 +90,7 @@ export function describeDownload(
     ...new Set(zones),
     ...describeChoices(early, listQuestions(list), named),
     ...listSection(
-      `Graded by the id alone. If a word is a group's or a stranger's name, edit ${named.decisions}`,
+      `Graded by the id alone. If a word names a group or a stranger, edit ${named.decisions}`,
       list.unchecked.map(({ name }) => `! ${name}`),
       '',
     ),

@@ -1,4 +1,5 @@
 /** Plays terms in any order, beside a model of what each student's cells must have. */
+import assert from 'node:assert';
 import fs from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -193,7 +194,7 @@ class PlayedTerm {
     if (!('rounded' in step && this.#listed.includes(3))) return run();
     const text = this.#read(step.rounded);
     writeFiles(this.top, { [step.rounded]: text.replace(NUMBER, '2.02601E+11') });
-    await expect(run()).rejects.toThrow(/spreadsheet/);
+    await assert.rejects(run, /spreadsheet/);
     writeFiles(this.top, { [step.rounded]: text });
   }
 
