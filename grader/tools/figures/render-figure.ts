@@ -51,8 +51,9 @@ function mixTint(colour: string, back: string): string {
   return `#${channels.join('')}`;
 }
 
-const formatColours = (palette: Palette): string =>
+const formatColours = (palette: Palette, classes: ReadonlySet<string>): string =>
   Object.entries(palette)
+    .filter(([name]) => classes.has(name))
     .map(([name, colour]) => {
       const tint = mixTint(colour, palette.back);
       return `.${name}{color:${colour}}rect.${name},circle.${name}{fill:${tint}}`;
@@ -62,21 +63,28 @@ const formatColours = (palette: Palette): string =>
 const flatten = (shapes: Shapes): string[] =>
   typeof shapes === 'string' ? [shapes] : shapes.flatMap(flatten);
 
+const listClasses = (svg: string): string[] =>
+  [...svg.matchAll(/ class="(.*?)"/g)].flatMap(([, names = '']) => names.split(' '));
+
 /**
  * A figure brings its own background. Some browsers give an image the theme of the system instead
  * of the theme of its page, and the figure must be legible then, too.
  */
 export function renderFigure({ title, description, height, shapes }: Figure): string {
   const size = `width="${WIDTH * 1.25}" height="${Math.round(height * 1.25)}"`;
+  const drawn = [
+    `<rect class="back plain" width="${WIDTH}" height="${height}" rx="8"/>`,
+    ...flatten([text([16, 24], title, 'ink start bold title'), shapes]),
+  ];
+  const classes = new Set(drawn.flatMap(listClasses));
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" ${size} role="img">`,
     '<!-- `npm run check` compares this file with its source in grader/tools/figures/. -->',
     `<title>${escapeHtml(title)}</title>`,
     `<desc>${escapeHtml(description)}</desc>`,
-    `<style>\n${STYLE}\n${formatColours(LIGHT)}`,
-    `@media (prefers-color-scheme:dark){\n${formatColours(DARK)}\n}\n</style>`,
-    `<rect class="back plain" width="${WIDTH}" height="${height}" rx="8"/>`,
-    ...flatten([text([16, 24], title, 'ink start bold title'), shapes]),
+    `<style>\n${STYLE}\n${formatColours(LIGHT, classes)}`,
+    `@media (prefers-color-scheme:dark){\n${formatColours(DARK, classes)}\n}\n</style>`,
+    ...drawn,
     '</svg>\n',
   ].join('\n');
 }
