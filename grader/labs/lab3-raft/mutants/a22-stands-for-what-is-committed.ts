@@ -1,8 +1,8 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { termAt } from '../../../../solutions/lab3-raft/log.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import type { LogEnd } from '../../../../solutions/lab3-raft/votes.ts';
+import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A candidate sends the end of its committed entries instead of the end of its log.',
@@ -26,6 +26,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

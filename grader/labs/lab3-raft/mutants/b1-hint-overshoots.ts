@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import { lastIndex } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower always names the end of its log in a refusal, even if that end conflicts.',
@@ -10,14 +9,11 @@ export const declaration = defineMutant({
   rule: 'next-index-backs-off',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      conflictHint: (log) => ({ conflictIndex: lastIndex(log) + 1 }),
-      afterRefusal: (_log, progress, _prev, { conflictIndex = 1 }) => ({
-        ...progress,
-        nextIndex: conflictIndex,
-      }),
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  conflictHint: (log) => ({ conflictIndex: lastIndex(log) + 1 }),
+  afterRefusal: (_log, progress, _prev, { conflictIndex = 1 }) => ({
+    ...progress,
+    nextIndex: conflictIndex,
+  }),
 });

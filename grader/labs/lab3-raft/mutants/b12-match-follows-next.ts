@@ -1,10 +1,9 @@
 import type { NodeId } from '#harness';
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { MAX_ENTRIES } from '../../../../labs/lab3-raft/types.ts';
 import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { entriesFrom } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader counts entries as replicated as soon as it has sent them.',
@@ -23,12 +22,4 @@ class Leads extends Leadership {
   }
 }
 
-class Mutant extends RaftServer {
-  protected override becomeLeader(): Leadership {
-    return super.becomeLeader(new Leads(this));
-  }
-}
-
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithLeader(Leads);

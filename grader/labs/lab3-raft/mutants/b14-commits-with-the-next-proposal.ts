@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader checks what is committed only when the next command is proposed.',
@@ -23,12 +22,4 @@ class Leads extends Leadership {
   }
 }
 
-class Mutant extends RaftServer {
-  protected override becomeLeader(): Leadership {
-    return super.becomeLeader(new Leads(this));
-  }
-}
-
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithLeader(Leads);

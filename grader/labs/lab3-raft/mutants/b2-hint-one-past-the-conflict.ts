@@ -1,9 +1,8 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Index } from '../../../../labs/lab3-raft/types.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import type { Log } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'After a conflict, a follower returns a `conflictIndex` that is one too high.',
@@ -16,14 +15,11 @@ function pastTheFirst(log: Log, prevLogIndex: Index): { conflictIndex: Index } {
   return { conflictIndex: conflictTerm === undefined ? conflictIndex : conflictIndex + 1 };
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      conflictHint: pastTheFirst,
-      afterRefusal: (_log, progress, _prev, { conflictIndex = 1 }) => ({
-        ...progress,
-        nextIndex: conflictIndex,
-      }),
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  conflictHint: pastTheFirst,
+  afterRefusal: (_log, progress, _prev, { conflictIndex = 1 }) => ({
+    ...progress,
+    nextIndex: conflictIndex,
+  }),
 });

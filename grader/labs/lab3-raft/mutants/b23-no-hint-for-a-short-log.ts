@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import { lastIndex } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower whose log is too short refuses without a hint.',
@@ -10,11 +9,8 @@ export const declaration = defineMutant({
   rule: 'few-round-trips',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      conflictHint: (log, prevLogIndex) =>
-        prevLogIndex > lastIndex(log) ? {} : raftDecisions.conflictHint(log, prevLogIndex),
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  conflictHint: (log, prevLogIndex) =>
+    prevLogIndex > lastIndex(log) ? {} : raftDecisions.conflictHint(log, prevLogIndex),
 });

@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import { append, cutFrom, entryAt } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower compares commands instead of terms to find a conflict.',
@@ -10,16 +9,13 @@ export const declaration = defineMutant({
   rule: 'log-matching',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      merged: (log, prevLogIndex, entries) => {
-        const first = entries.findIndex(
-          ({ command }, i) => entryAt(log, prevLogIndex + 1 + i)?.command !== command,
-        );
-        if (first < 0) return log;
-        return append(cutFrom(log, prevLogIndex + 1 + first), entries.slice(first));
-      },
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  merged: (log, prevLogIndex, entries) => {
+    const first = entries.findIndex(
+      ({ command }, i) => entryAt(log, prevLogIndex + 1 + i)?.command !== command,
+    );
+    if (first < 0) return log;
+    return append(cutFrom(log, prevLogIndex + 1 + first), entries.slice(first));
+  },
 });

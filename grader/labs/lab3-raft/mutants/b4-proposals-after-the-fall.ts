@@ -1,9 +1,9 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Command, Proposed } from '../../../../labs/lab3-raft/types.ts';
 import type { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { append, lastIndex } from '../../../../solutions/lab3-raft/log.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A deposed leader still accepts proposals.',
@@ -28,6 +28,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import type { LogEnd } from '../../../../solutions/lab3-raft/votes.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
@@ -13,10 +12,7 @@ export const declaration = defineMutant({
 
 const pack = ({ lastLogTerm, lastLogIndex }: LogEnd): number => lastLogTerm * 1e6 + lastLogIndex;
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      isUpToDate: (candidate, own) => pack(candidate) >= pack(own),
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  isUpToDate: (candidate, own) => pack(candidate) >= pack(own),
 });

@@ -1,8 +1,8 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Index, Snapshot } from '../../../../labs/lab3-raft/types.ts';
 import { compact, entryAt, lastIndex, termAt } from '../../../../solutions/lab3-raft/log.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A server that takes a snapshot drops its whole log, even entries after the snapshot.',
@@ -28,6 +28,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

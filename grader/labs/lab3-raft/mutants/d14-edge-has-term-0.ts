@@ -1,8 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Index } from '../../../../labs/lab3-raft/types.ts';
-import type { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithLeader } from './shared/start-with.ts';
 import { UncheckedLeadership } from './shared/unchecked-leadership.ts';
 
 export const declaration = defineMutant({
@@ -17,12 +15,4 @@ class Leads extends UncheckedLeadership {
   }
 }
 
-class Mutant extends RaftServer {
-  protected override becomeLeader(): Leadership {
-    return super.becomeLeader(new Leads(this));
-  }
-}
-
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithLeader(Leads);

@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
@@ -15,7 +14,4 @@ const ofWhatIsLeft: typeof raftDecisions.conflictHint = (log, prevLogIndex) => {
   return { ...hint, conflictIndex: Math.max(1, conflictIndex - log.lastIncludedIndex) };
 };
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, conflictHint: ofWhatIsLeft }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, conflictHint: ofWhatIsLeft });

@@ -1,9 +1,8 @@
 import { defineMutant } from '#kit/mutant';
 import type { NodeId } from '#harness';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { InstallSnapshotArgs } from '../../../../labs/lab3-raft/types.ts';
 import { Leadership, type Follower } from '../../../../solutions/lab3-raft/leadership.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader sends only heartbeats until its snapshot is answered, even if it was lost.',
@@ -35,12 +34,4 @@ class Patient extends Leadership {
   }
 }
 
-class Mutant extends RaftServer {
-  protected override becomeLeader(): Leadership {
-    return super.becomeLeader(new Patient(this));
-  }
-}
-
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithLeader(Patient);

@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower installs every snapshot, even one that is older than its state.',
@@ -9,7 +8,4 @@ export const declaration = defineMutant({
   rule: 'restore-forward',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, isNews: () => true }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, isNews: () => true });

@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import { entryAt } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
@@ -20,10 +19,7 @@ const withTheLast: typeof raftDecisions.besideSnapshot = (log, position) => {
   return { lastIncludedIndex, lastIncludedTerm, entries };
 };
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      besideSnapshot: withTheLast,
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  besideSnapshot: withTheLast,
 });

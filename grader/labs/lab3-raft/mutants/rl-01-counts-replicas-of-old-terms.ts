@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader commits an entry of an earlier term as soon as a majority has it.',
@@ -9,7 +8,4 @@ export const declaration = defineMutant({
   rule: 'commit-own-term',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, mayCommit: () => true }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, mayCommit: () => true });

@@ -1,6 +1,5 @@
 import type { NodeId } from '#harness';
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Index } from '../../../../labs/lab3-raft/types.ts';
 import {
   Leadership,
@@ -9,6 +8,7 @@ import {
 } from '../../../../solutions/lab3-raft/leadership.ts';
 import { lastIndex } from '../../../../solutions/lab3-raft/log.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader that is elected again still uses the `matchIndex` of its last leadership.',
@@ -51,6 +51,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

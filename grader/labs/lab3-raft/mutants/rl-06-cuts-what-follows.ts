@@ -1,9 +1,8 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Entry, Index } from '../../../../labs/lab3-raft/types.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import { append, cutFrom, type Log } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower removes everything after `prevLogIndex` before it appends new entries.',
@@ -17,7 +16,4 @@ function replaced(log: Log, prevLogIndex: Index, entries: readonly Entry[]): Log
   return append(cutFrom(log, prevLogIndex + 1), entries.slice(covered));
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, merged: replaced }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, merged: replaced });

@@ -1,9 +1,8 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Entry, Index } from '../../../../labs/lab3-raft/types.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import { cutFrom, lastIndex, type Log } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower removes everything after the `prevLogIndex` of a heartbeat.',
@@ -16,7 +15,4 @@ function cutOrMerged(log: Log, prevLogIndex: Index, entries: readonly Entry[]): 
   return prevLogIndex < lastIndex(log) ? cutFrom(log, prevLogIndex + 1) : log;
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, merged: cutOrMerged }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, merged: cutOrMerged });

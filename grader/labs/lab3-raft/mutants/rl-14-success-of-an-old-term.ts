@@ -1,6 +1,5 @@
 import type { NodeId } from '#harness';
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type {
   AppendEntriesArgs,
   AppendEntriesReply,
@@ -12,6 +11,7 @@ import type {
   Leadership,
 } from '../../../../solutions/lab3-raft/leadership.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from './shared/start-with.ts';
 import { UncheckedLeadership } from './shared/unchecked-leadership.ts';
 
 export const declaration = defineMutant({
@@ -57,6 +57,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

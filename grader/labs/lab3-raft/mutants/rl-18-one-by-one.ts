@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower refuses without a hint, so the leader goes back one entry at a time.',
@@ -9,7 +8,4 @@ export const declaration = defineMutant({
   rule: 'few-round-trips',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, conflictHint: () => ({}) }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, conflictHint: () => ({}) });

@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Index } from '../../../../labs/lab3-raft/types.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader does not count its own copy of an entry.',
@@ -13,7 +12,4 @@ export const declaration = defineMutant({
 const ofFollowers = ([, ...matchIndexes]: readonly Index[]): Index =>
   matchIndexes.toSorted((a, b) => b - a)[Math.floor((matchIndexes.length + 1) / 2)] ?? 0;
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, majorityIndex: ofFollowers }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, majorityIndex: ofFollowers });

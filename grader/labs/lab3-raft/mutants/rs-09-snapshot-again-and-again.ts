@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader sends a snapshot again to a follower that has installed it.',
@@ -13,12 +12,4 @@ class Leads extends Leadership {
   protected override handleInstallReply(): void {}
 }
 
-class Mutant extends RaftServer {
-  protected override becomeLeader(): Leadership {
-    return super.becomeLeader(new Leads(this));
-  }
-}
-
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithLeader(Leads);

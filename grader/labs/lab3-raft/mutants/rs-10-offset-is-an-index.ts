@@ -1,12 +1,11 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import {
   MAX_ENTRIES,
   type AppendEntriesArgs,
   type Index,
 } from '../../../../labs/lab3-raft/types.ts';
 import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'After a snapshot, a leader looks up entries as if its log still began with entry 1.',
@@ -21,12 +20,4 @@ class Leads extends Leadership {
   }
 }
 
-class Mutant extends RaftServer {
-  protected override becomeLeader(): Leadership {
-    return super.becomeLeader(new Leads(this));
-  }
-}
-
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithLeader(Leads);

@@ -1,7 +1,7 @@
 /** Before step A2: a server votes when it is asked, and does nothing by itself. */
 import { todo } from '#harness';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { TermsOfRequestsAlone } from './a3-terms-of-requests-alone.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 class VotesAlone extends TermsOfRequestsAlone {
   override start(): this {
@@ -15,6 +15,4 @@ class VotesAlone extends TermsOfRequestsAlone {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new VotesAlone(env, servers, machine).start(),
-});
+export const start = startWithServer(VotesAlone);

@@ -1,8 +1,8 @@
 /** Before step A3: a server adopts the term of a request, and looks at no term in a reply. */
 import type { NodeId } from '#harness';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { RequestVoteArgs, Term } from '../../../../labs/lab3-raft/types.ts';
 import { VotesInMemory } from './a4-votes-in-memory.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class TermsOfRequestsAlone extends VotesInMemory {
   override observeReplyTerm(): void {
@@ -21,6 +21,4 @@ export class TermsOfRequestsAlone extends VotesInMemory {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new TermsOfRequestsAlone(env, servers, machine).start(),
-});
+export const start = startWithServer(TermsOfRequestsAlone);

@@ -1,6 +1,6 @@
 /** Before step A4: terms are compared everywhere, and nothing is on the disk. */
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { Elections } from './b1-elections.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class VotesInMemory extends Elections {
   protected override persist(): void {
@@ -8,6 +8,4 @@ export class VotesInMemory extends Elections {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new VotesInMemory(env, servers, machine).start(),
-});
+export const start = startWithServer(VotesInMemory);

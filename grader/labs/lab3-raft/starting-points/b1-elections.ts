@@ -1,8 +1,8 @@
 /** Before step B1: leaders are elected, and their logs stay empty. */
 import { todo } from '#harness';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { AppendEntriesArgs, AppendEntriesReply } from '../../../../labs/lab3-raft/types.ts';
 import { OneLife } from './c1-one-life.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class Elections extends OneLife {
   override propose(): never {
@@ -16,6 +16,4 @@ export class Elections extends OneLife {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Elections(env, servers, machine).start(),
-});
+export const start = startWithServer(Elections);

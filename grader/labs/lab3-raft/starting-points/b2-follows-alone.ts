@@ -1,7 +1,7 @@
 /** Before step B2: a follower takes what a leader sends, and no leader has anything to send. */
 import { todo } from '#harness';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { CommitsNothing } from './b3-commits-nothing.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 class FollowsAlone extends CommitsNothing {
   override propose(): never {
@@ -9,6 +9,4 @@ class FollowsAlone extends CommitsNothing {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new FollowsAlone(env, servers, machine).start(),
-});
+export const start = startWithServer(FollowsAlone);

@@ -1,6 +1,6 @@
 /** Before step B3: all logs become the leader's, and nothing is committed. */
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { BacksUpOneByOne } from './b4-backs-up-one-by-one.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class CommitsNothing extends BacksUpOneByOne {
   override commitTo(): void {
@@ -8,6 +8,4 @@ export class CommitsNothing extends BacksUpOneByOne {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new CommitsNothing(env, servers, machine).start(),
-});
+export const start = startWithServer(CommitsNothing);

@@ -1,7 +1,7 @@
 /** Before step B4: after a refusal, a leader tries the entry before. */
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { AppendEntriesArgs, AppendEntriesReply } from '../../../../labs/lab3-raft/types.ts';
 import { OneLife } from './c1-one-life.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class BacksUpOneByOne extends OneLife {
   protected override onAppendEntries(args: AppendEntriesArgs): AppendEntriesReply {
@@ -10,6 +10,4 @@ export class BacksUpOneByOne extends OneLife {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new BacksUpOneByOne(env, servers, machine).start(),
-});
+export const start = startWithServer(BacksUpOneByOne);

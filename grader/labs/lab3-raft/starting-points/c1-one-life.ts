@@ -1,7 +1,7 @@
 /** Before step C1: the log is saved, and a new life does not look at it. */
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { emptyLog } from '../../../../solutions/lab3-raft/log.ts';
 import { WholeLog } from './d1-whole-log.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class OneLife extends WholeLog {
   constructor(...args: ConstructorParameters<typeof WholeLog>) {
@@ -11,6 +11,4 @@ export class OneLife extends WholeLog {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new OneLife(env, servers, machine).start(),
-});
+export const start = startWithServer(OneLife);

@@ -1,7 +1,7 @@
 /** Before step D1: the log grows for ever. */
 import { todo } from '#harness';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { TrimsAlone } from './d2-trims-alone.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class WholeLog extends TrimsAlone {
   override snapshot(): void {
@@ -9,6 +9,4 @@ export class WholeLog extends TrimsAlone {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new WholeLog(env, servers, machine).start(),
-});
+export const start = startWithServer(WholeLog);

@@ -1,7 +1,7 @@
 /** Before step D2: a log is trimmed, and a follower that needs what is gone gets nothing. */
 import { todo } from '#harness';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { RestoresNothing } from './d3-restores-nothing.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class TrimsAlone extends RestoresNothing {
   protected override onInstallSnapshot(): never {
@@ -9,6 +9,4 @@ export class TrimsAlone extends RestoresNothing {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new TrimsAlone(env, servers, machine).start(),
-});
+export const start = startWithServer(TrimsAlone);

@@ -1,8 +1,8 @@
 /** Before step D3: snapshots are taken and installed, and no new life gives one to its service. */
 import type { NodeId } from '#harness';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { RaftEnv, StateMachine } from '../../../../labs/lab3-raft/types.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class RestoresNothing extends RaftServer {
   constructor(env: RaftEnv, servers: readonly NodeId[], machine: StateMachine) {
@@ -17,6 +17,4 @@ export class RestoresNothing extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new RestoresNothing(env, servers, machine).start(),
-});
+export const start = startWithServer(RestoresNothing);

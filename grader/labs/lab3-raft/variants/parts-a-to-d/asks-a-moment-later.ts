@@ -1,5 +1,5 @@
-import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from '../../mutants/shared/start-with.ts';
 
 /**
  * A candidate votes for itself in memory. It saves that, and asks for votes, 2 ms later; until then
@@ -39,6 +39,4 @@ class Variant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Variant(env, servers, machine).start(),
-});
+export const start = startWithServer(Variant);

@@ -1,8 +1,7 @@
 import type { NodeId } from '#harness';
 import type { InstallSnapshotArgs } from '../../../../../labs/lab3-raft/types.ts';
-import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { Leadership, type Follower } from '../../../../../solutions/lab3-raft/leadership.ts';
-import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
+import { startWithLeader } from '../../mutants/shared/start-with.ts';
 
 /** How long it waits for a snapshot's answer before it sends the snapshot again. */
 const PATIENCE = 400;
@@ -33,12 +32,4 @@ class Beating extends Leadership {
   }
 }
 
-class Variant extends RaftServer {
-  protected override becomeLeader(): Leadership {
-    return super.becomeLeader(new Beating(this));
-  }
-}
-
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Variant(env, servers, machine).start(),
-});
+export const start = startWithLeader(Beating);

@@ -4,9 +4,9 @@ import {
   HEARTBEAT_INTERVAL,
   type Term,
 } from '../../../../../labs/lab3-raft/types.ts';
-import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { Leadership, type LeaderContext } from '../../../../../solutions/lab3-raft/leadership.ts';
 import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from '../../mutants/shared/start-with.ts';
 
 /** A leader that no majority answered for an election timeout steps down (dissertation §6.2). */
 class CheckedLeadership extends Leadership {
@@ -48,6 +48,4 @@ class Variant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Variant(env, servers, machine).start(),
-});
+export const start = startWithServer(Variant);

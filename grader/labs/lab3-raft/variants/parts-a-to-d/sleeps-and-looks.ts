@@ -1,6 +1,6 @@
-import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { ELECTION_TIMEOUT_MIN } from '../../../../../labs/lab3-raft/types.ts';
 import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from '../../mutants/shared/start-with.ts';
 
 /**
  * It has no deadline: it sleeps for a whole timeout, which is a multiple of 50 ms, and then checks
@@ -22,6 +22,4 @@ class Variant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Variant(env, servers, machine).start(),
-});
+export const start = startWithServer(Variant);

@@ -1,6 +1,6 @@
 import { ELECTION_TIMEOUT_MAX } from '../../../../../labs/lab3-raft/types.ts';
-import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from '../../mutants/shared/start-with.ts';
 
 /** Nearly as long as the assignment allows: from MAX to twice MAX. */
 class Variant extends RaftServer {
@@ -10,6 +10,4 @@ class Variant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Variant(env, servers, machine).start(),
-});
+export const start = startWithServer(Variant);

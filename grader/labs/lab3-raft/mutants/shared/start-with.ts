@@ -1,0 +1,25 @@
+/**
+ * Starts the solution of Parts A to D with a class, or some decisions, of a mutant. A mutant in
+ * puzzles.txt calls `startWith` itself: its puzzle takes `createRaft` from that text.
+ */
+import { startWith, type Start } from '../../../../../labs/lab3-raft/node.ts';
+import type { Decisions } from '../../../../../solutions/lab3-raft/raft-decisions.ts';
+import type { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
+import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
+
+export const startWithServer = (Server: typeof RaftServer): Start =>
+  startWith({ createRaft: (env, servers, machine) => new Server(env, servers, machine).start() });
+
+export const startWithDecisions = (decisions: Decisions): Start =>
+  startWith({
+    createRaft: (env, servers, machine) => new RaftServer(env, servers, machine, decisions).start(),
+  });
+
+export const startWithLeader = (Leader: typeof Leadership): Start =>
+  startWithServer(
+    class Server extends RaftServer {
+      protected override becomeLeader(): Leadership {
+        return super.becomeLeader(new Leader(this));
+      }
+    },
+  );
