@@ -58,13 +58,14 @@ export type Violation = {
   readonly isCrashFree?: true;
 };
 
-/** The question and the note that fit the proof of a violation. */
+/** The question and the note that fit a violation. One that ends with a question knows better. */
 export const chooseAdvice = (
   rule: Rule,
-  violation: Pick<Violation, 'isCrashFree'> | undefined,
+  violation: Partial<Pick<Violation, 'isCrashFree' | 'text'>> | undefined,
 ): Pick<Rule, 'question' | 'note'> => ({
   ...rule,
   ...(violation?.isCrashFree && rule.withoutCrash),
+  ...(violation?.text?.endsWith('?') && { question: violation.text.replace(/^.*\. /s, '') }),
 });
 
 /** A proof whose words may be made when it is told: most never are, and words cost. */

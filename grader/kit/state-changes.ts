@@ -24,7 +24,10 @@ export type FailedRun = {
 };
 
 export type StateInQuestion = {
-  /** Says why the row is in the proof: `its last change of shard 3`. */
+  /**
+   * Says why the row is in the proof: `its last change of shard 3`. If the state changes again as
+   * the rule is broken, `last` becomes `previous`.
+   */
   readonly caption: string;
   /** Each node has its own: a change on a node that the violation does not involve says nothing. */
   readonly isLocal?: boolean;
@@ -74,7 +77,8 @@ export function describeSavedChange(
   { event, cellsBefore }: LinkedEvent,
   fits: (text: string) => boolean,
 ): string | undefined {
-  if (event.type !== 'durable' || !cellsBefore) return undefined;
+  // A save that a crash has cut short, but that is on the disk, has `cellsBefore` too.
+  if (!('cells' in event) || !cellsBefore) return undefined;
   const before = Object.fromEntries(
     Object.entries(event.cells).map(([cell, now]) => [
       cell,

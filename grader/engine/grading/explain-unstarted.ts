@@ -19,5 +19,7 @@ export function explainUnstarted(row: ResultRow, part: Part, submission: Submiss
   const known = { ...rest, ...(isEdited && { isEdited }) };
   if (!unclaimed) return known;
   const { file, text } = submission.readFile(part.files[0] ?? '');
-  return { ...known, unclaimed: { ...unclaimed, ...(text !== '' && { file }) } };
+  // The file may only pass on what another one exports.
+  const hasClaim = /^[^/*\n]*\bsurvives\b/m.test(text);
+  return { ...known, unclaimed: { ...unclaimed, ...(hasClaim && { file }) } };
 }

@@ -44,8 +44,7 @@ function recallUnclaimed(
   const isClaimed = (fault: string): boolean | undefined =>
     facts.claims?.get(`${part.id} ${fault}`);
   if (!claims.some((fault) => isClaimed(fault) === false)) return undefined;
-  const faults = claims.filter((fault) => !isClaimed(fault));
-  return { faults, file: `labs/${facts.lab.folder}/${part.files[0]}` };
+  return { faults: claims.filter((fault) => !isClaimed(fault)) };
 }
 
 function judgeStep(

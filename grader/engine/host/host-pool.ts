@@ -1,4 +1,5 @@
 import { MAX_TRIES } from '../faults/grader-fault.ts';
+import { isEndedByStorm } from '../grading/stopped-run.ts';
 import { EndlessLoops, type RunCode } from './loops/endless-loops.ts';
 import type { Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
@@ -37,7 +38,9 @@ function isCertain(settled: TaskOutcome<Task>, isFresh: boolean, tries: number):
   if (settled.kind === 'broken') return settled.interruptedBy === undefined;
   if (settled.kind !== 'hung') return true;
   // Earlier tasks may have filled the host, and an engine also gives up if its machine is full.
-  if (settled.alarm.kind === 'memory') return isFresh;
+  // A storm fills any host, and takes minutes to do so.
+  if (settled.alarm.kind === 'memory')
+    return isFresh || isEndedByStorm(settled.alarm, settled.stretch);
   return settled.alarm.kind !== 'died' || tries > 1;
 }
 

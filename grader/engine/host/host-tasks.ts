@@ -29,7 +29,7 @@ import { addedNodes, faultPieces } from '../shrink/script-pieces.ts';
 import { ScriptedFaults } from '../shrink/scripted-faults.ts';
 import { COST_PER_PROGRESS } from '../shrink/search-in-host.ts';
 import { shrinkScript } from '../shrink/shrink.ts';
-import type { RunScript } from '../shrink/shrink-trials.ts';
+import type { RunScript, TiedSteps } from '../shrink/shrink-trials.ts';
 import type { TaskContext } from './task-context.ts';
 import { withExplainingRules } from '../run/explaining-rules.ts';
 import { FaultCounter } from '../run/fault-count.ts';
@@ -264,17 +264,19 @@ function createCostedRuns(
       if (event.type === 'send' || event.type === 'save') bytes += event.bytes;
     };
     const observers = [count];
+    let tiedSteps: TiedSteps | undefined;
     const run = await runScript({
       kit,
       program,
       script,
       match,
+      onReplayer: (replayer) => void ({ tiedSteps } = replayer),
       rules,
       options,
       watchdog,
       observers,
     });
-    return { run, cost: run.events + bytes * COST_PER_BYTE };
+    return { run, cost: run.events + bytes * COST_PER_BYTE, tiedSteps };
   };
 }
 

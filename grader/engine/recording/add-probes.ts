@@ -71,7 +71,9 @@ function nameFunction(node: AnyNode & FunctionNode, parent: AnyNode): string | u
   if (parent.type === 'AssignmentExpression') return readKey(parent.left);
   if ('key' in parent && parent.value === node) return readKey(parent.key);
   const callee = 'callee' in parent ? readKey(parent.callee) : undefined;
-  const [first] = 'arguments' in parent ? parent.arguments : [];
+  const [first, second] = 'arguments' in parent ? parent.arguments : [];
+  // The bundler keeps the name of a function in this way.
+  if (callee === '__name' && second?.type === 'Literal') return String(second.value);
   const subject = first?.type === 'Literal' ? ` of ${String(first.value)}` : '';
   if (callee === 'handle') return `the handler${subject}`;
   if (callee === 'receive') return 'the receiver';
@@ -185,8 +187,8 @@ class ProbeWriter {
     return this.sites.push(isChange(node) ? { ...site, isChange: true } : site) - 1;
   }
 
-  #call({ node, path }: Spot, layer: number, probe: string, site: number): void {
-    this.#wrap(node, path, layer, ` $$probes().${probe}(${site},(`, '))');
+  #call({ node, path }: Spot, layer: number, probe: string, site: number, more = ''): void {
+    this.#wrap(node, path, layer, ` $$probes().${probe}(${site},(`, `)${more})`);
   }
 
   /** The text of an expression, if it is short, and the bundler has left it as it was written. */
@@ -218,11 +220,12 @@ class ProbeWriter {
   }
 
   #addResult(spot: Spot): void {
-    const { node, isInCallback } = spot;
+    const { node, path, isInCallback } = spot;
     const label = isWorthShowing(node) && !isInCallback ? 'returns' : undefined;
     const result = node.type === 'AwaitExpression' ? node.argument : node;
-    const probe = result.type === 'CallExpression' ? 'passOn' : 'result';
-    this.#call(spot, 1, probe, this.#addSite(spot, 'return', label));
+    const isAsync = path.slice(0, -1).findLast(isFunction)?.async;
+    const flags = `,${result.type === 'CallExpression'},${isAsync}`;
+    this.#call(spot, 1, 'result', this.#addSite(spot, 'return', label), flags);
   }
 
   #addValue(spot: Spot): void {
@@ -239,7 +242,7 @@ class ProbeWriter {
 
   #addWait(spot: Spot): void {
     const { node, path } = spot;
-    this.#call(spot, 4, 'run', this.#addSite(spot, 'resume'));
+    this.#call(spot, 4, 'resume', this.#addSite(spot, 'resume'));
     const awaited = { start: node.start + 'await'.length, end: node.end };
     this.#wrap(awaited, path, 5, ` $$probes().wait(${this.#addSite(spot, 'wait')},(`, '))');
   }

@@ -26,7 +26,8 @@ export type ProbeListener = {
    */
   visit(site: number, values?: readonly unknown[], outcome?: boolean): void;
   /** @param isPassedOn it is the result of a call */
-  noteResult(site: number, value: unknown, isPassedOn: boolean): void;
+  noteResult(site: number, value: unknown, isPassedOn: boolean, isAsync: boolean): void;
+  noteResume(site: number, value: unknown): void;
   noteWait(site: number, value: unknown): void;
 };
 
@@ -36,11 +37,14 @@ let listener: ProbeListener | undefined;
 export const listenToProbes = (next: ProbeListener | undefined): void => void (listener = next);
 
 export const codeProbes = {
-  run: <T>(site: number, value?: T): T | undefined => (listener?.visit(site), value),
+  run: (site: number): void => listener?.visit(site),
+  resume: <T>(site: number, value: T): T => (listener?.noteResume(site, value), value),
   value: <T>(site: number, value: T): T => (listener?.visit(site, [value]), value),
   test: <T>(site: number, value: T): T => (listener?.visit(site, [value], Boolean(value)), value),
-  result: <T>(site: number, value: T): T => (listener?.noteResult(site, value, false), value),
-  passOn: <T>(site: number, value: T): T => (listener?.noteResult(site, value, true), value),
+  result<T>(site: number, value: T, isPassedOn: boolean, isAsync: boolean): T {
+    listener?.noteResult(site, value, isPassedOn, isAsync);
+    return value;
+  },
   wait: <T>(site: number, value: T): T => (listener?.noteWait(site, value), value),
   compare(site: number, left: number, operator: string, right: number): boolean {
     const outcome = isComparison(operator) && COMPARISONS[operator]?.(left, right) === true;

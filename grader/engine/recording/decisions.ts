@@ -25,7 +25,7 @@ export type DecidingLine = {
 
 /** What one function did in one turn. */
 export type Decision = Pick<CodeFunction, 'name' | 'file' | 'isBelow'> & {
-  /** The function has a more telling one. */
+  /** The function has a more telling one, or this only shows where a field was set. */
   readonly isRepeat: boolean;
   /** The index of its turn, and what that turn handled. */
   readonly turn: number;
@@ -39,6 +39,7 @@ export type Decision = Pick<CodeFunction, 'name' | 'file' | 'isBelow'> & {
 const MAX_DECISIONS = 20;
 const MAX_FIRST_DECISIONS = 4;
 const MAX_LINES = 3;
+const MAX_SETTERS = 4;
 
 /** What makes a line worth reading, in the unit of `measureDistances`. Fitted to 16 known bugs. */
 const WORTH = {
@@ -60,6 +61,8 @@ const WORTH = {
   size: 0.3,
   repeat: -1.25,
   below: -2,
+  /** It computes or orders hashes, whose values tell a reader nothing. */
+  hash: -3,
 } as const;
 
 /** Beyond 20 to 1, a way is not more surprising, nor more of a habit. */
@@ -69,8 +72,12 @@ type Visited = readonly [ProbeSite, SiteVisit];
 
 /** A line can decide without a condition; and one that sorts messages by kind decides little. */
 const CHOOSES = /\b(max|min|sort|toSorted|reduce|find\w*|filter|slice)\(| [<>]=? /;
-const USES_DISK = /disk|load|save|restore/i;
+const USES_DISK = /disk|load|save|restore|snapshot/i;
 const GUARDS = /\(!\w+\)|[!=]== (undefined|null)\)/;
+const COPIES_ARGUMENT = /^this\.#?(\w+) = \1;$/;
+/** Not a method, and not an object that is only the way to another field. */
+const FIELDS = /\.#?\w+\b(?!\(|\??\.(?!length))/g;
+const HASH = /^-?\d{8,}($| [<>])/;
 const DISPATCHES = /\btypeof |\b(kind|type|op) [!=]==/;
 
 function rateVisit(
@@ -100,7 +107,7 @@ const isDeciding = ([{ kind, isChange }]: Visited): boolean => isChange ?? kind 
 const isMoreThanCall = ([{ kind, isChange }, { values }]: Visited): boolean =>
   isChange ??
   (kind === 'return'
-    ? values.some((value) => value !== PROMISE && value !== 'undefined')
+    ? values.some((value) => ![PROMISE, 'undefined', '{…}'].includes(value))
     : kind !== 'parameter' && values.length > 0);
 
 function groupBy<T>(items: readonly T[], findKey: (item: T) => number): Map<number, T[]> {
@@ -124,7 +131,7 @@ function rateCalls(code: RunCode, turn: Turn) {
     return site ? [[site, visit]] : [];
   });
   return [...groupBy(all, ([{ owner }]) => owner)].map(([owner, visited]) => {
-    const { first = 0, lines: texts = [] } = code.functions[owner] ?? {};
+    const { name, first = 0, lines: texts = [] } = code.functions[owner] ?? {};
     // A condition shows the values that matter, and so the arguments add little.
     const hasCondition = visited.some(([{ kind }]) => kind === 'condition');
     const isShown = ([{ kind, isChange }, { values }]: Visited): boolean =>
@@ -136,12 +143,43 @@ function rateCalls(code: RunCode, turn: Turn) {
         const worths = ofLine.map((one) => rateVisit(code, turn, one, text));
         return { line, text, visited: ofLine, worth: worths.reduce((a, b) => Math.max(a, b)) };
       })
+      .filter(({ text }) => name !== 'constructor' || !COPIES_ARGUMENT.test(text))
       .toSorted(byWorth);
     const way = visited.map(([, visit]) => nameWay(visit)).join();
     const size = lines.filter((one) => one.visited.some(isDeciding)).length;
+    const isHash = visited.some(
+      ([{ kind }, { values }]) => /return|condition/.test(kind) && HASH.test(values[0] ?? ''),
+    );
     const worth = (lines[0]?.worth ?? -Infinity) + WORTH.size * weighCount(size);
-    return { owner, way, lines: lines.slice(0, MAX_LINES), worth };
+    const shown = lines.slice(0, MAX_LINES);
+    return { owner, way, lines: shown, all: lines, worth: worth + (isHash ? WORTH.hash : 0) };
   });
+}
+
+type Call = ReturnType<typeof rateCalls>[number] & { readonly turn: Turn; readonly index: number };
+
+/**
+ * For the fields in the conditions of some calls: the lines that have last set them on that node,
+ * unless they are shown anyway. Fields are known only by their names, so no text claims a link.
+ */
+function findSetters<T extends Call>(best: readonly T[], calls: readonly T[]) {
+  const shown = new Set(best.flatMap(({ lines }) => lines.map(({ text }) => text)));
+  const found = best.flatMap(({ turn, index, worth, lines }) =>
+    lines
+      .filter(({ visited }) => visited.some(([{ kind }]) => kind === 'condition'))
+      .flatMap(({ text }) => text.match(FIELDS) ?? [])
+      .flatMap((field) => {
+        const sets = ({ text }: Call['all'][number]): boolean => text.startsWith(`this${field} = `);
+        const setter = calls.findLast(
+          (one) => one.index <= index && one.turn.node === turn.node && one.all.some(sets),
+        );
+        const line = setter?.all.findLast(sets);
+        if (!setter || !line || shown.has(line.text)) return [];
+        shown.add(line.text);
+        return [{ ...setter, lines: [line], worth, isRepeat: true }];
+      }),
+  );
+  return found.slice(0, MAX_SETTERS);
 }
 
 /** The most telling first. A function is listed once for each way that it took. */
@@ -167,7 +205,8 @@ export function findDecisions(code: RunCode, violation: ProvenMoment): Decision[
       waysOf.set(call.owner, ways.add(call.way));
       return [{ ...call, worth: call.worth + WORTH.repeat * repeats, isRepeat: repeats > 0 }];
     });
-  return distinct
+  const best = distinct.toSorted(byWorth).slice(0, MAX_DECISIONS);
+  return [...best, ...findSetters(best, calls)]
     .toSorted(byWorth)
     .slice(0, MAX_DECISIONS)
     .map(({ turn: { node, at, cause }, index, written: { name, file, isBelow }, ...call }) => ({

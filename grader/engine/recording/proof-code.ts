@@ -25,7 +25,8 @@ const MAX_TURNS_OF_STUCK_RUN = 8;
 
 /** For a row that names no event: of several at its moment, these words tell which it means. */
 const WORDS_OF_VERB: Readonly<Record<string, RegExp>> = {
-  handled: /^(receives|gets|hears|learns|starts|restarts|is (asked|told)|the application)|, comes$/,
+  handled:
+    /^(receives|gets|hears|learns|(re)?starts|is (asked|told)|the application)|, (comes$|arrives)/,
   saved: /\b(sav|disk|durable|stor|writ|(its|the) log\b)/,
   applied: /\b(appl(y|ies|ied)|execut)/,
   replied: /\b(repl(y|ies)|answer|vot|grant|acknowledg|accept|refus|confirm)/,

@@ -36,7 +36,7 @@ const MAX_REPEATED_LENGTH = 20;
 const isBlank = (text: string): boolean => /^\s*($|\/\/|\/\*|\*\s|\*\/|\*$)/.test(text);
 const isOnlyBrackets = (text: string): boolean => /^[\s)\]};,]*$/.test(text);
 
-/** How often a function was called, or a loop went round, is said once for a line. */
+/** A line has run as often as its first site. A callback in it may have run more often. */
 export function formatValues(visits: readonly (readonly [ProbeSite, SiteVisit])[]): string {
   const texts = visits.flatMap(([{ kind, label }, { values }]) => {
     const joined = values.join(', then ');
@@ -46,7 +46,7 @@ export function formatValues(visits: readonly (readonly [ProbeSite, SiteVisit])[
     if (label === undefined || values.length === 0) return joined === '' ? [] : [joined];
     return [`${label}${kind === 'condition' ? ':' : ' ='} ${joined}`];
   });
-  const count = Math.max(...visits.map(([, visit]) => visit.count));
+  const count = visits[0]?.[1].count ?? 0;
   const countOf = (wanted: ProbeSite['kind']): number =>
     visits.reduce((sum, [{ kind }, visit]) => sum + (kind === wanted ? visit.count : 0), 0);
   const waits = countOf('wait') > 0 && countOf('wait') >= countOf('resume');

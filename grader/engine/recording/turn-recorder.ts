@@ -12,6 +12,7 @@ import type { RecordedEffect, RecordedTurn, Recording, RecordTask } from '../hos
 import type { ProbeListener } from './code-probes.ts';
 import { isAboutProbes, isCopyOf, previewValue } from './preview-value.ts';
 import { nameWay } from './run-code.ts';
+import { TurnResults, type Result } from './turn-results.ts';
 
 type Watchdog = NonNullable<WorldOptions['watchdog']>;
 
@@ -20,7 +21,6 @@ const MAX_PREVIEWS = 8;
 const MAX_VALUES = 3;
 /** Of one turn. */
 const MAX_EFFECTS = 40;
-const MAX_RESULTS = 200;
 const MAX_TEXT_LENGTH = 160;
 /** Kinds of turns of which the last one is kept, however long ago it was. */
 const MAX_KINDS = 300;
@@ -29,10 +29,14 @@ const MAX_SOURCES = 30;
 const MIN_RECENT_TURNS = 2000;
 
 type Visit = { readonly site: number; count: number; values: string[]; outcomes: number };
-type Result = { readonly site: number; readonly value: unknown };
 
 /** Where the program was when it asked for an effect. Only a stack that is read takes time. */
-type Origin = { readonly turn: OpenTurn; readonly here: Error; readonly result: number };
+type Origin = {
+  readonly turn: OpenTurn;
+  readonly here: Error;
+  /** The function that the event has called has returned this, or promises are being settled. */
+  readonly result?: Result | 'promised' | undefined;
+};
 
 type OpenTurn = {
   readonly number: number;
@@ -44,7 +48,8 @@ type OpenTurn = {
   readonly visits: Map<number, Visit>;
   readonly effects: (Omit<Origin, 'turn'> & { readonly event: TraceEvent })[];
   /** What its functions have returned: a reply is sent when none of them is on the stack. */
-  readonly results: Result[];
+  readonly results: TurnResults;
+  isSettlingPromises?: true;
 };
 
 /** The tasks that wait at one `await`, each with the time since when. */
@@ -55,8 +60,10 @@ const findReply = (event: TraceEvent): { readonly value: unknown } | undefined =
   const message = (event.type === 'send' ? event.message : null) as {
     readonly kind?: unknown;
     readonly reply?: unknown;
+    readonly isVoid?: unknown;
   } | null;
-  return message?.kind === 'rpc-reply' ? { value: message.reply } : undefined;
+  if (message?.kind !== 'rpc-reply') return undefined;
+  return { value: message.isVoid ? undefined : message.reply };
 };
 
 function chooseVerb(event: TraceEvent): string {
@@ -128,7 +135,10 @@ export class TurnRecorder implements ProbeListener {
     const [number, cause] = [this.#turnCount++, this.#starts.get(node)];
     this.#starts.delete(node);
     const [resumes, visits] = [new Set<number>(), new Map<number, Visit>()];
-    this.#turn = { number, node, at, cause, resumes, visits, effects: [], results: [] };
+    const results = new TurnResults();
+    const turn: OpenTurn = { number, node, at, cause, resumes, visits, effects: [], results };
+    this.#turn = turn;
+    void Promise.resolve().then(() => (turn.isSettlingPromises = true));
   }
 
   #endTurn(): void {
@@ -174,8 +184,9 @@ export class TurnRecorder implements ProbeListener {
 
   #bindEffect(perform: () => void): () => void {
     const turn = this.#turn;
-    const origin = turn?.visits.size
-      ? { turn, here: new Error('here'), result: turn.results.length }
+    const result = turn?.isSettlingPromises ? 'promised' : turn?.results.last;
+    const origin: Origin | undefined = turn?.visits.size
+      ? { turn, here: new Error('here'), result }
       : undefined;
     return () => {
       const outer = this.#origin;
@@ -195,7 +206,7 @@ export class TurnRecorder implements ProbeListener {
       if (event.type === 'deliver') turn.sender = this.#senders.get(event.id);
     } else if (event.type === 'bug') {
       const here = { stack: event.error.stack } as Error;
-      if (turn) this.#addEffect({ turn, here, result: 0 }, event);
+      if (turn) this.#addEffect({ turn, here }, event);
     } else if (this.#origin && /^(send|save|durable|return|probe|say)$/.test(event.type))
       this.#addEffect(this.#origin, event);
   };
@@ -223,14 +234,14 @@ export class TurnRecorder implements ProbeListener {
     visit.outcomes = outcomes;
   }
 
-  noteResult(site: number, value: unknown, isPassedOn: boolean): void {
+  noteResult(site: number, value: unknown, isPassedOn: boolean, isAsync: boolean): void {
     this.visit(site, [value]);
-    const results = this.#turn?.results;
-    if (!results || value instanceof Promise) return;
-    // The line that made a result says more than one that only hands it on.
-    const last = results.at(-1);
-    if (isPassedOn && last && last.value === value) return;
-    results[Math.min(results.length, MAX_RESULTS - 1)] = { site, value };
+    if (!(value instanceof Promise)) this.#turn?.results.add(site, value, isPassedOn, isAsync);
+  }
+
+  noteResume(site: number, value: unknown): void {
+    this.visit(site);
+    this.#turn?.results.noteAwaited(value);
   }
 
   noteWait(site: number, value: unknown): void {
@@ -272,6 +283,20 @@ export class TurnRecorder implements ProbeListener {
   }
 }
 
+/** The `return` that gave an answer. Another one of the same turn may well have an equal value. */
+function findAnsweringSite(
+  { effects, results }: OpenTurn,
+  { event, result }: OpenTurn['effects'][number],
+): number | undefined {
+  const reply = findReply(event);
+  if (!reply || !result) return undefined;
+  const answers = effects.flatMap((one) => findReply(one.event) ?? []).map(({ value }) => value);
+  if (result === 'promised') return results.findPromisedSite(reply.value, answers);
+  // A function without a `return` answers the application with null, too.
+  const isUnsure = event.type === 'return' && reply.value === null;
+  return !isUnsure && isCopyOf(reply.value, result.value) ? result.site : undefined;
+}
+
 /** @param indexes of the turns that are kept, by their numbers */
 function writeTurn(
   turn: OpenTurn,
@@ -280,19 +305,17 @@ function writeTurn(
 ): RecordedTurn {
   const isRestart = turn.cause?.type === 'start' && turn.cause.life > 1;
   const sender = indexes.get(turn.sender ?? -1);
-  const { node, at, cause, visits, effects, results } = turn;
+  const { node, at, cause, visits, effects } = turn;
   const describe = (event: TraceEvent) => {
     const isQuote = event.type === 'say' && isAboutProbes(JSON.stringify(event));
     const text = isQuote ? `${node} prints the text of an error` : describeEvent(event, labels);
     const isLong = text.length > MAX_TEXT_LENGTH;
     return { event: nameEvent(event), text: isLong ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text };
   };
-  const writeEffect = ({ event, here, result }: OpenTurn['effects'][number]): RecordedEffect => {
-    const reply = findReply(event);
-    const made = results
-      .slice(0, result)
-      .findLast(({ value }) => reply && isCopyOf(reply.value, value));
-    const origin = made ? { site: made.site, frames: [] } : { frames: listFrames(here.stack) };
+  const writeEffect = (effect: OpenTurn['effects'][number]): RecordedEffect => {
+    const { event, here } = effect;
+    const site = findAnsweringSite(turn, effect);
+    const origin = site === undefined ? { frames: listFrames(here.stack) } : { site, frames: [] };
     return {
       ...describe(event),
       type: event.type,

@@ -64,15 +64,19 @@ function findChanges(
   isAsked: (node: NodeId) => boolean,
 ): Change[] {
   const changes = new Map<NodeId, Change>();
+  const changedAgain = new Set<NodeId>();
   for (const one of history.toReversed()) {
     const { event } = one;
-    if (!('node' in event) || event.at >= violation.at) continue;
+    if (!('node' in event)) continue;
     const { at, node } = event;
     const hasRoom = changes.size < MAX_NODES_OF_STATE || node === violation.node;
     const words =
       hasRoom && isAsked(node) && !changes.has(node) ? state.describeChange(one) : undefined;
     if (words === undefined) continue;
-    changes.set(node, { at, node, event, state, text: `${fitInRow(words)} (${state.caption})` });
+    const { caption } = state;
+    const why = changedAgain.has(node) ? caption.replace(/\blast\b/, 'previous') : caption;
+    if (at >= violation.at) changedAgain.add(node);
+    else changes.set(node, { at, node, event, state, text: `${fitInRow(words)} (${why})` });
   }
   return [...changes.values()];
 }

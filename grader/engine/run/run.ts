@@ -215,6 +215,7 @@ export async function runOnce({
 export type ScriptOptions = Pick<RunOptions, 'kit' | 'program' | 'observers' | 'watchdog'> & {
   readonly script: Script;
   readonly match?: MatchDatagram | undefined;
+  readonly onReplayer?: (replayer: Replayer) => void;
   /** The rules that are checked, by their ids. */
   readonly rules: readonly string[];
   readonly options: MonitorContext['options'];
@@ -226,6 +227,7 @@ export async function runScript({
   program,
   script,
   match,
+  onReplayer,
   rules,
   options,
   observers = [],
@@ -246,7 +248,9 @@ export async function runScript({
     },
     runWorld: (world) => {
       const boot = (_: NodeId, role: Plain): BootNode => kit.createBoot(program, role, world);
-      void new Replayer(world, script, guardNamer(kit.createMessageNamer()), boot, match);
+      const name = guardNamer(kit.createMessageNamer());
+      const replayer = new Replayer(world, script, name, boot, match);
+      onReplayer?.(replayer);
       return world.runScheduled();
     },
   });

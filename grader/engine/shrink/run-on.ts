@@ -5,7 +5,7 @@
 import type { Millis, Script } from '#harness';
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import { RUN_ENDS } from '../grading/verdict.ts';
-import { cutScriptAt, faultPieces, limitEvents, removePieces } from './script-pieces.ts';
+import { faultPieces, limitEvents, removePieces } from './script-pieces.ts';
 import type { ShrinkTrials } from './shrink-trials.ts';
 
 /** A run goes on for as long again as it has lasted, and longer than any deadline of a rule. */
@@ -50,7 +50,7 @@ export async function testFaults(
     const rest = removePieces(script, [fault]);
     const run = await trials.runOn(extendScript(rest));
     if (run && trials.isSameFailure(run) && run.events <= 1.5 * events + EVENTS_PER_FAULT) {
-      const later = trials.accept(cutScriptAt(rest, run.at), run);
+      const later = trials.accept(rest, run);
       return testFaults(await reduce(later), trials, reduce);
     }
     // A report says nothing of any fault then, and the other runs would be as long.

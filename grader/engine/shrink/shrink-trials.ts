@@ -1,14 +1,21 @@
-import type { MatchDatagram, Script } from '#harness';
+import type { MatchDatagram, Millis, Script, ScriptStep } from '#harness';
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import { NO_THROW, type Violation } from '../../kit/monitor.ts';
 import { escapeControlChars } from '../base/escape-control-chars.ts';
 import { cutScriptAt, limitEvents, splitIntoPieces } from './script-pieces.ts';
 
+/** When a run took the steps that wait for an event. */
+export type TiedSteps = ReadonlyMap<ScriptStep, Millis>;
+
 /** Runs a script on the program that failed. */
 export type RunScript = (
   script: Script,
   match?: MatchDatagram,
-) => Promise<{ readonly run: RunOutcome; readonly cost: number }>;
+) => Promise<{
+  readonly run: RunOutcome;
+  readonly cost: number;
+  readonly tiedSteps?: TiedSteps | undefined;
+}>;
 
 /**
  * What all runs together may cost. A cost counts what a run does and not seconds, so the same
@@ -58,6 +65,7 @@ export class ShrinkTrials {
   /** The events of the last run that has failed. */
   #events = 0;
   readonly #eventCounts = new WeakMap<Script, number>();
+  #tiedSteps: TiedSteps | undefined;
   runs = 0;
 
   constructor(violation: Violation, run: RunScript, options: TrialOptions) {
@@ -101,15 +109,21 @@ export class ShrinkTrials {
     return isSameFailure(this.#violation, run.violation);
   }
 
-  /** Makes a script that has failed in this run the best one so far. */
-  accept(cut: Script, { events }: RunOutcome): Script {
+  /** Cuts a script where it has failed in the last run, and makes it the best one so far. */
+  accept(script: Script, { at, events }: RunOutcome): Script {
+    // The event that a step waits for may have come before the time of that step.
+    const steps = script.steps.map((step) =>
+      step.at > at ? { ...step, at: this.#tiedSteps?.get(step) ?? step.at } : step,
+    );
+    const cut = cutScriptAt({ ...script, steps }, at);
     this.#noteGain(events, cut);
     this.#eventCounts.set(cut, events);
     return cut;
   }
 
   async #spend(script: Script, match?: MatchDatagram): Promise<RunOutcome> {
-    const { run, cost } = await this.#run(script, match);
+    const { run, cost, tiedSteps } = await this.#run(script, match);
+    this.#tiedSteps = tiedSteps;
     this.runs++;
     this.#spent += cost + RUN_COST;
     this.#options.onSpent?.(this.#spent);
@@ -121,7 +135,7 @@ export class ShrinkTrials {
     if (this.stop) return undefined;
     const most = this.runs === 0 ? Infinity : 2 * this.#events + MAX_ADDED_EVENTS;
     const run = await this.#spend(limitEvents(script, most), match);
-    return this.isSameFailure(run) ? this.accept(cutScriptAt(script, run.at), run) : undefined;
+    return this.isSameFailure(run) ? this.accept(script, run) : undefined;
   }
 
   /** A run that a report speaks of. It needs no patience, and is left out only after a hang. */

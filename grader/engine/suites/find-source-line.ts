@@ -1,6 +1,6 @@
 import fs from 'node:fs';
-import { SourceMap } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { TraceMap, traceSegment } from '@jridgewell/trace-mapping';
 import { isInside } from '../loader/find-file.ts';
 import { resolveSource } from './course-imports.ts';
 
@@ -8,25 +8,26 @@ export type SourceLine = { readonly file: string; readonly line: number };
 
 const INLINE_MAP = /\/\/# sourceMappingURL=data:application\/json;base64,([\w+/=]+)\s*$/;
 
-function readInlineMap(file: string): SourceMap | undefined {
+function readInlineMap(file: string): TraceMap | undefined {
   const encoded = fs.existsSync(file) && INLINE_MAP.exec(fs.readFileSync(file, 'utf8'))?.[1];
-  if (!encoded) return undefined;
-  const map = JSON.parse(Buffer.from(encoded, 'base64').toString()) as unknown;
-  return new SourceMap(map as ConstructorParameters<typeof SourceMap>[0]);
+  return encoded ? new TraceMap(Buffer.from(encoded, 'base64').toString()) : undefined;
 }
 
 /** The innermost line of a folder's own files in a stack of a program that we have bundled. */
 export function findSourceLine(stack: string, folder: string): SourceLine | undefined {
-  const maps = new Map<string, SourceMap | undefined>();
+  const maps = new Map<string, TraceMap | undefined>();
   for (const [, url = '', line, column] of stack.matchAll(
     /((?:file:|\/|\w:\\)[^\n()]*?\.mjs):(\d+):(\d+)/g,
   )) {
     const file = url.startsWith('file:') ? fileURLToPath(url) : url;
     if (!maps.has(file)) maps.set(file, readInlineMap(file));
-    const found = maps.get(file)?.findEntry(Number(line) - 1, Number(column) - 1);
-    if (!found || !('originalSource' in found) || !found.originalSource) continue;
-    const source = resolveSource(found.originalSource);
-    if (isInside(source, folder)) return { file: source, line: found.originalLine + 1 };
+    const map = maps.get(file);
+    const [, index = -1, row = 0] =
+      (map && traceSegment(map, Number(line) - 1, Number(column) - 1)) ?? [];
+    const written = map?.sources[index];
+    if (!written) continue;
+    const source = resolveSource(written);
+    if (isInside(source, folder)) return { file: source, line: row + 1 };
   }
   return undefined;
 }

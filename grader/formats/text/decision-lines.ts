@@ -16,7 +16,7 @@ const IN_REPORT =
 const LEGEND =
   'These lines ran, with the values after «. They are near the broken rule, or took a rare way. ' +
   'Each may be correct, and the mistake may be a line that is missing.';
-const WAY = 'From the end of the proof backwards, with your functions that ran:';
+const WAY = 'From the end of the proof backwards, with your functions that ran (each named once):';
 
 /** Of a function; a hint has more of the first few. */
 const MAX_LINES = 2;
@@ -94,12 +94,14 @@ export function decisionLines(code: RunCode, violation: Violation, style: Termin
 /** For a hint: the events behind the end of the proof, if there are several. */
 export function wayLines(code: RunCode, violation: Violation, style: TerminalStyle): string[] {
   const way = followBackwards(code, violation);
+  const named = new Set<string>();
   const lines = way.flatMap((turn) => {
     const all = turn.visits.flatMap(
       ({ site }) => code.functions[code.sites[site]?.owner ?? -1] ?? [],
     );
-    const names = new Set(all.filter((one) => !one.isBelow).map(({ name }) => name));
-    const ran = wrapText([...names].join(', '), style.width, '        ').slice(0, 2);
+    const own = all.filter((one) => !one.isBelow).map(({ name }) => name);
+    const names = own.filter((name) => !named.has(name) && named.add(name));
+    const ran = names.length > 0 ? wrapText(names.join(', '), style.width, '        ') : [];
     const event = cut(`    At ${turn.at.toFixed(3)} ms, ${describeTurn(turn)}`, style.width);
     return [event, ...ran.map(style.dim)];
   });

@@ -182,6 +182,8 @@ const pictureLines = ({ capsule }: FailureDetails, { width }: TerminalStyle): st
 const MAX_WHOLE_TIMELINE = 120;
 /** Of a longer run, so many events are shown up to the moment that matters. */
 const EVENTS_BEFORE = 22;
+/** A longer timeline is folded, and has only a few events besides its proof and its faults. */
+const MAX_TIMELINE_LINES = 90;
 
 /**
  * The moment to show of a long run. Some rules are judged at the end of a story: if all that proves
@@ -227,17 +229,16 @@ function timelineLines(
   const around = isShort
     ? {}
     : { around: { at: findShownMoment(run, violation), before: EVENTS_BEFORE, after: 2 } };
+  const repeats = stretch && { foldsRepeats: false };
+  const options = { width, unicode, ...kit.labels, ...around, ...partial, ...repeats };
+  const lines = runTimelineLines(run, options);
+  const few = violation && { at: findShownMoment(run, violation), before: 12, after: 0 };
   return [
     '',
     ...(run.tail.length < whole.tail.length ? wrapText(notice, width) : []),
-    ...runTimelineLines(run, {
-      width,
-      unicode,
-      ...kit.labels,
-      ...around,
-      ...partial,
-      ...(stretch && { foldsRepeats: false }),
-    }),
+    ...(few && lines.length > MAX_TIMELINE_LINES
+      ? runTimelineLines(run, { ...options, around: few, foldsBroadcasts: true })
+      : lines),
   ];
 }
 

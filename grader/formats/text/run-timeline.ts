@@ -58,7 +58,9 @@ export function runTimelineLines(
 ): string[] {
   const render = form === 'list' ? renderList : renderTimeline;
   const events = withoutRepeatedCalm(withoutRemovedNodes(run));
-  const pins = (event: TraceEvent): boolean => isOfFault(event, run.faultyMessages);
+  // The arrival of a message says that its hold has ended.
+  const isFolded = ({ type }: TraceEvent) => type === 'release' && options.foldsBroadcasts;
+  const pins = (one: TraceEvent): boolean => isOfFault(one, run.faultyMessages) && !isFolded(one);
   const lines = render(events, { ...options, pins })
     .trimEnd()
     .split('\n');

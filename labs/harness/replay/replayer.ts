@@ -31,6 +31,8 @@ export class Replayer {
   /** Steps that wait for the first event of a name from some time on. */
   #waiting: readonly ScriptStep[];
   readonly #fates: ReadonlyMap<DatagramName, Fate>;
+  /** When the steps were taken that wait for a counted event: that may be before their time. */
+  readonly tiedSteps = new Map<ScriptStep, number>();
   readonly #held = new Map<DatagramName, Datagram>();
 
   /** `boot` makes the program of a node from its role. */
@@ -54,7 +56,10 @@ export class Replayer {
     world.network.recordedFates = { find: (datagram) => this.#findFate(datagram) };
     world.observe((event) => {
       const occasion = this.#eventNames.nameEvent(event);
-      for (const { action } of this.#stepsByEvent.get(occasion) ?? []) this.#perform(action);
+      for (const step of this.#stepsByEvent.get(occasion) ?? []) {
+        this.tiedSteps.set(step, event.at);
+        this.#perform(step.action);
+      }
       if (this.#waiting.length > 0)
         this.#doWaitingSteps(occasion.slice(0, occasion.lastIndexOf(' #')));
     });

@@ -13,6 +13,8 @@ export type TimelineLabels = {
   readonly showsWholeTexts?: boolean;
   /** A message that repeats an earlier one is left out, unless a span of time is asked for. */
   readonly foldsRepeats?: boolean;
+  /** In a diagram, the copies of a message share a row, unless they have rows further down. */
+  readonly foldsBroadcasts?: boolean;
   readonly describe?: DescribeMessage;
   readonly describeCall?: (method: string, args: readonly Plain[]) => string;
   readonly describeAnswer?: (method: string, value: Plain) => string;

@@ -75,10 +75,14 @@ export class DiagramDrawing {
     )
       return [];
     if (isEntryOf(moment, 'send') && this.#messages.isShownElsewhere(moment)) return [];
+    if (this.#messages.isCopy(before, moment)) return [];
+    const others: string[] = [];
+    for (let j = i + 1; this.#messages.isCopy(moment, this.#entries[j]); j++)
+      others.push((this.#entries[j] as EntryOf<'send'>).event.to);
     const row = new DiagramRow(this.#layout, moment);
     const text = describeTimelineEvent(moment, this.#layout.labels);
     this.#drawFaults(row, moment, isCauseOfNext(before, moment) ? before : moment);
-    if (isEntryOf(moment, 'send')) this.#messages.drawSend(row, moment, text);
+    if (isEntryOf(moment, 'send')) this.#messages.drawSend(row, moment, text, others);
     else if (isEntryOf(moment, 'deliver'))
       this.#messages.drawDelivery(row, moment, text, isReleasedInNext(before, moment));
     else if (isEntryOf(moment, 'drop', 'release')) {

@@ -1,7 +1,8 @@
 import type { NodeId } from '../env.ts';
 import type { TextStyle } from './canvas.ts';
 import type { DiagramLayout, DiagramRow } from './layout.ts';
-import type { EntryOf, DatagramPairing } from './pairing.ts';
+import { isEntryOf, type EntryOf, type DatagramPairing } from './pairing.ts';
+import type { TimelineEntry } from './select.ts';
 import { clipText, makePrintable, textWidth } from './text.ts';
 import type { MessageId } from '../world/trace.ts';
 
@@ -24,7 +25,25 @@ export class MessageDrawing {
     return !this.#layout.lanes.has(event.node) && !fates.some((fate) => fate.type === 'drop');
   }
 
-  drawSend(row: DiagramRow, { event, fates }: EntryOf<'send'>, what: string): void {
+  /** Whether two entries send the same at once, and nothing more is shown of either. */
+  isCopy(...pair: readonly [TimelineEntry | undefined, TimelineEntry | undefined]): boolean {
+    if (!this.#layout.labels.foldsBroadcasts) return false;
+    const [one, other] = pair.map((entry) => {
+      if (!isEntryOf(entry, 'send') || entry.fates.length > 0) return undefined;
+      const { id, node, at, message, forged } = entry.event;
+      const isPaired = this.#letter(id) !== '' || this.#pairing.arrows.has(id);
+      return isPaired || forged ? undefined : JSON.stringify([node, at, message]);
+    });
+    return one !== undefined && one === other;
+  }
+
+  /** @param others the receivers of its copies */
+  drawSend(
+    row: DiagramRow,
+    { event, fates }: EntryOf<'send'>,
+    what: string,
+    others: readonly NodeId[] = [],
+  ): void {
     const { lanes, glyphs } = this.#layout;
     const { node, to, id } = event;
     const [x, target] = [lanes.get(node), lanes.get(to)];
@@ -33,7 +52,7 @@ export class MessageDrawing {
     if (this.#pairing.arrows.has(id) && target !== undefined)
       return this.#drawArrowStart(row, x, target, id, what);
     const style: TextStyle = dropped ? 'red' : 'plain';
-    const text = `${to}: ${what}`;
+    const text = `${[to, ...others].join(', ')}: ${what}`;
     if (target !== undefined && target < x) {
       const stub = `${dropped ? glyphs.lost : glyphs.left}${this.#letter(id)}${glyphs.line}`;
       row.draw(x - textWidth(stub), stub + glyphs.outLeft, style);

@@ -29,7 +29,7 @@ import { watchGrade } from './watch.ts';
 import { isUntouchedLab } from '../../../engine/programs/untouched-lab.ts';
 import { studentEntry } from '../../../engine/paths.ts';
 import { createPrinter } from '../../terminal/printer.ts';
-import { listBegunParts } from '../../../engine/grading/open-rows.ts';
+import { isUntouched } from '../../../engine/grading/part-state.ts';
 import { exitCodeOfBegunParts } from './exit-code.ts';
 import { trySettingCurrentLab } from './keep-grade.ts';
 import { readGradeRequest } from './grade-request.ts';
@@ -81,7 +81,7 @@ async function gradeAll(flags: Flags<'grade'>): Promise<number> {
     live.clear();
     const { rows, stopped } = finished.result;
     // A formatter changes skeletons, too.
-    if (lab.elective && !stopped && listBegunParts({ lab, rows }).length === 0) continue;
+    if (lab.elective && !stopped && rows.every(isUntouched)) continue;
     grades.push(finished);
     if (finished.completed.length > 0)
       looks.push(() => showSecondLook(request, finished, elapsed, style));

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { chooseLowerPrograms, lowerLabs } from '../../../engine/programs/lower-labs.ts';
 import { labFolder, studentEntry } from '../../../engine/paths.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';
+import { writeInJournal } from '../journal/journal-file.ts';
 import { Keyboard } from '../../terminal/keyboard.ts';
 import { SourceWatcher } from './source-watcher.ts';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
@@ -17,7 +18,9 @@ export async function watchGrade(request: GradeRequest, title: string): Promise<
   const screen = new WatchScreen(style, title);
   const kit = suite?.kit ?? (await loadKit(lab.id));
   const session = await WatchSession.open({ request, kit, style, screen });
-  const keyboard = new Keyboard((key) => void session.press(key));
+  const keyboard = new Keyboard(
+    (key) => void (key === 'w' ? writeDown(keyboard, screen) : session.press(key)),
+  );
   const own = options.entry === undefined ? labFolder(lab) : path.dirname(options.entry);
   const below = Object.values(
     chooseLowerPrograms(lab, options.entry ?? studentEntry(lab), options.base),
@@ -42,4 +45,16 @@ export async function watchGrade(request: GradeRequest, title: string): Promise<
     session.end();
   }
   return 0;
+}
+
+/** So many letters of a sentence are shown while it is typed. */
+const SHOWN_LETTERS = 45;
+
+async function writeDown(keyboard: Keyboard, screen: WatchScreen): Promise<void> {
+  const sentence = await keyboard.readLine((text) =>
+    screen.showStatus(`For the journal (Esc cancels): ${text.slice(-SHOWN_LETTERS)}`),
+  );
+  if (!sentence?.trim()) return screen.print([]);
+  writeInJournal(sentence.trim());
+  screen.print(['It is in .grades/journal.md.', '']);
 }

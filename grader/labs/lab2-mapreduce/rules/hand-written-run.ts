@@ -58,6 +58,13 @@ export class HandWrittenJob extends HandWrittenRun {
     return this.probe(node, 'reduce', { key, count }).probe(node, 'reduced', { key, count });
   }
 
+  /** A worker sends the first half of a text for its temporary file. */
+  beginWrite(by: NodeId, text: string): this {
+    const args = { name: `tmp-${by}`, text, isLast: false };
+    this.emitSend(by, 'files', { kind: 'rpc', method: 'WriteFile', args }, false);
+    return this;
+  }
+
   /** A complete file is renamed to its final name. */
   commit(by: NodeId, name: string, text: string, writers: readonly NodeId[] = []): this {
     const change = { name, text, writers, by, how: 'rename', from: `tmp-${by}` };

@@ -44,6 +44,18 @@ describe('the lines of an output file', () => {
     expect(reduced().writeWhole('w1', 'out-0', text).brokenRules).toContain(rule);
   });
 
+  test('a temporary file is called shared only if two tasks write it before its rename', () => {
+    const tell = (run: HandWrittenJob): string | undefined =>
+      run.commit('w1', 'out-0', 'cat 1\n').violations[0]?.text;
+    const begun = (): HandWrittenJob => reduced().beginWrite('w1', 'cat');
+    expect(tell(begun().beginWrite('w1', 'the'))).toMatch(
+      /both out-0 and out-1 were written into tmp-w1\. Can two .* name\?$/,
+    );
+    expect(tell(begun())).toMatch(/belongs in out-1\.$/);
+    const inTurn = begun().commit('w1', 'out-1', 'cat 1\n').beginWrite('w1', 'the');
+    expect(tell(inTurn)).toMatch(/belongs in out-1\.$/);
+  });
+
   test('a file without keys has no line, and a last line needs no line break', () => {
     const commit = (text: string) => new HandWrittenJob({}).commit('w1', 'out-0', text);
     expect(commit('').brokenRules).toEqual([]);

@@ -25,8 +25,31 @@ type Context = RuleContext<typeof RULES>;
 export const outputRules = { rules: RULES, watch };
 
 function watch(context: Context, facts: RunFacts): RunWatcher {
-  const rules = new OutputRules(context, facts);
-  return { onOutput: (change, at) => rules.check(change, at) };
+  return {
+    onOutput(change, at) {
+      const report: Context['report'] = (rule, node, text, ...rest) =>
+        context.report(rule, node, text + describeSharedFile(change, facts), ...rest);
+      new OutputRules({ ...context, report }, facts).check(change, at);
+    },
+  };
+}
+
+/** If another task has written over a temporary file, any rule about its lines may break. */
+function describeSharedFile({ name, from, text }: OutputChange, facts: RunFacts): string {
+  const begun = facts.beginnings.get(from ?? '') ?? [];
+  const findHalf = (whole: string): string => whole.slice(0, Math.ceil(whole.length / 2));
+  const isLeft = (whole: string): boolean =>
+    whole === ''
+      ? text === ''
+      : text.startsWith(findHalf(whole)) || text.endsWith(whole.slice(findHalf(whole).length));
+  const written = [...(facts.job?.output ?? [])].filter(([, one]) => begun.includes(findHalf(one)));
+  const own = written.find(([file]) => file === name);
+  const other = written.find(([, one]) => own && findHalf(one) !== findHalf(own[1]) && isLeft(one));
+  if (!other) return '';
+  return (
+    ` The lines of both ${name} and ${other[0]} were written into ${from}. ` +
+    'Can two of your tasks choose the same temporary name?'
+  );
 }
 
 class OutputRules extends RulesWithFacts<Context, RunFacts> {

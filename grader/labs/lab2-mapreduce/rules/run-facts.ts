@@ -100,6 +100,8 @@ export class RunFacts {
   readonly outputs = new Map<FileName, OutputChange & { readonly at: Millis; writes: number }>();
   /** By the new name: the last rename that a worker has asked for. */
   readonly renames = new Map<FileName, { at: Millis; node: NodeId; from: FileName }>();
+  /** By the name of a file: the first halves of the texts for it, since it was last renamed. */
+  readonly beginnings = new Map<FileName, string[]>();
   /** When the first fault began, or the first message was lost. */
   firstFaultAt: Millis | undefined;
   /** Something else than a crash has gone wrong, so a message may have been lost or late. */
@@ -160,6 +162,8 @@ export class RunFacts {
   #observeFileRequest({ node, at, message }: EventOf<'send'>): void {
     const [write, rename] = [parseWrite(message), parseRename(message)];
     if (write?.isLast) this.world.node(node).lastWrite = { at, name: write.name };
+    if (write?.isLast === false && !this.beginnings.get(write.name)?.push(write.text))
+      this.beginnings.set(write.name, [write.text]);
     if (rename) this.renames.set(rename.to, { at, node, from: rename.from });
   }
 
@@ -219,6 +223,7 @@ export class RunFacts {
       case 'output': {
         const change = data as OutputChange;
         this.#watchers.notify('onOutput', change, at);
+        this.beginnings.delete(change.from ?? change.name);
         const writes = (this.outputs.get(change.name)?.writes ?? 0) + 1;
         this.outputs.set(change.name, { ...change, at, writes });
         return;

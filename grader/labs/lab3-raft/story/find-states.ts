@@ -20,7 +20,7 @@ export const findStates: FindStates = ({ rule, violation }) => {
       isLocal: true,
       showsTrigger: () => true,
       describeChange({ event, cellsBefore }) {
-        if (event.type !== 'durable' || !cellsBefore) return undefined;
+        if (!('cells' in event) || !cellsBefore) return undefined;
         if (event.node !== violation.node && !isNamedIn(violation.text, event.node))
           return undefined;
         const changed: Cells = Object.fromEntries(

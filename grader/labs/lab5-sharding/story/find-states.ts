@@ -68,8 +68,9 @@ function isDirectoryRoutine({ event, request }: LinkedEvent): boolean {
   if (!isAtDirectory(event)) return false;
   const asked = parseClientRequest(request?.message ?? event.message)?.args.operation;
   const { reply } = parseClientReply(event.message) ?? {};
-  if (!asked) return !reply;
-  return asked.op === 'get' && (!reply || (reply.status === 'ok' && reply.answer === null));
+  const isEmpty = !reply || (reply.status === 'ok' && reply.answer === null);
+  // The request of a reply may be older than the events at hand.
+  return isEmpty && (!asked || asked.op === 'get');
 }
 
 export const lowerLayer: LowerLayer = {

@@ -19,6 +19,8 @@ test('an elective is left out until a grade finds code in it', async () => {
   expect(before).toMatch(new RegExp(`^Total +0/${TOTAL}$`, 'm'));
   expect(before).not.toContain('Lab 6');
   course.change(`${LAB}/gossip.ts`, /$/, '// A comment is no code.\n');
+  // The edit of an independent part does not count either, while its runs end at a todo.
+  course.change('labs/lab7-project/register.ts', 'survives: []', "survives: ['loss']");
   expect(await run('grade --jobs 1')).toBe(before);
   expect(await run('progress')).not.toContain('Lab 6');
 }, 120_000);

@@ -64,6 +64,12 @@ test.skipIf(isWindows)(
     watching.stdin?.write('r');
     await again;
 
+    // While a sentence is typed, its letters are not keys.
+    const written = waitFor(watching, 'It is in .grades/journal.md.');
+    watching.stdin?.write('wquite forgot\u001B[D a copp\by\n');
+    await written;
+    expect(course.read('.grades/journal.md')).toMatch(/^[\d-]+: quite forgot a copy$/m);
+
     watching.stdin?.write('q');
     const [code] = (await once(watching, 'close')) as [number];
     expect(code).toBe(0);

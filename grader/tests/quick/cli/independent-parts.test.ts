@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { exitCode, exitCodeOfBegunParts } from '../../../cli/commands/grade/exit-code.ts';
 import { findReportTopic } from '../../../cli/commands/hint/hint-topic.ts';
+import { explainUnstarted } from '../../../engine/grading/explain-unstarted.ts';
 import { findFirstFailure } from '../../../engine/grading/order-failures.ts';
 import { scoreParts, type ResultRow, type Verdict } from '../../../engine/grading/score.ts';
 import { findStanding } from '../../../engine/grading/standing.ts';
@@ -60,6 +61,18 @@ test.each(['', 'C', 'C4'])('a grade of "%s" says how to claim a step', (target) 
   expect(messages).toContain(`Not claimed. To try this step, ${ADVICE}.`);
 });
 
+test.each([
+  ['  claim: { survives: [] },', FILE],
+  ["// It survives.\nexport { createStore } from './other.ts';", undefined],
+])('the advice names a file only if the claim is in it: %s', (text, file) => {
+  const [row] = gradeWith({ C: 'not-started' }, 'C').result.rows;
+  const submission = { isEdited: () => true, readFile: () => ({ file: FILE, text }) } as never;
+  const part = lab.parts.at(-1);
+  const unclaimed = { faults: ['death'] };
+  const explained = row && part && explainUnstarted({ ...row, unclaimed }, part, submission);
+  expect(explained?.unclaimed).toEqual({ ...unclaimed, file });
+});
+
 test('the steps after one that is not claimed have their points', () => {
   expect(report(gradeWith(PRIMARY_BACKUP))).toMatch(
     /✓ C5 partitions +(\d+)\/\1\n {2}· C6 restarts +0\/\d+ {2}not claimed: add 'restart'\n {2}✓ C7/,
@@ -106,7 +119,9 @@ test('progress goes on with what is claimed, and then says how to claim more', (
     return progressLines([state], lab, style).join(' ');
   };
   expect(describeProgress('C1', 'C2', 'C3')).toMatch(/not claimed: C4, C6 .*Next: step C5 /);
-  expect(describeProgress('C1', 'C2', 'C3', 'C5', 'C7')).toContain(`is not claimed: ${ADVICE}.`);
+  expect(describeProgress('C1', 'C2', 'C3', 'C5', 'C7')).toContain(
+    "is not claimed: add 'death' to claim.survives.",
+  );
 });
 
 test('old passes of one part are not called the whole lab', () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Script, TraceEvent } from '#harness';
 import { findRemainingFaults } from '../../../engine/shrink/blame.ts';
+import { ShrinkTrials } from '../../../engine/shrink/shrink-trials.ts';
 import { TraceTail } from '../../../engine/run/trace-tail.ts';
 import { isOfFault } from '../../../engine/shrink/scripted-faults.ts';
 import { runTimelineLines } from '../../../formats/text/run-timeline.ts';
@@ -43,6 +44,31 @@ test.each([
     `  The grader made this fault on purpose: request m1 from c1 to bank ${words}. ` +
       'Your program must cope with it. Without it, the run breaks no rule.',
   ]);
+});
+
+test('a folded timeline has one row for a broadcast, but none of its faults in that row', () => {
+  const send = { type: 'send', at: 1, node: 'n1', life: 1, number: 0, bytes: 1 } as const;
+  const way = { id: 4, from: 'n1', to: 'n4' };
+  const tail: TraceEvent[] = [
+    ...[2, 3, 4].map((id) => ({ ...send, id, to: `n${id}`, message: 'ask' })),
+    { ...way, type: 'hold', at: 1 },
+    { ...way, type: 'release', at: 9 },
+  ];
+  const run = { tail, removedNodes: [], faultyMessages: [4] };
+  const options = { width: 100, around: { at: 1, before: 3, after: 0 }, foldsBroadcasts: true };
+  const text = runTimelineLines(run, options).join('\n');
+  expect(text.match(/n\d[^\n│]*ask|released/g)).toEqual(['n2, n3: ask', 'n4: held, ask']);
+});
+
+test('a step whose event comes before its time stays in the script that is cut', async () => {
+  const crash = { at: 50, on: 'durable n2 #3', action: { do: 'start', node: 'n2' } } as const;
+  const steps = [crash, { ...crash, on: 'durable n2 #9' }];
+  const script = { steps, fates: [], limits: { events: 100 } } as unknown as Script;
+  const violation = { rule: 'any', node: 'n2', at: 20, text: '', proof: [] };
+  const run = { verdict: 'fail', violation, at: 20, events: 1, digest: '', witnessed: [] } as const;
+  const tiedSteps = new Map([[crash, 10]]);
+  const trials = new ShrinkTrials(violation, async () => ({ run, cost: 1, tiedSteps }), {});
+  expect((await trials.runIfFailing(script))?.steps).toEqual([{ ...crash, at: 10 }]);
 });
 
 test('a timeline shows the faults that its report names, however long before its window', () => {

@@ -65,7 +65,7 @@ const TWICE = violate('at-most-once', 'bank', 30, 'bank made two entries for dep
 test('Lab 1 shows the save that dropped a client, and the request that led to it', async () => {
   expect(await listRows('lab1', TWICE, EVICTION)).toEqual([
     '10 c2 sends "request deposit m10 [bert/1]", which leads to that save of bank',
-    '12 bank saves memory.anna gone (its last change for m1 or its client)',
+    '12 bank saves memory.anna gone (its previous change for m1 or its client)',
   ]);
 });
 
@@ -92,7 +92,7 @@ test('Lab 2 shows the earlier report of the same task, and no other', async () =
   expect(await listRows('lab2', violate('done-means-done', 'coordinator', 23, ''), events)).toEqual(
     [
       '3 coordinator receives "Reduce reply done" from w1, ' +
-        'for "Reduce {partition: 3}" (its last news of this task, apart from repeats)',
+        'for "Reduce {partition: 3}" (its previous news of this task, apart from repeats)',
     ],
   );
 });
@@ -109,6 +109,14 @@ test('Lab 3 shows the last change of the vote or of the log, as the rule asks', 
   ]);
   expect(await listRows('lab3', violate('commit-min', 'n1', 9, ''), events)).toEqual([
     '2 n1 saves log x1/t1 (its last change of the log or the snapshot)',
+  ]);
+  const again = [...events, ...save(8, 'n1', { votedFor: 'n3' })];
+  expect(await listRows('lab3', violate('one-vote', 'n1', 9, ''), again)).toEqual([
+    '6 n1 saves vote none (its previous change of the term or the vote)',
+  ]);
+  const torn = [...events, event(7, 'n1', 'torn', { cells: { votedFor: 'n3' }, kept: true })];
+  expect(await listRows('lab3', violate('one-vote', 'n1', 9, ''), torn)).toEqual([
+    '7 n1 saves vote n3 (its last change of the term or the vote)',
   ]);
   expect(await listRows('lab3', violate('few-messages', 'n1', 9, ''), events)).toEqual([]);
 });
@@ -174,6 +182,9 @@ test('a timeline of Lab 5 leaves out Raft and the directory, except in the proof
       .map(({ at }) => at)
       .filter((at) => at >= 30);
   expect(listTimes(STALE)).toEqual([50, 51, 52, 53]);
+  // A timeline may begin between a request and its reply.
+  const tail = STALE_READ.filter(({ at }) => at > 41 && at < 50);
+  expect(withoutLowerLayer({ tail, violation: STALE }, lowerLayer)).toEqual([]);
   expect(listTimes(violate('asks-seldom', 'c1', 40, ''))).toEqual([40, 50, 51, 52, 53]);
 });
 
@@ -204,6 +215,12 @@ test('an error without a line shows the call that its node was handling', async 
   expect(addLastChanges(thrown, [read], await loadKit('lab6')).proof).toMatchObject([
     { at: 4, node: 'n1', text: 'the application asks: read "__proto__"' },
   ]);
+});
+
+test('a violation that ends with a question is not given that of its rule', async () => {
+  const [rule] = (await loadKit('lab2')).rules.rules;
+  const text = 'At 1.5 ms, w1 wrote. Why? And where?';
+  expect(rule && chooseAdvice(rule, { text }).question).toBe('Why? And where?');
 });
 
 test('a question speaks of the disk only if a node of the proof crashes', async () => {

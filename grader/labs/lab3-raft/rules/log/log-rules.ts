@@ -83,6 +83,19 @@ function newestTermProof({ id, receivedTerms }: ServerState, cause: string): Evi
   return newest ? [proof(newest.at, id, describeTermArrival(newest))] : [];
 }
 
+/** After a crash between two saves, the log's cell ends before the snapshot, or contradicts it. */
+function describeOlderLog({ id, disk: { log, view }, diskAtStart }: ServerState): string {
+  const { index } = view.base;
+  const term = log.entries[index - log.lastIncludedIndex - 1]?.term;
+  if (diskAtStart.view.base.index !== index || log.lastIncludedIndex >= index) return '';
+  if (term === view.base.term) return '';
+  const there = term === undefined ? 'ends before that entry' : `has ${position({ index, term })}`;
+  return (
+    ` Its saved log ${there}, and ${id} has restarted since it saved that snapshot. ` +
+    'When your server starts, what does it do with a log that does not match its snapshot?'
+  );
+}
+
 class LogRules extends Rules<Context> {
   /**
    * Lives that have accepted something behind an entry of their log: they know that they have it.
@@ -144,12 +157,11 @@ class LogRules extends Rules<Context> {
     const prev = previousPosition(request);
     const others = [...server.pending.values()].some((one) => one !== delivery && !one.isStale);
     if (!delivery.isMatchOnDisk || !view.holds(prev) || others) return;
-    // After a crash between two saves, the log's cell may still have another entry there.
     const isInSnapshot = prevLogIndex > 0 && prevLogIndex === view.base.index;
     const onDisk = isInSnapshot ? 'a snapshot that ends with it' : describeLogEnd(view);
     const text =
       `${id} refuses AppendEntries of its own term with prevLogIndex ${position(prev)}. But it ` +
-      `has that entry: on its disk is ${onDisk}.`;
+      `has that entry: on its disk is ${onDisk}.${isInSnapshot ? describeOlderLog(server) : ''}`;
     const events = [arrivalProof(delivery), proof(at, id, 'refuses AppendEntries')];
     this.report('accepts-matching-entries', id, text, events);
     // After a restart, a server has either loaded its log or not. So far, it has not shown which.

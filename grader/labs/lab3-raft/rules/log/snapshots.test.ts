@@ -234,6 +234,15 @@ describe('a new life', () => {
     expect(other.restart('n1').apply('n1', 4, 'x4').brokenRules).toContain('apply-order');
   });
 
+  test('a refusal after a restart between two saves names the saved log', () => {
+    const { run } = applied();
+    run.save('n2', { snapshot: snapshotAt(3, 2) }).restart('n2');
+    run.exchange(run.append('n1', 'n2', 1, [3, 2]), createAppendRefusal(1));
+    expect(run.violations.find(({ rule }) => rule === 'accepts-matching-entries')?.text).toMatch(
+      /a snapshot that ends with it\. Its saved log has 3\/t1, .* When your server starts, .*\?$/,
+    );
+  });
+
   test('a crash between the save of the snapshot and that of the log leaves a right disk', () => {
     const { run, log } = applied();
     run

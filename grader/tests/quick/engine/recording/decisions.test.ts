@@ -91,6 +91,20 @@ test('a restart that uses the disk, and a choice, count more than sorting messag
   expect(names).toEqual(['answer', 'restore', 'choose', 'check', 'dispatch']);
 });
 
+test('a hint shows where the field of a condition was set, and no copy of an argument', () => {
+  const [code, violation] = createRun(
+    { node: 'n1', name: 'constructor', text: 'this.env = env;' },
+    { node: 'n1', name: 'count', text: 'this.majority = 2;' },
+    ...Array.from({ length: 30 }, (_, i) => ({ node: 'n1', name: `f${i}` })),
+    { node: 'n1', name: 'decide', text: 'if (votes >= this.majority) lead();' },
+  );
+  const sites = code.sites.map((one, i) => (i < 2 ? { ...one, kind: 'value' as const } : one));
+  const names = findDecisions({ ...code, sites }, violation).map(({ name }) => name);
+  expect(names.slice(0, 2)).toEqual(['decide', 'count']);
+  const start = { ...code, sites, turns: code.turns.slice(0, 1) };
+  expect(findDecisions(start, violation)).toEqual([]);
+});
+
 test('a hint keeps within its rows, and begins with the graded lab', () => {
   const apply = { node: 'n1', name: 'apply' };
   const below = decisionLines(...createRun(apply, { node: 'n1', name: 'raft' }), style);

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { HostPool, type Host } from '../../../engine/host/host-pool.ts';
+
+test.each([
+  ['a leak', undefined, 2],
+  ['a storm', { period: 0.001, answers: 0 }, 1],
+])('only a leak that fills a used host is tried in a fresh one: %s', async (_, stretch, tries) => {
+  let runs = 0;
+  const createHost = async (): Promise<Host> => ({
+    start: async () => ({ kind: 'ready' }),
+    taskCount: runs === 0 ? 1 : 0,
+    async run() {
+      runs++;
+      return {
+        kind: 'hung',
+        alarm: { kind: 'memory', events: 900_000 },
+        done: 0,
+        stretch,
+      } as never;
+    },
+    end() {},
+    hasEnded: true,
+    onProgress() {},
+  });
+  await new HostPool({ createHost }, 1).run({ code: '' }, { type: 'tables' } as never);
+  expect(runs).toBe(tries);
+});

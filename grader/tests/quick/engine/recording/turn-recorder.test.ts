@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { World, type BootNode } from '#harness';
+import { addProbes } from '../../../../engine/recording/add-probes.ts';
+import { codeProbes, listenToProbes } from '../../../../engine/recording/code-probes.ts';
+import { formatValues } from '../../../../engine/recording/turn-listing.ts';
+import { TurnRecorder } from '../../../../engine/recording/turn-recorder.ts';
+
+const ignore = (): void => {};
+const watchdog = { runBegins: ignore, nameNode: ignore, enterNode: ignore, leaveNode: ignore };
+
+/** Calls methods of a node at once. The lines declare these methods, and `sleep` is a promise. */
+async function record(lines: readonly string[], methods: readonly string[]) {
+  const { code, sites } = addProbes(lines.join('\n'), {
+    mappings: lines.map((_, line) => [[0, 0, line, 0]]),
+    files: [{ file: 'own.ts', lines }],
+  });
+  // oxlint-disable-next-line no-implied-eval, no-new-func -- the text is the subject
+  const start = new Function('require', 'sleep', `${code}\nreturn { ${methods.join()} };`);
+  const boot: BootNode = (env) => start(() => ({ codeProbes }), env.sleep(5));
+  const recorder = new TurnRecorder({ maxTurns: 100, moments: [] });
+  const options = { watchdog: recorder.extend(watchdog), observers: [recorder.observe] };
+  const world = new World({ seed: '', ...options });
+  listenToProbes(recorder);
+  await world.run(async () => {
+    world.addNode('n1', boot);
+    world.startNode('n1');
+    await Promise.all(methods.map((method) => world.invoke('n1', method, [])));
+  });
+  listenToProbes(undefined);
+  return { sites, turns: recorder.finish({}).turns };
+}
+
+const OTHER = 'function other() { return "v1"; }';
+
+test.each([
+  ['a plain return', [OTHER, 'function a() { other();', 'return "v1"; }'], [3]],
+  ['an object that is handed on', ['const make = () => ({});', 'const a = () => make();'], [1]],
+  ['a value of a map', [OTHER, 'const a = () => new Map([[1, other()]]).get(1);'], [2]],
+  ['no return', ['const other = () => null;', 'function a() { other(); }'], [undefined]],
+  [
+    'an async function that awaits another',
+    [
+      'async function get() { await sleep; return 1; }',
+      'async function a() {',
+      'const v = await get(); return v; }',
+    ],
+    [3],
+  ],
+  [
+    'a call of resolve',
+    [
+      OTHER,
+      'const a = () => new Promise((resolve) => sleep.then(() => { resolve("v1"); other(); }));',
+    ],
+    [undefined],
+  ],
+  [
+    'two calls with one answer, of which one has no return',
+    ['async function a() { await sleep; return null; }', 'async function b() { await sleep; }'],
+    [undefined, undefined],
+  ],
+])('an answer names only the line that gave it: %s', async (_, lines, expected) => {
+  const { sites, turns } = await record(lines, ['a', 'b'].slice(0, expected.length));
+  const answers = turns.flatMap(({ effects }) => effects.filter(({ type }) => type === 'return'));
+  expect(answers.map(({ site = -1 }) => sites[site]?.line)).toEqual(expected);
+});
+
+test('a line does not count the runs of its callback as its own', async () => {
+  const lines = ['function a() {', 'for (const i of [1, 2])', '[1, 2, 3].some((n) => n < 0); }'];
+  const { sites, turns } = await record(lines, ['a']);
+  const visited = (turns[0]?.visits ?? []).flatMap((visit) => {
+    const site = sites[visit.site];
+    return site?.line === 3 ? [[site, visit] as const] : [];
+  });
+  expect(formatValues(visited)).toMatch(/; 2 times$/);
+});
