@@ -4,6 +4,7 @@ import {
   type NodeId,
   type RunEnd,
   type TraceEvent,
+  type World,
 } from '#harness';
 import type { Violation } from '../../kit/monitor.ts';
 import type { RunOutcome } from '../../kit/lab-kit.ts';
@@ -30,6 +31,11 @@ export class UnansweredCalls {
 /** The rule of a story that never came to its end. */
 export const RUN_ENDS = 'run-ends';
 
+/** The node that was busy for most of the time so far. Calls wait for it unseen: no event tells. */
+export function findOverworkedNode({ nodes, kernel }: World): NodeId | undefined {
+  return [...nodes].find(([, { life }]) => (life?.processor.busyFor ?? 0) > kernel.now / 2)?.[0];
+}
+
 /** What a run has come to. */
 export function concludeRun(
   violation: Violation | undefined,
@@ -38,6 +44,7 @@ export function concludeRun(
   end: RunEnd,
   open: EventOf<'invoke'> | undefined,
   repeated: BusiestNode | undefined,
+  overworked: NodeId | undefined,
 ): Conclusion {
   const thrown = stack === undefined ? {} : { stack };
   if (step !== undefined) return { verdict: 'not-started', step, ...thrown };
@@ -49,6 +56,10 @@ export function concludeRun(
   if (end.end === 'done') return { verdict: 'pass' };
   if (end.end === 'stopped') return { verdict: 'broken', error: 'the run was stopped' };
   if (end.end === 'out-of-events') return concludeFlood(end, open, repeated);
+  if (end.end === 'out-of-time' && overworked !== undefined) {
+    const why = `${ENDLESS_REASONS[end.end]}: ${overworked} was busy for most of it. ${TOO_BUSY}`;
+    return { verdict: 'fail', violation: violateRunEnds(overworked, end, undefined, why) };
+  }
   // A scenario that waits for no program waits for itself.
   if (!open)
     return { verdict: 'broken', error: `${ENDLESS_REASONS[end.end]}: no node owes it an answer` };
@@ -90,6 +101,8 @@ const ENDLESS_REASONS = {
   stuck: 'nothing more can happen, but the story still waits',
   'out-of-time': 'the story did not end within its virtual time',
 } as const;
+
+const TOO_BUSY = 'Do its env.work and its saves take longer than new messages take to arrive?';
 
 const describeNonError = (thrown: string): string =>
   `${thrown}, which is not an Error: throw new Error(…), which knows the line that made it`;

@@ -21,7 +21,7 @@ import { GuardedWorld } from './guarded-world.ts';
 import { scheduleCut, type RunCut } from './run-cut.ts';
 import { RunJudge } from './run-judge.ts';
 import { isStorm, StretchSampler } from './stretch.ts';
-import { concludeRun, RUN_ENDS, UnansweredCalls } from '../grading/verdict.ts';
+import { concludeRun, findOverworkedNode, RUN_ENDS, UnansweredCalls } from '../grading/verdict.ts';
 
 export type RunOptions = {
   readonly kit: LabKit;
@@ -144,7 +144,8 @@ async function runJudged(trial: TrialOptions): Promise<JudgedOutcome> {
   const { at, events, digest } = end;
   if (isCut?.() && !violation && step === undefined && end.error === undefined)
     return { verdict: 'pass', isCut: true, digest, at, events, end: end.end };
-  const verdict = concludeRun(violation, step, stack, end, unanswered.first, sampler.busiestNode);
+  const suspects = [unanswered.first, sampler.busiestNode, findOverworkedNode(world)] as const;
+  const verdict = concludeRun(violation, step, stack, end, ...suspects);
   const stretch = end.end === 'out-of-events' ? sampler.close() : sampler.latest;
   const rule = rules.find(({ id }) => id === violation?.rule);
   const isStuck = rule?.judgesSpeed && !rule.needsWholeRun;

@@ -21,6 +21,8 @@ type WaitingEvent = { readonly run: () => void; readonly lose: (() => void) | un
 export class Processor {
   /** Local work is done up to here, in µs; later than the kernel's time while the node is busy. */
   busyUntil = 0;
+  /** How much work and how many saves it has begun, in µs. */
+  busyFor = 0;
   #alive = true;
   /** Since when it stands still, in µs, if it does. */
   #pausedAt: number | undefined;
@@ -90,6 +92,7 @@ export class Processor {
   /** Occupies the processor or the disk for so many µs, from the end of what occupies it now. */
   #occupy(duration: number): void {
     this.busyUntil = this.idleAt + duration;
+    this.busyFor += duration;
     this.#kernel.schedule(this.busyUntil, 0, () => this.#runNext());
   }
 
