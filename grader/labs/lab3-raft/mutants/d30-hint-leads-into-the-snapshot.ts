@@ -1,0 +1,33 @@
+import { defineMutant } from '#kit/mutant';
+import { startWith } from '../../../../labs/lab3-raft/node.ts';
+import { lastIndex, termAt } from '../../../../solutions/lab3-raft/log.ts';
+import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
+import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+
+export const declaration = defineMutant({
+  mistake: "A follower's search for the start of a conflicting term runs into its snapshot.",
+  killers: ['3d-swarm'],
+  rule: 'next-index-backs-off',
+});
+
+/** The follower refuses what its snapshot covers, and the leader follows hints forwards, too. */
+const decisions: typeof raftDecisions = {
+  ...raftDecisions,
+  matches: (log, { prevLogIndex, prevLogTerm }) => termAt(log, prevLogIndex) === prevLogTerm,
+  conflictHint(log, prevLogIndex) {
+    const term = termAt(log, prevLogIndex);
+    if (term === undefined) return { conflictIndex: lastIndex(log) + 1 };
+    let conflictIndex = prevLogIndex;
+    while (termAt(log, conflictIndex - 1) === term) conflictIndex--;
+    return { conflictIndex };
+  },
+  afterRefusal(log, progress, prevLogIndex, { conflictIndex = prevLogIndex }) {
+    if (prevLogIndex !== progress.nextIndex - 1) return progress;
+    const nextIndex = Math.min(conflictIndex, lastIndex(log) + 1);
+    return { ...progress, nextIndex: Math.max(nextIndex, progress.matchIndex + 1) };
+  },
+};
+
+export const start = startWith({
+  createRaft: (env, servers, machine) => new RaftServer(env, servers, machine, decisions).start(),
+});
