@@ -50,8 +50,12 @@ async function nextAtOnce(story: BankStory, answered: string, next: string): Pro
   await intend(story, answered);
   await story.until(() => isAsked);
   story.witness('between', hasArrived);
-  await crashClient(story);
+  // The client stays down until then, or its next life would overtake a slow bank.
+  story.nemesis.crash('c1');
+  await story.until(() => story.isExecuted(next), 4000);
+  await story.sleep(story.dice.between(30, 300));
   story.nemesis.endAllFaults();
+  await story.sleep(1);
   await Promise.all([answered, next].map((memo) => story.outcome('c1', memo)));
 }
 

@@ -1,4 +1,8 @@
 import { COORDINATOR, defineScenario } from '#kit/lab2';
+import { seedNumber } from '#kit/wide';
+
+/** No two of these keys are in one partition. */
+const WORDS = ['ant', 'bee', 'cat', 'fox', 'hen', 'ant', 'bee', 'cat'];
 
 export default defineScenario({
   steps: ['B1', 'B3'],
@@ -15,7 +19,10 @@ export default defineScenario({
     const lengths = Array.from({ length: 8 }, () => dice.integer(100, 200));
     let reduced = 0;
     story.onProbe('reduce', () => void reduced++);
-    story.startJob({ lengths, reducers: 6, workers: 2 });
+    // If a task has only one key, copies that come during it are the last before its output.
+    const hasFewKeys = seedNumber(story) % 2 === 0;
+    const inputs = Object.fromEntries(dice.shuffled(WORDS).map((word, i) => [`file-${i}`, word]));
+    story.startJob({ ...(hasFewKeys ? { inputs } : { lengths }), reducers: 6, workers: 2 });
     const copies = story.workers.flatMap((worker) => [
       nemesis.holdCopy({ from: COORDINATOR, to: worker, times: 2 }),
       nemesis.holdCopy({ from: worker, to: COORDINATOR, times: 2 }),
@@ -24,14 +31,25 @@ export default defineScenario({
     const followers = story.workers.map((to) =>
       Array.from({ length: 8 }, () => nemesis.holdCopy({ from: COORDINATOR, to, times: 1 })),
     );
+    const follow = (worker: string, ms: number): void => {
+      const next = followers[story.workers.indexOf(worker)]?.shift();
+      void story.sleep(ms).then(() => next?.release());
+    };
+    // A busy worker takes the first copy, and meanwhile gets a newer message and the second one.
+    const reducing = new Set<string>();
+    story.onProbe('reduce', ({ node }) => {
+      if (hasFewKeys && reducing.add(node)) follow(node, 0);
+    });
+    story.on('send', ({ node, to }) => {
+      if (node === COORDINATOR && reducing.delete(to)) follow(to, 10);
+    });
     story.on('deliver', ({ from, node, copy }) => {
-      if (from !== COORDINATOR || reduced === 0 || copy > 0) return;
-      const next = followers[story.workers.indexOf(node)]?.shift();
-      void story.sleep(dice.between(1, 30)).then(() => next?.release());
+      if (from !== COORDINATOR || reduced === 0 || copy > 0 || hasFewKeys) return;
+      follow(node, dice.between(1, 30));
     });
     await story.untilOrDone(() => story.mappedInputs.size === lengths.length);
     for (const copy of [...copies, ...followers.flat()]) copy.lift();
-    const enough = dice.integer(2, 12);
+    const enough = dice.integer(2, hasFewKeys ? 4 : 12);
     await story.untilOrDone(() => reduced >= enough);
     story.witness('late', reduced > 0 && !story.isDone);
     for (const copy of copies) copy.release();

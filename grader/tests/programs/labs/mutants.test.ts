@@ -41,8 +41,10 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
 
 /** For each lab. `npm run matrix lab1 -- --waits` runs them all. */
 const WAITING_SAMPLE = 4;
-/** Lab 7's naive register has the most to gain. */
+/** Lab 7's naive register has the most to gain. The others need a story that follows them. */
 const ALWAYS_WAITING = [
+  'd7-server-forgets-first, env.sleep(1800) before each message',
+  'b4-stops-what-was-replaced, env.work(250) before each message',
   'never-retries, env.work(600000) at its start',
   'never-retries, env.sleep(9000) in each call',
 ];
