@@ -24,15 +24,15 @@ type World = Partial<Omit<Scenario, 'run'>> & {
 type PlotOptions = {
   readonly sizes?: readonly number[];
   readonly hasRestarts?: boolean;
-  /** A costly plot, for the fifth of every twenty seeds. */
-  readonly once?: Plot;
+  /** Plots for three servers. Each has one of every twenty seeds, from the fifth on. */
+  readonly once?: readonly Plot[];
 };
 
 /** The seeds take the plots in turn, and then the sizes, so every grade has each pair. */
 function tell(all: readonly Plot[], { sizes = [3, 5], hasRestarts, once }: PlotOptions = {}) {
   return async (client: Client): Promise<void> => {
     const seed = seedNumber(client.story) - 1;
-    const rare = seed % 20 === 4 ? once : undefined;
+    const rare = once?.[(seed % 20) - 4];
     const size = rare ? 3 : sizes[Math.floor(seed / all.length) % sizes.length];
     const stage = await openStage(client, size ?? 3, hasRestarts);
     await (rare ?? all[seed % all.length])?.(stage);
@@ -102,7 +102,7 @@ const WORLDS = {
         late.repeatOldRequest,
       ],
       {
-        once: late.outlastOutage,
+        once: [late.outlastOutage],
         sizes: [3, 5, 5],
       },
     ),
@@ -122,13 +122,17 @@ const WORLDS = {
   'two-sides': {
     step: 5,
     title: 'gives no two answers on the two sides of a partition.',
-    run: tell([absences.callBothSides], { sizes: [3, 4, 5], once: absences.missManyWrites }),
+    seeds: 22,
+    run: tell([absences.callBothSides], {
+      sizes: [3, 4, 5],
+      once: [absences.missManyWrites, absences.cutOffInTurn, absences.cutOffInTurn],
+    }),
   },
   partition: { title: 'survives any cut links.', ...duel(5) },
   'short-lives': {
     step: 6,
     title: 'keeps its word when servers restart at the worst moment.',
-    seeds: 130,
+    seeds: 144,
     run: tell(
       [
         late.overtakeWrite,
@@ -145,7 +149,10 @@ const WORLDS = {
         absences.restartInTakeover,
         absences.restartInTakeover,
       ],
-      { hasRestarts: true, once: absences.restartOften },
+      {
+        hasRestarts: true,
+        once: [absences.restartOften, absences.restartHelpers, absences.restartHelpers],
+      },
     ),
   },
   restart: { title: 'survives restarts at any moment.', ...duel(6) },

@@ -34,6 +34,22 @@ export async function missManyWrites(stage: Stage): Promise<void> {
   await story.heal();
 }
 
+/** One server after the other is cut off with a write, misses another one, and comes back. */
+export async function cutOffInTurn({ story, client, cast }: Stage): Promise<void> {
+  // Each server is cut off after each other one, so some former leader has to lead again.
+  const absentees = [...cast, ...cast.slice(0, -1)];
+  for (const [i, absent] of absentees.entries()) {
+    story.nemesis.isolate(absent);
+    void client.overwrite(absent, `own${i}`);
+    const writer = story.dice.pick(cast.filter((node) => node !== absent));
+    // Each write has a key of its own, or the next one would hide that it was lost.
+    await story.waitFor(client.overwrite(writer, `k${i}`), 3000);
+    await story.heal();
+    await story.sleep(1000);
+  }
+  for (const i of absentees.keys()) await client.read(story.dice.pick(cast), `k${i}`);
+}
+
 /** A server dies with open calls. An early one has reached nobody, but later ones have. */
 export async function dieWithOpenCalls(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
@@ -73,6 +89,24 @@ export async function restartInSave(stage: Stage): Promise<void> {
   for (const node of cast) spared.add(node);
   const others = stage.letMajorityTalk(cast.slice(majority), [cast[0]]);
   await story.waitFor(client.read(story.dice.pick(others), KEY));
+}
+
+/** A writer still hears its helpers, but they no longer hear it. They restart, and meet a rival. */
+export async function restartHelpers(stage: Stage): Promise<void> {
+  const { story, client, cast, majority } = stage;
+  const [writer, rival] = [cast[0], story.dice.pick(cast.slice(majority))];
+  stage.letTalk(cast.slice(0, majority));
+  let replies = story.dice.pick([1, 1, majority]);
+  story.on('deliver', ({ node, from }) => node === writer && from !== writer && replies--);
+  const loss = story.nemesis.drop({
+    from: writer,
+    where: (_, __, to) => to !== writer && replies <= 0,
+  });
+  await story.waitFor(client.overwrite(writer, KEY), 300);
+  stage.letMajorityTalk([rival], [writer]);
+  await stage.restart(cast.slice(1, majority));
+  loss.lift();
+  await story.waitFor(client.compete(rival, KEY));
 }
 
 /** A server restarts after one of the saves of a takeover. Then it meets the old leader again. */
