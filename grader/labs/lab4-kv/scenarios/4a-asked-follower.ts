@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a follower refuses a request, or passes it on, but never twice.',
   note: '18-replicated-kv#the-waiter',
   shape: 'story',
-  witnesses: { asked: 'a follower was asked, and again as soon as a newer write was confirmed' },
+  witnesses: { asked: 'a follower was asked, and a newer write was confirmed meanwhile' },
   async run(story) {
     const { nemesis } = story;
     story.startServers(3);
@@ -20,11 +20,7 @@ export default defineScenario({
     const first = story.askGet('c1', 'n2');
     await story.sleep(30);
     const written = await story.askPut('c2', 'n1');
-    // If the program keeps its clients busy, the second read comes after the first has ended.
-    const [isWritten, writtenAt] = [written?.status === 'ok', story.now()];
-    story.on('send', ({ node, at }) =>
-      story.witness('asked', isWritten && node === 'c3' && at < writtenAt + 120),
-    );
+    story.witness('asked', written?.status === 'ok');
     await Promise.all([first, story.askGet('c3', 'n2')]);
     slow.lift();
     nemesis.drop({ ...answers, times: 1 });

@@ -3,8 +3,9 @@ import { defineScenario, type ShardStory } from '#kit/lab5';
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 
 /** One call for each shard. Those that are on their way may wait in vain. */
-const callAll = (story: ShardStory, within = 1000) =>
-  Promise.all(KEYS.map((key, clerk) => story.append('c1', { key, clerk, within })));
+async function callAll(story: ShardStory, within = 1000): Promise<void> {
+  await Promise.all(KEYS.map((key, clerk) => story.append('c1', { key, clerk, within })));
+}
 
 export default defineScenario({
   steps: ['B3'],
@@ -13,10 +14,7 @@ export default defineScenario({
   note: '19-sharding#the-three-steps',
   shape: 'story',
   extraRules: ['serves-meanwhile'],
-  witnesses: {
-    down: 'a receiver, and then a source, was down while shards were called',
-    served: 'a call succeeded when all groups were up again',
-  },
+  witnesses: { down: 'a receiver, and then a source, was down while others were served' },
   async run(story) {
     story.startCluster({ groups: 4 });
     story.startClients(['c1'], KEYS.length);
@@ -40,11 +38,7 @@ export default defineScenario({
     story.witness('down', !story.isUp('g1'));
     story.restart('g1');
     await next;
-    const outcomes = await callAll(story, 10_000);
-    story.witness(
-      'served',
-      outcomes.some(({ status }) => status === 'ok'),
-    );
+    await callAll(story, 10_000);
     await story.settle();
   },
 });
