@@ -26,7 +26,8 @@ export class ClockHistory {
   }
 
   #ratesSince(since: Millis): readonly number[] {
-    const then = this.#pastRates.filter(({ until }) => until > since).map(({ rate }) => rate);
+    // A sleep may have begun in the very moment in which a rate ended, just before it did.
+    const then = this.#pastRates.filter(({ until }) => until >= since).map(({ rate }) => rate);
     return [...then, product(this.#rates)];
   }
 }

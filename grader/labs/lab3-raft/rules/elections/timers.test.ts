@@ -148,6 +148,9 @@ describe('starts-election', () => {
     const skew = { type: 'fault', id: 's1', text: 'slow', nodes: ['n2'], rate: 0.2 } as const;
     const slow = lead().emit({ ...skew, phase: 'begin' });
     expect(refusesAt(3000, slow.at(10).emit({ ...skew, phase: 'end' }))).toEqual([]);
+    // The timer may have been set in the moment in which the clock became correct.
+    const atOnce = lead().emit({ ...skew, phase: 'begin' });
+    expect(refusesAt(3000, atOnce.at(0).emit({ ...skew, phase: 'end' }))).toEqual([]);
     const asking = lead().at(900);
     asking.ask('n2', 'n1', 'PreVote', { ...vote, candidateId: 'n2' });
     expect(refusesAt(1800, asking)).toEqual([]);
