@@ -1,4 +1,4 @@
-/** What a program uses of Node, all at once: a grade would meet these things one after the other. */
+/** What a program uses of Node, all at once: a grade would meet one thing after the other. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';

@@ -200,7 +200,7 @@ export const IMPORT_RULES: readonly ImportRule[] = [
   },
   {
     from: ['grader/labs/{lab}/lab.ts'],
-    allowed: ['grader/kit/manifest.ts'],
+    allowed: ['grader/kit/manifest.ts', 'grader/kit/create-steps.ts'],
     reason: 'the manifest of a lab is data',
   },
   {

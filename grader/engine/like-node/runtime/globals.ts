@@ -74,9 +74,19 @@ function hrtime([seconds, nanos]: readonly [number, number] = [0, 0]): [number, 
 }
 const output = { write: (text: unknown) => ($console.log(String(text).trimEnd()), true) };
 const process: Record<string, unknown> = {
-  ...{ env: {}, argv: ['node'], execArgv: [], pid: 1, platform: 'linux', cwd: () => '/' },
-  ...{ version: 'v22.12.0', versions: { node: '22.12.0' }, release: { name: 'node' } },
-  ...{ stdout: output, stderr: output, emitWarning: $console.warn, exit: refuse('process.exit') },
+  env: {},
+  argv: ['node'],
+  execArgv: [],
+  pid: 1,
+  platform: 'linux',
+  cwd: () => '/',
+  version: 'v22.12.0',
+  versions: { node: '22.12.0' },
+  release: { name: 'node' },
+  stdout: output,
+  stderr: output,
+  emitWarning: $console.warn,
+  exit: refuse('process.exit'),
   hrtime: Object.assign(hrtime, { bigint: () => BigInt(readNanos()) }),
   uptime: () => performance.now() / 1000,
   nextTick: (act: (...args: unknown[]) => void, ...args: unknown[]) =>
@@ -89,7 +99,10 @@ for (const name of ['on', 'once', 'off', 'addListener', 'removeListener', 'setMa
 const QUIET = ['assert', 'count', 'group', 'groupCollapsed', 'groupEnd', 'time', 'timeEnd'];
 const console = {
   ...Object.fromEntries(QUIET.map((name) => [name, ignore])),
-  ...{ ...$console, dir: $console.log, table: $console.log, trace: $console.log },
+  ...$console,
+  dir: $console.log,
+  table: $console.log,
+  trace: $console.log,
 };
 
 /** Nothing is collected in the middle of a run, which these two allow. */
@@ -107,21 +120,40 @@ class FinalizationRegistry {
 
 const own: Record<OwnGlobal, unknown> = {
   ...timers,
-  ...{ global: $node, globalThis: $node, __dirname: '/', __filename: '/index.js' },
-  ...{ Math: math, Date: ownDate, Function: ownFunction, eval: refuse('eval') },
-  ...{ Error: copyClass($ambient.Error), Symbol: copyClass($ambient.Symbol) },
+  global: $node,
+  globalThis: $node,
+  __dirname: '/',
+  __filename: '/index.js',
+  Math: math,
+  Date: ownDate,
+  Function: ownFunction,
+  eval: refuse('eval'),
+  Error: copyClass($ambient.Error),
+  Symbol: copyClass($ambient.Symbol),
   navigator: { userAgent: 'Node.js/22' },
   Reflect: readValues($ambient.Reflect),
   AbortSignal: copyClass($ambient.AbortSignal, { timeout }),
-  ...{ performance, crypto, process, console, WeakRef, FinalizationRegistry },
-  ...{ fetch: refuse('fetch'), URL: refuse('URL'), WebSocket: refuse('WebSocket') },
-  ...{ MessageChannel: refuse('MessageChannel'), BroadcastChannel: refuse('BroadcastChannel') },
-  ...{ WebAssembly: undefined, localStorage: undefined, XMLHttpRequest: undefined },
+  performance,
+  crypto,
+  process,
+  console,
+  WeakRef,
+  FinalizationRegistry,
+  fetch: refuse('fetch'),
+  URL: refuse('URL'),
+  WebSocket: refuse('WebSocket'),
+  MessageChannel: refuse('MessageChannel'),
+  BroadcastChannel: refuse('BroadcastChannel'),
+  WebAssembly: undefined,
+  localStorage: undefined,
+  XMLHttpRequest: undefined,
 };
 Object.assign($node, readValues($ambient), own);
 for (const name of PACKAGED_GLOBALS)
   Object.defineProperty($node, name, {
     // oxlint-disable-next-line typescript/no-require-imports -- it loads only if it is used
     get: () => (require('./web.ts') as Record<string, unknown>)[name],
-    set: (value: unknown) => Object.defineProperty($node, name, { value, writable: true }),
+    set(value: unknown) {
+      Object.defineProperty($node, name, { value, writable: true });
+    },
   });

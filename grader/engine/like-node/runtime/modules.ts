@@ -28,8 +28,12 @@ const OWN: Readonly<Record<string, () => object>> = {
   buffer: () => ({ constants: { MAX_LENGTH: 2 ** 31 - 1, MAX_STRING_LENGTH: 2 ** 29 - 24 } }),
   console: () => console,
   crypto: () => ({
-    ...{ ...crypto, webcrypto: crypto, randomBytes, randomFillSync: crypto.getRandomValues },
-    ...{ createHash: (name: string) => hash(name), createHmac: hash },
+    ...crypto,
+    webcrypto: crypto,
+    randomBytes,
+    randomFillSync: crypto.getRandomValues,
+    createHash: (name: string) => hash(name),
+    createHmac: hash,
     randomInt: (from: number, to?: number) =>
       Math.floor(to === undefined ? Math.random() * from : from + Math.random() * (to - from)),
   }),

@@ -49,7 +49,8 @@ function Raft(options) {
     if (message.at === log.length && message.rest.length > 0) append(message.rest);
   };
   append([]);
-  if (!this.isLeader) setInterval(function () { options.send(options.members[0], { has: log.length }); }, 200);
+  function ask() { options.send(options.members[0], { has: log.length }); }
+  if (!this.isLeader) setInterval(ask, 200);
 }
 util.inherits(Raft, EventEmitter);
 exports.Raft = Raft;`;
@@ -142,7 +143,7 @@ test('a library reaches neither another node nor the machine', async () => {
   expect(said).toContain('fs.readFileSync cannot be simulated');
 });
 
-test('without the flag nothing in the folder turns it on, and all obstacles are named', async () => {
+test('nothing in a folder turns the flag on, and its refusal names all obstacles', async () => {
   const folder = write('strict', {
     'package.json': '{ "config": { "like-node": true } }',
     '.npmrc': 'like-node=true',
