@@ -19,6 +19,13 @@ export const findMark = (record: StudentRecord, key: string): string | undefined
 export const findScore = ({ grades }: StudentRecord, key: string): number | undefined =>
   grades.findLast((one) => one.key === key && one.score !== undefined)?.score;
 
+/** An earlier score of ours in the gradebook may be an old export, or somebody's decision. */
+export function hasEarlierScore(record: StudentRecord, key: string): boolean {
+  const [given, score] = [record.given[key], findScore(record, key)];
+  const isOurs = findWritten(record, key, given) >= 0 && findMark(record, key) === undefined;
+  return isOurs && score !== undefined && readNumber(given) !== score;
+}
+
 export function composeCell(record: StudentRecord, key: string): string {
   const given = record.given[key] ?? '';
   const other = findWritten(record, key, given) < 0 || record.left?.includes(key) ? given : '';

@@ -6,7 +6,7 @@ import { FAILS_BELOW } from '../../../class/grading/grade-job.ts';
 import { showKey } from '../../../class/tables/cells.ts';
 import { describeMark, findMaximum, KEPT_GRADE } from '../../../class/tables/grades-table.ts';
 import { NOT_LISTED } from '../../../class/term/link-records.ts';
-import { isPlaceholder } from '../../../class/term/marks.ts';
+import { hasEarlierScore, isPlaceholder } from '../../../class/term/marks.ts';
 import type { Term } from '../../../class/term/open-term.ts';
 import { isAbsent } from '../../../class/term/recall-attempts.ts';
 import type { ClassGrades, StudentGrade } from '../../../class/term/settle-grades.ts';
@@ -164,6 +164,19 @@ function describeMaximum(
   ];
 }
 
+/** Nothing else tells of these cells, which an import would change. */
+function describeEarlierScores({ ledger, columns }: Term, table: TableWriter): string[] {
+  const changes = table.listChanges();
+  const lines = columns.flatMap(({ key }) =>
+    ledger.students
+      .filter((one) => hasEarlierScore(one, key))
+      .filter(({ label }) => !changes.some((one) => one.key === key && one.label === label))
+      .map(({ label, given, shown }) => `! ${label}: ${given[key]} → ${shown[key]}`),
+  );
+  const title = 'An import replaces these earlier scores. To keep one, type it into the table';
+  return listSection(title, lines, '');
+}
+
 /** Which column has changed, in how many cells, and what stays from earlier runs. */
 export function describeTable(term: Term, grades: ClassGrades, table: TableWriter): string[] {
   const changes = table.listChanges();
@@ -193,6 +206,7 @@ export function describeTable(term: Term, grades: ClassGrades, table: TableWrite
   return [
     ...describeMaximum(term, grades),
     ...replaced,
+    ...describeEarlierScores(term, table),
     ...listSection(
       'Not on this roster, but their grades are kept',
       former.map(({ label }) => label),

@@ -98,6 +98,15 @@ test("a gradebook's number is a doubt once, and --overwrite leaves words", async
   expect([codes, rows.join(' ')]).toEqual([[1, 0], 'ada,EX bo,2']);
 });
 
+test('an earlier score that stands in the gradebook is not replaced in silence', async () => {
+  const top = makeFolder({ 'roster.csv': 'Login,Lab\nada,\n', 'in/ada.zip': work(1) });
+  await runClass(top, { column: 'Lab' });
+  writeFiles(top, { 'in/ada.zip': work(20) });
+  expect((await runClass(top)).said).not.toContain('An import replaces');
+  writeFiles(top, { 'roster.csv': 'Login,Lab\nada,1\n' });
+  expect((await runClass(top)).said).toMatch(/An import replaces.*\s+! ada: 1 → 20/);
+});
+
 test("the manual's recipes end with the right column of Canvas, and keep the salt", async () => {
   const page = fs.readFileSync('docs/instructors/class.md', 'utf8');
   const recipes = page.slice(page.indexOf('## A recipe for each'), page.indexOf('## Reports for'));
