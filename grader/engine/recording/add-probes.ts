@@ -69,7 +69,9 @@ function nameFunction(node: AnyNode & FunctionNode, parent: AnyNode): string | u
   if (node.id) return node.id.name;
   if (parent.type === 'VariableDeclarator') return readKey(parent.id);
   if (parent.type === 'AssignmentExpression') return readKey(parent.left);
-  if ('key' in parent && parent.value === node) return readKey(parent.key);
+  // The bundler names the code at the top of a CommonJS file after its path.
+  if ('key' in parent && parent.value === node)
+    return readKey(parent.key)?.replace(/^.*\.[cm]?[jt]s$/, 'the top of the file');
   const callee = 'callee' in parent ? readKey(parent.callee) : undefined;
   const [first, second] = 'arguments' in parent ? parent.arguments : [];
   // The bundler keeps the name of a function in this way.
