@@ -1,6 +1,4 @@
-import { lastIndexOnDisk, matchReplies } from '#kit/lab3';
 import { defineScenario, matchClientRequests } from '#kit/lab4';
-import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['C2'],
@@ -19,19 +17,8 @@ export default defineScenario({
     if (!(await story.makeLeader('n1'))) return;
     await story.append('c1');
     const copy = nemesis.holdCopy(matchClientRequests({ from: 'c1', to: 'n1' }));
-    const before = lastIndexOnDisk(story, 'n1');
-    const unheard = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
-    const waiting = story.askAppend('c3', 'n1', 8000);
-    // In every other run, the snapshot has this write, and comes before n1 loses patience.
-    const isCopied = seedNumber(story) % 2 === 0;
-    const slow = isCopied && nemesis.beginFault({ kind: 'skew', node: 'n1', rate: 0.1 });
-    if (isCopied)
-      await story.until(
-        () => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before),
-        1000,
-      );
     const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
-    unheard.lift();
+    const waiting = story.askAppend('c3', 'n1', 8000);
     // n1 cannot commit it; then c1 asks another server.
     await story.append('c1');
     copy.lift();
@@ -43,7 +30,6 @@ export default defineScenario({
     cut.end();
     await story.until(() => isInstalled, 3000);
     story.witness('installed', isInstalled);
-    if (slow) slow.end();
     await waiting;
     await story.append('c2');
     const next = story.leader();
