@@ -14,6 +14,8 @@ test.each(declared)('%s takes its examples, and refuses what it declares', (name
     const args = typed.flatMap((flag) => [`--${flag}`, ...(flags[flag]?.value ? ['1'] : [])]);
     return readArgs(name, args, {});
   };
+  const listNeeded = (flag: string) =>
+    conflicts.flatMap((one) => (one.flag === flag && 'needs' in one ? one.needs : []));
   for (const [typed] of examples)
     expect(() => readArgs(name, typed.match(/\S+/g) ?? [], {})).not.toThrow();
   for (const { flag, ...conflict } of conflicts) {
@@ -25,7 +27,8 @@ test.each(declared)('%s takes its examples, and refuses what it declares', (name
       expect(Object.keys(read(flag, conflict.needs).flags)).toEqual([flag, conflict.needs]);
     } else {
       for (const other of Object.keys(flags).filter((one) => one !== flag))
-        if (conflict.allowsOnly.includes(other)) expect(() => read(flag, other)).not.toThrow();
+        if (conflict.allowsOnly.includes(other))
+          expect(() => read(flag, other, ...listNeeded(other))).not.toThrow();
         else expect(() => read(flag, other)).toThrow(conflict.describe(other));
     }
   }
