@@ -73,7 +73,8 @@ async function describeMishap(error: Partial<BuildFailure>): Promise<Mishap> {
 async function tryBuild(options: () => Options, ms: number): Promise<Built | Mishap> {
   let timer: AwakeTimer | undefined;
   const late = new Promise<Mishap>((resolve) => {
-    timer = startAwakeTimer(ms, () => resolve(LATE));
+    // esbuild learns of its process's death from a pipe that Node does not wait for.
+    timer = startAwakeTimer(ms, () => resolve(LATE), true);
   });
   const building = (async () => startBuild(options()))().catch(describeMishap);
   const outcome = await Promise.race([building, late]).finally(() => timer?.cancel());

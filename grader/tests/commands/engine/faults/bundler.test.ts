@@ -70,6 +70,14 @@ describe.runIf(canSeeProcesses)('a bundler', () => {
   });
 });
 
+test('a build keeps the process alive by itself, for the bundler may die', async () => {
+  const started = vi.spyOn(globalThis, 'setInterval');
+  let held = [false];
+  await buildWith(() => (held = started.mock.results.map(({ value }) => value.hasRef())), 1);
+  started.mockRestore();
+  expect(held).toContain(true);
+});
+
 test('a machine that has run out of files is our fault', async () => {
   const fail = (): never => {
     throw Object.assign(new Error('too many open files'), { code: 'EMFILE' });
