@@ -66,6 +66,8 @@ const Manifest = z.strictObject({
    * function that each has only in this lab. It tells whose a file is that was handed in loose.
    */
   identifyingFunctions: z.record(z.string(), z.string()).default({}),
+  /** Code for what index.ts asks for, if the solution has it only in a file of a challenge. */
+  puzzleExports: z.record(z.string(), z.string()).optional(),
   /** Former ids of rules, as older reports and saved failures have them, and the present ones. */
   renamedRules: z.record(z.string(), z.string()).default({}),
 });

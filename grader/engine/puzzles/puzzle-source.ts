@@ -63,19 +63,6 @@ const listClasses = (mutant: string): RegExpExecArray[] => [
   ...mutant.matchAll(/^(?:export )?class (\w+) extends (\w+) \{([\s\S]*?)^\}/gm),
 ];
 
-/** What the mutant starts as a part of the lab, with the solution in its own place. */
-function findStarted(mutant: string, part: string): string | undefined {
-  const started = /startWith\(\{([\s\S]*)\}\)/.exec(mutant)?.[1] ?? '';
-  const parts = [...started.matchAll(/^ {2}(\w+): ([\s\S]*?),$(?=\n(?: {2}\w|$))/gm)];
-  const text = parts.find(([, name]) => name === part)?.[2];
-  return listClasses(mutant).reduce(
-    (all, [, one = '', of = '']) => all?.replaceAll(`new ${one}(`, `new ${of}(`),
-    text
-      ?.replace(/, \{\s+\.\.\.\w+Decisions,[\s\S]*\}\)\.start/, ').start')
-      .replace(/ =>\s+(?=new )/, ' =>\n  '),
-  );
-}
-
 type Place = { readonly file: string; readonly from: number; readonly to: number };
 /** The text that takes a place, and the name of the method or function that it declares. */
 type Change = Place & { readonly text: string; readonly name: string };
@@ -157,12 +144,14 @@ export const countLines = (text: string): number => text.split('\n').length;
 
 /**
  * Writes the decision of a mutant into the solution. @param index the given entry of the lab
+ * @param exports the code of what this entry asks for and the solution's files lack
  * @returns undefined if it cannot be written there without a trace
  */
 export async function makePuzzle(
   solution: SourceFiles,
   mutant: string,
   index: string,
+  exports: Readonly<Record<string, string>> = {},
 ): Promise<Puzzle | undefined> {
   const change = await findChange(solution, mutant);
   const before = change && solution.get(change.file);
@@ -177,7 +166,7 @@ export async function makePuzzle(
   for (const [one, part] of wanted) {
     const text = files.get(one) ?? '';
     if (hasExport(text, part)) continue;
-    const started = findStarted(mutant, part);
+    const started = exports[part];
     if (started === undefined) return undefined;
     const typed = text.replace(/^import /m, "import type { Parts } from './node.ts';\nimport ");
     files.set(one, `${typed}\nexport const ${part}: Parts['${part}'] = ${started};\n`);

@@ -83,7 +83,8 @@ async function listExercises(lab: Lab, index: string): Promise<Exercise[]> {
       .filter(({ declaration }) => part.scenarios.includes(declaration.killers[0]))
       .map(async (mutant) => {
         const files = chooseFiles(solution, lab, part);
-        const puzzle = await makePuzzle(files, texts.get(`${mutant.name}.ts`) ?? '', index);
+        const text = texts.get(`${mutant.name}.ts`) ?? '';
+        const puzzle = await makePuzzle(files, text, index, lab.puzzleExports);
         return puzzle ? [{ mutant, part, puzzle }] : [];
       }),
   );

@@ -192,6 +192,9 @@ export const lab3: LabManifest = {
     },
   ],
   addedFunctions: { E3: 'readIndex' },
+  puzzleExports: {
+    createRaft: '(env, servers, machine) =>\n  new RaftServer(env, servers, machine).start()',
+  },
   renamedRules: {
     'disk-forgets': 'restores-from-disk',
     'stale-refused': 'refuses-old-terms',

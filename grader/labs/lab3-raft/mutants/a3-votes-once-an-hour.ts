@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A voter refuses a second request from the candidate that it has voted for.',
@@ -9,11 +8,7 @@ export const declaration = defineMutant({
   rule: 'grants-vote',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      mayGrantVote: ({ currentTerm, votedFor }, { term }) =>
-        term === currentTerm && votedFor === null,
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  mayGrantVote: ({ currentTerm, votedFor }, { term }) => term === currentTerm && votedFor === null,
 });

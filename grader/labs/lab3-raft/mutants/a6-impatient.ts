@@ -1,7 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { ELECTION_TIMEOUT_MIN, ELECTION_TIMEOUT_MAX } from '../../../../labs/lab3-raft/types.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A server uses election timeouts of 25 to 50 ms, as short as the heartbeat interval.',
@@ -17,6 +17,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import { lastIndex } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
@@ -11,10 +10,7 @@ export const declaration = defineMutant({
   rule: 'consistency-check',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      matches: (log, { prevLogIndex }) => prevLogIndex <= lastIndex(log),
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  matches: (log, { prevLogIndex }) => prevLogIndex <= lastIndex(log),
 });

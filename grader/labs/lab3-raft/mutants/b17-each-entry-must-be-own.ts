@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader commits nothing while its log has an entry of an earlier term.',
@@ -9,11 +8,7 @@ export const declaration = defineMutant({
   rule: 'makes-progress',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      mayCommit: (log, _index, currentTerm) =>
-        log.entries.every((entry) => entry.term === currentTerm),
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  mayCommit: (log, _index, currentTerm) => log.entries.every((entry) => entry.term === currentTerm),
 });

@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'After a success, a leader sets `matchIndex` one too high.',
@@ -9,13 +8,10 @@ export const declaration = defineMutant({
   rule: 'commit-majority',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      afterSuccess: ({ nextIndex }, lastSent) => ({
-        nextIndex: Math.max(nextIndex, lastSent + 1),
-        matchIndex: lastSent + 1,
-      }),
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  afterSuccess: ({ nextIndex }, lastSent) => ({
+    nextIndex: Math.max(nextIndex, lastSent + 1),
+    matchIndex: lastSent + 1,
+  }),
 });

@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader sorts the match indexes as text, so 10 comes before 9.',
@@ -9,11 +8,8 @@ export const declaration = defineMutant({
   rule: 'commit-majority',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      majorityIndex: (matchIndexes) =>
-        matchIndexes.toSorted()[Math.floor((matchIndexes.length - 1) / 2)] ?? 0,
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  majorityIndex: (matchIndexes) =>
+    matchIndexes.toSorted()[Math.floor((matchIndexes.length - 1) / 2)] ?? 0,
 });

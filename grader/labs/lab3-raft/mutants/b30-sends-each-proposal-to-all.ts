@@ -1,7 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader sends all unacknowledged entries again with each new proposal.',
@@ -23,6 +23,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import { append, lastIndex } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
@@ -16,7 +15,4 @@ const added: typeof raftDecisions.merged = (log, prevLogIndex, entries) => {
   return fresh.length === 0 ? log : append(log, fresh);
 };
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, merged: added }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, merged: added });

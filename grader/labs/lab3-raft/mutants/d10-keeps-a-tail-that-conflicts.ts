@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
@@ -22,7 +21,4 @@ const keepsAll: typeof raftDecisions.besideSnapshot = (
         entries: log.entries.slice(lastIncludedIndex - log.lastIncludedIndex),
       };
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, besideSnapshot: keepsAll }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, besideSnapshot: keepsAll });

@@ -1,8 +1,8 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Index } from '../../../../labs/lab3-raft/types.ts';
 import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader tries to send the last entry of its snapshot, which it no longer has.',
@@ -22,6 +22,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

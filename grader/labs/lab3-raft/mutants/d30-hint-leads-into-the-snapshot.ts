@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { lastIndex, termAt } from '../../../../solutions/lab3-raft/log.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: "A follower's search for the start of a conflicting term runs into its snapshot.",
@@ -28,6 +27,4 @@ const decisions: typeof raftDecisions = {
   },
 };
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new RaftServer(env, servers, machine, decisions).start(),
-});
+export const start = startWithDecisions(decisions);

@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
 import { append, cutFrom, termAt } from '../../../../solutions/lab3-raft/log.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower appends old entries again, although its snapshot covers them.',
@@ -16,7 +15,4 @@ const withoutSnapshot: typeof raftDecisions.merged = (log, prevLogIndex, entries
   return append(cutFrom(log, prevLogIndex + 1 + first), entries.slice(first));
 };
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, merged: withoutSnapshot }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, merged: withoutSnapshot });

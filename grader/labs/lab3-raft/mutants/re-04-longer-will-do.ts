@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A voter accepts a longer log even if its last term is older.',
@@ -9,11 +8,8 @@ export const declaration = defineMutant({
   rule: 'up-to-date',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      isUpToDate: (candidate, own) =>
-        candidate.lastLogIndex >= own.lastLogIndex || candidate.lastLogTerm > own.lastLogTerm,
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  isUpToDate: (candidate, own) =>
+    candidate.lastLogIndex >= own.lastLogIndex || candidate.lastLogTerm > own.lastLogTerm,
 });

@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader lowers `matchIndex` when the success of an older request arrives late.',
@@ -9,10 +8,7 @@ export const declaration = defineMutant({
   rule: 'few-bytes',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      afterSuccess: (_, lastSent) => ({ matchIndex: lastSent, nextIndex: lastSent + 1 }),
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  afterSuccess: (_, lastSent) => ({ matchIndex: lastSent, nextIndex: lastSent + 1 }),
 });

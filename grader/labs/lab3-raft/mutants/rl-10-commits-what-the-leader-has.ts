@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower sets `commitIndex` to `leaderCommit`, even if its own log is shorter.',
@@ -9,10 +8,7 @@ export const declaration = defineMutant({
   rule: 'no-throw',
 });
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, {
-      ...raftDecisions,
-      followerCommit: (commitIndex, leaderCommit) => Math.max(commitIndex, leaderCommit),
-    }).start(),
+export const start = startWithDecisions({
+  ...raftDecisions,
+  followerCommit: (commitIndex, leaderCommit) => Math.max(commitIndex, leaderCommit),
 });

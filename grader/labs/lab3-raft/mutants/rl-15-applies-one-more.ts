@@ -1,8 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Index } from '../../../../labs/lab3-raft/types.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower applies one entry more than `leaderCommit` allows.',
@@ -13,7 +12,4 @@ export const declaration = defineMutant({
 const oneMore = (commitIndex: Index, leaderCommit: Index, lastNew: Index): Index =>
   Math.max(commitIndex, Math.min(leaderCommit + 1, lastNew));
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, followerCommit: oneMore }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, followerCommit: oneMore });

@@ -1,7 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { RaftCells } from '../../../../labs/lab3-raft/types.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A server saves everything with every message, even if nothing has changed.',
@@ -16,6 +16,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

@@ -1,7 +1,6 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts';
-import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower that installs a snapshot drops its whole log, even later entries.',
@@ -14,7 +13,4 @@ const alone: typeof raftDecisions.besideSnapshot = (log, { lastIncludedIndex, la
     ? log
     : { lastIncludedIndex, lastIncludedTerm, entries: [] };
 
-export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new RaftServer(env, servers, machine, { ...raftDecisions, besideSnapshot: alone }).start(),
-});
+export const start = startWithDecisions({ ...raftDecisions, besideSnapshot: alone });

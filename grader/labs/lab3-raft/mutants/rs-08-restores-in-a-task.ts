@@ -1,7 +1,7 @@
 import { defineMutant } from '#kit/mutant';
-import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Snapshot } from '../../../../labs/lab3-raft/types.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
+import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower restores a snapshot in a separate task, and applies later entries first.',
@@ -21,6 +21,4 @@ class Mutant extends RaftServer {
   }
 }
 
-export const start = startWith({
-  createRaft: (env, servers, machine) => new Mutant(env, servers, machine).start(),
-});
+export const start = startWithServer(Mutant);

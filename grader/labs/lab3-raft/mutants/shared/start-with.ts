@@ -1,7 +1,4 @@
-/**
- * Starts the solution of Parts A to D with a class, or some decisions, of a mutant. A mutant in
- * puzzles.txt calls `startWith` itself: its puzzle takes `createRaft` from that text.
- */
+/** Starts the solution of Parts A to D with a class, or some decisions, of a mutant. */
 import { startWith, type Start } from '../../../../../labs/lab3-raft/node.ts';
 import type { Decisions } from '../../../../../solutions/lab3-raft/raft-decisions.ts';
 import type { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
