@@ -34,11 +34,15 @@ const DARK: Palette = {
 const STYLE = `text{font:13.5px Helvetica,Arial,'Liberation Sans',sans-serif;text-anchor:middle}
 text,polygon{fill:currentColor}
 rect,circle,polyline{stroke:currentColor;stroke-width:1.4;stroke-linejoin:round}
-polyline{stroke-linecap:round}
-svg polyline,svg rect.hollow,svg circle.hollow{fill:none}
-svg circle.solid{fill:currentColor}
 .start{text-anchor:start}.end{text-anchor:end}.bold{font-weight:700}.title{font-size:16px}
 .thick{stroke-width:2.8}.dashed{stroke-dasharray:4 4}.plain{stroke:none}`;
+
+/** Rules that a figure has only if it draws what they are for. */
+const OPTIONAL_RULES = [
+  [/<polyline /, 'polyline{stroke-linecap:round}'],
+  [/<polyline |\bhollow\b/, 'svg polyline,svg rect.hollow,svg circle.hollow{fill:none}'],
+  [/\bsolid\b/, 'svg circle.solid{fill:currentColor}'],
+] as const;
 
 /** A pale, opaque shade of a colour, which hides the lines behind a box. */
 function mixTint(colour: string, back: string): string {
@@ -82,7 +86,9 @@ export function renderFigure({ title, description, height, shapes }: Figure): st
     '<!-- `npm run check` compares this file with its source in grader/tools/figures/. -->',
     `<title>${escapeHtml(title)}</title>`,
     `<desc>${escapeHtml(description)}</desc>`,
-    `<style>\n${STYLE}\n${formatColours(LIGHT, classes)}`,
+    `<style>\n${STYLE}`,
+    ...OPTIONAL_RULES.flatMap(([use, rule]) => (drawn.some((one) => use.test(one)) ? rule : [])),
+    formatColours(LIGHT, classes),
     `@media (prefers-color-scheme:dark){\n${formatColours(DARK, classes)}\n}\n</style>`,
     ...drawn,
     '</svg>\n',
