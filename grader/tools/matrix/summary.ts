@@ -86,9 +86,9 @@ const formatTable = (head: readonly string[], rows: readonly (string | number)[]
   '',
 ];
 
-function formatSurvivors(all: readonly LabMutants[], state: State, heading: string): string[] {
+function formatHarmful(all: readonly LabMutants[]): string[] {
   const rows = all.flatMap((one) =>
-    listIds(one, state).map((id) => {
+    listIds(one, 'harmful').map((id) => {
       const result = one.results[id];
       const { seeds = 0, runs = 0 } = result && !isKill(result) ? result : {};
       const why = one.explanations[id]?.replace(/^\w+: /, '') ?? '';
@@ -96,7 +96,7 @@ function formatSurvivors(all: readonly LabMutants[], state: State, heading: stri
     }),
   );
   const head = ['lab', 'mutant', 'seeds', 'runs', 'why'];
-  return [`## ${heading}`, '', ...(rows.length > 0 ? formatTable(head, rows) : ['None.', ''])];
+  return rows.length > 0 ? formatTable(head, rows) : ['None.', ''];
 }
 
 const INTRODUCTION = `# Mutants
@@ -124,7 +124,10 @@ export function formatSummary(all: readonly LabMutants[]): string {
   return [
     INTRODUCTION,
     ...formatTable(['lab', 'declared', 'mechanical', ...STATES], rows),
-    ...formatSurvivors(all, 'harmful', 'Harmful survivors: bugs that keep their points'),
-    ...formatSurvivors(all, 'harmless', 'Harmless survivors'),
+    '## Harmful survivors: bugs that keep their points\n',
+    ...formatHarmful(all),
+    '## Harmless survivors\n',
+    "A lab's `mutants/mechanical/survivors.json` says why each of them is harmless, and",
+    '`results.json` beside it has their seeds and runs.\n',
   ].join('\n');
 }

@@ -122,17 +122,17 @@ describe('the records', () => {
   const one: LabMutants = {
     lab: findLab('lab1'),
     declared: 3,
-    mutations: ['dead', 'a || b', 'bad', 'silent', 'new'].map((id) => ({ id, kind: 'delete' })),
+    mutations: ['dead', 'a || b', 'equal', 'silent', 'new'].map((id) => ({ id, kind: 'delete' })),
     results: {
       dead: { by: '1a-first-call', seed: 1, rule: 'no-throw' },
       'a || b': survival,
-      bad: survival,
+      equal: survival,
       silent: survival,
     },
     explanations: {
       dead: 'harmless: wrong',
-      'a || b': 'harmless: equal',
-      bad: 'harmful: loses money',
+      'a || b': 'harmful: loses money',
+      equal: 'harmless: equal',
       gone: 'harmless: old',
     },
   };
@@ -147,10 +147,10 @@ describe('the records', () => {
   });
 
   test('the summary counts each mutant once, and never calls a harmful one harmless', () => {
-    const [counts, harmful, harmless] = formatSummary([one]).split('\n## ');
+    const [counts, harmful] = formatSummary([one]).split('\n## ');
     expect(counts).toContain('| lab1 | 3 | 5 | 1 | 1 | 1 | 1 | 1 |');
-    expect(harmful).toContain('| lab1 | `` bad `` | 1 | 2 | loses money |');
-    expect(harmless).toContain('`` a \\|\\| b ``');
-    expect(harmless).not.toContain('loses money');
+    expect(harmful?.match(/^\| lab1 .*/gm)).toEqual([
+      '| lab1 | `` a \\|\\| b `` | 1 | 2 | loses money |',
+    ]);
   });
 });
