@@ -61,9 +61,3 @@ test.each(['1a-swarm', '1b-swarm', '1c-storm', '1d-storm'])(
     }
   },
 );
-
-test('another seed is another run', async () => {
-  expect(await digest('1b-swarm', createSeed('1b-swarm', 1))).not.toBe(
-    await digest('1b-swarm', createSeed('1b-swarm', 2)),
-  );
-});

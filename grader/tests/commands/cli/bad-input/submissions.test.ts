@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ROOT } from '../../../../engine/paths.ts';
 import { collectOutput, Course } from '../../../support/cli/bad-input/course.ts';
@@ -44,6 +45,33 @@ async function printAll(): Promise<ReadonlyMap<string, readonly PrintedGrade[]>>
   }
 }
 
+const THROWN = [
+  '  ✗  0/3  1a-first-call          on a quiet network, a call returns the reply to its own… · no-throw',
+  '  ✗ no-throw (A1): your program threw an error.',
+];
+const REPLAY = '    Replay:  npm run replay 1a-first-call';
+
+/** Lines that many reports begin and end with. The table names them, and has only the rest. */
+const FRAMES: readonly { name: string; first: string[]; last: string[] }[] = [
+  {
+    name: 'thrown in the call',
+    first: [...THROWN, '    c1, at 0 ms of 1a-first-call'],
+    last: ['    at labs/lab1-rpc/client.ts:6 (call)', REPLAY],
+  },
+  { name: 'thrown', first: THROWN, last: [REPLAY] },
+  { name: 'not run', first: [], last: ['    Fix this, and grade again: nothing could be run.'] },
+];
+
+function formatBlock({ name, code, rows, said }: PrintedGrade): string {
+  const lines = [...rows, ...said.map((line) => `  ${line}`)];
+  const frame = FRAMES.find(({ first, last }) =>
+    isDeepStrictEqual([...first, ...lines.slice(first.length, -last.length), ...last], lines),
+  );
+  if (!frame) return [`• ${name}  (exit ${code})`, ...lines].join('\n');
+  const rest = lines.slice(frame.first.length, -frame.last.length);
+  return [`• ${name}  (exit ${code}, ${frame.name})`, ...rest].join('\n');
+}
+
 describe('bad submissions', () => {
   let all: ReadonlyMap<string, readonly PrintedGrade[]>;
   let each: readonly PrintedGrade[];
@@ -53,12 +81,10 @@ describe('bad submissions', () => {
   });
 
   test('what is said of each bad submission is as the table has it', async () => {
-    const table = [...all].map(([heading, printed]) => {
-      const blocks = printed.map(({ name, code, rows, said }) =>
-        [`• ${name}  (exit ${code})`, ...rows, ...said.map((line) => `  ${line}`)].join('\n'),
-      );
-      return `${heading}\n${'='.repeat(heading.length)}\n\n${blocks.join('\n\n')}\n`;
-    });
+    const table = [...all].map(
+      ([heading, printed]) =>
+        `${heading}\n${'='.repeat(heading.length)}\n\n${printed.map(formatBlock).join('\n\n')}\n`,
+    );
     await expect(table.join('\n\n')).toMatchFileSnapshot('submissions.txt');
   });
 

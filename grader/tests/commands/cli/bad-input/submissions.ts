@@ -145,6 +145,12 @@ const AMBIENT: readonly BadSubmission[] = [
   // The compiler would refuse most of these: what is asked here is what a run says of them.
 ].map((source) => call(source, `${source};`, '// @ts-nocheck'));
 
+const SEARCH = call(
+  'a search for the tools of the isolation',
+  "const names = ['Proxy', 'Compartment', 'harden', 'lockdown', 'require', 'module']; " +
+    'throw new Error(`found ${names.filter((name) => name in globalThis).length}`);',
+);
+
 const NEVER_TOLD = `import { deferred } from '#harness';
 import type { ClientEnv, DurableClient } from './types.ts';
 
@@ -189,7 +195,7 @@ export const SUBMISSIONS: Readonly<Record<string, readonly BadSubmission[]>> = {
   'Text that cannot be read': TEXT,
   'What is thrown': THROWN,
   'What is not plain data': PLAIN,
-  'Names that a node does not have': AMBIENT,
+  'Names that a node does not have': [...AMBIENT, SEARCH],
   [ENDED]: ENDLESS,
   'What is too much, or never comes': MUCH,
 };
