@@ -46,7 +46,8 @@ async function printAll(): Promise<ReadonlyMap<string, readonly PrintedGrade[]>>
 }
 
 const THROWN = [
-  '  ✗  0/3  1a-first-call          on a quiet network, a call returns the reply to its own… · no-throw',
+  '  ✗  0/3  1a-first-call          ' +
+    'on a quiet network, a call returns the reply to its own… · no-throw',
   '  ✗ no-throw (A1): your program threw an error.',
 ];
 const REPLAY = '    Replay:  npm run replay 1a-first-call';
