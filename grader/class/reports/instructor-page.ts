@@ -13,8 +13,9 @@ import {
 } from '../people/class-list.ts';
 import type { JobResult } from '../grading/grade-job.ts';
 import type { GradeColumn } from '../grading/grade-class.ts';
+import { readNumber } from '../tables/cells.ts';
 import { describeMark } from '../tables/grades-table.ts';
-import { formatMinutes, type Lateness } from '../term/lateness.ts';
+import { formatMinutes, roundPoints, type Lateness } from '../term/lateness.ts';
 import type { StudentGrade } from '../term/settle-grades.ts';
 
 /** One student in one column. */
@@ -46,7 +47,7 @@ const formatBar = (count: number, most: number): string =>
   `<span class="bar" style="width:${((80 * count) / most).toFixed(1)}%"></span>${count}`;
 
 /** Ten ranges of scores at most, and a row of its own for full marks. */
-function formatDistribution(results: readonly JobResult[], of: number): string {
+function formatDistribution(scores: readonly number[], of: number): string {
   const step = Math.max(1, Math.ceil(of / 10));
   const starts = [
     of,
@@ -54,7 +55,7 @@ function formatDistribution(results: readonly JobResult[], of: number): string {
   ];
   const ranges = starts.map((from, i) => {
     const next = starts[i - 1] ?? Infinity;
-    const count = results.filter(({ score }) => score >= from && score < next).length;
+    const count = scores.filter((score) => score >= from && score < next).length;
     return { name: i === 0 || next - from <= 1 ? `${from}` : `${from}–${next - 1}`, count };
   });
   const most = Math.max(1, ...ranges.map(({ count }) => count));
@@ -113,9 +114,10 @@ function formatRemarks({ student, grade }: ReportRow): string {
 }
 
 function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly Rule[]): string {
-  const results = rows.flatMap(({ grade: { result, score = 0 } }) =>
-    result ? { ...result, score } : [],
-  );
+  const results = rows.flatMap(({ grade }) => grade.result ?? []);
+  const scores = rows
+    .flatMap(({ grade: { mark, score } }) => (mark === undefined ? score : readNumber(mark)) ?? [])
+    .toSorted((a, b) => a - b);
   const heading = `<h2>${escapeHtml(name)}</h2>`;
   const students = formatTable('students', rows, [
     ['Student', ({ student }) => escapeHtml(student.label)],
@@ -128,18 +130,17 @@ function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly 
     ],
     ['Remarks', formatRemarks],
   ]);
-  if (!results[0]) return `${heading}<p>Nobody has a grade.</p>${students}`;
-  const scores = results.map(({ score }) => score).toSorted((a, b) => a - b);
+  if (!results[0] || scores.length === 0) return `${heading}<p>Nobody has a grade.</p>${students}`;
   const median = ((scores[(scores.length - 1) >> 1] ?? 0) + (scores[scores.length >> 1] ?? 0)) / 2;
   const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;
   const late = rows.filter(({ time }) => time?.isLate).length;
   const andLate = late > 0 ? `, and ${late} handed in late` : '';
-  const have = results.length === 1 ? 'has' : 'have';
+  const have = scores.length === 1 ? 'has' : 'have';
   return `${heading}
-<p>${results.length} of ${formatCount(rows.length, 'student')} ${have} a grade${andLate}.
-The median is ${median} of ${results[0].of} points, and the mean is ${mean.toFixed(1)}.</p>
+<p>${scores.length} of ${formatCount(rows.length, 'student')} ${have} a grade${andLate}.
+The median is ${roundPoints(median)} of ${results[0].of} points, and the mean is ${mean.toFixed(1)}.</p>
 <div class="charts">
-<div><h3>Distribution of scores</h3>${formatDistribution(results, results[0].of)}</div>
+<div><h3>Distribution of scores</h3>${formatDistribution(scores, results[0].of)}</div>
 <div><h3>Rules that most students break</h3>${formatRules(results, rules)}</div></div>
 <h3>Students</h3>${students}`;
 }

@@ -5,7 +5,7 @@ import { listCopies, REMARKS_HEADER, writeClassFile } from '../tables/class-file
 import { formatCsv } from '../tables/csv.ts';
 import { fillCells } from '../tables/gradebook-column.ts';
 import { composeRemarks, findMaximum, findNameColumn } from '../tables/grades-table.ts';
-import type { Roster } from '../people/roster.ts';
+import { isPointsPossible, type Roster } from '../people/roster.ts';
 import { readBytes, writeWithLedger } from './ledger-file.ts';
 import type { StudentRecord } from './ledger.ts';
 import { NOT_LISTED, wasListed } from './link-records.ts';
@@ -220,7 +220,8 @@ export class TableWriter {
       this.#term.columns.flatMap(({ key }) => {
         const [before = '', after = ''] = [this.#before.get(record)?.[key], record.shown[key]];
         const isShown = Object.keys(record.shown).length > 0;
-        return isShown && !isSameCell(before, after)
+        const isStudent = !isPointsPossible(Object.values(record.given));
+        return isShown && isStudent && !isSameCell(before, after)
           ? { label: record.label, key, before, after }
           : [];
       }),

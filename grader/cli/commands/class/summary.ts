@@ -5,6 +5,7 @@ import { type ClassList, type Student, listQuestions } from '../../../class/peop
 import { FAILS_BELOW } from '../../../class/grading/grade-job.ts';
 import { showKey } from '../../../class/tables/cells.ts';
 import { describeMark, findMaximum, KEPT_GRADE } from '../../../class/tables/grades-table.ts';
+import { createRowReader } from '../../../class/term/lateness.ts';
 import { NOT_LISTED } from '../../../class/term/link-records.ts';
 import { hasEarlierScore, isPlaceholder } from '../../../class/term/marks.ts';
 import type { Term } from '../../../class/term/open-term.ts';
@@ -72,6 +73,15 @@ function describeChoices(
   ];
 }
 
+/** Those who have handed in, as far as the roster knows, but have no work in any download. */
+function listMissingWork({ roster, students }: ClassList): string[] {
+  const readRow = roster && createRowReader(roster);
+  return students.flatMap(({ label, row, attempts }) => {
+    const time = row !== undefined && attempts.length === 0 && readRow?.(row).time;
+    return time ? `! ${label}: ${time}` : [];
+  });
+}
+
 /** What is known before the grading, which may take an hour. */
 export function describeDownload(
   list: ClassList,
@@ -92,6 +102,11 @@ export function describeDownload(
     ...listSection(
       `Graded by the id alone. If a word names a group or a stranger, edit ${named.decisions}`,
       list.unchecked.map(({ name }) => `! ${name}`),
+      '',
+    ),
+    ...listSection(
+      'No work was found for these times in the roster. If the download is older, download again',
+      listMissingWork(list),
       '',
     ),
     ...listSection(

@@ -187,3 +187,31 @@ test("a date in Moodle's worksheet under an unknown title is a doubt", async () 
   const files = { 'Jo Li_5201_assignsubmission_file/a.zip': work(50) };
   expect(await tryClass(sheet, files, LATE)).toMatchObject({ code: 1, scores: [''] });
 });
+
+test('a worksheet that is newer than the download names the missing work', async () => {
+  const top = makeFolder({
+    'roster.csv': ROSTERS.worksheet(),
+    'in/Ilka Brandvold_5201_assignsubmission_file/a.zip': work(50),
+  });
+  const { said } = await runClass(top, { column: 'Grade' });
+  expect(said).toMatch(/download again:\n {2}! Osric.*4 March 2026/);
+  expect(said).not.toContain('! Ilka');
+});
+
+test('a new maximum in Canvas is not a changed score', async () => {
+  const top = makeFolder({ 'roster.csv': ROSTERS.canvas(), 'in/ibrand.zip': work(7) });
+  await runClass(top, { column: 'Lab 1' });
+  fs.writeFileSync(`${top}/roster.csv`, ROSTERS.canvas().replace('50.00', '100.00'));
+  expect((await runClass(top, { column: 'Lab 1' })).said).not.toContain('another score');
+});
+
+test('the statistics count a mark by hand, and leave out an excused student', async () => {
+  const top = makeFolder({
+    'roster.csv': 'Login,Lab\nab,\ncd,EX\nef,3\n',
+    'in/ab.zip': work(8),
+    'in/cd.zip': work(1),
+  });
+  await runClass(top, { column: 'Lab', reports: `${top}/reports` });
+  const page = fs.readFileSync(`${top}/reports/index.html`, 'utf8');
+  expect(page).toMatch(/2 of 3 students have a grade.*the mean is 5\.5/s);
+});
