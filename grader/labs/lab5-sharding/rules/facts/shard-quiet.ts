@@ -9,13 +9,16 @@ import type { RunFacts } from './run-facts.ts';
  */
 export class ShardQuiet extends Quiet {
   readonly #facts: RunFacts;
+  readonly #needsMap: boolean;
   /** When a controller last stopped, and when it last had a reason to look at the map. */
   readonly #stopped = new Map<NodeId, Millis>();
   readonly #asked = new Map<NodeId, Millis>();
 
-  constructor(facts: RunFacts) {
+  /** Without a map no call can succeed, but the change that writes the first one must. */
+  constructor(facts: RunFacts, { needsMap = true } = {}) {
     super(() => this.#isComplete() && this.#hasMajorities() && this.#areMovesFinished());
     this.#facts = facts;
+    this.#needsMap = needsMap;
   }
 
   override observe(event: TraceEvent): void {
@@ -36,9 +39,11 @@ export class ShardQuiet extends Quiet {
 
   /** Whether all groups of the map are there; of a run that was shortened, some may be missing. */
   #isComplete(): boolean {
-    const { map, world } = this.#facts;
+    const { map, world, roles } = this.#facts;
     const { num, groups } = map.newest;
-    return num > 0 && Object.values(groups).every((ids) => ids.every((id) => world.nodes.has(id)));
+    if (num === 0)
+      return !this.#needsMap && [...roles.values()].some(({ role }) => role === 'directory');
+    return Object.values(groups).every((ids) => ids.every((id) => world.nodes.has(id)));
   }
 
   #hasMajorities(): boolean {

@@ -41,6 +41,7 @@ export const progressRules = {
       onEvent(event) {
         rules.obstacles.observe(event);
         rules.quiet.observe(event);
+        rules.quietForChanges.observe(event);
         rules.stalls.observe(event);
         if (event.type === 'invoke' && event.method === 'call') rules.expectAnswer(event);
         if (event.type === 'invoke' && event.method === 'change') rules.expectChange(event);
@@ -62,6 +63,7 @@ type Invocation = EventOf<'invoke'>;
 
 class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly quiet: ShardQuiet;
+  readonly quietForChanges = new ShardQuiet(this.facts, { needsMap: false });
   readonly stalls: Stalls;
   readonly #overlaps = new OverlappingCalls();
   readonly obstacles = new Obstacles();
@@ -151,7 +153,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       ];
       this.#reportStall(rule, { node, text: `${waits} ${cause.text}`, events });
     };
-    expectInQuiet(this.context, this.quiet, {
+    expectInQuiet(this.context, rule === 'changes-succeed' ? this.quietForChanges : this.quiet, {
       node: this.facts.world.node(node),
       since: at,
       lasting: MAX_TIME,
