@@ -27,6 +27,8 @@ async function goesAway(story: RaftStory, how: 'cut' | 'paused'): Promise<Accept
   story.witness(how, accepted.length > 1 && next !== undefined);
   await story.sleep(dice.between(0, 100));
   await reachAgreement(story);
+  // By now even a slow server knows of its successor.
+  await story.propose(old);
   return accepted;
 }
 

@@ -16,7 +16,7 @@ async function readWhileLeaving(story: RaftStory): Promise<void> {
   const change = await requestChange(story, last.leader, rest);
   await story.sleep(20);
   story.witness('read', change !== undefined && story.members().length === 4);
-  void readFrom(story, last.leader);
+  await Promise.race([readFrom(story, last.leader), story.sleep(1000)]);
   await story.sleep(100);
 }
 

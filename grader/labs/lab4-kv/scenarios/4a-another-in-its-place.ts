@@ -47,7 +47,7 @@ async function replaceImmediately(story: KvStory, old: NodeId): Promise<void> {
   // The next heartbeat tells the old leader that these entries are committed.
   await story.until(() => story.isApplied(story.lastApplied(next), others), 1000);
   const waiting = [story.askAppend('c1', old, 4000), story.askGet('c1', old, 4000)];
-  await story.sleep(story.dice.between(3, 12));
+  await story.waitForRequests(story.dice.between(3, 12));
   for (const cut of cuts) {
     cut.lift();
     cut.release();

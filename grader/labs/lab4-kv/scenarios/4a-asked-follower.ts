@@ -18,7 +18,7 @@ export default defineScenario({
     const answers = { from: 'n1', to: 'n2', kind: 'rpc-reply', method: 'ClientRequest' } as const;
     const slow = nemesis.delay({ ...answers, times: 1 }, 300);
     const first = story.askGet('c1', 'n2');
-    await story.sleep(30);
+    await story.waitForRequests(30);
     const written = await story.askPut('c2', 'n1');
     story.witness('asked', written?.status === 'ok');
     await Promise.all([first, story.askGet('c3', 'n2')]);

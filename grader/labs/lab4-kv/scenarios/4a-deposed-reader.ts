@@ -21,7 +21,7 @@ export default defineScenario({
     const acknowledgments = { from: others, to: old, kind: 'rpc-reply' } as const;
     nemesis.delay({ ...acknowledgments, method: 'AppendEntries' }, 200);
     const second = story.askPut('c1', old);
-    await story.sleep(15);
+    await story.waitForRequests(15);
     const cuts = [
       nemesis.drop({ from: old, to: others }),
       nemesis.drop({ from: others, to: old, kind: 'rpc' }),

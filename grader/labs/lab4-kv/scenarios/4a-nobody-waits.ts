@@ -17,6 +17,7 @@ export default defineScenario({
     const waiting = Array.from({ length: 3 }, () => story.askAppend('c1', 'n1', 6000));
     const next = await story.waitForLeader({ among: ['n2', 'n3'], above: story.leaderTerm() });
     story.witness('waiting', next !== undefined);
+    await story.waitForRequests(0);
     cut.end();
     await Promise.all(waiting);
     await story.settle();

@@ -1,4 +1,3 @@
-import { snapshotIndexOnDisk } from '#kit/lab3';
 import { defineScenario, watchCopies, writeUntilSnapshot } from '#kit/lab4';
 
 export default defineScenario({
@@ -27,8 +26,7 @@ export default defineScenario({
       }
     };
     await Promise.all([write('c1'), write('c2')]);
-    if (snapshotIndexOnDisk(story, leader) === 0)
-      await writeUntilSnapshot(story, [leader], () => story.put('c1', { key: 'other0' }));
+    await writeUntilSnapshot(story, [leader], () => story.put('c1', { key: 'other0' }));
     story.on('probe', ({ node, name }) => {
       if (node === away && name === 'restore') story.witness('installed');
     });

@@ -21,12 +21,13 @@ export default defineScenario({
     const replies = nemesis.hold({ from: 'n1', to: 'n5', kind: 'rpc-reply' });
     const earlier = story.askGet('c2', 'n5');
     await story.until(() => replies.count > 0, 200);
+    await story.waitForRequests(0);
     // Two followers receive the next entries late.
     const late = nemesis.hold(matchRequests('AppendEntries', { from: 'n1', to: ['n4', 'n5'] }));
     await story.askPut('c1', 'n1');
     story.witness('behind', story.lastApplied('n5') < story.lastApplied('n1'));
     const reads = servers.map((server) => story.askGet('c2', server));
-    await story.sleep(dice.between(10, 80));
+    await story.waitForRequests(dice.between(10, 80));
     replies.lift();
     replies.release();
     await story.sleep(20);

@@ -22,7 +22,7 @@ export default defineScenario({
     story.witness('asked', written?.status === 'ok');
     const read = story.askGet('c1', 'n1');
     // It learns of its successor sooner or later.
-    await story.sleep(dice.between(0, 900));
+    await story.waitForRequests(dice.between(0, 900));
     cut.end();
     await read;
     await story.settle('c2');

@@ -43,7 +43,7 @@ async function readWhileCatchingUp(story: KvStory): Promise<void> {
   const late = story.nemesis.hold(matchRequests('AppendEntries', { to: 'n3' }));
   for (let i = 0; i < 3; i++) await story.askPut('c1', 'n1').then(() => story.sleep(120));
   const read = story.askGet('c2', 'n3', 4000);
-  await story.sleep(30);
+  await story.waitForRequests(30);
   late.lift();
   late.release();
   slow.end();
@@ -61,7 +61,7 @@ async function readWhileBehind(story: KvStory, lag: number, write: () => Promise
   await write();
   story.witness('behind', story.lastApplied(behind) < story.lastApplied('n1'));
   const reads = [story.askGet('c2', behind, lag + 4000), story.askGet('c2', behind, lag + 4000)];
-  await story.sleep(lag);
+  await story.waitForRequests(lag);
   for (const cut of cuts) cut.end();
   await Promise.all(reads);
 }

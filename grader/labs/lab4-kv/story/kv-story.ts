@@ -45,6 +45,8 @@ export class KvStory extends RaftStory {
   readonly #calls = new Turns(this.world);
   /** By delivery: the server that has received a request, and has not replied. */
   readonly #unanswered = new Map<number, NodeId>();
+  /** The open requests of `ask` that their server has not received. */
+  readonly #underWay = new Set<{ readonly client: NodeId; readonly server: NodeId }>();
 
   constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
     super(world, witnesses, program);
@@ -52,9 +54,12 @@ export class KvStory extends RaftStory {
   }
 
   #observeRequests(event: TraceEvent): void {
-    if (event.type === 'deliver' && parseClientRequest(event.message))
-      this.#unanswered.set(event.delivery, event.node);
-    else if (event.type === 'send')
+    if (event.type === 'deliver' && parseClientRequest(event.message)) {
+      const { from, node, delivery } = event;
+      this.#unanswered.set(delivery, node);
+      const asked = [...this.#underWay].find((one) => one.client === from && one.server === node);
+      if (asked) this.#underWay.delete(asked);
+    } else if (event.type === 'send')
       this.#unanswered.delete(parseClientReply(event.message)?.delivery ?? -1);
     else if (event.type === 'crash')
       for (const [delivery, node] of this.#unanswered)
@@ -190,8 +195,19 @@ export class KvStory extends RaftStory {
   ): Promise<ClientRequestReply | undefined> {
     this.#keys.add(operation.key);
     const method = 'ask' satisfies keyof Application;
+    const asked = { client, server };
+    this.#underWay.add(asked);
     const reply = await this.world.invoke(client, method, server, operation, within);
+    this.#underWay.delete(asked);
     return (reply as ClientRequestReply | null) ?? undefined;
+  }
+
+  /** Sleeps so long, and again after the arrival of a request of `ask` that was held up. */
+  async waitForRequests(ms: Millis): Promise<void> {
+    await this.sleep(ms);
+    if (this.#underWay.size === 0) return;
+    await this.until(() => this.#underWay.size === 0);
+    await this.sleep(ms);
   }
 
   askPut(client: NodeId, server: NodeId, within?: Millis): Promise<ClientRequestReply | undefined> {

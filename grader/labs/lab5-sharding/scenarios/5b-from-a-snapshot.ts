@@ -22,6 +22,8 @@ export default defineScenario({
     );
     story.crash('g1');
     story.restart('g1');
+    // If g1 were still starting, c1 would turn to the new owner.
+    await story.get('c2', { key: 'abcdefgh'.charAt(story.map.newest.shards.lastIndexOf('g1')) });
     const stale = story.append('c1');
     await story.sleep(20);
     lost.lift();

@@ -23,7 +23,7 @@ export default defineScenario({
     const clerks = story.clientIds.flatMap((client) => [0, 1].map((clerk) => ({ client, clerk })));
     await Promise.all(clerks.map(({ client, clerk }) => story.append(client, { clerk })));
     // The old owner keeps its copy for a while, and a clerk with an old map may ask for it.
-    story.nemesis.delay(matchSteps('DeleteShard'), 60);
+    const late = story.nemesis.delay(matchSteps('DeleteShard'), 60);
     const until = story.now() + 400;
     // Each call says what it found: a write that is lost, or done twice, shows at the next.
     const writes = clerks.map(async ({ client, clerk }) => {
@@ -40,6 +40,16 @@ export default defineScenario({
       await story.move(0, group);
     }
     await Promise.all([...writes, reading]);
+    // However slow the program is, one read comes between an install and its delete.
+    await story.get('c3', { clerk: 2 });
+    late.lift();
+    story.nemesis.drop(matchSteps('DeleteShard'));
+    void story.changeMap({ move: 0, to: 'g1' });
+    await story.waitForProgress(
+      () => story.map.newest.shards[0] === 'g1' && story.map.hasArrived(),
+    );
+    await story.append('c1');
+    await story.get('c3', { clerk: 2 });
     await story.settle('c1');
   },
 });

@@ -11,7 +11,8 @@ export default defineScenario({
     const [a, b] = story.startReplicas(3);
     await story.read(a, { type: 'register', key: 'colour' });
     story.nemesis.beginFault({ kind: 'skew', node: b, rate: 0.5 });
-    await story.sleep(20_000);
+    // The clock falls behind by more than the next calls take, if they are as slow as the first.
+    await story.sleep(20_000 + 8 * story.now());
     await story.put(a, 'colour', 'old');
     story.witness('replaced', await story.untilShown(b, 'colour', 'old'));
     await story.put(b, 'colour', 'new');

@@ -45,6 +45,15 @@ const WAITING_SAMPLE = 4;
 const ALWAYS_WAITING = [
   'd7-server-forgets-first, env.sleep(1800) before each message',
   'b4-stops-what-was-replaced, env.work(250) before each message',
+  'b4-proposals-after-the-fall, env.sleep(30) before each message',
+  'd2-reads-before-it-asks, env.work(30) in each call',
+  'a3-nobody-wakes-the-waiter, env.work(5400) in each call',
+  'b3-frozen-shard-is-read, env.sleep(30) before each message',
+  'sk-12-frozen-is-not-in-the-snapshot, env.sleep(1800) at its start',
+  'sk-18-asks-without-a-pause, env.sleep(5400) before each message',
+  'c2-changes-while-it-recovers, env.work(5400) at its start',
+  'last-write-wins, env.work(27000) in each call',
+  'time-from-clock, env.sleep(1800) before each message',
   'never-retries, env.work(600000) at its start',
   'never-retries, env.sleep(9000) in each call',
 ];

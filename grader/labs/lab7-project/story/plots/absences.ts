@@ -147,9 +147,15 @@ export async function restartOften(stage: Stage): Promise<void> {
 /** A server writes when its clock is far ahead, and another one writes after it. */
 export async function writeByFastClock({ story, client, cast }: Stage): Promise<void> {
   const [fast = '', other = ''] = story.dice.shuffled(cast);
-  story.nemesis.beginFault({ kind: 'skew', node: fast, rate: 10 });
+  const skew = story.nemesis.beginFault({ kind: 'skew', node: fast, rate: 10 });
   await story.sleep(500);
-  for (const node of [fast, other]) await story.waitFor(client.write(node, KEY));
+  const written = client.write(fast, KEY).then(() => true);
+  // By this clock, all requests of a slow program may time out. It stays ahead when it is correct.
+  if (!(await story.waitFor(written))) {
+    skew.end();
+    await story.waitFor(written);
+  }
+  await story.waitFor(client.write(other, KEY));
 }
 
 /** The others go on without a server, which cannot tell how much time has passed. */
