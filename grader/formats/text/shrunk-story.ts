@@ -163,7 +163,7 @@ function testedFaultLines(story: ShrunkRun, style: TerminalStyle): string[] {
 const MAX_READABLE_EVENTS = 1000;
 const MAY_HAVE_MORE = 'so this run may contain more than it needs.';
 const SEARCH_END_TEXTS: Readonly<Record<ShrunkRun['end'], string>> = {
-  minimal: 'This run is long, but the search found no fault, call or node to leave out.',
+  minimal: 'This run is long, but the search could leave out no further fault, call or node.',
   'no-gain': `The search for a shorter run stopped when it no longer gained much, ${MAY_HAVE_MORE}`,
   budget: `The search for a shorter run reached its limit, ${MAY_HAVE_MORE}`,
   aborted: `The search for a shorter run was stopped in a run that did not end, ${MAY_HAVE_MORE}`,

@@ -114,6 +114,9 @@ function markProofs(moments: readonly TimelineEvent[]): void {
     moment.isProof = 'node' in moment.event && times.has(moment.event.at) && !isFailure(moment);
 }
 
+/** A proof marks all that a node does in one instant. So many are shown at each end of a burst. */
+const BURST_EDGE = 12;
+
 /**
  * The moments in the window, oldest first, and those that prove its violations, wherever they are.
  */
@@ -136,9 +139,15 @@ function selectWindow(
   const middle = after < 0 ? wanted.length : after;
   const [first, last] = [middle - around.before, middle + around.after];
   const isInWindow = (i: number): boolean => i >= first && i < last;
+  const turns = wanted.map(({ event }) => `${'node' in event && event.node} ${event.at}`);
+  const isAmidBurst = (i: number): boolean =>
+    turns[i - BURST_EDGE] === turns[i] && turns[i + BURST_EDGE] === turns[i];
   return wanted.filter(
     (moment, i) =>
-      moment.isProof || isFailure(moment) || isInWindow(i) || selection.pins?.(moment.event),
+      (moment.isProof && !isAmidBurst(i)) ||
+      isFailure(moment) ||
+      isInWindow(i) ||
+      selection.pins?.(moment.event),
   );
 }
 

@@ -34,3 +34,14 @@ test('a message is news again if it has another fate, or a node has started sinc
   run.at(6).deliver(run.send('a', 'b', 'hello'));
   expect(listSendings(run)).toEqual([1, 3, 5, 6]);
 });
+
+test('of a burst in a proof, only the ends are shown, unless a span of time is asked for', () => {
+  const run = new RecordedTrace().start('a').start('b').at(1);
+  for (let i = 0; i < 100; i++) run.send('a', 'b', `burst${i}`);
+  for (let at = 2; at < 40; at++) run.at(at).send('b', 'a', at);
+  run.breakRule('rule', 'a', [1, 'a']);
+  const list = (span: object) => renderList(run.events, { width: 100, ...span }).match(/burst\d+/g);
+  expect(list({})).toHaveLength(24);
+  expect(list({})).toEqual(expect.arrayContaining(['burst0', 'burst99']));
+  expect(list({ from: 0 })).toHaveLength(100);
+});

@@ -82,7 +82,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     const stuck = this.trail.explain(entry, behind, awake);
     const text =
       `${server.id}, which leads term ${proposed.term}, accepted entry ${position(proposed)} at ` +
-      `${formatMs(at)}. There was no fault, but ${formatMs(now - at)} later ${id} has applied ` +
+      `${formatMs(at)}. No fault followed, but ${formatMs(now - at)} later ${id} has applied ` +
       `only entries up to ${lastApplied}. The configuration is ` +
       `${describeConfiguration(configuration)}.${stuck.text}`;
     const events = [

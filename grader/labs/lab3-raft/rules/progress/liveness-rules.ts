@@ -237,7 +237,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     const missed = describeLateReplies(this.#lateReplies.filter((one) => one.at >= at));
     const text =
       `${server.id}, which leads term ${term}, accepted a command as entry ` +
-      `${position({ index, term })} at ${formatMs(at)}. There was no fault, but ` +
+      `${position({ index, term })} at ${formatMs(at)}. No fault followed, but ` +
       `${formatMs(now - at)} later ${id} has applied only entries up to ${lastApplied}.` +
       stuck.text +
       missed;
