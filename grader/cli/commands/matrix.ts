@@ -127,6 +127,8 @@ async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string):
       if (escapes.length === 0) continue;
       escaped++;
       console.log(`✗ ${one.mutant.name} with ${describeWait(one.wait)}: ${escapes.join(', ')}`);
+      const [part, plain, waiting] = await grader.scorePart(one);
+      console.log(`    Part ${part} has ${waiting} points with the wait, and ${plain} without it.`);
     }
   } finally {
     pool.supervisor.end();

@@ -84,7 +84,7 @@ export class WaitingGrader {
     this.#salt = salt;
   }
 
-  async grade(entry: string, only: readonly string[], wait: Wait): Promise<readonly ResultRow[]> {
+  async grade(entry: string, only: readonly string[], wait?: Wait): Promise<readonly ResultRow[]> {
     const lab = this.#lab;
     const { supervisor: pool, suite, runner: inner = pool } = this.#pool;
     const submission = this.#submissions.get(entry) ?? (await openSubmission(lab, entry));
@@ -97,10 +97,20 @@ export class WaitingGrader {
       run: ({ code }, task) =>
         inner.run({ code: `${code}\n${EXPORTS_VARIABLE} = { start: ${start} };` }, task),
     };
-    const setup = { suite, submission, programFlags: [], pool, runner };
+    const setup = { suite, submission, programFlags: [], pool, runner: wait ? runner : inner };
     const options = { target: { lab }, salt: this.#salt, showsOneRun: true };
     const chosen = chooseScenarios(suite, options.target, only);
     return (await finishGrade(gradeSubmission(chosen, setup, options))).rows;
+  }
+
+  /** The part of the first killer, and its points without and with the wait. */
+  async scorePart({ mutant, wait }: WaitingMutant): Promise<[string, number, number]> {
+    const { suite } = this.#pool;
+    const part = suite.find(({ id }) => id === mutant.declaration.killers[0])?.part.id ?? '';
+    const ids = suite.filter((one) => one.part.id === part).map(({ id }) => id);
+    const score = async (added?: Wait): Promise<number> =>
+      (await this.grade(mutant.entry, ids, added)).reduce((sum, row) => sum + row.score, 0);
+    return [part, await score(), await score(wait)];
   }
 
   /** The killers that no longer kill: they pass, or break down. */
