@@ -17,9 +17,9 @@ export function findNodeOf(event: TraceEvent): NodeId | undefined {
   return event.type === 'drop' ? event.to : undefined;
 }
 
-/** The receivers of a row's messages, in the order in which these leave. */
+/** The receivers of a row's messages, each once, in the order in which these leave. */
 const describeTargets = (moments: readonly TimelineEvent[]): string =>
-  moments.flatMap(({ event }) => (event.type === 'send' ? [event.to] : [])).join(' ');
+  [...new Set(moments.flatMap(({ event }) => (event.type === 'send' ? [event.to] : [])))].join(' ');
 
 /** A message that nobody was there to receive. */
 function describeLoss({ moments, links }: RunModel, i: number, labels: TimelineLabels): string {

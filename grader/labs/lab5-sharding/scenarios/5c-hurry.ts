@@ -23,10 +23,8 @@ export default defineScenario({
     const isChanged = (): boolean => story.map.newest.num > num;
     const to = groups.find((group) => group !== shards[1]) ?? '';
     void story.changeMap({ move: 1, to }, 'k2');
-    const tries = lost.count;
-    await story.waitForProgress(() => lost.count > tries || isChanged());
     // A controller that does not wait for the shard writes the next configuration now.
-    await story.until(isChanged, 500);
+    await story.waitForProgress(isChanged);
     lost.lift();
     await story.waitForProgress(isChanged);
     story.crash('k2');

@@ -12,6 +12,8 @@ const SEEDS = 19;
 const LONGEST_OUTAGE: Millis = 340_000;
 
 const isLongest = (story: ShardStory): boolean => seedNumber(story) % SEEDS === 0;
+/** A group and the directory are away from one life of k1. The dice miss this at some salts. */
+const isTotal = (story: ShardStory): boolean => seedNumber(story) % SEEDS === 1;
 
 export default defineScenario({
   steps: ['C2'],
@@ -31,18 +33,19 @@ export default defineScenario({
       'abcdefgh'.charAt(story.map.newest.shards.indexOf(group));
     const [moving, staying] = [keyOf('g3'), keyOf('g1')];
     for (const client of ['c1', 'c2']) await story.append(client, { key: moving });
-    const method = dice.pick(isLongest(story) ? STEPS.slice(0, 2) : STEPS);
+    const isPlanned = isLongest(story) || isTotal(story);
+    const method = dice.pick(isPlanned ? STEPS.slice(0, 2) : STEPS);
     const steps = nemesis.hold({ where: (message) => parseStep(message)?.method === method });
     const leave = { isAnswered: false };
     void story.world
       .invoke('k1', 'change', { leave: ['g3'] })
       .then(() => (leave.isAnswered = true));
     story.witness('stopped', await story.waitForProgress(() => steps.count > 0));
-    const isCrowded = !isLongest(story) && dice.chance(0.25);
+    const isCrowded = !isPlanned && dice.chance(0.25);
     if (isCrowded) await crowdShard(story, staying);
     steps.lift();
     steps.release();
-    const restarts = !isCrowded && method !== 'DeleteShard' && dice.chance(0.35);
+    const restarts = !isCrowded && !isTotal(story) && method !== 'DeleteShard' && dice.chance(0.35);
     if (restarts) nemesis.crash('k1', { for: 5000 });
     if (!isCrowded) await goAway(story, method === 'InstallShard' ? ['g1', 'g2'] : ['g3']);
     const { num } = story.map.newest;
@@ -62,7 +65,8 @@ export default defineScenario({
 /** Those who are asked for the step, the directory, or both, for longer than a call may take. */
 async function goAway(story: ShardStory, groups: readonly string[]): Promise<void> {
   const both = [...groups, 's1'];
-  const nodes = isLongest(story) ? groups : story.dice.pick([groups, groups, ['s1'], both, both]);
+  const choices = isTotal(story) ? [both] : [groups, groups, ['s1'], both, both];
+  const nodes = isLongest(story) ? groups : story.dice.pick(choices);
   story.crash(...nodes);
   await story.sleep(isLongest(story) ? LONGEST_OUTAGE : drawDuration(story.dice, 15_000, 120_000));
   story.restart(...nodes);
