@@ -115,7 +115,9 @@ function formatRemarks({ student, grade }: ReportRow): string {
 
 function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly Rule[]): string {
   const results = rows.flatMap(({ grade }) => grade.result ?? []);
+  // A number beside no program may be a spreadsheet's sum.
   const scores = rows
+    .filter(({ grade }) => grade.result)
     .flatMap(({ grade: { mark, score } }) => (mark === undefined ? score : readNumber(mark)) ?? [])
     .toSorted((a, b) => a - b);
   const heading = `<h2>${escapeHtml(name)}</h2>`;
@@ -131,14 +133,15 @@ function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly 
     ['Remarks', formatRemarks],
   ]);
   if (!results[0] || scores.length === 0) return `${heading}<p>Nobody has a grade.</p>${students}`;
-  const median = ((scores[(scores.length - 1) >> 1] ?? 0) + (scores[scores.length >> 1] ?? 0)) / 2;
+  const middle = (scores[(scores.length - 1) >> 1] ?? 0) + (scores[scores.length >> 1] ?? 0);
+  const median = roundPoints(middle / 2);
   const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;
   const late = rows.filter(({ time }) => time?.isLate).length;
   const andLate = late > 0 ? `, and ${late} handed in late` : '';
   const have = scores.length === 1 ? 'has' : 'have';
   return `${heading}
 <p>${scores.length} of ${formatCount(rows.length, 'student')} ${have} a grade${andLate}.
-The median is ${roundPoints(median)} of ${results[0].of} points, and the mean is ${mean.toFixed(1)}.</p>
+The median is ${median} of ${results[0].of} points, and the mean is ${mean.toFixed(1)}.</p>
 <div class="charts">
 <div><h3>Distribution of scores</h3>${formatDistribution(scores, results[0].of)}</div>
 <div><h3>Rules that most students break</h3>${formatRules(results, rules)}</div></div>
