@@ -1,5 +1,9 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { solutionEntry, type OpenSuite } from '../../../engine/grade.ts';
+import { gradingFolder } from '../../../engine/paths.ts';
 import { loadMutants } from '../../../engine/programs/implementations.ts';
 import { LABS } from '../../../labs/index.ts';
 import { compareWithDeclaration, runMutant } from '../../../engine/run/run-mutant.ts';
@@ -100,6 +104,21 @@ describe.each(banks)('$id', ({ lab, all }) => {
       const only = ['1c-forgetting', '1c-put-payment'];
       const rows = await new WaitingGrader(pool, lab, '').grade(solutionEntry(lab), only, wait);
       expect(rows.map(({ verdict }) => verdict)).toEqual(['pass', 'pass']);
+    },
+  );
+
+  test.each([lab.id].filter((id) => id === 'lab7'))(
+    "a primary fails if it counts its old backup's reply for the new backup",
+    async () => {
+      const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'old-reply-'));
+      onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+      const original = path.join(gradingFolder(lab), 'alternates/primary-backup');
+      fs.cpSync(original, folder, { recursive: true });
+      const file = path.join(folder, 'replica.ts');
+      fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(' || view !== this.#view', ''));
+      const grader = new WaitingGrader(pool, lab, '');
+      const [row] = await grader.grade(path.join(folder, 'index.ts'), ['7c-two-sides']);
+      expect(row?.failure?.violation?.rule).toBe('linearizable');
     },
   );
 

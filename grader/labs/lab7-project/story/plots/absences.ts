@@ -50,6 +50,27 @@ export async function cutOffInTurn({ story, client, cast }: Stage): Promise<void
   for (const i of absentees.keys()) await client.read(story.dice.pick(cast), `k${i}`);
 }
 
+/** Only the leader still hears a helper, and late. It keeps writing, and is then cut off itself. */
+export async function replaceHelper({ story, client, cast }: Stage): Promise<void> {
+  const { dice, nemesis } = story;
+  const value = client.nextValue();
+  const hops = new Map<NodeId, NodeId>();
+  story.on('deliver', ({ node, from, message }) => {
+    if (node !== from && !hops.has(node) && carries(message, value)) hops.set(node, from);
+  });
+  await story.waitFor(client.overwrite(cast[0], KEY, value));
+  const [helper, leader] = [...hops].at(-1) ?? [cast[1], cast[0]];
+  const others = cast.filter((node) => node !== leader && node !== helper);
+  nemesis.beginFault({ kind: 'one-way', from: [helper], to: others });
+  nemesis.delay({ from: helper, to: leader }, dice.between(85, 100));
+  // Some reply of the helper is always under way, also when another server takes its place.
+  for (let i = 0; i < 20 && !story.isBusy(leader); i++)
+    await story.waitFor(client.overwrite(leader, `k${i}`), 2000);
+  await story.sleep(500);
+  nemesis.isolate(leader);
+  await story.waitFor(client.read(dice.pick(others), KEY), 3000);
+}
+
 /** A server dies with open calls. An early one has reached nobody, but later ones have. */
 export async function dieWithOpenCalls(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
