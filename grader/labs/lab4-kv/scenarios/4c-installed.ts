@@ -1,4 +1,6 @@
+import { lastIndexOnDisk, matchReplies } from '#kit/lab3';
 import { defineScenario, matchClientRequests } from '#kit/lab4';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['C2'],
@@ -17,8 +19,19 @@ export default defineScenario({
     if (!(await story.makeLeader('n1'))) return;
     await story.append('c1');
     const copy = nemesis.holdCopy(matchClientRequests({ from: 'c1', to: 'n1' }));
-    const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
+    const before = lastIndexOnDisk(story, 'n1');
+    const unheard = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
     const waiting = story.askAppend('c3', 'n1', 8000);
+    // In every other run, the snapshot has this write, and comes before n1 loses patience.
+    const isCopied = seedNumber(story) % 2 === 0;
+    const slow = isCopied && nemesis.beginFault({ kind: 'skew', node: 'n1', rate: 0.1 });
+    if (isCopied)
+      await story.until(
+        () => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before),
+        1000,
+      );
+    const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
+    unheard.lift();
     // n1 cannot commit it; then c1 asks another server.
     await story.append('c1');
     copy.lift();
@@ -30,7 +43,13 @@ export default defineScenario({
     cut.end();
     await story.until(() => isInstalled, 3000);
     story.witness('installed', isInstalled);
-    await waiting;
+    if (slow) {
+      await Promise.race([waiting, story.sleep(500)]);
+      // A timer that was set by the slow clock would stay slow.
+      story.crash('n1');
+      slow.end();
+      story.restart('n1');
+    } else await waiting;
     await story.append('c2');
     const next = story.leader();
     await story.until(() => story.lastApplied('n1') >= story.lastApplied(next ?? 'n2'), 2000);
