@@ -15,14 +15,16 @@ export default defineScenario({
   shape: 'story',
   seeds: 2,
   extraRules: RULES_OF_PRE_VOTES,
-  witnesses: { granted: 'n1 granted a pre-vote when its leader was silent' },
+  witnesses: { granted: 'n1 granted a pre-vote when its leader was silent, and not before' },
   async run(story) {
     story.startServers(3, { puppets: ['n2', 'n3'], preVote: true });
     const leader = new PuppetLeader(story, 'n2', TERM, repeatTerm(LENGTH, TERM));
-    let [call, isGranted] = [FIRST_CALL, false];
+    let [call, replies, isGranted, isEarly] = [FIRST_CALL, 0, false, false];
     story.on('send', ({ message }) => {
       const { method, reply } = message as { method?: string; reply?: { voteGranted?: boolean } };
-      isGranted ||= method === 'PreVote' && reply?.voteGranted === true;
+      if (method !== 'PreVote' || !reply) return;
+      replies++;
+      isGranted = reply.voteGranted === true;
     });
     const askForPreVote = async (): Promise<void> => {
       const args = { term: TERM + 1, candidateId: 'n3', lastLogIndex: LENGTH, lastLogTerm: TERM };
@@ -31,13 +33,17 @@ export default defineScenario({
     };
     /** For so long that no earlier message of the leader counts any more. */
     const askBetween = async (send: () => Promise<unknown>): Promise<void> => {
-      for (let n = 0; n < 9; n++) await send().then(askForPreVote);
+      const wanted = call - FIRST_CALL + 9;
+      const isAnswered = (): boolean => replies >= wanted;
+      for (let n = 0; n < 60 && !isAnswered(); n++) await send().then(askForPreVote);
+      // The rule cannot tell how old a heartbeat was for a server that replies late.
+      isEarly ||= isGranted;
     };
 
     story.note('n3 has elected n2, and hears it no more. n1 refuses the entries of n2.');
     await askBetween(() => leader.append(LENGTH, 0));
     await leader.append(0, LENGTH - 1, LENGTH - 1);
-    await story.until(() => story.isApplied(LENGTH - 1), 100);
+    await story.until(() => story.isApplied(LENGTH - 1), 5000);
     await story.takeSnapshot('n1');
     await story.sleep(20);
     const snapshot = story.world.cellsOnDisk('n1')['snapshot'] as Snapshot | undefined;
@@ -49,7 +55,7 @@ export default defineScenario({
 
     story.note('n2 is silent for a while. Then it sends one more entry, which n1 saves.');
     for (let n = 0; n < 30; n++) if (!isGranted) await askForPreVote();
-    story.witness('granted', isGranted);
+    story.witness('granted', isGranted && !isEarly);
     await leader.append(LENGTH - 1, 1, LENGTH - 1);
   },
 });

@@ -19,9 +19,10 @@ export default defineScenario({
     story.startClients(['c2'], CLERKS);
     if (!(await story.makeLeader('n1'))) return;
     for (let i = 0; i < 61; i++) await story.append('c3');
-    let registrations = 0;
+    let [registrations, atFirst] = [0, 0];
     story.onProposal(({ node }) => {
-      if (node !== 'n1') registrations++;
+      if (node === 'n1') atFirst++;
+      else registrations++;
     });
     const term = story.leaderTerm();
     const groups = [
@@ -33,9 +34,10 @@ export default defineScenario({
     const others = Array.from({ length: CLERKS }, (_, clerk) =>
       story.append('c2', { clerk, key: `k${clerk}` }),
     );
-    await story.until(() => registrations >= CLERKS, 3000);
+    await story.waitForProgress(() => registrations >= CLERKS);
     // It registers with n1, which still believes that it leads.
     const last = story.append('c1');
+    await story.waitForProgress(() => atFirst > 0);
     await story.sleep(30);
     story.witness('both', registrations > 0);
     cut.end();

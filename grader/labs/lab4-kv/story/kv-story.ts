@@ -47,6 +47,9 @@ export class KvStory extends RaftStory {
   readonly #unanswered = new Map<number, NodeId>();
   /** The open requests of `ask` that their server has not received. */
   readonly #underWay = new Set<{ readonly client: NodeId; readonly server: NodeId }>();
+  #lastRequestAt: Millis | undefined;
+  /** How long a server took from a request to its proposal, the first time. */
+  #lag: Millis | undefined;
 
   constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
     super(world, witnesses, program);
@@ -57,10 +60,13 @@ export class KvStory extends RaftStory {
     if (event.type === 'deliver' && parseClientRequest(event.message)) {
       const { from, node, delivery } = event;
       this.#unanswered.set(delivery, node);
+      this.#lastRequestAt = event.at;
       const asked = [...this.#underWay].find((one) => one.client === from && one.server === node);
       if (asked) this.#underWay.delete(asked);
     } else if (event.type === 'send')
       this.#unanswered.delete(parseClientReply(event.message)?.delivery ?? -1);
+    else if (event.type === 'probe' && event.name === 'proposed' && this.#lastRequestAt)
+      this.#lag ??= event.at - this.#lastRequestAt;
     else if (event.type === 'crash')
       for (const [delivery, node] of this.#unanswered)
         if (node === event.node) this.#unanswered.delete(delivery);
@@ -144,6 +150,13 @@ export class KvStory extends RaftStory {
     return this.until(isReached, MAX_PROGRESS_TIME);
   }
 
+  /** Waits for the next message of a node: a call may take long to begin. */
+  waitForSend(node: NodeId): Promise<boolean> {
+    let hasSent = false;
+    this.on('send', (event) => (hasSent ||= event.node === node));
+    return this.waitForProgress(() => hasSent);
+  }
+
   /** Resolves when the node crashes the next time. */
   nextCrashOf(node: NodeId): Promise<undefined> {
     const known = this.#crashes.get(node);
@@ -202,12 +215,10 @@ export class KvStory extends RaftStory {
     return (reply as ClientRequestReply | null) ?? undefined;
   }
 
-  /** Sleeps so long, and again after the arrival of a request of `ask` that was held up. */
+  /** Sleeps so long after even a slow server has turned to the requests of `ask`. */
   async waitForRequests(ms: Millis): Promise<void> {
-    await this.sleep(ms);
-    if (this.#underWay.size === 0) return;
     await this.until(() => this.#underWay.size === 0);
-    await this.sleep(ms);
+    await this.sleep(ms + (this.#lag ?? 0));
   }
 
   askPut(client: NodeId, server: NodeId, within?: Millis): Promise<ClientRequestReply | undefined> {

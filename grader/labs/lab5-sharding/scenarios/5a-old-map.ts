@@ -8,6 +8,8 @@ async function missHundreds(story: ShardStory): Promise<void> {
   // The 6 seconds of a calm network were not meant for reading so many configurations.
   story.nemesis.beginFault({ kind: 'slow-disk', node: 's1', factor: 2 });
   await story.join(['g1'], 'k1');
+  // A slow controller gets as long for reading as the other one took for writing.
+  await story.until(() => 'g1' in story.map.newest.groups, story.now());
 }
 
 export default defineScenario({

@@ -42,7 +42,7 @@ export default defineScenario({
     );
     const comes = story.map.newest.shards.lastIndexOf('g2');
     const move = story.move(comes, 'g1');
-    await story.until(() => isAsked, 2000);
+    await story.waitForProgress(() => isAsked);
     old.end();
     await story.sleep(500);
     rest.end();

@@ -7,7 +7,7 @@ const PAUSE: Millis = 500;
 /** Has k1 take a group out of the map, and switches it off when its shards have moved. */
 async function switchOff(story: ShardStory, group: string): Promise<void> {
   const num = await story.changeMap({ leave: [group] });
-  await story.until(() => story.map.isFinished(num), 3000);
+  await story.waitForProgress(() => story.map.isFinished(num));
   await story.sleep(PAUSE);
   story.witness('left', story.map.isFinished(num));
   story.crash(group);
@@ -25,12 +25,12 @@ async function leaveHalfMoved(story: ShardStory, controller: string): Promise<vo
 }
 
 /** Pauses a controller when it sends its first step. Some never send any. */
-function pauseAtStep(story: ShardStory, controller: string): { end(): void } {
+function pauseAtStep(story: ShardStory, controller: string): { isPaused(): boolean; end(): void } {
   let fault: { end(): void } | undefined;
   story.on('send', ({ node, message }) => {
     if (node === controller && parseStep(message)) fault ??= story.nemesis.pause(controller);
   });
-  return { end: () => fault?.end() };
+  return { isPaused: () => fault !== undefined, end: () => fault?.end() };
 }
 
 export default defineScenario({
@@ -55,10 +55,13 @@ export default defineScenario({
     await story.move(0, 'g2', 'k2');
     // k3 finds the moves of k1 half done, and goes on with them when their group is gone.
     const pause = pauseAtStep(story, 'k3');
-    story.nemesis.delay(matchSteps('InstallShard', { from: 'k1' }), 100);
+    const late = story.nemesis.hold(matchSteps('InstallShard', { from: 'k1' }));
     const left = switchOff(story, 'g3');
-    await story.until(() => !('g3' in story.map.newest.groups), 2000);
+    await story.waitForProgress(() => !('g3' in story.map.newest.groups));
     const moved = story.move(0, 'g1', 'k3');
+    await story.until(() => pause.isPaused(), 4000);
+    late.lift();
+    late.release();
     await left;
     pause.end();
     await moved;

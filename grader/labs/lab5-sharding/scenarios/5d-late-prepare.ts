@@ -40,7 +40,7 @@ export default defineScenario({
     // c1 does not learn that it has a lock, until c2 has aborted its transaction.
     const unheard = story.nemesis.drop({ ...PREPARE, kind: 'rpc-reply', to: 'c1' });
     const aborted = readKeys(story, 'c1', KEYS);
-    await story.until(() => unheard.count > 0, 500);
+    await story.waitForProgress(() => unheard.count > 0);
     await readKeys(story, 'c2', KEYS, { within: 3000 });
     unheard.lift();
     await aborted;
@@ -52,7 +52,7 @@ export default defineScenario({
 async function readSlowly(story: ShardStory, write: () => Promise<unknown>): Promise<void> {
   const slow = story.nemesis.hold({ ...PREPARE, from: 'c1', to: 'g2' });
   const reading = readKeys(story, 'c1', KEYS);
-  await story.until(() => slow.count > 0, 500);
+  await story.waitForProgress(() => slow.count > 0);
   story.witness('late', slow.count > 0);
   await write();
   slow.lift();

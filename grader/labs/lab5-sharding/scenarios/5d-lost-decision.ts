@@ -31,6 +31,7 @@ export default defineScenario({
       await story.waitForProgress(() => decisions.count > 0);
       story.witness(loss, decisions.count > 0);
       const other = readKeys(story, 'c2', KEYS);
+      await story.waitForSend('c2');
       await story.sleep(LOSS_TIME);
       decisions.lift();
       telling.lift();

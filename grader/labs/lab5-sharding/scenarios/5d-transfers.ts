@@ -22,14 +22,22 @@ export default defineScenario({
     await story.join(['g1', 'g2']);
     let written = 0;
     onWritten(story, () => story.witness('wrote', ++written >= 2));
-    const until = story.now() + 600;
+    let mayCrash = true;
+    const isEnough = (): boolean => written >= 12;
     story.on('send', ({ node, message }) => {
       story.witness('met', isLockedReply(message));
-      if (!isPreparedReply(message) || !story.isUp(node) || story.now() >= until) return;
+      if (!isPreparedReply(message) || !story.isUp(node) || !mayCrash) return;
       if (story.dice.chance(0.05)) story.nemesis.crash(node, { for: 10 });
     });
-    // The keys a and i are in one shard.
-    await runTransactions(story, { keys: ['a', 'b', 'i'], gap: 10, until });
+    // A slow program gets the time for as many transactions as a quick one.
+    for (let i = 0; i < 20 && !isEnough(); i++) {
+      // After a crash, a slow start may take all the time of a round.
+      mayCrash = i % 2 === 0;
+      const until = story.now() + 600;
+      // The keys a and i are in one shard.
+      await runTransactions(story, { keys: ['a', 'b', 'i'], gap: 10, until });
+    }
+    mayCrash = false;
     await story.settle('c1');
   },
 });
