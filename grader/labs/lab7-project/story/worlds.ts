@@ -122,7 +122,7 @@ const WORLDS = {
   'two-sides': {
     step: 5,
     title: 'gives no two answers on the two sides of a partition.',
-    seeds: 28,
+    seeds: 33,
     run: tell([...Array<Plot>(3).fill(absences.callBothSides), absences.replaceHelper], {
       sizes: [3, 4, 5],
       once: [absences.missManyWrites, absences.cutOffInTurn, absences.cutOffInTurn],
