@@ -3,6 +3,7 @@ import {
   type Dice,
   type EventOf,
   type Millis,
+  type NodeId,
   type TraceEvent,
   type World,
 } from '#harness';
@@ -47,6 +48,12 @@ export class Story {
   /** Waits for a condition; false if it did not come within so many ms. */
   until(ready: () => boolean, within: Millis = 60_000): Promise<boolean> {
     return this.world.until(ready, within);
+  }
+
+  /** For how much longer a node is stalled by `env.work` or by its saves. */
+  busyFor(node: NodeId): Millis {
+    const idleAt = (this.world.nodes.get(node)?.life?.processor.idleAt ?? 0) / 1000;
+    return Math.max(0, idleAt - this.now());
   }
 
   note(text: string): void {

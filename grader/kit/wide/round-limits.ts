@@ -56,7 +56,6 @@ export async function restartAgainAndAgain(
     const life = story.sleep(story.dice.between(2, 12));
     // A life counts only if what it does at its start has taken effect.
     await story.sleep(1.001);
-    const busy = (story.world.nodes.get(node)?.life?.processor.idleAt ?? 0) / 1000 - story.now();
-    await Promise.all([life, story.sleep(Math.max(0, busy))]);
+    await Promise.all([life, story.sleep(story.busyFor(node))]);
   }
 }

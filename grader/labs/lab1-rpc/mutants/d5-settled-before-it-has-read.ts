@@ -7,6 +7,7 @@ export const declaration = defineMutant({
   mistake: 'After a restart, a client reports its old intents as settled before it continues them.',
   killers: ['1d-same-name'],
   rule: 'answers-eventually',
+  curedByWaits: { start: 'The old intents are then continued before a new one is made.' },
 });
 
 class Mutant extends DurableRpcClient {

@@ -4,6 +4,18 @@ import { seedNumber } from '#kit/wide';
 /** More calls than a server may keep in a window of a fixed size. */
 const MANY = 140;
 
+/** Call it after calls: if they stall the client, its later requests still arrive together. */
+async function gatherRequests(story: BankStory): Promise<void> {
+  const isStalled = (): boolean => story.busyFor('c1') > 10;
+  if (!(await story.until(isStalled, 10))) return;
+  const held = story.nemesis.hold({ from: 'c1' });
+  const end = story.now() + 3000;
+  while (isStalled() && story.now() + story.busyFor('c1') < end)
+    await story.sleep(story.busyFor('c1') + 5);
+  held.lift();
+  held.release();
+}
+
 /** One call is not executed and one is not answered, while their client makes many others. */
 async function overtakeOften(story: BankStory): Promise<void> {
   story.note(`Two calls stay open while ${MANY} later ones are made.`);
@@ -13,8 +25,10 @@ async function overtakeOften(story: BankStory): Promise<void> {
   const calls = [unheard, unanswered].map((memo) =>
     story.call('c1', 'deposit', { memo, account: 'alice', amount: 1 }, { within: 3_600_000 }),
   );
-  for (let left = MANY; left > 0; left -= 10)
-    await Promise.all(Array.from({ length: 10 }, () => story.deposit('c1', 1)));
+  for (let left = MANY; left > 0; left -= 10) {
+    const deposits = Array.from({ length: 10 }, () => story.deposit('c1', 1));
+    await Promise.all([...deposits, gatherRequests(story)]);
+  }
   story.nemesis.endAllFaults();
   await Promise.all(calls);
 }
@@ -45,7 +59,7 @@ export default defineScenario({
     const calls = memos.map((memo) =>
       story.call('c1', 'deposit', { memo, account: dice.pick(['alice', 'bob']), amount: amount() }),
     );
-    await Promise.all(calls.slice(1));
+    await Promise.all([...calls.slice(1), gatherRequests(story)]);
 
     story.note('The three later calls have been answered. Now the first request arrives.');
     story.witness(

@@ -21,12 +21,21 @@ export default defineScenario({
   witnesses: {
     lives: 'the bank led five lives',
     torn: 'the bank crashed within a save',
+    answered: 'a call was open when the bank crashed, and was answered by a later life',
   },
   async run(story) {
     const { nemesis, dice } = story;
     const nodes = ['c1', 'c2'];
     story.on('start', ({ node, life }) => story.witness('lives', node === 'bank' && life === 5));
     story.on('torn', () => story.witness('torn'));
+    let interrupted: readonly string[] = [];
+    story.on('crash', ({ node }) => {
+      if (node === 'bank') interrupted = [...story.openCalls];
+    });
+    story.on('send', ({ node, to, message }) => {
+      const memo = node === 'bank' ? (story.memoOf(message, node, to) ?? '') : '';
+      story.witness('answered', interrupted.includes(memo) && story.openCalls.has(memo));
+    });
     story.addBank({ think: dice.integer(0, 40) });
     story.addClients(nodes, 2);
     nemesis.setDials(drawBadNetwork(dice));
@@ -35,7 +44,9 @@ export default defineScenario({
     for (let i = 0; i < 4; i++) crashWhenBusy(story, 'bank');
     const drawCall = createCallDrawer(story, { payments: true });
     const traffic = { nodes, clients: 2, open: 6, gap: 500, calls: 24, drawCall };
-    const workload = widenWorkload(story, { ...traffic, busy: BUSY });
+    // Slow starts must not use up the time of every call before the calm.
+    const patience = story.startsSlowly && { within: () => 120_000 };
+    const workload = widenWorkload(story, { ...traffic, ...patience, busy: BUSY });
     const calls = startTraffic(story, workload);
     harassCalls(story, workload.busy, { crashing: ['bank', ...nodes] });
     await story.sleepWhileStarted(workload.busy);

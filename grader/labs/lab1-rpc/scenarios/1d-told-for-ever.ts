@@ -21,9 +21,13 @@ async function intendTwice(story: BankStory, memo: string, after: number): Promi
   const refused = story.nextMemo();
   const args = { memo: refused, account: 'joint', amount: 1 };
   await story.intend('c1', refused, 'closeAccount' as 'deposit', args);
+  const askedAt = story.now();
   await story.outcome('c1', refused);
   let hasReturned = false;
   story.on('return', ({ method }) => void (hasReturned ||= method === 'outcome'));
+  // A client that is slow to take a question must have taken it before the answer comes.
+  const asking = story.now() - askedAt;
+  if (asking > 25) story.nemesis.crash('bank', { for: 2 * asking });
   await intend(story, memo);
   void story.outcome('c1', memo);
   await story.until(() => hasReturned);

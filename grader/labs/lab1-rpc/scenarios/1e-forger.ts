@@ -6,14 +6,16 @@ const NODES = ['c1', 'c2'];
 const ACCOUNTS = ['alice', 'bob'];
 
 /** Sends two or three altered copies of whatever passes, most of them ahead of the true one. */
-function forgeCopies(story: BankStory): void {
+function forgeCopies(story: BankStory): { stop(): void } {
   const { nemesis, dice } = story;
   /** What has passed between the bank and each client, in either direction. */
   const passed = new Map<NodeId, Plain[]>();
   const trueOnes = new Map<MessageId, MessageId>();
   const delivered = new Set<MessageId>();
   let copying: MessageId | undefined;
+  let isStopped = false;
   story.on('send', ({ forged, id, node, to, message }) => {
+    if (isStopped) return;
     if (forged) {
       if (copying !== undefined) trueOnes.set(id, copying);
       return;
@@ -37,6 +39,7 @@ function forgeCopies(story: BankStory): void {
     story.witness('first', trueOne !== undefined && !delivered.has(trueOne));
     delivered.add(id);
   });
+  return { stop: () => void (isStopped = true) };
 }
 
 /** Nothing but what makes an entry: a read leaves no effect that could be looked for. */
@@ -84,7 +87,7 @@ export default defineScenario({
     for (const node of NODES) story.addNode(node, { clients: 1, keys: keys(node) });
 
     story.note('Somebody in the middle alters messages, and sends altered copies of others.');
-    forgeCopies(story);
+    const copies = forgeCopies(story);
     const alter = (message: Plain) => alterMessage(message, dice, []);
     const instead = nemesis.tamper({ where: () => dice.chance(0.2) }, alter);
     const users = [...NODES, ...NODES, ...NODES].map((node) => callAgainAndAgain(story, node, 4));
@@ -94,6 +97,8 @@ export default defineScenario({
     story.note('From here on every true message arrives, among others.');
     nemesis.endAllFaults();
     await Promise.all(users);
+    // A copy with the true name could be executed first, and hide the altered one.
+    copies.stop();
     if (isNthSeed(story, 2)) await alterLongMessage(story);
   },
 });

@@ -183,6 +183,10 @@ export class BankStory extends Story {
     return `${sum} ${sum === 1 ? 'call' : 'calls'} had been executed`;
   }
 
+  get startsSlowly(): boolean {
+    return this.#slowStarts > 0;
+  }
+
   /** Waits while a node is busy with its start: faults that go by the clock begin after that. */
   async untilStarted(): Promise<void> {
     await this.sleep(0);
@@ -191,7 +195,7 @@ export class BankStory extends Story {
 
   /** Sleeps, and does not count the time in which a node is busy with a restart. */
   async sleepWhileStarted(ms: Millis): Promise<void> {
-    for (let left = ms; left > 0;) {
+    for (let left = ms + Math.max(0, this.#startsEndAt - this.now()); left > 0;) {
       const before = this.#slowStarts;
       await this.sleep(left);
       left = this.#slowStarts - before;
@@ -199,17 +203,23 @@ export class BankStory extends Story {
   }
 
   #measureStart(node: NodeId): void {
-    const end = (this.world.nodes.get(node)?.life?.processor.idleAt ?? 0) / 1000;
+    const end = this.now() + this.busyFor(node);
     const time = end - Math.max(this.now(), this.#startsEndAt);
     if (time < MAX_QUICK_START) return;
     this.#slowStarts += time;
     this.#startsEndAt = end;
   }
 
-  /** Schedules faults whose times count from now. */
+  /** Schedules faults whose times count from now, without the time of slow starts. */
   scheduleFromNow(plan: FaultPlan): void {
     const now = this.now();
-    this.nemesis.schedulePlan(plan.map((one) => (one.when ? one : { ...one, at: one.at + now })));
+    const known = plan.filter((one) => one.when || !this.startsSlowly);
+    this.nemesis.schedulePlan(known.map((one) => (one.when ? one : { ...one, at: one.at + now })));
+    for (const one of plan)
+      if (!one.when && this.startsSlowly)
+        void this.sleepWhileStarted(one.at).then(() =>
+          this.nemesis.schedulePlan([{ ...one, at: this.now() }]),
+        );
   }
 
   /** Waits until no call is open: with a deadline each, that is soon. */

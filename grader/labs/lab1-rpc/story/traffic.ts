@@ -63,7 +63,7 @@ export function startTraffic(story: BankStory, options: TrafficOptions): Running
   /** One after another; so many of these as calls are to be open at once. */
   const callAgainAndAgain = async (node: NodeId, life: number, client: number): Promise<void> => {
     for (;;) {
-      await story.sleep(exponential(dice.uniform()) * gap);
+      await story.sleepWhileStarted(exponential(dice.uniform()) * gap);
       if (left <= 0 || world.nodes.get(node)?.life?.number !== life) return;
       left--;
       const to = banks.length > 1 ? dice.pick(banks) : (banks[0] ?? 'bank');
