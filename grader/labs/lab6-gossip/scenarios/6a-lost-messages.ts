@@ -18,5 +18,15 @@ export default defineScenario({
     }
     await story.sleep(2000);
     await story.healAndRead();
+
+    story.note('What a replica sends about one add is lost, and the next add follows at once.');
+    const isolation = nemesis.isolate(replicas[0]);
+    await story.add(replicas[0], 'basket', 'lost');
+    await story.sleep(1);
+    nemesis.drop({ to: replicas[0] });
+    isolation.end();
+    await story.add(replicas[0], 'basket', 'next');
+    await story.sleep(1000);
+    await story.healAndRead();
   },
 });

@@ -12,11 +12,16 @@ export default defineScenario({
     const { dice, nemesis } = story;
     const [a, b] = story.startReplicas(3);
     await story.sleep(5000);
+    const isLongSilent = seedNumber(story) % 3 === 0;
+    if (isLongSilent) {
+      await story.add(a, 'signs', 'heard');
+      await story.untilShown(b, 'signs', 'heard');
+    }
     nemesis.isolate(a);
     await story.put(a, 'colour', 'mine', 'alice');
     await story.increment(a, 'likes', 1, 'bob');
     // However long a replica is silent, and however old a token is, its writes still count.
-    await story.sleep(seedNumber(story) % 3 === 0 ? dice.between(40_000, 400_000) : 0);
+    await story.sleep(isLongSilent ? dice.between(40_000, 400_000) : 0);
     // This replica has more writes than the sessions have seen, but other ones.
     for (const item of ['tea', 'jam', 'egg']) await story.add(b, 'basket', item);
     if (seedNumber(story) % 2 === 0) await story.restart(b);

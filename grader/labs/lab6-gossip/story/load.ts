@@ -119,13 +119,18 @@ export async function runLoad(story: GossipStory, options: LoadOptions = {}): Pr
   const count = measureCosts(story);
   story.startReplicas(replicas, options);
   await story.sleep(PAUSE);
+  const starting = Math.max(...story.replicas.map((node) => story.busyFor(node)));
+  if (starting > ADD_INTERVAL) await story.sleep(starting + PAUSE);
   const firstTimed = crashesBusiest ? CRASH_BEFORE_ADD : 0;
   const numbers = Array.from({ length: ADDS }, (_, i) => i);
   const timed = new Set(dice.shuffled(numbers.filter((i) => i >= firstTimed)).slice(0, TIMED_ADDS));
   const items: Item[] = [];
+  let open = 0;
   const follow = async (item: Item, isTimed = false): Promise<void> => {
     const { node, key, value } = item;
+    open++;
     const result = await story.write(node, { kind: 'add', key, value }, undefined, isTimed);
+    open--;
     if (result !== 'done') return;
     items.push(item);
     if (isTimed) await story.untilShownEverywhere(key, value);
@@ -143,6 +148,8 @@ export async function runLoad(story: GossipStory, options: LoadOptions = {}): Pr
       followed.push(follow(item, timed.has(i)));
       await story.sleep(ADD_INTERVAL);
     }
+    // An add that returns late must not be free.
+    while (open > 0) await story.sleep(ADD_INTERVAL);
     await story.sleep(PAUSE);
   });
   count.report();

@@ -1,4 +1,5 @@
 /** Stories that are the same for a cart and for a register. */
+import { isNthSeed } from '../../../kit/wide/index.ts';
 import type { GossipStory } from './gossip-story.ts';
 
 type Kind = 'add' | 'put';
@@ -20,6 +21,8 @@ export async function endBeforeArrival(story: GossipStory, kind: Kind): Promise<
   // What the second replica passes on by itself is lost by now.
   await story.sleep(story.dice.between(500, 1500));
   cut.end();
+  // Or the third replica could ask for the write while a slow call is still ending it.
+  if (isNthSeed(story, 2)) story.nemesis.cutOneWay(c, b);
   await endWrite(story, kind, b, key, 'old');
   await story.sleep(1000);
   await story.healAndRead();
