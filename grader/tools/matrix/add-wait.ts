@@ -35,6 +35,9 @@ function createDelays(env: AnyEnv, { place, kind, ms }: Wait): Record<string, De
 
 const isReply = (message: unknown): boolean => (message as { kind?: unknown })?.kind === 'reply';
 
+/** In Labs 4 and 5. It runs no code of the program, so no program can wait in it. */
+const GIVEN_CALL = 'ask';
+
 const noDelay: Delay = (act) => act;
 
 /** @param asyncCalls the functions that return a promise: only those can sleep */
@@ -52,7 +55,8 @@ export function addWait(start: Start, wait: Wait, asyncCalls: readonly string[])
       handle: (method, handler) => env.rpc.handle(method, message(handler)),
     };
     const application = start({ ...env, net, rpc }, config);
-    const mayWait = (name: string) => wait.kind === 'work' || asyncCalls.includes(name);
+    const mayWait = (name: string) =>
+      wait.kind === 'work' ? name !== GIVEN_CALL : asyncCalls.includes(name);
     const entries = listNames(application).map((name): [string, unknown] => {
       const member: unknown = Reflect.get(application, name);
       if (typeof member !== 'function') return [name, member];

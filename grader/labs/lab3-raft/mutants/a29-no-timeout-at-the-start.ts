@@ -6,6 +6,7 @@ export const declaration = defineMutant({
   mistake: 'A server starts an election as soon as it is up.',
   killers: ['3a-first-leader', '3a-new-life'],
   rule: 'election-timeout',
+  curedByWaits: { start: 'The wait then takes the place of the first timeout.' },
 });
 
 class Mutant extends RaftServer {

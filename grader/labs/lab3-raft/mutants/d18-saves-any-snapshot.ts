@@ -8,7 +8,7 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A follower saves every snapshot that it receives, even an older one.',
-  killers: ['3d-install-lossy'],
+  killers: ['3d-old-install'],
   rule: 'snapshot-forward',
 });
 

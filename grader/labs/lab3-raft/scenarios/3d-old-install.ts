@@ -1,4 +1,5 @@
 import { reachAgreement, agreeAfterCalm, matchRequests, defineScenario } from '#kit/lab3';
+import { isNthSeed } from '#kit/wide';
 
 export default defineScenario({
   steps: ['D3'],
@@ -26,7 +27,9 @@ export default defineScenario({
       const copy = nemesis.holdCopy(matchRequests('InstallSnapshot', { to: away, times: 1 }));
       cut.end();
       world.declareCalm();
-      for (let n = dice.integer(2, 6); n > 0; n--) await reachAgreement(story);
+      // After nine commands, the server has a newer snapshot of its own.
+      const more = isNthSeed(story, 2) ? 9 : dice.integer(2, 6);
+      for (let n = more; n > 0; n--) await reachAgreement(story);
 
       const before = world.nodes.get(away)?.lifeCount;
       if (name === 'restarted') {

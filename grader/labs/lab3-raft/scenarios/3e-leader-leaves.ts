@@ -15,8 +15,9 @@ async function readWhileLeaving(story: RaftStory): Promise<void> {
   for (const id of story.dice.shuffled(rest).slice(1)) story.nemesis.cutOneWay(id, last.leader);
   const change = await requestChange(story, last.leader, rest);
   await story.sleep(20);
-  story.witness('read', change !== undefined && story.members().length === 4);
-  await Promise.race([readFrom(story, last.leader), story.sleep(1000)]);
+  const isLeaving = change !== undefined && story.members().length === 4;
+  const answer = await Promise.race([readFrom(story, last.leader), story.sleep(1000)]);
+  if (isLeaving) story.witness('read', answer !== undefined, 'the read did not end within 1 s');
   await story.sleep(100);
 }
 

@@ -34,7 +34,7 @@ export default defineScenario({
     };
     await Promise.all(Array.from({ length: REQUESTS }, (_, i) => ask(i % 2 === 0 ? 'c1' : 'c2')));
     await story.askGet('c1', leader);
-    await sendBurst(story, leader);
+    await sendBurst(story, story.leader() ?? leader);
     await story.settle();
   },
 });

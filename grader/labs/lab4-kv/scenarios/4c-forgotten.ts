@@ -28,7 +28,7 @@ export default defineScenario({
     const unheard = nemesis.drop(
       matchClientReplies({ to: 'c1', where: ({ status }) => status === 'ok' }),
     );
-    const unanswered = story.append('c1');
+    const unanswered = story.append('c1', { within: 120_000 });
     await story.waitForProgress(() => unheard.count > 0);
     const mute = nemesis.isolate('c1');
     // Each call uses the session, also one that changes nothing.

@@ -26,9 +26,8 @@ export default defineScenario({
     const isCopied = seedNumber(story) % 2 === 0;
     const slow = isCopied && nemesis.beginFault({ kind: 'skew', node: 'n1', rate: 0.1 });
     if (isCopied)
-      await story.until(
-        () => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before),
-        1000,
+      await story.waitForProgress(() =>
+        ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before),
       );
     const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
     unheard.lift();

@@ -8,7 +8,10 @@ export default defineScenario({
   note: '18-replicated-kv#read-index',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
-  witnesses: { unaware: 'the new leader had not applied a confirmed write when it was asked' },
+  witnesses: {
+    unaware: 'the new leader had not applied a confirmed write when it was asked',
+    again: 'that server came to lead a second time',
+  },
   async run(story) {
     const { nemesis } = story;
     story.startReadIndexServers(3);
@@ -32,8 +35,9 @@ export default defineScenario({
     await story.get('c2');
     // Each of them leads a second time, and still nobody writes.
     for (const id of ['n1', next, 'n1']) {
-      await story.until(() => story.isApplied(story.lastApplied(story.leader() ?? id)), 1000);
+      await story.waitForProgress(() => story.isApplied(story.lastApplied(story.leader() ?? next)));
       if (!(await story.makeLeader(id))) break;
+      story.witness('again', id === next);
       await story.get('c2');
     }
     await story.settle();

@@ -6,6 +6,7 @@ export const declaration = defineMutant({
   mistake: 'A change does not wait for the recovery, which uses the same clerk.',
   killers: ['5a-old-map'],
   rule: 'one-call-at-a-time',
+  curedByWaits: { call: 'The recovery then ends before the change begins.' },
 });
 
 class Mutant extends ShardController {

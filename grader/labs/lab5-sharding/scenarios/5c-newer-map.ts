@@ -26,6 +26,8 @@ export default defineScenario({
     const busy = nemesis.hold({ from: 'k2', where: isAfterReading });
     const second = story.move(1, shards[1] === 'g2' ? 'g3' : 'g2', 'k2');
     await story.waitForProgress(() => busy.count > 0);
+    // However long k1 takes, k2 gets no further.
+    const others = nemesis.drop({ from: 'k2', where: (message) => !isAfterReading(message) });
     const lost = nemesis.drop(
       matchSteps('FreezeShard', { from: 'k1', where: (step) => step.num > num }),
     );
@@ -33,6 +35,7 @@ export default defineScenario({
     await story.waitForProgress(() => story.map.newest.num > num);
     story.crash('k1');
     lost.lift();
+    others.lift();
     busy.lift();
     busy.release();
     await second;

@@ -1,4 +1,5 @@
 import {
+  crossTransactions,
   defineScenario,
   isLockedReply,
   isPreparedReply,
@@ -15,6 +16,7 @@ export default defineScenario({
   witnesses: {
     wrote: 'two transactions of several keys have written',
     met: 'a transaction had to wait for the lock of another',
+    restarted: 'a group locked keys after a restart, while transactions were still running',
   },
   async run(story) {
     story.startCluster({ groups: 2, transactions: true });
@@ -22,13 +24,15 @@ export default defineScenario({
     await story.join(['g1', 'g2']);
     let written = 0;
     onWritten(story, () => story.witness('wrote', ++written >= 2));
-    let mayCrash = true;
+    let [mayCrash, isRunning] = [true, true];
     const isEnough = (): boolean => written >= 12;
-    story.on('send', ({ node, message }) => {
+    story.on('send', ({ node, life, message }) => {
       story.witness('met', isLockedReply(message));
+      story.witness('restarted', isRunning && life > 1 && isPreparedReply(message));
       if (!isPreparedReply(message) || !story.isUp(node) || !mayCrash) return;
       if (story.dice.chance(0.05)) story.nemesis.crash(node, { for: 10 });
     });
+    let isSlow = false;
     // A slow program gets the time for as many transactions as a quick one.
     for (let i = 0; i < 20 && !isEnough(); i++) {
       // After a crash, a slow start may take all the time of a round.
@@ -36,8 +40,11 @@ export default defineScenario({
       const until = story.now() + 600;
       // The keys a and i are in one shard.
       await runTransactions(story, { keys: ['a', 'b', 'i'], gap: 10, until });
+      isSlow ||= story.now() > until + 1000;
     }
-    mayCrash = false;
+    mayCrash = isRunning = false;
+    // The transactions of slow clients seldom overlap by chance.
+    if (isSlow) for (let i = 0; i < 12; i++) await crossTransactions(story, false);
     await story.settle('c1');
   },
 });

@@ -21,6 +21,7 @@ export {
   readKeys,
   replaceKeys,
   runTransactions,
+  crossTransactions,
   transfer,
 } from './transactions.ts';
 export {

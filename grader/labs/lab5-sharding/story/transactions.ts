@@ -56,6 +56,19 @@ export async function transfer(
   if (read.status === 'ok') await replaceKeys(story, client, keys, read.answers, options);
 }
 
+/** Together, c1 replaces a and c2 replaces b. Each reads the other key, or replaces both. */
+export async function crossTransactions(story: ShardStory, both: boolean): Promise<void> {
+  const change = async (client: NodeId, key: Key, other: Key): Promise<void> => {
+    if (both) return transfer(story, client, [key, other]);
+    const read = await readKeys(story, client, [key, other]);
+    if (read.status !== 'ok') return;
+    const [expected = null] = read.answers;
+    const write = { op: 'cas', key, expected, value: story.nextValue() } as const;
+    await story.transact(client, [write, { op: 'get', key: other }]);
+  };
+  await Promise.all([change('c1', 'a', 'b'), change('c2', 'b', 'a')]);
+}
+
 type TransactionTraffic = {
   readonly keys: readonly Key[];
   /** The mean pause between two transactions of a client. */

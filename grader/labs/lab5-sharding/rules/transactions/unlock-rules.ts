@@ -27,6 +27,8 @@ export const unlockRules = {
 const MAX_TIME: Millis = 6000;
 /** A transaction that took longer may have had no time left to tell the groups. */
 const MAX_DURATION: Millis = 1000;
+/** So much of the time before its first message does not count: the deadline is still far. */
+const MAX_HESITATION: Millis = 6000;
 
 /** A request to lock keys that a transaction wants to write. */
 type Prepare = {
@@ -40,19 +42,26 @@ class UnlockRule extends RulesWithFacts<Context, RunFacts> {
   readonly quiet = new ShardQuiet(this.facts);
   /** When each transaction with the usual deadline began. */
   readonly #calls = new Map<number, Millis>();
+  /** For each client: its last transaction, if it has sent nothing since. */
+  readonly #silent = new Map<NodeId, number>();
+  readonly #firstSentAt = new Map<number, Millis>();
   /** By the texts that it writes: the last such request. */
   readonly #prepares = new Map<string, Prepare>();
   readonly #writes = new Map<number, readonly string[]>();
   /** Transaction and shard of each decision that was sent. */
   readonly #told = new Set<string>();
 
-  recordCall({ call, args, at }: EventOf<'invoke'>): void {
+  recordCall({ node, call, args, at }: EventOf<'invoke'>): void {
     if (isFields(args[2]) && args[2]['within'] !== undefined) return;
     this.#calls.set(call, at);
+    this.#silent.set(node, call);
     this.#writes.set(call, identifyWrites(args[1]));
   }
 
   observeRequest({ node: client, message, at }: EventOf<'send'>): void {
+    const call = this.#silent.get(client);
+    if (call !== undefined) this.#firstSentAt.set(call, at);
+    this.#silent.delete(client);
     if (!isFields(message) || !isFields(message['args'])) return;
     const { method, args } = message;
     if (method !== 'PrepareTransaction' && method !== 'DecideTransaction') return;
@@ -65,7 +74,9 @@ class UnlockRule extends RulesWithFacts<Context, RunFacts> {
 
   expectDecisions({ node, call, value, at }: EventOf<'return'>): void {
     const began = this.#calls.get(call);
-    if (began === undefined || at - began > MAX_DURATION) return;
+    if (began === undefined) return;
+    const busySince = Math.min(this.#firstSentAt.get(call) ?? began, began + MAX_HESITATION);
+    if (at - busySince > MAX_DURATION) return;
     if (!isFields(value) || value['status'] !== 'ok') return;
     const prepares = (this.#writes.get(call) ?? []).flatMap(
       (write) => this.#prepares.get(write) ?? [],
