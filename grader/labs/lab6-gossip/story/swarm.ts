@@ -135,6 +135,9 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
   const [pace, longCutAt] = [dice.pick([10, 150, 150, 400]), dice.integer(0, 4 * VISITS)];
   const counts: SwarmCounts = { writes: 0, cutOff: 0, moves: 0 };
   for (let i = 0; i < VISITS; i++) {
+    // Or all visits and faults could pass while the replicas are still starting.
+    const stall = i % 10 === 1 ? Math.max(...replicas.map((node) => story.busyFor(node))) : 0;
+    if (stall > 1000) await story.sleep(stall);
     if (i === longCutAt) await keepApart(story);
     await story.sleep(dice.chance(0.1) ? 0 : dice.between(0, pace));
     if (dice.chance(0.1))
