@@ -195,11 +195,12 @@ export class BankStory extends Story {
 
   /** Sleeps, and does not count the time in which a node is busy with a restart. */
   async sleepWhileStarted(ms: Millis): Promise<void> {
-    for (let left = ms + Math.max(0, this.#startsEndAt - this.now()); left > 0;) {
+    let left = ms + Math.max(0, this.#startsEndAt - this.now());
+    do {
       const before = this.#slowStarts;
       await this.sleep(left);
       left = this.#slowStarts - before;
-    }
+    } while (left > 0);
   }
 
   #measureStart(node: NodeId): void {
