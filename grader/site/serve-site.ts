@@ -129,7 +129,8 @@ export async function serveSite(
     },
     close() {
       return new Promise((resolve) => {
-        server.close(() => resolve());
+        // An open tab asks every second, and would keep its connection for ever.
+        server.close(() => resolve()).closeAllConnections();
       });
     },
   };

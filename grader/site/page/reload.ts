@@ -16,7 +16,7 @@ async function watchPage(): Promise<void> {
     const version = document.hidden && shown !== undefined ? undefined : await askForVersion();
     shown ??= version;
     if (version !== undefined && version !== shown) return location.reload();
-    document.documentElement.dataset['version'] = shown;
+    if (shown !== undefined) document.documentElement.dataset['version'] = shown;
     await new Promise((resolve) => {
       setTimeout(resolve, ASK_EVERY_MS);
     });

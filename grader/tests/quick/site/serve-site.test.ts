@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import http from 'node:http';
+import net from 'node:net';
 import { expect, test } from 'vitest';
 import { choosePort, serveSite } from '../../../site/serve-site.ts';
 
@@ -26,6 +27,17 @@ test('a second start finds the server of the first, and a later one gets its por
   expect(await choosePort([port])).toEqual({ port, isServing: true });
   await server.close();
   expect(await choosePort([port])).toEqual({ port, isServing: false });
+});
+
+test('the server closes although a tab keeps its connection', async () => {
+  const server = await serveSite(new Map(), 0, async () => undefined);
+  const port = Number(new URL(server.url).port);
+  // A browser connects ahead of its next request.
+  const tab = net.connect(port, '127.0.0.1');
+  const ended = once(tab, 'close');
+  expect(await choosePort([port])).toEqual({ port, isServing: true });
+  await server.close();
+  await ended;
 });
 
 test('another program on the port is not mistaken for the course', async () => {
