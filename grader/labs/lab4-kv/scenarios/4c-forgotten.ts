@@ -1,4 +1,5 @@
 import { defineScenario, matchClientReplies, matchClientRequests } from '#kit/lab4';
+import { isNthSeed } from '#kit/wide';
 
 const CLERKS = 40;
 
@@ -28,7 +29,8 @@ export default defineScenario({
     const unheard = nemesis.drop(
       matchClientReplies({ to: 'c1', where: ({ status }) => status === 'ok' }),
     );
-    const unanswered = story.append('c1', { within: 120_000 });
+    // On most seeds, the call outlasts even a slow program's other calls.
+    const unanswered = story.append('c1', isNthSeed(story, 3) ? {} : { within: 120_000 });
     await story.waitForProgress(() => unheard.count > 0);
     const mute = nemesis.isolate('c1');
     // Each call uses the session, also one that changes nothing.

@@ -10,7 +10,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: {
     unaware: 'the new leader had not applied a confirmed write when it was asked',
-    again: 'that server came to lead a second time',
+    again: 'the new leader was replaced, and then led again',
   },
   async run(story) {
     const { nemesis } = story;

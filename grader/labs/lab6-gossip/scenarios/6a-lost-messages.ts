@@ -19,7 +19,7 @@ export default defineScenario({
     await story.sleep(2000);
     await story.healAndRead();
 
-    story.note('What a replica sends about one add is lost, and the next add follows at once.');
+    story.note(`${replicas[0]} is cut off during one add. During the next, it can only send.`);
     const isolation = nemesis.isolate(replicas[0]);
     await story.add(replicas[0], 'basket', 'lost');
     await story.sleep(1);
