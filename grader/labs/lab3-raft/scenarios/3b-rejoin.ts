@@ -2,9 +2,11 @@ import {
   reachAgreement,
   agreeAfterCalm,
   defineScenario,
+  matchRequests,
   type AcceptedCommand,
   type RaftStory,
 } from '#kit/lab3';
+import { isNthSeed } from '#kit/wide';
 
 /** What a leader takes before it stands still, or when it has been cut off, until another leads. */
 async function goesAway(story: RaftStory, how: 'cut' | 'paused'): Promise<AcceptedCommand[]> {
@@ -24,6 +26,12 @@ async function goesAway(story: RaftStory, how: 'cut' | 'paused'): Promise<Accept
   story.note(`${old} is back.`);
   cut?.end();
   paused?.end();
+  if (cut && isNthSeed(story, 2)) {
+    // Even a slow leader is deposed by a reply, before any entry conflicts with its own.
+    const unheard = nemesis.drop(matchRequests('AppendEntries', { to: old }));
+    await story.sleep(200);
+    unheard.lift();
+  }
   story.witness(how, accepted.length > 1 && next !== undefined);
   await story.sleep(dice.between(0, 100));
   await reachAgreement(story);
