@@ -331,13 +331,15 @@ function conclusionLines(
         'until then. For its verdict, leave out --to.',
       style.width,
     );
+  // Another release may put other probes into the trace of the same run.
+  const isSameFailure = row.verdict === 'fail' && replayed.trace?.run.digest === capsule?.digest;
   return [
     ...(row.verdict === 'pass'
       ? [`${style.green(`✓ ${id}`)}  ${passed}`]
       : row.verdict === 'not-started'
         ? notStartedLines(row, lab)
         : failureLines({ row, step, otherCount: 0 }, kit, style, 'explained')),
-    ...(capsule && replay?.divergence
+    ...(capsule && replay?.divergence && !isSameFailure
       ? divergenceLines(replay.divergence, capsule, kit, style.width)
       : []),
   ];

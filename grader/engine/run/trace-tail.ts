@@ -2,8 +2,17 @@ import { hashText, pack, type Proof, type TraceEvent } from '#harness';
 import type { ReplayDivergence, Divergence } from '../host/protocol.ts';
 import { shortenEvent } from './shorten-event.ts';
 
-/** A number for an event: the same for the same event. What a program says of itself is not one. */
-export const eventHash = (event: TraceEvent): number => hashText(JSON.stringify(event));
+/** An event without the fields that the marks of a saved failure of format 1 do not cover. */
+function markedPart(event: TraceEvent): object {
+  if (event.type === 'fault') return { ...event, kind: undefined };
+  if (event.type === 'invoke') return { ...event, waitsSince: undefined };
+  if (event.type === 'probe' && Object.hasOwn(Object(event.data) as object, 'think'))
+    return { ...event, data: { ...(event.data as object), think: undefined } };
+  return event;
+}
+
+/** A number for an event: the same for the same event, in every release. */
+export const eventHash = (event: TraceEvent): number => hashText(JSON.stringify(markedPart(event)));
 
 /** What students print changes nothing of a run, and may differ. */
 const isCompared = ({ type }: TraceEvent): boolean => type !== 'say';

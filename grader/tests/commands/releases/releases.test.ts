@@ -130,7 +130,7 @@ describe.each(listReleases())('after an update from release %s', (release) => {
     clone.makeMistake();
     const same = await clone.type(line);
     expect(same.stdout).toContain(`✗ ${readCapsule(clone.path(line.slice(7)), LABS).rule}`);
-    expect(same.stdout).not.toContain('not the run');
+    expect(same.stdout).not.toMatch(/not the run|differs from the recorded/);
     expect(same.code).toBe(1);
   });
 
