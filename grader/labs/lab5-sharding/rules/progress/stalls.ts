@@ -78,8 +78,7 @@ export class Stalls {
   }
 
   #describeAttempts({ from, to, since, count, last, status }: Attempts): string {
-    const times =
-      count === 1 ? `once, at ${formatMs(since)}` : `${count} times since ${formatMs(since)}`;
+    const times = count === 1 ? `at ${formatMs(since)}` : `${count} times since ${formatMs(since)}`;
     const sent = `${from} has sent ${formatRequest(last.message)} to ${to} ${times}`;
     const replied = typeof status === 'string' ? `the last reply was ${status}` : 'it got no reply';
     if (this.#facts.world.node(to).isUp) return `${sent}; ${replied}.`;

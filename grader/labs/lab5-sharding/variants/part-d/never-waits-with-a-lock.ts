@@ -10,6 +10,15 @@ import { TransactionalClerk } from '../../../../../solutions/lab5-sharding/trans
 import { startWithTransactionClerk } from '../../mutants/shared/start-with.ts';
 
 class Variant extends TransactionalClerk {
+  /** Each attempt may meet another lock first: that must not make a dead lock look new. */
+  readonly #firstMetAt = new Map<TransactionId, Millis>();
+
+  protected override respectLock(id: TransactionId, shard: Shard, deadline: Millis): Promise<void> {
+    this.obstacle = { id, since: this.#firstMetAt.get(id) ?? this.env.now() };
+    this.#firstMetAt.set(id, this.obstacle.since);
+    return super.respectLock(id, shard, deadline);
+  }
+
   protected override orderShards(operations: readonly TransactionOperation[]): readonly Shard[] {
     return [...new Set(operations.map(({ key }) => shardOf(key)))];
   }
