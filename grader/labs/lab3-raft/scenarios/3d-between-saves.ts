@@ -2,6 +2,7 @@ import type { NodeId } from '#harness';
 import {
   reachAgreement,
   agreeAfterCalm,
+  parseReply,
   parseRequest,
   defineScenario,
   type RaftStory,
@@ -13,10 +14,20 @@ type Cause = 'trimming' | 'installing';
 function crashAtSave(story: RaftStory, node: NodeId, cause: Cause): { disarm(): void } {
   const at = story.dice.pick(['save', 'durable'] as const);
   let armed = cause === 'trimming';
-  if (cause === 'installing')
+  if (cause === 'installing') {
+    let term = 0;
     story.on('deliver', ({ node: to, message }) => {
-      armed ||= to === node && parseRequest(message)?.method === 'InstallSnapshot';
+      const request = to === node ? parseRequest(message) : undefined;
+      if (request?.method !== 'InstallSnapshot') return;
+      term = Math.max(term, request.args.term);
+      armed = true;
     });
+    story.on('send', ({ node: from, message }) => {
+      // The server has refused the snapshot as stale: its next save is about an election.
+      const answer = from === node ? parseReply(message) : undefined;
+      if (answer?.method === 'InstallSnapshot' && answer.reply.term > term) armed = false;
+    });
+  }
   let done = false;
   const crash = (): void => {
     story.crash(node);

@@ -24,7 +24,10 @@ export default defineScenario({
       story.note(`${away} is cut off, and given a snapshot when it is back.`);
       const cut = nemesis.isolate(away);
       for (let n = dice.integer(9, 14); n > 0; n--) await reachAgreement(story, 2);
-      const copy = nemesis.holdCopy(matchRequests('InstallSnapshot', { to: away, times: 1 }));
+      // The first of each term: after a long absence, the server refuses the very first as stale.
+      const terms = new Set<number>();
+      const where = ({ term }: { term: number }): boolean => terms.size < terms.add(term).size;
+      const copy = nemesis.holdCopy(matchRequests('InstallSnapshot', { to: away, where }));
       cut.end();
       world.declareCalm();
       // After nine commands, the server has a newer snapshot of its own.

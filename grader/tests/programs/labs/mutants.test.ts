@@ -63,6 +63,8 @@ const ALWAYS_WAITING = [
   'd2-hears-no-refusal, env.sleep(1800) in each call',
   'b5-old-books, env.work(250) in each call',
   'b24-tidies-up-when-it-falls, env.sleep(30) before each message',
+  'd15-two-saves-and-no-mending, env.sleep(30) before each message',
+  'd18-saves-any-snapshot, env.sleep(30) before each message',
   'c5-begun-is-done, env.work(3600) at its start',
   'd10-tells-then-saves, env.sleep(250) in each call',
   'e3-joins-an-earlier-round, env.sleep(30) in each call',
