@@ -39,6 +39,8 @@ export class GossipStory extends Story {
   readonly #queries = new Map<Key, Query>();
   /** How to end each call that has no answer so far. */
   readonly #open = new Map<() => void, NodeId>();
+  /** For reads and for writes: how many were answered, and how long the quickest took. */
+  readonly #answered = new Map<string, { readonly count: number; readonly quickest: Millis }>();
 
   constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
     super(world, witnesses);
@@ -111,7 +113,9 @@ export class GossipStory extends Story {
   #call(node: NodeId, method: string, args: CallArguments): Promise<Plain | undefined> {
     this.#declareKey(toQuery(args[0]));
     const { promise, resolve } = deferred<Plain | undefined>();
+    const calledAt = this.now();
     const end = (answer?: Plain): void => {
+      if (answer !== undefined && answer !== 'not-yet') this.#recordTime(method, calledAt);
       this.#open.delete(end);
       resolve(answer);
     };
@@ -119,6 +123,18 @@ export class GossipStory extends Story {
     if (this.isUp(node)) this.#open.set(end, node);
     else void this.sleep(0).then(() => end());
     return promise;
+  }
+
+  #recordTime(method: string, calledAt: Millis): void {
+    const { count = 0, quickest = Infinity } = this.#answered.get(method) ?? {};
+    const time = this.now() - calledAt;
+    this.#answered.set(method, { count: count + 1, quickest: Math.min(quickest, time) });
+  }
+
+  /** How long every read, or every write, has taken; 0 if a pause or a slow disk can explain it. */
+  get slowCallTime(): Millis {
+    const slow = [...this.#answered.values()].filter((one) => one.count > 4 && one.quickest > 50);
+    return Math.max(0, ...slow.map(({ quickest }) => quickest));
   }
 
   #declareKey(query: Query): void {

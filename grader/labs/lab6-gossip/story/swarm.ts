@@ -24,6 +24,7 @@ export type SwarmCounts = { writes: number; cutOff: number; moves: number };
 type Client = { readonly session: string | undefined; node: NodeId; isBusy: boolean };
 
 const VISITS = 140;
+const MAX_PACE = 6000;
 const CLIENTS = ['alice', 'bob', 'carol', 'dave'];
 
 function drawFault(dice: Dice, replicas: readonly NodeId[]): FaultKind {
@@ -132,18 +133,22 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
     isBusy: false,
   });
   const clients = CLIENTS.map(createClient);
-  const [pace, longCutAt] = [dice.pick([10, 150, 150, 400]), dice.integer(0, 4 * VISITS)];
+  const [drawnPace, longCutAt] = [dice.pick([10, 150, 150, 400]), dice.integer(0, 4 * VISITS)];
   const counts: SwarmCounts = { writes: 0, cutOff: 0, moves: 0 };
   for (let i = 0; i < VISITS; i++) {
     // Or all visits and faults could pass while the replicas are still starting.
     const stall = i % 10 === 1 ? Math.max(...replicas.map((node) => story.busyFor(node))) : 0;
     if (stall > 1000) await story.sleep(stall);
+    // Slow calls must not outlast the faults, nor keep the clients from their next visits.
+    const pace = Math.max(drawnPace, Math.min(4 * story.slowCallTime, MAX_PACE));
     if (i === longCutAt) await keepApart(story);
     await story.sleep(dice.chance(0.1) ? 0 : dice.between(0, pace));
     if (dice.chance(0.1))
       nemesis.beginFault(drawFault(dice, replicas), { for: pace * dice.between(0.3, 20) });
     // A new session is never refused, so it is the one that finds a write without its causes.
-    const client = dice.chance(0.25) ? createClient(`guest${i}`) : dice.pick(clients);
+    // Between slow reads the causes often arrive, so more sessions must look.
+    const isGuest = dice.chance(hasSessions && story.slowCallTime > 0 ? 0.6 : 0.25);
+    const client = isGuest ? createClient(`guest${i}`) : dice.pick(clients);
     if (client.isBusy) continue;
     // The first client stays at home, where it must always be served. The second only reads.
     if (!hasSessions || (client !== clients[0] && dice.chance(0.4))) {

@@ -127,6 +127,17 @@ describe.each(banks)('$id', ({ lab, all }) => {
     },
   );
 
+  test.each(all.filter(({ name }) => name === 'order-per-writer'))(
+    'a swarm keeps pace with slow calls: $name fails, and the solution passes',
+    async ({ entry }) => {
+      const wait = { place: 'call', kind: 'work', ms: 250 } as const;
+      const grader = new WaitingGrader(pool, lab, 'r1');
+      const [wrong] = await grader.grade(entry, ['6c-swarm'], wait);
+      const [right] = await grader.grade(solutionEntry(lab), ['6c-swarm'], wait);
+      expect([wrong?.failure?.violation?.rule, right?.verdict]).toEqual(['causes-first', 'pass']);
+    },
+  );
+
   test.each([lab.id].filter((id) => id === 'lab7'))(
     "a primary fails if it counts its old backup's reply for the new backup",
     async () => {
