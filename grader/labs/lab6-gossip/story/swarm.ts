@@ -118,6 +118,13 @@ async function visit(
   client.isBusy = false;
 }
 
+/**
+ * A new session is never refused, so it is the one that finds a write without its causes. Between
+ * slow reads the causes often arrive, so more sessions must look.
+ */
+const drawIsGuest = (story: GossipStory, hasSessions: boolean): boolean =>
+  story.dice.chance(hasSessions && story.slowCallTime > 0 ? 0.6 : 0.25);
+
 /** Starts from 2 to 5 replicas, and tells the whole story. */
 export async function runSwarm(story: GossipStory, options: SwarmOptions): Promise<SwarmCounts> {
   const { types, hasRemoves = false, hasSessions = false } = options;
@@ -145,10 +152,7 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
     await story.sleep(dice.chance(0.1) ? 0 : dice.between(0, pace));
     if (dice.chance(0.1))
       nemesis.beginFault(drawFault(dice, replicas), { for: pace * dice.between(0.3, 20) });
-    // A new session is never refused, so it is the one that finds a write without its causes.
-    // Between slow reads the causes often arrive, so more sessions must look.
-    const isGuest = dice.chance(hasSessions && story.slowCallTime > 0 ? 0.6 : 0.25);
-    const client = isGuest ? createClient(`guest${i}`) : dice.pick(clients);
+    const client = drawIsGuest(story, hasSessions) ? createClient(`guest${i}`) : dice.pick(clients);
     if (client.isBusy) continue;
     // The first client stays at home, where it must always be served. The second only reads.
     if (!hasSessions || (client !== clients[0] && dice.chance(0.4))) {
