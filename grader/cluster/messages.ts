@@ -32,10 +32,10 @@ export type ToNode =
 
 export type FromNode =
   | { readonly type: 'listening' }
-  | { readonly type: 'started'; readonly life: number }
   | { readonly type: 'return'; readonly call: number; readonly value: Plain }
   | {
       readonly type: 'row';
+      readonly life: number;
       readonly row: NodeRow;
       readonly memory: number;
       readonly disk: RealNode['disk'];

@@ -78,17 +78,16 @@ export class NodeHandle {
     switch (message.type) {
       case 'listening':
         return this.#listening.resolve();
-      case 'started':
-        this.life = message.life;
-        return this.#started.resolve();
       case 'return':
         this.#calls.get(message.call)?.(message.value);
         return void this.#calls.delete(message.call);
       case 'row':
+        this.life = message.life;
         this.row = message.row;
         this.memory = message.memory;
         this.disk = message.disk;
-        return undefined;
+        // A node has started with its first row, because a cut must know its group.
+        return this.#started.resolve();
       case 'delayed':
         return onDelay(message.ms);
       default:

@@ -60,11 +60,12 @@ async function startNode(
       ),
   });
   process.on('unhandledRejection', (reason) => node.reportBug(UNHANDLED_REJECTION, reason));
-  setInterval(() => {
+  const tellRow = (): void => {
     const memory = process.memoryUsage.rss();
-    tell({ type: 'row', row: view.describe(node.cells), memory, disk: node.disk });
-  }, ROW_EVERY_MS);
-  tell({ type: 'started', life: node.life });
+    tell({ type: 'row', life: node.life, row: view.describe(node.cells), memory, disk: node.disk });
+  };
+  tellRow();
+  setInterval(tellRow, ROW_EVERY_MS);
   return node;
 }
 

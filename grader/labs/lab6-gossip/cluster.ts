@@ -72,7 +72,7 @@ type Shown = { readonly items: readonly string[]; readonly colours: readonly str
 /** The two sides go through a list in opposite orders, so that they write different things. */
 type Order = (list: readonly string[]) => readonly string[];
 
-/** A cut always separates the first replica from the last. */
+/** While all are up, a cut separates the first replica from the last. */
 const keys: ClusterKeys = {
   describe: ({ size }) =>
     `at n1: a add   r remove   s set the colour   c count   at n${size}: A R S C`,

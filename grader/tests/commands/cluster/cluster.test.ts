@@ -5,6 +5,7 @@ import { readTrace } from '../../../../labs/harness/real/index.ts';
 import { choosePartition } from '../../../cluster/choose-partition.ts';
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { describeEnd } from '../../../cluster/describe-end.ts';
+import { Session } from '../../../cluster/session.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { startTestCluster, until } from './start-cluster.ts';
 
@@ -113,6 +114,20 @@ test('a program that throws ends its node, and its line is named', async () => {
       /^n2 threw RangeError: as it was told \(grader\/tests\/\S+\/throws-when-told.ts:\d+\)$/,
     );
     expect(cluster.get('n2')).toBe(undefined);
+  } finally {
+    await stop();
+  }
+});
+
+test('a cut right after a start knows the group of the new node', async () => {
+  // So slow that nobody is elected: a cut would choose the leader.
+  const { cluster, stop } = await startTestCluster({ roles, slower: 10_000 });
+  const said: string[] = [];
+  try {
+    await until(() => SERVERS.every((node) => cluster.get(node)?.row));
+    const session = new Session(cluster, roles, (line) => said.push(line));
+    for (const key of '11p') await session.press(key);
+    expect(said.at(-1)).toContain('n1 cannot reach the other nodes');
   } finally {
     await stop();
   }

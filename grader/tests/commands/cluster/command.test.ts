@@ -2,7 +2,7 @@ import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFailed, test } from 'vitest';
 import { clusterTable } from '../../../cli/commands/cluster/cluster-table.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { until } from './start-cluster.ts';
@@ -18,6 +18,11 @@ function startCommand(...args: string[]) {
   let out = '';
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (data: Buffer) => void (out += data.toString()));
+  // A test that waits in vain reaches no `finally`, and its timeout does not say what it saw.
+  onTestFailed(() => {
+    child.kill('SIGKILL');
+    console.error(out);
+  });
   return {
     child,
     closed: once(child, 'close'),
@@ -127,11 +132,14 @@ test('in Lab 6, both sides of a cut take writes, and merge them when it heals', 
 test('in Lab 7, one part runs, and a server that is cut off waits until the cut ends', async () => {
   const command = startCommand('lab7b', '--solution');
   try {
-    await command.find(/^Part B runs: one decision\.[^]*claims to survive loss, /);
+    await command.find(/^Part B runs: one decision\.[^]*claims to survive loss, /m);
     command.child.stdin.write('p');
-    await command.find(/n1 cannot reach[^]*n1: waits/);
+    await command.find(/n1 cannot reach/);
+    // On a busy machine it may have waited before the cut, and only changes are printed.
+    await command.find(/n1: waits(?![^]*n1: answers)/);
     command.child.stdin.write('p');
-    await command.find(/whole again[^]*n1: answers/);
+    await command.find(/whole again/);
+    await command.find(/n1: answers(?![^]*n1: waits)/);
   } finally {
     command.child.stdin.write('q');
   }
