@@ -7,6 +7,9 @@ import { clusterTable } from '../../../cli/commands/cluster/cluster-table.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { until } from './start-cluster.ts';
 
+/** It depends on the machine, and can stand between any two lines. */
+const BUSY = /^This machine is busy: .*\n/gm;
+
 /** The command as its user types it, with keys that come through a pipe. */
 function startCommand(...args: string[]) {
   const start = path.join(ROOT, 'grader/start.mjs');
@@ -26,9 +29,9 @@ function startCommand(...args: string[]) {
   return {
     child,
     closed: once(child, 'close'),
-    find: (pattern: RegExp) => until(() => pattern.exec(out) ?? undefined),
+    find: (pattern: RegExp) => until(() => pattern.exec(out.replace(BUSY, '')) ?? undefined),
     get out() {
-      return out;
+      return out.replace(BUSY, '');
     },
   };
 }
@@ -132,7 +135,7 @@ test('in Lab 6, both sides of a cut take writes, and merge them when it heals', 
 test('in Lab 7, one part runs, and a server that is cut off waits until the cut ends', async () => {
   const command = startCommand('lab7b', '--solution');
   try {
-    await command.find(/^Part B runs: one decision\.[^]*claims to survive loss, /m);
+    await command.find(/^Part B runs: one decision\.[^]*claims to survive loss, /);
     command.child.stdin.write('p');
     await command.find(/n1 cannot reach/);
     // On a busy machine it may have waited before the cut, and only changes are printed.
