@@ -14,18 +14,23 @@ import {
   CLASS_WITH_DECISIONS,
   COMMANDS_FILE,
   EDITOR_FILE,
+  GAME_FILE,
+  LIKE_NODE,
   listFiles,
   listReleases,
   MISTAKE,
   OWN_RULES,
+  RARE_MISTAKE,
   readList,
   RECORDED,
+  SALTED_CLASS,
   TERM,
   typeCommand,
   WORKSPACES,
   type RecordedCommand,
 } from './recording.ts';
 import { recordEditor } from './record-editor.ts';
+import { recordGame } from './record-game.ts';
 import { recordWorkspace } from './record-workspace.ts';
 import { writeUserFiles } from './write-user-files.ts';
 
@@ -40,6 +45,7 @@ const EVENING = [
   'grade lab1a',
   'grade lab4a',
   'grade lab7a',
+  ...LIKE_NODE,
   'grade lab3a',
   'grade 3a-minority --entry labs/lab3-raft/index.ts',
   'hint',
@@ -47,6 +53,7 @@ const EVENING = [
   'fix lab1',
   'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/grades.csv',
   CLASS_WITH_DECISIONS,
+  `${SALTED_CLASS} --salt pepper`,
   ...TERM,
   ...OWN_RULES,
 ];
@@ -114,6 +121,16 @@ const readFiles = (files: readonly string[]): Record<string, Buffer> =>
   Object.fromEntries(files.toSorted().map((file) => [file, fs.readFileSync(inClone(file))]));
 
 const archive = readFiles(await writeUserFiles(root));
+const client = String(archive[RARE_MISTAKE.file]);
+fs.writeFileSync(
+  inClone(RARE_MISTAKE.file),
+  client.replace(RARE_MISTAKE.correct, RARE_MISTAKE.wrong),
+);
+// Under --watch, the second look has no time limit.
+await typeCommand(root, 'grade lab1a --watch', () => fs.existsSync(inClone('.grades/found')));
+Object.assign(archive, readFiles(listFiles(root, '.grades/found')));
+fs.writeFileSync(inClone(RARE_MISTAKE.file), client);
+
 const correct = fs.readFileSync(inClone(MISTAKE.file), 'utf8');
 for (const line of EVENING.filter(isOffered)) {
   if (line === 'grade lab3a')
@@ -135,6 +152,7 @@ for (const line of SCRIPTED.filter(isOffered)) {
 }
 await typeCommand(root, 'notes --out site');
 fs.writeFileSync(inClone(EDITOR_FILE), await recordEditor(root));
+fs.writeFileSync(inClone(GAME_FILE), JSON.stringify(await recordGame(root), undefined, 2));
 fs.writeFileSync(inClone(COMMANDS_FILE), JSON.stringify(recorded, undefined, 2));
 Object.assign(archive, readFiles(listFiles(root, 'released')));
 

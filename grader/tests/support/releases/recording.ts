@@ -40,6 +40,23 @@ export const MISTAKE = {
   wrong: 'count >= servers / 2',
 } as const;
 
+/** A bug that the default seeds miss and the second look finds. */
+export const RARE_MISTAKE = {
+  file: 'labs/lab1-rpc/client.ts',
+  correct: 'return new RpcClient(env);',
+  wrong: "if (env.random() < 0.002) throw new Error('Unlucky.');\n  return new RpcClient(env);",
+} as const;
+
+/** The manual's adapter on a correct library, then on one with a bug. */
+export const LIKE_NODE = [
+  'grade 7c-restart --like-node --entry released/library --seeds 3',
+  'grade 7c-loss --like-node --entry released/wrong-library',
+] as const;
+
+/** Recorded with `--salt pepper`, which later runs take from the ledger. */
+export const SALTED_CLASS =
+  'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/salted.csv';
+
 /** A class with a team, and with a folder that is left out by a decision. */
 export const CLASS_WITH_DECISIONS =
   'class released/submissions lab1b --only 1b-ghost --seeds 1 --roster released/roster.csv ' +
@@ -60,6 +77,10 @@ export const OWN_RULES = [
 
 /** The browser's storage, as JSON. */
 export const EDITOR_FILE = 'released/editor.json';
+
+/** The link to a won game for each level, and the browser's storage after a win. */
+export const GAME_FILE = 'released/game.json';
+export type RecordedGame = { readonly links: string[]; readonly storage: Record<string, string> };
 
 /** Folders that `init` has written, and in which a student has worked. Each has its own archive. */
 export const WORKSPACES = {

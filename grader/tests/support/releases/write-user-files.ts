@@ -1,6 +1,7 @@
 /** Writes into a clone of a release what its students and instructors would have written. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { MY_RAFT } from '../my-raft.ts';
 import { typeCommand } from './recording.ts';
 
 const read = (...at: string[]): string => fs.readFileSync(path.join(...at), 'utf8');
@@ -54,7 +55,7 @@ function addScenarios(files: UserFiles, root: string, lab: string): void {
 
 /** The files of a guide: each of its examples begins with the name of its file. */
 function addExamples(files: UserFiles, guide: string, folder: string): void {
-  for (const [, name, text = ''] of guide.matchAll(/^```ts\n\/\/ (\S+)\n([^]*?)^```$/gm))
+  for (const [, name, text = ''] of guide.matchAll(/^```[jt]s\n\/\/ (\S+)\n([^]*?)^```$/gm))
     files.set(`${folder}/${name}`, text);
 }
 
@@ -65,7 +66,7 @@ const TERM_DECISIONS = `submission,students,note,lab,due,points,handed in
 ,cy,ill,,2026-03-07,,2026-03-08 10:00
 `;
 
-/** @returns the files that were written into `labs/`; all others are in `released/` */
+/** @returns the files written, except those that `suite new` puts in `released/` */
 export async function writeUserFiles(root: string): Promise<string[]> {
   const files: UserFiles = new Map();
   for (const lab of list(root, 'solutions')) {
@@ -78,6 +79,11 @@ export async function writeUserFiles(root: string): Promise<string[]> {
   await typeCommand(root, 'suite new lab7 released/my-suite');
   addExamples(files, read(root, 'docs/instructors/suites.md'), 'released/suite-lab3');
   addExamples(files, read(root, 'docs/own-protocol.md'), 'released');
+  const wrong = MY_RAFT.replace('append(message.rest)', 'append(message.rest.reverse())');
+  for (const [name, text] of Object.entries({ library: MY_RAFT, 'wrong-library': wrong })) {
+    addExamples(files, read(root, 'docs/bring-your-own.md'), `released/${name}`);
+    files.set(`released/${name}/node_modules/my-raft/index.js`, text);
+  }
   for (const name of ['client.ts', 'server.ts']) {
     const file = `labs/lab1-rpc/${name}`;
     files.set(`released/submissions/ada/${file}`, files.get(file) ?? '');
@@ -95,5 +101,5 @@ export async function writeUserFiles(root: string): Promise<string[]> {
     fs.mkdirSync(path.dirname(path.join(root, name)), { recursive: true });
     fs.writeFileSync(path.join(root, name), text);
   }
-  return [...files.keys()].filter((name) => name.startsWith('labs/'));
+  return [...files.keys()];
 }
