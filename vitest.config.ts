@@ -1,16 +1,98 @@
-/** How the open tests run, which come with each lab. `npm test` has a config of its own. */
+/**
+ * `npx vitest` runs the open tests in `labs/`. The course's own tests in `grader/` run only when
+ * you ask for them, by file name or with `--project`.
+ */
+import fs from 'node:fs';
 import path from 'node:path';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type TestUserConfig } from 'vitest/config';
+import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 
-export default defineConfig({
+const inCourse = (file: string): string => path.join(import.meta.dirname, file);
+
+const OPEN_TESTS = {
+  include: ['labs/**/*.test.ts'],
+  // Runs are quick, but starting processes on a busy machine isn't.
+  testTimeout: 120_000,
+  runner: inCourse('grader/tools/vitest/open-test-runner.ts'),
+  // In a workspace the course is a package, and Node can't load its TypeScript directly.
+  server: { deps: { inline: [/\/node_modules\/partial-failure\//] } },
+};
+
+const defineTier = (name: string, settings: TestUserConfig): { test: TestUserConfig } => ({
   test: {
-    include: ['labs/**/*.test.ts'],
-    // A run is a function of its seed. What takes long is starting processes, on a machine that may
-    // be busy.
-    testTimeout: 120_000,
-    pool: 'forks',
-    runner: path.join(import.meta.dirname, 'grader/tools/vitest/open-test-runner.ts'),
-    // In a workspace the course is a package, and Node alone cannot load its TypeScript.
-    server: { deps: { inline: [/\/node_modules\/partial-failure\//] } },
+    name,
+    include: [`grader/tests/${name}/**/*.test.ts`],
+    // Loading the course takes longer than most test files, so they share a process.
+    isolate: false,
+    // These only stop a test that hangs. A busy machine must not reach them.
+    testTimeout: 900_000,
+    hookTimeout: 900_000,
+    env: {
+      // Without this, reports fall back to ASCII in a plain Windows console.
+      TERM_PROGRAM: 'vitest',
+      // esbuild and tsc are written in Go. Other tests keep the other cores busy, so extra threads
+      // and early garbage collection only cost time.
+      GOMAXPROCS: '1',
+      GOGC: '400',
+      // Otherwise every passing part would run extra seeds for several seconds.
+      SECOND_LOOK: 'off',
+    },
+    ...settings,
   },
 });
+
+/** Start the slow files first, so that no core sits idle at the end of a run. */
+const SLOW_FILE =
+  /\/(by-release|correct|cheats|mutants|starting-points)\/|\/(package|same-as-node|keeping|capsules)\./;
+
+class SlowFilesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    // oxlint-disable-next-line no-array-sort -- this isn't Array's method
+    const sorted = await super.sort(files);
+    return [...new Set([...sorted.filter(({ moduleId }) => SLOW_FILE.test(moduleId)), ...sorted])];
+  }
+}
+
+/** This test replaces the student's files with the solutions, so it needs its own process. */
+const REPLACES_FILES = 'grader/tests/programs/labs/open-tests.test.ts';
+
+const ALL_TESTS: TestUserConfig = {
+  // By default, vitest leaves one core unused.
+  maxWorkers: '100%',
+  sequence: { sequencer: SlowFilesFirst },
+  projects: [
+    { test: { name: 'labs', ...OPEN_TESTS } },
+    defineTier('quick', {
+      include: ['grader/tests/quick/**/*.test.ts', 'grader/labs/**/*.test.ts'],
+      // Mutants import the labs they depend on, and this tier must not load a student's code.
+      alias: {
+        '#lab3': inCourse('solutions/lab3-raft/index.ts'),
+        '#lab4': inCourse('solutions/lab4-kv/index.ts'),
+      },
+    }),
+    defineTier('programs', {
+      exclude: [REPLACES_FILES],
+      globalSetup: 'grader/tests/programs/install-packages.ts',
+    }),
+    defineTier('open tests', { include: [REPLACES_FILES], isolate: true }),
+    defineTier('commands', { globalSetup: 'grader/tests/commands/install-packages.ts' }),
+  ],
+};
+
+/** Whether the command line names a project, or has a file filter that no open test matches. */
+function asksForCourseTests(): boolean {
+  if (!fs.existsSync(inCourse('grader/tests'))) return false;
+  const args = ['vitest', ...process.argv.slice(2)];
+  const { filter, options } = parseCLI(args, { allowUnknownOptions: true });
+  const openTests = fs
+    .readdirSync(inCourse('labs'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.test.ts'))
+    .map((file) => path.join('labs', file).toLowerCase());
+  const matchesOpenTest = (word: string): boolean => {
+    const wanted = path.relative('.', word.replace(/:\d+$/, '')).toLowerCase();
+    return openTests.some((file) => file.includes(wanted));
+  };
+  return options.project !== undefined || !filter.every(matchesOpenTest);
+}
+
+export default defineConfig({ test: asksForCourseTests() ? ALL_TESTS : OPEN_TESTS });

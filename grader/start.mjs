@@ -48,7 +48,14 @@ if (places.isInstalledCourse(root)) {
   if (problem) fail(`${problem} Install the course again, then run the command again.`);
 } else {
   const { installOwnPackages } = await import('./engine/install/install-packages.mjs');
-  await installOwnPackages(root).catch((error) => fail(error.message));
+  const [command, ...args] = process.argv.slice(2);
+  // Students run a plain `npm test` too, and its quick tests need no devDependencies.
+  const isBeyondQuick =
+    command === 'test' && args.some((arg) => /^([^-]|-u|--update|--project)/.test(arg));
+  const needsTools = isBeyondQuick || ['check', 'matrix', 'bench'].includes(command);
+  await installOwnPackages(root, needsTools && !args.includes('--help')).catch((error) =>
+    fail(error.message),
+  );
 }
 
 // Who reads only the first lines, as `head` does, closes the pipe: no reason to complain.

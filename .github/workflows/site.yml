@@ -31,7 +31,7 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - run: npm ci
+      - run: npm ci --omit=dev
       - run: npm run notes -- --out site
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -1,6 +1,12 @@
 import path from 'node:path';
 import { readTarget } from '../args/targets.ts';
 import { packageFolder, ROOT, WORKSPACE } from '../../engine/paths.ts';
+import {
+  listModifiedGivenFiles,
+  listModifiedHarnessFiles,
+  RESTORE_COMMAND,
+} from '../../engine/programs/provided-files.ts';
+import { LABS } from '../../labs/index.ts';
 import { nameTestedProgram } from '../../labs/tested-program.ts';
 import { findTypedEntry } from '../args/typed-entry.ts';
 import { runNodeScript, spellPath } from '../terminal/run-node-script.ts';
@@ -26,26 +32,27 @@ export async function openCommand({ words, flags }: CommandLine<'open'>): Promis
   return runNodeScript(VITEST, options, entry ? nameTestedProgram({ lab, entry }) : {});
 }
 
-/** What the tests of the course have to be run with. */
-export const COURSE_TESTS = '--config=grader/tools/vitest/course-tests.config.ts';
+/** Every project in vitest.config.ts except the student's open tests. */
+export const COURSE_TESTS = '--project=!labs';
 
-/** The other recorded texts are made by a course that reads these. */
-const RECORDED_FIRST = ['provided-files', 'course-lock'];
-const RECORDS_TEXT = /\b(toMatch\w*Snapshot|readRecorded)\(/;
+const HAS_SNAPSHOT = /\b(toMatch\w*Snapshot|readRecorded)\(/;
 
-/** Writes all recorded texts again: those of the tests of any tier, and those in pages. */
-async function updateRecordedTexts(): Promise<number> {
+/** Regenerates the snapshots of all tiers, and the program output that pages quote. */
+async function updateSnapshots(): Promise<number> {
   const tree = (await import('../../tools/check/tree.ts')).readTree(ROOT);
-  const tests = tree.files.filter(
-    (file) => /^grader\/.*\.test\.ts$/.test(file) && RECORDS_TEXT.test(tree.read(file)),
-  );
-  const update = (files: readonly string[]): Promise<number> =>
-    runNodeScript(VITEST, ['run', COURSE_TESTS, ...files, '--update']);
-  const checks = ['check', 'snippets', 'figures', 'mutants', 'commands', '--fix'];
+  const tests = tree.files
+    .filter((file) => /^grader\/.*[.-]tests?\.ts$/.test(file) && HAS_SNAPSHOT.test(tree.read(file)))
+    .map((file) => file.replace('shared-tests.ts', ''));
+  const check = (...args: string[]): Promise<number> =>
+    runNodeScript(path.join(ROOT, 'grader/start.mjs'), ['check', ...args]);
+  // Pages quote the skeletons, so a student's work would end up in them.
+  if ((await check('originals')) !== 0) {
+    console.error('Nothing was updated.');
+    return 1;
+  }
   return Math.max(
-    await update(RECORDED_FIRST),
-    await runNodeScript(path.join(ROOT, 'grader/start.mjs'), checks),
-    await update(tests),
+    await check('snippets', 'figures', 'mutants', 'commands', '--fix'),
+    await runNodeScript(VITEST, ['run', COURSE_TESTS, ...tests, '--update']),
   );
 }
 
@@ -59,14 +66,21 @@ export async function testCommand({ words: args }: CommandLine<'test'>): Promise
   if (WORKSPACE !== ROOT) return runNodeScript(VITEST, ['run', ...options]);
   if (args[0] === 'windows')
     return (await import('../../tools/windows/test-on-windows.ts')).testOnWindows(args.slice(1));
-  if (args.length === 1 && ['--update', '-u'].includes(args[0] ?? '')) return updateRecordedTexts();
-  const isQuick = args.every((arg) => arg.startsWith('-'));
-  const tier = isQuick ? ['--project=quick'] : [];
-  const code = await runNodeScript(VITEST, ['run', COURSE_TESTS, ...tier, ...options]);
+  if (args.length === 1 && ['--update', '-u'].includes(args[0] ?? '')) return updateSnapshots();
+  const hasProject = args.some((arg) => arg.startsWith('--project'));
+  const isQuick = !hasProject && args.every((arg) => arg.startsWith('-'));
+  const project = hasProject ? [] : [isQuick ? '--project=quick' : COURSE_TESTS];
+  const code = await runNodeScript(VITEST, ['run', ...project, ...options]);
   if (isQuick)
     console.log(
-      'These were the quick tests. The others are `npm test programs` and `npm test commands`; ' +
-        '`npm test all` runs all three.',
+      'These quick tests check the course itself; `npm test all` adds the slow ones.\n' +
+        'To test your own code, run the open tests of your lab: npm run open lab1',
+    );
+  const edited = code === 0 ? [] : [...listModifiedGivenFiles(LABS), ...listModifiedHarnessFiles()];
+  if (edited.length > 0)
+    console.error(
+      `The tests depend on given files that were edited: ${edited.join(', ')}.\n` +
+        `To restore them: ${RESTORE_COMMAND}`,
     );
   return code;
 }

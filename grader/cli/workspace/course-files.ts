@@ -2,15 +2,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
+import { LOCK_COPY } from '../../engine/install/find-package-problem.mjs';
 import { findOriginal } from '../../engine/loader/skeletons.ts';
 import { ROOT } from '../../engine/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 
 /** Contents by their paths, which have forward slashes. */
 export type Files = Map<string, Buffer>;
-
-/** npm leaves package-lock.json out of a package, so a test keeps this copy of it. */
-export const LOCK_COPY = 'grader/engine/install/course-lock.json';
 
 export function readLockFile(): string {
   const own = path.join(ROOT, 'package-lock.json');

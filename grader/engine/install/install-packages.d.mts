@@ -1,2 +1,6 @@
 export class InstallError extends Error {}
-export function installPackages(folder: string, what: string): Promise<string>;
+export function installPackages(
+  folder: string,
+  what: string,
+  needsTools?: boolean,
+): Promise<string>;

@@ -6,8 +6,10 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   findArchive,
   findPackageProblem,
+  hasAddedDevDependencies,
   hashArchive,
   INSTALLED_LIST,
+  LOCK_COPY,
   readJson,
 } from './find-package-problem.mjs';
 import { canWriteInto, openUserCache } from './places.mjs';
@@ -55,10 +57,10 @@ async function waitForTurn(attempt) {
   while (listAttempts(path.dirname(attempt)).some(isEarlier)) await sleep(100);
 }
 
-/** Copies what npm reads. Another command may read the copy at this moment. */
+/** Copies what an install reads. Another command may read the copy at this moment. */
 function copyProject(source, target) {
   const archives = Object.values(readJson(source, 'package-lock.json').packages).map(findArchive);
-  for (const file of ['package.json', 'package-lock.json', '.npmrc', ...archives]) {
+  for (const file of ['package.json', 'package-lock.json', '.npmrc', LOCK_COPY, ...archives]) {
     if (file === undefined || !fs.existsSync(path.join(source, file))) continue;
     const copy = path.join(target, file);
     fs.mkdirSync(path.dirname(copy), { recursive: true });
@@ -87,7 +89,16 @@ function isAllLocked(folder) {
   );
 }
 
-const isInstalled = (folder) => findPackageProblem(folder) === undefined;
+const isInstalled = (folder, needsTools) => findPackageProblem(folder, needsTools) === undefined;
+
+/** A reinstall must not remove the tools that a maintainer installed with `npm ci`. */
+function hasDevPackages(folder) {
+  try {
+    return Object.values(readJson(folder, INSTALLED_LIST).packages).some(({ dev }) => dev);
+  } catch {
+    return false;
+  }
+}
 
 const MAX_NPM_LINES = 8;
 
@@ -127,15 +138,16 @@ function replacePackages(attempt, folder) {
   renamePatiently(fresh, packages, MAX_SCAN_MS);
 }
 
-async function installInTurn(attempt, folder) {
+async function installInTurn(attempt, folder, needsTools) {
   await waitForTurn(attempt);
-  if (isInstalled(folder)) return;
+  if (isInstalled(folder, needsTools)) return;
   copyProject(folder, attempt);
   renewChecksums(attempt);
   const isLocked = isAllLocked(attempt);
-  const said = await runNpm(isLocked ? 'ci' : 'install', attempt);
+  const includesDev = needsTools || hasAddedDevDependencies(folder) || hasDevPackages(folder);
+  const said = await runNpm(isLocked ? 'ci' : 'install', attempt, includesDev);
   if (said !== undefined) throw new Error(said.split('\n').slice(0, MAX_NPM_LINES).join('\n'));
-  if (isInstalled(folder)) return;
+  if (isInstalled(folder, needsTools)) return;
   if (!isInstalled(attempt)) throw new Error(findPackageProblem(attempt));
   if (!isLocked)
     renamePatiently(
@@ -153,13 +165,13 @@ function describeNeeds(error) {
   return 'Installing needs the network, and room on the disk.';
 }
 
-async function install(folder) {
+async function install(folder, needsTools) {
   const all = path.join(folder, ATTEMPTS);
   const attempt = path.join(all, `${Date.now()}-${process.pid}`);
   fs.mkdirSync(attempt, { recursive: true });
   const timer = setInterval(touch, 1000, attempt);
   try {
-    await installInTurn(attempt, folder);
+    await installInTurn(attempt, folder, needsTools);
   } finally {
     clearInterval(timer);
     tryTo(() => {
@@ -173,17 +185,18 @@ async function install(folder) {
  * Installs the packages of a folder from its lock file, unless they are there, and says so on
  * stderr. If the folder is not ours to write into, they go into the user's cache.
  * @param what names them in sentences: "the packages of the editor"
+ * @param needsTools also install the course's devDependencies
  * @returns the folder that holds their `node_modules`
  * @throws InstallError
  */
-export async function installPackages(folder, what) {
-  if (isInstalled(folder)) return folder;
+export async function installPackages(folder, what, needsTools = false) {
+  if (isInstalled(folder, needsTools)) return folder;
   try {
     const target = canWriteInto(folder) ? folder : openUserCache(folder);
     if (target !== folder) copyProject(folder, target);
-    if (isInstalled(target)) return target;
+    if (isInstalled(target, needsTools)) return target;
     console.error(`Installing ${what} from package-lock.json, which takes a moment.`);
-    await install(target);
+    await install(target, needsTools);
     return target;
   } catch (error) {
     throw new InstallError(
@@ -197,8 +210,8 @@ export async function installPackages(folder, what) {
  * The same for a clone or a workspace, whose files find their packages only in its own folder.
  * @throws InstallError
  */
-export async function installOwnPackages(folder) {
-  const problem = findPackageProblem(folder);
+export async function installOwnPackages(folder, needsTools = false) {
+  const problem = findPackageProblem(folder, needsTools);
   if (problem === undefined) return;
   if (!fs.existsSync(path.join(folder, 'package-lock.json')))
     throw new InstallError(
@@ -210,5 +223,6 @@ export async function installOwnPackages(folder) {
       `${problem} They cannot be installed, because you cannot write into ${folder}. ` +
         'Ask its owner to run `npm ci` there, or work in a copy.',
     );
-  await installPackages(folder, 'the packages of the course');
+  const what = needsTools ? 'the maintainer tools' : 'the packages of the course';
+  await installPackages(folder, what, needsTools);
 }

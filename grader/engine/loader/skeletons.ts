@@ -1,6 +1,6 @@
 /**
  * The course carries a copy of each skeleton and each given file, because students write into
- * `labs/`. A test writes the copies: `npm test provided-files -- --update`.
+ * `labs/`. `npm run check originals` maintains the copies.
  */
 import fs from 'node:fs';
 import path from 'node:path';

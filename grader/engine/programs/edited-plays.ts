@@ -7,7 +7,7 @@ import { normalizeLineEnds } from '../loader/use-provided-files.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import { checksumText } from './provided-files.ts';
 
-/** Written by a test (`npm test provided-files -- --update`), and into a packed course. */
+/** Maintained by `npm run check originals`. `init` writes a new one for a packed course. */
 export const PLAY_CHECKSUMS_FILE = 'grader/engine/programs/plays.sha256';
 
 /** By their paths from the top of the course. */

@@ -7,10 +7,11 @@ import { readPlainFile } from '../loader/plain-file.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** Written by a test (`npm test -- --update`): what each given file was when it was given. */
-const CHECKSUMS_FILE = path.join(ROOT, 'grader/engine/programs/provided-files.sha256');
+/** Checksums of the given files and the harness. `npm run check originals` maintains them. */
+export const CHECKSUMS_FILE = 'grader/engine/programs/provided-files.sha256';
 
-const readChecksums = (): string => normalizeLineEnds(fs.readFileSync(CHECKSUMS_FILE, 'utf8'));
+const readChecksums = (): string =>
+  normalizeLineEnds(fs.readFileSync(path.join(ROOT, CHECKSUMS_FILE), 'utf8'));
 
 const HARNESS = 'labs/harness';
 

@@ -17,4 +17,4 @@ export function readRecorded(file: string, current: string): string | undefined 
   return read();
 }
 
-export const OUTDATED = 'The recorded text is outdated. To write it again: npm test -- --update';
+export const OUTDATED = 'This snapshot is out of date. To regenerate it: npm test -- --update';

@@ -15,11 +15,15 @@ const ADVICE =
 const lineAt = (text: string, index: number): number => text.slice(0, index).split('\n').length;
 
 /** The compiler knows each use of what is marked `@deprecated`, also of a method or a field. */
-export async function findFormerNamesInCode(root: string, tree: FileTree): Promise<Problem[]> {
+export async function findFormerNamesInCode(
+  root: string,
+  tree: FileTree,
+  project = 'tsconfig.json',
+): Promise<Problem[]> {
   const toFile = (whole = ''): string => path.relative(root, whole).replaceAll('\\', '/');
   const api = new API({ cwd: root });
   try {
-    const snapshot = await api.updateSnapshot({ openProjects: [path.join(root, 'tsconfig.json')] });
+    const snapshot = await api.updateSnapshot({ openProjects: [path.join(root, project)] });
     const found = (await snapshot.getProjects()[0]?.program.getSuggestionDiagnostics()) ?? [];
     return found.flatMap(({ fileName, pos, end, reportsDeprecated, relatedInformation = [] }) => {
       const file = toFile(fileName);
@@ -68,6 +72,6 @@ export function findFormerNamesInPages({ files, read }: FileTree): Problem[] {
 
 /** Our own code and pages use today's names alone. */
 export const checkFormerNames = async (root: string, tree: FileTree): Promise<Problem[]> => [
-  ...(await findFormerNamesInCode(root, tree)),
+  ...(await findFormerNamesInCode(root, tree, 'grader/tools/check/tsconfig.all.json')),
   ...findFormerNamesInPages(tree),
 ];

@@ -48,7 +48,7 @@ export function createChecks(fix: boolean): Check[] {
     },
     { name: 'scenarios', run: () => checkScenarios(tree, pages, LABS, loadHeading) },
     { name: 'rules', run: () => checkRules(pages, LABS, loadRules) },
-    // Loading it installs a parser.
+    // Its parser is a devDependency, which the quick tests must not load.
     { name: 'mutants', run: async () => (await import('./mutants.ts')).checkMutants(tree, fix) },
     { name: 'style', run: () => checkStyle(tree) },
   ];

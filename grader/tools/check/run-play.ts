@@ -2,8 +2,9 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
 import { ROOT } from '../../engine/paths.ts';
-import type { ProcessResult } from './run-node.ts';
 import type { RunPlay } from './snippets.ts';
+
+type ProcessResult = { readonly code: number; readonly stdout: string; readonly stderr: string };
 
 /** A play that never settles leaves its process waiting for the next one. */
 const MAX_PLAY_MS = 600_000;
@@ -51,6 +52,6 @@ export const runPlay: RunPlay = async (args) => {
   if (code !== 0) throw new Error(stderr.trim() || `it ended with code ${code}`);
   // An edited play lacks its conclusion, and must not get into a note like that.
   if (stderr.includes('You have edited'))
-    throw new Error('the play has changed. Type: npm test provided-files -- --update');
+    throw new Error('the play differs from its original. See: npm run check originals');
   return stdout;
 };

@@ -1,6 +1,7 @@
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { createChecks, runChecks } from '../../../tools/check/index.ts';
+import { checkOriginals } from '../../../tools/check/originals.ts';
 import type { Check } from '../../../tools/check/problem.ts';
 import { readTree } from '../../../tools/check/tree.ts';
 import type { CommandLine } from '../declarations/index.ts';
@@ -12,6 +13,11 @@ const toWord = ({ name }: Check): string => name.replaceAll(' ', '-');
 export function checkCommand({ words, flags }: CommandLine<'check'>): Promise<number> {
   const { fix = false } = flags;
   const all = [
+    // `--fix` alone must never turn a student's work into the skeletons.
+    {
+      name: 'originals',
+      run: () => checkOriginals(readTree(ROOT), fix && words.includes('originals')),
+    },
     ...createChecks(fix),
     { name: 'commands', run: () => checkCommands(readTree(ROOT), fix ? ROOT : undefined) },
   ];

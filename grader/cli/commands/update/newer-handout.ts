@@ -4,7 +4,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import { isPlainPath } from './finish-update.mjs';
-import { LOCK_COPY, type Files } from '../../workspace/course-files.ts';
+import { LOCK_COPY } from '../../../engine/install/find-package-problem.mjs';
+import type { Files } from '../../workspace/course-files.ts';
 import {
   COURSE_ARCHIVE,
   hashFile,

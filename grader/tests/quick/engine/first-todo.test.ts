@@ -1,10 +1,13 @@
-import path from 'node:path';
 import { expect, test } from 'vitest';
 import { addFirstTodo, findTodos } from '../../../engine/grading/first-todo.ts';
-import { readLabFilesIn } from '../../../engine/programs/submission.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import { findSkeleton } from '../../../engine/loader/skeletons.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import type { ResultRow } from '../../../engine/grading/score.ts';
+
+const readSkeleton = (name: string) => {
+  const file = `labs/lab3-raft/${name}`;
+  return { file, text: findSkeleton(file) ?? '' };
+};
 
 test('a student is sent to the function that the assignment begins with', () => {
   const lab = findLab('lab3');
@@ -15,18 +18,17 @@ test('a student is sent to the function that the assignment begins with', () => 
     name: 'RaftServer.start',
   };
   const row = { failure: { step: 'A1', places: [reached] } } as unknown as ResultRow;
-  const folder = path.join(ROOT, 'labs', lab.folder);
-  expect(addFirstTodo(row, lab, readLabFilesIn(folder)).failure?.places).toEqual([
+  expect(addFirstTodo(row, lab, readSkeleton).failure?.places).toEqual([
     { file: 'labs/lab3-raft/votes.ts', line: 14, column: 10, name: 'isUpToDate' },
     reached,
   ]);
-  expect(addFirstTodo(row, lab, readLabFilesIn(path.join(folder, 'elsewhere')))).toBe(row);
+  expect(addFirstTodo(row, lab, (file) => ({ file, text: '' }))).toBe(row);
 });
 
 test('a function that calls another unwritten one is to be written after it', () => {
   const lab = findLab('lab3');
   const row = { failure: { step: 'A1', places: [] } } as unknown as ResultRow;
-  const { failure } = addFirstTodo(row, lab, readLabFilesIn(path.join(ROOT, 'labs', lab.folder)));
+  const { failure } = addFirstTodo(row, lab, readSkeleton);
   const names = failure?.todos?.map(({ name }) => name);
   expect(names).toEqual(['isUpToDate', 'mayGrantVote', 'onRequestVote', 'start']);
 });

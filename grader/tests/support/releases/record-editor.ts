@@ -2,10 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { launchChromium } from '../../../tools/browser/chromium.ts';
-import type { Tab } from '../../commands/site/browser/editor-site.ts';
+import { launchChromium, type Page } from '../../../tools/browser/chromium.ts';
 
-async function replaceCode(tab: Tab, text: string): Promise<void> {
+async function replaceCode(tab: Page, text: string): Promise<void> {
   await tab.click('.cm-content');
   await tab.keyboard.press('ControlOrMeta+a');
   await tab.keyboard.insertText(text);
@@ -19,9 +18,7 @@ async function replaceCode(tab: Tab, text: string): Promise<void> {
 export async function recordEditor(root: string): Promise<string> {
   const browser = await launchChromium();
   if (typeof browser === 'string') throw new Error(browser);
-  const tab = (await browser.newPage()) as Tab & {
-    on(event: 'dialog', listen: (dialog: { accept(): Promise<void> }) => void): void;
-  };
+  const tab = await browser.newPage();
   tab.setDefaultTimeout(300_000);
   tab.on('dialog', (dialog) => void dialog.accept());
   await tab.goto(pathToFileURL(path.join(root, 'site/lab1-editor.html')).href);

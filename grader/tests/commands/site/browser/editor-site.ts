@@ -11,26 +11,7 @@ import { createFigureFiles } from '../../../../site/figure-files.ts';
 import type { Browser, Page, PageOptions } from '../../../../tools/browser/chromium.ts';
 import { BUSY_MACHINE } from './open-page.ts';
 
-type Download = { saveAs(file: string): Promise<void> };
-
-/** What more of Playwright the tests of the editor use. */
-export type Tab = Page & {
-  readonly errors: string[];
-  readonly requests: string[];
-  readonly keyboard: { insertText(text: string): Promise<void>; type(text: string): Promise<void> };
-  reload(): Promise<unknown>;
-  innerText(selector: string): Promise<string>;
-  selectOption(selector: string, value: string): Promise<unknown>;
-  setInputFiles(selector: string, file: object): Promise<void>;
-  waitForEvent(event: 'download'): Promise<Download>;
-  frameLocator(selector: string): { locator(selector: string): { innerText(): Promise<string> } };
-  on(event: 'request', listen: (request: { url(): string }) => void): void;
-};
-type Profile = {
-  newPage(): Promise<Tab>;
-  addInitScript(script: string): Promise<void>;
-  close(): Promise<void>;
-};
+export type Tab = Page & { readonly errors: string[]; readonly requests: string[] };
 
 export async function writeEditorSite(folder: string, labs: readonly Lab[]): Promise<void> {
   const packages = await installEditorPackages();
@@ -46,10 +27,7 @@ export async function writeEditorSite(folder: string, labs: readonly Lab[]): Pro
 
 /** A browser of one student: its tabs share a storage. */
 export async function openProfile(browser: Browser | string, options: PageOptions = {}) {
-  const { newContext } = browser as unknown as {
-    newContext: (options: object) => Promise<Profile>;
-  };
-  const profile = await newContext.call(browser, {
+  const profile = await (browser as Browser).newContext({
     viewport: { width: 1280, height: 720 },
     ...options,
   });

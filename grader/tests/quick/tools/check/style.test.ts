@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { runChecks } from '../../../../tools/check/index.ts';
 import { formatProblem } from '../../../../tools/check/problem.ts';
 import { checkStyle } from '../../../../tools/check/style.ts';
-import { parseCompilerErrors, parseDiagnostics } from '../../../../tools/check/tools.ts';
 import { treeOf } from './tree-of.ts';
 
 const said = (texts: Record<string, string>): string[] =>
@@ -22,26 +21,6 @@ describe('style', () => {
       'c.test.ts:1 has a test with .only. Take it away.',
       'c.test.ts:2 has a test with .skip. Take it away.',
     ]);
-  });
-});
-
-describe('what the tools say', () => {
-  it('is told by file and line', () => {
-    const compiler =
-      'labs\\x.ts(3,7): error TS2322: Type A is not B.\n  More of it.\nFound 1 error.\n';
-    expect(parseCompilerErrors(compiler).map(formatProblem)).toEqual([
-      'labs/x.ts:3 TS2322: Type A is not B.',
-    ]);
-    const label = { span: { line: 4 } };
-    const diagnostic = {
-      message: 'No.',
-      help: 'Yes.',
-      code: 'eslint(no)',
-      filename: 'a.ts',
-      labels: [label],
-    };
-    const json = JSON.stringify({ diagnostics: [diagnostic] });
-    expect(parseDiagnostics(json).map(formatProblem)).toEqual(['a.ts:4 No. Yes. (eslint(no))']);
   });
 });
 

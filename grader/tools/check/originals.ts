@@ -1,0 +1,62 @@
+/** The copies and checksums that let the grader tell the course's files from a student's work. */
+import { LOCK_COPY } from '../../engine/install/find-package-problem.mjs';
+import { nameOriginal, parseOriginalName } from '../../engine/loader/skeletons.ts';
+import { formatPlayChecksums, PLAY_CHECKSUMS_FILE } from '../../engine/programs/edited-plays.ts';
+import {
+  CHECKSUMS_FILE,
+  currentChecksums,
+  listWrittenFiles,
+} from '../../engine/programs/provided-files.ts';
+import { LABS } from '../../labs/index.ts';
+import type { Problem } from './problem.ts';
+import type { FileTree } from './tree.ts';
+
+/** What the file `copy` should contain, given the current state of `source`. */
+type Original = { readonly source: string; readonly copy: string; readonly text: string };
+
+function listOriginals({ files, read }: FileTree): Original[] {
+  const given = LABS.flatMap((lab) => lab.given.map((name) => `labs/${lab.folder}/${name}`));
+  const copies = [...listWrittenFiles(LABS), ...given].map((source) => ({
+    source,
+    copy: nameOriginal(source, given.includes(source) ? 'given' : 'skeletons'),
+    text: read(source),
+  }));
+  const plays = files.filter((file) => file.includes('/plays/'));
+  const playChecksums = formatPlayChecksums(plays.map((file) => [file, read(file)]));
+  // Without the course's own version, the copy stays valid after `npm version`.
+  const lock = read('package-lock.json').replaceAll(
+    /(?<="name": "partial-failure",\n) *"version": .*\n/g,
+    '',
+  );
+  return [
+    ...copies,
+    { source: 'A given file or the harness', copy: CHECKSUMS_FILE, text: currentChecksums(LABS) },
+    { source: 'A play', copy: PLAY_CHECKSUMS_FILE, text: playChecksums },
+    { source: 'package-lock.json', copy: LOCK_COPY, text: lock },
+  ];
+}
+
+const CHANGED =
+  "differs from the course's original. That's expected if you're solving the labs. " +
+  'Maintainers: see CONTRIBUTING.md#updating-the-originals.';
+
+/** Compares the originals with their sources. With `fix`, overwrites the originals instead. */
+export function checkOriginals(tree: FileTree, fix: boolean): Problem[] {
+  // Lab 2 starts from a working program, so its skeletons don't need a `todo`.
+  const solved = listWrittenFiles(LABS).filter(
+    (file) => !file.startsWith('labs/lab2-') && !tree.read(file).includes("todo('"),
+  );
+  if (solved.length > 0)
+    return solved.map((file) => ({ file, text: "has no todo() left, so it isn't a skeleton." }));
+
+  const originals = listOriginals(tree);
+  const problems = tree.files
+    .filter((file) => parseOriginalName(file) && !originals.some(({ copy }) => copy === file))
+    .map((file) => ({ file, text: 'is a copy of a file that no lab lists. Delete it.' }));
+  for (const { source, copy, text } of originals) {
+    if (tree.files.includes(copy) && tree.read(copy) === text) continue;
+    if (fix) tree.write(copy, text);
+    else problems.push({ file: source, text: CHANGED });
+  }
+  return problems;
+}
