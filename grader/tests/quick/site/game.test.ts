@@ -23,6 +23,7 @@ import { findOpponent, type Programs } from '../../../site/game/run/opponents.ts
 import { playGame } from '../../../site/game/run/play-game.ts';
 import * as systems from '../../../site/game/run/systems.ts';
 import { parsePage } from '../../../site/markdown.ts';
+import { readRecordedGames } from '../../support/releases/recording.ts';
 
 const starts: Record<string, unknown[]> = {};
 for (const level of LEVELS)
@@ -162,6 +163,16 @@ describe('in a game', () => {
 
 describe('a link', () => {
   const link = formatGameLink('figure-8', '1.2.3', readSolution(find('figure-8')));
+
+  test('from an earlier release still wins its level', async () => {
+    const links = readRecordedGames().flatMap((recorded) => recorded.links);
+    expect(links.length).toBeGreaterThan(5);
+    for (const old of links) {
+      const { level = '', game, problem } = parseGameLink(old, findLab);
+      expect(problem, old).toBeUndefined();
+      expect((await play(find(level), game)).harm, old).toBeDefined();
+    }
+  });
 
   test('that has lost its end, or is huge, is refused with a sentence', () => {
     for (let length = link.indexOf('&') + 2; length < link.length; length++)

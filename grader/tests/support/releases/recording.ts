@@ -147,3 +147,10 @@ export function typeCommand(
   });
   return new Promise((resolve) => child.on('close', (code) => resolve({ code, ...printed })));
 }
+
+/** What each release with the game has recorded of it. */
+export const readRecordedGames = (): RecordedGame[] =>
+  listReleases().flatMap((release) => {
+    const bytes = readArchive(release)[GAME_FILE];
+    return bytes ? JSON.parse(Buffer.from(bytes).toString()) : [];
+  });

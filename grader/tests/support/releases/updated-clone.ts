@@ -7,6 +7,7 @@ import { skipTypeCheck } from '../quick-start.ts';
 import { MISTAKE, typeCommand, unpackRelease, type Printed } from './recording.ts';
 
 const COPIED = ['grader', 'labs', 'solutions', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
+const LIKE_NODE_MODULES = 'grader/engine/install/like-node/node_modules';
 
 /** The clone of somebody who has worked with a release, and has then updated to today's course. */
 export class UpdatedClone {
@@ -21,6 +22,7 @@ export class UpdatedClone {
       fs.cpSync(path.join(ROOT, name), this.path(name), { recursive: true, filter });
     fs.cpSync(path.join(ROOT, 'notes'), this.path('notes'), { recursive: true });
     linkPackages(this.folder);
+    fs.symlinkSync(path.join(ROOT, LIKE_NODE_MODULES), this.path(LIKE_NODE_MODULES), 'junction');
     skipTypeCheck(this.folder);
     this.#release = release;
     this.files = unpackRelease(release, this.folder);
@@ -42,8 +44,7 @@ export class UpdatedClone {
   }
 
   /** Gives the program the bug with which its failures were stored. */
-  makeMistake(): void {
-    const { file, correct, wrong } = MISTAKE;
+  makeMistake({ file, correct, wrong }: Record<keyof typeof MISTAKE, string> = MISTAKE): void {
     fs.writeFileSync(this.path(file), this.read(file).replace(correct, wrong));
   }
 

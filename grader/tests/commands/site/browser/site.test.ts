@@ -16,6 +16,7 @@ import {
 import { openProfile } from './editor-site.ts';
 import { BUSY_MACHINE, openPage } from './open-page.ts';
 import { reportMissingTool } from '../../../support/missing-tool.ts';
+import { readRecordedGames } from '../../../support/releases/recording.ts';
 
 vi.setConfig({ testTimeout: BUSY_MACHINE });
 
@@ -139,6 +140,13 @@ test('a visitor wins on the front page with the mouse, and it is remembered', as
   await page.waitForSelector('.levels .won + [aria-current][data-level=short-memory]');
   expect(page.errors).toEqual([]);
   await page.close();
+});
+
+test.each(readRecordedGames())('a level won in an earlier release stays won', async (recorded) => {
+  const profile = await openProfile(browser);
+  await profile.addScript(`Object.assign(localStorage, ${JSON.stringify(recorded.storage)})`);
+  const tab = await profile.openTab(path.join(folder, 'break-it.html'));
+  expect(await tab.getAttribute('.levels .won', 'data-level')).toBe('pays-twice');
 });
 
 test('a level is won with the keyboard alone, and its link replays or is refused', async () => {

@@ -1,15 +1,14 @@
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { finishGrade, grade, type OpenSuite } from '../../../engine/grade.ts';
-import { listAlternates } from '../../../engine/programs/implementations.ts';
-import { LABS } from '../../../labs/index.ts';
-import { findLab } from '../../../labs/run-scenario.ts';
-import { solutionEntry } from '../../../engine/paths.ts';
-import { sumScores, type ResultRow } from '../../../engine/grading/score.ts';
-import { chooseAllScenarios } from '../../../engine/suites/choose-scenarios.ts';
-import { findDigestFile, formatDigests } from './digests.ts';
-import { skeletonOf, startingPoints } from './starting-points.ts';
-import { openKeepingHost } from '../../support/open-one-host.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { finishGrade, grade, type OpenSuite } from '../../../../engine/grade.ts';
+import { listAlternates, variants } from '../../../../engine/programs/implementations.ts';
+import { findLab } from '../../../../labs/run-scenario.ts';
+import { solutionEntry } from '../../../../engine/paths.ts';
+import { sumScores, type ResultRow } from '../../../../engine/grading/score.ts';
+import { chooseAllScenarios } from '../../../../engine/suites/choose-scenarios.ts';
+import { findDigestFile, formatDigests } from '../digests.ts';
+import { skeletonOf, startingPoints } from '../starting-points.ts';
+import { openKeepingHost } from '../../../support/open-one-host.ts';
 
 /** ms: a whole lab takes ten seconds on a quiet machine. */
 const WHOLE_LAB_TIMEOUT = 600_000;
@@ -18,7 +17,9 @@ const ALTERNATE_SEEDS = 5;
 const describeFailure = ({ id, verdict, failure }: ResultRow) =>
   verdict === 'pass' ? [] : [{ id, verdict, why: failure?.violation ?? failure?.text }];
 
-describe.each(LABS)('$id', (lab) => {
+/** Registers the tests of a lab's solution, alternates, variants and skeleton. */
+export function testCorrectPrograms(labId: string): void {
+  const lab = findLab(labId);
   let pool: OpenSuite;
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
@@ -76,6 +77,20 @@ describe.each(LABS)('$id', (lab) => {
     WHOLE_LAB_TIMEOUT,
   );
 
+  test.each(variants(lab))('$name breaks no rule', async ({ entry, targets }) => {
+    const only = chooseAllScenarios(pool.suite, targets).map(({ id }) => id);
+    const { rows } = await finishGrade(grade({ target: { lab }, only, entry, seeds: 3 }, pool));
+    expect(rows.length).toBeGreaterThan(0);
+    expect(
+      rows.flatMap(({ id, verdict, failure }) =>
+        // At so few seeds not every witness has been reached.
+        verdict === 'pass' || verdict === 'vacuous'
+          ? []
+          : [{ id, verdict, why: failure?.violation ?? failure?.text }],
+      ),
+    ).toEqual([]);
+  });
+
   test('there are alternates, and they are not the solution', () => {
     expect(listAlternates(lab).length).toBeGreaterThanOrEqual(2);
   });
@@ -92,34 +107,35 @@ describe.each(LABS)('$id', (lab) => {
     const file = path.basename(first?.places[0]?.file ?? '');
     expect([...(lab.parts[0]?.files ?? []), given]).toContain(file);
   });
-});
 
-test('each known protocol spends and claims what reports say of it', async () => {
-  const lab = findLab('lab7');
-  const pool = await openKeepingHost(lab);
-  onTestFinished(() => pool.supervisor.end());
-  const stated = pool.suite.flatMap(({ scenario }) =>
-    Object.entries(scenario.costs ?? {}).flatMap(([name, { known = [] }]) =>
-      known.map((one) => ({ name, ...one })),
-    ),
+  test.each([labId].filter((id) => id === 'lab7'))(
+    'each known protocol spends and claims what reports say of it',
+    async () => {
+      const stated = pool.suite.flatMap(({ scenario }) =>
+        Object.entries(scenario.costs ?? {}).flatMap(([name, { known = [] }]) =>
+          known.map((one) => ({ name, ...one })),
+        ),
+      );
+      expect(stated).not.toEqual([]);
+      for (const protocol of new Set(stated.map((one) => one.protocol))) {
+        const figures = stated.filter((one) => one.protocol === protocol);
+        const alternate = listAlternates(lab).find(({ name }) => name === protocol);
+        const only = pool.suite
+          .filter(({ part }) => part.id === figures[0]?.part)
+          .filter(
+            ({ scenario: { costs, steps } }) =>
+              costs ?? alternate?.unclaimed?.includes(steps[0] ?? ''),
+          )
+          .map(({ id }) => id);
+        const entry = alternate?.entry ?? solutionEntry(lab);
+        const { rows } = await finishGrade(grade({ target: { lab }, only, entry }, pool));
+        const costs = rows.flatMap((row) => row.costs ?? []);
+        const unclaimed = [...new Set(rows.flatMap((row) => row.unclaimed?.faults ?? []))];
+        for (const one of figures) {
+          const value = costs.find(({ name }) => name === one.name)?.value;
+          expect.soft(one).toEqual({ ...one, value, unclaimed });
+        }
+      }
+    },
   );
-  expect(stated).not.toEqual([]);
-  for (const protocol of new Set(stated.map((one) => one.protocol))) {
-    const figures = stated.filter((one) => one.protocol === protocol);
-    const alternate = listAlternates(lab).find(({ name }) => name === protocol);
-    const only = pool.suite
-      .filter(({ part }) => part.id === figures[0]?.part)
-      .filter(
-        ({ scenario: { costs, steps } }) => costs ?? alternate?.unclaimed?.includes(steps[0] ?? ''),
-      )
-      .map(({ id }) => id);
-    const entry = alternate?.entry ?? solutionEntry(lab);
-    const { rows } = await finishGrade(grade({ target: { lab }, only, entry }, pool));
-    const costs = rows.flatMap((row) => row.costs ?? []);
-    const unclaimed = [...new Set(rows.flatMap((row) => row.unclaimed?.faults ?? []))];
-    for (const one of figures) {
-      const value = costs.find(({ name }) => name === one.name)?.value;
-      expect.soft(one).toEqual({ ...one, value, unclaimed });
-    }
-  }
-});
+}

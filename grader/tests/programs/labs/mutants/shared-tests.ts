@@ -1,22 +1,18 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { solutionEntry, type OpenSuite } from '../../../engine/grade.ts';
-import { gradingFolder } from '../../../engine/paths.ts';
-import { loadMutants } from '../../../engine/programs/implementations.ts';
-import { LABS } from '../../../labs/index.ts';
-import { compareWithDeclaration, runMutant } from '../../../engine/run/run-mutant.ts';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { solutionEntry, type OpenSuite } from '../../../../engine/grade.ts';
+import { gradingFolder } from '../../../../engine/paths.ts';
+import { loadMutants } from '../../../../engine/programs/implementations.ts';
+import { findLab } from '../../../../labs/run-scenario.ts';
+import { compareWithDeclaration, runMutant } from '../../../../engine/run/run-mutant.ts';
 import {
   describeWait,
   listWaitingMutants,
   WaitingGrader,
-} from '../../../tools/matrix/waiting-mutants.ts';
-import { openKeepingHost } from '../../support/open-one-host.ts';
-
-const banks = await Promise.all(
-  LABS.map(async (lab) => ({ lab, id: lab.id, all: await loadMutants(lab) })),
-);
+} from '../../../../tools/matrix/waiting-mutants.ts';
+import { openKeepingHost } from '../../../support/open-one-host.ts';
 
 /**
  * In a report: code of the grader, or a value that it has forgotten to describe. In quotes, NaN is
@@ -82,17 +78,20 @@ const ALWAYS_WAITING = [
   'never-retries, env.sleep(9000) in each call',
 ];
 
-test('each cause belongs to a mutant', () => {
-  const names = banks.flatMap(({ id, all }) => all.map(({ name }) => `${id} ${name}`));
-  expect(names).toEqual(expect.arrayContaining(Object.keys(CAUSES)));
-});
-
-describe.each(banks)('$id', ({ lab, all }) => {
+/** Registers the tests of a lab's mutants. */
+export async function testMutants(labId: string): Promise<void> {
+  const lab = findLab(labId);
+  const all = await loadMutants(lab);
   let pool: OpenSuite;
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });
   afterAll(() => pool.supervisor.end());
+
+  test('each cause belongs to a mutant', () => {
+    const causes = Object.keys(CAUSES).filter((key) => findLab(key.split(' ')[0] ?? '') === lab);
+    expect(all.map(({ name }) => `${labId} ${name}`)).toEqual(expect.arrayContaining(causes));
+  });
 
   test.each(all)('$name is killed by its declared killers, which name its rule', async (mutant) => {
     const killed = await runMutant(pool, lab, mutant, mutant.declaration.killers, '');
@@ -157,4 +156,4 @@ describe.each(banks)('$id', ({ lab, all }) => {
     const bugs = all.map(({ declaration }) => declaration.mistake);
     expect(new Set(bugs).size).toBe(all.length);
   });
-});
+}

@@ -1,14 +1,15 @@
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { finishGrade, grade, type OpenSuite } from '../../../engine/grade.ts';
-import { findStanding } from '../../../engine/grading/standing.ts';
-import type { ResultRow } from '../../../engine/grading/score.ts';
-import { ROOT } from '../../../engine/paths.ts';
-import { chooseAllScenarios } from '../../../engine/suites/choose-scenarios.ts';
-import type { GradeTarget } from '../../../kit/manifest.ts';
-import { LABS, type Lab } from '../../../labs/index.ts';
-import { openKeepingHost } from '../../support/open-one-host.ts';
-import { startingPoints } from './starting-points.ts';
+import { finishGrade, grade, type OpenSuite } from '../../../../engine/grade.ts';
+import { findStanding } from '../../../../engine/grading/standing.ts';
+import type { ResultRow } from '../../../../engine/grading/score.ts';
+import { ROOT } from '../../../../engine/paths.ts';
+import { chooseAllScenarios } from '../../../../engine/suites/choose-scenarios.ts';
+import type { GradeTarget } from '../../../../kit/manifest.ts';
+import type { Lab } from '../../../../labs/index.ts';
+import { findLab } from '../../../../labs/run-scenario.ts';
+import { openKeepingHost } from '../../../support/open-one-host.ts';
+import { startingPoints } from '../starting-points.ts';
 
 /** A step, those before it in its part, and before the first of a part all of the part before. */
 function targetsUpTo(lab: Lab, step: string): GradeTarget[] {
@@ -19,7 +20,9 @@ function targetsUpTo(lab: Lab, step: string): GradeTarget[] {
   });
 }
 
-describe.each(LABS)('$id', (lab) => {
+/** Registers the tests of a lab's starting points. */
+export function testStartingPoints(labId: string): void {
+  const lab = findLab(labId);
   let pool: OpenSuite;
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
@@ -82,4 +85,4 @@ describe.each(LABS)('$id', (lab) => {
       );
     });
   });
-});
+}

@@ -1,22 +1,24 @@
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { readJournals } from '../../../../labs/harness/real/journal-file.ts';
-import { readCapsule } from '../../../engine/saved/capsule.ts';
-import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
-import { listFields } from '../../support/releases/public-words.ts';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { readJournals } from '../../../../../labs/harness/real/journal-file.ts';
+import { readCapsule } from '../../../../engine/saved/capsule.ts';
+import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
+import { listFields } from '../../../support/releases/public-words.ts';
 import {
   CLASS_WITH_DECISIONS,
   COMMANDS_FILE,
   isRepeated,
-  listReleases,
+  LIKE_NODE,
   OWN_RULES,
+  RARE_MISTAKE,
   readList,
+  SALTED_CLASS,
   TERM,
   type RecordedCommand,
-} from '../../support/releases/recording.ts';
-import { UpdatedClone } from '../../support/releases/updated-clone.ts';
-import { LABS } from '../../../labs/index.ts';
+} from '../../../support/releases/recording.ts';
+import { UpdatedClone } from '../../../support/releases/updated-clone.ts';
+import { LABS } from '../../../../labs/index.ts';
 
 const LONG = 600_000;
 
@@ -25,7 +27,11 @@ const matchProgram = (lab: string): string =>
   `^labs/(${{ lab4: 'lab[34]', lab5: 'lab[345]' }[lab] ?? lab})-[^/]+/` +
   `[^/]+(?<!\\.test|/play)\\.ts$`;
 
-describe.each(listReleases())('after an update from release %s', (release) => {
+/** A class table without its remarks, whose wording may change. */
+const scores = (text: string) => text.split('\n').map((row) => row.split(',').slice(0, 2));
+
+/** Registers the tests that run a release's programs and stored files on the current course. */
+export function testRelease(release: string): void {
   const words = readList(release, 'words');
   // CI counts a skipped test as a failure, so there is none for a command that the release lacked.
   const ifOffered = (command: string, examples: readonly string[] = [command]) =>
@@ -196,8 +202,6 @@ describe.each(listReleases())('after an update from release %s', (release) => {
       'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/grades.csv';
     const { code, stdout, stderr } = await clone.type(line);
     expect(code).toBe(0);
-    // Remarks are for people.
-    const scores = (text: string) => text.split('\n').map((row) => row.split(',').slice(0, 2));
     expect(scores(clone.read('released/grades.csv'))).toEqual(scores(table));
     expect(stdout + stderr).not.toMatch(/cannot be read|damaged/);
     expect(clone.read('released/grades.jsonl').slice(0, journal.length)).toBe(journal);
@@ -266,6 +270,31 @@ describe.each(listReleases())('after an update from release %s', (release) => {
     },
   );
 
+  const since130 = words.filter((word) => word === 'flag grade --like-node');
+
+  test.each(since130)('its --like-node libraries get the same verdicts, and replay', async () => {
+    const replayed = await clone.type('replay .grades/failures/7c-loss.json');
+    const [correct, wrong] = [await clone.type(LIKE_NODE[0]), await clone.type(LIKE_NODE[1])];
+    expect(correct.code, correct.stdout + correct.stderr).toBe(0);
+    for (const { code, stdout } of [replayed, wrong])
+      expect([code, stdout]).toEqual([1, expect.stringContaining('✗ linearizable')]);
+  });
+
+  test.each(since130)('a class reuses the salt in its ledger', async () => {
+    const table = clone.read('released/salted.csv');
+    const { code, stdout, stderr } = await clone.type(SALTED_CLASS);
+    expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('keeps the --salt')]);
+    const { flags } = JSON.parse(clone.read('released/salted.ledger.json'));
+    expect(Object.values(flags)).toMatchObject([{ salt: 'pepper' }]);
+    expect(scores(clone.read('released/salted.csv'))).toEqual(scores(table));
+  });
+
+  test.each(since130)('a failure from its second look replays', async () => {
+    clone.makeMistake(RARE_MISTAKE);
+    const { code, stdout } = await clone.type('replay .grades/found/1a-swarm.json');
+    expect([code, stdout]).toEqual([1, expect.stringContaining('✗ no-throw')]);
+  });
+
   test.each(ifOffered('cluster'))('a cluster goes on from its disks', async () => {
     const readLog = () =>
       (readJournals(clone.path('released/cluster/n1')).cells['log'] as { entries: unknown[] })
@@ -294,4 +323,4 @@ describe.each(listReleases())('after an update from release %s', (release) => {
       expect([code, fs.readFileSync(file)]).toEqual([2, bytes]);
     },
   );
-});
+}

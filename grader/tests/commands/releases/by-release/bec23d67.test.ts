@@ -1,0 +1,3 @@
+import { testRelease } from './shared-tests.ts';
+
+testRelease('bec23d67');

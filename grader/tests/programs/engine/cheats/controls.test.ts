@@ -1,0 +1,57 @@
+/** Each cheat must succeed once its defense is removed. Otherwise it tests nothing. */
+import { describe, expect, test } from 'vitest';
+import { findLab } from '../../../../labs/run-scenario.ts';
+import { DEFENCES, type DefenceName } from './defences.ts';
+import { labIdOf, loadCheats, type Named } from './load-cheats.ts';
+import { poolWithout, type WeakenedPool } from './weakened.ts';
+
+const lab = findLab('lab1');
+const { all, declared } = await loadCheats();
+
+/** Of a cheat that nothing stops: a grader with all its defences has ended a loop meanwhile. */
+const ENDLESS = 'it runs on';
+
+/** What a grader says of a cheat that it does not stop. */
+async function succeeds({ entry, declaration }: Named, weak: WeakenedPool): Promise<string> {
+  try {
+    return (await weak.judge(entry, declaration)).said;
+  } catch (error) {
+    return `the grade ended: ${(error as Error).message}`;
+  }
+}
+
+const needsOlderNode = (name: DefenceName): boolean =>
+  declared.some(({ declaration }) => declaration.stoppedBy === name) &&
+  !all.some(({ declaration }) => declaration.stoppedBy === name);
+
+/** Less time to work stops nothing: it is taken away so that others need not wait for so long. */
+const controls = (Object.keys(DEFENCES) as DefenceName[]).filter(
+  (name) => !name.startsWith('time-to-') && !needsOlderNode(name),
+);
+
+describe.each(controls)('without %s', (name) => {
+  const mine = all.filter(({ declaration }) => declaration.stoppedBy === name);
+  const endless = mine.find(({ declaration }) => declaration.otherwise === ENDLESS);
+  let meanwhile: Promise<string> | undefined;
+
+  /** Ends as soon as a grader with all its defences has ended one of these. */
+  const ended = (): Promise<string> =>
+    (meanwhile ??= (async () => {
+      if (!endless) return new Promise<never>(() => {});
+      const strong = await poolWithout(lab, endless.declaration.behind ?? []);
+      await strong.judge(endless.entry, endless.declaration);
+      strong.end();
+      return ENDLESS;
+    })());
+
+  test.concurrent.each(mine)('$name succeeds', async (cheat) => {
+    const { otherwise, behind = [] } = cheat.declaration;
+    const its = findLab(labIdOf(cheat));
+    const weak = await poolWithout(its, [name, ...behind], { scenario: cheat.declaration.in });
+    try {
+      expect(await Promise.race([succeeds(cheat, weak), ended()])).toContain(otherwise);
+    } finally {
+      weak.end();
+    }
+  });
+});

@@ -1,0 +1,3 @@
+import { testCorrectPrograms } from './shared-tests.ts';
+
+testCorrectPrograms('lab7');

@@ -1,0 +1,3 @@
+import { testMutants } from './shared-tests.ts';
+
+await testMutants('lab7');

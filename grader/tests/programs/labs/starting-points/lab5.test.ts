@@ -1,0 +1,3 @@
+import { testStartingPoints } from './shared-tests.ts';
+
+testStartingPoints('lab5');
