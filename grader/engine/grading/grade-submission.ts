@@ -10,7 +10,7 @@ import { findStepOfTest, runTableTests } from '../open-tests/table-tests.ts';
 import { addCode } from '../recording/add-code.ts';
 import { compareWithReference } from '../run/compare-with-reference.ts';
 import { shrinkFailures } from '../shrink/shrink-failures.ts';
-import type { SuiteEntry } from '../suites/choose-scenarios.ts';
+import { usualSeeds, type SuiteEntry } from '../suites/choose-scenarios.ts';
 import { explainUnstarted } from './explain-unstarted.ts';
 import { addFirstTodo } from './first-todo.ts';
 import type { GradeEvent } from './grade-events.ts';
@@ -153,7 +153,14 @@ async function* explainFailures(
   const { rows, lab } = graded;
   const { signal } = options;
   const seedsOf = (id: string) =>
-    suite.filter((entry) => entry.id === id).flatMap((entry) => chooseSeeds(entry, options).seeds);
+    suite.flatMap((entry) => {
+      if (entry.id !== id) return [];
+      const { seeds, enough } = chooseSeeds(entry, options);
+      const ran = rows.find((row) => row.id === id)?.seeds.ran ?? 0;
+      return enough < usualSeeds(lab, entry.scenario)
+        ? seeds.slice(0, Math.max(enough, ran))
+        : seeds;
+    });
   if (signal?.aborted) return graded;
   const compared = await Promise.race([
     compareWithReference(rows, seedsOf, submission, runner),

@@ -68,7 +68,10 @@ export type GradeSetup = {
 /** Seeds for a scenario, and how many of them are enough if all witnesses have been seen. */
 type SeedChoice = { readonly seeds: RunTask['seeds']; readonly enough: number };
 
-/** The seeds that a scenario is run at: some more than usual, if a witness takes its time. */
+/**
+ * Chooses a scenario's seeds. Those beyond `enough` run only while a witness is missing. Asking for
+ * fewer seeds doesn't shorten that search, so it can't change whether the witness is found.
+ */
 export function chooseSeeds(entry: SuiteEntry, options: ScenarioOptions): SeedChoice {
   const { target, seeds, seed, salt } = options;
   const one = (number: number) => ({ number, seed: createSeed(entry.id, number, salt) });
@@ -76,7 +79,7 @@ export function chooseSeeds(entry: SuiteEntry, options: ScenarioOptions): SeedCh
   const asked = typeof seeds === 'object' ? seeds[entry.id] : seeds;
   const usual = usualSeeds(target.lab, entry.scenario);
   const enough = asked ?? usual;
-  const length = enough < usual ? enough : 2 * enough;
+  const length = 2 * Math.max(enough, usual);
   return { seeds: Array.from({ length }, (_, i) => one(i + 1)), enough };
 }
 
@@ -132,8 +135,8 @@ function judgeTask(
   options: ScenarioOptions,
 ): ResultRow {
   const { lab, step } = options.target;
-  // Fewer seeds than the manifest has may well miss what a scenario is about.
-  const whole = enough >= usualSeeds(lab, entry.scenario);
+  // `--seed N` reproduces a single run, which needn't reach every witness.
+  const whole = seeds.length >= usualSeeds(lab, entry.scenario);
   const { findPlaces, ownLabs } = submission.forPart(entry.part.id);
   const row = judgeScenario(entry, seeds, whole, settled, findPlaces, enough);
   // A grade of one step runs too few scenarios of the other steps to judge them.

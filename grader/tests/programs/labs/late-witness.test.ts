@@ -56,3 +56,23 @@ test('with the numbers of its report, a grade runs the same seeds again', async 
     supervisor.end();
   }
 });
+
+test('fewer seeds neither excuse a missing witness nor miss a rare one', async () => {
+  const { supervisor, suite } = await openOneHost(lab);
+  const run = async (extra: Record<string, string>) => {
+    const changed = suite.map((one) => {
+      const witnesses = { ...one.scenario.witnesses, ...extra };
+      return { ...one, scenario: { ...one.scenario, witnesses } };
+    });
+    const asked = { target: { lab }, entry: solutionEntry(lab), only: '3b-any-history', seeds: 1 };
+    return (await finishGrade(grade(asked, { supervisor, suite: changed }))).rows[0];
+  };
+  try {
+    const rare = await run({});
+    expect(rare?.verdict).toBe('pass');
+    expect(rare?.seeds.ran).toBeGreaterThan(1);
+    expect(await run({ never: 'it never happens' })).toMatchObject({ score: 0 });
+  } finally {
+    supervisor.end();
+  }
+});
