@@ -162,11 +162,13 @@ type StartedTask = ScenarioTask & { readonly run: ScenarioRun };
 function planWork(
   tasks: readonly StartedTask[],
   options: ScenarioOptions,
-): { readonly task: StartedTask; readonly isFirstSeed: boolean }[] {
+): { readonly task: StartedTask; readonly batch: number }[] {
   const urgent = listUrgent(tasks, options);
-  const plan = (others: readonly StartedTask[], isFirstSeed: boolean) =>
-    [...new Set([...urgent, ...others])].map((task) => ({ task, isFirstSeed }));
-  return [...plan(tasks, true), ...plan(orderTasks(tasks), false)];
+  const plan = (others: readonly StartedTask[], from: number, to?: number) =>
+    [...new Set([...urgent, ...others])].flatMap((task) =>
+      task.run.batches.slice(from, to).map((batch) => ({ task, batch })),
+    );
+  return [...plan(tasks, 0, 1), ...plan(orderTasks(tasks), 1)];
 }
 
 /** Runs the scenarios, and tells what happens meanwhile. @returns their rows, in their order */
@@ -183,13 +185,13 @@ export function runScenarios(
   const events = streamEvents<GradeEvent, void>(async (emit) => {
     pool.onProgress = (id, done) => {
       const task = tasks.find(({ entry }) => entry.id === id);
-      if (task) emit({ type: 'progress', id, done: task.run.seedsBefore + done, of: task.enough });
+      if (task) emit({ type: 'progress', id, done: task.run.countProgress(done), of: task.enough });
     };
     const work = planWork(tasks, options);
-    const all = runConcurrently(work, runner.jobs, async ({ task, isFirstSeed }) => {
+    const all = runConcurrently(work, runner.jobs, async ({ task, batch }) => {
       // The next grade may need a shared pool: no run of this one may begin any more.
       if (options.signal?.aborted) return;
-      const settled = await (isFirstSeed ? task.run.runFirstSeed() : task.run.runOtherSeeds());
+      const settled = await task.run.runBatch(batch);
       if (!settled) return;
       const judge = (outcome: TaskOutcome): ResultRow => judgeTask(task, outcome, setup, options);
       const row = await findBrokenRule(judge(settled), async () =>

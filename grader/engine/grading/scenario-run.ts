@@ -1,16 +1,24 @@
+import { CPU_MS_PER_SEED, MAX_CPU_MS } from '../host/limits.ts';
 import type { RunTask, ScenarioResult } from '../host/protocol.ts';
 import type { TaskOutcome } from '../host/task-outcome.ts';
 import { keepWorst } from '../../kit/costs.ts';
 
 const MAX_EXPLAINED_SEEDS = 2;
 
+/** Fixed, so that neither results nor cache keys depend on the number of cores. */
+const BATCH_SIZE = 20;
+
 /** What one task would have returned for the seeds of both. */
 function joinResults(first: ScenarioResult, rest: ScenarioResult): ScenarioResult {
+  // Only the first failure is shown, so the others don't need their traces.
+  const failures = rest.failures.map((one) =>
+    first.failures.length > 0 ? { ...one, tail: [] } : one,
+  );
   return {
     ...rest,
     ran: first.ran + rest.ran,
     passed: first.passed + rest.passed,
-    failures: [...first.failures, ...rest.failures],
+    failures: [...first.failures, ...failures],
     witnessed: [...new Set([...first.witnessed, ...rest.witnessed])],
     missedWitnessReasons: { ...rest.missedWitnessReasons, ...first.missedWitnessReasons },
     ...(first.measured && { measured: keepWorst(first.measured, rest.measured) }),
@@ -22,33 +30,88 @@ function joinResults(first: ScenarioResult, rest: ScenarioResult): ScenarioResul
   };
 }
 
+function joinOutcomes(first: ScenarioResult | undefined, rest: TaskOutcome): TaskOutcome {
+  if (!first) return rest;
+  if (rest.kind === 'hung') return { ...rest, done: first.ran + rest.done };
+  return rest.kind === 'result' ? { ...rest, result: joinResults(first, rest.result) } : rest;
+}
+
+/** The index of each batch's first seed. Spare seeds, those beyond `enough`, are in the last. */
+function listBatchStarts({ seeds, enough = seeds.length }: RunTask): number[] {
+  if (seeds.length === 1) return [0];
+  if (enough <= 1 + BATCH_SIZE) return [0, 1];
+  const length = Math.ceil((enough - 1) / BATCH_SIZE);
+  return [0, ...Array.from({ length }, (_, i) => 1 + i * BATCH_SIZE), enough];
+}
+
 /**
- * The seeds of one scenario, run in two tasks: the first seed, and later the others. Most mistakes
- * show at the first seed, so a grade tries that of every scenario before it goes on with any.
+ * Runs a scenario's seeds in batches, which several hosts can take at once. The first seed is a
+ * batch of its own, because most bugs show up there. Outcomes are joined in seed order, so the
+ * result doesn't depend on which batch finishes first.
  */
 export class ScenarioRun {
   readonly #task: RunTask;
   readonly #run: (task: RunTask) => Promise<TaskOutcome>;
-  /** The result of the first seed, while the others wait for their turn. */
-  #waiting: ScenarioResult | undefined;
-  /** The turn of the other seeds came while the first one was still running. */
-  #isDue = false;
-  /** How many seeds were done before the task that runs now. */
-  seedsBefore = 0;
+  readonly #starts: readonly number[];
+  /** Outcomes that are waiting for an earlier batch. */
+  readonly #finished = new Map<number, TaskOutcome>();
+  /** The combined result of the batches before `#next`. */
+  #joined: ScenarioResult | undefined;
+  #next = 0;
+  #isLastDue = false;
+  #isSettled = false;
+  #progress = 0;
 
   constructor(task: RunTask, run: (task: RunTask) => Promise<TaskOutcome>) {
     this.#task = task;
     this.#run = run;
+    this.#starts = listBatchStarts(task);
   }
 
-  /** @returns what came of the scenario; undefined if its other seeds are still to be run */
-  async runFirstSeed(): Promise<TaskOutcome | undefined> {
-    const { seeds, keepGoing } = this.#task;
-    const first = await this.#run({ ...this.#task, seeds: seeds.slice(0, 1), enough: 1 });
-    if (first.kind !== 'result' || seeds.length === 1) return first;
-    if (first.result.failures.length > 0 && !keepGoing) return first;
-    this.#waiting = first.result;
-    return this.#isDue ? this.runOtherSeeds() : undefined;
+  /** The numbers to pass to `runBatch`, once each. */
+  get batches(): number[] {
+    return [...this.#starts.keys()];
+  }
+
+  /** A lower bound on the finished seeds, given the count that a running batch has reported. */
+  countProgress(doneInBatch: number): number {
+    return (this.#progress = Math.max(this.#progress, (this.#joined?.ran ?? 0) + doneInBatch));
+  }
+
+  /** Exactly one call returns the scenario's outcome. The others return undefined. */
+  async runBatch(batch: number): Promise<TaskOutcome | undefined> {
+    if (this.#isSettled) return undefined;
+    const last = this.#starts.length - 1;
+    // The last batch needs the witnesses of all the others. Waiting for them would leave a host
+    // idle, so the call that finishes them runs it instead.
+    if (batch === last && this.#next < last) {
+      this.#isLastDue = true;
+      return undefined;
+    }
+    this.#finished.set(batch, await this.#run(this.#createTask(batch)));
+    for (let one; !this.#isSettled && (one = this.#finished.get(this.#next)); this.#next++) {
+      this.#finished.delete(this.#next);
+      const outcome = joinOutcomes(this.#joined, one);
+      this.#joined = outcome.kind === 'result' ? outcome.result : undefined;
+      const hasFailed =
+        !this.#joined || (this.#joined.failures.length > 0 && !this.#task.keepGoing);
+      this.#isSettled = hasFailed || this.#next === last;
+      if (this.#isSettled) return outcome;
+    }
+    return this.#isLastDue ? this.runBatch(last) : undefined;
+  }
+
+  #createTask(batch: number): RunTask {
+    const { seeds, enough = seeds.length } = this.#task;
+    const [from = 0, to] = this.#starts.slice(batch, batch + 2);
+    return {
+      ...this.#task,
+      seeds: seeds.slice(from, to),
+      enough: (to ?? enough) - from,
+      ...(to === undefined && this.#joined && { witnessed: this.#joined.witnessed }),
+      // Earlier seeds count toward the time allowance, as they would within a single task.
+      ...(from > 1 && { maxCpuMs: MAX_CPU_MS + CPU_MS_PER_SEED * (from - 1) }),
+    };
   }
 
   /** The first seeds once more, with the rules that explain why the situation never happened. */
@@ -62,22 +125,5 @@ export class ScenarioRun {
       keepGoing: false,
       explainsVacuous: true,
     });
-  }
-
-  /**
-   * Never waits for the first seed, which would leave a host idle.
-   * @returns what came of the scenario; undefined if `runFirstSeed` returns that
-   */
-  async runOtherSeeds(): Promise<TaskOutcome | undefined> {
-    this.#isDue = true;
-    const first = this.#waiting;
-    if (!first) return undefined;
-    const { seeds, enough = seeds.length } = this.#task;
-    this.seedsBefore = 1;
-    const others = { seeds: seeds.slice(1), enough: enough - 1, witnessed: first.witnessed };
-    const rest = await this.#run({ ...this.#task, ...others });
-    if (rest.kind === 'hung') return { ...rest, done: rest.done + 1 };
-    if (rest.kind !== 'result') return rest;
-    return { ...rest, result: joinResults(first, rest.result) };
   }
 }

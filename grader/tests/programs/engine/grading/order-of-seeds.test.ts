@@ -55,12 +55,15 @@ const withoutCosts = (settled: TaskOutcome | undefined): unknown =>
     memory: 0,
   };
 
-test.each([false, true])('two tasks find what one finds; keepGoing: %s', async (keepGoing) => {
+test.each([false, true])('batches find what one task finds; keepGoing: %s', async (keepGoing) => {
   const { program } = await openSubmission(lab, WRONG);
   const run = (task: RunTask) => pool.supervisor.run(program, task);
   for (const scenario of ['1a-first-call', '1b-overtaken', '1b-swarm'])
-    for (const enough of [1, 3]) {
-      const seeds = [1, 2, 3, 4].map((number) => ({ number, seed: createSeed(scenario, number) }));
+    for (const enough of [1, 3, 23]) {
+      const seeds = Array.from({ length: enough + 3 }, (_, i) => i + 1).map((number) => ({
+        number,
+        seed: createSeed(scenario, number),
+      }));
       const task = {
         type: 'run',
         scenario,
@@ -72,7 +75,7 @@ test.each([false, true])('two tasks find what one finds; keepGoing: %s', async (
       } as const;
       const split = new ScenarioRun(task, run);
       // With several hosts, the turn of the other seeds may come before the first has ended.
-      const ends = await Promise.all([split.runFirstSeed(), split.runOtherSeeds()]);
+      const ends = await Promise.all(split.batches.map((batch) => split.runBatch(batch)));
       expect(ends.filter(Boolean).map(withoutCosts)).toEqual([withoutCosts(await run(task))]);
     }
 });

@@ -1,0 +1,41 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
+
+/** A host for a program that fails, hangs and reaches its witness at the given seeds. */
+function runTask({ seeds, enough, keepGoing, witnessed = [] }, { fails, hangs, witness }) {
+  const [ran, failures] = [[], []];
+  for (const { number } of seeds) {
+    if (ran.length >= enough && witnessed.length > 0) break;
+    if (number === hangs) return { kind: 'hung', done: ran.length };
+    ran.push(number);
+    if (number === witness) witnessed = ['seen'];
+    if (fails.includes(number)) failures.push({ number });
+    if (failures.length > 0 && !keepGoing) break;
+  }
+  const result = { ran: ran.length, failures, witnessed, digests: ran.join(' ') };
+  return { kind: 'result', result };
+}
+
+test('batches give the outcome of a single task, in whatever order they finish', async () => {
+  const seed = fc.noBias(fc.integer({ min: 1, max: 200 }));
+  const programs = fc.record({
+    fails: fc.array(seed, { maxLength: 3 }),
+    hangs: seed,
+    witness: seed,
+  });
+  const settings = fc.record({ enough: fc.integer({ min: 1, max: 100 }), keepGoing: fc.boolean() });
+  const property = fc.asyncProperty(fc.scheduler(), programs, settings, async (s, program, one) => {
+    const seeds = Array.from({ length: 2 * one.enough }, (_, i) => ({ number: i + 1 }));
+    const run = new ScenarioRun({ ...one, seeds }, (task) => {
+      expect(task.enough).toBeLessThanOrEqual(20);
+      return s.schedule(Promise.resolve(runTask(task, program)));
+    });
+    const calls = run.batches.map((batch) =>
+      s.schedule(Promise.resolve()).then(() => run.runBatch(batch)),
+    );
+    const outcomes = await s.waitFor(Promise.all(calls));
+    expect(outcomes.filter(Boolean)).toMatchObject([runTask({ ...one, seeds }, program)]);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
+});
