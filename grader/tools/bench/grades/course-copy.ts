@@ -6,7 +6,8 @@ import { findSkeleton } from '../../../engine/loader/skeletons.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { listWrittenFiles } from '../../../engine/programs/provided-files.ts';
 import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
-import { LABS } from '../../../labs/index.ts';
+import { LABS, type Lab } from '../../../labs/index.ts';
+import { readSolution } from '../../browser/read-solution.ts';
 
 const COPIED = ['grader', 'labs', 'notes', 'solutions', 'package.json', 'tsconfig.json'];
 
@@ -51,6 +52,12 @@ export class CourseCopy {
     fs.copyFileSync(this.#path(from), this.#path(to));
   }
 
+  /** Puts a lab's solution in `labs/`, as if the student had written it. */
+  solve(lab: Lab): void {
+    for (const [file, text] of Object.entries(readSolution(lab)))
+      fs.writeFileSync(this.#path(file), text.replaceAll(`../../labs/${lab.folder}/`, './'));
+  }
+
   /** The next grade is a first one. */
   forgetGrades(): void {
     fs.rmSync(this.#path('.grades'), { recursive: true, force: true });
@@ -59,8 +66,9 @@ export class CourseCopy {
   /**
    * Runs `npm run grade` at home, with one host, and measures its processor time.
    * @param until Ctrl-C is pressed as soon as the command has printed this
+   * @param saves for `--watch`: files to edit first, one each time `until` is printed
    */
-  grade(args: readonly string[], until?: RegExp): Promise<TimedGrade> {
+  grade(args: readonly string[], until?: RegExp, saves: string[] = []): Promise<TimedGrade> {
     const command = [process.execPath, 'grader/start.mjs', 'grade', ...args, '--jobs', '1'];
     const isKept = ([name]: [string, unknown]): boolean =>
       !CI_VARIABLES.includes(name) && !name.startsWith('npm_config_');
@@ -74,7 +82,7 @@ export class CourseCopy {
         LC_ALL: 'C.UTF-8',
         SECOND_LOOK: 'off',
       },
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: 'pipe',
       // A group of its own, as on a terminal, where Ctrl-C reaches all of it.
       detached: true,
     });
@@ -89,7 +97,11 @@ export class CourseCopy {
     child.stdout.on('data', (data: Buffer) => {
       const wasPrinted = until?.test(output);
       output += data.toString();
-      if (!wasPrinted && until?.test(output)) interrupt();
+      if (wasPrinted || !until?.test(output)) return;
+      const file = saves.pop();
+      if (file === undefined) return interrupt();
+      output = '';
+      fs.appendFileSync(this.#path(file), `Math.abs(${saves.length});\n`);
     });
     child.stderr.on('data', (data: Buffer) => (times += data.toString()));
     return new Promise<void>((resolve, reject) => {

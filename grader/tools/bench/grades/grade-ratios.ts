@@ -1,4 +1,5 @@
 /** What the grades of a student's evening cost, each against a first passing grade of its lab. */
+import { findLab } from '../../../labs/run-scenario.ts';
 import { CourseCopy } from './course-copy.ts';
 
 /** A grade, and what it must print: otherwise something else would have been measured. */
@@ -98,6 +99,12 @@ export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
     against: LAB4B,
     limit: 1.4,
   },
+  watch: {
+    title: 'from a save to its report under --watch (Lab 3, step A1)',
+    grade: { args: ['lab3a1', '--watch'], prints: FULL_SCORE },
+    against: LAB3,
+    limit: 0.04,
+  },
   project: {
     title: 'a passing grade of Lab 7, against one of Lab 3',
     grade: gradeSolution('lab7'),
@@ -112,8 +119,32 @@ export type GradeRatio = Pick<GradeCase, 'title' | 'limit'> & {
   readonly against: number;
 };
 
+const SAVES = 10;
+
+/** The cost of one save: a session with many saves, minus a session with none. */
+async function measureSave({ args, prints }: MeasuredGrade): Promise<number> {
+  const course = new CourseCopy();
+  const watch = async (saves: number): Promise<number> => {
+    course.forgetGrades();
+    const files = Array<string>(saves).fill('labs/lab3-raft/votes.ts');
+    const { seconds, output } = await course.grade(args, /^Raft: .*\n/m, files);
+    if (files.length === 0 && prints.test(output)) return seconds;
+    throw new Error(`grade ${args.join(' ')} didn't pass after every save:\n${output}`);
+  };
+  try {
+    course.solve(findLab('lab3'));
+    // The first session also bundles the grader.
+    await watch(0);
+    const idle = await watch(0);
+    return ((await watch(SAVES)) - idle) / SAVES;
+  } finally {
+    course.remove();
+  }
+}
+
 async function measure(course: CourseCopy, grade: MeasuredGrade): Promise<number> {
   const { args, prints, isInterrupted } = grade;
+  if (args.includes('--watch')) return measureSave(grade);
   const { seconds, output } = await course.grade(args, isInterrupted && prints);
   if (prints.test(output)) return seconds;
   throw new Error(`grade ${args.join(' ')} has not printed ${String(prints)}:\n${output}`);
