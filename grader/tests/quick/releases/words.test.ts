@@ -25,7 +25,7 @@ for (const lab of LABS) {
 
 test('all releases are recorded', () => {
   expect(listReleases()).toEqual(
-    expect.arrayContaining(['39f4c184', 'bec23d67', 'cfa2c7c7', 'd8b91d15']),
+    expect.arrayContaining(['39f4c184', 'bec23d67', 'cfa2c7c7', 'd8b91d15', '193a6a62']),
   );
 });
 

@@ -18,6 +18,7 @@ import {
   LIKE_NODE,
   listFiles,
   listReleases,
+  listReleasesWith,
   MISTAKE,
   OWN_RULES,
   RARE_MISTAKE,
@@ -164,6 +165,8 @@ const write = (end: string, content: string | Uint8Array): void =>
 write('zip', zipSync(archive, { level: 9 }));
 for (const [name, flags] of Object.entries(WORKSPACES))
   write(`${name}.zip`, zipSync(await recordWorkspace(root, flags), { level: 9 }));
-write('addresses.txt', `${listAddresses(inClone('site')).join('\n')}\n`);
+const knownPages = listReleasesWith('notes').flatMap((release) => readList(release, 'addresses'));
+const addresses = listAddresses(inClone('site')).filter((line) => !knownPages.includes(line));
+write('addresses.txt', `${addresses.join('\n')}\n`);
 write('names.txt', `${names.join('\n')}\n`);
 write('words.txt', `${words.join('\n')}\n`);

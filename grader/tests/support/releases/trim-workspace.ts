@@ -10,8 +10,8 @@ import { writeArchive } from '../../../cli/workspace/pack-course.ts';
 import { COURSE_ARCHIVE } from '../../../cli/workspace/record.ts';
 import { POLYFILLS } from '../../../cli/workspace/trim-polyfills.ts';
 
-/** To an update, they are files that the student has deleted. Lab 1 stays whole. */
-const LEFT_OUT = /^notes\/|^labs\/lab[^1].*(\.md|\.test\.ts|\/plays\/.*)$/;
+/** To an update, they are files that the student has deleted. Lab 1 keeps all its code. */
+const LEFT_OUT = /^notes\/|^labs\/lab.*\.md$|^labs\/lab[^1].*(\.test\.ts|\/plays\/.*)$/;
 /** The course needs these before it bundles a command, and an update takes the suites along. */
 const KEPT = /^(suites\/.*|grader\/.*\.mjs|package\.json|tsconfig\.json)$/;
 

@@ -83,6 +83,7 @@ export async function writeUserFiles(root: string): Promise<string[]> {
   for (const [name, text] of Object.entries({ library: MY_RAFT, 'wrong-library': wrong })) {
     addExamples(files, read(root, 'docs/bring-your-own.md'), `released/${name}`);
     files.set(`released/${name}/node_modules/my-raft/index.js`, text);
+    files.set(`released/${name}/node_modules/my-raft/package.json`, '{}');
   }
   for (const name of ['client.ts', 'server.ts']) {
     const file = `labs/lab1-rpc/${name}`;
