@@ -19,7 +19,7 @@ defaults:
 
 jobs:
   test:
-    name: ${{ matrix.job }}, ${{ matrix.os }}, Node ${{ matrix.node }}
+    name: ${{ matrix.job }} ${{ matrix.shard }}, ${{ matrix.os }}, Node ${{ matrix.node }}
     # Students push their work to private copies, whose minutes are theirs.
     if: ${{ !github.event.repository.private }}
     runs-on: ${{ matrix.os }}
@@ -31,9 +31,15 @@ jobs:
         os: [ubuntu-latest, macos-latest, windows-latest]
         node: [20, 22, 24, 26]
         job: [quick, commands]
+        shard: [1, 2, 3]
+        exclude:
+          - { job: quick, shard: 2 }
+          - { job: quick, shard: 3 }
         # A run is the same everywhere: the quick job compares digests on each platform.
         include:
-          - { job: programs, os: ubuntu-latest, node: 20 }
+          - { job: programs, os: ubuntu-latest, node: 24, shard: 1 }
+          - { job: programs, os: ubuntu-latest, node: 24, shard: 2 }
+          - { job: programs, os: ubuntu-latest, node: 24, shard: 3 }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -43,22 +49,30 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      # Node 26 comes with npm 11.
+      - if: matrix.node == 26
+        run: npm install --global npm@12
       # Without a browser or a database, a test fails on Linux, and is skipped elsewhere.
       - if: matrix.job == 'commands' && runner.os == 'Linux'
         run: .ci/install-tools
       - run: npm ci
       - if: matrix.job != 'quick'
-        run: npm test tests/${{ matrix.job }}/
+        run: npm test tests/${{ matrix.job }}/ -- --shard=${{ matrix.shard }}/3
       - if: matrix.job == 'quick'
         run: |
           npm test
           npm test labs/correct -- -t 'the solution scores all points'
           npm run check
+      - if: matrix.job == 'quick' && runner.os == 'Linux'
+        run: .ci/test-as-student
+      # Some cheats only work on older versions of Node.
+      - if: matrix.job == 'quick' && runner.os == 'Linux' && matrix.node == 20
+        run: npm test engine/cheats/
       # The reports of a failing run hold what is needed to replay it on any machine.
       - uses: actions/upload-artifact@v6
         if: failure()
         with:
-          name: grades-${{ matrix.job }}-${{ matrix.os }}-${{ matrix.node }}
+          name: grades-${{ matrix.job }}-${{ matrix.shard }}-${{ matrix.os }}-${{ matrix.node }}
           path: .grades/
           include-hidden-files: true
           if-no-files-found: ignore

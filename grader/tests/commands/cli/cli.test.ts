@@ -77,15 +77,32 @@ test('a replay does not wait for a debugger at a port that another has', async (
   expect(status).toBe(2);
 });
 
+function listTestFiles(...filters: string[]): string[] {
+  const args = ['node_modules/vitest/vitest.mjs', 'list', ...filters, '--filesOnly', '--json'];
+  const { stdout } = spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' });
+  return JSON.parse(stdout)
+    .map(({ file }) => displayPath(file))
+    .toSorted();
+}
+
+test('vitest runs only open tests, unless another file is named', () => {
+  for (const filters of [[], ['lab1'], ['labs/lab1-rpc/'], ['-t', 'ddmin']])
+    expect(new Set(listTestFiles(...filters).map((file) => file.split('/')[0]))).toEqual(
+      new Set(['labs']),
+    );
+  const files = [
+    'grader/tests/quick/engine/shrink/ddmin.test.ts',
+    'labs/lab1-rpc/a-client.test.ts',
+  ];
+  expect(listTestFiles(...files.map((file) => path.join(ROOT, file)))).toEqual(files);
+  expect(listTestFiles('ddmin')).toEqual([files[0]]);
+});
+
 test('`npm test` runs every test of the course', () => {
   const files = fs.readdirSync(path.join(ROOT, 'grader'), { recursive: true, encoding: 'utf8' });
   const tests = files
     .filter((file) => file.endsWith('.test.ts') && !file.includes('node_modules'))
     .map((file) => `grader/${file.split(path.sep).join('/')}`);
-  const vitest = path.join(ROOT, 'node_modules/vitest/vitest.mjs');
-  const args = [vitest, 'list', COURSE_TESTS, '--filesOnly', '--json'];
-  const { stdout } = spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' });
-  const listed = JSON.parse(stdout) as { readonly file: string }[];
   expect(tests.length).toBeGreaterThan(50);
-  expect(listed.map(({ file }) => displayPath(file)).toSorted()).toEqual(tests.toSorted());
+  expect(listTestFiles(COURSE_TESTS)).toEqual(tests.toSorted());
 });

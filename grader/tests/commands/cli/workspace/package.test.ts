@@ -66,10 +66,18 @@ async function createCheckout(folder: string): Promise<void> {
   await commitAll(folder);
 }
 
-async function install(name: string, from: string): Promise<void> {
+async function install(name: string, ...from: string[]): Promise<void> {
   fs.mkdirSync(inTop(name));
   fs.writeFileSync(inTop(name, 'package.json'), '{ "private": true }');
-  await succeed(inTop(name), 'npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', from);
+  await succeed(
+    inTop(name),
+    'npm',
+    'install',
+    '--prefer-offline',
+    '--no-audit',
+    '--no-fund',
+    ...from,
+  );
 }
 
 const command = (name: string): string => inTop(name, 'node_modules/.bin/partial-failure');
@@ -107,7 +115,7 @@ beforeAll(async () => {
     await succeed(checkout, 'npm', 'pack', '--silent', '--pack-destination', top)
   ).trim();
   await install('tarball', inTop(tarball));
-  await install('git', `git+${pathToFileURL(checkout).href}`);
+  await install('git', '--allow-git=root', `git+${pathToFileURL(checkout).href}`);
   fs.rmSync(checkout, { recursive: true });
 }, 10 * MINUTES);
 afterAll(() => fs.rmSync(top, { recursive: true, force: true }));
@@ -177,6 +185,14 @@ describe('its workspace, after a push and a clone', { timeout: 5 * MINUTES }, ()
     expect(changed.split('\n').filter((line) => line && !line.includes('labs/lab1-rpc/'))).toEqual(
       [],
     );
+  });
+
+  test('has a lock file without maintainer tools, which npm leaves unchanged', async () => {
+    const readLock = () => fs.readFileSync(inTop(STUDENT, 'package-lock.json'), 'utf8');
+    const before = readLock();
+    expect(before).not.toContain('oxlint');
+    await succeed(inTop(STUDENT), 'npm', 'install', '--prefer-offline', '--no-audit', '--no-fund');
+    expect(readLock()).toBe(before);
   });
 
   test('runs packed references below a lab as the clone does', async () => {

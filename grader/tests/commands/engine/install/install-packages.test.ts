@@ -11,6 +11,7 @@ import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { packTar } from 'modern-tar';
 import { afterAll, expect, test } from 'vitest';
+import { LOCK_COPY } from '../../../../engine/install/find-package-problem.mjs';
 import { ROOT } from '../../../../engine/paths.ts';
 
 const top = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'install é ')));
@@ -43,7 +44,7 @@ async function createProject(name: string): Promise<string> {
 const INSTALLER = pathToFileURL(path.join(ROOT, 'grader/engine/install/install-packages.mjs'));
 const COMMAND = `
   const { installPackages } = await import(${JSON.stringify(INSTALLER)});
-  await installPackages(process.argv[1], 'the parts').then(console.log, (error) => {
+  await installPackages(process.argv[1], 'the parts', !!process.env.NEEDS_TOOLS).then(console.log, (error) => {
     console.error(error.message);
     process.exitCode = 2;
   });`;
@@ -82,6 +83,38 @@ test('packages are installed once, and again when what is asked for has changed'
   expect((await install(folder)).stderr).toBe(NOTICE);
   expect(readWord(folder)).toBe('second');
   expect(fs.readdirSync(folder).toSorted()).toEqual(['node_modules', ...PROJECT]);
+});
+
+test("the course's devDependencies are installed on request, and a student's always", async () => {
+  const folder = await createProject('tools');
+  const write = (file: string, value: object) => {
+    fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+    fs.writeFileSync(path.join(folder, file), JSON.stringify(value));
+  };
+  const resolved = 'file:tiny.tgz';
+  const manifest = { dependencies: { tiny: resolved }, devDependencies: { tool: resolved } };
+  const tiny = { name: 'tiny', version: '1.0.0', resolved };
+  const packages = {
+    '': manifest,
+    'node_modules/tiny': tiny,
+    'node_modules/tool': { ...tiny, dev: true },
+  };
+  write('package.json', manifest);
+  for (const file of ['package-lock.json', LOCK_COPY])
+    write(file, { lockfileVersion: 3, packages });
+  const installsTool = async (variables = {}) => {
+    expect(await start(folder, '', variables).ended).toMatchObject({ code: 0, stderr: NOTICE });
+    return fs.existsSync(path.join(folder, 'node_modules/tool'));
+  };
+  expect(await installsTool()).toBe(false);
+  expect((await install(folder)).stderr).toBe('');
+  expect(await installsTool({ NEEDS_TOOLS: 'yes' })).toBe(true);
+  await writeArchive(folder, 'second');
+  expect(await installsTool(), 'a reinstall keeps the tools').toBe(true);
+
+  fs.rmSync(path.join(folder, 'node_modules'), { recursive: true });
+  write(LOCK_COPY, { packages: { '': {} } });
+  expect(await installsTool(), 'the student added it').toBe(true);
 });
 
 test('commands that start together all continue', async () => {
