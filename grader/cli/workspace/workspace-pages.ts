@@ -43,7 +43,7 @@ export function writeReadme(
   return [
     '# Partial Failure: your workspace',
     '',
-    'A lab course in distributed systems. You need Node 20.19 or later.',
+    'A lab course in distributed systems. Use Node 24 or later (20.19 also works).',
     'Begin with [Start here](notes/00-start-here.md).',
     '',
     '```',

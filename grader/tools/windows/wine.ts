@@ -63,7 +63,7 @@ export class Wine {
     const npm = path.join(this.drive, 'nodejs/node_modules/npm/bin/npm-cli.js');
     const places = [`--prefix=${project}`, `--cache=${path.join(this.drive, 'npm-cache')}`];
     const flags = ['--os=win32', '--cpu=x64', '--ignore-scripts', '--prefer-offline', '--no-audit'];
-    this.#succeed(process.execPath, npm, 'ci', '--omit=dev', ...places, ...flags);
+    this.#succeed(process.execPath, npm, 'ci', ...places, ...flags);
     fs.rmSync(project, { recursive: true });
     fs.writeFileSync(fetched, lock);
   }

@@ -6,6 +6,7 @@ const INTRODUCTION = `# Commands
 
 Type a command in the folder of the course. Flags follow two dashes, or npm keeps them for itself:
 \`npm run grade lab1 -- --seed 7\`. In PowerShell, put these dashes in quotes: \`'--'\`.
+If npm 12 says "Unknown cli flag", the dashes are missing, or PowerShell has removed them.
 \`npm run help COMMAND\` prints the examples and all flags of one command. The flags that several
 commands share are explained [at the end](#shared-flags).
 
@@ -32,6 +33,13 @@ function formatTable(header: string, rows: readonly Row[]): string[] {
   return [[`| ${header} | what it does |`, '|---|---|', ...lines].join('\n')];
 }
 
+const REQUIREMENTS = {
+  clone: ' It needs a clone.',
+  sources: ' It needs a clone or the package.',
+  labs: '',
+  program: '',
+};
+
 function formatCommand(name: string, command: CommandDeclaration): string[] {
   const { purpose, needs } = command;
   const flags = listFlagRows(command);
@@ -39,7 +47,7 @@ function formatCommand(name: string, command: CommandDeclaration): string[] {
   const shared = flags.filter(isShared).map(([typed]) => `\`${typed.split(' ')[0]}\``);
   return [
     `### ${name}`,
-    needs ? `${purpose} It needs a clone${needs === 'sources' ? ' or the package' : ''}.` : purpose,
+    purpose + (needs ? REQUIREMENTS[needs] : ''),
     ...formatTable('example', listExampleRows(name, command)),
     ...formatTable('flag', own),
     ...(shared.length > 0 ? [`Shared flags: ${shared.join(', ')}.`] : []),

@@ -40,6 +40,7 @@ export const MAINTAINER_COMMANDS = {
     examples: [
       ['types imports', 'only these checks'],
       ['-- --fix', 'also writes generated notes and docs again'],
+      ['originals -- --fix', 'make the files in labs/ the new skeletons'],
     ],
     flags: { fix: { description: 'write the snippets, runs, figures and docs/commands.md again' } },
   }),
