@@ -30,22 +30,29 @@ const WITH_NAME = /^(.*?)(?<!\d)(\d{4})(?!\d)(.*)/su;
 const WITH_NUMBERS = /^\D*(\d\d?)([-/.])(\d\d?|\p{L}+)\2((?:\d\d){1,2})(?![\d:])(.*)/su;
 /** No deadline of this course is earlier, so `19/03/26` is not in 2019. */
 const FIRST_YEAR = 2025;
+/** Thai dates use the Buddhist era, in which 2026 is `2569` or `69`. */
+const BUDDHIST_YEAR = /^(25)?(6[89]|[78]\d)$/;
+/** Chinese, Japanese and Korean put the year first, even in a date with dots. */
+const EAST_ASIAN = /[\p{sc=Han}\p{sc=Hangul}]/u;
 
 /** Year, month, day, and the text after them. */
 type Day = [number, number, number, string];
 
 /** A date as a spreadsheet writes it. Nobody can tell which month `03/04/2026` is in. */
-function readShortDay([, first, sign, middle = '', last = '', rest = '']: RegExpExecArray):
+function readShortDay([text, first, sign, middle = '', last = '', rest = '']: RegExpExecArray):
   | Day
   | undefined {
+  if (BUDDHIST_YEAR.test(last)) return undefined;
   const named = /\d/.test(middle) ? undefined : (months ??= listMonths()).get(simplify(middle));
   const [a, b, c] = [Number(first), named ?? Number(middle), Number(last)];
   const isShort = last.length === 2;
   const year = isShort ? 2000 + c : c;
   const readings: Day[] = [[year, b, a, rest]];
-  if (sign !== '.' && !named) readings.push([year, a, b, rest]);
+  const isDayFirst = sign === '.' || named !== undefined;
+  if (!isDayFirst) readings.push([year, a, b, rest]);
   if (isShort) readings.push([2000 + a, b, c, rest]);
   const valid = readings.filter((one) => one[1] <= 12 && (!isShort || one[0] >= FIRST_YEAR));
+  if (isDayFirst && !EAST_ASIAN.test(text)) return valid[0];
   return new Set(valid.map(String)).size === 1 ? valid[0] : undefined;
 }
 

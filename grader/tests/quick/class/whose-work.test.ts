@@ -283,6 +283,7 @@ test.each([
   '4 mrt 2026 1305',
   'среда, 4 марта 2026, 13:05',
   '04.03.2026 13.05',
+  '26.03.04 13:05',
   '4 mar 2026 105 p.\u00A0m.',
   'Mar 4, 2026 1:05\u202FPM',
   '2026年3月4日 下午1:05',
@@ -303,6 +304,21 @@ test('a time that is impossible, or can be read in two ways, is not read', () =>
   ];
   for (const text of ['03/04/2026 13:05', 'Feb 30, 2026 105 PM', 'Mar 4, 2026', '-', ...halves])
     expect(parseMoment(text), text).toBeUndefined();
+});
+
+test.each(['28/01/27 23:59', '27.01.28 오후 11:59', '9/9/69 08:59', '28/1/2570 08:59'])(
+  '%s is rejected because its year is ambiguous',
+  (text) => expect(parseMoment(text)).toBeUndefined(),
+);
+
+test('a short date with dots or a month name is read on every day of the month', () => {
+  const check = fc.property(fc.nat(3650), (days) => {
+    const date = new Date(Date.UTC(2025, 0, 1 + days, 23, 59));
+    const [, day, month, year] = date.toUTCString().split(' ');
+    for (const middle of [`.${date.getUTCMonth() + 1}.`, `-${month}-`])
+      expect(parseMoment(`${day}${middle}${year?.slice(2)} 23:59`)).toEqual({ time: +date });
+  });
+  fc.assert(check, { seed: 1 });
 });
 
 test('a time comes back with its zone, and is not read with an unknown word', () => {
