@@ -7,7 +7,7 @@ export {
   type InputFile,
   type InputPiece,
 } from '../../labs/lab2-mapreduce/on-files/input-pieces.ts';
-export { createApp, type AppChoice } from '../../labs/lab2-mapreduce/on-files/roles.ts';
+export { createApp, cutInputs, type AppChoice } from '../../labs/lab2-mapreduce/on-files/roles.ts';
 export {
   FileJobRun,
   type FileJob,

@@ -76,10 +76,11 @@ function planJob(words: readonly string[], flags: Flags<'mapreduce'>, copies: st
   const generated = flags.generate === undefined ? [] : [generateInput(flags.generate)];
   const files = [...findTypedFiles(rest), ...generated];
   if (files.length === 0) throw new UsageError(`Which files? ${USAGE}`);
+  const inputs = decodeInputs(files, { folder: copies, asked: flags.encoding }, say);
   const workers = flags.workers ?? 2;
   return {
     choice,
-    pieces: job.cutIntoPieces(decodeInputs(files, { folder: copies, asked: flags.encoding }, say)),
+    pieces: job.cutInputs(choice, inputs),
     reducers: flags.reducers ?? 4,
     workers,
     output: prepareOutput(flags.out),
@@ -107,7 +108,7 @@ function listOutput(folder: string): FinishedFile[] {
 /** Whether the files are those of one machine that does everything in order. */
 function checkOutput({ choice, pieces, reducers, output }: job.FileJob): boolean {
   const texts = Object.fromEntries(pieces.map((piece) => [piece.name, job.readPiece(piece)]));
-  const expected = job.runSequentially(job.createApp(choice), texts, reducers);
+  const expected = job.runSequentially(job.createApp(choice, pieces), texts, reducers);
   for (const [name, text] of expected) {
     const file = path.join(output, name);
     const written = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : undefined;

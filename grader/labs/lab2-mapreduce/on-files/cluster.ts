@@ -15,7 +15,7 @@ function createConfig(env: Env, life: Parameters<BootRealNode>[1], role: FileJob
   const { choice, pieces, output, coordinator } = role;
   return {
     role: 'worker',
-    job: createFileJob(env, life, createApp(choice), role),
+    job: createFileJob(env, life, createApp(choice, pieces), role),
     files: createRealFiles(life, pieces, output),
     coordinator,
   };

@@ -7,55 +7,76 @@ export type InputFile = {
   readonly name: string;
   readonly file: string;
 };
-/** A part of a file, in bytes. */
+/** A byte range of a file. Its `name` is unique in the job, and identifies its map task. */
 export type InputPiece = InputFile & {
+  /** The name of the whole file, for the job's output. */
+  readonly source: string;
+  /** The line number, from 1, at which the piece starts. Only set for pieces of whole lines. */
+  readonly firstLine?: number;
   readonly start: number;
   readonly end: number;
 };
 
 /** Computing a piece takes well under a second, so its worker does not look dead meanwhile. */
 export const PIECE_BYTES = 1_000_000;
-/** How far to look for the end of a line. */
+/** How much is read at a time when looking for a place to cut. */
 const WINDOW_BYTES = 65_536;
 
-/**
- * Where the text after a piece may be cut: after a line, or else after a word, or at least not in a
- * character.
- */
-function findCut(text: Buffer, isWholeRest: boolean): number {
-  for (const end of ['\n', '\r', ' ']) {
-    const found = text.indexOf(end);
-    if (found !== -1) return found + 1;
+/** What a cut must not split. */
+type Unit = 'line' | 'word';
+
+// These patterns match UTF-8 bytes that were decoded as Latin-1, so an index is a byte offset.
+const LINE_END = /\r\n?|\n/;
+/** An ASCII separator, or an ideographic space, comma or period. */
+const WORD_END = /[^\w'\x80-\xff]|\xe3\x80[\x80-\x82]/;
+
+/** Finds the offset at which to cut, after `from`. Prefers the end of a line. */
+function findEnd(descriptor: number, from: number, size: number, unit: Unit): number {
+  for (let at = from; at < size; at += WINDOW_BYTES) {
+    // Windows overlap by one byte, so that a CRLF is never split.
+    const window = Buffer.alloc(Math.min(WINDOW_BYTES + 1, size - at));
+    fs.readSync(descriptor, window, 0, window.length, at);
+    const text = window.toString('latin1');
+    const found = LINE_END.exec(text) ?? (unit === 'word' ? WORD_END.exec(text) : null);
+    if (found && found.index < WINDOW_BYTES) return at + found.index + found[0].length;
   }
-  if (isWholeRest) return text.length;
-  // In UTF-8, the bytes of a character after its first one begin with the bits 10.
-  return text.findIndex((byte) => byte >> 6 !== 0b10);
+  return size;
 }
 
-function findEnd(descriptor: number, from: number, size: number): number {
-  if (from >= size) return size;
-  const window = Buffer.alloc(Math.min(WINDOW_BYTES, size - from));
-  fs.readSync(descriptor, window, 0, window.length, from);
-  return from + findCut(window, from + window.length === size);
+function cutFile({ name, file }: InputFile, bytes: number, unit: Unit): InputPiece[] {
+  const descriptor = openInput({ name, file });
+  try {
+    const { size } = fs.fstatSync(descriptor);
+    const pieces: InputPiece[] = [];
+    for (let start = 0, firstLine = 1; start < size || pieces.length === 0;) {
+      const end = findEnd(descriptor, start + bytes, size, unit);
+      const piece = { name, source: name, file, start, end, ...(unit === 'line' && { firstLine }) };
+      if (unit === 'line' && end < size)
+        firstLine += readBytes(piece).toString('latin1').split(LINE_END).length - 1;
+      pieces.push(piece);
+      start = end;
+    }
+    return pieces;
+  } finally {
+    fs.closeSync(descriptor);
+  }
 }
 
 /** Cuts files into pieces of about `bytes` each. An empty file is one piece. */
-export function cutIntoPieces(files: readonly InputFile[], bytes = PIECE_BYTES): InputPiece[] {
-  return files.flatMap(({ name, file }) => {
-    const descriptor = openInput({ name, file });
-    try {
-      const { size } = fs.fstatSync(descriptor);
-      const pieces: InputPiece[] = [];
-      for (let start = 0; start < size || pieces.length === 0;) {
-        const end = findEnd(descriptor, start + bytes, size);
-        pieces.push({ name, file, start, end });
-        start = end;
-      }
-      if (pieces.length === 1) return pieces;
-      return pieces.map((piece, i) => ({ ...piece, name: `${name}#${i + 1}` }));
-    } finally {
-      fs.closeSync(descriptor);
-    }
+export function cutIntoPieces(
+  files: readonly InputFile[],
+  bytes = PIECE_BYTES,
+  unit: Unit = 'word',
+): InputPiece[] {
+  const taken = new Set(files.map(({ name }) => name));
+  return files.flatMap((input) => {
+    const pieces = cutFile(input, bytes, unit);
+    if (pieces.length === 1) return pieces;
+    return pieces.map((piece, i) => {
+      let name = `${piece.name}#${i + 1}`;
+      while (taken.has(name)) name += '#';
+      return { ...piece, name };
+    });
   });
 }
 

@@ -1,9 +1,9 @@
 /** What a job on real files says of its nodes. */
 import type { NodeId } from '#harness';
 import type { App } from '../../../../labs/lab2-mapreduce/apps.ts';
-import { apps, createGrep } from '../../../../labs/lab2-mapreduce/apps.ts';
+import { apps } from '../../../../labs/lab2-mapreduce/apps.ts';
 import type { Pair } from '../../../../labs/lab2-mapreduce/types.ts';
-import type { InputPiece } from './input-pieces.ts';
+import { cutIntoPieces, type InputFile, type InputPiece } from './input-pieces.ts';
 
 /** An application, as it can be sent to another process. */
 export type AppChoice =
@@ -26,6 +26,7 @@ export type WorkerRole = {
   readonly output: string;
 };
 export type FileJobRole = CoordinatorRole | WorkerRole;
+type Origin = Pick<InputPiece, 'source' | 'firstLine'>;
 
 /** The words of real texts also have marks: most vowels of Hindi are marks, for example. */
 const listWords = (text: string): readonly string[] =>
@@ -40,15 +41,39 @@ function countWords(_input: string, text: string): Pair[] {
 const indexWords = (input: string, text: string): Pair[] =>
   Array.from(new Set(listWords(text)), (word) => [word, input]);
 
-export function createApp(choice: AppChoice): App {
+const findLines = (pattern: string, text: string, { source, firstLine = 1 }: Origin): Pair[] =>
+  text
+    .split('\n')
+    .flatMap((line, i): Pair[] =>
+      line.includes(pattern) ? [[`${source}:${firstLine + i}`, line]] : [],
+    );
+
+/** Cuts the inputs of a job only where a cut can't change its output. */
+export const cutInputs = (
+  { app }: AppChoice,
+  files: readonly InputFile[],
+  bytes?: number,
+): InputPiece[] => cutIntoPieces(files, bytes, app === 'grep' || app === 'sort' ? 'line' : 'word');
+
+/** Creates an application that maps the pieces from `cutInputs`, but reports on whole files. */
+export function createApp(choice: AppChoice, pieces: readonly InputPiece[]): App {
+  const byName = new Map(pieces.map((piece) => [piece.name, piece]));
+  const findOrigin = (input: string): Origin => byName.get(input) ?? { source: input };
   switch (choice.app) {
     case 'wc':
       return { ...apps.wordCount, map: countWords };
     case 'index':
-      return { ...apps.invertedIndex, map: indexWords };
+      return {
+        ...apps.invertedIndex,
+        map: (input, text) => indexWords(findOrigin(input).source, text),
+        reduce: (word, sources) => apps.invertedIndex.reduce(word, [...new Set(sources)]),
+      };
     case 'sort':
       return apps.sort;
     case 'grep':
-      return createGrep(choice.pattern.normalize());
+      return {
+        ...apps.grep,
+        map: (input, text) => findLines(choice.pattern.normalize(), text, findOrigin(input)),
+      };
   }
 }

@@ -8,7 +8,7 @@ import { findLab } from '../../../../labs/run-scenario.ts';
 import { openSubmission } from '../../../../engine/programs/submission.ts';
 import {
   createApp,
-  cutIntoPieces,
+  cutInputs,
   FileJobRun,
   readPiece,
   runSequentially,
@@ -26,15 +26,15 @@ afterEach(async () => {
 });
 
 /** Many small pieces, so that a job takes a while. */
-function planJob(pieces: number): FileJob {
+function planJob(pieces: number, choice: FileJob['choice'] = { app: 'wc' }): FileJob {
   const file = path.join(folder, 'input.txt');
   const lines = Array.from({ length: pieces }, (_, i) => `word${i} every line word${i % 7}\n`);
   fs.writeFileSync(file, lines.join(''));
   const output = path.join(folder, 'output');
   fs.mkdirSync(output);
   return {
-    choice: { app: 'wc' },
-    pieces: cutIntoPieces([{ name: 'input.txt', file }], 1),
+    choice,
+    pieces: cutInputs(choice, [{ name: 'input.txt', file }], 1),
     reducers: 2,
     workers: 2,
     output,
@@ -54,7 +54,7 @@ function readOutput({ output }: FileJob): ReadonlyMap<string, string> {
 
 function expectedOutput({ choice, pieces, reducers }: FileJob): ReadonlyMap<string, string> {
   const texts = Object.fromEntries(pieces.map((piece) => [piece.name, readPiece(piece)]));
-  return runSequentially(createApp(choice), texts, reducers);
+  return runSequentially(createApp(choice, pieces), texts, reducers);
 }
 
 it('writes what one machine writes, byte for byte, although a worker is killed', async () => {
@@ -68,6 +68,12 @@ it('writes what one machine writes, byte for byte, although a worker is killed',
   await running.kill('w1');
   expect(await ended).toBeUndefined();
   expect(readOutput(job)).toEqual(expectedOutput(job));
+}, 60_000);
+
+it('reports a match by its line in the file, not in the piece', async () => {
+  const job = planJob(9, { app: 'grep', pattern: 'word8' });
+  expect(await (await startJob(job)).ended).toBeUndefined();
+  expect([...readOutput(job).values()].join('')).toBe('input.txt:9 word8 every line word1\n');
 }, 60_000);
 
 it('ends with the step that is missing, if the program is not written yet', async () => {

@@ -41,7 +41,7 @@ describe('a large file', () => {
     const file = path.join(folder, 'small.txt');
     fs.writeFileSync(file, '');
     expect(cutIntoPieces([{ name: 'small.txt', file }])).toEqual([
-      { name: 'small.txt', file, start: 0, end: 0 },
+      { name: 'small.txt', source: 'small.txt', file, start: 0, end: 0 },
     ]);
   });
 

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
+import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import * as job from '../../../../cluster/file-jobs/index.ts';
 import { decodeInputs } from '../../../../cli/commands/mapreduce/decode-inputs.ts';
@@ -56,8 +57,27 @@ test('what is no text, or is damaged, is refused', () => {
 });
 
 test.each(['wc', 'index'] as const)('for %s, a mark belongs to its word', (app) => {
-  const pairs = job.createApp({ app }).map('text', 'हिन्दी भाषा');
+  const pairs = job.createApp({ app }, []).map('text', 'हिन्दी भाषा');
   expect(pairs.map(([word]) => word)).toEqual(['हिन्दी', 'भाषा']);
+});
+
+test.each(['wc', 'index', 'sort', 'grep'] as const)('cuts never change the output of %s', (app) => {
+  const choice = { app, pattern: 'a' };
+  // The second name is the one that a piece of the first file would get.
+  const files = ['in', 'in#1'].map((name) => ({ name, file: path.join(folder, name) }));
+  const run = (bytes: number) => {
+    const pieces = job.cutInputs(choice, files, bytes);
+    const texts = Object.fromEntries(pieces.map((piece) => [piece.name, job.readPiece(piece)]));
+    return job.runSequentially(job.createApp(choice, pieces), texts, 2);
+  };
+  const texts = fc.string({ unit: fc.constantFrom(..."aa漢\u0301'。, \r\n"), size: 'medium' });
+  const check = fc.property(texts, fc.integer({ min: 1, max: 20 }), (text, bytes) => {
+    files.forEach(({ file }, i) => fs.writeFileSync(file, i === 0 ? text : 'a'));
+    expect(run(bytes)).toEqual(run(Infinity));
+  });
+  // These lines end near the edge of the window in which a cut is sought.
+  const examples = [0, 1, 2].map((i): [string, number] => [`${'a'.repeat(65_536 + i)}\r\na`, 1]);
+  fc.assert(check, { seed: 1, numRuns: 40, examples });
 });
 
 test('--compare shows the first line that differs', () => {
