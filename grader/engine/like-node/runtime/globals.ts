@@ -72,7 +72,11 @@ function hrtime([seconds, nanos]: readonly [number, number] = [0, 0]): [number, 
   const since = readNanos() - seconds * 1e9 - nanos;
   return [math.floor(since / 1e9), since % 1e9];
 }
-const output = { write: (text: unknown) => ($console.log(String(text).trimEnd()), true) };
+function write(text: unknown, ...rest: unknown[]): boolean {
+  $console.log(String(text).trimEnd());
+  if (typeof rest.at(-1) === 'function') timers.queueMicrotask(rest.at(-1) as () => void);
+  return true;
+}
 const process: Record<string, unknown> = {
   env: {},
   argv: ['node'],
@@ -83,8 +87,8 @@ const process: Record<string, unknown> = {
   version: 'v22.12.0',
   versions: { node: '22.12.0' },
   release: { name: 'node' },
-  stdout: output,
-  stderr: output,
+  stdout: { write },
+  stderr: { write },
   emitWarning: $console.warn,
   exit: refuse('process.exit'),
   hrtime: Object.assign(hrtime, { bigint: () => BigInt(readNanos()) }),

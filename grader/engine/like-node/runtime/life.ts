@@ -13,7 +13,7 @@ export function findEnv(): AnyEnv {
 /** What cannot be simulated. It also prints that, because a library may swallow the error. */
 export const refuse = (name: string) =>
   function refused(): never {
-    const text = `${name} cannot be simulated. See docs/bring-your-own.md.`;
+    const text = `${name} cannot be simulated. See docs/bring-your-own.md#differences-from-node.`;
     console.error(text);
     throw new TypeError(text);
   };

@@ -1,9 +1,12 @@
 /** What a node has of Node's modules, beyond the packages that take their place. */
+import type { EventEmitter } from 'node:events';
 import { findEnv, refuse } from './life.ts';
 import type { createHash } from './hashes.ts';
 import * as timers from './timers.ts';
 
 type Module = Record<string, unknown>;
+type Abortable = { signal?: AbortSignal } | undefined;
+type Once = (emitter: Partial<EventEmitter>, name: string, options?: Abortable) => Promise<unknown>;
 
 const hash: typeof createHash = (name, key) =>
   // oxlint-disable-next-line typescript/no-require-imports -- it loads only if it is used
@@ -14,48 +17,95 @@ function randomBytes(size: number, done?: (error: null, bytes: Uint8Array) => vo
   return done ? void timers.setImmediate(() => done(null, bytes)) : bytes;
 }
 
-const sleep = (ms?: number, value?: unknown, { signal }: { signal?: AbortSignal } = {}) =>
-  new Promise((resolve, reject) => {
-    signal?.throwIfAborted();
-    signal?.addEventListener('abort', () => reject(signal.reason as Error));
-    timers.setTimeout(resolve, ms, value);
+function randomInt(...args: unknown[]): unknown {
+  const [max = 0, min = 0] = args.filter((one) => typeof one === 'number').toReversed();
+  const [value, done] = [Math.floor(min + Math.random() * (max - min)), args.at(-1)];
+  return typeof done === 'function' ? process.nextTick(done, undefined, value) : value;
+}
+
+function randomFillSync(target: Uint8Array | ArrayBuffer, offset = 0, size = Infinity): unknown {
+  const view = ArrayBuffer.isView(target) ? target : new Uint8Array(target);
+  const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
+  const width = view.BYTES_PER_ELEMENT ?? 1;
+  crypto.getRandomValues(bytes.subarray(offset * width, (offset + size) * width));
+  return target;
+}
+
+/** Rejects with Node's AbortError if the signal is aborted before `result` settles. */
+function abortable<T>(result: Promise<T>, options: Abortable, undo?: () => void): Promise<T> {
+  const signal = options?.signal;
+  if (!signal) return result;
+  return new Promise((resolve, reject) => {
+    const abort = (): void => {
+      undo?.();
+      const error = new Error('The operation was aborted', { cause: signal.reason });
+      Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
+      // A result that has already settled wins.
+      timers.queueMicrotask(() => reject(error));
+    };
+    void result.then(resolve, reject).then(() => signal.removeEventListener('abort', abort));
+    if (signal.aborted) abort();
+    else signal.addEventListener('abort', abort);
   });
+}
+
+const timerPromises = {
+  setTimeout: (ms?: number, value?: unknown, options?: Abortable): Promise<unknown> =>
+    abortable(new Promise((done) => timers.setTimeout(done, ms, value)), options),
+  setImmediate: (value?: unknown, options?: Abortable): Promise<unknown> =>
+    abortable(new Promise((done) => timers.setImmediate(done, value)), options),
+};
+
+/** The browser version of `events.once` ignores its signal. */
+const addSignal =
+  (once: Once): Once =>
+  (emitter, name, options) => {
+    const result = once(emitter, name);
+    if (!options?.signal) return result;
+    const added = [name, 'error'].map((one) => [one, emitter.listeners?.(one).at(-1)] as const);
+    return abortable(result, options, () => {
+      for (const [event, listener] of added)
+        if (listener) emitter.removeListener?.(event, listener as () => void);
+    });
+  };
 
 const createChannel = (): object => ({ hasSubscribers: false, publish: () => {} });
 
 /** Here too, `crypto`, `process` and the like are those of globals.ts. */
-const OWN: Readonly<Record<string, () => object>> = {
+const OWN: Readonly<Record<string, (base: Module) => object>> = {
   buffer: () => ({ constants: { MAX_LENGTH: 2 ** 31 - 1, MAX_STRING_LENGTH: 2 ** 29 - 24 } }),
   console: () => console,
   crypto: () => ({
     ...crypto,
     webcrypto: crypto,
     randomBytes,
-    randomFillSync: crypto.getRandomValues,
+    randomFillSync,
     createHash: (name: string) => hash(name),
     createHmac: hash,
-    randomInt: (from: number, to?: number) =>
-      Math.floor(to === undefined ? Math.random() * from : from + Math.random() * (to - from)),
+    randomInt,
   }),
   diagnostics_channel: () => ({ channel: createChannel, tracingChannel: createChannel }),
+  events: ({ once }) => ({ once: addSignal(once as Once) }),
   module: () => ({ createRequire: () => refuse('the require of createRequire') }),
   os: () => ({ EOL: '\n', hostname: () => findEnv().id, platform: () => 'linux' }),
   perf_hooks: () => ({ performance }),
   process: () => process,
   timers: () => timers,
-  'timers/promises': () => ({
-    setTimeout: sleep,
-    setImmediate: (value: unknown) => new Promise((done) => timers.setImmediate(done, value)),
-  }),
+  'timers/promises': () => timerPromises,
   tty: () => ({ isatty: () => false }),
   url: () => ({ fileURLToPath: (url: string) => url.replace('file://', '') }),
-  util: () => ({ TextEncoder, TextDecoder }),
+  util: ({ promisify }) => {
+    const { custom } = promisify as { custom: symbol };
+    for (const name of ['setTimeout', 'setImmediate'] as const)
+      Object.assign(timers[name], { [custom]: timerPromises[name] });
+    return { TextEncoder, TextDecoder };
+  },
   worker_threads: () => ({ isMainThread: true }),
 };
 
 /** @param functions those of the real module: each that is missing says so when it is called */
 export function completeModule(name: string, functions: readonly string[], base: Module): Module {
-  const module: Module = Object.assign(base, OWN[name]?.());
+  const module: Module = Object.assign(base, OWN[name]?.(base));
   for (const one of functions) {
     const [key = '', inner] = one.split('.');
     const owner = inner === undefined ? module : ((module[key] ??= {}) as Module);

@@ -2,6 +2,7 @@
 import { Buffer } from 'node:buffer';
 // @ts-expect-error -- it is installed on demand
 import * as shim from 'event-target-shim';
+import { refuse } from './life.ts';
 
 export { Buffer };
 export const { Event, EventTarget } = shim as typeof globalThis;
@@ -29,10 +30,42 @@ export class TextEncoder {
   }
 }
 
+/** The first bytes of a UTF-8 character, decoded as Latin-1, at the end of a chunk. */
+const INCOMPLETE = /([\xc2-\xf4]|[\xe0-\xf4][\x80-\xbf]|[\xf0-\xf4][\x80-\xbf]{2})$/;
+type DecoderOptions = { fatal?: boolean; ignoreBOM?: boolean } | undefined;
+
+/** Decodes UTF-8. Another encoding throws, but only on input that it would decode differently. */
 export class TextDecoder {
-  decode(bytes: ArrayBuffer | ArrayBufferView = new ArrayBuffer(0)): string {
-    if (!ArrayBuffer.isView(bytes)) return Buffer.from(bytes).toString();
-    return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString();
+  readonly #label: string;
+  readonly #options: DecoderOptions;
+  #pending: Uint8Array = Buffer.alloc(0);
+  #isAtStart = true;
+
+  constructor(label = 'utf-8', options?: DecoderOptions) {
+    [this.#label, this.#options] = [label, options];
+  }
+
+  decode(
+    input: ArrayBuffer | ArrayBufferView = new ArrayBuffer(0),
+    options?: { stream?: boolean },
+  ): string {
+    const { buffer, byteOffset, byteLength } = ArrayBuffer.isView(input)
+      ? input
+      : Buffer.from(input);
+    const bytes = Buffer.concat([this.#pending, Buffer.from(buffer, byteOffset, byteLength)]);
+    if (!/utf-?8/i.test(this.#label)) {
+      const extendsAscii = !/utf-16|ucs-2|unicode|2022/i.test(this.#label);
+      if (bytes.some((byte) => byte > 127 || !extendsAscii)) refuse(`Decoding ${this.#label}`)();
+    }
+    const tail = options?.stream ? bytes.toString('latin1', bytes.length - 3) : '';
+    const end = bytes.length - (INCOMPLETE.exec(tail)?.[0].length ?? 0);
+    const text = bytes.toString('utf8', 0, end);
+    const skipsBom = this.#isAtStart && !this.#options?.ignoreBOM;
+    this.#pending = bytes.subarray(end);
+    this.#isAtStart = !options?.stream || (this.#isAtStart && end === 0);
+    if (this.#options?.fatal && text.includes('\uFFFD') && Buffer.from(text).compare(bytes, 0, end))
+      throw new TypeError('The encoded data was not valid for encoding utf-8');
+    return skipsBom ? text.replace(/^\uFEFF/, '') : text;
   }
 }
 
