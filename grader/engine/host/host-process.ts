@@ -32,10 +32,8 @@ const ENGINE_ALARM: Alarm = { kind: 'died', ...UNKNOWN_PLACE };
 const TOO_LONG: Alarm = { kind: 'too-long', ...UNKNOWN_PLACE };
 
 export type HostOptions = {
-  /** It waits for a debugger, at this port; 0 is any that is free. */
+  /** It waits for a debugger, at this port. */
   readonly inspect?: number | undefined;
-  /** Told where a debugger can attach. */
-  readonly onDebugger?: (url: string) => void;
 };
 
 /** One child process. After an alarm, a crash or an exit it is gone; the pool makes another. */
@@ -55,7 +53,7 @@ export class HostProcess {
   taskCount = 0;
   onProgress: (scenario: string, done: number) => void = () => {};
 
-  constructor(script: string, memoryMib: number, { inspect, onDebugger }: HostOptions) {
+  constructor(script: string, memoryMib: number, { inspect }: HostOptions) {
     // An empty environment, but for the one time zone that all machines are in, and what Windows
     // cannot start a process without.
     const { SystemRoot } = process.env;
@@ -84,8 +82,6 @@ export class HostProcess {
       this.#silence = startAwakeTimer(MAX_SILENCE_MS, () => this.#giveUp());
     this.#child.stderr?.on('data', (data: Buffer) => {
       this.#stderr = (this.#stderr + data.toString()).slice(-4000);
-      const url = /Debugger listening on (ws:\S+)/.exec(data.toString())?.[1];
-      if (url) onDebugger?.(url);
     });
     let line = '';
     (this.#child.stdio[4] as Readable).on('data', (data: Buffer) => {

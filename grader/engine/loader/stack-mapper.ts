@@ -21,7 +21,7 @@ const functionName = (name: string): string =>
     : name.replace(/^(Object|Module)\./, '');
 
 /** A source map names its files as URLs do: `Mar%C3%ADa`. */
-const decodeSource = (source: string): string =>
+export const decodeSource = (source: string): string =>
   source.startsWith('file:') ? fileURLToPath(source) : unescape(source);
 
 export const toShownFile = (source: string): string =>

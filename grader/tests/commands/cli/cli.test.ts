@@ -1,12 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import fs from 'node:fs';
-import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { COURSE_TESTS } from '../../../cli/commands/tests.ts';
-import { DEBUG_PORT } from '../../../cli/terminal/inspector.ts';
 import { displayPath, ROOT } from '../../../engine/paths.ts';
 
 /** Runs the command line as its user does; a run that does not end is ended, and has no status. */
@@ -65,15 +62,6 @@ test('one scenario is graded by its id', () => {
 test('what cannot be done is said before anything else, and nothing is graded', () => {
   const { status, out } = run('grade', 'lab1', '--seeds', '0');
   expect(out).toBe('--seeds needs a whole number from 1 to 100000, not "0".\n');
-  expect(status).toBe(2);
-});
-
-test('a replay does not wait for a debugger at a port that another has', async () => {
-  const other = net.createServer().listen(DEBUG_PORT, '127.0.0.1');
-  await once(other, 'listening');
-  const { status, out } = run('replay', '1a-first-call', '--solution', '--inspect');
-  other.close();
-  expect(out).toBe('Port 9229 is in use: end the other replay first.\n');
   expect(status).toBe(2);
 });
 

@@ -1,64 +1,40 @@
 /**
- * A debugger in a few lines: attaches to a host, sets a breakpoint at a line of a file as its source
- * map knows it, and prints which place it stops at.
- * argv: the inspector's URL, the file, its line (from 1).
+ * A minimal debugger: `node inspect-client.mjs INSPECTOR_URL FILE_URL LINE`. It sets a breakpoint
+ * through inline source maps, and prints the variable `reached` whenever the breakpoint is hit.
  */
-import { SourceMap } from 'node:module';
+import { allGeneratedPositionsFor, TraceMap } from '@jridgewell/trace-mapping';
 
-const [, , url, file, line] = process.argv;
+const [, , url, source, line] = process.argv;
 const socket = new WebSocket(url);
-let asked = 0;
-const send = (method, params = {}) => socket.send(JSON.stringify({ id: ++asked, method, params }));
+let lastId = 0;
+const send = (method, params) => socket.send(JSON.stringify({ id: ++lastId, method, params }));
 
-const mapOf = ({ sourceMapURL }) =>
-  new SourceMap(
-    JSON.parse(Buffer.from(sourceMapURL.slice(sourceMapURL.indexOf(',') + 1), 'base64')),
-  );
-
-/** Where the line has gone in the text that runs. */
-function generated(map, lines) {
-  for (let at = 0; at < lines; at++) {
-    for (let column = 0; column < 80; column++) {
-      const entry = map.findEntry(at, column);
-      if (entry.originalSource === file && entry.originalLine === line - 1)
-        return { lineNumber: entry.generatedLine, columnNumber: entry.generatedColumn };
-    }
-  }
-  throw new Error(`no line ${line} of ${file}`);
-}
-
-let map;
-/** A frame names its script by number: its text's own name comes when the script is announced. */
-let submission;
-const heard = {
-  'Debugger.scriptParsed'(script) {
-    if (!script.url.endsWith('submission.js') || !script.sourceMapURL) return;
-    map = mapOf(script);
-    submission = script;
+const handlers = {
+  'Debugger.scriptParsed'({ sourceMapURL, hash }) {
+    if (!sourceMapURL?.startsWith('data:')) return;
+    const map = new TraceMap(String(Buffer.from(sourceMapURL.split(',')[1], 'base64')));
+    const [at] = allGeneratedPositionsFor(map, { source, line: Number(line), column: 0 });
+    if (!at) return;
+    const position = { lineNumber: at.line - 1, columnNumber: at.column };
+    send('Debugger.setBreakpointByUrl', { scriptHash: hash, ...position });
   },
-  'Debugger.paused'({ reason, callFrames: [{ location, functionName }] }) {
-    const { lineNumber, columnNumber, scriptId } = location;
-    // Before a text with a source map runs for the first time: a breakpoint set now is in time.
-    if (reason === 'instrumentation' && submission && map) {
-      const where = generated(map, submission.endLine);
-      send('Debugger.setBreakpointByUrl', { urlRegex: 'submission\\.js$', ...where });
-      return send('Debugger.resume');
-    }
-    if (scriptId !== submission?.scriptId) return send('Debugger.resume');
-    const { originalSource, originalLine } = map.findEntry(lineNumber, columnNumber);
-    console.log(JSON.stringify({ file: originalSource, line: originalLine + 1, functionName }));
-    process.exit(0);
+  'Debugger.paused'({ hitBreakpoints, callFrames: [{ callFrameId }] }) {
+    if (hitBreakpoints?.length)
+      send('Debugger.evaluateOnCallFrame', { callFrameId, expression: 'reached' });
+    send('Debugger.resume');
   },
+  'NodeRuntime.waitingForDisconnect': () => socket.close(),
 };
 socket.addEventListener('message', ({ data }) => {
-  const { method, params } = JSON.parse(data);
-  heard[method]?.(params);
+  const { method, params, result } = JSON.parse(data);
+  if (result?.result) console.log(result.result.description);
+  handlers[method]?.(params);
 });
 socket.addEventListener('open', () => {
   send('Debugger.enable');
   send('Debugger.setInstrumentationBreakpoint', {
     instrumentation: 'beforeScriptWithSourceMapExecution',
   });
-  send('Runtime.enable');
+  send('NodeRuntime.notifyWhenWaitingForDisconnect', { enabled: true });
   send('Runtime.runIfWaitingForDebugger');
 });

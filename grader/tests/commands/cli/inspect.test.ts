@@ -1,54 +1,101 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import net from 'node:net';
 import path from 'node:path';
+import readline from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import fs from 'node:fs';
-import { expect, test } from 'vitest';
-import { solutionEntry } from '../../../engine/grade.ts';
-import { findLab } from '../../../labs/run-scenario.ts';
-import { solutionFolder } from '../../../engine/paths.ts';
-import { bundleSubmission } from '../../../engine/loader/bundle-submission.ts';
-import { inlineSourceMap } from '../../../engine/loader/inline-source-map.ts';
-import { scenarioFiles } from '../../../engine/suites/suite.ts';
-import { Supervisor } from '../../../engine/host/supervisor.ts';
-import { createSeed } from '../../../engine/base/seeds.ts';
+import { runInThisContext } from 'node:vm';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { assertPortFree, DEBUG_PORT } from '../../../cli/terminal/inspector.ts';
+import { ROOT } from '../../../engine/paths.ts';
+import { linkPackages } from '../../support/link-packages.ts';
+import { Folder } from './update/folders.ts';
+import { copyCourse, type } from './update/real-course.ts';
 
-const lab = findLab('lab1');
-const id = '1b-lost-reply';
+const course = new Folder(ROOT);
+// Source maps escape a name like this one.
+const FILE = 'labs/lab1-rpc/my café.ts';
+const BREAKPOINT = 4;
+/** A correct client. `reached` shows the last line that ran, whatever the source map claims. */
+const PROGRAM = {
+  [FILE]: 'export function mark() {\nlet reached = 2;\nreached++;\nreached++;\nreturn reached;\n}',
+  'labs/lab1-rpc/client.ts': `import { mark } from './my café.ts'; mark();
+    ${course.read('solutions/lab1-rpc/client.ts')?.replaceAll('../../labs/lab1-rpc/', './')}`,
+};
 
-/** What the client prints: where it came to stand. */
-async function attach(url: string, file: string, line: number): Promise<unknown> {
-  const client = path.join(import.meta.dirname, 'inspect-client.mjs');
-  // Node 20 has a WebSocket, and does not offer it unasked.
-  const flags = process.version.startsWith('v20.') ? ['--experimental-websocket'] : [];
-  const args = [...flags, client, url, file, String(line)];
-  const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 30_000 });
-  return JSON.parse(stdout);
+type Entry = { name: string; program?: string; args: string[]; address: string; port: number };
+
+function readEntries(folder: Folder): Entry[] {
+  // The file has comments, so it isn't JSON.
+  const { configurations, inputs } = runInThisContext(`(${folder.read('.vscode/launch.json')})`);
+  const values: Record<string, string> = {
+    workspaceFolder: folder.top,
+    relativeFile: 'labs/lab1-rpc/a-client.test.ts',
+    fileDirname: folder.path('labs/lab1-rpc'),
+  };
+  for (const input of inputs) values[`input:${input.id}`] = input.default;
+  const fill = (text: string) => text.replaceAll(/\$\{(.*?)\}/g, (all, key) => values[key] ?? all);
+  return JSON.parse(JSON.stringify(configurations), (_, one) =>
+    typeof one === 'string' ? fill(one) : one,
+  );
 }
 
-test("a debugger stops at a line of the student's own TypeScript", async () => {
-  const file = path.join(solutionFolder(lab), 'server.ts');
-  const lines = fs.readFileSync(file, 'utf8').split('\n');
-  const line = lines.findIndex((text) => text.includes('if (this.isInProgress(call)) return;')) + 1;
-  let listening: (url: string) => void = () => {};
-  const url = new Promise<string>((resolve) => (listening = resolve));
-  const scenarios = { [id]: scenarioFiles(lab)[id] ?? '' };
-  const options = { jobs: 1, inspect: 0, onDebugger: (one: string) => listening(one) };
-  const supervisor = new Supervisor({ lab: lab.folder, scenarios }, options);
-  const ran = supervisor.run(inlineSourceMap(await bundleSubmission(solutionEntry(lab))), {
-    type: 'run',
-    scenario: id,
-    seeds: [{ number: 1, seed: createSeed(id, 1) }],
-    keepGoing: false,
-    recheck: 0,
-    tail: 1,
-  });
-  try {
-    const source = pathToFileURL(file).href;
-    expect(await attach(await url, source, line)).toMatchObject({ file: source, line });
-    // The debugger has gone: the run goes on as if nothing had been, for its clock is virtual.
-    expect(await ran).toMatchObject({ kind: 'result', result: { passed: 1 } });
-  } finally {
-    supervisor.end();
+/** Runs an entry to completion, and returns the values of `reached` at the breakpoint. */
+async function debug(folder: Folder, start: string, entry: Entry): Promise<Set<string>> {
+  const clients: Promise<{ stdout: string }>[] = [];
+  const attach = (url: string): void => {
+    const flags = 'WebSocket' in globalThis ? [] : ['--experimental-websocket'];
+    const client = path.join(import.meta.dirname, 'inspect-client.mjs');
+    const args = [...flags, client, url, pathToFileURL(folder.path(FILE)).href, `${BREAKPOINT}`];
+    clients.push(promisify(execFile)(process.execPath, args));
+  };
+  const { program, address, port } = entry;
+  if (!program) await assertPortFree(port);
+  const args = program ? [program, ...entry.args] : [start, 'replay', '1a-first-call', '--inspect'];
+  // Like VS Code, reach every process that inherits the environment.
+  const NODE_OPTIONS = program ? '--inspect-wait=127.0.0.1:0' : '';
+  const env = { ...process.env, INIT_CWD: folder.top, NODE_OPTIONS };
+  const child = spawn(process.execPath, args, { cwd: folder.top, env });
+  onTestFinished(() => void child.kill());
+  child.stdout.resume();
+  readline
+    .createInterface(child.stderr)
+    .on('line', (line) => line.match(/(?<=listening on )ws:\S+/)?.forEach(attach));
+  if (!program) {
+    const listed = await vi.waitFor(() => fetch(`http://${address}:${port}/json`), 120_000);
+    const [target] = (await listed.json()) as [{ webSocketDebuggerUrl: string }];
+    attach(target.webSocketDebuggerUrl);
   }
-}, 60_000);
+  await once(child, 'close');
+  expect(child.exitCode, entry.name).toBe(0);
+  return new Set((await Promise.all(clients)).flatMap(({ stdout }) => stdout.match(/.+/g) ?? []));
+}
+
+test.each([
+  ['clone', 'grader/start.mjs'],
+  ['workspace', '.course/start.mjs'],
+])(
+  'in a %s, each entry of launch.json stops at the right line',
+  async (kind, start) => {
+    const folder = Folder.create();
+    if (kind === 'clone') linkPackages(copyCourse(folder).top);
+    else expect([type(course, 'init', folder.top).code, type(folder, 'help').code]).toEqual([0, 0]);
+    const entries = readEntries(folder.write(PROGRAM));
+    expect(entries).not.toEqual([]);
+    for (const entry of entries) {
+      // VS Code needs these settings to treat source maps the way inspect-client.mjs does.
+      expect(entry).toMatchObject({ pauseForSourceMap: true, resolveSourceMapLocations: null });
+      expect(await debug(folder, start, entry), entry.name).toEqual(new Set([`${BREAKPOINT - 1}`]));
+    }
+  },
+  300_000,
+);
+
+test('a replay reports that the debug port is in use', async () => {
+  const other = net.createServer().listen(DEBUG_PORT, '127.0.0.1');
+  await once(other, 'listening');
+  const result = type(course, 'replay', '1a-first-call', '--solution', '--inspect');
+  other.close();
+  expect(result).toEqual({ code: 2, out: 'Port 9229 is in use: end the other replay first.\n' });
+});
