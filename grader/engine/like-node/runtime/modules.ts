@@ -96,8 +96,8 @@ const OWN: Readonly<Record<string, (base: Module) => object>> = {
   url: () => ({ fileURLToPath: (url: string) => url.replace('file://', '') }),
   util: ({ promisify }) => {
     const { custom } = promisify as { custom: symbol };
-    for (const name of ['setTimeout', 'setImmediate'] as const)
-      Object.assign(timers[name], { [custom]: timerPromises[name] });
+    Object.assign(timers.setTimeout, { [custom]: timerPromises.setTimeout });
+    Object.assign(timers.setImmediate, { [custom]: timerPromises.setImmediate });
     return { TextEncoder, TextDecoder };
   },
   worker_threads: () => ({ isMainThread: true }),
