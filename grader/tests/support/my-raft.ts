@@ -1,5 +1,6 @@
 /** A log whose first member always leads, written as packages were in 2014. */
-export const MY_RAFT = `var EventEmitter = require('events'), util = require('util'), fs = require('fs');
+export const MY_RAFT = `var EventEmitter = require('events'), util = require('util');
+var fs = require('fs');
 /** @type {import('./types').Raft} <!-- is refused unread --> */
 function Raft(options) {
   EventEmitter.call(this);

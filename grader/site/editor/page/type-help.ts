@@ -14,7 +14,7 @@ import type { Answers, Question, Suggestion } from '../types/type-questions.ts';
 import { find, html, loadScript, openDialog } from './elements.ts';
 import { createSignatureTip } from './signature-tip.ts';
 
-const CHECK_AGAIN = StateEffect.define<null>();
+const CHECK_AGAIN = StateEffect.define();
 
 const createTypeBox = (type: string, comment: string): HTMLElement =>
   html('div', { class: 'type' }, html('code', {}, type), comment);

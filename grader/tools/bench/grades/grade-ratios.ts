@@ -103,7 +103,7 @@ export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
     title: 'from a save to its report under --watch (Lab 3, step A1)',
     grade: { args: ['lab3a1', '--watch'], prints: FULL_SCORE },
     against: LAB3,
-    limit: 0.04,
+    limit: 0.025,
   },
   project: {
     title: 'a passing grade of Lab 7, against one of Lab 3',

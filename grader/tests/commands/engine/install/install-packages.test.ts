@@ -44,7 +44,8 @@ async function createProject(name: string): Promise<string> {
 const INSTALLER = pathToFileURL(path.join(ROOT, 'grader/engine/install/install-packages.mjs'));
 const COMMAND = `
   const { installPackages } = await import(${JSON.stringify(INSTALLER)});
-  await installPackages(process.argv[1], 'the parts', !!process.env.NEEDS_TOOLS).then(console.log, (error) => {
+  const needsTools = 'NEEDS_TOOLS' in process.env;
+  await installPackages(process.argv[1], 'the parts', needsTools).then(console.log, (error) => {
     console.error(error.message);
     process.exitCode = 2;
   });`;
