@@ -1,6 +1,6 @@
 /** Looks up the rows of a roster by id and by name, each in a time that does not grow with it. */
 import { isFilled } from '../tables/csv.ts';
-import { isPointsPossible, type Roster } from './roster.ts';
+import { isPointsPossible, isSummaryRow, type Roster } from './roster.ts';
 import {
   dropAccents,
   normalizeGroup,
@@ -43,7 +43,7 @@ export class People {
     this.roster = roster;
     const { Moodle = -1, group = -1 } = roster.columns;
     for (const [row, cells] of roster.rows.entries()) {
-      if (isPointsPossible(cells)) continue;
+      if (isPointsPossible(cells) || isSummaryRow(roster, row)) continue;
       for (const column of idColumns) this.#addId(cells[column] ?? '', { row, column });
       for (const words of this.#listNames(row)) this.#addName({ row, words });
       const [number] = /\d+$/.exec(cells[Moodle]?.trim() ?? '') ?? [];
@@ -144,7 +144,9 @@ export class People {
   /** A gradebook can have lines that say something about its columns. */
   isStudent(row: number): boolean {
     const hasName = this.findDisplayName(row) !== '' || this.listIds(row).length > 0;
-    return hasName && !isPointsPossible(this.roster.rows[row] ?? []);
+    return (
+      hasName && !isPointsPossible(this.roster.rows[row] ?? []) && !isSummaryRow(this.roster, row)
+    );
   }
 
   findDisplayName(row: number): string {

@@ -36,6 +36,21 @@ function findHeader(lines: readonly CsvLine[]): CsvLine | undefined {
 export const isPointsPossible = (row: readonly string[]): boolean =>
   row.some((cell) => /^\s*Points\sPossible\s*$/.test(cell));
 
+const SUMMARY = /^((grand|class) )?(totals?|average|median):?$/i;
+/** These are also people's names. */
+const AMBIGUOUS_SUMMARY = /^(sum|mean):?$/i;
+
+/** Whether a row such as "Total, , 21" sums up the others: its label is its only name or ID. */
+export function isSummaryRow({ rows, columns }: Roster, row: number): boolean {
+  const identifying = [...new Set([...columns.ids, ...columns.names.flat()])];
+  const [label = '', ...others] = identifying.flatMap((one) => rows[row]?.[one]?.trim() || []);
+  if (others.length > 0) return false;
+  const lacksId = columns.ids.every((one) => !rows[row]?.[one]?.trim());
+  if (AMBIGUOUS_SUMMARY.test(label)) return lacksId && columns.ids.length > 0;
+  // In a bare list of logins, "total" could be a student.
+  return SUMMARY.test(label) && (lacksId || identifying.length > 1);
+}
+
 /** A spreadsheet saves the number 202601000123 as 2.02601E+11. */
 export function explainRounding({ file, rows, columns }: Roster): string[] {
   const ids = rows.flatMap((row) => columns.ids.map((column) => row[column]?.trim() ?? ''));

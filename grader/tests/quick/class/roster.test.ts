@@ -11,6 +11,8 @@ import {
   zip,
   type Files,
 } from '../../support/class/try-class.ts';
+import { People } from '../../../class/people/people.ts';
+import { readRoster } from '../../../class/people/roster.ts';
 import { readArgs } from '../../../cli/args/args.ts';
 
 const LIST = 'Name;Login\r\n"Müller, Jürgen";jm\r\nŠárka O’Neil;ada\r\n';
@@ -203,4 +205,15 @@ describe('--column', () => {
 test('a cell of an xlsx with an error is named', async () => {
   const roster = writeWorkbook([CELLS[0] ?? [], ['#NAME?', 'ada']]);
   expect((await tryClass(roster, { 'ada.zip': work(7) })).said).toContain('an error in cell A2');
+});
+
+test.each([
+  ['Name,Login,Quiz\nAda Li,ada,7\nTotal,,7', false],
+  ['Login,Name,Quiz\nada,Ada Li,7\nClass average:,,7', false],
+  ['Name,Login,Quiz\nAda Li,ada,7\nSum,ksum,7', true],
+  ['Name,Login,Quiz\nAda Li,ada,7\nBo Day,,7', true],
+  ['Login\nada\ntotal', true],
+])('the last row of %j is a student: %s', async (text, isStudent) => {
+  const roster = await readRoster(`${makeFolder({ 'roster.csv': text })}/roster.csv`);
+  expect(new People(roster, roster.columns.ids).isStudent(1)).toBe(isStudent);
 });
