@@ -1,5 +1,6 @@
 /** How many seeds fit into a budget. The reference is timed for that, and never the submission. */
 import fs from 'node:fs';
+import path from 'node:path';
 import { finishGrade, grade, type GradeOptions, type OpenSuite } from './grade.ts';
 import { solutionEntry } from './paths.ts';
 
@@ -43,7 +44,10 @@ async function timeReference(
   const { target } = options;
   const enough = new AbortController();
   const signal = AbortSignal.any([enough.signal, ...(options.signal ? [options.signal] : [])]);
-  const reference = { entry: solutionEntry(target.lab), base: 'solution' } as const;
+  const reference = {
+    entry: pool.reference ?? solutionEntry(target.lab),
+    base: 'solution',
+  } as const;
   const times = new Map<string, number>();
   let spent = 0;
   const events = grade({ target, only: Object.keys(seeds), seeds, signal, ...reference }, pool);
@@ -69,7 +73,8 @@ export async function fitSeeds(
 ): Promise<SeedCounts> {
   const { lab } = options.target;
   const all = Object.entries(usual);
-  const hasReference = [lab, ...lab.lower].every((one) => fs.existsSync(solutionEntry(one)));
+  const own = pool.reference ? path.dirname(pool.reference) : solutionEntry(lab);
+  const hasReference = [own, ...lab.lower.map(solutionEntry)].every((one) => fs.existsSync(one));
   if (!hasReference || all.every(([, most]) => most === 1)) return usual;
   const hosts = Math.min(pool.supervisor.jobs, all.length);
   const findTimeLeft = (): number => (end - performance.now()) * hosts;

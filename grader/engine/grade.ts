@@ -27,6 +27,8 @@ export type OpenSuite = {
   readonly suite: SuiteEntry[];
   /** Is given the tasks in place of the hosts, for example to keep their results. */
   readonly runner?: TaskRunner;
+  /** The index.ts of the program with which a suite replaces the solution. */
+  readonly reference?: string | undefined;
 };
 
 /** A pool of hosts for a lab, ready to run any submission. */

@@ -6,6 +6,7 @@ import type {
   NameMessage,
   NodeId,
   Plain,
+  RpcMessage,
   TraceEvent,
   World,
 } from '#harness';
@@ -45,6 +46,10 @@ export type LabKit = {
   readonly keepsNodes?: boolean;
   /** Nodes that stand for a service of the world, which does not crash. */
   readonly reliableNodes?: readonly NodeId[];
+  /** The assignment requires programs to survive any message, so a suite may forge anything. */
+  readonly allowsMalformedMessages?: boolean;
+  /** Names what a forged message lacks, if the lab defines its format. */
+  readonly findMissingField?: (message: RpcMessage, from: NodeId) => string | undefined;
   /** Names the messages of one run. */
   readonly createMessageNamer: () => NameMessage;
   /** Messages, calls and answers in a few words, for timelines. */

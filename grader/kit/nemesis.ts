@@ -44,10 +44,12 @@ export class Nemesis {
     return this.beginFault({ kind: 'crash', node }, options);
   }
 
+  /** Freezes a node until `end`. */
   pause(node: NodeId): OngoingFault {
     return this.beginFault({ kind: 'pause', node });
   }
 
+  /** Blocks all messages to and from a node until `end`. */
   isolate(node: NodeId): OngoingFault {
     return this.beginFault({ kind: 'isolate', node });
   }
@@ -57,6 +59,7 @@ export class Nemesis {
     return this.beginFault({ kind: 'halves', groups: [[a], [b]] });
   }
 
+  /** Blocks messages in one direction until `end`. */
   cutOneWay(from: NodeId, to: NodeId): OngoingFault {
     return this.beginFault({ kind: 'one-way', from: [from], to: [to] });
   }
@@ -86,6 +89,7 @@ export class Nemesis {
     });
   }
 
+  /** Schedules faults by time or by event. `endAllFaults` doesn't cancel them. */
   schedulePlan(plan: FaultPlan): void {
     this.#world.schedulePlan(plan);
   }
@@ -110,6 +114,7 @@ export class Nemesis {
     return this.#intervene(this.#world.intervene({ kind: 'hold', copy: true }, match));
   }
 
+  /** Delays the matching messages by `by` ms. */
   delay(match: DatagramFilter, by: Millis): Intervention {
     return this.#intervene(this.#world.intervene({ kind: 'delay', by }, match));
   }
@@ -129,6 +134,7 @@ export class Nemesis {
     this.beginFault({ kind: 'dials', dials });
   }
 
+  /** Makes all links lose 10% of messages, duplicate 2%, and take up to 27 ms. */
   makeUnreliable(): void {
     this.setDials(unreliableLink);
   }

@@ -7,7 +7,7 @@ export type OwnTest = Pick<Scenario, 'title' | 'run'> & Partial<Scenario>;
 
 export type OwnTestOf<S extends Story> = Omit<OwnTest, 'run'> & { run(story: S): Promise<void> };
 
-/** The `defineScenario` of a lab. A scenario that gives points must have all its fields. */
+/** The `defineScenario` of a lab. In a suite, a scenario also needs `steps` and `points`. */
 export type DefineScenario<S extends Story> = {
   (one: ScenarioOf<S>): ScenarioOf<S>;
   (one: OwnTestOf<S>): OwnTestOf<S>;

@@ -37,10 +37,10 @@ export type Scenario = {
   readonly options?: Readonly<Record<string, Plain>>;
   /** What the story measures with `story.measure`. A report shows it also for a pass. */
   readonly costs?: Costs;
-  readonly network?: LinkDials;
-  readonly disk?: DiskDials;
+  readonly network?: Partial<LinkDials>;
+  readonly disk?: Partial<DiskDials>;
   readonly limits?: { readonly time?: Millis; readonly events?: number };
-  /** Tells the story. It asks no claims of its own: rules do. */
+  /** Drives the run. The lab's rules check every event; a suite's scenario may also assert. */
   run(story: never): Promise<void>;
 };
 

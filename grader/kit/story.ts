@@ -4,6 +4,7 @@ import {
   type EventOf,
   type Millis,
   type NodeId,
+  type Plain,
   type TraceEvent,
   type World,
 } from '#harness';
@@ -14,15 +15,25 @@ export const ANY_WITNESS = '';
 
 /** What every scenario can do: let time pass, harm the world, look on, and bear witness. */
 export class Story {
+  /**
+   * The simulator. `world.declareCalm()` starts the progress rules' deadlines without ending any
+   * fault.
+   */
   readonly world: World;
+  /** Injects faults. */
   readonly nemesis: Nemesis;
+  /**
+   * Seeded randomness: `integer(1, 6)`, `between(0, 1)`, `chance(0.1)`, `pick(list)`,
+   * `shuffled(list)`.
+   */
   readonly dice: Dice;
+  /** The witnesses that this run has reached. */
   readonly witnessed = new Set<string>();
-  /** What happened in the place of what a witness stands for: name → sentence. */
+  /** @internal For each missed witness, what happened instead. */
   readonly missedWitnessReasons: { [witness: string]: string } = {};
-  /** What the program has spent: the name of a cost → its value. */
+  /** @internal The values passed to `measure`. */
   readonly measured = new Map<string, number>();
-  /** For the story's author: what it has asked for in vain. No run depends on them. */
+  /** @internal Warnings for the scenario's author. They don't affect the run. */
   readonly warnings = new Set<string>();
   readonly #witnesses: Readonly<Record<string, string>>;
 
@@ -33,19 +44,22 @@ export class Story {
     this.#witnesses = witnesses;
   }
 
+  /** The seed that determines this run. */
   get seed(): string {
     return this.world.seed;
   }
 
+  /** The virtual time since the run began. */
   now(): Millis {
     return this.world.now();
   }
 
+  /** Lets virtual time pass. */
   sleep(ms: Millis): Promise<void> {
     return this.world.sleep(ms);
   }
 
-  /** Waits for a condition; false if it did not come within so many ms. */
+  /** Waits for a synchronous condition. Returns false on timeout, so assert on the result. */
   until(ready: () => boolean, within: Millis = 60_000): Promise<boolean> {
     return this.world.until(ready, within);
   }
@@ -56,11 +70,25 @@ export class Story {
     return Math.max(0, idleAt - this.now());
   }
 
+  /** The cells that a node has durably saved, by name. */
+  diskOf(node: NodeId): Readonly<Record<string, Plain>> {
+    return this.world.cellsOnDisk(node);
+  }
+
+  /**
+   * The size of a node's disk, or of one cell, in characters of JSON. A missing cell has size 0.
+   */
+  diskSize(node: NodeId, cell?: string): number {
+    const saved = cell === undefined ? this.diskOf(node) : this.diskOf(node)[cell];
+    return JSON.stringify(saved)?.length ?? 0;
+  }
+
+  /** Adds a line to the timeline. */
   note(text: string): void {
     this.world.note(text);
   }
 
-  /** Says that what a witness stands for has happened; or else, if it is known, what did happen. */
+  /** Marks a declared witness as reached if `happened`. Otherwise, `instead` explains the miss. */
   witness(
     name: string,
     ...[happened = true, instead]: [] | [happened: boolean, instead?: string]
@@ -71,14 +99,14 @@ export class Story {
     else if (instead !== undefined) this.missedWitnessReasons[name] = instead;
   }
 
-  /** Keeps the value of one of the scenario's `costs`. The last value of a run counts. */
+  /** Records one of the scenario's `costs`. The last value in a run counts. */
   measure(name: string, value: number): void {
     // A program that delivers nothing has no delay, and the rules say so.
     if (Number.isFinite(value)) this.measured.set(name, value);
     else this.measured.delete(name);
   }
 
-  /** How far the run has come, as a clause, for witnesses of which nothing better is known. */
+  /** @internal Describes how far the run got, to explain a missed witness. */
   describeProgress(): string | undefined {
     return undefined;
   }
@@ -92,7 +120,7 @@ export class Story {
     }
   }
 
-  /** What happened in the place of what was not witnessed, as far as it is known. */
+  /** @internal For each missed witness, what happened instead, if that is known. */
   explainMissedWitnesses(): Readonly<Record<string, string>> {
     const isMissed = Object.keys(this.#witnesses).some((name) => !this.witnessed.has(name));
     const progress = isMissed ? this.#tryToDescribeProgress() : undefined;
@@ -102,7 +130,7 @@ export class Story {
     };
   }
 
-  /** Looks at all events of a type, from now on. */
+  /** Calls `look` for every later event of this type. The callback must be synchronous. */
   on<T extends TraceEvent['type']>(type: T, look: (event: EventOf<T>) => void): void {
     this.world.observe((event) => {
       if (event.type === type) look(event as EventOf<T>);

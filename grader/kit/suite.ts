@@ -16,7 +16,22 @@ export const SuiteManifest = z.strictObject({
   /** The lab that it grades. */
   lab: z.string().regex(/^lab\d$/, 'it is the id of a lab, as in npm run grade lab1'),
   /** The files of `scenarios/`, by the part of the lab that they belong to. */
-  parts: z.record(z.string().regex(/^[A-E]$/, 'a part is one letter'), z.array(ScenarioId)),
+  parts: z
+    .record(z.string().regex(/^[A-E]$/, 'a part is one letter'), z.array(ScenarioId))
+    .default({}),
+  /** Also run the lab's built-in scenarios, with one report and one total. */
+  withCourse: z.boolean().default(false),
+  /** Overrides the points of these scenarios. */
+  points: z.record(ScenarioId, z.int().nonnegative()).default({}),
+  /** Built-in scenarios to leave out. */
+  drop: z.array(ScenarioId).default([]),
+  /** Folders in the suite with correct programs, which replace the course's solution. */
+  references: z
+    .array(
+      z.string().regex(/^(?!.*\.\.)(\.\/)?[^./\\:][^\\:]*$/, 'expected a folder inside the suite'),
+    )
+    .default([]),
+  /** What students see of the suite's own scenarios. */
   shows: Visibility.default('everything'),
   /** Scenarios of which students see more than of the others, or less. */
   showsFor: z.record(ScenarioId, Visibility).default({}),

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '../../engine/paths.ts';
+import type { SuiteFiles } from '../../engine/suites/suite-files.ts';
 import { LABS } from '../../labs/index.ts';
 import { listFolder } from '../../engine/install/list-folder.mjs';
 
@@ -30,20 +31,18 @@ function listSources(folder: string): string[] {
 
 /**
  * Two copies of the course with the same version give each submission the same score.
- * @param suite the folder of a suite of the instructor's own
+ * @param suite the files of the instructor's suite, if one is used
  */
-export function readCourseVersion(suite?: string): string {
+export function readCourseVersion(suite: SuiteFiles = new Map()): string {
   const given = LABS.flatMap(({ folder, given: files }) =>
     files.map((one) => `labs/${folder}/${one}`),
   );
-  const folders =
-    suite === undefined
-      ? FOLDERS
-      : [...FOLDERS, path.relative(ROOT, suite).split(path.sep).join('/')];
   const hash = createHash('sha256');
-  for (const file of [...folders.flatMap(listSources), ...given].toSorted())
+  for (const file of [...FOLDERS.flatMap(listSources), ...given].toSorted())
     hash.update(
       `${file}\n${fs.readFileSync(path.resolve(ROOT, file), 'utf8').replaceAll('\r\n', '\n')}\0`,
     );
+  for (const [file, content] of suite)
+    hash.update(`suite/${file}\n${content.toString('latin1').replaceAll('\r\n', '\n')}\0`);
   return hash.digest('hex').slice(0, 12);
 }

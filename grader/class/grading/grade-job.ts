@@ -10,6 +10,7 @@ import { displayPath } from '../../engine/paths.ts';
 import { modifiedHarnessFiles } from '../../engine/programs/provided-files.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { sumScores, type ResultRow } from '../../engine/grading/score.ts';
+import { ASSERTION } from '../../engine/grading/verdict.ts';
 import { chooseAllScenarios } from '../../engine/suites/choose-scenarios.ts';
 import { readSuite } from '../../engine/suites/suite.ts';
 import { openSuite, type OutsideSuite } from '../../engine/suites/load-suite.ts';
@@ -108,7 +109,8 @@ function explainZero(rows: readonly ResultRow[]): string {
   const { violation, text = first.verdict } = first.failure ?? {};
   // Which limit a hang meets first depends on the machine, but a table must not.
   const said = first.verdict === 'hung' ? 'the program hangs, or fills the memory' : text;
-  const why = violation ? `breaks the rule ${violation.rule}` : said;
+  const broken = violation?.rule === ASSERTION ? 'an assertion fails' : undefined;
+  const why = violation ? (broken ?? `breaks the rule ${violation.rule}`) : said;
   return `No points: ${failed.length} of ${rows.length} scenarios fail, first ${first.id}: ${why}.`;
 }
 

@@ -5,6 +5,8 @@ import type { ClassTask, RunTasks } from '../grading/grade-class.ts';
 import { JobResult } from '../grading/grade-job.ts';
 import { installQueuePackages, type NewJob, type Queue } from './connect.ts';
 import { PatientQueue, QueueLost, type QueuePatience } from './patient-queue.ts';
+import { readCourseVersion } from '../grading/course-version.ts';
+import type { QueuedSuite } from './queued-suite.ts';
 import { pack, unpack } from './wire.ts';
 
 /** The queue takes priorities from 1, which is first, to 2 ** 21. */
@@ -22,22 +24,27 @@ export function jobPriority({ at, isRegrade }: Pick<ClassTask, 'at' | 'isRegrade
 const KEPT = { age: 7 * 24 * 3600 };
 
 /** One job of the queue. Students who have handed in the same files share it. */
-type SharedJob = { readonly id: string; readonly tasks: ClassTask[]; failures: number };
+type SharedJob = {
+  readonly id: string;
+  readonly tasks: ClassTask[];
+  readonly suite: QueuedSuite | undefined;
+  failures: number;
+};
 
-function groupTasks(tasks: readonly ClassTask[]): SharedJob[] {
+function groupTasks(tasks: readonly ClassTask[], suite: QueuedSuite | undefined): SharedJob[] {
   const jobs = new Map<string, SharedJob>();
   for (const task of tasks) {
     const id = createHash('sha256').update(JSON.stringify(task.job)).digest('hex').slice(0, 32);
-    const job = jobs.get(id) ?? { id, tasks: [], failures: 0 };
+    const job = jobs.get(id) ?? { id, tasks: [], suite, failures: 0 };
     job.tasks.push(task);
     jobs.set(id, job);
   }
   return [...jobs.values()];
 }
 
-const createQueueJob = ({ id, tasks }: SharedJob): NewJob => ({
+const createQueueJob = ({ id, tasks, suite }: SharedJob): NewJob => ({
   name: tasks[0]?.column ?? '',
-  data: pack(tasks[0]?.job),
+  data: pack({ ...tasks[0]?.job, suite }),
   // A job with an id that the queue has is not added again.
   opts: {
     jobId: id,
@@ -107,14 +114,15 @@ async function collectResults(
 
 /** Has other machines grade. It can be killed, and goes on when it is started again. */
 export const runOnQueue =
-  (url: string, patience: QueuePatience = {}): RunTasks =>
+  (url: string, patience: QueuePatience = {}, suite?: QueuedSuite): RunTasks =>
   async (tasks, onEnd) => {
     const [first] = tasks;
     if (!first) return;
-    const { course } = first.job;
+    // A job's version covers its suite, but workers listen under that of the course alone.
+    const course = suite ? readCourseVersion() : first.job.course;
     await installQueuePackages(url);
     const queue = new PatientQueue(url, course, patience);
-    const open = new Set(groupTasks(tasks));
+    const open = new Set(groupTasks(tasks, suite));
     try {
       await collectResults(queue, open, onEnd, () =>
         queue.say(`No worker takes these jobs. Is one running, for course version ${course}?`),

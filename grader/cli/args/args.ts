@@ -40,6 +40,7 @@ export function readArgs<Name extends CommandName>(
   for (const token of tokens) {
     const wrong = token.kind === 'option' && describeFlagError(name, token);
     if (wrong) throw new UsageError(wrong);
+    if (token.kind === 'option') reportOverride(token, values[token.name]);
   }
   const flags = Object.entries(values).map(([flag, value]) => [
     flag,
@@ -56,6 +57,14 @@ type OptionToken = {
   readonly value?: string | undefined;
   readonly inlineValue?: boolean | undefined;
 };
+
+/** Scripts may rely on the last value winning, but a lost suite would mean a wrong grade. */
+function reportOverride({ name, value }: OptionToken, last: unknown): void {
+  if (typeof last !== 'string' || last === value) return;
+  if (name === 'suites')
+    throw new UsageError('--suites can be given only once. List all scenarios in one lab.ts.');
+  console.error(`--${name} is given more than once. Only the last value is used.`);
+}
 
 /** What is wrong with a flag as it was typed, if anything is. */
 function describeFlagError(command: CommandName, typed: OptionToken): string | undefined {

@@ -6,11 +6,16 @@ import { findSkeleton } from '../../engine/loader/skeletons.ts';
 import { ROOT } from '../../engine/paths.ts';
 import { listWrittenFiles } from '../../engine/programs/provided-files.ts';
 import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
-import { loadSuite } from '../../engine/suites/load-suite.ts';
+import { chooseScenarios } from '../../engine/suites/choose-scenarios.ts';
+import { findBrokenScenario } from '../../engine/suites/check-suite.ts';
+import { requireReferences } from '../../engine/suites/references.ts';
+import { readPortableSuite } from '../../engine/suites/suite-files.ts';
+import { readSuite } from '../../engine/suites/suite.ts';
+import { loadSuite, type OutsideSuite } from '../../engine/suites/load-suite.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { describeWriteError } from '../../engine/saved/write-errors.ts';
-import { type Lab, LABS } from '../../labs/index.ts';
-import { parseTarget } from '../args/targets.ts';
+import { LABS } from '../../labs/index.ts';
+import { parseSuiteTarget, parseTarget } from '../args/targets.ts';
 import { readLockFile } from '../workspace/course-files.ts';
 import { resolveTypedPath } from '../args/typed-path.ts';
 import type { CommandLine, Flags } from './declarations/index.ts';
@@ -53,14 +58,27 @@ const collectSkeletons = (): Zippable =>
     }),
   );
 
-/** The zip that Gradescope builds an autograder of. */
+/** The suite's files, and the reference that `--budget` times. @throws UsageError */
+async function collectSuite(suite: OutsideSuite): Promise<Zippable> {
+  const files = [...(await readPortableSuite(suite))];
+  const problem = await findBrokenScenario(suite);
+  if (problem) throw new UsageError(`The suite has an error, so no zip was written. ${problem}`);
+  const [first] = requireReferences(suite);
+  return {
+    ...(first &&
+      collectFiles(path.dirname(first.entry), path.posix.join('suite', first.name, '.'))),
+    ...Object.fromEntries(files.map(([file, content]) => [`suite/${file}`, content])),
+  };
+}
+
+/** Builds the autograder's zip for a target such as `lab3` or `lab3a`. */
 export function createAutograder(
-  lab: Lab,
+  target: string,
   flags: readonly string[],
-  suite: string | undefined,
+  suite: Zippable = {},
 ): Uint8Array {
   const fillIn = (text: string): string =>
-    text.replaceAll('LAB', lab.id).replaceAll('FLAGS', () => flags.join(' '));
+    text.replaceAll('LAB', target).replaceAll('FLAGS', () => flags.join(' '));
   const script = (name: string): Zippable[string] => [
     strToU8(fillIn(readScript(name))),
     { attrs: EXECUTABLE, os: 3 },
@@ -74,7 +92,7 @@ export function createAutograder(
     ...(Object.assign({}, ...course) as Zippable),
     'course/package-lock.json': strToU8(readLockFile()),
     ...collectSkeletons(),
-    ...(suite === undefined ? {} : collectFiles(suite, 'suite')),
+    ...suite,
   });
 }
 
@@ -98,20 +116,26 @@ export async function gradescopeCommand({
   const [typed, output, ...others] = words;
   if (typed === undefined || output === undefined || others.length > 0)
     throw new UsageError(`Type: npm run gradescope ${typed ?? 'lab3'} autograder.zip`);
-  const { lab } = parseTarget(typed);
   const suite =
     flags.suites === undefined ? undefined : await loadSuite(resolveTypedPath(flags.suites), LABS);
-  if (suite && suite.lab.id !== lab.id)
-    throw new UsageError(`The suite is for ${suite.lab.id}, not for ${lab.id}: ${flags.suites}`);
+  const target = suite ? parseSuiteTarget(typed, suite.lab, flags.suites) : parseTarget(typed);
+  const name = typed.toLowerCase();
+  if (target.part?.challenge)
+    throw new UsageError(`${name} is a challenge, which earns no points on Gradescope.`);
+  const files = suite && (await collectSuite(suite));
+  const points = chooseScenarios(suite?.entries ?? (await readSuite(target.lab)), target, undefined)
+    .filter(({ part }) => !part.challenge)
+    .reduce((sum, { scenario }) => sum + scenario.points, 0);
   const salt = flags.salt ?? createSalt();
-  const zip = createAutograder(lab, gradeFlags(flags, salt), suite?.folder);
+  const zip = createAutograder(name, gradeFlags(flags, salt), files);
   const file = path.resolve(process.env['INIT_CWD'] ?? '.', output);
   try {
     fs.writeFileSync(file, zip);
   } catch (error) {
     throw new UsageError(`${output} cannot be written: ${describeWriteError(error)}.`);
   }
-  console.log(`${output} (${(zip.length / 1e6).toFixed(1)} MB) is an autograder for ${lab.id}.`);
+  console.log(`${output} (${(zip.length / 1e6).toFixed(1)} MB) is an autograder for ${name}.`);
+  console.log(`Set the assignment's autograder points to ${points}.`);
   console.log(
     'In Gradescope, open Configure Autograder, upload it, and choose the smallest container.',
   );

@@ -14,6 +14,7 @@ import { describeCourseChange } from '../../engine/saved/course-release.ts';
 import { loadSavedFailures, SUITE_FAILURES_FOLDER } from '../../engine/saved/saved-failures.ts';
 import { resolveDisplayPath } from '../../engine/paths.ts';
 import { suiteFlag } from '../../engine/programs/program-flags.ts';
+import { requireReferences } from '../../engine/suites/references.ts';
 import { RUN_ENDS } from '../../engine/grading/verdict.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { stepProgress, type Verdict } from '../../engine/grading/score.ts';
@@ -139,7 +140,8 @@ async function requestCapsuleReplay(word: string, flags: Flags<'replay'>): Promi
   await restoreLikeNode(saved, file, other);
   const suite = await loadSuiteOfCapsule(word, saved, flags);
   const capsule = await shrinkCapsule(saved, lab, suite);
-  const entry = other ?? capsuleEntryFile(capsule);
+  const [reference] = suite && flags.solution ? requireReferences(suite) : [];
+  const entry = reference?.entry ?? other ?? capsuleEntryFile(capsule);
   const base = requestedBase(lab, flags) ?? (other ? undefined : capsule.base);
   const { scenario: id, seed, digest } = capsule;
   const options = { lab, suite, entry, base, ...readRunFlags(flags) };
@@ -177,7 +179,8 @@ async function requestSuiteReplay(id: string, flags: Flags<'replay'>): Promise<R
   const { lab } = suite;
   if (!scenarioIds(lab).includes(id))
     throw new UsageError(describeUnknownScenario(id, scenarioIds(lab)));
-  const entry = (await findTypedEntry(lab, flags)) ?? studentEntry(lab);
+  const [reference] = flags.solution ? requireReferences(suite) : [];
+  const entry = reference?.entry ?? (await findTypedEntry(lab, flags)) ?? studentEntry(lab);
   const base = requestedBase(lab, flags);
   const program = { entry, base };
   const number =

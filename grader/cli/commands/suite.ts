@@ -2,7 +2,12 @@ import path from 'node:path';
 import { loadMutants } from '../../engine/programs/implementations.ts';
 import { checkSuite, loadSuiteMutants } from '../../engine/suites/check-suite.ts';
 import { loadSuite } from '../../engine/suites/load-suite.ts';
-import { isForStudent, writeCompilerOptions, writeSuite } from '../../engine/suites/write-suite.ts';
+import {
+  isForStudent,
+  writeCompilerOptions,
+  writeStarterSuite,
+  writeSuite,
+} from '../../engine/suites/write-suite.ts';
 import { runCompiler } from '../../engine/programs/type-errors.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
@@ -21,31 +26,32 @@ const USAGE = 'Type: npm run suite new lab3 DIR, or npm run suite check DIR';
 /** `npm run suite new lab3 DIR`, `npm run suite check DIR`. */
 export async function suiteCommand({ words, flags }: CommandLine<'suite'>): Promise<number> {
   const [what, ...rest] = words;
+  if (what === 'new' && flags.all) console.error('--all only affects suite check.');
   if (what === 'new' && rest.length === 2) return createSuite(rest[0] ?? '', rest[1] ?? '');
   if (what === 'check' && rest.length === 1) return check(rest[0] ?? '', flags.all ?? false);
   throw new UsageError(USAGE);
 }
 
 function createSuite(name: string, typed: string): Promise<number> {
-  const { lab } = parseTarget(name);
+  const { lab, part } = parseTarget(name);
+  if (part) console.error(`A suite covers a whole lab, so this one is for ${lab.id}.`);
   const folder = path.resolve(process.env['INIT_CWD'] ?? '.', typed);
-  const files = writeSuite(lab, folder);
+  const files = (isForStudent(lab) ? writeSuite : writeStarterSuite)(lab, folder);
   const word = quoteForShell(typed);
   const grade = `npm run grade ${lab.id} -- --suites ${word}`;
   const next = isForStudent(lab)
     ? [`Next: ${grade}`, `The manual: ${displayPath(path.join(ROOT, 'docs/own-protocol.md'))}`]
-    : [
-        "Its reports hide the runs. To see them, write shows: 'everything' in lab.ts.",
-        `Next: npm run suite check ${word}`,
-        `Then: ${grade} --solution`,
-      ];
+    : [`Next: npm run suite check ${word}`, `Then: ${grade} --solution`];
   createPrinter(detectStyle())(`${typed} has ${files.join(', ')}.`, ...next);
   return Promise.resolve(0);
 }
 
 /** What the compiler says of a suite, each with file and line. */
-export async function findSuiteTypeErrors(folder: string): Promise<string[]> {
-  writeCompilerOptions(folder);
+export async function findSuiteTypeErrors(
+  folder: string,
+  references: readonly string[] = [],
+): Promise<string[]> {
+  writeCompilerOptions(folder, references);
   const { lines } = await runCompiler(folder);
   const prefix = path.relative(process.cwd(), folder).split(path.sep).join('/');
   return lines
@@ -63,7 +69,7 @@ async function check(typed: string, all: boolean): Promise<number> {
         `To run the suite on your code: npm run grade ${suite.lab.id} -- --suites ` +
         quoteForShell(typed),
     );
-  const typeErrors = await findSuiteTypeErrors(suite.folder);
+  const typeErrors = await findSuiteTypeErrors(suite.folder, suite.manifest.references);
   const base = LABS.find(({ id }) => id === suite.lab.id);
   const own = await loadSuiteMutants(suite);
   const mutants = [...own, ...(all && base ? await loadMutants(base) : [])];
@@ -72,7 +78,7 @@ async function check(typed: string, all: boolean): Promise<number> {
     if (style.canRewriteLine) process.stdout.write(`${clear}  … ${name}`);
   });
   if (style.canRewriteLine) process.stdout.write(clear);
-  print(...suiteCheckLines(found, mutants.length));
+  print(...suiteCheckLines(found, suite.entries));
   if (typeErrors.length > 0)
     print('', 'The compiler says:', ...typeErrors.map((one) => `✗ ${one}`));
   return isSound(found) && typeErrors.length === 0 ? 0 : 1;

@@ -31,6 +31,9 @@ export class UnansweredCalls {
 /** The rule of a story that never came to its end. */
 export const RUN_ENDS = 'run-ends';
 
+/** The rule ID under which a suite's failed assertion is reported. */
+export const ASSERTION = 'assertion';
+
 /** The node that was busy for most of the time so far. Calls wait for it unseen: no event tells. */
 export function findOverworkedNode({ nodes, kernel }: World): NodeId | undefined {
   return [...nodes].find(([, { life }]) => (life?.processor.busyFor ?? 0) > kernel.now / 2)?.[0];

@@ -36,10 +36,13 @@ import { FaultCounter } from '../run/fault-count.ts';
 import { isAtOneOf } from '../run/last-changes.ts';
 import { RecentHistory } from '../run/recent-history.ts';
 import { ReplayComparison, findDivergence, TraceTail } from '../run/trace-tail.ts';
-import { RUN_ENDS } from '../grading/verdict.ts';
+import { ASSERTION, RUN_ENDS } from '../grading/verdict.ts';
+import { trackFilters } from '../suites/runtime/track-filters.ts';
 import { keepWorst, type Measurements } from '../../kit/costs.ts';
 
 export function performTask(task: Task, bench: TaskContext): Promise<ResultOf<Task>> {
+  if (task.type === 'run' && task.tracksFilters)
+    return trackFilters(bench, (tracked) => runSeeds(task, tracked));
   if (task.type === 'run') return runSeeds(task, bench);
   // A grade that passes never needs the parser.
   if (task.type === 'probe')
@@ -86,7 +89,9 @@ async function runWithTrace(
   const observers = [tail.observe, observe, ...(before?.violation ? [history.observe] : [])];
   let script: Script | undefined;
   const onScript = (one: Script): void => void (script = one);
-  const recording = before?.verdict === 'fail' ? { onScript } : {};
+  // A script has no assertions, so it couldn't reproduce a failed one.
+  const isScripted = before?.verdict === 'fail' && before.violation?.rule !== ASSERTION;
+  const recording = isScripted ? { onScript } : {};
   const run = await runSeed({ ...options, observers, ...recording }, at);
   const explained = history.explain({ run, tail: tail.events }, options.kit);
   const tracedRun = { ...at, ...explained, eventCount: tail.count };

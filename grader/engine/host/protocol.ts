@@ -45,6 +45,8 @@ export type RunTask = {
   readonly cut?: RunCut | undefined;
   /** Count the faults of the runs. */
   readonly countsFaults?: boolean;
+  /** Report which fault filters matched a message. */
+  readonly tracksFilters?: boolean;
   /** Send the trace of a passing run too. */
   readonly always?: boolean;
   /** The labs below that are not the reference: see `activeRules`. */
@@ -280,6 +282,8 @@ const ScenarioResult = z.object({
   /** The worst value of each cost. */
   measured: measurements.exactOptional(),
   warnings: texts.exactOptional(),
+  /** For each stack frame that created a fault filter, whether the filter ever matched. */
+  filters: z.record(text, z.boolean()).exactOptional(),
   /** A few letters for each run, in the order of the seeds: the same code gives the same. */
   digests: text.exactOptional(),
   events: count,

@@ -8,6 +8,7 @@ import { findMemoryLimit } from './memory-limit.ts';
 import type { Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
 import { describeWriteError } from '../saved/write-errors.ts';
+import type { ScenarioSetup } from '../suites/runtime/prepare-scenarios.ts';
 
 export type HostSetup = {
   readonly lab: string;
@@ -15,6 +16,8 @@ export type HostSetup = {
   readonly scenarios: Readonly<Record<string, string>>;
   /** A file with rules that a suite adds to those of the lab. */
   readonly rules?: string | undefined;
+  /** How a suite has set up each scenario, by ID. */
+  readonly setups?: Readonly<Record<string, ScenarioSetup>>;
   /** Change the hosts' program on its way: tests take a defence out of it. */
   readonly plugins?: readonly Plugin[];
 };
@@ -37,8 +40,8 @@ class ProcessSource implements HostSource {
   }
 
   bundleProgram(): Promise<string> {
-    const { lab, scenarios, rules, plugins } = this.#setup;
-    const host = hostProcessSource(lab, scenarios, rules);
+    const { lab, scenarios, rules, setups, plugins } = this.#setup;
+    const host = hostProcessSource(lab, scenarios, rules, setups);
     const programs = { host, watchdog: watchdogProcessSource() };
     return (this.#program ??= bundlePrograms(programs, plugins));
   }

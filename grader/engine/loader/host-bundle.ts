@@ -110,21 +110,28 @@ export const quotePath = (file: string): string => JSON.stringify(file.split(pat
 /**
  * The program of a host: a lab's kit, and the scenarios of a suite by id → file.
  * @param rules a file with rules that a suite adds to those of the lab
+ * @param setups a suite's argument for `prepareScenarios`
  */
 export function hostProcessSource(
   lab: string,
   scenarios: Readonly<Record<string, string>>,
   rules?: string,
+  setups?: object,
 ): string {
   const files = Object.entries(scenarios);
   const modules = files.map(([id], i) => `${JSON.stringify(id)}: s${i}`).join(', ');
+  const prepare = quotePath(path.join(ROOT, 'grader/engine/suites/runtime/prepare-scenarios.ts'));
+  const all = setups
+    ? `prepareScenarios({ ${modules} }, ${JSON.stringify(setups)})`
+    : `{ ${modules} }`;
   return [
     `import { serve } from ${quotePath(path.join(ROOT, 'grader/engine/host/host.ts'))};`,
     `import { addRules } from ${quotePath(path.join(ROOT, 'grader/kit/lab-kit.ts'))};`,
     `import { kit } from ${quotePath(path.join(ROOT, 'grader/labs', lab, 'story/index.ts'))};`,
     rules === undefined ? 'const rules = undefined;' : `import { rules } from ${quotePath(rules)};`,
     ...files.map(([, file], i) => `import s${i} from ${quotePath(file)};`),
-    `serve({ kit: addRules(kit, rules), scenarios: { ${modules} } });`,
+    ...(setups ? [`import { prepareScenarios } from ${prepare};`] : []),
+    `serve({ kit: addRules(kit, rules), scenarios: ${all} });`,
   ].join('\n');
 }
 

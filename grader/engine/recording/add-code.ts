@@ -1,5 +1,6 @@
 /** Adds the student's lines to a failure that has been judged. */
 import type { ResultRow } from '../grading/score.ts';
+import { ASSERTION } from '../grading/verdict.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 import type { Program } from '../programs/submission.ts';
 import { findFirstDecisions } from './decisions.ts';
@@ -11,7 +12,7 @@ import type { RunCode } from './run-code.ts';
 export function addProofPlaces(row: ResultRow, code: RunCode | undefined): ResultRow {
   const { failure } = row;
   const violation = failure?.story ? failure.story.run.violation : failure?.violation;
-  if (!failure || !violation || !code) return row;
+  if (!failure || !violation || !code || violation.rule === ASSERTION) return row;
   const proofPlaces = findProofPlaces(code, violation.proof);
   const decisions = findFirstDecisions(code, violation);
   return { ...row, failure: { ...failure, proofPlaces, decisions } };

@@ -1,5 +1,6 @@
 import {
   Recorder,
+  reliableLink,
   Replayer,
   type BootNode,
   type NodeId,
@@ -11,7 +12,7 @@ import {
   type WorldOptions,
   type MatchDatagram,
 } from '#harness';
-import type { MonitorContext, Rule, RuleBook } from '../../kit/monitor.ts';
+import type { MonitorContext, Rule, RuleBook, Violation } from '../../kit/monitor.ts';
 import { lastStepOf, type Scenario } from '../../kit/scenario.ts';
 import type { Story } from '../../kit/story.ts';
 import { findUnclaimedFaults } from '../../kit/claims.ts';
@@ -21,11 +22,23 @@ import { GuardedWorld } from './guarded-world.ts';
 import { scheduleCut, type RunCut } from './run-cut.ts';
 import { RunJudge } from './run-judge.ts';
 import { isStorm, StretchSampler } from './stretch.ts';
-import { concludeRun, findOverworkedNode, RUN_ENDS, UnansweredCalls } from '../grading/verdict.ts';
+import { findForgeProblem } from './forged-messages.ts';
+import {
+  ASSERTION,
+  concludeRun,
+  findOverworkedNode,
+  RUN_ENDS,
+  UnansweredCalls,
+} from '../grading/verdict.ts';
+
+export type SuiteScenario = Scenario & {
+  /** Set only for a suite's own scenarios. Returns the text of an error that fails the program. */
+  readonly describeAssertion?: ((error: unknown) => string | undefined) | undefined;
+};
 
 export type RunOptions = {
   readonly kit: LabKit;
-  readonly scenario: Scenario;
+  readonly scenario: SuiteScenario;
   readonly program: NodeProgram;
   readonly seed: string;
   /** The labs below that are not the reference: see `activeRules`. */
@@ -74,6 +87,7 @@ export const withRules = (scenario: Scenario, ids: readonly string[]): Scenario 
 type TrialOptions = Pick<RunOptions, 'watchdog' | 'cut'> & {
   readonly kit: LabKit;
   readonly isTraced?: boolean;
+  readonly describeAssertion?: SuiteScenario['describeAssertion'];
   readonly rules: readonly Rule[];
   readonly options: MonitorContext['options'];
   readonly world: WorldOptions;
@@ -110,6 +124,11 @@ const createJudge = (world: GuardedWorld, { kit, rules, options }: TrialOptions)
     stop: () => world.stop(),
   });
 
+function findFailedAssertion({ error, at }: RunEnd, trial: TrialOptions): Violation | undefined {
+  const text = trial.describeAssertion?.(error);
+  return text === undefined ? undefined : { rule: ASSERTION, node: '', at, text, proof: [] };
+}
+
 /** Runs a story, or a script of one, with all monitors on. */
 async function runJudged(trial: TrialOptions): Promise<JudgedOutcome> {
   const { rules, world: where, watchdog, cut, runWorld } = trial;
@@ -139,7 +158,8 @@ async function runJudged(trial: TrialOptions): Promise<JudgedOutcome> {
   const ended = await runWorld(world);
   if (ended.end === 'done' && ended.error === undefined) world.guard(() => judge.finish())();
   const end = { ...ended, ...world.ownError };
-  const { violation } = judge;
+  const violation = judge.violation ?? findFailedAssertion(end, trial);
+  if (violation?.rule === ASSERTION) stack ??= (end.error as Error | undefined)?.stack;
   if (violation) world.emit({ type: 'violation', ...violation });
   const { at, events, digest } = end;
   if (isCut?.() && !violation && step === undefined && end.error === undefined)
@@ -166,7 +186,20 @@ type JudgedOutcome = Omit<RunOutcome, 'witnessed'> & Pick<RunEnd, 'end'>;
 const isEndless = (end: RunEnd['end']): boolean => end === 'out-of-time' || end === 'stuck';
 
 /** Tells a scenario once, at one seed; `onScript` is given the script of the run. */
-export async function runOnce({
+export async function runOnce(options: RunOptions): Promise<RunOutcome> {
+  const { kit, scenario, observers = [] } = options;
+  if (!scenario.describeAssertion) return runStory(options);
+  let problem: string | undefined;
+  const observe = (event: TraceEvent): void => void (problem ??= findForgeProblem(event, kit));
+  const run = await runStory({ ...options, observers: [observe, ...observers] });
+  if (problem === undefined) return run;
+  // A program that copes with a malformed message keeps its points. One that doesn't isn't blamed.
+  if (run.verdict === 'pass') return { ...run, warnings: [...(run.warnings ?? []), problem] };
+  if (run.verdict === 'not-started') return run;
+  return { ...toPassingOutcome(run), verdict: 'broken', error: problem, witnessed: [] };
+}
+
+async function runStory({
   kit,
   scenario,
   program,
@@ -186,10 +219,11 @@ export async function runOnce({
     options,
     ...(watchdog && { watchdog }),
     cut,
+    describeAssertion: scenario.describeAssertion,
     isTraced: onScript !== undefined,
     world: {
       seed,
-      ...(network && { network }),
+      ...(network && { network: { ...reliableLink, ...network } }),
       ...(disk && { disk }),
       ...(limits && { limits }),
       observers,

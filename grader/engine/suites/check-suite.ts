@@ -4,6 +4,7 @@ import type { MutantDeclaration } from '../../kit/mutant.ts';
 import { finishGrade, grade, type OpenSuite } from '../grade.ts';
 import {
   listCorrectPrograms,
+  variants,
   type CorrectProgram,
   type Mutant,
 } from '../programs/implementations.ts';
@@ -15,11 +16,16 @@ import {
   type MutantResult,
 } from '../run/run-mutant.ts';
 import type { ResultRow } from '../grading/score.ts';
+import { suiteFlag } from '../programs/program-flags.ts';
+import { withSuiteFlag } from './hide-scenarios.ts';
 import { UsageError } from '../base/usage-error.ts';
 import { openSuite, type OutsideSuite } from './load-suite.ts';
 import { findSourceLine } from './find-source-line.ts';
 import { formatPlace, readModules } from './read-modules.ts';
-import type { Lab } from '../../kit/manifest.ts';
+import { solutionEntry } from '../paths.ts';
+import { requireReferences } from './references.ts';
+import type { SuiteEntry } from './suite.ts';
+import { findSkeletonPasses, findUnusedNames, watchFilters } from './suite-warnings.ts';
 
 /** What a check has found out about a scenario. */
 export type ScenarioCheck = {
@@ -29,6 +35,8 @@ export type ScenarioCheck = {
   readonly problem?: string;
   /** Correct programs that it refuses, with the rule that they are said to break. */
   readonly refused: readonly { readonly program: string; readonly reason: string }[];
+  /** The first of those failures in full, and the command that replays it. */
+  readonly details: readonly string[];
   readonly kills: readonly string[];
   /** Time in ms that the solution takes, at so many seeds. */
   readonly cost: number;
@@ -42,6 +50,8 @@ export type SuiteCheck = {
   readonly survivors: readonly string[];
   /** Where a mutant is killed, but not as its author has declared. */
   readonly surprises: readonly string[];
+  /** Signs that the suite tests less than its author intends. */
+  readonly warnings: readonly string[];
 };
 
 /** The wrong programs that a suite brings along. @throws UsageError for one that cannot be read */
@@ -90,38 +100,61 @@ function describeSurprise(result: MutantResult): string[] {
 
 type ProgramRows = { readonly program: string; readonly rows: readonly ResultRow[] };
 
-/** Runs a correct program; alternates need not have the challenges, nor claim each step. */
+/** Alternates and variants need not implement the challenges, nor claim every step. */
+const mustPass = ({ targets, unclaimed }: CorrectProgram, entry: SuiteEntry): boolean => {
+  const { steps } = entry.scenario;
+  return targets.some(
+    ({ part, step }) =>
+      (part === undefined || part.id === entry.part.id) &&
+      (unclaimed ? !steps.some((one) => unclaimed.includes(one)) : !step || steps.includes(step)),
+  );
+};
+
+/** @throws UsageError if the program doesn't build */
 async function runCorrect(
-  { name, entry, targets, unclaimed = [] }: CorrectProgram,
-  lab: Lab,
+  program: CorrectProgram,
+  { lab, entries, manifest }: OutsideSuite,
   pool: OpenSuite,
 ): Promise<ProgramRows> {
-  const { rows } = await finishGrade(grade({ target: { lab }, entry }, pool));
-  const parts = targets.map(({ part }) => part?.id);
-  const isAsked = ({ part, steps }: ResultRow): boolean =>
-    (parts.includes(undefined) || parts.includes(part)) &&
-    !steps.some((step) => unclaimed.includes(step));
-  return { program: name, rows: rows.filter(isAsked) };
+  // The course's own tests already run its programs on the built-in scenarios.
+  const isNew = ({ isBuiltIn, part }: SuiteEntry): boolean =>
+    !isBuiltIn || (manifest.references.length > 0 && !part.challenge);
+  const only = entries.filter((one) => isNew(one) && mustPass(program, one)).map(({ id }) => id);
+  const { name, entry } = program;
+  if (only.length === 0) return { program: name, rows: [] };
+  const { rows, unreadable } = await finishGrade(grade({ target: { lab }, entry, only }, pool));
+  if (unreadable) throw new UsageError(`${name} doesn't build: ${unreadable.join(' ')}`);
+  return { program: name, rows };
+}
+
+function explainFailure(folder: string, row: ResultRow): string[] {
+  const { violation, text, trace, replay } = withSuiteFlag(row, suiteFlag(folder)).failure ?? {};
+  const place = findSourceLine(trace?.run.stack ?? '', folder);
+  const prefix = place ? `${formatPlace(folder, place.file, place.line)}: ` : '';
+  const said = violation?.text ?? text;
+  return [...(said ? [prefix + said] : []), ...(replay ? [`Replay: ${replay}`] : [])];
 }
 
 /** What the runs of all programs say of a scenario. */
 function judgeOne(
-  folder: string,
+  { folder, entries }: OutsideSuite,
   row: ResultRow,
   correct: readonly ProgramRows[],
   tried: readonly MutantResult[],
 ): ScenarioCheck {
-  const problem = describeBrokenRow(folder, row);
-  const refused = correct.flatMap(({ program, rows }) =>
+  const isBuiltIn = entries.some((one) => one.id === row.id && one.isBuiltIn);
+  const problem = isBuiltIn ? undefined : describeBrokenRow(folder, row);
+  const failures = correct.flatMap(({ program, rows }) =>
     rows
-      .filter(({ id, verdict }) => id === row.id && !['pass', 'broken'].includes(verdict))
-      .map((one) => ({ program, reason: brokenRule(one) })),
+      .filter(({ id, verdict }) => id === row.id && verdict !== 'pass' && problem === undefined)
+      .map((failed) => ({ program, failed })),
   );
   return {
     id: row.id,
     points: row.points,
     ...(problem !== undefined && { problem }),
-    refused: problem === undefined ? refused : [],
+    refused: failures.map(({ program, failed }) => ({ program, reason: brokenRule(failed) })),
+    details: failures[0] ? explainFailure(folder, failures[0].failed) : [],
     kills: tried
       .filter(({ killers }) => killers.some(({ id }) => id === row.id))
       .map(({ name }) => name),
@@ -130,29 +163,65 @@ function judgeOne(
   };
 }
 
-/** Runs the correct programs and the mutants in all scenarios of a suite. */
+const listOwnIds = ({ entries }: OutsideSuite): string[] =>
+  entries.filter(({ isBuiltIn }) => !isBuiltIn).map(({ id }) => id);
+
+/** A quick check: describes the first scenario that throws when the reference runs one seed. */
+export async function findBrokenScenario(suite: OutsideSuite): Promise<string | undefined> {
+  const { lab, folder } = suite;
+  const [only, entry] = [
+    listOwnIds(suite),
+    requireReferences(suite)[0]?.entry ?? solutionEntry(lab),
+  ];
+  const needed = [entry, ...lab.lower.map(solutionEntry)];
+  if (only.length === 0 || needed.some((one) => !fs.existsSync(path.dirname(one))))
+    return undefined;
+  const pool = openSuite(suite);
+  try {
+    const graded = await finishGrade(grade({ target: { lab }, entry, only, seed: 1 }, pool));
+    const broken = graded.rows.find(({ verdict }) => verdict === 'broken');
+    return broken ? describeBrokenRow(folder, broken) : graded.unreadable?.join(' ');
+  } finally {
+    pool.supervisor.end();
+  }
+}
+
+/** Runs the correct programs, the skeleton and the mutants on a suite's scenarios. */
 export async function checkSuite(
   suite: OutsideSuite,
   mutants: readonly Mutant[],
   onProgram: (name: string) => void = () => {},
 ): Promise<SuiteCheck> {
   const { lab, folder } = suite;
+  const [own, references] = [listOwnIds(suite), requireReferences(suite)];
+  const programs =
+    references.length > 0 ? references : [...listCorrectPrograms(lab), ...variants(lab)];
   const pool = openSuite(suite);
   try {
+    const { runner, listUnmatched } = watchFilters(pool.supervisor, folder);
     const correct: ProgramRows[] = [];
-    for (const program of listCorrectPrograms(lab)) {
+    for (const program of programs) {
       onProgram(program.name);
-      correct.push(await runCorrect(program, lab, pool));
+      correct.push(await runCorrect(program, suite, { ...pool, runner }));
     }
     const tried: MutantResult[] = [];
     for (const mutant of mutants) {
       onProgram(mutant.name);
-      const { killers, ...result } = await runMutant(pool, lab, mutant, 'all', '');
+      const { killers, ...result } = await runMutant(pool, lab, mutant, own[0] ? own : 'all', '');
       tried.push({ ...result, killers: killers.filter(({ rule }) => rule !== 'broken') });
     }
+    const rows = correct[0]?.rows ?? [];
     return {
-      scenarios: (correct[0]?.rows ?? []).map((row) => judgeOne(folder, row, correct, tried)),
-      programs: correct.map(({ program }) => program),
+      scenarios: rows
+        .map((row) => judgeOne(suite, row, correct, tried))
+        .filter(({ id, refused }) => own.includes(id) || refused.length > 0),
+      programs: correct.filter((one) => one.rows.length > 0).map(({ program }) => program),
+      warnings: [
+        ...(await findSkeletonPasses(lab, own, pool)),
+        ...listUnmatched(),
+        ...(await findUnusedNames(suite)),
+        ...rows.flatMap(({ id, warnings = [] }) => warnings.map((text) => `${id}: ${text}`)),
+      ],
       survivors: tried.filter(({ killers }) => killers.length === 0).map(({ name }) => name),
       surprises: tried.flatMap(describeSurprise),
     };

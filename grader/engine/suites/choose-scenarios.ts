@@ -10,6 +10,8 @@ export type SuiteEntry = {
   readonly file: string;
   /** The same as a report names it. */
   readonly shownFile?: string;
+  /** A scenario of the course, in a suite that extends it. */
+  readonly isBuiltIn?: true;
   /** Why its file cannot be used: the rest of the suite is graded all the same. */
   readonly loadError?: string;
 };

@@ -7,7 +7,7 @@ export type HidingSuite = { readonly manifest: Pick<SuiteManifest, 'shows' | 'sh
 
 /** What students may see of a scenario. */
 export const visibilityOf = ({ manifest }: HidingSuite, id: string): Visibility =>
-  manifest.showsFor[id] ?? manifest.shows;
+  (Object.hasOwn(manifest.showsFor, id) && manifest.showsFor[id]) || manifest.shows;
 
 /** To replay it needs the suite, which readers of the report do not have. */
 function withoutReplay(row: ResultRow): ResultRow {
@@ -17,7 +17,7 @@ function withoutReplay(row: ResultRow): ResultRow {
 }
 
 /** For a person at a terminal, who has the suite. */
-function withSuiteFlag(row: ResultRow, flag: string): ResultRow {
+export function withSuiteFlag(row: ResultRow, flag: string): ResultRow {
   const { failure } = row;
   if (failure?.replay === undefined) return row;
   const replay = `${failure.replay}${failure.replay.includes(' -- ') ? '' : ' --'} ${flag}`;

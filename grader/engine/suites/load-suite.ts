@@ -6,20 +6,23 @@ import type { Scenario } from '../../kit/scenario.ts';
 import { SuiteManifest } from '../../kit/suite.ts';
 import type { OpenSuite } from '../grade.ts';
 import { displayPath } from '../paths.ts';
-import { createPlaceholder, type SuiteEntry } from './suite.ts';
+import { createPlaceholder, readSuite, type SuiteEntry } from './suite.ts';
 import { Supervisor } from '../host/supervisor.ts';
 import { UsageError } from '../base/usage-error.ts';
 import { courseImports } from './course-imports.ts';
 import { formatPlace, readModules, type SuiteModule } from './read-modules.ts';
 import { findScenarioProblem } from './scenario-schema.ts';
 import { loadLabKit } from '../run/load-kit.ts';
-import type { Lab, Part } from '../../kit/manifest.ts';
+import { usualSeeds } from './choose-scenarios.ts';
+import type { ScenarioSetup } from './runtime/prepare-scenarios.ts';
+import { listReferences } from './references.ts';
+import { scenarioIds, type Lab, type Part } from '../../kit/manifest.ts';
 
 /** A suite that is kept outside of the course, ready to grade with. */
 export type OutsideSuite = {
   readonly folder: string;
   readonly manifest: SuiteManifest;
-  /** The lab that it is for, with the scenarios of the suite in the place of its own. */
+  /** The lab that it is for, listing the scenarios that the suite runs. */
   readonly lab: Lab;
   readonly entries: readonly SuiteEntry[];
   /** The file with its own rules, if it has any. */
@@ -45,13 +48,34 @@ function readManifest(module: SuiteModule | undefined): SuiteManifest {
   throw new UsageError(`${MANIFEST}: ${issue?.path.join('.')}: ${issue?.message}`);
 }
 
-/** The lab of a suite, with the suite's scenarios in the place of its own. @throws UsageError */
-export function replaceScenarios(lab: Lab, { parts, seeds }: SuiteManifest): Lab {
+/** A misspelled ID would silently change the total. @throws UsageError */
+function assertKnownIds(lab: Lab, { parts, withCourse, drop, points }: SuiteManifest): void {
+  const reject = (field: string, id: string | undefined, why: string): void => {
+    if (id !== undefined) throw new UsageError(`${MANIFEST}: ${field}: ${id} ${why}.`);
+  };
+  const [own, builtIn] = [Object.values(parts).flat(), scenarioIds(lab)];
+  const kept = withCourse ? builtIn.filter((id) => !drop.includes(id)) : [];
+  const unknown = drop.find((id) => !builtIn.includes(id));
+  reject('drop', unknown, `isn't a built-in scenario of ${lab.id}`);
+  if (!withCourse) reject('drop', drop[0], 'can only be dropped with withCourse: true');
+  const taken = own.find((id) => kept.includes(id));
+  reject('parts', taken, 'is also a built-in scenario. Rename yours, or add the ID to drop');
+  const stray = Object.keys(points).find((id) => !own.includes(id) && !kept.includes(id));
+  reject('points', stray, "isn't a scenario that this suite runs");
+}
+
+/** Returns the lab with the scenarios that a suite runs. @throws UsageError */
+export function replaceScenarios(lab: Lab, manifest: SuiteManifest): Lab {
+  const { parts, seeds, withCourse, drop } = manifest;
+  assertKnownIds(lab, manifest);
   const unknown = Object.keys(parts).find((id) => !lab.parts.some((part) => part.id === id));
   if (unknown !== undefined)
     throw new UsageError(`${MANIFEST}: parts: ${lab.id} has no part ${unknown}.`);
   // Parts without a scenario stay: they say what the lab needs of those below it.
-  const own = lab.parts.map((part) => ({ ...part, scenarios: parts[part.id] ?? [] }));
+  const own = lab.parts.map((part) => {
+    const kept = part.scenarios.filter((id) => withCourse && !drop.includes(id));
+    return { ...part, scenarios: [...kept, ...(parts[part.id] ?? [])] };
+  });
   if (own.every(({ scenarios }) => scenarios.length === 0))
     throw new UsageError(`${MANIFEST}: parts: it names no scenario.`);
   const { story = lab.seeds.story, swarm = lab.seeds.swarm } = seeds;
@@ -72,7 +96,19 @@ function toEntry(folder: string, part: Part, id: string, module?: SuiteModule): 
   const { default: scenario } = module.exports as { default?: Scenario };
   const problem = findScenarioProblem(file, scenario, part);
   if (problem) return broken(`${formatPlace(folder, file, problem.line)}: ${problem.text}`);
-  return { ...place, scenario: scenario as Scenario };
+  const { note = '', shape = 'story', witnesses = {} } = scenario ?? {};
+  return { ...place, scenario: { ...(scenario as Scenario), note, shape, witnesses } };
+}
+
+/** Built-in scenarios keep their seeds and rules, so they judge a program as they always do. */
+async function readBuiltIns(lab: Lab, added: RuleBook | undefined): Promise<SuiteEntry[]> {
+  const known = (await loadLabKit(lab)).rules.rules.map(({ id }) => id);
+  const custom = (added?.rules ?? []).map(({ id }) => id).filter((id) => !known.includes(id));
+  return (await readSuite(lab)).map(({ scenario, ...entry }) => {
+    const ignoredRules = [...(scenario.ignoredRules ?? []), ...custom];
+    const seeds = usualSeeds(lab, scenario);
+    return { ...entry, isBuiltIn: true, scenario: { ...scenario, seeds, ignoredRules } };
+  });
 }
 
 /** @throws UsageError for what concerns the whole suite; a scenario's mistake is in its entry */
@@ -99,12 +135,19 @@ export async function loadSuite(typed: string, labs: readonly Lab[]): Promise<Ou
   const base = labs.find(({ id }) => id === manifest.lab);
   if (!base) throw new UsageError(`${MANIFEST}: lab: there is no ${manifest.lab}.`);
   const lab = replaceScenarios(base, manifest);
-  const entries = lab.parts.flatMap((part) =>
-    part.scenarios.map((id) =>
-      toEntry(folder, part, id, modules.get(inFolder(`scenarios/${id}.ts`))),
-    ),
-  );
   const rules = readRules(modules.get(inFolder(RULES)));
+  const builtIns = manifest.withCourse ? await readBuiltIns(base, rules) : [];
+  const weights = new Map(Object.entries(manifest.points));
+  const entries = lab.parts.flatMap((part) =>
+    part.scenarios.map((id): SuiteEntry => {
+      const entry =
+        builtIns.find((one) => one.id === id && !manifest.drop.includes(id)) ??
+        toEntry(folder, part, id, modules.get(inFolder(`scenarios/${id}.ts`)));
+      const points = weights.get(id) ?? entry.scenario.points;
+      return { ...entry, part, scenario: { ...entry.scenario, points } };
+    }),
+  );
+  for (const { id, isBuiltIn } of entries) if (isBuiltIn) manifest.showsFor[id] ??= 'everything';
   const kit = addRules(await loadLabKit(base), rules);
   const file = hasRules && { rules: inFolder(RULES) };
   return { folder, manifest, lab, entries, kit, ownRules: rules, ...file };
@@ -119,16 +162,19 @@ function readRules(module: SuiteModule | undefined): RuleBook | undefined {
   throw new UsageError(`${RULES}: it must export rules, with the lists rules and monitors.`);
 }
 
+function toSetup({ scenario, isBuiltIn }: SuiteEntry): ScenarioSetup {
+  const { note, shape, witnesses, ignoredRules = [] } = scenario;
+  return { fields: { note, shape, witnesses, ignoredRules }, isOwn: !isBuiltIn };
+}
+
 /** Hosts that run the scenarios of a suite. */
-export function openSuite(
-  { lab, entries, rules }: OutsideSuite,
-  jobs?: number,
-  inspect?: number,
-): OpenSuite {
+export function openSuite(suite: OutsideSuite, jobs?: number, inspect?: number): OpenSuite {
+  const { folder, lab, entries, rules } = suite;
   const whole = entries.filter(({ loadError }) => loadError === undefined);
   const scenarios = Object.fromEntries(whole.map(({ id, file }) => [id, file]));
-  const setup = { lab: lab.folder, scenarios, rules, plugins: [courseImports] };
+  const setups = Object.fromEntries(whole.map((entry) => [entry.id, toSetup(entry)]));
+  const setup = { lab: lab.folder, scenarios, rules, setups, plugins: [courseImports(folder)] };
   const supervisor = new Supervisor(setup, { jobs, inspect });
   supervisor.startHosts(whole.length);
-  return { supervisor, suite: [...entries] };
+  return { supervisor, suite: [...entries], reference: listReferences(suite)[0]?.entry };
 }

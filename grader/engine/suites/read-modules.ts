@@ -36,7 +36,7 @@ export async function readModules(
     .join('\n');
   let bundle: string;
   try {
-    bundle = await bundlePrograms({ suite: program }, [courseImports]);
+    bundle = await bundlePrograms({ suite: program }, [courseImports(folder)]);
   } catch (error) {
     const { errors = [] } = error as { readonly errors?: readonly Message[] };
     const isOf = (file: string) => (one: Message) =>

@@ -20,15 +20,24 @@ const CostShape = z.strictObject({
 
 /** What the grader reads of a scenario before it runs it. The compiler knows the rest. */
 const ScenarioShape = z.looseObject({
-  steps: z.array(z.string()).min(1),
+  steps: z.array(z.string(), "expected a list such as ['A2']").min(1),
   points: z.int().nonnegative(),
   title: z.string().min(1),
-  note: z.string(),
-  shape: z.enum(['story', 'swarm']),
+  note: z.string().optional(),
+  shape: z.enum(['story', 'swarm']).optional(),
   seeds: z.int().positive().optional(),
   explores: z.array(z.enum(['lost', 'again', 'late', 'crash'])).optional(),
   costs: z.record(z.string(), CostShape).optional(),
-  witnesses: z.record(z.string(), z.string()),
+  witnesses: z.record(z.string(), z.string()).optional(),
+  network: z
+    .looseObject({
+      latency: z.looseObject(
+        { kind: z.string() },
+        "write latency as { kind: 'uniform', min: 1, max: 20 }",
+      ),
+    })
+    .partial()
+    .optional(),
   run: z.custom<Scenario['run']>((run) => typeof run === 'function', 'expected a function'),
 });
 

@@ -10,7 +10,6 @@ import {
 } from '../paths.ts';
 import { UsageError } from '../base/usage-error.ts';
 import type { Lab } from '../../kit/manifest.ts';
-import type { Visibility } from '../../kit/suite.ts';
 import { readCourseSource } from '../install/course-sources.ts';
 import { HANDOUT } from '../install/handout.ts';
 import { listWrittenNames } from '../install/list-folder.mjs';
@@ -26,7 +25,7 @@ function moveOut(file: string, text = fs.readFileSync(file, 'utf8')): string {
 }
 
 /** Tells the compiler, and with it an editor, where the course lies. */
-export function writeCompilerOptions(folder: string): void {
+export function writeCompilerOptions(folder: string, references: readonly string[] = []): void {
   const course = slashed(path.relative(folder, ROOT)) || '.';
   const { imports } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as {
     imports: Record<string, string>;
@@ -39,11 +38,12 @@ export function writeCompilerOptions(folder: string): void {
     compilerOptions: {
       module: 'esnext',
       moduleResolution: 'bundler',
-      paths,
+      paths: { ...paths, vitest: [`./${slashed(path.relative(folder, packageFolder('vitest')))}`] },
       typeRoots: [slashed(path.relative(folder, path.dirname(packageFolder('@types/node'))))],
     },
     include: ['**/*.ts'],
-    exclude: [],
+    // Like submissions, these import given files that only the grader supplies.
+    exclude: references,
   };
   fs.writeFileSync(
     path.join(folder, 'tsconfig.json'),
@@ -51,15 +51,17 @@ export function writeCompilerOptions(folder: string): void {
   );
 }
 
-const manifestText = (lab: Lab, part: string, shows: Visibility): string =>
+const manifestText = (lab: Lab, part: string, id: string, withCourse = false): string =>
   `import { defineSuite } from '#kit/suite';
 
 export default defineSuite({
   lab: '${lab.id}',
+  // Whether the lab's built-in scenarios count too.
+  withCourse: ${withCourse},
   // The files of scenarios/, by the part of the lab that they belong to.
-  parts: { ${part}: ['${lab.example.scenario}'] },
+  parts: { ${part}: ['${id}'] },
   // What a report shows of a scenario: 'everything', its 'claim' alone, or 'nothing'.
-  shows: '${shows}',
+  shows: 'everything',
 });
 `;
 
@@ -90,17 +92,31 @@ function listExampleFiles(lab: Lab): SuiteFile[] {
   return [...files, [`mutants/${mutant}.ts`, text.replace(/killers: \[[^\]]*\]/, killers)]];
 }
 
-/** Writes a suite that runs at once: one scenario, and a wrong program that it kills. */
+/** Writes an instructor's first suite, which adds one test to the built-in ones. */
+export function writeStarterSuite(lab: Lab, folder: string): readonly string[] {
+  const text = fs.readFileSync(path.join(gradingFolder(lab), 'first-test.ts'), 'utf8');
+  return writeFiles(folder, [
+    ['lab.ts', manifestText(lab, 'B', 'first-test', true)],
+    ['scenarios/first-test.ts', text],
+  ]);
+}
+
+/** Writes a standalone suite with one of the lab's scenarios, and a mutant that it kills. */
 export function writeSuite(lab: Lab, folder: string): readonly string[] {
+  const { scenario } = lab.example;
+  const part = lab.parts.find(({ scenarios }) => scenarios.includes(scenario));
+  if (!part) throw new Error(`${gradingFolder(lab)} has no example for a suite`);
+  return writeFiles(folder, [
+    ['lab.ts', manifestText(lab, part.id, scenario)],
+    ...listExampleFiles(lab),
+  ]);
+}
+
+function writeFiles(folder: string, files: readonly SuiteFile[]): readonly string[] {
   const stats = fs.statSync(folder, { throwIfNoEntry: false });
   if (stats && (!stats.isDirectory() || listWrittenNames(folder).length > 0))
     throw new UsageError(`${displayPath(folder) || '.'} is not empty: name a new folder.`);
-  const part = lab.parts.find(({ scenarios }) => scenarios.includes(lab.example.scenario));
-  if (!part) throw new Error(`${gradingFolder(lab)} has no example for a suite`);
-  const texts = new Map([
-    ['lab.ts', manifestText(lab, part.id, isForStudent(lab) ? 'everything' : 'claim')],
-    ...listExampleFiles(lab),
-  ]);
+  const texts = new Map(files);
   for (const [name, text] of texts) {
     fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
     fs.writeFileSync(path.join(folder, name), text);

@@ -14,6 +14,7 @@ import { runTimelineLines } from './run-timeline.ts';
 import { neededFaultLines, shrunkLines } from './shrunk-story.ts';
 import { asksForPause, stretchLines } from './stretch-lines.ts';
 import { findRule } from '../../engine/grading/order-failures.ts';
+import { ASSERTION } from '../../engine/grading/verdict.ts';
 import { isOverLimit } from '../../kit/costs.ts';
 
 /** A scenario that failed, as a report tells of it. */
@@ -56,6 +57,7 @@ function headlineOf({ row, step }: ReportedFailure, kit: LabKit): string {
   const rule = row.failure?.violation?.rule;
   if (row.failure?.interruptedBy) return `! ${row.id} (${step}): not graded`;
   if (rule === undefined) return `✗ ${row.id} (${step}): ${VERDICT_HEADLINES[row.verdict]}`;
+  if (rule === ASSERTION) return `✗ ${row.id} (${step}): ${row.title}`;
   if (hasThrown(row)) return `✗ ${rule} (${step}): your program threw an error.`;
   const sentence = findRule(row, kit)?.sentence ?? RUN_ENDS_SENTENCE;
   // The steps of a lab below are others than those of this one.

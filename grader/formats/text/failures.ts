@@ -4,6 +4,7 @@ import type { ResultRow } from '../../engine/grading/score.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 import { failureLines, type Detail, type ReportedFailure } from './failure-lines.ts';
+import { ASSERTION } from '../../engine/grading/verdict.ts';
 import { listFailures } from '../../engine/grading/order-failures.ts';
 
 /**
@@ -52,6 +53,7 @@ function mistakeKey({ id, verdict, failure }: ResultRow): string {
   if (verdict === 'broken') return failure?.text ?? id;
   const place = failure?.places[0];
   const violation = failure?.violation;
+  if (violation?.rule === ASSERTION) return id;
   if (!place || (verdict === 'fail' && violation?.rule !== 'no-throw'))
     return violation?.rule ?? id;
   return [

@@ -1,11 +1,9 @@
 import type { ScenarioCheck, SuiteCheck } from '../../engine/suites/check-suite.ts';
+import type { SuiteEntry } from '../../engine/suites/suite.ts';
 import { formatCount } from './format-count.ts';
 import { tableLines } from './table-lines.ts';
 
 /** What `npm run suite check` prints. Pure: the same findings give the same lines. */
-
-const isIdle = ({ kills, problem }: ScenarioCheck): boolean =>
-  kills.length === 0 && problem === undefined;
 
 const formatVerdict = ({ problem, refused }: ScenarioCheck): string => {
   if (problem !== undefined) return 'not judged';
@@ -13,26 +11,29 @@ const formatVerdict = ({ problem, refused }: ScenarioCheck): string => {
 };
 
 /** Sentences that say what to change, the worst first. */
-function findingsOf({ scenarios, survivors, surprises }: SuiteCheck, mutants: number): string[] {
-  const refusals = scenarios.flatMap(({ id, refused }) =>
-    refused.map(
-      ({ program, reason }) =>
-        `✗ ${id} refuses a correct program: ${program} (${reason}). ` +
-        'Change the scenario or its rule.',
-    ),
-  );
+function findingsOf({ scenarios, survivors, surprises, warnings }: SuiteCheck): string[] {
+  const refusals = scenarios.flatMap(({ id, refused: [first, ...others], details }) => {
+    if (!first) return [];
+    const more = others.length > 0 ? `, and ${others.length} more` : '';
+    return [
+      `✗ ${id} refuses a correct program: ${first.program} (${first.reason})${more}.`,
+      ...details.map((line) => `  ${line}`),
+    ];
+  });
   const problems = scenarios.flatMap(({ problem }) => (problem ? [`✗ ${problem}`] : []));
-  const idle = scenarios
-    .filter(isIdle)
-    .map(({ id }) => `! ${id} is idle: it kills none of ${mutants} mutants.`);
   const alive = survivors.map((name) => `! ${name} survives: no scenario kills it.`);
-  return [...problems, ...refusals, ...idle, ...alive, ...surprises.map((one) => `! ${one}`)];
+  return [
+    ...problems,
+    ...refusals,
+    ...alive,
+    ...[...surprises, ...warnings].map((one) => `! ${one}`),
+  ];
 }
 
 export const isSound = ({ scenarios }: SuiteCheck): boolean =>
   scenarios.every(({ problem, refused }) => problem === undefined && refused.length === 0);
 
-export function suiteCheckLines(check: SuiteCheck, mutants: number): string[] {
+export function suiteCheckLines(check: SuiteCheck, entries: readonly SuiteEntry[]): string[] {
   const rows = check.scenarios.map((one) => [
     one.id,
     String(one.points),
@@ -42,14 +43,29 @@ export function suiteCheckLines(check: SuiteCheck, mutants: number): string[] {
     String(one.seeds),
   ]);
   const headings = ['scenario', 'points', 'correct programs', 'kills', 'time', 'seeds'];
-  const findings = findingsOf(check, mutants);
-  const points = check.scenarios.reduce((sum, one) => sum + one.points, 0);
+  const { scenarios, programs, survivors, surprises } = check;
+  const findings = findingsOf(check);
+  const sum = (some: readonly SuiteEntry[]): number =>
+    some.reduce((all, { scenario }) => all + scenario.points, 0);
+  const counted = entries.filter(({ part }) => !part.challenge);
+  const [builtIn, extra] = [
+    sum(counted.filter((one) => one.isBuiltIn)),
+    sum(entries) - sum(counted),
+  ];
+  const total =
+    formatCount(sum(counted), 'point') +
+    (builtIn > 0 ? ` (${builtIn} from built-in scenarios)` : '') +
+    (extra > 0 ? `, plus ${extra} for challenges` : '');
+  if (scenarios.length === 0) return [`Total: ${total}.`, ...findings];
+  const killsAll =
+    scenarios.every(({ kills }) => kills.length > 0) && survivors.length + surprises.length === 0;
   return [
     ...tableLines([headings, ...rows]),
     '',
-    `${formatCount(points, 'point')}; correct programs: ${check.programs.join(', ')}.`,
-    ...(findings.length > 0
-      ? ['', ...findings]
-      : ['Every scenario kills a mutant, and every mutant is killed.']),
+    `Total: ${total}. Checked with ${formatCount(programs.length, 'correct program')}.`,
+    ...(killsAll && isSound(check)
+      ? ['Every scenario kills a mutant, and every mutant is killed.']
+      : []),
+    ...(findings.length > 0 ? ['', ...findings] : []),
   ];
 }

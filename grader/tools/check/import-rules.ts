@@ -118,6 +118,11 @@ export const IMPORT_RULES: readonly ImportRule[] = [
     reason: 'such a program is the solution, but for what it gets wrong, or does otherwise',
   },
   {
+    from: ['grader/labs/{lab}/first-test.ts'],
+    allowed: ['#kit/**', 'npm:vitest'],
+    reason: 'suite new copies it out of the course, as a scenario for Part B',
+  },
+  {
     from: ['grader/labs/{lab}/scenarios/**'],
     allowed: ['#harness', '#kit', '#kit/**', 'type labs/{lab}/{given}'],
     reason: 'a scenario speaks the words of the kit, and knows no implementation',

@@ -48,7 +48,7 @@ export class WorldCore {
   constructor({ seed, disk, watchdog, observers = [], limits, order, onSleep }: WorldOptions) {
     this.seed = seed;
     this.onSleep = onSleep;
-    this.disk = disk ?? { latency: 1, bandwidth: 200e6 };
+    this.disk = { latency: 1, bandwidth: 200e6, ...disk };
     this.watchdog = watchdog;
     watchdog?.runBegins();
     this.#observers = [...observers];

@@ -14,7 +14,7 @@ export type WorldOptions = {
   /** The whole run is a function of it. */
   readonly seed: string;
   readonly network?: LinkDials;
-  readonly disk?: DiskDials;
+  readonly disk?: Partial<DiskDials>;
   /**
    * Events of one instant in the order of scheduling,
    * or in a drawn one; the seed decides unless said.

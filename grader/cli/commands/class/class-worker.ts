@@ -14,6 +14,7 @@ import {
   installQueuePackages,
 } from '../../../class/queue/connect.ts';
 import { PatientQueue } from '../../../class/queue/patient-queue.ts';
+import { loadQueuedSuite, QueuedSuite } from '../../../class/queue/queued-suite.ts';
 import type { CommandLine } from '../declarations/index.ts';
 
 type Perform = (data: unknown) => Promise<unknown>;
@@ -27,8 +28,8 @@ function createGrader(jobs: number | undefined): Perform {
   let [graded, failures] = [0, 0];
   return async (data) => {
     try {
-      const job = GradeJob.parse(data);
-      const result = await gradeJob(job, jobs);
+      const { suite, ...job } = GradeJob.extend({ suite: QueuedSuite.optional() }).parse(data);
+      const result = await gradeJob(job, jobs, suite && (await loadQueuedSuite(suite)));
       console.log(`${++graded}  ${job.lab}  ${result.score}/${result.of}`);
       failures = 0;
       return result;

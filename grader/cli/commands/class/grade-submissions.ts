@@ -20,6 +20,8 @@ import { Journal } from '../../../class/grading/journal.ts';
 import { nameLinePins } from '../../../class/people/line-pins.ts';
 import { readDecisions } from '../../../class/people/decisions.ts';
 import { createProgressBar } from './progress-bar.ts';
+import { readSuiteFiles } from '../../../engine/suites/suite-files.ts';
+import { encodeSuite } from '../../../class/queue/queued-suite.ts';
 import { runOnQueue } from '../../../class/queue/run-on-queue.ts';
 import {
   assertPieces,
@@ -167,8 +169,13 @@ function countOutcomes(list: ClassList, { graded, errors }: ClassOutcome, doubts
   );
 }
 
-const chooseRunner = (flags: Flags<'class'>, suite: OutsideSuite | undefined): RunTasks =>
-  flags.queue ? runOnQueue(flags.queue) : runHere(flags.jobs, suite);
+const chooseRunner = async (
+  flags: Flags<'class'>,
+  suite: OutsideSuite | undefined,
+): Promise<RunTasks> =>
+  flags.queue
+    ? runOnQueue(flags.queue, {}, suite && (await encodeSuite(suite)))
+    : runHere(flags.jobs, suite);
 
 /** Grades, and then settles what depends on the scores. */
 async function fillTable(request: Request, flags: Flags<'class'>, runTasks: RunTasks) {
@@ -179,7 +186,7 @@ async function fillTable(request: Request, flags: Flags<'class'>, runTasks: RunT
     (grades = table.write(() => settleGrades(term, known, flags.overwrite === true)));
   const outcome = await gradeClass({
     ...plan,
-    course: readCourseVersion(suite?.folder),
+    course: readCourseVersion(suite && (await readSuiteFiles(suite))),
     handIns: term.list.handIns,
     isForced: flags.student !== undefined,
     writeTable,
@@ -211,7 +218,7 @@ export async function gradeSubmissions(
   const request = await readRequest(words, flags);
   const { suite, term, named, decisions } = request;
   const { files, column, list, journal } = term;
-  const runner = runTasks ?? chooseRunner(flags, suite);
+  const runner = runTasks ?? (await chooseRunner(flags, suite));
   if (request.reports !== undefined) writeReportList(request.reports, request.earlier);
   const print = createPrinter(detectStyle());
   print(...modifiedHarnessFiles(), ...(list.roster?.sheet.remarks ?? []));

@@ -45,11 +45,6 @@ export const INSTRUCTOR_COMMANDS = {
     tasks: { diff: [], similar: ['only', 'jobs'], 'kill-test': ['kills'] },
     conflicts: [
       {
-        flag: 'suites',
-        excludes: 'queue',
-        sentence: '--suites is for one machine: others do not have your suite.',
-      },
-      {
         flag: 'encoding',
         needs: 'roster',
         sentence: '--encoding is that of the roster: add --roster FILE.',
@@ -65,7 +60,7 @@ export const INSTRUCTOR_COMMANDS = {
   suite: declareCommand({
     purpose: 'Writes and checks scenarios and rules of your own.',
     examples: [
-      ['new lab3 DIR', 'writes a suite that runs at once'],
+      ['new lab3 DIR', 'writes a suite that adds one test to the lab'],
       ['new lab7 DIR', 'writes one with a rule that you make your own'],
       ['check DIR', 'do correct programs pass, and wrong ones fail?'],
     ],
@@ -75,7 +70,10 @@ export const INSTRUCTOR_COMMANDS = {
   gradescope: declareCommand({
     purpose: 'Makes the zip of which Gradescope builds an autograder.',
     needs: 'sources',
-    examples: [['lab3 autograder.zip', 'to be uploaded there']],
+    examples: [
+      ['lab3 autograder.zip', 'to be uploaded there'],
+      ['lab3a autograder.zip', 'grades only Part A'],
+    ],
     flags: {
       salt,
       suites,

@@ -13,7 +13,7 @@ import type { Flags } from '../declarations/index.ts';
 export type GradeRequest = {
   /** What the engine is told. */
   readonly options: GradeOptions;
-  /** Its scenarios take the place of the course's. */
+  /** Its scenarios replace or extend the course's. */
   readonly suite: OutsideSuite | undefined;
   /** Ms. */
   readonly budget: number | undefined;

@@ -11,6 +11,7 @@ import type { GradeTarget } from '../../../kit/manifest.ts';
 import { LABS, scenarioIds, type Lab } from '../../../labs/index.ts';
 import { visibilityOf } from '../../../engine/suites/hide-scenarios.ts';
 import { loadSuite, type OutsideSuite } from '../../../engine/suites/load-suite.ts';
+import { requireReferences } from '../../../engine/suites/references.ts';
 import { ReportOutput } from './report-output.ts';
 import { NoSubmissionError, readTypedEntry } from '../../args/typed-entry.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
@@ -22,7 +23,7 @@ import { gradeReportLines } from '../../../formats/text/grade-report.ts';
 import { findNextLab, labLine, totalLines } from '../../../formats/text/overview.ts';
 import { runGrade, type GradeOutcome } from './run-grade.ts';
 import { NOTHING_TO_SHOW, showCapsulePage } from '../../terminal/run-page.ts';
-import { assertHasLab, parseTarget, targetNames } from '../../args/targets.ts';
+import { assertHasLab, parseSuiteTarget, parseTarget, targetNames } from '../../args/targets.ts';
 import { detectStyle, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
 import { showSecondLook } from './second-look.ts';
 import { watchGrade } from './watch.ts';
@@ -102,6 +103,8 @@ async function readEntry(
   flags: Flags<'grade'>,
   suite: OutsideSuite | undefined,
 ) {
+  const [reference] = suite && flags.solution ? requireReferences(suite) : [];
+  if (reference) return { entry: reference.entry, remarks: [] };
   try {
     return await readTypedEntry(target.lab, flags);
   } catch (error) {
@@ -188,13 +191,7 @@ async function gradeWithSuite(word: string | undefined, flags: Flags<'grade'>): 
   const { lab } = suite;
   const only = scenarioIds(lab).find((id) => id === word);
   if (only !== undefined) return gradeOne({ lab }, { ...flags, only }, suite);
-  const { lab: typed, part, step } = parseTarget(word ?? lab.id, scenarioIds(lab));
-  if (typed.id !== lab.id)
-    throw new UsageError(`The suite is for ${lab.id}, not for ${typed.id}: ${flags.suites}`);
-  const own = lab.parts.find(({ id }) => id === part?.id);
-  if (part && own?.scenarios.length === 0)
-    throw new UsageError(`The suite has no scenario of part ${part.id}.`);
-  return gradeOne({ lab, ...(own && { part: own }), ...(step && { step }) }, flags, suite);
+  return gradeOne(parseSuiteTarget(word ?? lab.id, lab, flags.suites), flags, suite);
 }
 
 function titleLine(

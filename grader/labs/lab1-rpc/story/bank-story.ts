@@ -23,7 +23,7 @@ const MAX_QUICK_START: Millis = 10;
 export class BankStory extends Story {
   readonly #program: NodeProgram;
   #memos = 0;
-  /** Calls made and not settled, by memo. */
+  /** The memos of calls that haven't returned. A memo labels one call: m1, m2, and so on. */
   readonly openCalls = new Set<string>();
   /** Which call an id means on the way between two nodes. */
   readonly #memoOf = createCallNamer();
@@ -42,20 +42,17 @@ export class BankStory extends Story {
     });
   }
 
-  /** The call that a datagram is about, if it is about one. */
+  /** The memo of the call that a message belongs to, if any. */
   memoOf(message: Plain, from: NodeId, to: NodeId): string | undefined {
     return this.#memoOf(message, from, to);
   }
 
-  /** Matches requests for these calls, and replies to them, whatever their ids. */
+  /** A filter's `where` that matches the requests and replies of these calls. */
   matchCalls(...memos: readonly string[]): NonNullable<DatagramFilter['where']> {
     return (message, from, to) => memos.includes(this.memoOf(message, from, to) ?? '');
   }
 
-  /**
-   * Loses the replies to these calls, of each until it is asked for again after its entry was made:
-   * however soon a client asks again, and though a server may repeat its replies unasked.
-   */
+  /** Drops the replies to each of these calls until a retry arrives after it was executed. */
   dropReplies(
     memos: readonly string[],
     bank: NodeId = 'bank',
@@ -86,26 +83,27 @@ export class BankStory extends Story {
     this.world.startNode(id);
   }
 
-  /** A bank on your own server. */
+  /** Starts a bank on the student's server (Part B onward). Every account starts at 0. */
   addBank(options: Omit<NodeOptions, 'server'> = {}, id: NodeId = 'bank'): void {
     this.addNode(id, { server: 'yours', ...options });
   }
 
-  /** A bank on the server that is given, which executes every request. */
+  /** Starts a bank on the given server (Part A), which executes duplicate requests again. */
   addGivenBank(options: Omit<NodeOptions, 'server'> = {}, id: NodeId = 'bank'): void {
     this.addNode(id, { server: 'given', ...options });
   }
 
-  /** Nodes with `clients` clients each. */
+  /** Starts client nodes, such as `['c1', 'c2']`, with `clients` client objects on each. */
   addClients(ids: readonly NodeId[], clients = 1): void {
     for (const id of ids) this.addNode(id, { clients });
   }
 
+  /** Returns a fresh memo, for passing to `call`. */
   nextMemo(): string {
     return `m${++this.#memos}`;
   }
 
-  /** A call of the application. Settles never if its node crashes before. */
+  /** Calls the bank. Gives up after `within` ms (10,000), and never resolves if `node` crashes. */
   async call<M extends Method>(
     node: NodeId,
     method: M,
@@ -130,6 +128,7 @@ export class BankStory extends Story {
     return outcome as Outcome<Value<M>>;
   }
 
+  /** Deposits into an account, 'alice' by default. */
   deposit(
     node: NodeId,
     amount = 10,
@@ -138,6 +137,7 @@ export class BankStory extends Story {
     return this.call(node, 'deposit', { account: options.account ?? 'alice', amount }, options);
   }
 
+  /** Reads a balance: `{ status: 'ok', value: { balance: 10 } }`. */
   balance(
     node: NodeId,
     account = 'alice',
@@ -146,6 +146,7 @@ export class BankStory extends Story {
     return this.call(node, 'balance', { account }, options);
   }
 
+  /** Part D: records a named call on a durable client, which `addNode` starts. */
   async intend<M extends Method>(
     node: NodeId,
     intent: string,
@@ -159,20 +160,22 @@ export class BankStory extends Story {
     });
   }
 
+  /** Part D: waits for the result of an intent. */
   async outcome(node: NodeId, intent: string): Promise<Result> {
     return (await this.world.invoke(node, 'outcome' satisfies keyof Application, intent)) as Result;
   }
 
+  /** Part D: tells the client that an intent's result is no longer needed. */
   async forget(node: NodeId, intent: string): Promise<void> {
     await this.world.invoke(node, 'forget' satisfies keyof Application, intent);
   }
 
-  /** The books as a crash at this instant would leave them. */
+  /** The bank's books as saved on disk, or undefined before the first save. */
   books(id: NodeId = 'bank'): Books | undefined {
     return this.world.cellsOnDisk(id)['books'] as unknown as Books | undefined;
   }
 
-  /** Whether an entry for a call stands on the last page of the books on disk. */
+  /** Whether a call is among the most recent entries in the books on disk. */
   isExecuted(memo: string, id: NodeId = 'bank'): boolean {
     return this.books(id)?.lastPage.some((entry) => entry.memo === memo) ?? false;
   }
@@ -183,6 +186,7 @@ export class BankStory extends Story {
     return `${sum} ${sum === 1 ? 'call' : 'calls'} had been executed`;
   }
 
+  /** Whether any node has taken 10 ms or more to start. */
   get startsSlowly(): boolean {
     return this.#slowStarts > 0;
   }
@@ -223,7 +227,7 @@ export class BankStory extends Story {
         );
   }
 
-  /** Waits until no call is open: with a deadline each, that is soon. */
+  /** Waits until every call has returned, or the time is up. */
   async waitForCalls(within: Millis = 30_000): Promise<void> {
     await this.until(() => this.openCalls.size === 0, within);
   }

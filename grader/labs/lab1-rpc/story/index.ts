@@ -27,6 +27,7 @@ export const kit: LabKit = {
   createStory: (world, { witnesses }, program) => new BankStory(world, witnesses, program),
   createBoot: createBankBoot,
   createMessageNamer: createMessageNamer,
+  allowsMalformedMessages: true,
   labels,
   findStates,
 };

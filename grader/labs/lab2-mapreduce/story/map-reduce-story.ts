@@ -11,6 +11,7 @@ import { drawText } from './texts.ts';
 export const COORDINATOR: NodeId = 'coordinator';
 
 export type JobSetup = {
+  /** Such as 'wordCount', which lowercases words, 'invertedIndex' or 'sort'. See apps.ts. */
   readonly app?: SimulatedAppName;
   /** How many characters each input file has; the words are drawn. */
   readonly lengths?: readonly number[];
@@ -26,10 +27,12 @@ export type MapRun = { readonly node: NodeId; readonly input: string; isEnded: b
 /** Lab 2's stories: one job, a coordinator, and workers with a file system that never fails. */
 export class MapReduceStory extends Story {
   readonly #program: NodeProgram;
+  readonly #outputs = new Map<string, string>();
+  /** The workers' IDs: w1, w2, and so on. */
   workers: readonly NodeId[] = [];
-  /** The coordinator has said that the job is done. */
+  /** Whether the coordinator has reported the job as done. */
   isDone = false;
-  /** In the order in which they began. */
+  /** Every map attempt so far. A correct program may run a task twice, even without faults. */
   readonly mapRuns: MapRun[] = [];
 
   constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
@@ -38,6 +41,7 @@ export class MapReduceStory extends Story {
     this.on('start', ({ node }) => {
       if (node === COORDINATOR) void this.#awaitJob();
     });
+    this.onOutputChange(({ name, text }) => this.#outputs.set(name, text));
     this.onProbe('map', ({ node, data }) => {
       const { input } = data as { readonly input: string };
       this.mapRuns.push({ node, input, isEnded: false });
@@ -55,7 +59,7 @@ export class MapReduceStory extends Story {
     this.isDone = true;
   }
 
-  /** Adds all nodes and starts them: the files, the workers, and the coordinator last. */
+  /** Starts the nodes `files`, `coordinator`, `w1`, `w2`, and so on. Give `inputs` or `lengths`. */
   startJob({ app = 'wordCount', reducers = 2, workers = 1, ...texts }: JobSetup): void {
     const files = texts.inputs ?? this.#drawInputs(texts.lengths ?? []);
     const inputs = Object.keys(files);
@@ -82,14 +86,19 @@ export class MapReduceStory extends Story {
     this.world.startNode(id);
   }
 
-  /** Whether a worker is within `map` at this moment. */
+  /** Whether a worker has begun a map task that it hasn't finished. */
   isMapping(node: NodeId): boolean {
     return this.mapRuns.some((one) => one.node === node && !one.isEnded);
   }
 
-  /** The map tasks that are completed, whoever did them. */
+  /** The input files whose map task has finished at least once. */
   get mappedInputs(): ReadonlySet<string> {
     return new Set(this.mapRuns.filter(({ isEnded }) => isEnded).map(({ input }) => input));
+  }
+
+  /** The text of `out-0`, `out-1`, and so on. Each has sorted `key value` lines: `'x 2\ny 1\n'`. */
+  outputs(): Record<string, string> {
+    return Object.fromEntries(this.#outputs);
   }
 
   override describeProgress(): string {
@@ -98,24 +107,24 @@ export class MapReduceStory extends Story {
     return `${tasks} complete, and the job was ${this.isDone ? '' : 'not '}done`;
   }
 
-  /** Waits until the job is done, and says whether it is. */
+  /** Waits for the job to finish. Returns false on timeout. */
   untilDone(within: Millis = 60_000): Promise<boolean> {
     return this.until(() => this.isDone, within);
   }
 
-  /** Ends all faults, and waits for the job longer than the rule `finishes` does. */
+  /** Ends all faults and waits for the job to finish. Returns false if it doesn't. */
   finishJob(): Promise<boolean> {
     this.nemesis.endAllFaults();
     return this.untilDone(3_600_000);
   }
 
-  /** Waits for something that a job may do without: also ends when the job is done. */
+  /** Waits for a condition or the end of the job, and returns whether the condition holds. */
   async untilOrDone(ready: () => boolean, within: Millis = 60_000): Promise<boolean> {
     await this.until(() => this.isDone || ready(), within);
     return ready();
   }
 
-  /** Waits for the first map task. Faults that go by the clock count from there. */
+  /** Waits for the first map task to begin. */
   untilBegun(): Promise<boolean> {
     return this.untilOrDone(() => this.mapRuns.length > 0);
   }
@@ -125,14 +134,14 @@ export class MapReduceStory extends Story {
     return this.mapRuns.length > 0 && !this.isDone;
   }
 
-  /** Looks at what given code tells: a map task began or ended, a key was reduced, … */
+  /** Observes the application: 'map' and 'mapped' mark the start and end of a map task. */
   onProbe(name: string, look: (event: EventOf<'probe'>) => void): void {
     this.on('probe', (event) => {
       if (event.name === name) look(event);
     });
   }
 
-  /** Looks at each half of a file that reaches the file system. */
+  /** Observes writes, each of which carries half a file. For whole files, use `outputs`. */
   onWrite(look: (part: WritePart, by: NodeId) => void): void {
     this.on('deliver', ({ message, from }) => {
       const part = parseWrite(message);
@@ -140,6 +149,7 @@ export class MapReduceStory extends Story {
     });
   }
 
+  /** Observes every change to an output file. */
   onOutputChange(look: (change: OutputChange, at: Millis) => void): void {
     this.onProbe('output', ({ data, at }) => look(data as OutputChange, at));
   }

@@ -1,5 +1,6 @@
 /** The vocabulary of Lab 3's scenarios. */
 import { lab3Rules } from '../rules/index.ts';
+import { findMissingField } from '../rules/wire/wire.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
 import { createServerBoot } from './boot.ts';
@@ -70,6 +71,7 @@ export const kit: LabKit = {
   createStory: (world, { witnesses }, program) => new RaftStory(world, witnesses, program),
   createBoot: createServerBoot,
   createMessageNamer: createMessageNamer,
+  findMissingField,
   labels,
   findStates,
 };

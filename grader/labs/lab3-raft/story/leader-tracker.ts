@@ -8,6 +8,8 @@ type LeaderClaim = { readonly life: number; readonly term: number; knowsNewerTer
 export class LeaderTracker {
   /** The highest term that anybody has named. */
   highestTerm = 0;
+  /** The highest term in each server's own messages. */
+  readonly sentTerms = new Map<NodeId, number>();
   readonly #world: World;
   readonly #claims = new Map<NodeId, LeaderClaim>();
   readonly #lastHeartbeat = new Map<NodeId, Millis>();
@@ -25,6 +27,8 @@ export class LeaderTracker {
     this.highestTerm = Math.max(this.highestTerm, term);
     // What is forged is said by nobody's life.
     if (event.type === 'send' && event.forged) return;
+    if (event.type === 'send' && term > (this.sentTerms.get(node) ?? 0))
+      this.sentTerms.set(node, term);
     const claim = this.#claims.get(node);
     if (claim && claim.life === life && term > claim.term) claim.knowsNewerTerm = true;
     if (event.type === 'deliver' || !isFromLeader(message)) return;

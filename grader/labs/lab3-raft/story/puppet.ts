@@ -49,6 +49,7 @@ type PuppetAnswers = {
  * crashes do not know it; what is lost, held or late on the way to it is so for it too.
  */
 export class Puppet {
+  /** The server that this puppet plays. */
   readonly id: NodeId;
   readonly #stage: PuppetStage;
   readonly #answers: PuppetAnswers = {};
@@ -62,7 +63,7 @@ export class Puppet {
     this.id = id;
   }
 
-  /** Asks, and gives the reply; undefined if none comes within so many ms. */
+  /** Sends a request and returns the reply, or undefined on timeout. */
   async call<M extends Method>(
     to: NodeId,
     method: M,
@@ -75,13 +76,13 @@ export class Puppet {
     return this.#replies.get(call) as ReplyOf<M> | undefined;
   }
 
-  /** Sends a request that takes so long, and waits for no answer. */
+  /** Sends a request that arrives `after` ms later, and ignores the reply. */
   sendRequest<M extends Method>(to: NodeId, method: M, args: ArgumentsOf<M>, after: Millis): void {
     const call = this.#stage.nextCallNumber();
     this.#stage.story.nemesis.forge(this.id, to, { kind: 'rpc', method, call, args }, after);
   }
 
-  /** Asks for a vote, for a log that is empty unless said. */
+  /** Requests a vote. By default, the puppet claims an empty log. */
   requestVote(
     to: NodeId,
     args: Pick<RequestVoteArgs, 'term'> & Partial<RequestVoteArgs>,
@@ -90,7 +91,7 @@ export class Puppet {
     return this.call(to, 'RequestVote', whole);
   }
 
-  /** Says that it leads: a heartbeat behind nothing unless said. */
+  /** Sends AppendEntries. By default, it is a heartbeat with all indexes 0. */
   appendEntries(
     to: NodeId,
     args: Pick<AppendEntriesArgs, 'term'> & Partial<AppendEntriesArgs>,
@@ -99,12 +100,12 @@ export class Puppet {
     return this.call(to, 'AppendEntries', { leaderId: this.id, ...behind, ...args });
   }
 
-  /** From now on it answers requests of a method so; with undefined, not at all. */
+  /** Answers later requests with `how`, which can return undefined to stay silent. */
   answerWith<M extends Method>(method: M, how: NonNullable<PuppetAnswers[M]>): void {
     this.#answers[method] = how;
   }
 
-  /** Answers one request, whenever. */
+  /** Answers one of `receivedRequests`. */
   reply<M extends Method>(to: NodeId, method: M, call: number, reply: ReplyOf<M>): void {
     this.#send(to, { kind: 'rpc-reply', method, call, delivery: NO_DELIVERY, reply });
   }
@@ -114,6 +115,7 @@ export class Puppet {
     nemesis.forge(this.id, to, message, dice.between(0.5, 3));
   }
 
+  /** @internal Receives a message addressed to this puppet. */
   handleMessage(message: Plain, from: NodeId): void {
     const reply = parseReply(message);
     if (reply) this.#replies.set(reply.call, reply.reply);

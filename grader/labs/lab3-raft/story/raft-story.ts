@@ -29,6 +29,7 @@ const MAX_CALL_MS: Millis = 20_000;
 
 /** Lab 3's stories: a cluster of servers, who leads it, and commands that are proposed to it. */
 export class RaftStory extends Story {
+  /** Whether the cluster was started with `members` (step E4). */
   hasMembership = false;
   protected readonly program: NodeProgram;
   readonly #elections: LeaderTracker;
@@ -60,8 +61,11 @@ export class RaftStory extends Story {
 
   // ---- The cluster ----
 
-  /** A cluster of servers n1, n2, …, all started but the puppets. */
-  startServers(count: number, { puppets = [], members, ...options }: ServerOptions = {}) {
+  /** Starts servers n1, n2, and so on, and returns their IDs, excluding puppets. */
+  startServers(
+    count: number,
+    { puppets = [], members, ...options }: ServerOptions = {},
+  ): readonly NodeId[] {
     const all = Array.from({ length: count }, (_, i) => `n${i + 1}`);
     this.#firstMembers = all.slice(0, members);
     this.hasMembership = members !== undefined;
@@ -91,36 +95,37 @@ export class RaftStory extends Story {
     return createServerBoot(this.program, role);
   }
 
-  /** The servers that run the program, puppets not among them. */
+  /** The servers that run the student's program. */
   get serverIds(): readonly NodeId[] {
     return this.#ids;
   }
 
-  /** E4: those that vote, by the newest configuration that any of them has applied. */
+  /** Step E4: the voters in the newest configuration that any server has applied. */
   members(): readonly NodeId[] {
     return this.#services.configuration ?? this.#firstMembers;
   }
 
-  /** All of them but these. */
+  /** All servers except these, whether running or not. */
   otherServers(...but: readonly NodeId[]): NodeId[] {
     return this.serverIds.filter((id) => !but.includes(id));
   }
 
+  /** Whether a node is running. An isolated node still is. */
   isUp(id: NodeId): boolean {
     return this.world.nodes.get(id)?.life !== undefined;
   }
 
-  /** Those that are up. */
+  /** The running servers, including isolated ones. */
   serversUp(): NodeId[] {
     return this.serverIds.filter((id) => this.isUp(id));
   }
 
-  /** They go down, and stay down until they are restarted or the nemesis rests. */
+  /** Crashes nodes. They stay down until `restart` or `nemesis.endAllFaults`. */
   crash(...ids: readonly NodeId[]): void {
     for (const id of ids) if (this.isUp(id)) this.#down.set(id, this.nemesis.crash(id));
   }
 
-  /** Brings back those that `crash` has taken down. */
+  /** Restarts nodes that `story.crash` stopped. Does nothing to a running node. */
   restart(...ids: readonly NodeId[]): void {
     if (ids.length > 0 && ids.every((id) => this.isUp(id)))
       this.warnings.add('story.restart does nothing to a running server. Call story.crash first.');
@@ -130,32 +135,47 @@ export class RaftStory extends Story {
     }
   }
 
+  /** Returns a puppet, a server that the test plays. List it in `startServers` under `puppets`. */
   puppet(id: NodeId): Puppet {
     return this.#stage.puppet(id);
   }
 
   // ---- Who leads ----
 
-  /** The highest term that anybody has named. */
+  /** The highest term in any message so far. */
   highestTerm(): number {
     return this.#elections.highestTerm;
   }
 
-  /** The leader, as the wire shows it: the last to say so, if it is up and knows no newer term. */
+  /** The newest leader, unless it is down or has seen a higher term. It may be isolated. */
   leader(): NodeId | undefined {
     return this.#elections.leader?.node;
   }
 
-  /** The term of which there is a leader now; 0 if of none. */
+  /** The term of `leader()`, or 0 if there is none. */
   leaderTerm(): number {
     return this.#elections.leader?.term ?? 0;
   }
 
+  /** The highest term in the messages that this server has sent, or 0. */
+  termOf(id: NodeId): number {
+    return this.#elections.sentTerms.get(id) ?? 0;
+  }
+
+  /** The running servers other than `leader()`. */
+  followers(): NodeId[] {
+    return this.serversUp().filter((id) => !this.isLeader(id));
+  }
+
+  /** Whether this server is `leader()`. */
   isLeader(id: NodeId): boolean {
     return this.leader() === id;
   }
 
-  /** Waits for a leader: of a term above `above`, and one of `among`, where they are said. */
+  /**
+   * Waits for a leader with a term over `above`. Returns undefined on timeout. After a partition,
+   * pass the majority as `among`, or you get the old leader.
+   */
   async waitForLeader({
     within = 5000,
     above = 0,
@@ -173,10 +193,7 @@ export class RaftStory extends Story {
     return wanted();
   }
 
-  /**
-   * Makes a server lead: the others' clocks run slow, they are not heard when they ask for votes,
-   * and it does not hear who leads until now. False if it did not come to lead.
-   */
+  /** Rigs elections until this server leads. Returns false on timeout, as with an outdated log. */
   async makeLeader(id: NodeId, within: Millis = 10_000): Promise<boolean> {
     if (this.isLeader(id)) return true;
     const { nemesis } = this;
@@ -201,12 +218,12 @@ export class RaftStory extends Story {
 
   // ---- Commands ----
 
-  /** A command that no other is like. */
+  /** Returns a fresh command: x1, x2, and so on. */
   nextCommand(): string {
     return `x${++this.#commands}`;
   }
 
-  /** Undefined: refused, or the server is down, or went down before it said what it did. */
+  /** Lab 3 only: proposes once, without waiting for a commit. Undefined if refused or down. */
   async propose(
     leader: NodeId,
     command: string = this.nextCommand(),
@@ -215,7 +232,7 @@ export class RaftStory extends Story {
     return proposed && { ...proposed, leader, command };
   }
 
-  /** What a server says that it has appended; undefined as above. */
+  /** Lab 3 only: like `propose`, for any command or a membership change. */
   async appendTo(
     at: NodeId,
     method: 'propose' | 'changeServers',
@@ -231,7 +248,7 @@ export class RaftStory extends Story {
     return answer.value ?? undefined;
   }
 
-  /** Asks whoever leads, again and again until one takes it; undefined if none did. */
+  /** Lab 3 only: retries until `leader()` accepts the command. It may still never commit. */
   async proposeToLeader(
     command: string = this.nextCommand(),
     within: Millis = 5000,
@@ -244,17 +261,36 @@ export class RaftStory extends Story {
     return undefined;
   }
 
-  /** Whether all of these, or all that are up, have applied a command, or all up to an index. */
+  /**
+   * Lab 3 only: proposes a unique command to each new leader until the servers `on` have applied
+   * it. Returns false on timeout. The default is all running servers, so name the majority during a
+   * partition. A retry can put the command in the log twice.
+   */
+  async commit(command: string, on?: readonly NodeId[], within: Millis = 10_000): Promise<boolean> {
+    const end = this.now() + within;
+    const isDone = (): boolean =>
+      (on ?? this.serversUp()).length > 0 && this.isApplied(command, on);
+    let term = 0;
+    while (!isDone() && this.now() < end) {
+      const leader = this.leader();
+      if (leader && this.leaderTerm() > term)
+        term = (await this.propose(leader, command))?.term ?? term;
+      await this.until(isDone, ROUND_TRIP);
+    }
+    return isDone();
+  }
+
+  /** Whether all of `on` have applied a command or index. The default includes isolated servers. */
   isApplied(what: string | Index, on: readonly NodeId[] = this.serversUp()): boolean {
     return on.every((id) => this.#services.hasApplied(id, what));
   }
 
-  /** Whether so many servers that are up have applied it. */
+  /** Whether at least `count` running servers have applied a command or index. */
   isAppliedBy(what: string | Index, count: number): boolean {
     return this.serversUp().filter((id) => this.#services.hasApplied(id, what)).length >= count;
   }
 
-  /** How far the service of a server has come in its present life. */
+  /** The last index that a server has applied since it started, or 0 if it is down. */
   lastApplied(id: NodeId): Index {
     return this.#services.lastApplied(id);
   }
@@ -265,7 +301,7 @@ export class RaftStory extends Story {
     return `${leader}, and the highest lastApplied was ${applied}`;
   }
 
-  /** The service of a server takes a snapshot now. */
+  /** Lab 3 only: makes a server's state machine take a snapshot now. */
   async takeSnapshot(id: NodeId): Promise<void> {
     if (this.isUp(id)) await this.world.invoke(id, 'snapshot' satisfies keyof Application);
   }
@@ -273,8 +309,8 @@ export class RaftStory extends Story {
   // ---- The end ----
 
   /**
-   * Ends what the nemesis has begun, and waits until somebody leads: longer than rules let a
-   * cluster take. A trigger that goes off meanwhile, as some do late, begins it anew.
+   * Ends all faults, restarts crashed nodes, and waits for a leader (in Lab 5, for shards to finish
+   * moving). Returns false on timeout.
    */
   async healCluster(within: Millis = 3500): Promise<boolean> {
     for (let tries = 5; ; tries--) {

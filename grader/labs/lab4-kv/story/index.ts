@@ -1,4 +1,5 @@
 /** The vocabulary of Lab 4's scenarios. */
+import { findMissingField } from '../rules/wire/wire-rules.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
 import { lab4Rules } from '../rules/index.ts';
@@ -75,6 +76,7 @@ export const kit: LabKit = {
   createStory: (world, { witnesses }, program) => new KvStory(world, witnesses, program),
   createBoot: createKvBoot,
   createMessageNamer,
+  findMissingField,
   labels,
   findStates,
   lowerLayer,

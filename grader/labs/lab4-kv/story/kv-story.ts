@@ -78,17 +78,18 @@ export class KvStory extends RaftStory {
 
   // ---- Nodes ----
 
-  /** Part D: a cluster of servers whose reads write nothing. */
+  /** Part D: starts servers whose reads bypass the log. */
   startReadIndexServers(count: number): readonly NodeId[] {
     const options: ServerOptions & Pick<NodeOptions, 'readIndex'> = { readIndex: true };
     return this.startServers(count, options);
   }
 
+  /** The clients started so far. */
   get clientIds(): readonly NodeId[] {
     return this.#clientIds;
   }
 
-  /** Clients with so many clerks each. */
+  /** Starts client nodes, such as `['c1', 'c2']`. Start the servers first. */
   startClients(ids: readonly NodeId[], clerks = 1): void {
     this.#clientIds = [...this.#clientIds, ...ids];
     for (const id of ids) this.startNode(id, this.clientRole(clerks));
@@ -111,14 +112,16 @@ export class KvStory extends RaftStory {
 
   // ---- Calls ----
 
-  /**
-   * A value that no other operation writes. It ends with a dot, so that appends can be told apart.
-   */
+  /** Returns a fresh value: 'v1.', 'v2.', and so on. */
   nextValue(): string {
     return `v${++this.#values}.`;
   }
 
-  /** Has a clerk make a call; never resolves if the client crashes. */
+  /**
+   * Runs an operation through a clerk, which retries for `within` ms (10,000 by default) and then
+   * returns `{ status: 'unknown' }`. Calls on one clerk take turns. Never resolves if the client
+   * crashes.
+   */
   async call(
     client: NodeId,
     operation: Operation,
@@ -177,18 +180,22 @@ export class KvStory extends RaftStory {
     return [...this.#keys];
   }
 
+  /** Reads a key ('x' by default, 'a' in Lab 5): `{ status: 'ok', answer }`, with null if unset. */
   get(client: NodeId, options: StoryCall = {}): Promise<Outcome> {
     return this.call(client, { op: 'get', key: options.key ?? this.defaultKey }, options);
   }
 
+  /** Writes a value: `put('c1', { key: 'x' }, 'tea')`. The `answer` is the previous value. */
   put(client: NodeId, options: StoryCall = {}, value: Value = this.nextValue()): Promise<Outcome> {
     return this.call(client, { op: 'put', key: options.key ?? this.defaultKey, value }, options);
   }
 
+  /** Appends: `append('c1', { key: 'x' }, 'tea')`. The `answer` is the previous value. */
   append(client: NodeId, options: StoryCall = {}, value = this.nextValue()): Promise<Outcome> {
     return this.call(client, { op: 'append', key: options.key ?? this.defaultKey, value }, options);
   }
 
+  /** Writes `value` if the key holds `expected`. Either way, the `answer` is the previous value. */
   cas(
     client: NodeId,
     expected: Value,
@@ -199,7 +206,7 @@ export class KvStory extends RaftStory {
     return this.call(client, { op: 'cas', key, expected, value }, options);
   }
 
-  /** One request to one server, without a clerk; undefined if no reply came in time. */
+  /** Sends one request to one server, without a clerk. Returns undefined on timeout. */
   async ask(
     client: NodeId,
     server: NodeId,
@@ -215,17 +222,19 @@ export class KvStory extends RaftStory {
     return (reply as ClientRequestReply | null) ?? undefined;
   }
 
-  /** Sleeps so long after even a slow server has turned to the requests of `ask`. */
+  /** Waits until servers have picked up the requests from `ask`, then `ms` longer. */
   async waitForRequests(ms: Millis): Promise<void> {
     await this.until(() => this.#underWay.size === 0);
     await this.sleep(ms + (this.#lag ?? 0));
   }
 
+  /** Uses `ask` to write a fresh value to the default key. */
   askPut(client: NodeId, server: NodeId, within?: Millis): Promise<ClientRequestReply | undefined> {
     const operation: Operation = { op: 'put', key: this.defaultKey, value: this.nextValue() };
     return this.ask(client, server, operation, within);
   }
 
+  /** Uses `ask` to append a fresh value to the default key. */
   askAppend(
     client: NodeId,
     server: NodeId,
@@ -235,11 +244,12 @@ export class KvStory extends RaftStory {
     return this.ask(client, server, operation, within);
   }
 
+  /** Uses `ask` to read the default key. */
   askGet(client: NodeId, server: NodeId, within?: Millis): Promise<ClientRequestReply | undefined> {
     return this.ask(client, server, { op: 'get', key: this.defaultKey }, within);
   }
 
-  /** Asks a store that runs alone. */
+  /** Runs an operation on a store from `startStore`. */
   async execute(store: NodeId, operation: Operation): Promise<Value> {
     const method = 'execute' satisfies keyof Application;
     return (await this.world.invoke(store, method, operation)) as Value;
@@ -247,7 +257,7 @@ export class KvStory extends RaftStory {
 
   // ---- The log ----
 
-  /** Looks at each command that a server has put into its log. */
+  /** Observes each command that a server appends to its log. */
   onProposal(look: (proposed: { readonly node: NodeId; readonly index: Index }) => void): void {
     this.on('probe', ({ node, name, data }) => {
       const { where } = data as { readonly where?: Proposed | null };
@@ -255,7 +265,7 @@ export class KvStory extends RaftStory {
     });
   }
 
-  /** Looks at each operation that comes out of the log of a server, executed or not. */
+  /** Observes each operation that a server's log delivers, including duplicates. */
   onApplied(
     look: (applied: { readonly node: NodeId; readonly operation: Operation }) => void,
   ): void {
@@ -269,9 +279,8 @@ export class KvStory extends RaftStory {
   // ---- The end ----
 
   /**
-   * Calm, and then one more read by a client: whatever the servers hold now must explain it. At the
-   * end all servers are asked for their copies, which must be the same.
-   * @param traffic ends before that read
+   * Heals the cluster, waits for `traffic` and open calls, has `reader` read every key, and
+   * compares the replicas.
    */
   async settle(reader?: NodeId, traffic?: Promise<void>): Promise<void> {
     await this.healCluster();

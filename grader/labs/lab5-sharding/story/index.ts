@@ -1,4 +1,5 @@
 /** The vocabulary of Lab 5's scenarios. */
+import { findMissingField } from '../rules/wire/wire-rules.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
 import { lab5Rules } from '../rules/index.ts';
@@ -48,6 +49,7 @@ export const kit: LabKit = {
   createStory: (world, { witnesses }, program) => new ShardStory(world, witnesses, program),
   createBoot: createShardBoot,
   createMessageNamer,
+  findMissingField,
   labels,
   findStates,
   lowerLayer,

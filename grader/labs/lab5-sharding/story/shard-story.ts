@@ -42,6 +42,10 @@ export type TransactOptions = {
 
 /** Lab 5's stories: a directory, groups of servers, and those who move shards between them. */
 export class ShardStory extends KvStory {
+  /**
+   * Tracks the shard map. `map.newest` is the latest `Config`. There are 8 shards, and keys that
+   * start with a to h belong to shards 0 to 7.
+   */
   readonly map = new MapTracker();
   /** It is in shard 0. */
   protected override readonly defaultKey = 'a';
@@ -63,7 +67,11 @@ export class ShardStory extends KvStory {
 
   // ---- Nodes ----
 
-  /** The directory s1, groups g1, g2, …, and controllers k1, k2, … */
+  /**
+   * Starts the directory s1, controllers k1, k2, …, and groups g1, g2, …. A group's only server has
+   * the group's ID; with `servers: 3`, they are g1a, g1b and g1c. Groups serve nothing until they
+   * `join`.
+   */
   startCluster({
     groups,
     servers = 1,
@@ -109,24 +117,26 @@ export class ShardStory extends KvStory {
     return this.#areStandIns ? [] : Object.values(this.#groups).flat();
   }
 
-  /** A1, A2: the functions of balance.ts alone. */
+  /** Steps A1 and A2: starts a node for `balance` and `plan`, instead of a cluster. */
   startPlanner(): void {
     this.#start(PLANNER, { role: 'planner' });
   }
 
   // ---- The map ----
 
+  /** Calls the student's `balanced`. */
   async balance(shards: Config['shards'], groups: readonly GroupId[]): Promise<Config['shards']> {
     const method = 'balanced' satisfies keyof Application;
     return (await this.world.invoke(PLANNER, method, shards, groups)) as Config['shards'];
   }
 
+  /** Calls the student's `nextConfig`. */
   async plan(config: Config, change: Change): Promise<Config> {
     const method = 'nextConfig' satisfies keyof Application;
     return (await this.world.invoke(PLANNER, method, config, change)) as unknown as Config;
   }
 
-  /** Has a controller change the map. Its shards may still be on their way. */
+  /** Changes the map and returns the configuration number. Shards may still be moving. */
   async changeMap(change: Change, controller: NodeId = 'k1'): Promise<number> {
     const answer: { num?: number } = {};
     const asked = this.#changes.invoke(controller, 0, 'change' satisfies keyof Application, change);
@@ -136,7 +146,7 @@ export class ShardStory extends KvStory {
     return answer.num ?? this.map.newest.num;
   }
 
-  /** Has a controller change the map, and waits until all shards have moved. */
+  /** Like `changeMap`, but also waits up to 3 seconds for the shards to move. */
   async change(change: Change, controller?: NodeId): Promise<number> {
     const num = await this.changeMap(change, controller);
     const isOver = (): boolean => this.map.newest.num > num || this.map.isFinished(num);
@@ -144,19 +154,22 @@ export class ShardStory extends KvStory {
     return num;
   }
 
+  /** Adds groups with `change`: `join(['g1', 'g2'])`. */
   join(groups: readonly GroupId[], controller?: NodeId): Promise<number> {
     return this.change({ join: this.serversOf(groups) }, controller);
   }
 
+  /** Removes groups with `change`. */
   leave(groups: readonly GroupId[], controller?: NodeId): Promise<number> {
     return this.change({ leave: groups }, controller);
   }
 
+  /** Assigns one shard to a group with `change`. */
   move(shard: Shard, to: GroupId, controller?: NodeId): Promise<number> {
     return this.change({ move: shard, to }, controller);
   }
 
-  /** What a change needs to know of groups that join. */
+  /** The servers of these groups, by group ID. */
   readonly serversOf = (groups: readonly GroupId[]): Config['groups'] =>
     Object.fromEntries(groups.map((group) => [group, this.#groups[group] ?? []]));
 
@@ -171,6 +184,7 @@ export class ShardStory extends KvStory {
 
   // ---- Transactions ----
 
+  /** Part D: runs a transaction. Start the cluster with `transactions: true`. */
   async transact(
     client: NodeId,
     operations: readonly TransactionOperation[],
@@ -182,7 +196,7 @@ export class ShardStory extends KvStory {
     return outcome as TransactionOutcome;
   }
 
-  /** A transaction on keys that the end of the story need not read again. */
+  /** Runs a transaction whose keys `settle` won't read. */
   async transactUnnoted(
     client: NodeId,
     operations: readonly TransactionOperation[],

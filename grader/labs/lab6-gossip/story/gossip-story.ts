@@ -33,7 +33,7 @@ export const PATIENCE: Millis = SPREAD_TIME + 500;
 
 /** Lab 6's stories: clients call replicas directly. A session is a name, such as 'alice'. */
 export class GossipStory extends Story {
-  /** n1, n2, …, as the replicas are told. */
+  /** The replicas' IDs: n1, n2, and so on. */
   replicas: readonly NodeId[] = [];
   readonly #program: NodeProgram;
   readonly #queries = new Map<Key, Query>();
@@ -51,7 +51,7 @@ export class GossipStory extends Story {
     });
   }
 
-  /** Returns the replicas in a drawn order, so that no program can count on the part of n1. */
+  /** Starts 2 to 25 replicas, and returns their IDs in random order. */
   startReplicas(count: number, { program }: ReplicaSetup = {}): Cast {
     if (!Number.isInteger(count) || count < 2 || count > 25)
       throw new RangeError(`a store has from 2 to 25 replicas, not ${count}`);
@@ -65,29 +65,34 @@ export class GossipStory extends Story {
     return this.dice.shuffled(replicas) as unknown as Cast;
   }
 
+  /** Whether a replica is running. */
   isUp(node: NodeId): boolean {
     return this.world.nodes.get(node)?.life !== undefined;
   }
 
   // ---- Calls ----
 
+  /** Adds an item to a cart. A session is any name; the story keeps its token. */
   add(node: NodeId, key: Key, value: string, session?: string): Promise<WriteResult> {
     return this.write(node, { kind: 'add', key, value }, session);
   }
 
+  /** Removes an item from a cart. */
   remove(node: NodeId, key: Key, value: string, session?: string): Promise<WriteResult> {
     return this.write(node, { kind: 'remove', key, value }, session);
   }
 
+  /** Writes a register. */
   put(node: NodeId, key: Key, value: string, session?: string): Promise<WriteResult> {
     return this.write(node, { kind: 'put', key, value }, session);
   }
 
+  /** Adds an integer to a counter. */
   increment(node: NodeId, key: Key, by: number, session?: string): Promise<WriteResult> {
     return this.write(node, { kind: 'increment', key, by }, session);
   }
 
-  /** @param isTimed the story will read until all replicas show it, and its delay is a cost */
+  /** Makes any change. With `isTimed`, the time it takes to spread counts as a cost. */
   async write(
     node: NodeId,
     change: Change,
@@ -101,7 +106,7 @@ export class GossipStory extends Story {
     return answer === 'not-yet' ? answer : 'done';
   }
 
-  /** A key alone has the type of its earlier calls, or is a cart. */
+  /** Reads a key as the type it was last used with, or else as a cart. */
   async read(node: NodeId, key: Key | Query, session?: string): Promise<ReadResult> {
     const query: Query =
       typeof key === 'string' ? (this.#queries.get(key) ?? { type: 'cart', key }) : key;
@@ -155,12 +160,13 @@ export class GossipStory extends Story {
       await Promise.all(up.map((node) => this.read(node, query)));
   }
 
+  /** Reads once, and returns whether the key contains the value. */
   async isShown(node: NodeId, key: Key, value: string): Promise<boolean> {
     const found = await this.read(node, key);
     return Array.isArray(found) && found.includes(value);
   }
 
-  /** Asks again and again, at first every 20 ms; false if the answer is still no after 30 s. */
+  /** Polls a condition. Returns false if it still fails after about 30 seconds. */
   async poll(isReady: () => Promise<boolean>, since: Millis = this.now()): Promise<boolean> {
     while (!(await isReady())) {
       const waited = this.now() - since;
@@ -170,14 +176,17 @@ export class GossipStory extends Story {
     return true;
   }
 
+  /** Polls until a replica shows the value. */
   untilShown(node: NodeId, key: Key, value: string): Promise<boolean> {
     return this.poll(() => this.isShown(node, key, value));
   }
 
+  /** Polls until a replica no longer shows the value. */
   untilGone(node: NodeId, key: Key, value: string): Promise<boolean> {
     return this.poll(async () => !(await this.isShown(node, key, value)));
   }
 
+  /** Polls until every running replica shows the value. */
   async untilShownEverywhere(key: Key, value: string): Promise<boolean> {
     const since = this.now();
     for (const node of this.replicas.filter((one) => this.isUp(one)))
@@ -193,7 +202,7 @@ export class GossipStory extends Story {
     }
   }
 
-  /** The end of most stories. */
+  /** Ends all faults, then calls `waitAndRead`. */
   async healAndRead(): Promise<void> {
     this.nemesis.endAllFaults();
     await this.waitAndRead();
@@ -201,11 +210,12 @@ export class GossipStory extends Story {
 
   // ---- Faults ----
 
+  /** Blocks all messages between two groups. */
   partition(side: readonly NodeId[], otherSide: readonly NodeId[]): OngoingFault {
     return this.nemesis.beginFault({ kind: 'halves', groups: [side, otherSide] });
   }
 
-  /** Resolves at the moment at which the next life begins. */
+  /** Crashes a replica and restarts it 20 ms later. */
   async restart(node: NodeId): Promise<void> {
     const crash = this.nemesis.crash(node);
     await this.sleep(20);

@@ -35,7 +35,7 @@ export const SLOW_NETWORK = {
  * is down, or crashes before it answers.
  */
 export class ProjectStory extends Story {
-  /** n1, n2, …, as the servers are told. */
+  /** The servers' IDs: n1, n2, and so on. */
   servers: readonly NodeId[] = [];
   /** How many calls have been answered. */
   answers = 0;
@@ -60,7 +60,7 @@ export class ProjectStory extends Story {
     });
   }
 
-  /** Resolves when they have started, with n1, n2, … */
+  /** Starts 3 to 5 servers. With `need`, programs that lack those claims count as not started. */
   async startServers(workload: Workload, count: number, setup: ServerSetup = {}): Promise<Cast> {
     if (!['register', 'consensus', 'store'].includes(workload))
       throw new TypeError("the workload is 'register', 'consensus' or 'store'");
@@ -77,10 +77,12 @@ export class ProjectStory extends Story {
     return servers as unknown as Cast;
   }
 
+  /** Whether the program claims to survive this fault. */
   isClaimed(fault: Fault): boolean {
     return this.#claimed.has(fault);
   }
 
+  /** Whether a server is running. */
   isUp(node: NodeId): boolean {
     return this.world.nodes.get(node)?.life !== undefined;
   }
@@ -98,18 +100,22 @@ export class ProjectStory extends Story {
 
   // ---- Calls ----
 
+  /** Reads a key. Like every call, returns undefined if the server is down or crashes first. */
   get(node: NodeId, key: Key): Promise<Value | undefined> {
     return this.#call(node, 'get', [key]);
   }
 
+  /** Writes a key. */
   async put(node: NodeId, key: Key, value: Text): Promise<'done' | undefined> {
     return (await this.#call(node, 'put', [key, value])) === undefined ? undefined : 'done';
   }
 
+  /** Writes `value` if the key holds `expected`, and returns the previous value. */
   cas(node: NodeId, key: Key, expected: Value, value: Text): Promise<Value | undefined> {
     return this.#call(node, 'cas', [key, expected, value]);
   }
 
+  /** Proposes a value for a key, and returns the decided one. */
   propose(node: NodeId, key: Key, value: Text): Promise<Value | undefined> {
     return this.#call(node, 'propose', [key, value]);
   }
@@ -129,7 +135,7 @@ export class ProjectStory extends Story {
 
   // ---- Waiting ----
 
-  /** Waits for a call, but at most so long. The call stays open. */
+  /** Waits up to `ms` for a call, and returns undefined on timeout. The call stays open. */
   within<T>(ms: Millis, call: Promise<T>): Promise<T | undefined> {
     return Promise.race([call, this.sleep(ms).then(() => undefined)]);
   }
@@ -162,18 +168,18 @@ export class ProjectStory extends Story {
 
   // ---- Faults ----
 
-  /** For ever: `endAllFaults` does not bring it back. */
+  /** Stops a server permanently, even after `endAllFaults`. */
   kill(node: NodeId): void {
     this.world.beginFault({ kind: 'crash', node });
   }
 
-  /** Resolves when the next life has begun. */
+  /** Crashes a server and restarts it from its disk. */
   async restart(node: NodeId): Promise<void> {
     this.nemesis.crash(node, { for: 0.5 });
     await this.sleep(1);
   }
 
-  /** Ends all faults but deaths, and waits for the open calls. */
+  /** Ends all faults except `kill`, and waits for the open calls. */
   async heal(): Promise<void> {
     this.nemesis.endAllFaults();
     await this.settle();

@@ -18,6 +18,7 @@ import type { PrivateDatabase } from '../../../class/queue/start-postgres.ts';
 import type { QueuePatience } from '../../../class/queue/patient-queue.ts';
 import { canSeeProcesses, pause } from '../engine/faults/processes.ts';
 import { reportMissingTool } from '../../support/missing-tool.ts';
+import { writeTestSuite } from '../../support/write-test-suite.ts';
 import { bundleWorker } from './bundle-worker.ts';
 import { DATABASES } from './databases.ts';
 import { runCommand } from '../../../cli/main.ts';
@@ -115,6 +116,10 @@ describe.for(DATABASES)('on $name', (one) => {
     const flags = ['--queue', url, '--out', out, '--only', '1a-first-call', '--seeds', '2'];
     expect(await runCommand('class', [path.join(top, 'submissions'), ...flags])).toBe(0);
     expect(fs.readFileSync(out, 'utf8')).toBe('\uFEFFstudent,1a-first-call,remarks\r\nada,3,\r\n');
+    const manifest = { withCourse: true, points: { '1a-first-call': 9 } };
+    flags.push('--suites', writeTestSuite('lab1', {}, manifest));
+    expect(await runCommand('class', [path.join(top, 'submissions'), ...flags])).toBe(0);
+    expect(fs.readFileSync(out, 'utf8')).toMatch(/^ada,.*\b9,/m);
     const ended = once(worker, 'exit');
     worker.kill('SIGINT');
     // On Windows, a process cannot catch a signal from another one.

@@ -17,7 +17,7 @@ afterAll(() => fs.rmSync(box, { recursive: true }));
 /** Unpacks the zip as Gradescope does, beside packages that are installed already. */
 beforeAll(() => {
   const lab1 = LABS.find(({ id }) => id === 'lab1') as Lab;
-  const zip = createAutograder(lab1, ['--only 1a-first-call', '--salt x'], undefined);
+  const zip = createAutograder(lab1.id, ['--only 1a-first-call', '--salt x']);
   for (const [name, bytes] of Object.entries(unzipSync(zip))) {
     fs.mkdirSync(path.dirname(inBox(`source/${name}`)), { recursive: true });
     fs.writeFileSync(inBox(`source/${name}`), bytes);

@@ -61,7 +61,7 @@ test('a report has nothing that a suite hides', async () => {
   const lab = findLab('lab1');
   writeSuite(lab, suites);
   const manifest = fs.readFileSync(`${suites}/lab.ts`, 'utf8');
-  writeFiles(suites, { 'lab.ts': manifest.replace("shows: 'claim'", "shows: 'nothing'") });
+  writeFiles(suites, { 'lab.ts': manifest.replace("shows: 'everything'", "shows: 'nothing'") });
   await runClass(top, { suites, reports, seeds: 1, runTasks: 'really' });
   const all = readAll(reports);
   expect(Object.keys(all).filter((name) => name.includes('/'))).toEqual(['ada/exam.txt']);

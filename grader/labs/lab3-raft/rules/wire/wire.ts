@@ -2,7 +2,7 @@
  * The wire and the disk of Lab 3, given once more: what the grader knows of them does not come from
  * the code that it grades. A test holds this file and `types.ts` together.
  */
-import type { NodeId, Plain } from '#harness';
+import type { NodeId, Plain, RpcMessage } from '#harness';
 import type { RaftProtocol } from '../../../../../labs/lab3-raft/types.ts';
 import { isFields, type Fields, type SchemaError } from '../../../../kit/values.ts';
 
@@ -176,6 +176,20 @@ export function findSchemaError(message: Plain, from: NodeId): SchemaError | und
   if (Array.isArray(entries) && entries.length > MAX_ENTRIES)
     return { path, expected: `at most ${MAX_ENTRIES} entries` };
   return findEntriesError(entries, path, []);
+}
+
+/** For forged messages. Unusual values, such as term 0, are allowed there; missing ones aren't. */
+export function findMissingField(message: RpcMessage, from: NodeId): string | undefined {
+  const [shapes, body] =
+    message.kind === 'rpc' ? [REQUEST_SHAPES, message.args] : [REPLY_SHAPES, message.reply];
+  const shape = shapes.get(message.method) ?? '';
+  const fields = isFields(body) ? body : {};
+  const missing = FIELDS.get(shape)?.find(
+    ({ field, check }) => fields[field] === undefined && check(undefined, from),
+  );
+  if (missing) return `${shape}.${missing.field}`;
+  if (shape !== 'AppendEntries.args') return undefined;
+  return findEntriesError(fields['entries'], `${shape}.entries`, [])?.path;
 }
 
 /** Whether this is one of the messages of parts A to D. What was sent has been checked. */

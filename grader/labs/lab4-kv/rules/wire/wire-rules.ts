@@ -1,5 +1,6 @@
 /** That clerks and servers send, propose and save only what the contract allows. */
 import type { EventOf, Plain, RpcMessage } from '#harness';
+import { kit as raftKit } from '#kit/lab3';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
 import { formatInteger, isFields, proof, toText } from '../../../../kit/values.ts';
 import { isKvMessage } from '../../story/wire.ts';
@@ -53,6 +54,9 @@ function findError(message: Plain): string | undefined {
   if (one.method === 'ClientRequest' && one.kind === 'rpc') return findRequestError(one.args);
   return one.kind === 'rpc-reply' ? findReplyError(one.method, one.reply) : undefined;
 }
+
+export const findMissingField = (message: RpcMessage, from: string): string | undefined =>
+  isKvMessage(message) ? findError(message) : raftKit.findMissingField?.(message, from);
 
 type Report = RuleContext<typeof RULES>['report'];
 

@@ -1,6 +1,6 @@
 /** That the nodes of a sharded store send and save what types.ts defines. */
 import type { Plain, RpcMessage, TraceEvent } from '#harness';
-import { wireMonitor as kvWireMonitor } from '#kit/lab4';
+import { kit as kvKit, wireMonitor as kvWireMonitor } from '#kit/lab4';
 import { SHARDS } from '../../../../../labs/lab5-sharding/types.ts';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
 import { isFields, proof, toText } from '../../../../kit/values.ts';
@@ -53,6 +53,9 @@ function findError({ kind, method, ...rest }: RpcMessage): string | undefined {
 /** What a clerk may be told here, and not in Lab 4. */
 const isRefusal = (message: Plain): boolean =>
   ((message as { reply?: { status?: string } } | null)?.reply?.status ?? '') === 'wrong-group';
+
+export const findMissingField = (message: RpcMessage, from: string): string | undefined =>
+  findError(message) ?? (isRefusal(message) ? undefined : kvKit.findMissingField?.(message, from));
 
 export const wireMonitor: MonitorFactory = {
   rules: RULES,

@@ -6,7 +6,7 @@ import { finishGrade, grade, solutionEntry } from '../../../../engine/grade.ts';
 import { checkSuite, loadSuiteMutants } from '../../../../engine/suites/check-suite.ts';
 import { hideScenarios } from '../../../../engine/suites/hide-scenarios.ts';
 import { loadSuite, openSuite } from '../../../../engine/suites/load-suite.ts';
-import { writeSuite } from '../../../../engine/suites/write-suite.ts';
+import { writeStarterSuite, writeSuite } from '../../../../engine/suites/write-suite.ts';
 import { BundleError } from '../../../../engine/loader/bundle-submission.ts';
 import { mutantFolder } from '../../../../engine/paths.ts';
 import { readSubmission } from '../../../../engine/programs/submission.ts';
@@ -48,6 +48,19 @@ test.each(LABS)('a new suite for $id passes the solution, and kills its mutant',
   }
 });
 
+test.each(LABS.filter(({ example }) => !example.start))(
+  'the solution passes the first test of $id',
+  async (lab) => {
+    const folder = path.join(createSuite(lab), 'starter');
+    writeStarterSuite(lab, folder);
+    const suite = await loadSuite(folder, LABS);
+    const pool = openSuite({ ...suite, entries: suite.entries.filter((one) => !one.isBuiltIn) }, 1);
+    const asked = { target: { lab: suite.lab }, entry: solutionEntry(lab), seeds: 1 };
+    const { rows } = await finishGrade(grade(asked, pool)).finally(() => pool.supervisor.end());
+    expect(rows).toMatchObject([{ id: 'first-test', score: 5 }]);
+  },
+);
+
 const EXAMPLE = 'scenarios/3a-minority.ts';
 const toBoth = (manifest: string): string =>
   manifest.replace("['3a-minority']", "['3a-minority', '3a-mine']");
@@ -57,7 +70,9 @@ async function checkScenario(text: (example: string) => string) {
   const folder = createSuite(lab3, { 'lab.ts': toBoth });
   const example = fs.readFileSync(path.join(folder, EXAMPLE), 'utf8');
   fs.writeFileSync(path.join(folder, 'scenarios/3a-mine.ts'), text(example));
-  const { scenarios } = await checkSuite(await loadSuite(folder, LABS), []);
+  const suite = await loadSuite(folder, LABS);
+  const lab = { ...suite.lab, seeds: { story: 1, swarm: 1 } };
+  const { scenarios } = await checkSuite({ ...suite, lab }, []);
   expect(scenarios[0]).toMatchObject({ id: '3a-minority', refused: [] });
   expect(scenarios[0]?.problem).toBeUndefined();
   return scenarios[1];
@@ -111,6 +126,7 @@ test('rules of a suite are checked, and one that refuses correct programs is fou
   fs.mkdirSync(path.join(folder, 'rules'));
   fs.writeFileSync(path.join(folder, 'rules/index.ts'), STRICT_RULE);
   const { scenarios, programs } = await checkSuite(await loadSuite(folder, LABS), []);
+  expect(programs.join()).toContain('parts-a-to-d/');
   expect(scenarios[0]?.refused).toHaveLength(programs.length);
   expect(scenarios[0]?.refused[0]).toEqual({ program: 'solution', reason: 'sends-nothing' });
 });

@@ -1,0 +1,25 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import type { Lab } from '../../kit/manifest.ts';
+import type { SuiteManifest } from '../../kit/suite.ts';
+import { UsageError } from '../base/usage-error.ts';
+import type { CorrectProgram } from '../programs/implementations.ts';
+
+type Suite = { readonly folder: string; readonly lab: Lab; readonly manifest: SuiteManifest };
+
+/** Lists a suite's own correct programs. Handouts and queue jobs don't contain their files. */
+export const listReferences = ({ folder, lab, manifest }: Suite): CorrectProgram[] =>
+  manifest.references.map((name) => ({
+    name,
+    entry: path.join(folder, name, 'index.ts'),
+    targets: [{ lab }],
+  }));
+
+/** Like `listReferences`, for callers that run them. @throws UsageError if one is missing */
+export function requireReferences(suite: Suite): CorrectProgram[] {
+  const references = listReferences(suite);
+  for (const { name, entry } of references)
+    if (!fs.statSync(path.dirname(entry), { throwIfNoEntry: false })?.isDirectory())
+      throw new UsageError(`lab.ts: references: this copy of the suite has no folder ${name}.`);
+  return references;
+}

@@ -1,0 +1,34 @@
+import { AssertionError } from 'node:assert';
+import { stripVTControlCharacters } from 'node:util';
+import { chai } from '@vitest/expect';
+import { cutText } from '../../language/format-value.ts';
+
+type Failure = Error & { expected?: unknown; actual?: unknown; showDiff?: boolean };
+
+const MAX_CHARS = 1500;
+
+/** Goes by class rather than by name: the course and students have an AssertionError too. */
+function isFailure(error: unknown): error is Failure {
+  // `.resolves` wraps any rejection, including a bug in the suite.
+  if (error instanceof chai.AssertionError) return !('cause' in error) || isFailure(error.cause);
+  // vitest doesn't export the class that custom matchers throw.
+  const isCustom = error instanceof Error && Object.hasOwn(error, '__vitest_error_context__');
+  return isCustom || error instanceof AssertionError;
+}
+
+const format = (value: unknown): string => cutText(chai.util.inspect(value, false, 20), MAX_CHARS);
+
+/** Returns the report text for a suite's failed assertion, or undefined for any other error. */
+export function describeAssertion(error: unknown): string | undefined {
+  if (!isFailure(error)) return undefined;
+  const ofNode = error instanceof AssertionError ? error : undefined;
+  // Node's own messages vary by version, and can quote the suite's source code.
+  const message = ofNode?.generatedMessage
+    ? `Assertion failed (${ofNode.operator})`
+    : stripVTControlCharacters(error.message).replace(' // Object.is equality', '');
+  const text = cutText(message.trim(), MAX_CHARS).replace(/(?<![.!?])$/, '.');
+  const [expected, actual] = [format(error.expected), format(error.actual)];
+  const not = /^(not|doesNot|!)/.test(ofNode?.operator ?? '') ? 'not ' : '';
+  if (error.showDiff === false || not + expected === actual) return text;
+  return `${text} Expected: ${not}${expected}. Actual: ${actual}.`;
+}

@@ -1,0 +1,18 @@
+import type { Scenario } from '../../../kit/scenario.ts';
+import type { SuiteScenario } from '../../run/run.ts';
+import { describeAssertion } from './describe-assertion.ts';
+
+/** The fields that `loadSuite` has changed in a scenario, and whether the suite wrote it. */
+export type ScenarioSetup = { readonly fields: Partial<Scenario>; readonly isOwn: boolean };
+
+/** Runs in a host, which imports the scenario files itself. */
+export const prepareScenarios = (
+  scenarios: Readonly<Record<string, Scenario>>,
+  setups: Readonly<Record<string, ScenarioSetup>>,
+): Record<string, SuiteScenario> =>
+  Object.fromEntries(
+    Object.entries(scenarios).map(([id, scenario]) => [
+      id,
+      { ...scenario, ...setups[id]?.fields, ...(setups[id]?.isOwn && { describeAssertion }) },
+    ]),
+  );

@@ -1,0 +1,45 @@
+import { matchesDatagram, type DatagramFilter, type Intervention } from '#harness';
+import type { Story } from '../../../kit/story.ts';
+import type { ScenarioResult } from '../../host/protocol.ts';
+import type { TaskContext } from '../../host/task-context.ts';
+
+/** A filter is identified by the line that creates it, because its fields can vary by seed. */
+const findCaller = (): string => new Error('caller').stack?.split('\n')[3] ?? '';
+
+function watchNemesis(story: Story, filters: Record<string, boolean>): void {
+  const { nemesis } = story;
+  for (const name of ['drop', 'hold', 'holdCopy', 'delay', 'tamper'] as const) {
+    const create = nemesis[name].bind(nemesis) as (...args: unknown[]) => Intervention;
+    nemesis[name] = (match: DatagramFilter, argument?: unknown): Intervention => {
+      const [caller, fault] = [findCaller(), create(match, argument)];
+      filters[caller] ??= false;
+      const intercepts = fault.intercepts.bind(fault);
+      fault.intercepts = (datagram) => intercepts(datagram) && (filters[caller] = true);
+      return fault;
+    };
+  }
+  const begin = nemesis.beginFault.bind(nemesis);
+  nemesis.beginFault = (fault, lasting) => {
+    if (fault.kind !== 'block') return begin(fault, lasting);
+    const caller = findCaller();
+    filters[caller] ??= false;
+    story.on('send', ({ node, to, message }) => {
+      filters[caller] ||= matchesDatagram(fault.match, node, to, message);
+    });
+    return begin(fault, lasting);
+  };
+}
+
+/** Runs a task for `suite check`, and adds to its result which fault filters matched. */
+export async function trackFilters(
+  context: TaskContext,
+  run: (context: TaskContext) => Promise<ScenarioResult>,
+): Promise<ScenarioResult> {
+  const filters: Record<string, boolean> = {};
+  const createStory: TaskContext['kit']['createStory'] = (...args) => {
+    const story = context.kit.createStory(...args);
+    watchNemesis(story, filters);
+    return story;
+  };
+  return { ...(await run({ ...context, kit: { ...context.kit, createStory } })), filters };
+}

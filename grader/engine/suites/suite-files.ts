@@ -1,0 +1,72 @@
+/** The one definition of a suite's files: what the bundler reads in order to grade with it. */
+import fs from 'node:fs';
+import path from 'node:path';
+import type { BuildFailure, BuildOptions, Plugin } from 'esbuild';
+import { UsageError } from '../base/usage-error.ts';
+import { runBundler } from '../loader/run-bundler.ts';
+import { ROOT } from '../paths.ts';
+import { isCourseSource } from './course-imports.ts';
+import type { OutsideSuite } from './load-suite.ts';
+
+/** File contents, by path relative to the suite's folder. */
+export type SuiteFiles = ReadonlyMap<string, Buffer>;
+
+/** Leaves out what every copy of the course has. */
+const skipCourse: Plugin = {
+  name: 'skip-course',
+  setup({ onResolve, initialOptions }) {
+    const manifest = fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8');
+    const { dependencies } = JSON.parse(manifest) as { dependencies: object };
+    initialOptions.external = ['vitest', ...Object.keys(dependencies)];
+    onResolve({ filter: /^#/ }, ({ path: name }) => {
+      const file = path.join(ROOT, name.replace('#course/', ''));
+      const isAdded = name.startsWith('#course/') && !isCourseSource(file);
+      return isAdded ? { path: file } : { external: true };
+    });
+  },
+};
+
+/** Reads the manifest, the rules, the listed scenarios that load, and everything they import. */
+export async function readSuiteFiles(
+  { folder, entries, rules }: OutsideSuite,
+  options: BuildOptions = {},
+): Promise<SuiteFiles> {
+  const own = entries.filter(({ isBuiltIn, loadError }) => !isBuiltIn && loadError === undefined);
+  const { metafile } = await runBundler(() => ({
+    ...options,
+    entryPoints: ['./lab.ts', ...own.map(({ file }) => file), ...(rules ? [rules] : [])],
+    absWorkingDir: folder,
+    outdir: path.join(folder, 'unwritten'),
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    plugins: [skipCourse],
+    write: false,
+    metafile: true,
+    logLevel: 'silent',
+  })).catch((error: Partial<BuildFailure>) => {
+    const [first] = error.errors ?? [];
+    throw first?.location ? new UsageError(`${first.location.file}: ${first.text}`) : error;
+  });
+  // esbuild appends import attributes to the name of a file that is imported in two ways.
+  const files = Object.keys(metafile.inputs).map((name) => name.replace(/ with \{.*\}$/, ''));
+  return new Map(files.toSorted().map((one) => [one, fs.readFileSync(path.resolve(folder, one))]));
+}
+
+/** Reads a suite that will run on another machine. @throws UsageError if it wouldn't load there */
+export async function readPortableSuite(suite: OutsideSuite): Promise<SuiteFiles> {
+  const name = path.basename(suite.folder);
+  const broken = suite.entries.find(({ loadError }) => loadError !== undefined);
+  if (broken) throw new UsageError(`The suite ${name} does not load: ${broken.loadError}`);
+  // The copy has neither symbolic links nor the suite's tsconfig.json.
+  const tsconfigRaw = { compilerOptions: { verbatimModuleSyntax: true } };
+  const files = await readSuiteFiles(suite, { preserveSymlinks: true, tsconfigRaw });
+  for (const file of files.keys()) {
+    const imports = `The suite ${name} imports ${file}`;
+    if (file.split('/').includes('node_modules'))
+      throw new UsageError(`${imports}, but only the course's packages are installed with it.`);
+    if (file.startsWith('../') || path.isAbsolute(file))
+      throw new UsageError(`${imports}, which is outside its folder. Move that file into it.`);
+  }
+  return files;
+}

@@ -1,0 +1,75 @@
+/** Finds signs that a suite tests less than its author intends. */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import type { Lab } from '../../kit/manifest.ts';
+import { finishGrade, grade, type OpenSuite } from '../grade.ts';
+import type { TaskRunner } from '../host/host-pool.ts';
+import type { ScenarioResult } from '../host/protocol.ts';
+import { findSourceLine } from './find-source-line.ts';
+import type { OutsideSuite } from './load-suite.ts';
+import { formatPlace } from './read-modules.ts';
+import { readSuiteFiles } from './suite-files.ts';
+
+export async function findSkeletonPasses(
+  lab: Lab,
+  only: readonly string[],
+  pool: OpenSuite,
+): Promise<string[]> {
+  if (only.length === 0) return [];
+  // An empty submission gets the original skeletons, even if labs/ has been edited.
+  const folder = fs.mkdtempSync(path.join(fs.realpathSync(os.tmpdir()), 'skeleton-'));
+  try {
+    const program = { entry: path.join(folder, 'index.ts'), base: 'solution' } as const;
+    const { rows } = await finishGrade(grade({ target: { lab }, only, ...program }, pool));
+    return rows
+      .filter(({ verdict }) => verdict === 'pass')
+      .map(({ id }) => `${id}: the untouched skeleton passes. Is an await or an expect missing?`);
+  } finally {
+    fs.rmSync(folder, { recursive: true });
+  }
+}
+
+/** Returns a runner, and a function that lists the filters that matched in none of its runs. */
+export function watchFilters(
+  hosts: TaskRunner,
+  folder: string,
+): { readonly runner: TaskRunner; readonly listUnmatched: () => string[] } {
+  const matched = new Map<string, boolean>();
+  const run: TaskRunner['run'] = async (program, task) => {
+    const outcome = await hosts.run<typeof task>(program, { ...task, tracksFilters: true });
+    const { filters = {} } = outcome.kind === 'result' ? (outcome.result as ScenarioResult) : {};
+    for (const [frame, hasMatched] of Object.entries(filters))
+      if (!matched.get(frame)) matched.set(frame, hasMatched);
+    return outcome;
+  };
+  const listUnmatched = (): string[] =>
+    [...matched]
+      .flatMap(([frame, hasMatched]) => (hasMatched ? [] : (findSourceLine(frame, folder) ?? [])))
+      .map(({ file, line }) => formatPlace(folder, file, line))
+      .toSorted()
+      .map((place) => `${place}: this fault filter never matched a message. Check its fields.`);
+  return { runner: { jobs: hosts.jobs, run }, listUnmatched };
+}
+
+/** Finds scenario files that never run, and `showsFor` entries that apply to nothing. */
+export async function findUnusedNames(suite: OutsideSuite): Promise<string[]> {
+  const { folder, entries, manifest } = suite;
+  const imported = await readSuiteFiles(suite);
+  const home = path.join(folder, 'scenarios');
+  const names = fs.existsSync(home)
+    ? fs.readdirSync(home, { recursive: true, encoding: 'utf8' })
+    : [];
+  const unlisted = names
+    .map((name) => path.join(home, name))
+    .filter((file) => file.endsWith('.ts') && !entries.some((one) => one.file === file))
+    .map((file) => formatPlace(folder, file))
+    .filter((name) => !imported.has(name));
+  const unknown = Object.keys(manifest.showsFor).filter(
+    (id) => !entries.some((one) => one.id === id),
+  );
+  return [
+    ...unlisted.map((name) => `${name} isn't listed under parts in lab.ts, so it never runs.`),
+    ...unknown.map((id) => `lab.ts: showsFor: ${id} isn't a scenario that this suite runs.`),
+  ];
+}
