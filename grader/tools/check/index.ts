@@ -15,6 +15,7 @@ import { checkRules, type LoadRules } from './rules.ts';
 import { runPlay } from './run-play.ts';
 import { checkScenarios, type ScenarioHeading } from './scenarios.ts';
 import { checkSnippets } from './snippets.ts';
+import { checkStoryApi } from './story-api.ts';
 import { checkStyle } from './style.ts';
 import { checkFormat, checkLint, checkTypes } from './tools.ts';
 import { readTree } from './tree.ts';
@@ -50,6 +51,7 @@ export function createChecks(fix: boolean): Check[] {
     { name: 'rules', run: () => checkRules(pages, LABS, loadRules) },
     // Its parser is a devDependency, which the quick tests must not load.
     { name: 'mutants', run: async () => (await import('./mutants.ts')).checkMutants(tree, fix) },
+    { name: 'story api', run: () => checkStoryApi(tree, fix) },
     { name: 'style', run: () => checkStyle(tree) },
   ];
 }

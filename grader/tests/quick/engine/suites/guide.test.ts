@@ -9,7 +9,7 @@ import { mutantFolder, ROOT, solutionEntry } from '../../../../engine/paths.ts';
 import { checkSuite, loadSuiteMutants } from '../../../../engine/suites/check-suite.ts';
 import { loadKit } from '../../../../labs/run-scenario.ts';
 import { loadSuite, openSuite } from '../../../../engine/suites/load-suite.ts';
-import { writeSuite } from '../../../../engine/suites/write-suite.ts';
+import { writeStarterSuite, writeSuite } from '../../../../engine/suites/write-suite.ts';
 import type { Scenario } from '../../../../kit/scenario.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
 
@@ -70,34 +70,47 @@ test('the rules on the page about an own protocol find what the page says', asyn
 test('a reader who does what the guide says has a suite that is sound', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'guide-'));
   try {
-    writeSuite(LABS.find(({ id }) => id === 'lab3') as Lab, folder);
+    writeStarterSuite(LABS.find(({ id }) => id === 'lab3') as Lab, folder);
+    const name = 'scenarios/first-test.ts';
+    expect(readGuide('docs/instructors/suites.md')[0]).toEqual([
+      name,
+      fs.readFileSync(path.join(folder, name), 'utf8'),
+    ]);
     expect(followGuide('docs/instructors/suites.md', folder)).toBe(4);
     expect(await findSuiteTypeErrors(folder)).toEqual([]);
+    const manifest = path.join(folder, 'lab.ts');
+    fs.writeFileSync(
+      manifest,
+      fs.readFileSync(manifest, 'utf8').replace('parts:', 'seeds: { story: 1 }, parts:'),
+    );
     const suite = await loadSuite(folder, LABS);
     const { scenarios, survivors } = await checkSuite(suite, await loadSuiteMutants(suite));
     expect(survivors).toEqual([]);
     expect(
       scenarios.map(({ id, problem, refused, kills }) => [id, problem, refused, kills]),
-    ).toEqual([
-      ['3a-minority', undefined, [], ['re-02-half-is-enough']],
-      ['3b-two-of-five', undefined, [], ['one-copy-is-enough', 're-02-half-is-enough']],
-    ]);
+    ).toEqual([['first-test', undefined, [], ['one-copy-is-enough']]]);
   } finally {
     fs.rmSync(folder, { recursive: true });
   }
 });
 
-test('the words that the manual lists for each lab exist', async () => {
-  const page = fs.readFileSync(path.join(ROOT, 'docs/story.md'), 'utf8');
-  const rows = [...page.matchAll(/^\| `#kit\/(lab\d)` \|(.*)\|$/gm)];
-  expect(rows.map(([, lab]) => lab)).toEqual(LABS.map(({ id }) => id));
-  const world = new World({ seed: 'words' });
-  for (const [, lab = '', words = ''] of rows) {
-    const { createStory } = await loadKit(lab);
-    const story = createStory(world, { witnesses: {} } as Scenario, () => ({ start: () => ({}) }));
-    const listed = Array.from(words.matchAll(/`(\w+)`/g), ([, word = '']) => word);
-    expect(listed.filter((word) => !(word in story))).toEqual([]);
-  }
+test.each(LABS)('the API reference has the methods of $id', async ({ id }) => {
+  const page = fs.readFileSync(path.join(ROOT, 'docs/story-api.md'), 'utf8');
+  const source = (await loadKit(id))
+    .createStory(new World({ seed: '' }), { witnesses: {} } as Scenario, () => ({
+      start: () => ({}),
+    }))
+    .constructor.toString();
+  const methods = Array.from(
+    source.matchAll(/^ {2}(?:async |get )?(\w+)\(/gm),
+    ([, name = '']) => name,
+  );
+  const hidden =
+    /^(constructor|describeProgress|createBoot|waitUntilHealed|clientRole|startNode|askClerk)$/;
+  expect(methods.length).toBeGreaterThan(10);
+  expect(
+    methods.filter((name) => !hidden.test(name) && !new RegExp(`- .${name}\\b`).test(page)),
+  ).toEqual([]);
 });
 
 test('the manual names every fault of the nemesis', () => {

@@ -1,0 +1,99 @@
+/** Generates the story API reference from doc comments. It relies on the formatter's layout. */
+import path from 'node:path';
+import { ROOT } from '../../engine/paths.ts';
+import { writeFileWhole } from '../../engine/saved/write-file-whole.ts';
+import { LABS } from '../../labs/index.ts';
+import type { Problem } from './problem.ts';
+import type { FileTree } from './tree.ts';
+
+const PAGE = 'docs/story-api.md';
+const INTRO = `# Story API
+
+<!-- Generated from doc comments by: npm run check story-api -- --fix -->
+
+The members of \`story\` in each lab. \`NodeId\` is a string, and \`Millis\` is a number of
+virtual milliseconds. See [Stories and faults](story.md) for scenario
+fields, events and \`story.nemesis\`.`;
+
+const CLASS = /^export class (\w*Story|Puppet)\b(?: extends (\w+))? \{\n([^]*?)^\}/m;
+const COMMENT = / {2}\/\*\*((?:(?!\*\/)[^])*)\*\/\n/;
+/** Ends at a member's body or semicolon. */
+const DECLARATION = / {2}(\w[^]*?)(?:(?<![:=&]) \{| =>|(?<=^ {2}\S.*|=\n.*);)$/;
+const MEMBER = new RegExp(`^(?:${COMMENT.source})?${DECLARATION.source}`, 'gm');
+const DEFINITION = /^(?:export )?((?:type|const) (\w+)\b[^]*?;)\n(?![ }])/gm;
+
+const flatten = (code: string): string =>
+  code
+    .replaceAll(/^\s*\*(?!\/)|(?<!: |= )\b(readonly|async) |this\.#?/gm, '')
+    .replaceAll(/\/\/.*/g, '')
+    .replaceAll(/\s+/g, ' ')
+    .replaceAll(/(?<=\() |,? (?=\))|[,;](?= \})|(?<== )\| /g, '')
+    .trim();
+
+type Member = { readonly signature: string; readonly comment: string };
+
+/** Lists a class body's public members. Overrides are documented in their base class. */
+const listMembers = (body: string): Member[] =>
+  [...body.matchAll(MEMBER)]
+    .map(([, comment = '', code = '']) => ({
+      signature: flatten(code)
+        .replace(/^get (\w+)\(\)/, '$1')
+        .replace(/^(\w+) = \(/, '$1(')
+        .replace(/^(\w+) = new (.*)\(\)$/, '$1: $2')
+        .replace(/^(\w+(: [^=]*)?) = .*/, '$1'),
+      comment: flatten(comment),
+    }))
+    .filter(({ signature }) => !/^(#|(protected|override|constructor)\b)/.test(signature))
+    .filter(({ comment }) => !comment.startsWith('@internal'));
+
+/** The types and numbers that the signatures mention, directly or through each other. */
+function listDefinitions(members: readonly Member[], sources: string): string[] {
+  const known = [...sources.matchAll(DEFINITION)].filter(([, code = '']) =>
+    /^type |= [\d_]+;$/.test(code),
+  );
+  const found = new Set(members.map(({ signature }) => signature));
+  for (const text of found)
+    for (const word of text.replaceAll(/\/\*.*?\*\//g, '').match(/\b[A-Z]\w+/g) ?? []) {
+      const code = known.find(([, , name]) => name === word)?.[1];
+      if (code) found.add(flatten(code));
+    }
+  return [...found].slice(members.length);
+}
+
+function formatClass(tree: FileTree, file: string, problems: Problem[]): string[] {
+  const [, name, base = 'Story', body] = CLASS.exec(tree.read(file)) ?? [];
+  if (body === undefined) return [];
+  const lab = LABS.find(({ folder }) => file.includes(folder));
+  const members = listMembers(body);
+  for (const { signature, comment } of members)
+    if (!comment) problems.push({ file, text: `${signature} needs a doc comment.` });
+  const given = (lab?.given ?? []).map((one) => `labs/${lab?.folder}/${one}`);
+  const beside = tree.files.filter((one) => lab && path.dirname(one) === path.dirname(file));
+  const definitions = listDefinitions(members, [file, ...given, ...beside].map(tree.read).join(''));
+  const types = definitions.map((code) => `- \`${code.replaceAll('`', '')}\``);
+  const rows = members.map(({ signature, comment }) => `- \`${signature}\` – ${comment}`);
+  return [
+    lab ? `## Lab ${lab.id.slice(3)}: ${name}` : '## Every lab',
+    ...(base === 'Story' ? [] : [`Also has the members of \`${base}\`.`]),
+    ...(lab
+      ? [`[types.ts](../labs/${lab.folder}/types.ts) defines the lab's messages and results.`]
+      : []),
+    rows.join('\n'),
+    ...(types.length > 0 ? ['Types and constants:', types.join('\n')] : []),
+  ];
+}
+
+/** Checks that every public member has a comment, and that the page is up to date. */
+export function checkStoryApi(tree: FileTree, fix: boolean): Problem[] {
+  const problems: Problem[] = [];
+  const stories = tree.files.filter((file) => /^grader\/(kit|labs)\/.*\bstory\.ts$/.test(file));
+  const puppets = tree.files.filter((file) => file.endsWith('/story/puppet.ts'));
+  const sections = [...stories.toSorted(), ...puppets].flatMap((file) =>
+    formatClass(tree, file, problems),
+  );
+  const page = `${[INTRO, ...sections].join('\n\n')}\n`;
+  if (tree.files.includes(PAGE) && tree.read(PAGE) === page) return problems;
+  if (fix) writeFileWhole(path.join(ROOT, PAGE), page);
+  else problems.push({ file: PAGE, text: 'is out of date. Run: npm run check story-api -- --fix' });
+  return problems;
+}
