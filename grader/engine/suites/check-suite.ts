@@ -128,6 +128,8 @@ async function runCorrect(
 }
 
 function explainFailure(folder: string, row: ResultRow): string[] {
+  if (row.verdict === 'nondeterministic')
+    return ['One seed gave two runs. Look for Math.random, Date, or a variable outside run().'];
   const { violation, text, trace, replay } = withSuiteFlag(row, suiteFlag(folder)).failure ?? {};
   const place = findSourceLine(trace?.run.stack ?? '', folder);
   const prefix = place ? `${formatPlace(folder, place.file, place.line)}: ` : '';

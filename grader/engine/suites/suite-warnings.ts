@@ -37,7 +37,13 @@ export function watchFilters(
 ): { readonly runner: TaskRunner; readonly listUnmatched: () => string[] } {
   const matched = new Map<string, boolean>();
   const run: TaskRunner['run'] = async (program, task) => {
-    const outcome = await hosts.run<typeof task>(program, { ...task, tracksFilters: true });
+    // Repeating a run exposes a scenario that uses Math.random, which fails students by chance.
+    const repeats = task.type === 'run' && task.seeds[0]?.number === 1 && { recheck: 1 };
+    const outcome = await hosts.run<typeof task>(program, {
+      ...task,
+      ...repeats,
+      tracksFilters: true,
+    });
     const { filters = {} } = outcome.kind === 'result' ? (outcome.result as ScenarioResult) : {};
     for (const [frame, hasMatched] of Object.entries(filters))
       if (!matched.get(frame)) matched.set(frame, hasMatched);

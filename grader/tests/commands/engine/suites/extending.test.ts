@@ -128,6 +128,7 @@ test('a check finds unfair tests, and tests that test nothing', async () => {
     'story.startJob({ lengths: Array(8).fill(200), workers: 4 }); await story.untilDone();';
   const bodies = {
     unfair: `${job} if (story.mapRuns.length > 8) throw new Error('ran twice');`,
+    random: `await story.sleep(Math.random() * 999); ${job}`,
     empty: '',
     typo: `story.nemesis.delay({ to: 'w1' }, 1);
       story.nemesis.drop({ to: 'w9' });
@@ -136,6 +137,7 @@ test('a check finds unfair tests, and tests that test nothing', async () => {
   const folder = writeTestSuite('lab2', bodies, {}, { 'scenarios/draft.ts': '' });
   const { scenarios, warnings } = await checkSuite(await loadSuite(folder, LABS), []);
   expect(scenarios[0]?.refused).toContainEqual({ program: 'closures', reason: 'broken' });
+  expect(scenarios[1]?.refused[0]?.reason).toBe('nondeterministic');
   expect(warnings).toEqual(
     [
       /^empty: .*skeleton/,
