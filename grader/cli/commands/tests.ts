@@ -51,7 +51,7 @@ async function updateSnapshots(): Promise<number> {
     return 1;
   }
   return Math.max(
-    await check('snippets', 'figures', 'mutants', 'commands', '--fix'),
+    await check('snippets', 'figures', 'mutants', 'story-api', 'commands', '--fix'),
     await runNodeScript(VITEST, ['run', COURSE_TESTS, ...tests, '--update']),
   );
 }
