@@ -104,9 +104,11 @@ export class ScenarioRun {
   #createTask(batch: number): RunTask {
     const { seeds, enough = seeds.length } = this.#task;
     const [from = 0, to] = this.#starts.slice(batch, batch + 2);
+    // Spare seeds only look for witnesses, which no longer matter after a failure.
+    const end = this.#joined?.failures.length ? enough : seeds.length;
     return {
       ...this.#task,
-      seeds: seeds.slice(from, to),
+      seeds: seeds.slice(from, to ?? end),
       enough: (to ?? enough) - from,
       ...(to === undefined && this.#joined && { witnessed: this.#joined.witnessed }),
       // Earlier seeds count toward the time allowance, as they would within a single task.

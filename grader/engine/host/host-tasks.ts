@@ -183,7 +183,7 @@ async function runSeeds(task: RunTask, bench: TaskContext): Promise<ScenarioResu
   const counted = counter ? { ...options, observers: [counter.observe] } : options;
   const hasShownAll = () => Object.keys(scenario.witnesses).every((name) => witnessed.has(name));
   for (const { number, seed } of seeds) {
-    if (ran >= (task.enough ?? seeds.length) && hasShownAll()) break;
+    if (ran >= (task.enough ?? seeds.length) && (failures.length > 0 || hasShownAll())) break;
     const run = task.known ?? (await runSeed(counted, { number, seed }));
     ran++;
     events += run.events;

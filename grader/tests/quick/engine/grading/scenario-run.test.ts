@@ -6,7 +6,7 @@ import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
 function runTask({ seeds, enough, keepGoing, witnessed = [] }, { fails, hangs, witness }) {
   const [ran, failures] = [[], []];
   for (const { number } of seeds) {
-    if (ran.length >= enough && witnessed.length > 0) break;
+    if (ran.length >= enough && witnessed.length + failures.length > 0) break;
     if (number === hangs) return { kind: 'hung', done: ran.length };
     ran.push(number);
     if (number === witness) witnessed = ['seen'];
