@@ -1,6 +1,8 @@
 import fs from 'node:fs';
 import { GraderFault } from '../../../engine/faults/grader-fault.ts';
 import type { GradeEvent } from '../../../engine/grading/grade-events.ts';
+import type { ResultRow } from '../../../engine/grading/score.ts';
+import { ASSERTION } from '../../../engine/grading/verdict.ts';
 import { findCurrentLab } from '../../../engine/saved/grade-reports.ts';
 import { readCourseVersion } from '../../../engine/saved/course-release.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';
@@ -139,7 +141,7 @@ async function gradeOne(
     if (flags.open) {
       const failure = findFirstCapsule(result, kit);
       const lines = failure && (await showCapsulePage(failure, target.lab, kit));
-      print(...(lines || [NOTHING_TO_SHOW, ...(suite ? explainHiddenRuns(suite) : [])]));
+      print(...(lines || explainNoPage(result.rows, suite)));
     }
     output?.write(report);
     const { earlier } = request;
@@ -154,6 +156,13 @@ async function gradeOne(
     output?.fail(error);
     throw error;
   }
+}
+
+/** A failed assertion has no saved run to open, but its replay can draw one. */
+function explainNoPage(rows: readonly ResultRow[], suite: OutsideSuite | undefined): string[] {
+  const { replay } = rows.find((row) => row.failure?.violation?.rule === ASSERTION)?.failure ?? {};
+  if (replay) return [`To see the failed assertion in a browser, run: ${replay} --open`];
+  return [NOTHING_TO_SHOW, ...(suite ? explainHiddenRuns(suite) : [])];
 }
 
 /** It says nothing about this grade, which the suite may hide. */
