@@ -29,15 +29,22 @@ export class GuardedWorld extends World {
   guard<A, B, C, R>(ours: (a: A, b: B, c: C) => R): (a?: A, b?: B, c?: C) => R | undefined {
     return (a, b, c) => {
       try {
-        return ours(a as A, b as B, c as C);
+        const result = ours(a as A, b as B, c as C);
+        // Left unhandled, an async callback's rejection would be blamed on the running node.
+        if (result instanceof Promise) result.catch((error: unknown) => this.#fail(error));
+        return result;
       } catch (error) {
         // If it is the program that has used up the stack, this throws at the program.
         descend(SPARE_FRAMES);
-        this.ownError ??= { error };
-        this.stop();
+        this.#fail(error);
         return undefined;
       }
     };
+  }
+
+  #fail(error: unknown): void {
+    this.ownError ??= { error };
+    this.stop();
   }
 
   override observe(observer: (event: TraceEvent) => void): void {

@@ -136,16 +136,14 @@ export class MapReduceStory extends Story {
 
   /** Observes the application: 'map' and 'mapped' mark the start and end of a map task. */
   onProbe(name: string, look: (event: EventOf<'probe'>) => void): void {
-    this.on('probe', (event) => {
-      if (event.name === name) look(event);
-    });
+    this.on('probe', (event) => event.name === name && look(event));
   }
 
   /** Observes writes, each of which carries half a file. For whole files, use `outputs`. */
   onWrite(look: (part: WritePart, by: NodeId) => void): void {
     this.on('deliver', ({ message, from }) => {
       const part = parseWrite(message);
-      if (part) look(part, from);
+      return part && look(part, from);
     });
   }
 

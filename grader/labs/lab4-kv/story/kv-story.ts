@@ -261,7 +261,7 @@ export class KvStory extends RaftStory {
   onProposal(look: (proposed: { readonly node: NodeId; readonly index: Index }) => void): void {
     this.on('probe', ({ node, name, data }) => {
       const { where } = data as { readonly where?: Proposed | null };
-      if (name === 'proposed' && where) look({ node, index: where.index });
+      return name === 'proposed' && where && look({ node, index: where.index });
     });
   }
 
@@ -272,7 +272,10 @@ export class KvStory extends RaftStory {
     this.on('probe', ({ node, name, data }) => {
       if (name !== 'apply') return;
       const { command } = data as { readonly command: Plain };
-      for (const operation of operationsIn(command)) look({ node, operation });
+      const results: unknown[] = operationsIn(command).map((operation) =>
+        look({ node, operation }),
+      );
+      return results.some((one) => one instanceof Promise) && Promise.all(results);
     });
   }
 

@@ -35,6 +35,8 @@ const CASES: readonly (readonly [body: string, outcome: RegExp])[] = [
   ['await assert.rejects(story.sleep(1))', /^fail/],
   ["story.on('send', () => assert.fail('sent')); await story.sleep(999)", /^fail sent.$/],
   ["await story.until(() => assert.fail('polled'))", /^fail polled.$/],
+  ["story.on('send', async () => assert.fail('sent')); await story.sleep(999)", /^fail sent.$/],
+  ["story.on('send', async () => story.typo()); await story.sleep(999)", /^broken/],
   ['story.leader().length', /^broken/],
   ['expect(1).toBee(1)', /^broken/],
   ["throw Object.assign(new Error('x'), { name: 'AssertionError' })", /^broken/],
