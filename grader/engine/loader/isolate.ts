@@ -8,12 +8,14 @@ import { createAmbientGlobals } from './ambient-globals.ts';
 import { createEvaluator, type CompiledSubmission } from './evaluate.ts';
 import { createFreshHardener } from './harden-fresh.ts';
 
+type Compartment = { globalThis: object; evaluate(source: string): unknown };
+
 /** What SES gives to this realm; its own types are for scripts. */
 type SesGlobals = {
   repairIntrinsics(options: Readonly<Record<string, string>>): void;
   hardenIntrinsics(): void;
   harden<T>(value: T): T;
-  Compartment: new (options: object) => { globalThis: object; evaluate(source: string): unknown };
+  Compartment: new (options: object) => Compartment;
 };
 
 const ses = globalThis as unknown as SesGlobals;
@@ -82,11 +84,13 @@ const REMOVED_GLOBALS = [
 ];
 
 /** How the lines that a host has added to a submission reach that host. */
-type HostHooks = {
+export type HostHooks = {
   /** What its `#harness` has besides. The program itself can use these, too. */
   readonly extras?: object;
   /** Variables around its text. Only a text that has such a name can use one. */
   readonly variables?: Readonly<Record<string, unknown>>;
+  /** Replaces `compartment.evaluate`. Only browser hosts use this. */
+  readonly compile?: (source: string, compartment: Compartment) => unknown;
 };
 
 /** A submission that the compartment will not read. */
@@ -96,7 +100,8 @@ export class RefusedSourceError extends Error {}
  * Compiles a submission in a compartment of its own whose global is bare and frozen: lives share no
  * variable, and nothing that they can reach leads out. Needs `lockRealm`.
  */
-function compileIsolated(code: string, { extras, variables = {} }: HostHooks): CompiledSubmission {
+function compileIsolated(code: string, hooks: HostHooks): CompiledSubmission {
+  const { extras, variables = {}, compile } = hooks;
   ses.harden(harnessErrors);
   const compartment = new ses.Compartment({ __options__: true });
   const { globalThis: global } = compartment;
@@ -107,7 +112,7 @@ function compileIsolated(code: string, { extras, variables = {} }: HostHooks): C
   ses.harden(global);
   try {
     return createEvaluator(
-      (source) => compartment.evaluate(source),
+      (source) => (compile ? compile(source, compartment) : compartment.evaluate(source)),
       code,
       ses.harden({ ...studentHarness, ...extras }),
       createFreshHardener(ses.harden),

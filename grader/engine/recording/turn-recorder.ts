@@ -9,6 +9,7 @@ import {
   type WorldOptions,
 } from '#harness';
 import type { RecordedEffect, RecordedTurn, Recording, RecordTask } from '../host/protocol.ts';
+import { toV8Stack } from '../loader/to-v8-stack.ts';
 import type { ProbeListener } from './code-probes.ts';
 import { isAboutProbes, isCopyOf, previewValue } from './preview-value.ts';
 import { nameWay } from './run-code.ts';
@@ -75,7 +76,7 @@ function chooseVerb(event: TraceEvent): string {
 }
 
 const listFrames = (stack = ''): RecordedEffect['frames'] =>
-  [...stack.matchAll(/submission\.js:(\d+):(\d+)\)?$/gm)].map(([, line, column]) => [
+  [...toV8Stack(stack).matchAll(/submission\.js:(\d+):(\d+)\)?$/gm)].map(([, line, column]) => [
     Number(line),
     Number(column),
   ]);

@@ -10,7 +10,7 @@ import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.t
 const MARKS_PER_LOOK = 64;
 
 const PROLOGUE =
-  'var $$marks = 0, $$growth = 0, $$look = require("#harness").lookAtProgram;' +
+  'var $$result, $$marks = 0, $$growth = 0, $$look = require("#harness").lookAtProgram;' +
   `var $$mark = () => { $$marks = ${MARKS_PER_LOOK}; $$look($$growth); $$growth = 0; };`;
 const MARK = '--$$marks < 0 && $$mark()';
 const GROWTH = '++$$growth';
@@ -58,8 +58,18 @@ function listWrappings(node: AnyNode): Wrapping[] {
   return [];
 }
 
+/** A tail call drops its caller's stack frame. Assigning the result makes it an ordinary call. */
+function preventTailCall(node: AnyNode): Wrapping[] {
+  const result =
+    (node.type === 'ReturnStatement' && node.argument) ||
+    (node.type === 'ArrowFunctionExpression' && node.body);
+  return result && /^(Call|Chain|Conditional|Logical|Sequence|TaggedTemplate)/.test(result.type)
+    ? [[result, '($$result = (', '))']]
+    : [];
+}
+
 /** @returns the same text if it cannot be read: then its host says what is wrong with it */
-export function markProgram(code: string): string {
+export function markProgram(code: string, hasTailCalls = false): string {
   const opening: TextEdit[] = [];
   const closing: TextEdit[] = [];
   const visit = (node: AnyNode): void => {
@@ -68,7 +78,8 @@ export function markProgram(code: string): string {
     const mark = (node as { async?: boolean }).async ? `${GROWTH}, ${MARK}` : MARK;
     if (body && body.type === 'BlockStatement')
       opening.push({ at: body.start + 1, text: `${mark};` });
-    for (const [{ start, end }, before, after] of listWrappings(node)) {
+    const wrappings = [...(hasTailCalls ? preventTailCall(node) : []), ...listWrappings(node)];
+    for (const [{ start, end }, before, after] of wrappings) {
       opening.push({ at: start, text: before });
       closing.push({ at: end, text: after });
     }

@@ -14,7 +14,9 @@ import { MAX_FRAMES } from '../../../../engine/host/limits.ts';
 import type { TaskContext } from '../../../../engine/host/task-context.ts';
 import { codeProbes } from '../../../../engine/recording/code-probes.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
+import { IS_WEBKIT } from './browser-engine.ts';
 import { MAX_GROWTH, type FromHost, type RunPlace, type ToHost } from './host-messages.ts';
+import { loadAsScript } from './load-as-script.ts';
 import { createWorkerEventLoop } from './worker-event-loop.ts';
 
 /** A beat, or a sample of a long event, is posted at most once in so many ms. */
@@ -99,8 +101,9 @@ export function serveTasks({ kit, scenarios }: Pick<TaskContext, 'kit' | 'scenar
   const answer = async ({ task, code }: ToHost): Promise<HostMessage> => {
     try {
       const extras = { lookAtProgram: watch.look, codeProbes };
+      const load = IS_WEBKIT ? loadAsScript : isolatedProgram;
       if (code !== undefined)
-        program = isolatedProgram(code, { extras, variables: guard.provideFor(code) });
+        program = await load(code, { extras, variables: guard.provideFor(code) });
     } catch (error) {
       if (!(error instanceof RefusedSourceError || error instanceof SyntaxError)) throw error;
       return { type: 'loaded', error: error.message };

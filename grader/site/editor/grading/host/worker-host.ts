@@ -2,7 +2,9 @@
 import type { Host, HostSource } from '../../../../engine/host/host-pool.ts';
 import type { Alarm, HostMessage, Task } from '../../../../engine/host/protocol.ts';
 import type { TaskOutcome } from '../../../../engine/host/task-outcome.ts';
+import { toV8Stack } from '../../../../engine/loader/to-v8-stack.ts';
 import type { Stretch } from '../../../../kit/lab-kit.ts';
+import { IS_WEBKIT } from './browser-engine.ts';
 import { MAX_GROWTH, type FromHost, type ToHost } from './host-messages.ts';
 import { markProgram } from './mark-program.ts';
 import { ProcessorClock } from './processor-clock.ts';
@@ -19,15 +21,8 @@ const MAX_MARKED_PROGRAMS = 8;
 
 const NOWHERE = { node: '', events: 0, at: 0, patience: 0, stack: '' };
 
-/** Firefox and Safari write a frame as `name@file:1:2`; the engine reads the form of V8. */
-const toV8Stack = (stack: string): string =>
-  stack.replaceAll(
-    /^(?:async\*)?([^@\n ]*)@(.*:\d+:\d+)$/gm,
-    (_, name: string, place: string) => `    at ${/[/<]/.test(name) ? '' : name} (${place})`,
-  );
-
 const parseAnswer = (json: string): HostMessage =>
-  (json.includes('@submission.js')
+  (/@(submission\.js|blob:)/.test(json)
     ? JSON.parse(json, (key, value: unknown) =>
         key === 'stack' && typeof value === 'string' ? toV8Stack(value) : value,
       )
@@ -156,7 +151,7 @@ export class WorkerHosts implements HostSource {
 
   #mark(code: string): string {
     if (this.#marked.size > MAX_MARKED_PROGRAMS) this.#marked.clear();
-    const marked = this.#marked.get(code) ?? markProgram(code);
+    const marked = this.#marked.get(code) ?? markProgram(code, IS_WEBKIT);
     this.#marked.set(code, marked);
     return marked;
   }

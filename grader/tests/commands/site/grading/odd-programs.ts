@@ -34,6 +34,7 @@ const passesEsbuild = { verdict: 'pass' } as const;
 /** Programs on which a browser, or another bundler than esbuild, could disagree with Node. */
 export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
   'an exception': { line: '(call as any).a.b = 1;', ...fails },
+  'an exception in a tail call': { top: 'const now = () => Date.now();', line: 'now();', ...fails },
   'a floating promise that throws': {
     line: 'void (async () => { for (let i = 0; i < 50; i++) await 0; throw new Error(); })();',
     ...fails,
@@ -65,7 +66,8 @@ export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
   'what a worker has, and a node has not': {
     line: `for (const name of ['self', 'postMessage', 'importScripts', 'indexedDB', 'caches',
       'navigator', 'location', 'Worker', 'EventSource', 'document'])
-      if (name in globalThis) throw new Error(name);`,
+      if (name in globalThis) throw new Error(name);
+      if (typeof postMessage !== 'undefined' || typeof terminator !== 'undefined') throw 1;`,
     ...passes,
   },
   fetch: { line: "fetch('nothing');", ...fails },

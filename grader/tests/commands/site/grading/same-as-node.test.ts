@@ -39,7 +39,8 @@ beforeAll(async () => {
   if (!executable) return;
   const editor = path.join(ROOT, 'grader/site/editor');
   scripts = await buildGraderFiles(LABS, await installPackages(editor, "the editor's packages"));
-  page = await openGradingPage(executable, scripts);
+  // WebKit can't grade in a page that was opened from disk.
+  page = await openGradingPage(executable, scripts, process.env['BROWSER'] ? 'http' : 'file');
 }, BUSY_MACHINE);
 
 afterAll(async () => {

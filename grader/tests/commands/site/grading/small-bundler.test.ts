@@ -108,7 +108,7 @@ test('marks change neither the lines of a program nor its result', () => {
     do i--; while (i > 100)
     while (i--) if (i % 2) text += 'a' + i; else map[i] = () => {}
     var later = () => Promise.resolve().then(async () => ({})), none = function () {};
-    var result = [all, text, Object.keys(map)];`;
+    var result = [all, text, Object.keys(map), (function () { return(0, String(i)) })()];`;
   const growths: number[] = [];
   const run = (text: string): unknown =>
     // oxlint-disable-next-line no-implied-eval, no-new-func -- it is the text above
@@ -120,4 +120,6 @@ test('marks change neither the lines of a program nor its result', () => {
   expect(run(marked)).toEqual(run(code));
   // Of 300, those after the last look are missing.
   expect(growths.reduce((a, b) => a + b)).toBeGreaterThan(300 - 65);
+  expect(run(markProgram(code, true))).toEqual(run(code));
+  expect(markProgram('() => f()', true)).toContain('=> ($$result = (f()))');
 });

@@ -1,0 +1,54 @@
+import { isolatedProgram, type HostHooks } from '../../../../engine/loader/isolate.ts';
+import { WEBKIT_LINE_OFFSET } from '../../../../engine/loader/to-v8-stack.ts';
+import type { NodeProgram } from '../../../../kit/lab-kit.ts';
+
+const worker = globalThis as { linkSubmission?: (terminator: object, global: object) => unknown };
+
+/** Like SES's scope terminator, this claims every name, which hides the worker's globals. */
+const SCOPE_TERMINATOR: object = new Proxy(Object.freeze(Object.create(null) as object), {
+  has: () => true,
+  set(_, name) {
+    throw new ReferenceError(`${String(name)} is not defined`);
+  },
+});
+
+/** Wraps the source in the same scopes as a compartment does. */
+function writeScript(source: string, global: object): string {
+  // Looking up a name through `with` is slow, so the frozen globals are copied into constants.
+  const constants = Object.entries(Object.getOwnPropertyDescriptors(global))
+    .filter(([, property]) => 'value' in property)
+    .map(([name]) => name);
+  return (
+    '\n'.repeat(WEBKIT_LINE_OFFSET) +
+    'self.linkSubmission = (terminator, global) => (function () { with (terminator) with (this) {' +
+    `const { ${constants.join()} } = this;` +
+    `return (function () { 'use strict'; return ${source}\n})(); } }).call(global);`
+  );
+}
+
+/**
+ * `isolatedProgram` for WebKit, whose stack traces have no line numbers for code that came from
+ * `eval`. They do for a string passed to `setTimeout`, so once the compartment has accepted the
+ * source, we compile it again that way.
+ */
+export async function loadAsScript(code: string, hooks: HostHooks): Promise<NodeProgram> {
+  let script = '';
+  const evaluated = isolatedProgram(code, {
+    ...hooks,
+    compile(source, compartment) {
+      script = writeScript(source, compartment.globalThis);
+      return compartment.evaluate(source);
+    },
+  });
+  // oxlint-disable-next-line no-implied-eval -- see above
+  setTimeout(script);
+  await new Promise((resolve) => void setTimeout(resolve));
+  const { linkSubmission } = worker;
+  delete worker.linkSubmission;
+  // If the browser won't run the script, a grade without line numbers is better than none.
+  if (!linkSubmission) return evaluated;
+  return isolatedProgram(code, {
+    ...hooks,
+    compile: (_, compartment) => linkSubmission(SCOPE_TERMINATOR, compartment.globalThis),
+  });
+}
