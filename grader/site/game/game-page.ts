@@ -17,13 +17,14 @@ export const renderGame = ({ title, mistake, goal, steps }: Level): Html =>
       <p class="mistake">${mistake}</p>
       <p class="goal">${goal}</p>
     </div>
-    <p class="coach" aria-live="polite"><span>${steps[0]?.how}</span></p>
+    <p class="coach" tabindex="-1" aria-live="polite"><span>${steps[0]?.tip}</span></p>
     <div class="board"><noscript>The game needs JavaScript.</noscript></div>
     <div class="guide picture">
       <div class="outcome" tabindex="-1"></div>
-      <ol class="progress" aria-label="Steps to the harm"></ol>
+      <ol class="progress" aria-label="Progress"></ol>
       <p class="hint" aria-live="polite"></p>
       <p class="legend"></p>
+      <p class="to-lab"></p>
     </div>
   </section>`;
 

@@ -2,6 +2,15 @@ import type { NodeId } from '#harness';
 
 export const GAME_PAGE = 'break-it.html';
 
+/** The lab in which students build each system. */
+export const LAB_OF: Readonly<Record<Level['system'], string>> = {
+  exampleBank: 'lab1',
+  bank: 'lab1',
+  raft: 'lab3',
+  paxos: 'lab7',
+  register: 'lab7',
+};
+
 /** Something that a run has shown, for the player to read and for a level to count. */
 export type Happening = {
   readonly kind: string;
@@ -16,11 +25,11 @@ export type Happening = {
 
 export type Step = {
   readonly text: string;
-  /** The nudge for this step. */
-  readonly how: string;
+  /** The idea behind the step. It must hold in any position, so it names no button or server. */
+  readonly tip: string;
   /**
-   * In the levels that teach the moves: the button to press is the first that has one of these
-   * keys.
+   * Marks a tutorial step, whose advice is always shown. Lists key prefixes of the buttons that
+   * make progress, best first.
    */
   readonly cue?: string;
   /** The kind of happening that achieves it. The last step has none: it is the harm. */

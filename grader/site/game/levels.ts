@@ -8,12 +8,12 @@ const LOG =
   'A leader’s own write is committed once two servers have it. A voter should refuse a ' +
   'candidate whose log is behind its own.';
 const PAXOS =
-  'Paxos chooses one drink. Each attempt has a number, its ballot. It needs two ' +
+  'Three servers use Paxos to agree on a drink. Each attempt has a ballot number, and needs two ' +
   'promises to refuse lower ballots, and then two acceptances.';
 
 const ELECT: Step = {
   text: 'Elect a leader',
-  how: 'Press Election on n1, and then Next twice.',
+  tip: 'A candidate needs one vote besides its own.',
   by: 'leads',
 };
 
@@ -23,7 +23,7 @@ const isStoredBy = (count: number, value: string | undefined, all: readonly Happ
 
 const LONELY_WRITE: Step = {
   text: 'A leader takes a write that nobody else gets',
-  how: 'Elect n1. Then cut it off, and press Write on it.',
+  tip: 'An isolated leader still accepts writes, but can’t replicate them.',
   by: 'writes',
 };
 
@@ -37,21 +37,30 @@ export const LEVELS: readonly Level[] = [
     without: ['crash', 'cut', 'hold', 'copy'],
     maxCalls: 1,
     steps: [
-      { text: 'Send a deposit', how: 'Press Deposit 10.', cue: 'call', by: 'asks' },
-      { text: 'Let it arrive', how: 'Press Next to deliver it.', cue: 'next', by: 'pays' },
+      { text: 'Send a deposit', tip: 'Start with a request.', cue: 'call', by: 'asks' },
+      {
+        text: 'Let it arrive',
+        tip: 'The request has to reach the bank.',
+        cue: 'next, timeout',
+        by: 'pays',
+      },
       {
         text: 'Keep the client waiting',
-        how: 'Lose the bank’s reply. Too late? Press Back.',
-        cue: 'lose bank, back',
+        tip: 'The client must not get the reply.',
+        cue: 'lose bank',
         by: 'lost',
       },
       {
         text: 'Make it ask again',
-        how: 'The client waits. Press Retry: its timer fires.',
+        tip: 'A client with no reply asks again.',
         cue: 'timeout',
         by: 'retries',
       },
-      { text: 'Get paid twice', how: 'Deliver the request again.', cue: 'next' },
+      {
+        text: 'Get paid twice',
+        tip: 'The bank can’t tell a repeat from a new request.',
+        cue: 'next, timeout',
+      },
     ],
     lesson:
       'A client cannot tell a lost request from a lost reply, so it has to ask again. That ' +
@@ -72,26 +81,26 @@ export const LEVELS: readonly Level[] = [
     steps: [
       {
         text: 'Get a deposit paid',
-        how: 'Press Deposit 10, then Next.',
-        cue: 'call, next',
+        tip: 'The request has to reach the bank.',
+        cue: 'restart, heal, call, next, timeout',
         by: 'pays',
       },
       {
         text: 'Keep the client waiting',
-        how: 'Try the scissors: a cut loses what is on the link. Too late? Press Back.',
-        cue: 'cut',
+        tip: 'The client must not get the reply.',
+        cue: 'lose bank',
         by: 'lost',
       },
       {
         text: 'Make the bank forget',
-        how: 'Crash the bank, and restart it.',
+        tip: 'The bank’s memory doesn’t survive a crash.',
         cue: 'crash, restart',
         by: 'restarts',
       },
       {
         text: 'Get paid twice',
-        how: 'Repair the link if it is cut, let the client retry, and press Next.',
-        cue: 'heal, next, timeout',
+        tip: 'The same request has to arrive again.',
+        cue: 'restart, heal, next, timeout',
       },
     ],
     lesson:
@@ -113,26 +122,24 @@ export const LEVELS: readonly Level[] = [
     steps: [
       {
         text: 'Keep a request for later',
-        how:
-          'Send a deposit, and press Copy: it travels on, and you keep a copy. (Hold stops the ' +
-          'message itself.)',
+        tip: 'The network can duplicate a request and delay the duplicate.',
         cue: 'copy client, call',
         by: 'held',
         when: ({ node }) => node === 'client',
       },
       {
         text: 'Get that deposit paid',
-        how: 'Press Next. If you hold the only request, let the client retry first.',
+        tip: 'One copy has to reach the bank.',
         cue: 'next, timeout',
         by: 'pays',
       },
       {
         text: 'Make the bank forget it',
-        how: 'Send a second deposit, and let it arrive.',
+        tip: 'A second deposit replaces the first in the bank’s memory.',
         cue: 'next, call',
         by: 'pays',
       },
-      { text: 'Get paid twice', how: 'Deliver the request that you kept.', cue: 'release' },
+      { text: 'Get paid twice', tip: 'An old request can look new again.', cue: 'release' },
     ],
     lesson:
       'A network may deliver a message late, and more than once. So a real server keeps a ' +
@@ -149,24 +156,21 @@ export const LEVELS: readonly Level[] = [
     system: 'raft',
     mutant: 're-03-any-log-will-do',
     setting:
-      'Raft’s servers elect a leader for a numbered term, by two votes. It copies each ' +
-      'write into every server’s list, the log. Its write is committed once two servers ' +
-      'have it.',
+      'In Raft, two votes out of three elect a leader for one term. The leader copies each ' +
+      'write to every server’s log, and commits it once two servers have it.',
     mistake: 'These servers vote for a candidate without looking at its log.',
     goal: 'Elect a leader that lacks a committed write.',
     steps: [
       { ...ELECT, cue: 'next, timeout n1' },
       {
         text: 'Cut off a follower, and commit a write without it',
-        how: 'Cut off a follower. Press Write on the leader, and Next until the entry has its ✓.',
+        tip: 'A leader can commit a write while one follower is disconnected.',
         by: 'commits',
         when: ({ value }, _, all) => isStoredBy(1, value, all),
       },
       {
         text: 'Elect the server that missed it',
-        how:
-          'Reconnect that server, press Election on it, and then Next twice. If it is refused, ' +
-          'try again: its term may be too old.',
+        tip: 'A server that missed the write can win, once its term is high enough.',
       },
     ],
     lesson:
@@ -189,7 +193,7 @@ export const LEVELS: readonly Level[] = [
     steps: [
       {
         text: 'Elect a leader, while one server stays a term behind',
-        how: 'Cut the link between n1 and n3, so that n3 stays in term 0. Then elect n1.',
+        tip: 'A server that hears nothing of an election stays in its old term.',
         by: 'leads',
         when: (one, _, all) =>
           all
@@ -198,13 +202,13 @@ export const LEVELS: readonly Level[] = [
       },
       {
         text: 'Make its voter forget',
-        how: 'Crash the server that voted for the leader, and restart it.',
+        tip: 'A voter that crashes forgets its vote.',
         by: 'restarts',
         when: ({ node }, [leader]) => node !== leader?.node,
       },
       {
         text: 'Elect the server that is a term behind',
-        how: 'Press Election on the server that is still one term behind, and then Next twice.',
+        tip: 'A server that is one term behind campaigns in the leader’s term.',
       },
     ],
     lesson:
@@ -225,19 +229,17 @@ export const LEVELS: readonly Level[] = [
       ELECT,
       {
         text: 'Commit a write',
-        how: 'Press Write on the leader, and Next until the entry has its ✓.',
+        tip: 'An entry gets its ✓ when a follower’s OK reaches the leader.',
         by: 'commits',
       },
       {
         text: 'Make a follower forget it',
-        how: 'A dashed entry is only in memory. Crash a follower, and restart it.',
+        tip: 'An entry that is only in memory doesn’t survive a crash.',
         by: 'restarts',
       },
       {
         text: 'Elect a server that has forgotten',
-        how:
-          'A server that has the entry will refuse. So make both followers forget, and elect ' +
-          'one of them.',
+        tip: 'A server that has the entry refuses its vote, so both followers must forget it.',
       },
     ],
     lesson:
@@ -260,14 +262,12 @@ export const LEVELS: readonly Level[] = [
     steps: [
       {
         text: 'Get one drink chosen',
-        how: 'Press Propose on n1, and Next until its client is told.',
+        tip: 'A proposal takes two round trips: promises, then acceptances.',
         by: 'answers propose',
       },
       {
         text: 'Propose on a server that never heard “Decided”',
-        how:
-          'A server that hears “Decided” proposes nothing new. Lose that message to n3, and ' +
-          'then propose on n3.',
+        tip: 'Only a server that doesn’t know the decision will propose another drink.',
       },
     ],
     lesson:
@@ -290,24 +290,24 @@ export const LEVELS: readonly Level[] = [
     steps: [
       {
         text: 'Start a write, until one server has it',
-        how: 'Press Write on n1, and Next twice.',
+        tip: 'A writer first queries the others, and then stores the value locally.',
         by: 'stores',
       },
       {
         text: 'Keep it from the other two',
-        how: 'Lose both Store messages. Too late? Press Back.',
+        tip: 'The other two servers must not get their Store messages.',
         by: ['lost', 'held'],
         when: (_, [stored], all) => isStoredBy(1, stored?.value, all),
       },
       {
         text: 'Read the new value',
-        how: 'Press Read on the server that has the value, and Next twice.',
+        tip: 'A read returns the new value if one of its two servers has it.',
         by: 'answers get',
         when: ({ value }, [stored]) => value === stored?.value,
       },
       {
         text: 'Read again, and find nothing',
-        how: 'Cut off the server that has the value, and read on another one.',
+        tip: 'Two servers without the value are a majority, too.',
       },
     ],
     lesson:
@@ -329,25 +329,23 @@ export const LEVELS: readonly Level[] = [
     steps: [
       {
         text: 'Hold back a vote',
-        how: 'Press Election on n1, and Next. Hold one vote, and lose the other.',
+        tip: 'Keep one vote for later, and don’t let the other arrive.',
         by: 'held',
       },
       {
         text: 'Its candidate tries again, unheard',
-        how: 'Press Election on the same candidate, and lose both its requests.',
+        tip: 'The same candidate needs a second election that nobody hears of.',
         by: 'stands',
       },
       {
         text: 'Another server wins that term',
-        how: 'Press Election on another server, so that it is in the same term, and Next twice.',
+        tip: 'A rival has to win the candidate’s new term.',
         by: 'leads',
         when: ({ node, term }, [, rival]) => term === rival?.term && node !== rival?.node,
       },
       {
         text: 'The candidate wins it, too',
-        how:
-          'Deliver the old vote, before the new leader’s heartbeat reaches the candidate. Too ' +
-          'late? Press Back.',
+        tip: 'The old vote has to arrive before the new leader’s heartbeat.',
       },
     ],
     lesson:
@@ -370,26 +368,24 @@ export const LEVELS: readonly Level[] = [
     steps: [
       {
         text: 'One server promises a low ballot',
-        how: 'Cut the link between n1 and n3. Propose on both, and press Next.',
+        tip: 'Two proposers that can’t reach each other both depend on the third server.',
         by: 'promises',
       },
       {
         text: 'Then it promises a higher one',
-        how:
-          'Both proposers need a promise from n2 before it accepts anything. Go back, and ' +
-          'propose on n1 and n3 in the same round.',
+        tip: 'Both proposers need the same server’s promise before it accepts anything.',
         by: 'promises',
         when: ({ node }, [first]) => node === first?.node,
       },
       {
         text: 'It forgets its promise',
-        how: 'Crash that server and restart it, before an Accept reaches it.',
+        tip: 'The server has to crash after it promises, but before it accepts.',
         by: 'restarts',
         when: ({ node }, [first]) => node === first?.node,
       },
       {
         text: 'It accepts both drinks',
-        how: 'Let the Accept of the low ballot arrive first, and keep pressing Next.',
+        tip: 'The lower ballot’s Accept has to arrive first.',
       },
     ],
     lesson:
@@ -414,15 +410,15 @@ export const LEVELS: readonly Level[] = [
       LONELY_WRITE,
       {
         text: 'A new leader commits another write',
-        how: 'Keep n1 cut off. Elect n2, press Write on it, and Next until the entry has its ✓.',
+        tip: 'While the old leader is isolated, the other two can elect a leader and commit.',
         by: 'commits',
         when: ({ node, value }, [old]) => node !== old?.node && value !== old?.value,
       },
       {
         text: 'Elect the old leader again',
-        how:
-          'Crash and restart n1, so that it is a follower. Reconnect it, and press Election ' +
-          'until its term is the highest. Then Next twice.',
+        tip:
+          'After a crash, the old leader is a follower, and can campaign until its term is the ' +
+          'highest.',
       },
     ],
     lesson:
@@ -441,7 +437,7 @@ export const LEVELS: readonly Level[] = [
     system: 'raft',
     mutant: 'rl-01-counts-replicas-of-old-terms',
     setting:
-      'The famous trap of the Raft paper: two copies commit only a write of the leader’s ' +
+      'The famous trap of the Raft paper: a majority commits an entry only if it is from the ' +
       'current term. Voters prefer the log whose last entry has the newer term.',
     mistake: 'These leaders commit an entry of an earlier term as soon as two servers have it.',
     goal: 'Elect a leader that lacks a committed write.',
@@ -449,23 +445,19 @@ export const LEVELS: readonly Level[] = [
       LONELY_WRITE,
       {
         text: 'So does a second leader, in a later term',
-        how: 'Keep n1 cut off, and elect n3. Then cut off n3, and press Write on it.',
+        tip: 'A second leader has to be isolated before it replicates its write.',
         by: 'writes',
         when: ({ node }, [first]) => node !== first?.node,
       },
       {
         text: 'The first returns, and commits its old write',
-        how:
-          'Crash and restart n1, and repair only its link to n2. Press Election until its term ' +
-          'is the highest, and Next until x1 has its ✓.',
+        tip: 'The first leader has to win again, and replicate its write to the third server only.',
         by: 'commits',
         when: ({ value }, [first]) => value === first?.value,
       },
       {
         text: 'The second returns, and wins',
-        how:
-          'Crash and restart n3, and reconnect it. Press Election until its term is the ' +
-          'highest: its last entry is newer than x1.',
+        tip: 'The second leader’s last entry has the newer term, so it can still win votes.',
       },
     ],
     lesson:
@@ -489,9 +481,9 @@ export const LEVELS: readonly Level[] = [
     steps: [
       {
         text: 'Do what a proof says you cannot',
-        how:
-          'There is no winning game. You can stop Raft for as long as you like, but you cannot ' +
-          'make it wrong. Try your old tricks, and watch which rule stops each.',
+        tip:
+          'You can stall Raft for as long as you like, but you can’t make it unsafe. Try your ' +
+          'old tricks, and see which rule stops each one.',
       },
     ],
     lesson: 'You have found a mistake in our solution. Please send us the link to this game.',

@@ -3,10 +3,8 @@ import path from 'node:path';
 import { isHandedOut } from '../../engine/install/handout.ts';
 import { ROOT, solutionEntry } from '../../engine/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
-import type { Level } from './level.ts';
+import { LAB_OF, type Level } from './level.ts';
 import { LEVELS } from './levels.ts';
-
-const LAB_OF = { exampleBank: 'lab1', bank: 'lab1', raft: 'lab3', paxos: 'lab7', register: 'lab7' };
 
 export const findLabOf = (system: Level['system']): Lab | undefined =>
   LABS.find(({ id }) => id === LAB_OF[system]);

@@ -35,3 +35,12 @@ export function button(text: string, onClick: () => void, attributes: Attributes
   element.addEventListener('click', onClick);
   return element;
 }
+
+/** Text for screen readers only. */
+export const unseen = (text: string): HTMLElement => html('span', { class: 'unseen' }, text);
+
+/** Scrolls only for keyboard users, so that the page doesn't move under a finger or a mouse. */
+export function moveFocus(element: HTMLElement | null | undefined): void {
+  element?.focus({ preventScroll: true });
+  if (element?.matches(':focus-visible')) element.scrollIntoView({ block: 'nearest' });
+}

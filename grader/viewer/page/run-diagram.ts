@@ -6,6 +6,7 @@ import { CHARACTER_WIDTH, createLayout, type DiagramLayout } from '../diagram/la
 import { shape } from '../diagram/shapes.ts';
 import { BOTTOM, diagramHeight, findVisibleRows, revealRow } from '../diagram/viewport.ts';
 import { html, toSvg } from './dom.ts';
+import { EventList } from './event-list.ts';
 
 /** The height of the row with the names of the nodes: the style sheet says the same. */
 const HEAD_HEIGHT = 30;
@@ -42,6 +43,7 @@ export class RunDiagram {
     role: 'group',
     'aria-label': 'The run. The arrow keys go from event to event.',
   });
+  readonly #events = new EventList();
   readonly #heads = html('div', { class: 'heads', 'aria-hidden': 'true' });
   readonly #canvas = toSvg(shape('svg', { class: 'rows', 'aria-hidden': 'true' }));
   readonly #backs = toSvg(shape('g', {}));
@@ -59,7 +61,7 @@ export class RunDiagram {
   /** @param onPick told of a row that is clicked; `onResize`: what was drawn does not fit now */
   constructor(onPick: (row: number) => void, onResize: () => void) {
     this.#canvas.append(this.#backs, this.#rows);
-    this.element.append(this.#heads, this.#space);
+    this.element.append(this.#events.element, this.#heads, this.#space);
     this.element.addEventListener('scroll', () => this.#scroll(), { passive: true });
     this.#space.addEventListener('click', (event) => {
       const { rowHeight = 1 } = this.#drawing?.layout ?? {};
@@ -85,6 +87,7 @@ export class RunDiagram {
       layout?.width === wanted.width && layout.gap === wanted.gap && layout.rowHeight === rowHeight;
     if (!isSame || run !== shownRun) this.#arrange({ run, labels, layout: wanted });
     this.#highlights = highlights;
+    this.#events.show({ run, labels }, highlights);
     // Once the height is known, the row comes up from below, and what led to it is in view.
     const row = this.#height > 0 ? highlights.selectedRow : 0;
     const top = revealRow(this.#viewport, rowHeight, run.rows.length, row);

@@ -30,12 +30,12 @@ export class RunViewer {
   );
   readonly #toolbar: Toolbar;
   readonly #header: Header;
-  readonly #event = html('div', { class: 'event', 'aria-live': 'polite' });
+  readonly #event = html('div', { class: 'event' });
   readonly #cards = html('div', { class: 'cards' });
   readonly #rules: RulesPanel;
   readonly #side: SidePanels;
   readonly #help: HTMLDialogElement;
-  readonly #caption = html('p', { class: 'caption', 'aria-hidden': 'true' });
+  readonly #caption = html('p', { class: 'caption' });
   readonly #onCode: ((marks: readonly LineMark[]) => void) | undefined;
   #zoom = 0;
 
@@ -137,7 +137,7 @@ export class RunViewer {
     this.#header.update(run, this.#reading.runIndex, row);
     this.#toolbar.update();
     this.#event.replaceChildren(...createEventPanel(run, row, this.#view.labels));
-    this.#cards.replaceChildren(...cards.map(createStateCard));
+    this.#cards.replaceChildren(...cards.map((card) => createStateCard(card, this.#view)));
     this.#rules.update();
     const { code } = this.#reading;
     this.#side.update(code, run, row);

@@ -1,13 +1,14 @@
 import { hueClass } from '../diagram/drawing.ts';
-import type { Chip, LabView, Stage } from '../lab-view.ts';
+import type { LabView, Stage } from '../lab-view.ts';
 import type { PlacedCard } from '../run/run-reading.ts';
+import { createChip } from './create-chip.ts';
 import { html } from './dom.ts';
 
-const createChip = ({ text, colour, stage = 'kept', title }: Chip): HTMLElement =>
-  html('span', { class: `chip ${stage}${hueClass(colour)}`, title }, text);
-
 /** What a node is, and what it has. One that is down, or stands still, is nothing else. */
-export function createStateCard({ card, lane, isSelected }: PlacedCard): HTMLElement {
+export function createStateCard(
+  { card, lane, isSelected }: PlacedCard,
+  { stages }: LabView,
+): HTMLElement {
   const { title, summary, badge, lines } = card;
   const condition = lane === 'down' || lane === 'paused' ? lane : summary;
   const head = html('h3', {}, title, html('span', { class: 'summary' }, condition));
@@ -17,7 +18,7 @@ export function createStateCard({ card, lane, isSelected }: PlacedCard): HTMLEle
       'div',
       { class: 'line' },
       html('span', { class: 'name' }, name),
-      ...(chips.length > 0 ? chips.map(createChip) : ['empty']),
+      ...(chips.length > 0 ? chips.map((chip) => createChip('chip', chip, stages)) : ['empty']),
     ),
   );
   return html('section', { class: `card ${lane}${isSelected ? ' selected' : ''}` }, head, ...body);
@@ -28,6 +29,8 @@ export const createLegend = ({ stages, coloured }: LabView): HTMLElement =>
   html(
     'div',
     { class: 'legend' },
-    ...Object.entries(stages).map(([stage, text]) => createChip({ text, stage: stage as Stage })),
+    ...Object.entries(stages).map(([stage, text]) =>
+      createChip('chip', { text, stage: stage as Stage }),
+    ),
     ...(coloured === undefined ? [] : [html('span', {}, `Each ${coloured} has a colour.`)]),
   );

@@ -37,7 +37,7 @@ export class Explorer {
   readonly element: HTMLDetailsElement;
   readonly #view: LabView;
   readonly #actions: ExplorerActions;
-  readonly #event = html('p', { class: 'event', 'aria-live': 'polite' });
+  readonly #event = html('p', { class: 'event' });
   readonly #changes = html('ul', { class: 'changes' });
   readonly #picture = new Picture();
   readonly #duration = html(
@@ -126,7 +126,7 @@ export class Explorer {
     const { run, row } = reading;
     const scene = readScene(reading, this.#view.labels, this.#shown.list);
     const at = (run.moments[mainMoment(run, row)]?.event.at ?? 0) + JUST_AFTER;
-    this.#picture.show(scene, this.#offerChanges(scene, at), row > this.#row);
+    this.#picture.show(scene, this.#offerChanges(scene, at), row > this.#row, this.#view.stages);
     this.#row = row;
   }
 

@@ -1,8 +1,9 @@
 /** A cluster as one picture: nodes in a ring, messages on their links, and a card for each node. */
 import type { NodeId } from '#harness';
 import { hueClass } from '../../../viewer/diagram/drawing.ts';
-import type { Chip, LabView, Stage } from '../../../viewer/lab-view.ts';
-import { button, html } from '../../../viewer/page/dom.ts';
+import type { LabView, Stage } from '../../../viewer/lab-view.ts';
+import { createChip } from '../../../viewer/page/create-chip.ts';
+import { button, html, moveFocus } from '../../../viewer/page/dom.ts';
 import { nameLink } from '../run/run-changes.ts';
 import type { PictureCard, Scene } from '../run/scene.ts';
 import { FLIGHT_MS, isStill, keyOf, Ring } from './ring.ts';
@@ -24,30 +25,40 @@ export type PictureOffers = {
   ofFlight(flight: Scene['flights'][number]): readonly Offer[];
 };
 
+type Stages = LabView['stages'];
+
 const createButton = ({ key, text, title, isDisabled, act }: Offer): HTMLButtonElement =>
   button(text, act, { 'data-key': key, title, disabled: isDisabled });
 
-const createToken = ({ text, colour, stage = 'kept', title }: Chip): HTMLElement =>
-  html('span', { class: `token ${stage}${hueClass(colour)}`, title }, text);
-
 /** What the looks of tokens mean. */
 export const createLegend = ({ stages }: Pick<LabView, 'stages'>): HTMLElement[] =>
-  Object.entries(stages).map(([stage, text]) => createToken({ text, stage: stage as Stage }));
+  Object.entries(stages).map(([stage, text]) =>
+    createChip('token', { text, stage: stage as Stage }),
+  );
 
 const nameCard = ({ node, title }: PictureCard): string => node ?? title;
 
-function createState(card: PictureCard, stopped: string | undefined): HTMLElement[] {
+function createState(
+  card: PictureCard,
+  stopped: string | undefined,
+  stages: Stages,
+): HTMLElement[] {
   const { title, summary, badge, figure, lines, alarm } = card;
   const head = html(
     'p',
     { class: 'caption' },
     html('b', {}, title),
     html('span', { class: alarm ? 'alarm' : 'summary' }, alarm ?? stopped ?? summary),
-    ...(badge ? [createToken(badge)] : []),
+    ...(badge ? [createChip('token', badge)] : []),
     ...(figure === undefined ? [] : [html('strong', {}, figure)]),
   );
   const body = lines.map(({ name, chips }) =>
-    html('p', {}, html('small', {}, name), ...(chips.length > 0 ? chips.map(createToken) : ['–'])),
+    html(
+      'p',
+      {},
+      html('small', {}, name),
+      ...(chips.length > 0 ? chips.map((chip) => createChip('token', chip, stages)) : ['–']),
+    ),
   );
   return [head, ...body];
 }
@@ -94,7 +105,7 @@ export class Picture {
   }
 
   /** @param isMoving whether this scene follows from the last, so that messages travel */
-  show(scene: Scene, offers: PictureOffers, isMoving: boolean): void {
+  show(scene: Scene, offers: PictureOffers, isMoving: boolean, stages: Stages): void {
     const focused = this.element.querySelector<HTMLElement>('[data-key]:focus');
     const places = [...this.element.querySelectorAll('[data-key]')];
     this.#layOut(scene);
@@ -111,8 +122,9 @@ export class Picture {
     );
     // A node changes when the message reaches it.
     clearTimeout(this.#timer);
-    if (isArriving) this.#timer = setTimeout(() => this.#showStates(scene, true), FLIGHT_MS);
-    else this.#showStates(scene, isMoving);
+    if (isArriving)
+      this.#timer = setTimeout(() => this.#showStates(scene, true, stages), FLIGHT_MS);
+    else this.#showStates(scene, isMoving, stages);
     if (focused) this.#refocus(focused, places.indexOf(focused));
   }
 
@@ -126,7 +138,7 @@ export class Picture {
     const isUsable = ({ disabled }: HTMLButtonElement): boolean => !disabled;
     const same = all.find(({ dataset }) => dataset['key'] === key);
     const near = [...all.slice(place), ...all.slice(0, place).toReversed()];
-    [...(same ? [same] : []), ...near].find(isUsable)?.focus({ preventScroll: true });
+    moveFocus([...(same ? [same] : []), ...near].find(isUsable));
   }
 
   /** A card may also be about the whole cluster. */
@@ -144,7 +156,7 @@ export class Picture {
     this.#stage.replaceChildren(this.#ring.element, ...cards);
   }
 
-  #showStates(scene: Scene, isMoving: boolean): void {
+  #showStates(scene: Scene, isMoving: boolean, stages: Stages): void {
     this.#ring.showNodes(scene);
     for (const [node, { card, state }] of this.#cards) {
       const plain = { title: node, summary: '', lines: [] };
@@ -153,7 +165,7 @@ export class Picture {
       const listValues = () => [...state.querySelectorAll('.token, strong')];
       const before = new Set(listValues().map((one) => one.className + one.textContent));
       card.className = `server ${stopped ?? ''}${shown.alarm ? ' harmed' : ''}`;
-      state.replaceChildren(...createState(shown, stopped));
+      state.replaceChildren(...createState(shown, stopped, stages));
       for (const one of isMoving ? listValues() : [])
         if (!before.has(one.className + one.textContent) && !isStill())
           one.animate({ scale: [1.5, 1], opacity: [0, 1] }, { duration: 350, easing: 'ease-out' });

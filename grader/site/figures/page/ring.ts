@@ -2,7 +2,7 @@
 import type { NodeId } from '#harness';
 import { hueClass } from '../../../viewer/diagram/drawing.ts';
 import { line, shape } from '../../../viewer/diagram/shapes.ts';
-import { html, toSvg } from '../../../viewer/page/dom.ts';
+import { html, toSvg, unseen } from '../../../viewer/page/dom.ts';
 import { nameLink } from '../run/run-changes.ts';
 import type { Scene } from '../run/scene.ts';
 
@@ -57,14 +57,20 @@ export class Ring {
       .filter(({ name }) => nodes.length <= MAX_MESHED || used.has(name))
       .map((link) => ({ ...link, from: placeNode(nodes, link.a), to: placeNode(nodes, link.b) }));
     const lines = links.map(({ name, from, to }) => line(cuts.has(name) ? 'cut' : '', from, to));
-    const attributes = { viewBox: '0 0 100 100', preserveAspectRatio: 'none' };
+    const attributes = {
+      viewBox: '0 0 100 100',
+      preserveAspectRatio: 'none',
+      'aria-hidden': 'true',
+    };
     const buttons = links.flatMap(({ a, b, name, from, to }) =>
       offer(a, b).map((one) => {
         one.className = cuts.has(name) ? 'scissors cut' : 'scissors';
         return put(one, findBetween(from, to, 0.5));
       }),
     );
-    this.#links.replaceChildren(toSvg(shape('svg', attributes, ...lines)), ...buttons);
+    const cut = links.filter(({ name }) => cuts.has(name));
+    const words = unseen(cut.map(({ a, b }) => `The link between ${a} and ${b} is cut.`).join(' '));
+    this.#links.replaceChildren(toSvg(shape('svg', attributes, ...lines)), words, ...buttons);
   }
 
   showNodes({ nodes, cards, stopped }: Scene): void {

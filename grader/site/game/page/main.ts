@@ -45,6 +45,7 @@ export function openGame(release: string, ids: readonly string[], programs: Prog
   if (!isWhole) return table.open(first, NEW_GAME);
 
   const notice = html('p', { class: 'notice', role: 'alert', hidden: true });
+  const dismiss = button('OK', () => (notice.hidden = true));
   element.before(notice);
   function openLink(): void {
     const link = parseGameLink(location.hash, (id) => {
@@ -58,14 +59,11 @@ export function openGame(release: string, ids: readonly string[], programs: Prog
       ? `This game is from version ${link.release}, and this is ${release}. It may go differently.`
       : link.problem && `${link.problem} You can play this level from its start.`;
     notice.hidden = text === undefined;
-    notice.replaceChildren(
-      text ?? '',
-      ' ',
-      button('OK', () => (notice.hidden = true)),
-    );
+    notice.replaceChildren(text ?? '', ' ', dismiss);
     markLevels(level);
-    // After a reload, the player's own game goes on. That of a friend is shown move by move.
-    table.open(level, link.game, history.state === null && link.game.now > 0);
+    // After a reload, the player's own game goes on. A shared game waits at its start.
+    const isShared = history.state === null && link.game.now > 0;
+    table.open(level, link.game, isShared ? 'paused' : undefined);
   }
   // The link that skips to the text also changes the fragment.
   addEventListener('hashchange', () => location.hash !== '#text' && openLink());

@@ -1,25 +1,39 @@
 /** What is said about a game: how near it is to its end, and then what it has shown. */
-import { button, html } from '../../../viewer/page/dom.ts';
+import { button, html, unseen } from '../../../viewer/page/dom.ts';
 import { FLIGHT_MS } from '../../figures/page/ring.ts';
-import type { Level, Step } from '../level.ts';
+import { LAB_OF, type Level, type Step } from '../level.ts';
 import { readSolution } from '../run/game-link.ts';
 import type { Opponent, Position, Verdict } from '../run/play-game.ts';
 
-export const createSteps = (steps: readonly Step[], done: number): HTMLElement[] =>
-  steps.map(({ text }, i) =>
-    html('li', { class: i < done ? 'met' : undefined, 'aria-current': i === done && 'step' }, text),
+/** The checklist. Steps that are still ahead would give the solution away, so they are unnamed. */
+export const createSteps = (
+  steps: readonly Step[],
+  done: number,
+  isCurrentShown: boolean,
+): HTMLElement[] =>
+  steps.map(({ text }, i) => {
+    if (i < done) return html('li', { class: 'met' }, text, unseen(' (done)'));
+    const isShown = i === done && isCurrentShown;
+    return html('li', { 'aria-current': i === done && 'step' }, isShown ? text : `Step ${i + 1}`);
+  });
+
+export const createLabLink = ({ system }: Level): HTMLElement =>
+  html(
+    'a',
+    { href: `${LAB_OF[system]}.html` },
+    `Build it yourself in Lab ${LAB_OF[system].slice(3)}.`,
   );
 
 /** The first rule that breaks shows where the mistake is, but has harmed nobody yet. */
 export function createHint({ hint, harm }: Position, { rules }: Opponent): (Node | string)[] {
   const rule = rules.find(({ id }) => id === hint?.rule);
   if (!hint || !rule || harm) return [];
-  const head = html('b', {}, `The mistake has shown itself. `);
+  const head = html('b', {}, `You triggered the bug. `);
   return [
     head,
     `${hint.node} broke a rule: `,
     html('q', {}, rule.sentence.replaceAll('`', '')),
-    ' That alone is no harm yet.',
+    ' No damage yet: now exploit it.',
   ];
 }
 
@@ -68,6 +82,8 @@ export function createOutcome(level: Level, ending: Ending): HTMLElement[] {
       html('b', {}, harm?.headline ?? 'The same moves do no harm.'),
       ` ${level.lesson} `,
       note,
+      ' ',
+      createLabLink(level),
     ),
     html(
       'p',

@@ -1,25 +1,24 @@
 /** One level as it is played: the picture, the buttons, and what is said about the game. */
-import { button, html } from '../../../viewer/page/dom.ts';
+import { button, html, moveFocus } from '../../../viewer/page/dom.ts';
 import { createLegend, Picture, type Offer } from '../../figures/page/picture.ts';
 import { isStill } from '../../figures/page/ring.ts';
-import { formatChange } from '../../figures/run/run-link.ts';
 import { countSteps, type Level } from '../level.ts';
+import { advise, type Advice } from '../run/advise.ts';
 import { readSolution } from '../run/game-link.ts';
 import {
   addMove,
   addRound,
   findLastMove,
   goBack,
-  isFull,
   listStages,
   NEW_GAME,
   type Game,
 } from '../run/game.ts';
 import { narrate } from '../run/narrate.ts';
-import { Offers, type MoveOffer } from '../run/offers.ts';
+import { formatKey, Offers, type MoveOffer } from '../run/offers.ts';
 import { findOpponent, type Programs } from '../run/opponents.ts';
 import { playGame, type Position } from '../run/play-game.ts';
-import { celebrate, createHint, createOutcome, createSteps } from './outcome.ts';
+import { celebrate, createHint, createLabLink, createOutcome, createSteps } from './outcome.ts';
 
 export type Surroundings = {
   readonly levels: readonly Level[];
@@ -50,6 +49,7 @@ export class Table {
   #watched: Game | undefined;
   #isCorrect = false;
   #isNudged = false;
+  #isPaused = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(element: HTMLElement, around: Surroundings) {
@@ -69,14 +69,15 @@ export class Table {
     return this.#element.querySelector(`.${name}`) ?? html('div');
   }
 
-  /** @param isWatched it is shown from its beginning, and does not count as the player's */
-  open(level: Level, game: Game, isWatched = false, isCorrect = false): void {
+  /** @param replay shows the game from its start, without counting it as the player's */
+  open(level: Level, game: Game, replay?: 'playing' | 'paused', isCorrect = false): void {
     if (level !== this.#level) this.#isNudged = false;
     [this.#level, this.#isCorrect] = [level, isCorrect];
-    this.#watched = isWatched ? game : undefined;
+    this.#watched = replay && game;
+    this.#isPaused = replay === 'paused';
     const number = this.#around.levels.indexOf(level) + 1;
     const mistake = isCorrect ? 'This is the correct program, with the same moves.' : level.mistake;
-    const goal = isCorrect ? 'Watch where they fail.' : level.goal;
+    const goal = isCorrect ? 'See why the attack no longer works.' : level.goal;
     const texts = {
       ...level,
       goal,
@@ -86,10 +87,11 @@ export class Table {
     };
     for (const name of ['number', 'title', 'setting', 'mistake', 'goal'] as const)
       this.#find(name).textContent = texts[name];
+    this.#find('to-lab').replaceChildren(createLabLink(level));
     this.#element.classList.toggle('correct', isCorrect || level.solution === undefined);
     // On a phone, the buttons that lead here are far below the beginning.
     if (this.#element.dataset['now']) this.#find('brief').scrollIntoView({ block: 'nearest' });
-    void this.#show(isWatched ? NEW_GAME : game, false);
+    void this.#show(replay ? NEW_GAME : game, false);
   }
 
   /** The next stage of the game that is watched. */
@@ -105,7 +107,8 @@ export class Table {
 
   /** In a game that is watched, it also stops the film. */
   #goBack(): void {
-    void this.#show(goBack(this.#game), false, true);
+    this.#isPaused = true;
+    void this.#show(goBack(this.#game), false);
   }
 
   #play(game: Game): void {
@@ -113,43 +116,43 @@ export class Table {
     void this.#show(game, true);
   }
 
-  async #show(game: Game, isMoving: boolean, isPaused = false): Promise<void> {
+  async #show(game: Game, isMoving: boolean): Promise<void> {
     clearTimeout(this.#timer);
     this.#game = game;
     const opponent = findOpponent(this.#level, this.#around.programs, this.#isCorrect);
     const level = this.#level;
     const position = await playGame(opponent, game);
+    const advice = await advise(level, opponent, game, position);
     // Meanwhile the player may have pressed something else.
     if (game !== this.#game || level !== this.#level) return;
-    const { harm, flights } = position;
+    const offers = new Offers(level, game, position);
     const move = findLastMove(game);
     const hadFocus = this.#element.contains(document.activeElement);
-    const isIdle = !flights.some(({ state }) => state === 'flying');
-    this.#next.disabled = !this.#ahead && (harm !== undefined || isIdle || isFull(game));
+    this.#next.disabled = !this.#ahead && !offers.canAdvance;
     this.#back.disabled = this.#again.disabled = game.now === 0;
-    this.#picture.show(position, this.#offer(game, position), isMoving);
+    this.#picture.show(position, this.#offer(game, offers), isMoving, opponent.lab.stages);
     if (isMoving && move?.do === 'timeout') this.#picture.fireTimer(move.node);
     this.#story.textContent = narrate(game, position);
     this.#find('legend').replaceChildren(...createLegend(opponent.lab));
     this.#find('hint').replaceChildren(...createHint(position, opponent));
-    this.#guide(position);
+    this.#guide(position, advice);
     // On a phone, the words above the picture have been read by now.
     if (game.now === 1 && isMoving) this.#find('board').scrollIntoView({ block: 'nearest' });
     this.#conclude(position, isMoving);
-    if (hadFocus && !this.#element.querySelector(':focus:enabled, .outcome:focus'))
-      this.#element
-        .querySelector<HTMLElement>('.cue, .picture button:enabled')
-        ?.focus({ preventScroll: true });
+    const focusable = [':focus:not(:disabled)', '.cue', '.picture button:enabled'];
+    if (hadFocus)
+      moveFocus(
+        focusable.map((one) => this.#element.querySelector<HTMLElement>(one)).find(Boolean),
+      );
     if (!this.#watched && !this.#isCorrect) this.#around.onChange(level, game);
-    if (this.#ahead && !isPaused) this.#timer = setTimeout(() => this.#goOn(), WATCH_MS);
+    if (this.#ahead && !this.#isPaused) this.#timer = setTimeout(() => this.#goOn(), WATCH_MS);
     this.#element.dataset['now'] = String(game.now);
   }
 
-  #offer(game: Game, position: Position) {
-    const offers = new Offers(this.#level, game, position);
+  #offer(game: Game, offers: Offers) {
     const toOffer = ({ intent, ...shown }: MoveOffer): Offer => ({
       ...shown,
-      key: formatChange(intent as never).join(' '),
+      key: formatKey(intent),
       // A button of a position that has passed does nothing.
       act: () => game === this.#game && this.#play(addMove(game, intent)),
     });
@@ -161,32 +164,33 @@ export class Table {
   }
 
   /** Shows how near the harm is, and what to do next. */
-  #guide({ happenings, harm }: Position): void {
+  #guide(position: Position, advice: Advice): void {
     const { steps, solution } = this.#level;
-    const done = harm ? steps.length : countSteps(steps, happenings);
-    const { how = '', cue } = steps[done] ?? {};
-    this.#find('progress').replaceChildren(...createSteps(this.#isCorrect ? [] : steps, done));
+    const done = position.harm ? steps.length : countSteps(steps, position.happenings);
+    const isPlaying = !this.#watched && !position.harm && !this.#isCorrect;
+    const isAdvised = isPlaying && (this.#isNudged || steps[done]?.cue !== undefined);
+    const listed = this.#isCorrect || solution === undefined ? [] : steps;
+    this.#find('progress').replaceChildren(...createSteps(listed, done, isAdvised));
     this.#element.querySelector('.cue')?.classList.remove('cue');
-    const cued = cue
-      ?.split(', ')
-      .map((key) => this.#element.querySelector(`[data-key^="${key}"]:enabled`));
-    if (!this.#watched) cued?.find(Boolean)?.classList.add('cue');
+    const coach = this.#find('coach');
     const nudge = (): void => {
       this.#isNudged = true;
-      this.#guide({ happenings, harm } as Position);
-      this.#element.querySelector<HTMLElement>('.coach button')?.focus();
+      this.#guide(position, advice);
+      coach.focus();
     };
-    const watch = (): void => this.open(this.#level, readSolution(this.#level), true);
-    const coach = this.#find('coach');
-    if (this.#watched || harm) {
-      const words = this.#ahead ? 'You are watching. Back pauses, and any move takes over.' : '';
-      coach.replaceChildren(words);
-    } else if (cue === undefined && !this.#isNudged)
-      coach.replaceChildren(button('Stuck? Get a nudge', nudge));
-    else {
+    const watch = (): void => this.open(this.#level, readSolution(this.#level), 'playing');
+    if (isAdvised) {
+      this.#element.querySelector(`[data-key="${advice.key}"]`)?.classList.add('cue');
       const offer = solution === undefined ? [] : [button('Watch a winning game', watch)];
-      coach.replaceChildren(html('span', {}, how), ...offer);
-    }
+      coach.replaceChildren(html('span', {}, advice.text), ...offer);
+    } else if (isPlaying) coach.replaceChildren(button('Stuck? Get a nudge', nudge));
+    else coach.replaceChildren(this.#ahead ? this.#describeReplay() : '');
+  }
+
+  #describeReplay(): string {
+    const intro = 'This is a replay. Make any move to take over.';
+    if (this.#isPaused) return `${intro} Press Next to step through it.`;
+    return this.#back.disabled ? intro : `${intro} Press Back to pause.`;
   }
 
   #conclude(position: Position, isMoving: boolean): void {
@@ -209,14 +213,17 @@ export class Table {
         isOwn,
         link: createLink(level, game),
         nextLink: next && createLink(next, NEW_GAME),
-        compare: () => this.open(level, game, true, true),
+        compare: () => this.open(level, game, 'playing', true),
         retry: () => this.open(level, NEW_GAME),
       }),
     );
     if (!isMoving) return;
     outcome.focus({ preventScroll: true });
     const behavior = isStill() ? 'instant' : 'smooth';
-    setTimeout(() => outcome.scrollIntoView({ block: 'nearest', behavior }), WATCH_MS);
+    setTimeout(() => {
+      if (document.activeElement === outcome)
+        outcome.scrollIntoView({ block: 'nearest', behavior });
+    }, WATCH_MS);
     if (!harm || !isOwn) return;
     this.#around.onWin(level);
     if (!isStill()) celebrate(this.#find('ring'));

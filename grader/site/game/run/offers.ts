@@ -2,6 +2,7 @@
 import type { NodeId } from '#harness';
 import type { Flight } from '../../figures/run/flights.ts';
 import { isSameMessage, nameLink } from '../../figures/run/run-changes.ts';
+import { formatChange } from '../../figures/run/run-link.ts';
 import type { Level } from '../level.ts';
 import { isFull, type Game, type Intent } from './game.ts';
 import type { Position } from './play-game.ts';
@@ -12,6 +13,9 @@ export type MoveOffer = {
   readonly intent: Intent;
   readonly isDisabled?: boolean;
 };
+
+/** Identifies the button for a move. */
+export const formatKey = (intent: Intent): string => formatChange(intent as never).join(' ');
 
 export class Offers {
   readonly #level: Level;
@@ -87,14 +91,20 @@ export class Offers {
     ]);
   }
 
+  /** Whether Next is enabled. */
+  get canAdvance(): boolean {
+    const { harm, flights } = this.#position;
+    return !harm && !isFull(this.#game) && flights.some(({ state }) => state === 'flying');
+  }
+
   /** All that can be done now, except for the next round. */
-  list(): Intent[] {
+  list(): MoveOffer[] {
     const { nodes, flights } = this.#position;
     const offers = [
       ...nodes.flatMap((node) => this.ofNode(node)),
       ...nodes.flatMap((a, i) => nodes.slice(i + 1).flatMap((b) => this.ofLink(a, b))),
       ...flights.flatMap((flight) => this.ofFlight(flight)),
     ];
-    return offers.flatMap(({ intent, isDisabled }) => (isDisabled ? [] : [intent]));
+    return offers.filter(({ isDisabled }) => !isDisabled);
   }
 }

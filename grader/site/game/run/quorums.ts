@@ -29,6 +29,8 @@ function paintValue(value: string | null | undefined): Chip {
   return { text: nameValue(value), ...(colour > 0 && { colour }) };
 }
 
+const paintSaved = (value: Fields['value']): Chip => ({ ...paintValue(value), stage: 'kept' });
+
 function describeMessage(message: Plain): MessageWords {
   const { kind, method, args, reply = {}, value } = message as Message;
   const about = (words: string, one: Fields['value'], note = ''): MessageWords => {
@@ -162,7 +164,7 @@ class QuorumFollower implements RunFollower {
     if (!this.#isPaxos)
       return {
         ...card,
-        lines: [{ name: 'value', chips: disk.value ? [paintValue(disk.value)] : [] }, client],
+        lines: [{ name: 'value', chips: disk.value ? [paintSaved(disk.value)] : [] }, client],
         calls: [
           { method: 'write', text: `Write ${nameWrite(this.#writes + 1)}` },
           { method: 'read', text: 'Read' },
@@ -174,7 +176,7 @@ class QuorumFollower implements RunFollower {
       ...card,
       lines: [
         { name: 'promised', chips: promised > 0 ? [promise] : [] },
-        { name: 'accepted', chips: disk.accepted ? [paintValue(disk.accepted.value)] : [] },
+        { name: 'accepted', chips: disk.accepted ? [paintSaved(disk.accepted.value)] : [] },
         client,
       ],
       calls: [{ method: 'propose', text: `Propose ${DRINKS[node]}`, isDisabled: hasTimer }],

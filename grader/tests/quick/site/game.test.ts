@@ -6,6 +6,7 @@ import { listRules } from '../../../site/game/build.ts';
 import { countSteps, type Level } from '../../../site/game/level.ts';
 import { LEVELS } from '../../../site/game/levels.ts';
 import { findProgramFiles } from '../../../site/game/programs.ts';
+import { advise } from '../../../site/game/run/advise.ts';
 import { formatGameLink, parseGameLink, readSolution } from '../../../site/game/run/game-link.ts';
 import {
   addMove,
@@ -18,9 +19,9 @@ import {
   type Game,
 } from '../../../site/game/run/game.ts';
 import { narrate } from '../../../site/game/run/narrate.ts';
-import { Offers } from '../../../site/game/run/offers.ts';
+import { formatKey, Offers } from '../../../site/game/run/offers.ts';
 import { findOpponent, type Programs } from '../../../site/game/run/opponents.ts';
-import { playGame } from '../../../site/game/run/play-game.ts';
+import { playGame, type Position } from '../../../site/game/run/play-game.ts';
 import * as systems from '../../../site/game/run/systems.ts';
 import { parsePage } from '../../../site/markdown.ts';
 import { readRecordedGames } from '../../support/releases/recording.ts';
@@ -35,12 +36,14 @@ const find = (id: string): Level => LEVELS.find((level) => level.id === id) as L
 const play = (level: Level, game: Game, isCorrect = false) =>
   playGame(findOpponent(level, programs, isCorrect), game);
 const findLab = (id: string) => find(id) && findOpponent(find(id), programs).lab;
+const listIntents = (level: Level, game: Game, position: Position) =>
+  new Offers(level, game, position).list().map(({ intent }) => intent);
 
 /** Plays by the beginnings of what the buttons do; `>` is Next. */
 async function press(id: string, keys: string) {
   let game = NEW_GAME;
   for (const key of keys.split('; ')) {
-    const offered = new Offers(find(id), game, await play(find(id), game)).list();
+    const offered = listIntents(find(id), game, await play(find(id), game));
     const intent = offered.find((one) => Object.values(one).join(' ').startsWith(key));
     if (key !== '>' && !intent) throw new Error(`${key} is not offered`);
     game = intent ? addMove(game, intent) : addRound(game);
@@ -57,7 +60,7 @@ test.each(LEVELS.filter(({ solution }) => solution))(
       const position = await play(level, stage);
       expect(position.harm).toBeUndefined();
       const { at: _, ...intent } = findLastMove(stages[i + 1] ?? game) ?? { at: 0 };
-      if ('do' in intent) expect(new Offers(level, stage, position).list()).toContainEqual(intent);
+      if ('do' in intent) expect(listIntents(level, stage, position)).toContainEqual(intent);
       else expect(position.flights.map(({ state }) => state)).toContain('flying');
       if (i === stages.length - 2)
         expect(countSteps(level.steps, position.happenings)).toBe(level.steps.length - 1);
@@ -101,7 +104,7 @@ test.each(['late-copy', 'real-raft', 'broken-promise', 'back-in-time'])(
         expect(position.harm ?? position.hint, link).toBeUndefined();
         expect(narrate(game, position), link).not.toMatch(/undefined|null|NaN|own checks/);
         expect(parseGameLink(link, findLab).game).toEqual(game);
-        const offered = new Offers(level, game, position).list();
+        const offered = listIntents(level, game, position);
         const kind = dice.pick([...new Set(offered.map((one) => one.do))]);
         const intent = dice.pick(offered.filter((one) => one.do === kind));
         const isFlying = position.flights.some(({ state }) => state === 'flying');
@@ -110,6 +113,49 @@ test.each(['late-copy', 'real-raft', 'broken-promise', 'back-in-time'])(
       }
     }
     expect(kinds.size).toBeGreaterThanOrEqual(9);
+  },
+  Math.max(60_000, GAMES * 2000),
+);
+
+/** The enabled buttons, each with the game that pressing it leads to. */
+function listButtons(level: Level, game: Game, position: Position) {
+  const offers = new Offers(level, game, position);
+  return [
+    ...offers
+      .list()
+      .map(({ text, intent }) => ({ text, key: formatKey(intent), result: addMove(game, intent) })),
+    ...(offers.canAdvance ? [{ text: 'Next', key: 'next', result: addRound(game) }] : []),
+    ...(game.now > 0 ? [{ text: 'Back', key: 'back', result: goBack(game) }] : []),
+  ];
+}
+
+const BUTTON_NAMES = new RegExp(
+  '\\b(Next|Back|Deposit|Retry|Election|Heartbeat|Write|Read|Propose|' +
+    'Crash|Restart|Cut|Reconnect|Repair|Lose|Hold|Copy|Deliver)\\b',
+  'g',
+);
+
+test.each(LEVELS)(
+  'after random moves in $id, advice names only enabled buttons, and wins',
+  async (level) => {
+    for (let seed = 0; seed < GAMES / 2; seed++) {
+      const dice = createDice(String(seed), level.id);
+      let game = NEW_GAME;
+      for (let turn = 0; turn < 12 || level.solution; turn++) {
+        const position = await play(level, game);
+        if (position.harm) break;
+        const link = formatGameLink(level.id, '1.2.3', game);
+        const { key, text } = await advise(level, findOpponent(level, programs), game, position);
+        const buttons = listButtons(level, game, position);
+        const advised = buttons.find((one) => one.key === key);
+        // Quotation marks enclose the name of a message.
+        const named = text.replace(/“.*”/, '').match(BUTTON_NAMES);
+        expect(named, link).toEqual(advised?.text.match(BUTTON_NAMES) ?? null);
+        expect(turn, link).toBeLessThan(50);
+        const isRandom = turn < 12 && dice.chance(0.5);
+        game = (advised && !isRandom ? advised : dice.pick(buttons)).result;
+      }
+    }
   },
   Math.max(60_000, GAMES * 2000),
 );
