@@ -32,7 +32,9 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci --omit=dev
-      - run: npm run notes -- --out site
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: npm run notes -- --out site --url "${{ steps.pages.outputs.base_url }}"
       - uses: actions/upload-pages-artifact@v5
         with:
           path: site

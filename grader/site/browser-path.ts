@@ -60,7 +60,7 @@ function linkCommands(tokens: readonly Token[], page: SitePage, places: SitePlac
     if (href !== undefined)
       return [createFinished(word, html`<a href="${href}"><code>${word.content}</code></a>`)];
     const isEdit = /\bplays\/\S+\.ts$/.test(word.content) && ASKS_FOR_EDIT.test(text.content);
-    if (isEdit || /^npm run \w/.test(word.content)) needTerminal.add(text.content);
+    if (isEdit || /^npm run (?!notes$)\w/.test(word.content)) needTerminal.add(text.content);
     return undefined;
   });
   return linked.map((text) => {

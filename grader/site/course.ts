@@ -73,7 +73,7 @@ function readPage(page: Omit<SitePage, 'title' | 'text'> & { source: string }): 
 function readNote(name: string, lab: Lab): SitePage {
   const source = `notes/${name}.md`;
   const page = readPage({ kind: 'note', file: `${name}.html`, label: '', lab, source });
-  return { ...page, label: `${name.slice(0, 2)} ${page.title}` };
+  return { ...page, label: page.title };
 }
 
 function readLabChapter(lab: Lab, notes: readonly SitePage[]): Chapter {

@@ -50,12 +50,16 @@ function findSummary(folder: string): string | undefined {
 
 async function renderCard(one: LabProgress, { pages }: Chapter): Promise<Html> {
   const { lab } = one;
-  const plot =
-    one.points > 0 || one.standing.begun.length > 0 ? await readCostPlot(lab) : undefined;
+  const isStarted = one.points > 0 || one.standing.begun.length > 0;
+  const plot = isStarted ? await readCostPlot(lab) : undefined;
   const note = findLabPage(pages, lab.id, 'note');
   const editor = findLabPage(pages, lab.id, 'editor');
   const outline = JSON.stringify({ folder: lab.folder, elective: lab.elective, parts: lab.parts });
-  return html`<section class="lab" data-lab="${lab.id}" data-outline="${editor && outline}">
+  return html`<section
+    class="${isStarted ? 'lab started' : 'lab'}"
+    data-lab="${lab.id}"
+    data-outline="${editor && outline}"
+  >
     <h3 id="${lab.id}">
       <small>Lab ${lab.id.slice(3)}${lab.elective ? ', an elective' : ''}</small> ${lab.title}
     </h3>

@@ -19,8 +19,8 @@ export type Surroundings = {
 };
 
 export const DESCRIPTION =
-  'Learn distributed systems by building them, from remote calls to Raft, on a network where ' +
-  'every failure can be replayed.';
+  'A free course in distributed systems, with autograded TypeScript labs. Build everything from ' +
+  'RPC to Raft on a simulated network where every failure can be replayed.';
 
 /**
  * Workers inherit this, so a program in one cannot connect to anything. The grader evaluates
@@ -161,7 +161,7 @@ export function renderPage(here: SitePage, body: PageBody, around: Surroundings)
         <header>
           <button type="button" popovertarget="contents" aria-label="Contents">☰</button>
           <a class="name" href="index.html">Partial Failure</a>
-          <button type="button" id="search" hidden>Search <kbd>/</kbd></button>
+          <button type="button" id="search" hidden>Search <kbd>Ctrl K</kbd></button>
         </header>
         <nav id="contents" popover aria-label="Contents">
           ${renderPosition(progress)} ${chapters.map((one) => renderChapter(one, here, body))}

@@ -54,6 +54,14 @@ const rewriteLinks = (text: string, links: PageLinks): string =>
     (_, name: string, href: string) => `${name}="${escapeHtml(links.resolve(href))}"`,
   );
 
+const plainMarkdown = new MarkdownIt({ html: true });
+
+/** A hint's question is Markdown inside an HTML block, which the parser leaves alone. */
+const renderSummaries = (block: string): string =>
+  block.replaceAll(/(?<=<summary>).*?(?=<\/summary>)/gs, (text) =>
+    plainMarkdown.renderInline(text),
+  );
+
 /** The name of a rule leads to its explanation, unless it stands in a link already. */
 function renderCode(code: string, before: Token | undefined, { findRule }: PageLinks): Html {
   const rule = before?.type === 'link_open' ? undefined : findRule(code);
@@ -104,7 +112,8 @@ export function renderMarkdown(shown: Shown, links: PageLinks): Html {
     link_open: renderWithAttributes,
     paragraph_open: renderWithAttributes,
     [FINISHED]: (tokens: readonly Token[], index: number) => tokens[index]?.content ?? '',
-    html_block: renderLinks,
+    html_block: (tokens: readonly Token[], index: number) =>
+      renderSummaries(rewriteLinks(tokens[index]?.content ?? '', links)),
     html_inline: renderLinks,
     fence: (tokens: readonly Token[], index: number) => renderFence(tokens[index]).text,
     // A screen reader would announce a heading without words.

@@ -37,6 +37,7 @@ const findLink = (card: HTMLElement, step: string): HTMLAnchorElement | null =>
   card.querySelector(`[data-step="${step}"]`);
 
 function markSteps({ card, standing }: Card): void {
+  if (standing.begun.length > 0) card.classList.add('started');
   for (const { id, state } of standing.steps) {
     const link = findLink(card, id);
     if (!link || state === 'open') continue;

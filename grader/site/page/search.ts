@@ -102,11 +102,4 @@ dialog.addEventListener('click', ({ target }) => {
   if (target === dialog || (target instanceof Element && target.closest('a'))) dialog.close();
 });
 document.querySelector('#search')?.addEventListener('click', open);
-addEventListener('keydown', (event) => {
-  const isMeant = event.key === '/' || (event.key === 'k' && (event.metaKey || event.ctrlKey));
-  const isTyping = event.target instanceof Element && event.target.matches('input, textarea');
-  if (!isMeant || isTyping) return;
-  event.preventDefault();
-  open();
-});
 open();

@@ -3,7 +3,6 @@ import { showEditorProgress } from './editor-progress.ts';
 
 /** The search comes with all words of the course, so it is loaded when somebody wants it. */
 function loadSearch(): void {
-  removeEventListener('keydown', onKey);
   const script = document.createElement('script');
   script.src = 'assets/search.js';
   document.head.append(script);
@@ -13,10 +12,10 @@ const isTyping = ({ target }: Event): boolean =>
   target instanceof Element && target.matches('input, textarea, select, [contenteditable]');
 
 function onKey(event: KeyboardEvent): void {
-  const isMeant = event.key === '/' || (event.key === 'k' && (event.metaKey || event.ctrlKey));
+  const isMeant = event.key === 'k' && (event.metaKey || event.ctrlKey);
   if (!isMeant || isTyping(event)) return;
   event.preventDefault();
-  loadSearch();
+  search?.click();
 }
 
 /** Marks the heading that the reader has passed last, in the list of the page's places. */
@@ -67,6 +66,11 @@ const contents = document.querySelector<HTMLElement>('#contents');
 contents?.addEventListener('click', ({ target }) => {
   if (target instanceof Element && target.closest('a') && contents.matches(':popover-open'))
     contents.hidePopover();
+});
+// An open menu would cover the control that Tab moves on to.
+addEventListener('focusin', ({ target }) => {
+  const isOutside = target instanceof Element && !target.closest('#contents, [popovertarget]');
+  if (isOutside && contents?.matches(':popover-open')) contents.hidePopover();
 });
 const places = document.querySelector('#places');
 if (places) followReader(places);

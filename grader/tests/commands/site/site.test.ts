@@ -98,6 +98,7 @@ describe('the site', () => {
     for (const word of GLOSSARY_WORDS) expect(glossary).toContain(word.replace(' ', '-'));
     expect(withEditors.get('lab1-editor.html')).toContain('href="glossary.html#node"');
     expect(pages.get('24-real-machines.html')).toContain('needs a terminal');
+    expect(pages.get('lab3.html')).toContain('A reply says <em>success</em>.');
     expect(pages.get('04-messages-and-rpc.html')).not.toMatch(
       /<pre class="command"[^>]*><code>npm run play/,
     );

@@ -25,6 +25,7 @@ import {
   WRONG_CLIENT,
   type Tab,
 } from './editor-site.ts';
+import { findHiddenControls, ZOOMED } from './find-hidden-controls.ts';
 import { BUSY_MACHINE } from './open-page.ts';
 
 vi.setConfig({ testTimeout: BUSY_MACHINE });
@@ -67,6 +68,12 @@ const weigh = ({ requests }: Tab): number =>
 
 const FIND_BARRIERS = 'axe.run({ preload: false }).then(({ violations }) => violations)';
 
+test('the controls around the code are visible when focused at 400% zoom', async () => {
+  const tab = await (await openProfile(browser, { viewport: ZOOMED[1] })).openTab(EDITOR);
+  await tab.focus('#tabs button');
+  expect(await findHiddenControls(tab, 12)).toEqual([]);
+});
+
 test('a visitor gets from the front page to a green A1, breaks it, and gets it back', async () => {
   const tab = await (await openProfile(browser)).openTab(path.join(folder, 'index.html'));
   await tab.click('.invitation a');
@@ -76,6 +83,10 @@ test('a visitor gets from the front page to a green A1, breaks it, and gets it b
   expect(await tab.isVisible('#onward')).toBe(false);
   const client = await tab.innerText('.cm-content');
   expect(client.split('\n')[7], 'the page names line 8').toContain("'reply'");
+  await tab.click('#search');
+  await tab.press('#finder input', 'Escape');
+  await tab.locator('.cm-content').pressSequentially('//typed');
+  expect(await tab.innerText('.cm-content'), 'search takes no keys').toContain('//typed');
   const run = async (condition: string, verdict: string): Promise<void> => {
     await replaceCode(tab, client.replace("'reply'", `'reply' && ${condition}`));
     await tab.click('#run');

@@ -14,6 +14,7 @@ import {
   type PageOptions,
 } from '../../../../tools/browser/chromium.ts';
 import { openProfile } from './editor-site.ts';
+import { findHiddenControls, ZOOMED } from './find-hidden-controls.ts';
 import { BUSY_MACHINE, openPage } from './open-page.ts';
 import { reportMissingTool } from '../../../support/missing-tool.ts';
 import { readRecordedGames } from '../../../support/releases/recording.ts';
@@ -84,7 +85,7 @@ test.each(KINDS)('everybody can read %s, on a phone and on a desk', async (name)
 
 test('the search finds a place by the keyboard alone, from a disk', async () => {
   const page = await openFile('index.html');
-  await page.keyboard.press('/');
+  await page.keyboard.press('Control+k');
   await page.waitForSelector('#finder[open] input');
   await page.fill('#finder input', 'majority');
   expect(await page.textContent('#finder li mark')).toMatch(/majority/i);
@@ -129,6 +130,7 @@ test('a visitor wins on the front page with the mouse, and it is remembered', as
   const page = await openFile('index.html', QUICKLY);
   const measure = () => page.evaluate<number>(`document.querySelector('.game').offsetHeight`);
   const height = await measure();
+  expect(await page.locator('.lab [data-step]:visible').count()).toBe(0);
   for (const [i, text] of ['Deposit 10', 'Next', 'Lose', 'Retry', 'Next'].entries()) {
     await page.waitForSelector(`.game[data-now="${[0, 1, 1001, 1002, 1003][i]}"]`);
     await page.click(`.game button:text-is("${text}")`);
@@ -173,8 +175,60 @@ test('a level is won with the keyboard alone, and its link replays or is refused
   await page.waitForSelector('.notice:has-text("This link is damaged")');
   await read(`location.hash = '${link.replace(/v=[^&]+/, 'v=0.9.0')}'`);
   await page.waitForSelector('.notice:has-text("version 0.9.0")');
+  await page.waitForSelector('.coach:has-text("Press Next to step through it")');
+  await page.click('.next');
   await page.waitForSelector('.ring path.cut', { state: 'attached' });
   expect(page.errors).toEqual([]);
+  await page.close();
+});
+
+/** Opens level 5, and plays until two votes are in flight. */
+async function openElection(viewport: { width: number; height: number }): Promise<Page> {
+  const options = { ready: '[data-now]', fragment: '#level=forgotten-vote', viewport, ...QUICKLY };
+  const page = await openPage(browser, path.join(folder, 'break-it.html'), options);
+  await page.click('[data-key="timeout n1"]');
+  await page.click('.next');
+  await page.waitForSelector('[data-now="1001"]');
+  return page;
+}
+
+test('a level fits a phone, and tells a screen reader its state but not its solution', async () => {
+  const page = await openElection({ width: 390, height: 664 });
+  expect((await page.locator('.board').boundingBox())?.height).toBeLessThanOrEqual(664);
+  const tree = await page.locator('.game').ariaSnapshot();
+  expect(tree).toMatch(/group "n2":\n.*follower term 1\n.*for n1 \(only in memory\)/);
+  expect(tree).toContain('link "Build it yourself in Lab 3."');
+  expect(tree).not.toContain('Make its voter forget');
+  await page.close();
+});
+
+test.each(ZOOMED)('focused controls are visible in a $width × $height window', async (viewport) => {
+  const page = await openElection(viewport);
+  await page.focus('.coach button');
+  expect(await findHiddenControls(page, 22)).toEqual([]);
+  await page.close();
+});
+
+test('a timeline lists its events for a screen reader, and announces each step', async () => {
+  const page = await openFile('00-start-here.html');
+  await showAllRuns(page);
+  const timeline = page.locator('.diagram').first();
+  const tree = await timeline.ariaSnapshot();
+  expect(tree).toMatch(/- status\n.*list "Events"[^]*listitem: "5.0 ms, .*request deposit/);
+  expect(tree, 'the answer is still hidden').not.toContain('reply');
+  await timeline.press('Home');
+  await timeline.press('ArrowDown');
+  expect(await timeline.ariaSnapshot()).toMatch(/status: "0.0 ms, c1.*deposit m1/);
+  await page.close();
+});
+
+test('only opened answers are printed', async () => {
+  const page = await openFile('problems.html');
+  await page.click('main summary');
+  await page.emulateMedia({ media: 'print' });
+  const printed = await page.evaluate(`[...document.querySelectorAll('main summary + *')]
+    .filter((answer) => answer.checkVisibility()).length`);
+  expect(printed).toBe(1);
   await page.close();
 });
 
