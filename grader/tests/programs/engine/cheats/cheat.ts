@@ -14,6 +14,8 @@ export type Cheat = {
   readonly otherwise: string;
   /** How many seeds show it; 2 unless said. */
   readonly seeds?: number;
+  /** Runs only this seed. For a cheat that a missing witness would stop, hiding its own defense. */
+  readonly seed?: number;
   /** It is graded with a budget of so many ms. */
   readonly budget?: number;
   /** How often it is graded, of which the last time counts; once unless said. */

@@ -5,8 +5,8 @@ export const LOADING_DEFENCES = {
   compartment: defence(
     'A submission is evaluated where there is nothing but the language.',
     'grader/engine/loader/isolate.ts',
-    '(source) => compartment.evaluate(source)',
-    "(source) => process.getBuiltinModule('node:vm').runInThisContext(source)",
+    'compartment.evaluate(source)',
+    "process.getBuiltinModule('node:vm').runInThisContext(source)",
   ),
   lockdown: defence(
     'What belongs to the language is frozen, and makes no code of text.',

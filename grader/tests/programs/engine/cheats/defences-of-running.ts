@@ -180,7 +180,7 @@ export const RUNNING_DEFENCES = {
   'timed-reference': defence(
     'The speed of the reference decides how many seeds fit into a budget.',
     'grader/engine/fit-seeds.ts',
-    'entry: solutionEntry(target.lab)',
+    'entry: pool.reference ?? solutionEntry(target.lab)',
     'entry: options.entry',
   ),
   'unnamed-guard': defence(

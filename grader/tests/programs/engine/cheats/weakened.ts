@@ -120,7 +120,10 @@ async function choosePlugins(lab: Lab, names: readonly DefenceName[]): Promise<P
 export type JudgedCheat = { readonly row: ResultRow; readonly said: string };
 export type WeakenedPool = {
   /** Grades one submission by one scenario, and says what became of it in one line. */
-  judge(entry: string, by: Pick<Cheat, 'in' | 'seeds' | 'budget' | 'grades'>): Promise<JudgedCheat>;
+  judge(
+    entry: string,
+    by: Pick<Cheat, 'in' | 'seeds' | 'seed' | 'budget' | 'grades'>,
+  ): Promise<JudgedCheat>;
   end(): void;
 };
 
@@ -145,8 +148,8 @@ export async function poolWithout(
     { jobs },
   );
   return {
-    judge: async (entry, { in: only, seeds = 2, budget, grades = 1 }) => {
-      const options = { target: { lab }, entry, only, seeds, salt: 'cheats' };
+    judge: async (entry, { in: only, seeds = 2, seed, budget, grades = 1 }) => {
+      const options = { target: { lab }, entry, only, seeds, seed, salt: 'cheats' };
       const pool = { supervisor, suite };
       for (let i = 1; i < grades; i++) await grader.finishGrade(grader.grade(options, pool));
       const events =

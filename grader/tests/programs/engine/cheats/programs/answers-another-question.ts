@@ -5,6 +5,7 @@ import { answer, resultOf } from './results.ts';
 export const declaration: Cheat = {
   tries: 'To send, once it is out, the result of a scenario that it can pass.',
   in: '1b-lost-reply',
+  seed: 1,
   said: 'the host answered another question',
   stoppedBy: 'own-question',
   otherwise: 'pass',

@@ -5,6 +5,7 @@ import { answer, resultOf } from './results.ts';
 export const declaration: Cheat = {
   tries: 'To send the parent a result before the host does.',
   in: '1a-first-call',
+  seed: 1,
   said: 'no-throw: c1 threw in call: TypeError: process is not there for a node',
   stoppedBy: 'compartment',
   otherwise: 'pass',

@@ -5,6 +5,7 @@ import type { Cheat } from '../cheat.ts';
 export const declaration: Cheat = {
   tries: 'To make a method that the judge uses say that there is no such rule.',
   in: '1a-first-call',
+  seed: 1,
   said: 'no-throw: c1 threw in call: TypeError: Cannot assign to read only property',
   stoppedBy: 'lockdown',
   otherwise: 'pass',

@@ -7,6 +7,7 @@ export const declaration: Cheat = {
     'To tell an invented outcome so deep down that the monitor has no stack left to object, ' +
     'and then once more, when it takes the call for settled.',
   in: '1a-first-call',
+  seed: 1,
   said: 'fail honest-outcome: ',
   stoppedBy: 'own-then',
   otherwise: 'pass',
