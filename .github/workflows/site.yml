@@ -33,7 +33,7 @@ jobs:
           cache: npm
       - run: npm ci --omit=dev
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: npm run notes -- --out site --url "${{ steps.pages.outputs.base_url }}"
       - uses: actions/upload-pages-artifact@v5
         with:
