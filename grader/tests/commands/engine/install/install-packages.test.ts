@@ -201,7 +201,9 @@ test('a registry that fails is asked three times, and then npm says why', async 
   for (const file of PROJECT.slice(0, 2).map((name) => path.join(folder, name)))
     fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replaceAll('file:tiny.tgz', resolved));
   const patient = { npm_config_fetch_retries: '1000', npm_config_fetch_retry_mintimeout: '600000' };
-  const { stderr } = await start(folder, '', { ...patient, NO_PROXY: '127.0.0.1' }).ended;
+  // npm 12 needs permission to fetch a tarball by URL, even from this mock server.
+  const local = { NO_PROXY: '127.0.0.1', npm_config_allow_remote: 'all' };
+  const { stderr } = await start(folder, '', { ...patient, ...local }).ended;
   server.close();
   expect([asked, stderr]).toEqual([3, expect.stringMatching(/ECONNRESET[^]*needs the network/)]);
 });
