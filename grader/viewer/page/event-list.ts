@@ -24,7 +24,8 @@ function describeItem(
 
 /** A timeline for screen readers: lists its rows as text, and announces the selected one. */
 export class EventList {
-  readonly #list = html('ol', { 'aria-label': 'Events' });
+  // Without an explicit role, Safari doesn't announce a list that has no markers.
+  readonly #list = html('ol', { role: 'list', 'aria-label': 'Events' });
   readonly #status = html('p', { role: 'status' });
   readonly element: HTMLElement = html('div', { class: 'unseen' }, this.#status, this.#list);
   #run: Drawing['run'] | undefined;
@@ -53,7 +54,6 @@ export class EventList {
       const position = { 'aria-posinset': this.#first + i + 1, 'aria-setsize': total };
       return html('li', position, describeItem(shown, this.#first + i, highlights));
     });
-    this.#list.start = this.#first + 1;
     this.#list.replaceChildren(...items);
   }
 }
