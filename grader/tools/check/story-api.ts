@@ -1,7 +1,5 @@
 /** Generates the story API reference from doc comments. It relies on the formatter's layout. */
 import path from 'node:path';
-import { ROOT } from '../../engine/paths.ts';
-import { writeFileWhole } from '../../engine/saved/write-file-whole.ts';
 import { LABS } from '../../labs/index.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
@@ -53,9 +51,9 @@ function listDefinitions(members: readonly Member[], sources: string): string[] 
   );
   const found = new Set(members.map(({ signature }) => signature));
   for (const text of found)
-    for (const word of text.replaceAll(/\/\*.*?\*\//g, '').match(/\b[A-Z]\w+/g) ?? []) {
+    for (const word of text.replaceAll(/\/\*.*?\*\/|\/\/[^\n]*/gs, '').match(/\b[A-Z]\w+/g) ?? []) {
       const code = known.find(([, , name]) => name === word)?.[1];
-      if (code) found.add(flatten(code));
+      if (code) found.add(code.replaceAll(/(?<!: |= |\()\breadonly /g, ''));
     }
   return [...found].slice(members.length);
 }
@@ -70,7 +68,7 @@ function formatClass(tree: FileTree, file: string, problems: Problem[]): string[
   const given = (lab?.given ?? []).map((one) => `labs/${lab?.folder}/${one}`);
   const beside = tree.files.filter((one) => lab && path.dirname(one) === path.dirname(file));
   const definitions = listDefinitions(members, [file, ...given, ...beside].map(tree.read).join(''));
-  const types = definitions.map((code) => `- \`${code.replaceAll('`', '')}\``);
+  const types = ['```ts', ...definitions, '```'].join('\n');
   const rows = members.map(({ signature, comment }) => `- \`${signature}\` – ${comment}`);
   return [
     lab ? `## Lab ${lab.id.slice(3)}: ${name}` : '## Every lab',
@@ -79,7 +77,7 @@ function formatClass(tree: FileTree, file: string, problems: Problem[]): string[
       ? [`[types.ts](../labs/${lab.folder}/types.ts) defines the lab's messages and results.`]
       : []),
     rows.join('\n'),
-    ...(types.length > 0 ? ['Types and constants:', types.join('\n')] : []),
+    ...(definitions.length > 0 ? ['Types and constants:', types] : []),
   ];
 }
 
@@ -93,7 +91,7 @@ export function checkStoryApi(tree: FileTree, fix: boolean): Problem[] {
   );
   const page = `${[INTRO, ...sections].join('\n\n')}\n`;
   if (tree.files.includes(PAGE) && tree.read(PAGE) === page) return problems;
-  if (fix) writeFileWhole(path.join(ROOT, PAGE), page);
+  if (fix) tree.write(PAGE, page);
   else problems.push({ file: PAGE, text: 'is out of date. Run: npm run check story-api -- --fix' });
   return problems;
 }
