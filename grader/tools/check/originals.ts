@@ -40,14 +40,16 @@ const CHANGED =
   "differs from the course's original. That's expected if you're solving the labs. " +
   'Maintainers: see CONTRIBUTING.md#updating-the-originals.';
 
+const SOLVED =
+  "has no todo() left, so it can't be a skeleton. That's expected if you're solving the labs.";
+
 /** Compares the originals with their sources. With `fix`, overwrites the originals instead. */
 export function checkOriginals(tree: FileTree, fix: boolean): Problem[] {
   // Lab 2 starts from a working program, so its skeletons don't need a `todo`.
   const solved = listWrittenFiles(LABS).filter(
     (file) => !file.startsWith('labs/lab2-') && !tree.read(file).includes("todo('"),
   );
-  if (solved.length > 0)
-    return solved.map((file) => ({ file, text: "has no todo() left, so it isn't a skeleton." }));
+  if (solved.length > 0) return solved.map((file) => ({ file, text: SOLVED }));
 
   const originals = listOriginals(tree);
   const problems = tree.files
