@@ -84,6 +84,7 @@ function createScenario<S extends Story>(source: ScenarioSource<S>): Scenario {
     shape: 'story',
     witnesses: {},
     extraRules,
+    checksPacing: true,
     ignoredRules,
     network: quietNetwork,
     run,

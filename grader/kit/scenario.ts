@@ -26,6 +26,8 @@ export type Scenario = {
   readonly witnesses: Readonly<Record<string, string>>;
   /** Rules asked for by name, beyond those that every scenario of the part checks. */
   readonly extraRules?: readonly string[];
+  /** Whether pacing rules apply without being listed. The default in suites, tests and plays. */
+  readonly checksPacing?: boolean;
   /** Rules that this world makes meaningless, with the reason in a comment. */
   readonly ignoredRules?: readonly string[];
   /**

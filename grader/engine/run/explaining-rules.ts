@@ -47,7 +47,9 @@ export async function withExplainingRules(
     (rule) =>
       !rule.lab &&
       !checked.includes(rule) &&
-      (isLater(rule) ? !rule.onRequest && !rule.judgesSpeed : rule.explainsVacuous),
+      (isLater(rule)
+        ? !rule.onRequest && !rule.judgesSpeed
+        : rule.explainsVacuous || rule.isPacing),
   );
   const widen = (rules: readonly Rule[]): Scenario =>
     withRules(

@@ -25,8 +25,8 @@ test('without a rule all of a lab are listed, each with its sentence', async () 
 });
 
 test('of a rule that two labs have, that of the lab is explained which is named', async () => {
-  expect(await said('lab1', 'no-throw')).toContain('in every story of lab1');
-  expect(await said('lab3', 'no-throw')).toContain('in every story of lab3');
+  expect(await said('lab1', 'no-throw')).toContain('in every scenario of lab1');
+  expect(await said('lab3', 'no-throw')).toContain('in every scenario of lab3');
 });
 
 test('the former name of a rule leads to the present one', async () => {
