@@ -1,0 +1,73 @@
+import type { NodeId } from '#harness';
+import { startWith } from '../../../../../labs/lab3-raft/node.ts';
+import {
+  ELECTION_TIMEOUT_MAX,
+  HEARTBEAT_INTERVAL,
+  type AppendEntriesArgs,
+  type AppendEntriesReply,
+  type Index,
+} from '../../../../../labs/lab3-raft/types.ts';
+import type { Follower, Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
+import {
+  MembershipLeadership,
+  MembershipServer,
+} from '../../../../../solutions/lab3-raft/membership.ts';
+
+const TICK = 20;
+const BATCH_SIZE = 16;
+
+/** Sends small batches, and only on a heartbeat tick, after a refusal or after a full batch. */
+class LazyLeadership extends MembershipLeadership {
+  #urgent: Follower | undefined;
+
+  override async sendHeartbeats(): Promise<void> {
+    do {
+      for (const peer of this.followers.keys()) super.sendTo(peer);
+      await this.server.env.sleep(HEARTBEAT_INTERVAL);
+    } while (this.server.term === this.term);
+  }
+
+  protected override sendTo(peer: NodeId): void {
+    if (this.followers.get(peer) !== this.#urgent) return;
+    this.#urgent = undefined;
+    super.sendTo(peer);
+  }
+
+  protected override appendEntriesArgs(nextIndex: Index): AppendEntriesArgs {
+    const args = super.appendEntriesArgs(nextIndex);
+    return { ...args, entries: args.entries.slice(0, BATCH_SIZE) };
+  }
+
+  protected override handleAppendReply(
+    follower: Follower,
+    args: AppendEntriesArgs,
+    reply: AppendEntriesReply,
+  ): void {
+    super.handleAppendReply(follower, args, reply);
+    this.#urgent = !reply.success || args.entries.length === BATCH_SIZE ? follower : undefined;
+  }
+}
+
+/** As slow as the contract allows: one ticker applies entries and polls a timeout of up to 1 s. */
+class SlowestServer extends MembershipServer {
+  protected override resetElectionTimer(): void {
+    const longest = 2 * ELECTION_TIMEOUT_MAX - TICK;
+    this.electionDeadline = this.env.now() + longest - 250 * this.env.random();
+  }
+
+  protected override async watchForSilence(): Promise<void> {
+    for (;;) {
+      await this.env.sleep(TICK);
+      super.applyCommitted();
+      if (!this.leadership && this.env.now() >= this.electionDeadline) this.startElection();
+    }
+  }
+
+  protected override applyCommitted(): void {}
+
+  protected override becomeLeader(): Leadership {
+    return super.becomeLeader(new LazyLeadership(this));
+  }
+}
+
+export const start = startWith({ createRaft: (...args) => new SlowestServer(...args).start() });
