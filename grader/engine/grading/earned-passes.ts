@@ -63,14 +63,24 @@ export function listUnprovenSteps(lab: Lab, { suite, record, stamps, stamp }: Pa
 /** Earlier steps, and those of their scenarios that the present code has not passed. */
 export type Recheck = { readonly steps: readonly string[]; readonly scenarios: readonly string[] };
 
-/** What to grade without being asked, after a step or a part has passed. */
+/**
+ * Chooses what else to grade after a step or a part has passed: the earlier steps that passed with
+ * older code, and the required ones that failed last time and may have been fixed since.
+ */
 export function planRecheck(
   { rows, stopped }: Grade,
   { lab, part, step = part?.steps[0]?.id }: GradeTarget,
   passes: Passes,
 ): Recheck | undefined {
   if (step === undefined || stopped || !rows.every(isPassed)) return undefined;
-  const steps = listUnprovenSteps(lab, passes).filter((one) => one < step);
+  const unproven = listUnprovenSteps(lab, passes);
+  const required = lab.parts.filter(({ challenge, independent }) => !challenge && !independent);
+  const isUnresolved = (one: string): boolean =>
+    required.some(({ id }) => one.startsWith(id)) &&
+    listScenarios(passes.suite, one).some((id) => passes.stamps.get(id) === NO_STAMP);
+  const steps = listSteps(lab).filter(
+    (one) => one < step && (unproven.includes(one) || isUnresolved(one)),
+  );
   const all = new Set(steps.flatMap((one) => listScenarios(passes.suite, one)));
   const scenarios = [...all].filter((id) => passes.stamps.get(id) !== passes.stamp);
   return scenarios.length > 0 ? { steps, scenarios } : undefined;
