@@ -13,6 +13,7 @@ import {
   type PlacedConfiguration,
 } from '../facts/configurations.ts';
 import { ReplicationTrail } from '../progress/explain-stuck.ts';
+import type { NodeEvent } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import { formatPosition as position } from '../texts/descriptions.ts';
 import type { ServerState } from '../facts/server-state.ts';
@@ -107,7 +108,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     return ` The first configuration, which does not matter any more, was ${first.join(', ')}.`;
   }
 
-  checkRefusedChange(server: ServerState, command: Command, at: Millis): void {
+  checkRefusedChange(server: ServerState, command: Command, { at }: NodeEvent): void {
     if (!isConfiguration(command)) return;
     const { id, life, leadingTerm, lastApplied, view } = server;
     const newest = this.#newest(server);

@@ -60,7 +60,8 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       rules.checkLeader(server, proposed.term, now);
       progress.expectApplied(promised);
     },
-    onProposalRefused: (server, command, at) => progress.checkRefusedChange(server, command, at),
+    onProposalRefused: (server, command, event) =>
+      progress.checkRefusedChange(server, command, event),
     onSaveDurable: (saved) => {
       rules.checkSavedChanges(saved);
       const { server, before, at } = saved;
@@ -68,7 +69,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       if (snapshot && snapshot !== before.snapshot)
         rules.checkSnapshotServers(server, snapshot, at);
     },
-    onApply: (server, index, command, at) => {
+    onApply: (server, index, command, { at }) => {
       const now = proof(at, server.id, `applies entry ${index}`);
       rules.checkCommitted(server, index, now);
       if (!isConfiguration(command)) return;
@@ -284,16 +285,12 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
         [now],
       );
     if (view.termAt(bound) === leadingTerm) return;
-    const led = proof(
-      server.termsLedInThisLife.get(leadingTerm) ?? 0,
-      id,
-      `leads term ${leadingTerm}`,
-    );
+
     const text =
       `${start}. But it cannot know yet that an entry of term ${leadingTerm} is committed. It ` +
       'knows that only for entries up to ' +
       `${position({ index: bound, term: view.termAt(bound) ?? 0 })}.`;
-    this.report('own-term-first', id, text, [led, now]);
+    this.report('own-term-first', id, text, [...server.citeLeading(leadingTerm), now]);
   }
 }
 

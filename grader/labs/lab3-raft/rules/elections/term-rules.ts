@@ -108,7 +108,7 @@ class TermRules extends RulesWithFacts<Context, RunFacts> {
     const { id } = server;
     const now = proof(at, id, text);
     this.#checkVotes(server, term, now);
-    const before = this.facts.leaders.leaderOf(term);
+    const before = this.facts.leaders.leaderOf(term)?.event;
     if (before && before.node !== id) {
       const said = `Both ${before.node} and ${id} lead term ${term}.`;
       const first = proof(before.at, before.node, `leads term ${term}`);
@@ -125,7 +125,7 @@ class TermRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   #checkVotes(server: ServerState, term: Term, now: Evidence): void {
-    const { id, leadingTerm, termsLedInThisLife, campaigns } = server;
+    const { id, leadingTerm, campaigns } = server;
     const { majority, serverNames } = this.facts;
     const campaign = campaigns.get(term);
     const votes = new Set([id, ...(campaign?.granted.keys() ?? [])]);
@@ -135,7 +135,7 @@ class TermRules extends RulesWithFacts<Context, RunFacts> {
       `${id} leads term ${term} with ${votes.size} of ${serverNames.length} votes (${voters}). A ` +
       `majority is ${majority}.`;
     const asks = campaign
-      ? [...campaign.granted].map(([voter, at]) =>
+      ? [...campaign.granted].map(([voter, { at }]) =>
           proof(at, id, `learns that ${voter} votes for it`),
         )
       : [];
@@ -147,9 +147,9 @@ class TermRules extends RulesWithFacts<Context, RunFacts> {
     const said =
       `${id} led term ${leadingTerm}, and continues as leader in term ${term}${source}, without ` +
       'an election.';
-    const first = proof(termsLedInThisLife.get(leadingTerm) ?? 0, id, `leads term ${leadingTerm}`);
+
     const arrival = newerTerm ? [proof(newerTerm.at, id, describeTermArrival(newerTerm))] : [];
-    this.report('step-down', id, said, [first, ...arrival, now]);
+    this.report('step-down', id, said, [...server.citeLeading(leadingTerm), ...arrival, now]);
   }
 
   // ---- reply-term, adopts-newer-term, refuses-old-terms, term-durable ----

@@ -84,7 +84,7 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
       const text =
         `${id} asks for votes in term ${term}, but has already voted for ${vote.candidate} in ` +
         'that term.';
-      this.report('one-vote', id, text, [proof(vote.at, id, vote.text), now]);
+      this.report('one-vote', id, text, [vote, now]);
     }
     if (diskAtStart.term === term && diskAtStart.votedFor === id) {
       const text =
@@ -150,7 +150,7 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
       const order = delivery.at < vote.at ? describeRequestOrder(delivery, vote) : '';
       const before = `has already voted for ${vote.candidate} in that term`;
       const text = `${id} ${said}, but ${before}.${order}`;
-      this.report('one-vote', id, text, [proof(vote.at, id, vote.text), now]);
+      this.report('one-vote', id, text, [vote, now]);
     }
     const claim = candidateLogEnd(request);
     if (!isUpToDate(claim, delivery.end) && !isUpToDate(claim, server.shortestLogEnd)) {
@@ -238,7 +238,7 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
       `${id} has voted for ${vote.candidate} in term ${disk.term}, but now its disk says: ` +
       `${describeDiskVote(disk)}.${describeSecondVote(server, vote, cells)}`;
     const rule = disk.votedFor === null ? 'keeps-vote' : 'one-vote';
-    this.report(rule, id, text, [proof(vote.at, id, vote.text), now]);
+    this.report(rule, id, text, [vote, now]);
     const { diskAtStart, startedAt, receivedTerms } = server;
     const untouched = before.term === diskAtStart.term && before.votedFor === diskAtStart.votedFor;
     if (rule !== 'keeps-vote' || !untouched || server.life === 1) return;

@@ -6,13 +6,13 @@ import type { Millis, NodeId } from '#harness';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { LogView, Position } from './server-disk.ts';
 import { majorityIndexOf } from './majority-index.ts';
-import type { DeliveredRequest } from './requests.ts';
+import type { DeliveredRequest, NodeEvent } from './requests.ts';
 
 /** What was heard of a term's leader. */
 type LeaderClaims = {
-  /** The highest leaderCommit, and when it came. */
+  /** The highest leaderCommit, and its delivery. */
   commit: Index;
-  at: Millis;
+  event: NodeEvent | undefined;
   /** The last entry that is known to agree with the leader's log. */
   matched: Index;
   /** Requests whose match is not yet decided. */
@@ -20,7 +20,11 @@ type LeaderClaims = {
 };
 
 /** An acknowledgement that was heard. */
-export type Acknowledgement = { readonly index: Index; readonly at: Millis };
+export type Acknowledgement = {
+  readonly index: Index;
+  readonly at: Millis;
+  readonly event: NodeEvent;
+};
 
 /** What a count of replicas comes to, for the leader of a term. */
 export type MajorityIndexes = {
@@ -45,7 +49,7 @@ export class CommitKnowledge {
   #claimsOf(term: Term): LeaderClaims {
     let claims = this.#claimsByTerm.get(term);
     if (claims) return claims;
-    claims = { commit: 0, at: 0, matched: 0, undecided: new Set() };
+    claims = { commit: 0, event: undefined, matched: 0, undecided: new Set() };
     this.#claimsByTerm.set(term, claims);
     this.#terms = [...this.#claimsByTerm.keys()].toSorted((a, b) => a - b);
     return claims;
@@ -55,7 +59,7 @@ export class CommitKnowledge {
    * A request came. A leaderCommit is true, however late it is; a match is decided at the answer.
    */
   receiveRequest(delivery: DeliveredRequest): void {
-    const { request, isStale, at } = delivery;
+    const { request, isStale, event } = delivery;
     if (request.method === 'RequestVote') return;
     const claims = this.#claimsOf(request.args.term);
     const commit =
@@ -64,7 +68,7 @@ export class CommitKnowledge {
         : request.args.lastIncludedIndex;
     if (commit > claims.commit) {
       claims.commit = commit;
-      claims.at = at;
+      claims.event = event;
     }
     if (request.method === 'AppendEntries') {
       if (!isStale) claims.undecided.add(delivery);
@@ -84,11 +88,11 @@ export class CommitKnowledge {
    * A success came for a request of this term, which this life leads. Returns whether it says more
    * than was known.
    */
-  recordAck(term: Term, peer: NodeId, index: Index, at: Millis): boolean {
+  recordAck(term: Term, peer: NodeId, index: Index, event: NodeEvent): boolean {
     let acks = this.#acks.get(term);
     if (!acks) this.#acks.set(term, (acks = new Map()));
     if (index <= (acks.get(peer)?.index ?? -1)) return false;
-    acks.set(peer, { index, at });
+    acks.set(peer, { index, at: event.at, event });
     return true;
   }
 
@@ -124,11 +128,11 @@ export class CommitKnowledge {
   }
 
   /** What was told: the highest leaderCommit, whatever agrees. */
-  get highestClaim(): { readonly commit: Index; readonly at: Millis } {
-    let [commit, at] = [0, 0];
+  get highestClaim(): Pick<LeaderClaims, 'commit' | 'event'> {
+    let highest: LeaderClaims | undefined;
     for (const claims of this.#claimsByTerm.values())
-      if (claims.commit > commit) ({ commit, at } = claims);
-    return { commit, at };
+      if (claims.commit > (highest?.commit ?? 0)) highest = claims;
+    return highest ?? { commit: 0, event: undefined };
   }
 
   /**

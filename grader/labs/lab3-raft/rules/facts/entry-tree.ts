@@ -5,6 +5,7 @@ import type { Millis, NodeId, Plain } from '#harness';
 import type { Entry, Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import { isDeepEqual } from '../../../../kit/values.ts';
 import { majorityIndexOf } from './majority-index.ts';
+import type { NodeEvent } from './requests.ts';
 import type { Position } from './server-disk.ts';
 
 /** An entry, as it was seen first. */
@@ -14,13 +15,9 @@ export type ObservedEntry = {
   readonly command: Plain;
   /** The term of the entry before it; unknown after `propose`, until somebody shows it. */
   previous: Term | undefined;
-  readonly at: Millis;
-  readonly node: NodeId;
-  /** 'saved', 'sent' or 'promised'. */
-  readonly how: string;
+  readonly event: NodeEvent;
+  readonly how: 'saved' | 'sent' | 'accepted';
 };
-
-export type EntrySighting = Pick<ObservedEntry, 'at' | 'node' | 'how'>;
 
 /** What a sighting is to the tree: new, or known, or in contradiction to what was seen before. */
 export type EntryVerdict = 'new' | 'known' | 'other-command' | 'other-past';
@@ -55,11 +52,12 @@ export class EntryTree {
     index: Index,
     { term, command }: Entry,
     previous: Term | undefined,
-    { at, node, how }: EntrySighting,
+    event: NodeEvent,
+    how: ObservedEntry['how'],
   ): void {
     const known = this.#findAt(index, term);
     if (known) known.previous ??= previous;
-    else (this.#byIndex[index] ??= []).push({ index, term, command, previous, at, node, how });
+    else (this.#byIndex[index] ??= []).push({ index, term, command, previous, event, how });
   }
 }
 

@@ -1,6 +1,7 @@
 /** Requests and replies, and who knows of them. */
-import type { EventOf, Millis, NodeId } from '#harness';
+import type { EventOf } from '#harness';
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
+import { cite } from '../../../../kit/values.ts';
 import type { RunFacts } from './run-facts.ts';
 import type { DeliveredRequest, SentRequest } from './requests.ts';
 import type { ServerState } from './server-state.ts';
@@ -19,7 +20,7 @@ export class MessageTracker {
   #createRequest(event: EventOf<'send'>, message: Message & { kind: 'rpc' }): SentRequest {
     const { node: from, life, to, at } = event;
     const { method, args, call } = message;
-    const request = { method, args, call, from, to, at, life } as SentRequest;
+    const request = { method, args, call, from, to, at, life, event } as SentRequest;
     this.#requests.set(call, request);
     return request;
   }
@@ -29,10 +30,8 @@ export class MessageTracker {
     const wrong = findSchemaError(event.message, event.node);
     this.#facts.watchers.notify('onSend', event, wrong);
     if (wrong) return;
-    if (!isMessage(event.message)) {
-      const { at } = event;
-      return server.challenges.recordSent(event.message, { at, awake: server.awakeTime(at) });
-    }
+    if (!isMessage(event.message))
+      return server.challenges.recordSent(event, server.awakeTime(event.at));
     const message = event.message as unknown as Message;
     if (message.kind === 'rpc') {
       const request = this.#createRequest(event, message);
@@ -40,23 +39,24 @@ export class MessageTracker {
       this.#recordRequest(request, server);
     } else {
       const delivery = this.#deliveries.get(message.delivery);
-      if (delivery) this.#recordReply(message, delivery, server, event.at);
+      if (delivery) this.#recordReply(message, delivery, server, event);
     }
   }
 
   #recordRequest(request: SentRequest, server: ServerState): void {
-    const { method, args, at } = request;
+    const { method, args, at, event } = request;
     server.recordShownTerm(args.term);
     if (method === 'RequestVote') {
       if (!server.campaigns.has(args.term))
         server.campaigns.set(args.term, {
           at,
+          event,
           appliedAtStart: server.lastApplied,
           granted: new Map(),
         });
       return;
     }
-    this.#facts.recordLeader(server, args.term, at);
+    this.#facts.recordLeader(server, args.term, event);
     if (method !== 'AppendEntries') return;
     const last = args.prevLogIndex + args.entries.length;
     if (last > server.view.lastIndex)
@@ -68,10 +68,10 @@ export class MessageTracker {
     message: ReplyMessage,
     delivery: DeliveredRequest,
     server: ServerState,
-    at: Millis,
+    event: EventOf<'send'>,
   ): void {
     const { method, reply } = message;
-    const sent = { method, reply, server, delivery, at } as SentReply;
+    const sent = { method, reply, server, delivery, at: event.at, event } as SentReply;
     this.#facts.watchers.notify('onReply', sent);
     this.#deliveries.delete(message.delivery);
     server.pending.delete(message.delivery);
@@ -82,20 +82,19 @@ export class MessageTracker {
       if (sent.reply.voteGranted && !server.givenVotes.has(term))
         server.givenVotes.set(term, {
           candidate,
-          at,
-          text: `votes for ${candidate} in term ${term}`,
+          ...cite(event, `votes for ${candidate} in term ${term}`),
         });
     } else if (sent.method === 'AppendEntries' && request.method === 'AppendEntries') {
       const { success, term } = sent.reply;
       const refused = term === request.args.term ? 'refused' : 'unsure';
       server.knowledge.resolveRequest(delivery, success ? 'success' : refused);
       if (success && delivery.hasHeldAll && delivery.hasHeldPrevious)
-        this.#recordAccepted(server.id, request, at);
+        this.#recordAccepted(event, request);
     }
   }
 
   /** A server that acknowledged entries of the leader's own term accepted them in that term. */
-  #recordAccepted(node: NodeId, request: SentRequest, at: Millis): void {
+  #recordAccepted({ node, at }: EventOf<'send'>, request: SentRequest): void {
     if (request.method !== 'AppendEntries') return;
     const { term, prevLogIndex, prevLogTerm, entries } = request.args;
     if ((entries.at(-1)?.term ?? prevLogTerm) === term)
@@ -105,17 +104,17 @@ export class MessageTracker {
   /** A server that the story plays says the truth, and no rule judges it. */
   trackPuppetSend(event: EventOf<'send'>): void {
     if (!isMessage(event.message)) return;
-    const { at, node } = event;
+
     const message = event.message as unknown as Message;
     if (message.kind === 'rpc') {
       const request = this.#createRequest(event, message);
       if (request.method === 'RequestVote') return;
       this.#facts.watchers.notify('onPuppetRequest', request);
-      this.#facts.leaders.record(request.args.term, node, at);
+      this.#facts.leaders.record(request.args.term, event);
       this.#facts.leaders.recordPuppet(request);
     } else if (message.method === 'AppendEntries') {
       const request = this.#requests.get(message.call);
-      if (message.reply.success && request) this.#recordAccepted(node, request, at);
+      if (message.reply.success && request) this.#recordAccepted(event, request);
     }
   }
 
@@ -123,23 +122,22 @@ export class MessageTracker {
     const { at, from } = event;
     const server = this.#facts.server(event.node);
     if (!isMessage(event.message)) {
-      const now = { at, awake: server.awakeTime(at) };
       this.#facts.watchers.notify('onChallengeDelivered', server, at);
-      if (!event.late) server.challenges.recordDelivered(event.message, from, now);
+      if (!event.late) server.challenges.recordDelivered(event, server.awakeTime(at));
       return;
     }
     const message = event.message as unknown as Message;
     const request = this.#requests.get(message.call);
     if (!request) return;
     if (message.kind === 'rpc') {
-      const delivery = server.receiveRequest(event.delivery, request, at);
+      const delivery = server.receiveRequest(event, request);
       this.#deliveries.set(event.delivery, delivery);
       server.recordReceivedTerm(request.args.term, delivery);
       this.#facts.watchers.notify('onRequestDelivered', delivery, server);
       return;
     }
     const { method, reply } = message;
-    const delivered = { method, reply, server, from, request, at } as DeliveredReply;
+    const delivered = { method, reply, server, from, request, at, event } as DeliveredReply;
     if (event.late) {
       this.#facts.watchers.notify('onLateReply', delivered);
       return;
@@ -149,30 +147,29 @@ export class MessageTracker {
     this.#recordReceivedReply(delivered);
   }
 
-  #recordReceivedReply({ server, from, request, method, reply, at }: DeliveredReply): void {
+  #recordReceivedReply({ server, from, request, method, reply, event }: DeliveredReply): void {
     const { term } = request.args;
     if (method === 'RequestVote') {
       const granted = server.campaigns.get(term)?.granted;
-      if (reply.voteGranted && granted && !granted.has(from)) granted.set(from, at);
+      if (reply.voteGranted && granted && !granted.has(from)) granted.set(from, event);
       return;
     }
     if (reply.term !== term) return;
     if (method === 'AppendEntries' && request.method === 'AppendEntries') {
       if (!reply.success) return;
       const { prevLogIndex, entries } = request.args;
-      this.#recordAck(server, request, prevLogIndex + entries.length, from, at);
+      this.#recordAck(server, request, prevLogIndex + entries.length, event);
     } else if (request.method === 'InstallSnapshot')
-      this.#recordAck(server, request, request.args.lastIncludedIndex, from, at);
+      this.#recordAck(server, request, request.args.lastIncludedIndex, event);
   }
 
   #recordAck(
     server: ServerState,
     { args }: SentRequest,
     index: Index,
-    from: NodeId,
-    at: Millis,
+    event: EventOf<'deliver'>,
   ): void {
-    if (server.knowledge.recordAck(args.term, from, index, at))
+    if (server.knowledge.recordAck(args.term, event.from, index, event))
       this.#facts.updateCommitted(server, args.term);
   }
 }

@@ -5,10 +5,12 @@ import type { Millis, NodeId } from '#harness';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import { WorldFacts } from '../../../../kit/facts.ts';
 import { isChecked, type MonitorContext, type RuleGroup } from '../../../../kit/monitor.ts';
+import { cite } from '../../../../kit/values.ts';
 import { Watchers } from '../../../../kit/watchers.ts';
 import { TermLeaders } from './term-leaders.ts';
 import { ServerState } from './server-state.ts';
 import { CommittedPrefix, EntryTree } from './entry-tree.ts';
+import type { NodeEvent } from './requests.ts';
 import type { RunWatcher } from './run-watcher.ts';
 
 export class RunFacts {
@@ -39,13 +41,13 @@ export class RunFacts {
   // ---- Terms and commits ----
 
   /** A server has acted as leader of a term. */
-  recordLeader(server: ServerState, term: Term, at: Millis): void {
+  recordLeader(server: ServerState, term: Term, event: NodeEvent): void {
     if (server.termsLedInThisLife.has(term)) return;
-    server.termsLedInThisLife.set(term, at);
+    server.termsLedInThisLife.set(term, event);
     server.ledTerms.set(term, server.life);
     if (!server.givenVotes.has(term))
-      server.givenVotes.set(term, { candidate: server.id, at, text: `leads term ${term}` });
-    this.leaders.record(term, server.id, at);
+      server.givenVotes.set(term, { candidate: server.id, ...cite(event, `leads term ${term}`) });
+    this.leaders.record(term, event);
   }
 
   /** A server has an entry of this very term on its disk, in this term. */

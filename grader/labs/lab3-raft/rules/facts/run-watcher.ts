@@ -3,12 +3,13 @@ import type { EventOf, Millis, Plain } from '#harness';
 import type { SchemaError } from '../../../../kit/values.ts';
 import type { Command, Index, Proposed, Snapshot } from '../../../../../labs/lab3-raft/types.ts';
 import type { LogChange, ServerDisk } from './server-disk.ts';
-import type { DeliveredRequest, ReceivedReply, SentRequest } from './requests.ts';
+import type { DeliveredRequest, NodeEvent, ReceivedReply, SentRequest } from './requests.ts';
 import type { ServerState } from './server-state.ts';
 import type { ReplyBody } from '../wire/wire.ts';
 
 /** A server answers a request that came to it. */
 export type SentReply = ReplyBody & {
+  readonly event: EventOf<'send'>;
   readonly server: ServerState;
   readonly delivery: DeliveredRequest;
   readonly at: Millis;
@@ -19,6 +20,7 @@ export type DeliveredReply = ReceivedReply & { readonly server: ServerState };
 
 /** A save is on the disk; `before`: what was there. */
 export type DurableSave = LogChange & {
+  readonly event: EventOf<'durable' | 'torn'>;
   readonly server: ServerState;
   readonly at: Millis;
   readonly cells: { readonly [cell: string]: Plain };
@@ -28,6 +30,7 @@ export type DurableSave = LogChange & {
 };
 
 export type AcceptedProposal = {
+  readonly event: EventOf<'return'>;
   readonly server: ServerState;
   readonly at: Millis;
   readonly command: Command;
@@ -59,13 +62,18 @@ export type RunWatcher = {
   /** A puppet speaks as leader. */
   readonly onPuppetRequest?: (request: SentRequest) => void;
   /** `propose` returned a value that is not a valid result. */
-  readonly onInvalidProposalResult?: (server: ServerState, value: Plain, at: Millis) => void;
+  readonly onInvalidProposalResult?: (server: ServerState, value: Plain, event: NodeEvent) => void;
   /** Asked to append something, a server does not. */
-  readonly onProposalRefused?: (server: ServerState, command: Command, at: Millis) => void;
+  readonly onProposalRefused?: (server: ServerState, command: Command, event: NodeEvent) => void;
   readonly onProposalAccepted?: (promised: AcceptedProposal) => void;
   /** `status` has returned this value, whatever its form. */
-  readonly onStatus?: (server: ServerState, value: Plain, at: Millis) => void;
-  readonly onApply?: (server: ServerState, index: Index, command: Command, at: Millis) => void;
-  readonly onRestore?: (server: ServerState, snapshot: Snapshot, at: Millis) => void;
+  readonly onStatus?: (server: ServerState, value: Plain, event: NodeEvent) => void;
+  readonly onApply?: (
+    server: ServerState,
+    index: Index,
+    command: Command,
+    event: NodeEvent,
+  ) => void;
+  readonly onRestore?: (server: ServerState, snapshot: Snapshot, event: NodeEvent) => void;
   readonly onCalm?: () => void;
 };

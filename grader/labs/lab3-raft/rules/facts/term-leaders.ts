@@ -1,12 +1,12 @@
 /** The leader of each term, and the log that it showed. */
-import type { Millis, NodeId } from '#harness';
+
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
-import type { SentRequest } from './requests.ts';
+import type { NodeEvent, SentRequest } from './requests.ts';
 import type { CommittedPrefix, EntryTree } from './entry-tree.ts';
 
 export type TermLeader = {
-  readonly node: NodeId;
-  readonly at: Millis;
+  /** Its first action as leader. */
+  readonly event: NodeEvent;
   /** The terms of its entries, by index, as far as it has shown them. */
   readonly log: Map<Index, Term>;
 };
@@ -29,12 +29,12 @@ export class TermLeaders {
     return this.#byTerm.get(term)?.log.get(index);
   }
 
-  record(term: Term, node: NodeId, at: Millis): void {
-    if (!this.#byTerm.has(term)) this.#byTerm.set(term, { node, at, log: new Map() });
+  record(term: Term, event: NodeEvent): void {
+    if (!this.#byTerm.has(term)) this.#byTerm.set(term, { event, log: new Map() });
   }
 
   /** A leader shows a part of its log. */
-  recordEntries({ method, args, from, at }: SentRequest): void {
+  recordEntries({ method, args, event }: SentRequest): void {
     const log = this.#byTerm.get(args.term)?.log;
     if (method !== 'AppendEntries' || !log) return;
     const { prevLogIndex, prevLogTerm, entries } = args;
@@ -44,7 +44,7 @@ export class TermLeaders {
     for (const entry of entries) {
       index++;
       log.set(index, entry.term);
-      this.#tree.record(index, entry, previous, { at, node: from, how: 'sent' });
+      this.#tree.record(index, entry, previous, event, 'sent');
       previous = entry.term;
     }
   }

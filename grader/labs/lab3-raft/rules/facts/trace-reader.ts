@@ -25,6 +25,9 @@ export class TraceReader {
   observe(event: TraceEvent): void {
     this.#facts.world.observe(event);
     switch (event.type) {
+      case 'start':
+        this.#facts.server(event.node).startEvent = event;
+        return;
       case 'send':
         return event.forged ? this.#traffic.trackPuppetSend(event) : this.#traffic.trackSend(event);
       case 'deliver':
@@ -53,24 +56,20 @@ export class TraceReader {
     this.#facts.watchers.notify('onSaveStarted', event, server);
   }
 
-  #saved({ node, at, cells }: EventOf<'durable'> | EventOf<'torn'>): void {
+  #saved(event: EventOf<'durable' | 'torn'>): void {
+    const { node, at, cells } = event;
     const server = this.#facts.server(node);
     const before = server.disk;
     const truncatableFrom = server.truncatableFrom;
-    server.recordSave(cells, at);
+    server.recordSave(event);
     const { firstNew, firstLost } = compareLogs(before.view, server.view);
-    const change = { server, at, cells, before, truncatableFrom, firstNew, firstLost };
+    const change = { event, server, at, cells, before, truncatableFrom, firstNew, firstLost };
     this.#facts.watchers.notify('onSaveDurable', change);
     const { view } = server;
     const { lastPosition } = view;
     for (let index = firstNew ?? Infinity; index <= view.lastIndex; index++) {
       const entry = view.entryAt(index);
-      if (entry)
-        this.#facts.entryTree.record(index, entry, view.termAt(index - 1), {
-          at,
-          node,
-          how: 'saved',
-        });
+      if (entry) this.#facts.entryTree.record(index, entry, view.termAt(index - 1), event, 'saved');
     }
     if (lastPosition.term === server.disk.term && lastPosition.term > 0)
       this.#facts.recordAccepted(lastPosition.term, node, lastPosition.index, at);
@@ -79,17 +78,18 @@ export class TraceReader {
 
   // ---- The service above ----
 
-  #probe({ node, name, data, at }: EventOf<'probe'>): void {
+  #probe(event: EventOf<'probe'>): void {
+    const { node, name, data } = event;
     const server = this.#facts.server(node);
     if (name === 'servers') this.#facts.serverNames = data as readonly NodeId[];
     else if (name === 'members') this.#facts.members = data as readonly NodeId[];
     else if (name === 'apply') {
       const { index, command } = data as { index: Index; command: Command };
-      this.#facts.watchers.notify('onApply', server, index, command, at);
+      this.#facts.watchers.notify('onApply', server, index, command, event);
       server.lastApplied = index;
     } else if (name === 'restore') {
       const snapshot = data as unknown as Snapshot;
-      this.#facts.watchers.notify('onRestore', server, snapshot, at);
+      this.#facts.watchers.notify('onRestore', server, snapshot, event);
       server.lastApplied = snapshot.lastIncludedIndex;
     }
   }
@@ -106,30 +106,27 @@ export class TraceReader {
     this.#facts.watchers.notify('onProposal', command);
   }
 
-  #return({ node, at, call, method, value }: EventOf<'return'>): void {
+  #return(event: EventOf<'return'>): void {
+    const { node, at, call, method, value } = event;
     if (method === 'status')
-      this.#facts.watchers.notify('onStatus', this.#facts.server(node), value, at);
+      this.#facts.watchers.notify('onStatus', this.#facts.server(node), value, event);
     if (!APPENDING_METHODS.has(method)) return;
     const server = this.#facts.server(node);
     const command: Plain = this.#proposals.get(call) ?? null;
     if (value === null) {
-      this.#facts.watchers.notify('onProposalRefused', server, command, at);
+      this.#facts.watchers.notify('onProposalRefused', server, command, event);
       return;
     }
     if (!isProposed(value)) {
-      this.#facts.watchers.notify('onInvalidProposalResult', server, value, at);
+      this.#facts.watchers.notify('onInvalidProposalResult', server, value, event);
       return;
     }
     const { index, term } = value;
-    const promised = { server, at, command, proposed: { index, term } };
+    const promised = { event, server, at, command, proposed: { index, term } };
     this.#facts.watchers.notify('onProposalAccepted', promised);
     server.recordShownTerm(term);
-    this.#facts.recordLeader(server, term, at);
-    this.#facts.entryTree.record(index, { term, command }, undefined, {
-      at,
-      node,
-      how: 'promised',
-    });
+    this.#facts.recordLeader(server, term, event);
+    this.#facts.entryTree.record(index, { term, command }, undefined, event, 'accepted');
     if (index > server.view.lastIndex)
       server.lastUnsavedIndex = Math.max(server.lastUnsavedIndex, index);
   }

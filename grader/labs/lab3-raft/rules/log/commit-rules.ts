@@ -4,7 +4,7 @@ import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Command, Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import { explainIfAlike } from '../../../../kit/differences.ts';
-import { isDeepEqual, proof, toText } from '../../../../kit/values.ts';
+import { cite, isDeepEqual, proof, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { describeIndexSource, describeMissedRestore } from '../progress/explain-cause.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
@@ -49,7 +49,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       if (leaderCommit > rules.committedBound(server))
         rules.reportTooFar(server, leaderCommit, term, now);
     },
-    onApply: (server, index, command, at) => {
+    onApply: (server, index, command, { at }) => {
       const now = proof(at, server.id, () => `applies ${toText(command)} at ${index}`);
       rules.checkApplyOrder(server, index, now);
       rules.checkSameCommand(server, index, command, now);
@@ -57,7 +57,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
         rules.reportTooFar(server, index, server.leadingTerm, now);
       rules.recordApplied(server, index, command, at);
     },
-    onRestore: (server, { lastIncludedIndex }, at) => {
+    onRestore: (server, { lastIncludedIndex }, { at }) => {
       const now = proof(
         at,
         server.id,
@@ -142,18 +142,16 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
       return this.#reportMiscount(server, index, term, now);
     const { id } = server;
     const known = server.knowledge.committed;
+    const { event, commit } = highestClaim;
+    const claimProof = event ? [cite(event, `receives leaderCommit ${commit}`)] : [];
     if (highestClaim.commit >= index) {
       const text =
         `${id} treats entry ${index} as committed. A leader has committed entries up to ` +
         `${highestClaim.commit}, but ${id} does not know that its log matches that leader's ` +
         `up to entry ${index}.`;
-      const claimProof = proof(highestClaim.at, id, `hears leaderCommit ${highestClaim.commit}`);
-      return this.report('commit-min', id, text, [claimProof, now]);
+
+      return this.report('commit-min', id, text, [...claimProof, now]);
     }
-    const claimProof =
-      highestClaim.commit > 0
-        ? [proof(highestClaim.at, id, `hears leaderCommit ${highestClaim.commit}`)]
-        : [];
     const text =
       `${id} treats entry ${index} as committed. Since its last start, it has learned only that ` +
       `entries up to ${known} are committed, from leaders or from acknowledgments of a majority.` +
@@ -249,7 +247,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const entry = committed && this.facts.entryTree.find({ index, term: committed.term });
     if (!committed || !entry || isDeepEqual(entry.command, command)) return;
     const said = `${position({ index, term: entry.term })}, ${toText(entry.command)}, is committed`;
-    differs(entry.command, proof(committed.at, entry.node, said));
+    differs(entry.command, proof(committed.at, entry.event.node, said));
   }
 
   recordApplied({ id }: ServerState, index: Index, command: Command, at: Millis): void {

@@ -2,7 +2,7 @@
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
-import { proof, toText } from '../../../../kit/values.ts';
+import { cite, proof, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { isSameEntry } from '../facts/server-disk.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
@@ -110,14 +110,14 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     if (!known) return;
     const what =
       verdict === 'other-command'
-        ? `is ${toText(view.entryAt(here.index)?.command)}, but ${known.node} ${known.how} ` +
+        ? `is ${toText(view.entryAt(here.index)?.command)}, but ${known.event.node} ${known.how} ` +
           `${toText(known.command)} there`
-        : `follows an entry of term ${view.termAt(here.index - 1)}, but when ${known.node} ` +
+        : `follows an entry of term ${view.termAt(here.index - 1)}, but when ${known.event.node} ` +
           `${known.how} this entry, the entry before it was of term ${known.previous}`;
     const text =
       `On the disk of ${id}, ${position(here)} ${what}.` +
       this.#describeCause(saved, here.index, verdict);
-    const first = proof(known.at, known.node, `${position(here)} is ${known.how} first`);
+    const first = cite(known.event, `${position(here)} is ${known.how} first`);
     this.report('log-matching', id, text, [first, now]);
   }
 

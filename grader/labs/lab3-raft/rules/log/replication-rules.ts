@@ -3,7 +3,7 @@ import type { Millis, NodeId } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Entry, Index, Term } from '../../../../../labs/lab3-raft/types.ts';
-import { proof, toText } from '../../../../kit/values.ts';
+import { cite, proof, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { LastSuccesses } from '../facts/last-successes.ts';
 import type { Position } from '../facts/server-disk.ts';
@@ -88,7 +88,7 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
 
   #reportMissingEntry(id: NodeId, { index, term }: Position, text: string, now: Evidence): void {
     const { at, by } = this.facts.committed.at(index) ?? { at: 0, by: term };
-    const shown = this.facts.entryTree.find({ index, term })?.node ?? id;
+    const shown = this.facts.entryTree.find({ index, term })?.event.node ?? id;
     const said = `${position({ index, term })} is on a majority of the disks, in term ${by}`;
     this.report('leader-completeness', id, text, [proof(at, shown, said), now]);
   }
@@ -136,7 +136,7 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     const { id } = server;
     const { index } = here;
     const shown = this.facts.leaders.termAt(term, index);
-    const since = this.facts.leaders.leaderOf(term)?.at ?? 0;
+    const since = this.facts.leaders.leaderOf(term)?.event.at ?? 0;
     if (shown !== undefined && shown !== here.term) {
       const text =
         `As leader of term ${term}, ${id} first sent entry ${position({ index, term: shown })}, ` +
@@ -191,10 +191,10 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
         ? `with the command ${toText(entry.command)}`
         : `after an entry of term ${previous}`;
     const text =
-      `${id} sends entry ${position(here)} ${what}, but ${known?.node} ${known?.how} a different ` +
+      `${id} sends entry ${position(here)} ${what}, but ${known?.event.node} ${known?.how} a different ` +
       'one. How does your leader find the entries from nextIndex on in its log?';
     const said = `${position(here)} is ${known?.how} first: ${toText(known?.command)}`;
-    const first = known ? [proof(known.at, known.node, said)] : [];
+    const first = known ? [cite(known.event, said)] : [];
     this.report('log-matching', id, text, [...first, now]);
     return false;
   }
@@ -213,9 +213,8 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
       const text =
         `propose on ${id} returns ${position(proposed)} for ${toText(command)}, but that entry ` +
         `is ${toText(known.command)}.`;
-      const first = proof(
-        known.at,
-        known.node,
+      const first = cite(
+        known.event,
         `${position(proposed)} is ${known.how}: ${toText(known.command)}`,
       );
       this.report('propose-index', id, text, [first, now]);

@@ -3,7 +3,7 @@ import type { Millis, Plain } from '#harness';
 import { isChecked, type Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Index, Snapshot, Term } from '../../../../../labs/lab3-raft/types.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import {
@@ -50,11 +50,11 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
   const rules = new SnapshotRules(context, facts);
   const needsHistory = isChecked(context, 'snapshot-content');
   return {
-    onApply: (server, index, command, at) => {
+    onApply: (server, index, command, { at }) => {
       rules.appliesOwn(server, index, at);
       if (needsHistory) rules.history.recordApplied(index, command);
     },
-    onRestore: (server, snapshot, at) => {
+    onRestore: (server, snapshot, { at }) => {
       const { lastIncludedIndex, data } = snapshot;
       const now = proof(
         at,
@@ -186,7 +186,7 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
       `The ${place} of ${id} has lastIncludedIndex ${index} and lastIncludedTerm ${term}, but ` +
       `entry ${index} has term ${is}.${question}`;
     const proofs = first
-      ? [proof(first.at, first.node, `${position({ index, term: is })} is ${first.how} first`)]
+      ? [cite(first.event, `${position({ index, term: is })} is ${first.how} first`)]
       : [];
     this.report('snapshot-term', id, text, [...proofs, now]);
   }

@@ -34,8 +34,8 @@ export const leaderAnswerRules = { rules: RULES, watch };
 function watch(context: Context, facts: RunFacts): RunWatcher {
   const rules = new LeaderAnswerRules(context, facts);
   return {
-    onStatus: (server, value, at) => rules.checkStatus(server, value, at),
-    onProposalRefused: (server, command, at) => rules.recordRefusal(server, command, at),
+    onStatus: (server, value, { at }) => rules.checkStatus(server, value, at),
+    onProposalRefused: (server, command, { at }) => rules.recordRefusal(server, command, at),
     onRequest: (request, server) => {
       if (request.method !== 'RequestVote') rules.checkDenial(request, server);
     },
@@ -92,13 +92,13 @@ class LeaderAnswerRules extends RulesWithFacts<Context, RunFacts> {
 
   checkDenial(request: SentRequest, server: ServerState): void {
     const denial = this.#denials.get(server);
-    const { id, life, termsLedInThisLife } = server;
+    const { id, life } = server;
     if (denial?.life !== life || denial.term !== request.args.term) return;
     if (ownTimeSince(server, denial, request.at) <= MAX_TIME_TO_STOP) return;
     const { rule, term, at, answer, cause } = denial;
     const text = `${id} leads term ${term} before and after ${formatMs(at)}, when ${answer}.`;
     this.report(rule, id, text + cause, [
-      proof(termsLedInThisLife.get(term) ?? 0, id, `leads term ${term}`),
+      ...server.citeLeading(term),
       proof(at, id, answer),
       proof(request.at, id, `${describeRequest(request)}, to ${request.to}`),
     ]);

@@ -223,7 +223,9 @@ function duplicateHeartbeatRule(context: Context): RunWatcher {
 function describeVoteGap({ campaigns }: ServerState, term: Term, gap: Millis): string {
   const votes = [...(campaigns.get(term)?.granted ?? [])];
   const [, ...later] = votes;
-  const twin = later.findIndex(([, at], i) => Math.abs(at - (votes[i]?.[1] ?? 0) - gap) < 0.01);
+  const twin = later.findIndex(
+    ([, { at }], i) => Math.abs(at - (votes[i]?.[1].at ?? 0) - gap) < 0.01,
+  );
   if (twin < 0) return '';
   const [one, other] = [votes[twin]?.[0], later[twin]?.[0]];
   return ` The votes of ${one} and ${other} also arrived ${formatMs(gap)} apart.`;

@@ -34,7 +34,7 @@ function watch({ report }: Context): RunWatcher {
           reportFormat(node, wrong, 'a save', proof(at, node, `saves ${cell}: ${toText(value)}`));
       }
     },
-    onInvalidProposalResult: ({ id }, value, at) => {
+    onInvalidProposalResult: ({ id }, value, { at }) => {
       const now = proof(at, id, `propose returns ${toText(value)}`);
       if (isPosition(value)) {
         const text = `propose on ${id} returns ${toText(value)}, but indexes and terms begin at 1.`;
