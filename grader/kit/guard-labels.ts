@@ -12,8 +12,8 @@ import {
 
 function guardWords<Args extends unknown[], Words extends string | undefined>(
   describe: (...args: Args) => Words,
-  plainly: (...args: Args) => string,
-): (...args: Args) => Words | string {
+  plainly: (...args: Args) => Words,
+): (...args: Args) => Words {
   return (...args) => {
     try {
       const words = describe(...args);
@@ -29,7 +29,9 @@ function guardWords<Args extends unknown[], Words extends string | undefined>(
 /** The same labels, which return a text for any data, and never throw. */
 export function guardLabels(labels: TimelineLabels): TimelineLabels {
   const { describe, describeCall, describeAnswer, describeSave, describeProbe } = labels;
+  const { describeRefusal } = labels;
   return {
+    ...(describeRefusal && { describeRefusal: guardWords(describeRefusal, () => undefined) }),
     ...(labels.foldsRepeats && { foldsRepeats: true }),
     ...(describe && { describe: guardWords(describe, describeMessage) }),
     ...(describeCall && {

@@ -16,6 +16,8 @@ export type TimelineLabels = {
   /** In a diagram, the copies of a message share a row, unless they have rows further down. */
   readonly foldsBroadcasts?: boolean;
   readonly describe?: DescribeMessage;
+  /** Why a reply turns its request down, such as `not-leader`. Undefined for any other message. */
+  readonly describeRefusal?: (reply: Plain) => string | undefined;
   readonly describeCall?: (method: string, args: readonly Plain[]) => string;
   readonly describeAnswer?: (method: string, value: Plain) => string;
   readonly describeSave?: (before: Cells | undefined, cells: Cells) => string;

@@ -237,7 +237,10 @@ export class Life {
       save: (cells) => this.#trackEffect(() => this.#save(cells)),
       nextCallNumber: () => world.callCount++,
       onCallOpened: (call) => world.openCalls.open(call, this),
-      onCallClosed: (call) => world.openCalls.close(call),
+      onCallClosed: (call) => {
+        world.openCalls.close(call);
+        world.watchdog?.closeCall?.(call);
+      },
       deliveryNumber: () => world.deliveryCount - 1,
     });
   }

@@ -37,6 +37,8 @@ export type WorldOptions = {
      * returns is called in its place, so an observer can tell which code an event comes from.
      */
     readonly bindEffect?: (perform: () => void) => () => void;
+    /** An RPC got its reply or timed out. The trace has no event for a timeout. */
+    readonly closeCall?: (call: number) => void;
   };
   /** Virtual ms and events after which a run is ended. */
   readonly limits?: { readonly time?: Millis; readonly events?: number };

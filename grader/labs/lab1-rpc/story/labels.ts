@@ -94,4 +94,14 @@ function describeAnswer(name: string, value: Plain): string {
   return typeof status === 'string' ? status : shorten(value);
 }
 
-export const labels: TimelineLabels = guardLabels({ describe, describeCall, describeAnswer });
+function describeRefusal(reply: Plain): string | undefined {
+  const { result } = reply as Message & { kind: 'reply' };
+  return result.status === 'refused' ? result.reason : undefined;
+}
+
+export const labels: TimelineLabels = guardLabels({
+  describe,
+  describeRefusal,
+  describeCall,
+  describeAnswer,
+});

@@ -51,6 +51,12 @@ function describe(message: Plain): string {
   return reply ? describeReply(reply) : describeMessage(message);
 }
 
+function describeRefusal(message: Plain): string | undefined {
+  const body = parseReply(message);
+  if (body?.method === 'RequestVote' && !body.reply.voteGranted) return 'voteGranted: false';
+  return body?.method === 'AppendEntries' && !body.reply.success ? 'success: false' : undefined;
+}
+
 /** `propose x7`. */
 const describeCall = (name: string, args: readonly Plain[]): string =>
   [name, ...args.map((arg) => shorten(arg))].join(' ');
@@ -127,6 +133,7 @@ function describeProbe(name: string, data: Plain): string | undefined {
 
 export const labels: TimelineLabels = guardLabels({
   describe,
+  describeRefusal,
   describeCall,
   describeAnswer,
   describeSave,

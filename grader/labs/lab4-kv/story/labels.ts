@@ -73,6 +73,16 @@ function describe(message: Plain): string {
   return reply ? formatReply(reply.reply) : (raftLabels.describe?.(message) ?? '');
 }
 
+/** The statuses that report success. `prepared` is Lab 5's, which shares these labels. */
+const SUCCESSES = ['ok', 'prepared'];
+
+function describeRefusal(message: Plain): string | undefined {
+  const reply = isFields(message) ? message['reply'] : undefined;
+  const status = isFields(reply) ? reply['status'] : undefined;
+  if (typeof status !== 'string') return raftLabels.describeRefusal?.(message);
+  return SUCCESSES.includes(status) ? undefined : status;
+}
+
 /** `put x v1, at clerk 1`; `ask n2: get x`. */
 function describeCall(name: string, args: readonly Plain[]): string {
   if (name === 'call') {
@@ -137,6 +147,7 @@ export const labels: TimelineLabels = guardLabels({
   describeSave: (before, cells) =>
     raftLabels.describeSave?.(before, renameCommands(cells, nameCommand)) ?? '',
   describe,
+  describeRefusal,
   describeCall,
   describeAnswer,
   describeProbe,
