@@ -1,4 +1,5 @@
 /** Keeps the addresses of pages whose files have moved: bookmarks and handouts still name them. */
+import { readSource } from './course.ts';
 import { html } from './html.ts';
 import { sourcePageName, type SiteLinks } from './links.ts';
 
@@ -40,3 +41,15 @@ export const renderForwarding = (address: string): string =>
         </main>
       </body>
     </html>`.text;
+
+/** Adds an empty element with each old anchor of a page to the heading that has replaced it. */
+export function addAnchorRedirects(page: string, source: string | undefined): string {
+  const rows = readSource('grader/site/anchor-redirects.txt').split(/\r?\n/);
+  const pairs = rows.flatMap((row) =>
+    row.startsWith(`${source} `) ? row.split(' ').slice(1) : [],
+  );
+  return page.replaceAll(/<h\d[^>]* id="([^"]+)"[^>]*>/g, (tag, id: string) => {
+    const old = pairs.flatMap((pair) => (pair.endsWith(`=${id}`) ? pair.split('=', 1) : []));
+    return tag + old.map((anchor) => `<span id="${anchor}"></span>`).join('');
+  });
+}
