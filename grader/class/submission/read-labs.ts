@@ -1,6 +1,6 @@
 /** Reads one submission. `--entry`, `npm run class` and the autograder all come here. */
-import { findSkeleton } from '../../engine/loader/skeletons.ts';
-import { normalizeLineEnds } from '../../engine/loader/use-provided-files.ts';
+import { listOriginalTexts } from '../../engine/loader/skeletons.ts';
+import { normalizeLineEnds } from '../../engine/loader/plain-file.ts';
 import { listLabFiles, lowerLabs } from '../../engine/programs/lower-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { chooseFiles, type ChosenFiles, type LabFiles } from './choose-files.ts';
@@ -38,13 +38,13 @@ type Program = LabFolder & ChosenFiles & { readonly refused?: string };
 export const isElective = (lab: string): boolean =>
   LABS.some(({ id, elective }) => id === lab && elective);
 
-const skeletons = new Map<string, string | undefined>();
+const skeletons = new Map<string, readonly string[]>();
 
 function isSkeleton(lab: Lab, name: string, text: string): boolean {
   const file = `labs/${lab.folder}/${name}`;
   if (!listLabFiles(lab).written.includes(name)) return false;
-  if (!skeletons.has(file)) skeletons.set(file, findSkeleton(file));
-  return skeletons.get(file) === normalizeLineEnds(text).replace(/^\uFEFF/, '');
+  if (!skeletons.has(file)) skeletons.set(file, listOriginalTexts(file));
+  return skeletons.get(file)?.includes(normalizeLineEnds(text).replace(/^\uFEFF/, '')) === true;
 }
 
 const isUntouched = ({ lab, files, refused }: Program): boolean =>

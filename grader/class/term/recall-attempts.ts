@@ -1,7 +1,7 @@
 /**
  * Adds the attempts of earlier runs to a download, so that a late folder is not the whole class.
  */
-import { findSkeleton } from '../../engine/loader/skeletons.ts';
+import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
 import { lowerLabs } from '../../engine/programs/lower-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
@@ -35,8 +35,12 @@ export function digestProgram({ read, past }: Attempt, lab: Lab): string {
 /** In a ledger of 1.2.0, only the digest shows that an attempt had nothing but skeletons. */
 function hasSkeletons({ lab, files, digest }: Entry): boolean {
   const { folder } = LABS.find(({ id }) => id === lab) ?? {};
-  const texts = files.map((name) => [name, findSkeleton(`labs/${folder}/${name}`)]);
-  return digest === digestOf(JSON.stringify([Object.fromEntries(texts), undefined, []]));
+  let programs: Record<string, string>[] = [{}];
+  for (const name of files) {
+    const texts = listReleasedTexts(`labs/${folder}/${name}`);
+    programs = programs.flatMap((program) => texts.map((text) => ({ ...program, [name]: text })));
+  }
+  return programs.some((program) => digest === digestOf(JSON.stringify([program, undefined, []])));
 }
 
 export function recallAttempt(entry: Entry): Attempt {

@@ -47,3 +47,6 @@ export function readPlainFile(file: string): PlainFile {
     fs.closeSync(opened);
   }
 }
+
+/** Editors and git may convert line endings, which doesn't count as an edit. */
+export const normalizeLineEnds = (text: string): string => text.replaceAll('\r\n', '\n');

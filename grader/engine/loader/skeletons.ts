@@ -5,8 +5,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '../paths.ts';
-import { readPlainFile } from './plain-file.ts';
-import { normalizeLineEnds } from './use-provided-files.ts';
+import { normalizeLineEnds, readPlainFile } from './plain-file.ts';
 
 export type OriginalKind = 'skeletons' | 'given';
 
@@ -33,6 +32,28 @@ export const findSkeleton = (file: string): string | undefined => readOriginal(f
 export const findOriginal = (file: string): string | undefined =>
   findSkeleton(file) ?? readOriginal(file, 'given');
 
-/** Whether a file, wherever it is, has the text of a skeleton such as `labs/lab1-rpc/client.ts`. */
+const released = new Map<string, readonly (readonly [name: string, text: string])[]>();
+
+/** Returns the texts that releases shipped for a skeleton or a given file. */
+export function listReleasedTexts(file: string): string[] {
+  const list = path.join(ROOT, 'grader', path.dirname(file), 'originals', 'released.jsonl');
+  if (!released.has(list)) {
+    const lines = fs.existsSync(list) ? fs.readFileSync(list, 'utf8').match(/^\[.*\]/gm) : [];
+    released.set(list, lines?.map((line) => JSON.parse(line) as [string, string]) ?? []);
+  }
+  return (released.get(list) ?? []).flatMap(([name, text]) =>
+    name === path.basename(file) ? [text] : [],
+  );
+}
+
+/** Returns every text that counts as untouched: the current original, then the released ones. */
+export const listOriginalTexts = (file: string): string[] =>
+  [findOriginal(file) ?? [], listReleasedTexts(file)].flat();
+
+/** Whether `text` is an untouched copy of a file such as `labs/lab1-rpc/client.ts`. */
+export const isOriginalText = (file: string, text: string | undefined): boolean =>
+  text !== undefined && listOriginalTexts(file).includes(normalizeLineEnds(text));
+
+/** Whether the file at `file` is an untouched copy of `skeleton`. */
 export const isSkeleton = (file: string, skeleton: string): boolean =>
-  normalizeLineEnds(readPlainFile(path.resolve(ROOT, file)).text ?? '') === findSkeleton(skeleton);
+  isOriginalText(skeleton, readPlainFile(path.resolve(ROOT, file)).text);

@@ -3,8 +3,9 @@ import path from 'node:path';
 import type { Plugin } from 'esbuild';
 import { ROOT } from '../paths.ts';
 import { findSuppliedFile, isInside } from './find-file.ts';
-import { readPlainFile } from './plain-file.ts';
+import { normalizeLineEnds, readPlainFile } from './plain-file.ts';
 import { findOwner, type ProgramFolder } from './program-folder.ts';
+import { isOriginalText } from './skeletons.ts';
 
 /** The course's text of each given file, by the place that it has in a program. */
 const readProvidedTexts = ({ givenFolder, given }: ProgramFolder): [string, string][] =>
@@ -47,8 +48,11 @@ export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: s
         const contents = texts.get(file);
         if (contents === undefined) return undefined;
         const brought = fs.existsSync(file) ? readPlainFile(file).text : contents;
-        if (brought === undefined || normalizeLineEnds(brought) !== normalizeLineEnds(contents))
-          replaced.push(displayName(file));
+        const lab = programs.find(({ givenFolder }) => givenFolder === path.dirname(file))?.given;
+        const isUntouched =
+          (brought !== undefined && normalizeLineEnds(brought) === normalizeLineEnds(contents)) ||
+          isOriginalText(`labs/${lab?.folder}/${path.basename(file)}`, brought);
+        if (!isUntouched) replaced.push(displayName(file));
         return { contents: freezeExports(contents, path.basename(file)), loader: 'ts' };
       });
     },
@@ -62,6 +66,3 @@ export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: s
 const freezeExports = (text: string, name: string): string =>
   `${text}import * as $given from './${name}'; for (const one of Object.values($given)) ` +
   `if (typeof one === 'function') [one, one.prototype].forEach(Object.freeze);`;
-
-/** Editors and git may give a file other ends of lines, and it is the same file. */
-export const normalizeLineEnds = (text: string): string => text.replaceAll('\r\n', '\n');

@@ -2,8 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../../kit/manifest.ts';
-import { readPlainFile } from '../loader/plain-file.ts';
-import { normalizeLineEnds } from '../loader/use-provided-files.ts';
+import { normalizeLineEnds, readPlainFile } from '../loader/plain-file.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import { checksumText } from './provided-files.ts';
 

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { listLabFiles } from './lower-labs.ts';
-import { normalizeLineEnds } from '../loader/use-provided-files.ts';
-import { readPlainFile } from '../loader/plain-file.ts';
+import { normalizeLineEnds, readPlainFile } from '../loader/plain-file.ts';
+import { listReleasedTexts } from '../loader/skeletons.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
@@ -53,9 +53,11 @@ function findModifiedFiles(folder: string, listed: string, labs: readonly Lab[])
   return files.filter((file) => !listed.includes(`${checksum(file)} ${file}\n`));
 }
 
-/** The given files of these labs that are not as the course gives them. */
+/** Lists the given files of these labs that match neither this version nor an earlier release. */
 export const listModifiedGivenFiles = (labs: readonly Lab[], listed = readChecksums()): string[] =>
-  labs.flatMap((lab) => findModifiedFiles(`labs/${lab.folder}`, listed, [lab]));
+  labs
+    .flatMap((lab) => findModifiedFiles(`labs/${lab.folder}`, listed, [lab]))
+    .filter((file) => !listReleasedTexts(file).map(checksumText).includes(checksum(file)));
 
 /** Files of the harness that are changed, added or gone. */
 export const listModifiedHarnessFiles = (listed = readChecksums()): string[] =>

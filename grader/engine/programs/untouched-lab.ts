@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { readPlainFile } from '../loader/plain-file.ts';
-import { findSkeleton, isSkeleton } from '../loader/skeletons.ts';
+import { isSkeleton, listOriginalTexts } from '../loader/skeletons.ts';
 import { listLabFiles } from './lower-labs.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 
@@ -30,9 +30,9 @@ export function isEditedPart(
   const answers = files.map((name) => {
     if (missing.includes(name)) return false;
     const { text } = readPlainFile(path.join(path.dirname(entry), name));
-    const skeleton = findSkeleton(`labs/${lab.folder}/${name}`);
-    if (text === undefined || skeleton === undefined) return undefined;
-    return keepWords(text) !== keepWords(skeleton);
+    const skeletons = listOriginalTexts(`labs/${lab.folder}/${name}`);
+    if (text === undefined || skeletons.length === 0) return undefined;
+    return !skeletons.map(keepWords).includes(keepWords(text));
   });
   return answers.includes(undefined) ? undefined : answers.includes(true);
 }

@@ -1,8 +1,13 @@
 /** What the editors know of the course: what the site's chapters show, and what hints tell. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { hashText } from '../../../../labs/harness/data/random.ts';
 import { readPlainFile } from '../../../engine/loader/plain-file.ts';
-import { findOriginal } from '../../../engine/loader/skeletons.ts';
+import {
+  findOriginal,
+  isOriginalText,
+  listReleasedTexts,
+} from '../../../engine/loader/skeletons.ts';
 import { labFolder } from '../../../engine/paths.ts';
 import { listLabFiles } from '../../../engine/programs/lower-labs.ts';
 import { readKnownMistakes } from '../../../engine/puzzles/known-mistakes.ts';
@@ -29,11 +34,13 @@ function readLab(lab: Lab): EditorLab {
     );
   const skeletons = read(listLabFiles(lab).written);
   const below = lower.map((one) => one.id);
-  return { id, folder, title, parts, skeletons, given: read(given), lower: below };
+  const files = { skeletons, given: read(given) };
+  const released = Object.keys({ ...skeletons, ...files.given }).flatMap(listReleasedTexts);
+  return { id, folder, title, parts, ...files, released: released.map(hashText), lower: below };
 }
 
 /** The program in the folder of a lab, unless it is only the skeletons. */
-function readOwnFiles(lab: Lab, { skeletons }: EditorLab): [string, string][] {
+function readOwnFiles(lab: Lab): [string, string][] {
   const folder = labFolder(lab);
   const all = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true }) : [];
   const files = all
@@ -44,7 +51,7 @@ function readOwnFiles(lab: Lab, { skeletons }: EditorLab): [string, string][] {
       const { text } = readPlainFile(path.join(folder, name));
       return text === undefined ? [] : [[`labs/${lab.folder}/${name}`, normalize(text)]];
     });
-  return files.every(([file, text]) => skeletons[file] === text) ? [] : files;
+  return files.every(([file, text]) => isOriginalText(file, text)) ? [] : files;
 }
 
 const listEditorLabs = (pages: readonly SitePage[]): Lab[] =>
@@ -67,7 +74,7 @@ export async function readEditorData(
     harness: { [env]: normalize(readSource(env)) },
     pages: Object.fromEntries(named),
     plays: Object.fromEntries(await findPlayAddresses(pages)),
-    ...(isServed && { onDisk: Object.fromEntries(labs.flatMap((one) => readOwnFiles(...one))) }),
+    ...(isServed && { onDisk: Object.fromEntries(labs.flatMap(([lab]) => readOwnFiles(lab))) }),
   };
 }
 

@@ -1,4 +1,5 @@
 /** Finds a student's work among files as people pack them: a download, a folder, a whole clone. */
+import { hashText } from '../../../../labs/harness/data/random.ts';
 import { findOriginalName } from '../../../class/submission/copy-names.ts';
 import { MAX_FILE_BYTES, MAX_FILES, MAX_LAB_BYTES } from '../../../class/submission/limits.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
@@ -26,6 +27,8 @@ export const isClutter = (path: string): boolean =>
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
 const listNames = (files: Files): string[] => Object.keys(files).map(nameOf);
+const isReleased = (lab: EditorLab, text: string): boolean =>
+  lab.released?.includes(hashText(text)) === true;
 const formatNumber = (count: number): string => count.toLocaleString('en');
 
 /** A clone has programs of its own, which are nobody's work. */
@@ -103,14 +106,16 @@ async function readProgram(folder: Folder, all: readonly PackedFile[]): Promise<
     if ((files[path] ?? text) !== text)
       throw new OpenError(`It has two different files for ${name}. Leave one of them out.`);
     if (given === undefined) files[path] = text;
-    else if (given !== '' && given !== text)
+    else if (given !== '' && given !== text && !isReleased(folder.lab, text))
       remarks.push(`${path} is a given file: the course's text stays.`);
   }
   return { ...folder, files, remarks };
 }
 
 const isUntouched = ({ lab, files }: Program): boolean =>
-  Object.entries(files).every(([path, text]) => lab.skeletons[path] === text);
+  Object.entries(files).every(
+    ([path, text]) => lab.skeletons[path] === text || isReleased(lab, text),
+  );
 
 /** As for `class`: the folder with the lab's name goes first, and then the outermost. */
 const ratePlace = ({ isNamed, path }: Folder): number =>
