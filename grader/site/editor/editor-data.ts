@@ -9,7 +9,7 @@ export type EditorLab = Pick<Lab, 'id' | 'folder' | 'title' | 'parts'> & {
   /** The files that a student writes, as they begin. */
   readonly skeletons: Files;
   /** `hashText` of each text that a release shipped for a skeleton or a given file. */
-  readonly released?: readonly string[];
+  readonly released?: readonly number[];
   /** Their texts are empty, unless this is the open lab, or one below it. */
   readonly given: Files;
   /** The ids of the labs that it stands on. */
