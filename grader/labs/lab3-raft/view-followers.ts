@@ -62,8 +62,8 @@ export function describeFollowers(followers: Followers): CardLine[] {
   const chips = Object.entries(followers).map(([node, { matchIndex, nextIndex }]): Chip => ({
     text: `${node} ${matchIndex}, ${nextIndex}`,
     title:
-      `By the messages seen, ${node} has acknowledged the log up to ${matchIndex} (matchIndex), ` +
-      `and the leader goes on at ${nextIndex} (nextIndex).`,
+      `Inferred from messages: ${node} has acknowledged entries up to ${matchIndex} ` +
+      `(matchIndex), and the leader sends from entry ${nextIndex} (nextIndex).`,
   }));
-  return chips.length > 0 ? [{ name: 'matchIndex, nextIndex by the messages seen', chips }] : [];
+  return chips.length > 0 ? [{ name: 'matchIndex, nextIndex (inferred)', chips }] : [];
 }

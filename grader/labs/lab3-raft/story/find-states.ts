@@ -16,7 +16,7 @@ export const findStates: FindStates = ({ rule, violation }) => {
   const cells = isElection ? ['currentTerm', 'votedFor'] : ['log', 'snapshot'];
   return [
     {
-      caption: `its last change of the ${isElection ? 'term or the vote' : 'log or the snapshot'}`,
+      caption: `its last change to the ${isElection ? 'term or vote' : 'log or snapshot'}`,
       isLocal: true,
       showsTrigger: () => true,
       describeChange({ event, cellsBefore }) {

@@ -39,7 +39,7 @@ function describeReply({ method, reply }: ReplyBody): string {
       return `refused t${reply.term}${hint.length > 0 ? `, hint ${hint.join('/')}` : ''}`;
     }
     case 'InstallSnapshot':
-      return `installed t${reply.term}`;
+      return `snapshot reply t${reply.term}`;
   }
 }
 
@@ -65,7 +65,7 @@ const describeCall = (name: string, args: readonly Plain[]): string =>
 function describeAnswer(name: string, value: Plain): string {
   if (name === 'snapshot') return 'done';
   if (name !== 'propose' && name !== 'changeServers') return shorten(value);
-  if (value === null) return name === 'propose' ? 'not the leader' : 'not now, or not here';
+  if (value === null) return 'refused';
   const { index, term } = value as Partial<Proposed>;
   return index === undefined || term === undefined
     ? shorten(value)

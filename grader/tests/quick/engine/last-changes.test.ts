@@ -105,18 +105,18 @@ test('Lab 3 shows the last change of the vote or of the log, as the rule asks', 
     ...save(5, 'n1', { votedFor: null, log }),
   ];
   expect(await listRows('lab3', violate('one-vote', 'n1', 9, ''), events)).toEqual([
-    '6 n1 saves vote none (its last change of the term or the vote)',
+    '6 n1 saves vote none (its last change to the term or vote)',
   ]);
   expect(await listRows('lab3', violate('commit-min', 'n1', 9, ''), events)).toEqual([
-    '2 n1 saves log x1/t1 (its last change of the log or the snapshot)',
+    '2 n1 saves log x1/t1 (its last change to the log or snapshot)',
   ]);
   const again = [...events, ...save(8, 'n1', { votedFor: 'n3' })];
   expect(await listRows('lab3', violate('one-vote', 'n1', 9, ''), again)).toEqual([
-    '6 n1 saves vote none (its previous change of the term or the vote)',
+    '6 n1 saves vote none (its previous change to the term or vote)',
   ]);
   const torn = [...events, event(7, 'n1', 'torn', { cells: { votedFor: 'n3' }, kept: true })];
   expect(await listRows('lab3', violate('one-vote', 'n1', 9, ''), torn)).toEqual([
-    '7 n1 saves vote n3 (its last change of the term or the vote)',
+    '7 n1 saves vote n3 (its last change to the term or vote)',
   ]);
   expect(await listRows('lab3', violate('few-messages', 'n1', 9, ''), events)).toEqual([]);
 });

@@ -73,7 +73,7 @@ describe('beside a run of Lab 3', () => {
   test('a leader knows of a follower what it has acknowledged in this term', async () => {
     const view = await loadView('lab3-raft');
     const run = new RecordedTrace().start('n1').save('n1', { currentTerm: 1, votedFor: 'n1' });
-    const name = 'matchIndex, nextIndex by the messages seen';
+    const name = 'matchIndex, nextIndex (inferred)';
     const readFollowers = () => (readCards(view, run)[0] as Card)[name];
     const answer = (number: number, reply: Plain): void => {
       run.deliver(run.send('n2', 'n1', { ...call, kind: 'rpc-reply', call: number, reply }));

@@ -2,13 +2,14 @@
 import type { Millis, NodeId, TraceEvent } from '#harness';
 import type { Proposed } from '../../../../../labs/lab3-raft/types.ts';
 import type { Monitor, MonitorContext, MonitorFactory } from '../../../../kit/monitor.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
 import { isFromLeader, messageTerm } from '../../story/wire.ts';
+import type { NodeEvent } from '../facts/requests.ts';
 import { ELECTION_TIMEOUT_MIN } from '../wire/wire.ts';
 
 const RULE = 'leads-until-removed';
 
-type Removal = Proposed & { readonly at: Millis; lastSentAt: Millis };
+type Removal = Proposed & { readonly event: NodeEvent; lastSentAt: Millis };
 
 /** After such an event a leader may be silent: it is stopped, deposed, or done. */
 function endsDuty(event: TraceEvent, { index, term }: Removal): boolean {
@@ -21,22 +22,22 @@ function endsDuty(event: TraceEvent, { index, term }: Removal): boolean {
 function create({ report }: MonitorContext): Monitor {
   const calls = new Set<number>();
   const removals = new Map<NodeId, Removal>();
-  const record = (event: TraceEvent & { readonly node: NodeId }): void => {
+  const record = (event: NodeEvent): void => {
     const { node, at } = event;
     if (event.type === 'invoke' && event.method === 'changeServers')
       if (!(event.args[0] as readonly NodeId[]).includes(node)) calls.add(event.call);
     if (event.type === 'return' && calls.delete(event.call) && event.value !== null)
-      removals.set(node, { ...(event.value as Proposed), at, lastSentAt: at });
+      removals.set(node, { ...(event.value as Proposed), event, lastSentAt: at });
     const removal = removals.get(node);
     if (removal && event.type === 'send' && isFromLeader(event.message)) removal.lastSentAt = at;
     if (removal && endsDuty(event, removal)) removals.delete(node);
   };
-  const check = (node: NodeId, { index, term, at, lastSentAt }: Removal, now: Millis): void => {
+  const check = (node: NodeId, { index, term, event, lastSentAt }: Removal, now: Millis): void => {
     if (now - lastSentAt <= ELECTION_TIMEOUT_MIN) return;
     const text =
-      `${node} has appended its own removal as entry ${index}, and has not applied it. It knows ` +
-      `no term after ${term}, but has sent no AppendEntries for ${formatMs(now - lastSentAt)}.`;
-    report(RULE, node, text, [proof(at, node, `returns index ${index} for its own removal`)]);
+      `${node} appended its own removal as entry ${index} but hasn't applied it. It has seen no ` +
+      `term after ${term}, yet it has sent no AppendEntries for ${formatMs(now - lastSentAt)}.`;
+    report(RULE, node, text, [cite(event, `returns index ${index} for its own removal`)]);
   };
   return {
     observe(event) {

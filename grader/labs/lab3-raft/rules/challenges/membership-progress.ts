@@ -2,7 +2,8 @@
 import { canonical, type Millis } from '#harness';
 import type { Command, Configuration, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { RuleContext } from '../rule-texts.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { citeProposal } from '../cite-events.ts';
+import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import {
   countDifferences,
@@ -27,7 +28,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly trail = new ReplicationTrail();
   readonly #configurations: AppliedConfigurations;
   /** Since when a leader refuses a change that it could make. */
-  #refusals = new Map<string, Millis>();
+  #refusals = new Map<string, NodeEvent>();
 
   constructor(context: Context, facts: RunFacts, configurations: AppliedConfigurations) {
     super(context, facts);
@@ -51,7 +52,8 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- members-keep-up ----
 
-  expectApplied({ server, at, command, proposed }: AcceptedProposal): void {
+  expectApplied(accepted: AcceptedProposal): void {
+    const { server, at, command, proposed } = accepted;
     const { life } = server;
     const { servers } = isConfiguration(command) ? command : this.#newest(server);
     if (!this.#isQuiet(at, proposed.term)) return;
@@ -67,7 +69,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
       const running = now.servers.filter((id) => this.facts.server(id).isAwake);
       if (running.length < majoritySize(now)) return;
       const behind = awake.find((one) => one.lastApplied < proposed.index);
-      if (behind) this.#reportBehind(behind, awake, now, { server, at, proposed });
+      if (behind) this.#reportBehind(behind, awake, now, accepted);
     });
   }
 
@@ -75,19 +77,20 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     behind: ServerState,
     awake: readonly ServerState[],
     configuration: PlacedConfiguration,
-    { server, at, proposed }: Pick<AcceptedProposal, 'server' | 'at' | 'proposed'>,
+    accepted: AcceptedProposal,
   ): void {
+    const { server, at, proposed } = accepted;
     const now = this.context.now();
     const { id, lastApplied } = behind;
     const entry = { leader: server, ...proposed, voters: configuration.servers };
     const stuck = this.trail.explain(entry, behind, awake);
     const text =
-      `${server.id}, which leads term ${proposed.term}, accepted entry ${position(proposed)} at ` +
-      `${formatMs(at)}. No fault followed, but ${formatMs(now - at)} later ${id} has applied ` +
+      `${server.id}, leading term ${proposed.term}, accepted entry ${position(proposed)} at ` +
+      `${formatMs(at)}. There were no faults, but ${formatMs(now - at)} later ${id} has applied ` +
       `only entries up to ${lastApplied}. The configuration is ` +
       `${describeConfiguration(configuration)}.${stuck.text}`;
     const events = [
-      proof(at, server.id, `appends entry ${position(proposed)}`),
+      citeProposal(accepted),
       ...(stuck.event ? [stuck.event] : []),
       proof(now, id, `has applied only entries up to ${lastApplied}`),
     ];
@@ -105,10 +108,11 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
   #recallFirst({ servers }: Configuration): string {
     const first = this.facts.members ?? [];
     if (countDifferences(first, servers) < 2) return '';
-    return ` The first configuration, which does not matter any more, was ${first.join(', ')}.`;
+    return ` The initial configuration, which no longer applies, was ${first.join(', ')}.`;
   }
 
-  checkRefusedChange(server: ServerState, command: Command, { at }: NodeEvent): void {
+  checkRefusedChange(server: ServerState, command: Command, event: NodeEvent): void {
+    const { at } = event;
     if (!isConfiguration(command)) return;
     const { id, life, leadingTerm, lastApplied, view } = server;
     const newest = this.#newest(server);
@@ -122,16 +126,17 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
       newest.index <= lastApplied &&
       view.termAt(lastApplied) === leadingTerm;
     if (!could) return void this.#refusals.delete(key);
-    const since = this.#refusals.get(key) ?? at;
+    const since = this.#refusals.get(key) ?? event;
     this.#refusals.set(key, since);
-    if (at - since < MAX_WAIT_MS) return;
+    if (at - since.at < MAX_WAIT_MS) return;
     const text =
-      `${id} leads term ${leadingTerm} on a calm network. It has applied an entry of that term ` +
-      `and the configuration ${describeConfiguration(newest)}. But it has refused the change to ` +
-      `${command.servers.join(', ')} for ${formatMs(at - since)}.${this.#recallFirst(command)}`;
+      `${id} leads term ${leadingTerm} with no faults, and has applied both an entry from that ` +
+      `term and the configuration ${describeConfiguration(newest)}. But it has refused to change ` +
+      `to ${command.servers.join(', ')} for ${formatMs(at - since.at)}.` +
+      this.#recallFirst(command);
     this.report('accepts-permitted-change', id, text, [
-      proof(since, id, 'refuses the change for the first time'),
-      proof(at, id, 'still refuses it'),
+      cite(since, 'refuses the change for the first time'),
+      cite(event, 'refuses it again'),
     ]);
   }
 }

@@ -1,8 +1,8 @@
 /** E3: a server answers a read only when nobody else can have been elected before it began. */
-import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
+import type { EventOf, NodeId, TraceEvent } from '#harness';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
 import { Rules } from '../../../../kit/rules.ts';
-import { joinNames, proof } from '../../../../kit/values.ts';
+import { cite, joinNames } from '../../../../kit/values.ts';
 import { parseReply, parseRequest } from '../../story/wire.ts';
 import { findNewestServers } from '../facts/configurations.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -13,7 +13,7 @@ type Context = RuleContext<typeof RULES>;
 
 type OpenRead = {
   readonly node: NodeId;
-  readonly at: Millis;
+  readonly event: EventOf<'invoke'>;
   /** The terms of the requests that its server has sent since it began, by call. */
   readonly requests: Map<number, number>;
   /** Its server, and those that have answered such a request without a newer term. */
@@ -56,10 +56,11 @@ class ReadConfirmationRule extends Rules<Context> implements Monitor {
       if (read.node === node) read.configurations.push(this.#configurationOf(node));
   }
 
-  #begins({ node, call, at }: EventOf<'invoke'>): void {
+  #begins(event: EventOf<'invoke'>): void {
+    const { node, call } = event;
     const configurations = [this.#configurationOf(node)];
     const confirmers = new Set([node]);
-    this.#open.set(call, { node, at, requests: new Map(), confirmers, configurations });
+    this.#open.set(call, { node, event, requests: new Map(), confirmers, configurations });
   }
 
   #sent({ node, message }: EventOf<'send'>): void {
@@ -74,7 +75,8 @@ class ReadConfirmationRule extends Rules<Context> implements Monitor {
       if (answer && requests.get(answer.call) === answer.reply.term) confirmers.add(from);
   }
 
-  #ends({ call, at, value }: EventOf<'return'>): void {
+  #ends(event: EventOf<'return'>): void {
+    const { call, value } = event;
     const read = this.#open.get(call);
     this.#open.delete(call);
     if (!read || value === null) return;
@@ -83,12 +85,12 @@ class ReadConfirmationRule extends Rules<Context> implements Monitor {
     const others = [...confirmers].filter((id) => id !== node);
     const servers = configurations.at(-1) ?? [];
     const text =
-      `${node} answers a read. These servers have replied in its term to a request that it sent ` +
-      `after the read began: ${joinNames(others) || 'none'}. So a majority of ` +
-      `${joinNames(servers)} may have elected another leader before the read.`;
+      `${node} answers a read, but ${others.length > 0 ? `only ${joinNames(others)}` : 'nobody'} ` +
+      'confirmed its term in a reply to a request sent after the read began. A majority of ' +
+      `${joinNames(servers)} could have elected a different leader before the read.`;
     this.report('read-is-confirmed', node, text, [
-      proof(read.at, node, 'a read begins'),
-      proof(at, node, 'answers the read'),
+      cite(read.event, 'a read begins'),
+      cite(event, 'answers the read'),
     ]);
   }
 }

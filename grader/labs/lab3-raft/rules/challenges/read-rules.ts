@@ -1,8 +1,9 @@
 /** E3: reads that are fresh, though nothing is written for them. */
-import type { EventOf, Millis, NodeId, Plain, Proof, TraceEvent } from '#harness';
+import type { EventOf, NodeId, Plain, TraceEvent } from '#harness';
 import { isFromLeader, parseReply, parseRequest } from '../../story/wire.ts';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
 import { Rules } from '../../../../kit/rules.ts';
+import { cite } from '../../../../kit/values.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import { describeReply } from '../texts/descriptions.ts';
 import { ELECTION_TIMEOUT_MAX } from '../wire/wire.ts';
@@ -13,13 +14,12 @@ type Context = RuleContext<typeof RULES>;
 /** What a read may take; a disk and a processor may add to it. */
 const MAX_READ_MS = ELECTION_TIMEOUT_MAX + 200;
 
-type AppliedEntry = { readonly index: number; readonly at: Millis; readonly node: NodeId };
+type AppliedEntry = { readonly index: number; readonly event: EventOf<'probe'> };
 type OpenRead = {
   readonly node: NodeId;
-  readonly life: number;
-  readonly at: Millis;
+  readonly event: EventOf<'invoke'>;
   /** The furthest that any service had come when it began: that was committed. */
-  readonly known: AppliedEntry;
+  readonly known: AppliedEntry | undefined;
   /** It leads in calm, and has applied something of its own term. */
   readonly mustAnswer: boolean;
   /** Requests that left its server since it began, and what was answered to that server. */
@@ -28,7 +28,7 @@ type OpenRead = {
 };
 
 class ReadRules extends Rules<Context> implements Monitor {
-  #lastApplied: AppliedEntry = { index: 0, at: 0, node: '' };
+  #lastApplied: AppliedEntry | undefined;
   readonly #open = new Map<number, OpenRead>();
   readonly #lives = new Map<NodeId, number>();
   /** The servers that have applied a proposal of their own in this life, since the calm. */
@@ -46,7 +46,7 @@ class ReadRules extends Rules<Context> implements Monitor {
     if (event.type === 'crash') this.#lives.delete(event.node);
     if (event.type === 'pause') this.#excuse(event.node);
     if (event.type === 'send') this.#sent(event);
-    if (event.type === 'deliver' && this.#open.size > 0) this.#delivered(event);
+    if (event.type === 'deliver' && !event.late && this.#open.size > 0) this.#delivered(event);
     if (event.type === 'probe') this.#probed(event);
     if (event.type === 'return' && event.method === 'propose') this.#proposed(event);
     if (event.type === 'invoke' && event.method === 'read') this.#begins(event);
@@ -87,7 +87,7 @@ class ReadRules extends Rules<Context> implements Monitor {
     if (!reply) return;
     for (const { node: reader, requests, replies } of this.#open.values()) {
       if (reader !== node) continue;
-      const asked = requests.has(reply.call) ? '' : ', to a request from before the read';
+      const asked = requests.has(reply.call) ? '' : ' (for a request sent before the read)';
       replies.push(`${from} ${describeReply(reply)}, in term ${reply.reply.term}${asked}`);
     }
   }
@@ -97,20 +97,21 @@ class ReadRules extends Rules<Context> implements Monitor {
     if (index !== undefined && this.#calm) this.#accepted.set(node, index);
   }
 
-  #probed({ node, at, name, data }: EventOf<'probe'>): void {
+  #probed(event: EventOf<'probe'>): void {
+    const { node, name, data } = event;
     if (name !== 'apply' && name !== 'restore') return;
     const { index, lastIncludedIndex } = data as { index?: number; lastIncludedIndex?: number };
     const reached = index ?? lastIncludedIndex ?? 0;
-    if (reached > this.#lastApplied.index) this.#lastApplied = { index: reached, at, node };
+    if (reached > (this.#lastApplied?.index ?? 0)) this.#lastApplied = { index: reached, event };
     if (reached >= (this.#accepted.get(node) ?? Infinity)) this.#proven.set(node, reached);
   }
 
-  #begins({ node, life, call, at }: EventOf<'invoke'>): void {
+  #begins(event: EventOf<'invoke'>): void {
+    const { node, life, call } = event;
     const mustAnswer = this.#calm && this.#proven.has(node);
     this.#open.set(call, {
       node,
-      life,
-      at,
+      event,
       known: this.#lastApplied,
       mustAnswer,
       requests: new Set(),
@@ -118,40 +119,41 @@ class ReadRules extends Rules<Context> implements Monitor {
     });
     this.context.after(MAX_READ_MS, () => {
       if (!this.#open.delete(call) || this.#lives.get(node) !== life) return;
-      this.report('read-ends', node, `${node} has not answered a read within ${MAX_READ_MS} ms.`, [
-        { at, node, text: 'read' },
+      this.report('read-ends', node, `${node} didn't answer a read within ${MAX_READ_MS} ms.`, [
+        cite(event, 'a read begins'),
       ]);
     });
   }
 
-  #ends({ call, at, value }: EventOf<'return'>): void {
+  #ends(event: EventOf<'return'>): void {
+    const { call, value } = event;
     const read = this.#open.get(call);
     this.#open.delete(call);
     if (!read) return;
     const { node, known } = read;
-    const begun = { at: read.at, node, text: 'a read begins' };
+    const begun = cite(read.event, 'a read begins');
     const applied = readAppliedIndex(value);
     if (applied === undefined && read.mustAnswer && this.#calm && this.#proven.has(node))
       this.report(
         'read-is-answered',
         node,
-        `${node} leads on a calm network, and has committed an entry of its term. But it does ` +
-          'not answer a read.',
-        [begun, { at, node, text: 'the read returns undefined' }],
+        `${node} is the leader, has committed an entry from its term, and there are no faults, ` +
+          'but its read returns undefined.',
+        [begun, cite(event, 'the read returns undefined')],
       );
-    if (applied === undefined || applied >= known.index) return;
-    const proof: Proof[] = [
-      { at: known.at, node: known.node, text: `applies entry ${known.index}` },
+    if (applied === undefined || !known || applied >= known.index) return;
+    const proof = [
+      cite(known.event, `applies entries up to ${known.index}`),
       begun,
-      { at, node, text: `answers the read with the state after entry ${applied}` },
+      cite(event, `answers the read with the state after entry ${applied}`),
     ];
     const text =
-      `${node} answered a read with the state after entry ${applied}. But before the read began, ` +
-      `${known.node} had applied entry ${known.index}. Replies to ${node} in between: ` +
+      `${node} answered a read with the state after entry ${applied}, but ${known.event.node} ` +
+      `had applied entry ${known.index} before the read began. Replies received during the read: ` +
       `${read.replies.slice(0, 3).join('; ') || 'none'}.` +
       (this.#newestLeader === node
-        ? ` No server has led a newer term than ${node}. From which moment on does a new leader ` +
-          'know how far the log is committed?'
+        ? ` ${node} is the newest leader. When does a new leader first know how much of the log ` +
+          'is committed?'
         : '');
     this.report('read-is-fresh', node, text, proof);
   }

@@ -3,7 +3,7 @@ import type { EventOf, Millis, NodeId, Plain, TraceEvent } from '#harness';
 import { isFromLeader, messageTerm } from '../../story/wire.ts';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
 import { Rules } from '../../../../kit/rules.ts';
-import { isFields } from '../../../../kit/values.ts';
+import { cite, formatMs, isFields } from '../../../../kit/values.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import { ELECTION_TIMEOUT_MAX, ELECTION_TIMEOUT_MIN, HEARTBEAT_INTERVAL } from '../wire/wire.ts';
 
@@ -17,18 +17,20 @@ const TRANSFER_TIMEOUT = ELECTION_TIMEOUT_MAX + 50;
 
 /** How far a transfer has come, and what to ask if it ends there. */
 const STAGES = {
-  asked: "It has sent no TimeoutNow. When does it check the successor's matchIndex?",
+  asked: "It hasn't sent TimeoutNow. When does it check the successor's matchIndex?",
   TimeoutNow:
-    'The successor was sent TimeoutNow, but has started no election. What does it wait for?',
+    "It sent TimeoutNow, but the successor hasn't started an election. When does your leader " +
+    'send TimeoutNow, and what does the handler do?',
   PreVote:
-    'After TimeoutNow, the successor has asked for pre-votes. What does a server reply that has ' +
-    'just received a heartbeat?',
+    'After TimeoutNow, the successor has asked for pre-votes. How does a server reply to a ' +
+    'PreVote right after a heartbeat?',
   RequestVote:
-    "After TimeoutNow, the successor has asked for votes in vain. Did it have the leader's " +
-    'last entry by then?',
+    "After TimeoutNow, the successor asked for votes but didn't take over. Did it have the " +
+    "leader's last entry by then?",
 } as const;
 
 type Transfer = {
+  readonly event: EventOf<'invoke'>;
   readonly from: NodeId;
   readonly life: number;
   readonly to: NodeId;
@@ -99,7 +101,8 @@ class TransferRules extends Rules<Context> implements Monitor {
     if (term > (this.#transfer?.term ?? Infinity)) this.#transfer = undefined;
   }
 
-  #begins({ node, life, args, at }: EventOf<'invoke'>): void {
+  #begins(event: EventOf<'invoke'>): void {
+    const { node, life, args, at } = event;
     const [to] = args;
     const leader = this.#leader;
     const term = leader?.node === node && leader.life === life ? leader.term : undefined;
@@ -111,30 +114,29 @@ class TransferRules extends Rules<Context> implements Monitor {
       this.#transfer = undefined;
       return;
     }
-    const transfer = { from: node, life, to, at, term };
+    const transfer = { event, from: node, life, to, at, term };
     this.#transfer = transfer;
     if (this.#calm) this.context.after(MAX_TRANSFER_MS, () => this.#isOver(transfer));
   }
 
-  #isOver({ from, to, at, term, stage = 'asked' }: Transfer): void {
+  #isOver({ from, to, event, term, stage = 'asked' }: Transfer): void {
     if (!this.#calm || (this.#ledTerms.get(to) ?? 0) > term) return;
     const { node, term: now } = this.#leader ?? { node: from, term };
     const text =
-      `${from}, the leader of term ${term}, was asked to hand over to ${to}. But ` +
-      `${MAX_TRANSFER_MS} ms later, ${node} leads, in term ${now}. ${STAGES[stage]}`;
-    this.report('hands-over', from, text, [
-      { at, node: from, text: `transferLeadership to ${to}` },
-    ]);
+      `${from}, the leader of term ${term}, was asked to transfer leadership to ${to}, but ` +
+      `${MAX_TRANSFER_MS} ms later the leader is ${node}, in term ${now}. ${STAGES[stage]}`;
+    this.report('hands-over', from, text, [cite(event, `transferLeadership(${to}) is called`)]);
   }
 
-  #proposed({ node, life, value, at }: EventOf<'return'>): void {
+  #proposed(event: EventOf<'return'>): void {
+    const { node, life, value, at } = event;
     const transfer = this.#transfer;
     if (!transfer || transfer.from !== node || transfer.life !== life) return;
     const proof = [
-      { at: transfer.at, node, text: `transferLeadership to ${transfer.to}` },
-      { at, node, text: value === null ? 'accepts no proposal' : 'accepts a proposal' },
+      cite(transfer.event, `transferLeadership(${transfer.to}) is called`),
+      cite(event, value === null ? 'refuses a proposal' : 'accepts a proposal'),
     ];
-    const since = `${(at - transfer.at).toFixed(0)} ms`;
+    const since = `${formatMs(at - transfer.at)} after starting a transfer to ${transfer.to}`;
     const isSameTerm = isFields(value) && value['term'] === transfer.term;
     // A leader whose TimeoutNow gets no reply may conclude that the transfer has failed.
     const hasFailed = at - (transfer.unansweredSince ?? at) >= HEARTBEAT_INTERVAL;
@@ -142,16 +144,15 @@ class TransferRules extends Rules<Context> implements Monitor {
       this.report(
         'pauses-during-transfer',
         node,
-        `${node} accepts a proposal, although it began to hand over to ${transfer.to} only ` +
-          `${since} ago.`,
+        `${node} accepts a proposal only ${since}.`,
         proof,
       );
     if (value === null && at - transfer.at > TRANSFER_TIMEOUT && this.#leader?.node === node)
       this.report(
         'leads-on-after-failed-transfer',
         node,
-        `${node} still leads term ${transfer.term}, but accepts no proposal, ${since} after it ` +
-          `began to hand over to ${transfer.to}.`,
+        `${node} still leads term ${transfer.term}, but refuses a proposal ${since}. A ` +
+          `transfer times out after ${ELECTION_TIMEOUT_MAX} ms.`,
         proof,
       );
   }

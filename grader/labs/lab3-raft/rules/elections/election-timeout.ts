@@ -2,9 +2,10 @@
 import type { Millis } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { citeArrival, citeRequest } from '../cite-events.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
 import { Rules } from '../../../../kit/rules.ts';
-import { describeRequest } from '../texts/descriptions.ts';
+
 import type { ServerMoment } from '../facts/challenge-history.ts';
 import type { SentRequest } from '../facts/requests.ts';
 import type { ServerState } from '../facts/server-state.ts';
@@ -31,7 +32,7 @@ type Reset = {
   readonly awake?: Millis;
   /** Continues "… ms after". */
   readonly what: () => string;
-  readonly event: Evidence['text'];
+  readonly cite: () => Evidence;
 };
 
 /** What a life waits after. */
@@ -43,8 +44,8 @@ class ElectionWait {
   followedEarlier: Reset | undefined;
   voted: Reset | undefined;
   campaigned: Reset | undefined;
-  /** When it started its last elections. */
-  elections: readonly Millis[] = [];
+  /** The first request of each of its last elections. */
+  elections: readonly SentRequest[] = [];
 
   constructor(life: number) {
     this.life = life;
@@ -86,11 +87,16 @@ class ElectionTimeoutRule extends Rules<Context> {
     return wait;
   }
 
-  recordLeading({ at, args: { term } }: SentRequest, server: ServerState): void {
+  recordLeading(request: SentRequest, server: ServerState): void {
+    const { at, args } = request;
     // Messages that it sends after it has learned of a newer term were started before.
-    const decided = server.newestHeardTerm <= term ? findDecisionTime(server, at) : undefined;
+    const decided = server.newestHeardTerm <= args.term ? findDecisionTime(server, at) : undefined;
     if (decided === undefined) return;
-    this.#waitOf(server).led = { at: decided, what: () => 'it led', event: `leads term ${term}` };
+    this.#waitOf(server).led = {
+      at: decided,
+      what: () => 'it last acted as leader',
+      cite: () => citeRequest(request),
+    };
   }
 
   recordFollowing({ server, delivery, reply }: SentReply): void {
@@ -102,28 +108,28 @@ class ElectionTimeoutRule extends Rules<Context> {
     const wasCandidate = wait.followed?.term !== term && server.campaigns.has(term);
     const isRefused = 'success' in reply && !reply.success;
     const what = (): string => {
-      if (wasCandidate) return `a heartbeat ended its own election of term ${term}`;
+      if (wasCandidate) return `a heartbeat ended its own election in term ${term}`;
       if (request.method === 'InstallSnapshot') return "its leader's snapshot arrived";
       return isRefused
-        ? 'it refused an AppendEntries of its leader. That message resets the timer, too, even ' +
-            'if the logs do not match'
+        ? 'it refused an AppendEntries from its leader. That message resets the timer even if ' +
+            "the logs don't match"
         : 'a heartbeat arrived';
     };
-    const event = (): string => `${describeRequest(request)}, arrives from ${request.from}`;
+
     if (at - (wait.followedEarlier?.at ?? -Infinity) > 4 * REACTION_MS)
       wait.followedEarlier = wait.followed;
-    wait.followed = { at, awake, term, what, event };
+    wait.followed = { at, awake, term, what, cite: () => citeArrival(delivery) };
   }
 
-  recordVote({ server, delivery: { request, at, awake } }: SentReply): void {
+  recordVote({ server, event, delivery: { request, at, awake } }: SentReply): void {
     const { from, args } = request;
     // Saying the same yes again need not reset the timer.
     if (server.voteIn(args.term)) return;
     this.#waitOf(server).voted = {
       at,
       awake,
-      what: () => `it voted for ${from}. A vote that it grants resets the timer`,
-      event: `receives the request of ${from}, and votes for it in term ${args.term}`,
+      what: () => `it voted for ${from}. Granting a vote resets the timer`,
+      cite: () => cite(event, `votes for ${from} in term ${args.term}`),
     };
   }
 
@@ -131,8 +137,12 @@ class ElectionTimeoutRule extends Rules<Context> {
     const { at, args } = request;
     const { id, challenges, startedAt } = server;
     const wait = this.#waitOf(server);
-    const now = proof(at, id, () => describeRequest(request));
-    const started: Reset = { at: startedAt, what: () => 'it started', event: 'starts' };
+    const now = citeRequest(request);
+    const started: Reset = {
+      at: startedAt,
+      what: () => 'it started',
+      cite: () => server.citeStart('starts'),
+    };
     const resets = [
       wait.led,
       wait.followed,
@@ -154,20 +164,24 @@ class ElectionTimeoutRule extends Rules<Context> {
     if (timeoutNow && at - timeoutNow.at <= REACTION_MS) {
       const { from, term } = timeoutNow;
       const text =
-        `${start}, right after a TimeoutNow of term ${term}. But that term was over, and ` +
-        `the election timeout of ${id} had not run out.`;
-      const came = proof(timeoutNow.at, id, `TimeoutNow of term ${term} arrives from ${from}`);
+        `${start} right after receiving a TimeoutNow from term ${term}, but that term was over ` +
+        `and ${id}'s election timeout hadn't expired.`;
+      const came = cite(timeoutNow.event, `receives from ${from}: TimeoutNow of term ${term}`);
       return this.report('election-timeout', id, text, [came, now]);
     }
+    const first = reset.cite();
+    const rate = server.clock.fastestSince(reset.at);
+    const waited = (at - first.at) * rate;
     const text =
-      `${start}, ${formatMs(at - reset.at)} after ${reset.what()}. An election timeout is at ` +
-      `least ${ELECTION_TIMEOUT_MIN} ms.` +
-      (reset === started ? describePaperTimeout(at - reset.at) : '');
-    this.report('election-timeout', id, text, [proof(reset.at, id, reset.event), now]);
+      `${start} only ${formatMs(waited)}${rate === 1 ? '' : ' (by its own clock)'} after ` +
+      `${reset.what()}. The minimum election timeout is ${ELECTION_TIMEOUT_MIN} ms.` +
+      (reset === started ? describePaperTimeout(waited) : '');
+    this.report('election-timeout', id, text, [first, now]);
   }
 
-  #recordElection(server: ServerState, { at, args }: SentRequest, wait: ElectionWait): void {
-    wait.elections = [...wait.elections, at].slice(-COMPARED_ELECTIONS);
+  #recordElection(server: ServerState, request: SentRequest, wait: ElectionWait): void {
+    const { at, args, event } = request;
+    wait.elections = [...wait.elections, request].slice(-COMPARED_ELECTIONS);
     // A server that asks for pre-votes may reset its timer then, rather than now.
     const decided = server.challenges.preVote ? undefined : findDecisionTime(server, at);
     wait.campaigned =
@@ -175,21 +189,25 @@ class ElectionTimeoutRule extends Rules<Context> {
         ? undefined
         : {
             at: decided,
-            what: () => 'it started the last one',
-            event: `starts an election in term ${args.term}`,
+            what: () => 'it started the previous one',
+            cite: () => cite(event, `starts an election in term ${args.term}`),
           };
   }
 
-  #checkTimeoutsDiffer({ id }: ServerState, elections: readonly Millis[], now: Evidence): void {
-    if (elections.length < COMPARED_ELECTIONS) return;
-    const [first = 0, ...rest] = elections;
-    const timeouts = rest.map((at, i) => at - (elections[i] ?? 0));
+  #checkTimeoutsDiffer(
+    { id }: ServerState,
+    elections: readonly SentRequest[],
+    now: Evidence,
+  ): void {
+    const [first, ...rest] = elections;
+    if (!first || elections.length < COMPARED_ELECTIONS) return;
+    const timeouts = rest.map(({ at }, i) => at - (elections[i]?.at ?? 0));
     const [least, most] = [Math.min(...timeouts), Math.max(...timeouts)];
     if (most - least > SAME_TIMEOUT_TOLERANCE) return;
     const text =
-      `${id} has started ${COMPARED_ELECTIONS} elections in a row, each ${Math.round(most)} ms ` +
-      'after the one before. So it does not draw a new election timeout each time.';
-    const began = proof(first, id, 'starts the first of these elections');
+      `${id} started ${COMPARED_ELECTIONS} elections in a row, each about ${Math.round(most)} ms ` +
+      'after the previous one. Each election needs a new random timeout.';
+    const began = cite(first.event, 'starts the first of these elections');
     this.report('election-timeout', id, text, [began, now]);
   }
 }
@@ -208,5 +226,5 @@ function isTooSoon({ clock }: ServerState, reset: Reset, now: ServerMoment): boo
 const describePaperTimeout = (waited: Millis): string =>
   waited < CLOCK_TOLERANCE * PAPER_TIMEOUT_MIN
     ? ''
-    : ' Here this lab departs from the paper, which suggests 150 to 300 ms: draw the timeout ' +
-      'between ELECTION_TIMEOUT_MIN and ELECTION_TIMEOUT_MAX of types.ts.';
+    : ' The paper suggests 150 to 300 ms, but this lab uses ELECTION_TIMEOUT_MIN to ' +
+      'ELECTION_TIMEOUT_MAX from types.ts.';

@@ -3,11 +3,11 @@ import type { Millis, NodeId } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Term } from '../../../../../labs/lab3-raft/types.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { citeRequest } from '../cite-events.ts';
+import { cite, formatMs, joinNames } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
-import { describeRequest } from '../texts/descriptions.ts';
-import type { SentRequest } from '../facts/requests.ts';
+import type { NodeEvent, SentRequest } from '../facts/requests.ts';
 import type { ServerState } from '../facts/server-state.ts';
 import type { AcceptedProposal, DeliveredReply, RunWatcher } from '../facts/run-watcher.ts';
 import { HEARTBEAT_INTERVAL } from '../wire/wire.ts';
@@ -27,16 +27,13 @@ const RECENT_CAMPAIGN_TIME = 4 * HEARTBEAT_INTERVAL;
 /** A sleep between two heartbeats that began on a slow clock may last so long. */
 const MAX_EARLIER_SLEEP = 10 * HEARTBEAT_INTERVAL;
 
-/** The last proposals that are remembered, to say what a silent leader did. */
-const MAX_PROPOSALS = 10;
-
 /** A time, and how much of its own time the server had had by then. */
 type ServerMoment = { readonly at: Millis; readonly awakeTime: Millis };
 /** `hadMajority`: a majority had just answered, so that nothing spoke for giving up. */
 type LastSentRequest = ServerMoment & {
   readonly request: SentRequest;
   readonly hadMajority: boolean;
-  answered?: ServerMoment;
+  answered?: ServerMoment & { readonly event: NodeEvent };
 };
 
 /** A server that leads, or has the votes to lead. */
@@ -93,7 +90,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 
 class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
   #leadership: Leadership | undefined;
-  readonly #proposals: AcceptedProposal[] = [];
+  #lastProposal: AcceptedProposal | undefined;
 
   #leadershipOf(server: ServerState, term: Term): Leadership | undefined {
     if (term > (this.#leadership?.term ?? 0)) this.#leadership = new Leadership(server, term);
@@ -102,7 +99,7 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   recordProposal(accepted: AcceptedProposal): void {
-    if (this.#proposals.push(accepted) > MAX_PROPOSALS) this.#proposals.shift();
+    this.#lastProposal = accepted;
   }
 
   recordSentRequest(request: SentRequest, server: ServerState): void {
@@ -123,34 +120,35 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     if (!last?.answered || at - last.answered.at <= MAX_SILENCE) return;
     if (reign.ownTimeSince(last.answered, at) <= MAX_SILENCE) return;
     const text =
-      `${from} leads term ${reign.term}, but has sent nothing to ${to} for ` +
-      `${formatMs(at - last.at)}, although ${to} had answered. A heartbeat is due every ` +
+      `${from} leads term ${reign.term}, but sent nothing to ${to} for ` +
+      `${formatMs(at - last.at)}, although ${to} had replied. A heartbeat is due every ` +
       `${HEARTBEAT_INTERVAL} ms.${this.#describeSilence(reign, last.at)}`;
     this.report('sends-heartbeats', from, text, [
-      proof(last.at, from, `sends to ${to}`),
-      proof(last.answered.at, from, `receives the reply of ${to}`),
-      proof(at, from, `${describeRequest(request)}, to ${to}`),
+      citeRequest(last.request),
+      cite(last.answered.event, `receives ${to}'s reply`),
+      citeRequest(request),
     ]);
   }
 
-  recordReply({ server, from, request, method, reply, at }: DeliveredReply): void {
+  recordReply({ server, from, request, method, reply, at, event }: DeliveredReply): void {
     const { term } = request.args;
     if (reply.term !== term) return;
     if (method === 'RequestVote') {
-      if (reply.voteGranted) this.#expectFirstHeartbeat(server, term, from, at);
+      if (reply.voteGranted) this.#expectFirstHeartbeat(server, term, from, event);
       return;
     }
     const reign = this.#leadershipOf(server, term);
     reign?.lastReplyFrom.set(from, at);
     const last = reign?.lastSentTo.get(from);
-    if (last?.request === request) last.answered ??= { at, awakeTime: server.awakeTime(at) };
+    if (last?.request === request) last.answered ??= { at, awakeTime: server.awakeTime(at), event };
     if (reign && method === 'AppendEntries' && !reply.success)
-      reign.refusal = proof(at, server.id, `learns that ${from} refuses AppendEntries`);
+      reign.refusal = cite(event, `receives an AppendEntries refusal from ${from}`);
   }
 
   // ---- After the election ----
 
-  #expectFirstHeartbeat(server: ServerState, term: Term, from: NodeId, at: Millis): void {
+  #expectFirstHeartbeat(server: ServerState, term: Term, from: NodeId, event: NodeEvent): void {
+    const { at } = event;
     const campaign = server.campaigns.get(term);
     if (!campaign || server.knownTerm > term || at - campaign.at > RECENT_CAMPAIGN_TIME) return;
     const { majority, serverNames } = this.facts;
@@ -168,14 +166,10 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
       )
         return;
       const text =
-        `${server.id} has ${voters.size} of ${serverNames.length} votes in term ${term} (its ` +
-        `own, ${[...voters].slice(1).join(', ')}), which is a majority. But ` +
-        `${formatMs(now - at)} later, it has still not sent any AppendEntries.`;
-      const first = proof(
-        at,
-        server.id,
-        `learns that ${from} votes for it, which makes a majority`,
-      );
+        `${server.id} has ${voters.size} of ${serverNames.length} votes in term ${term} ` +
+        `(${[...voters].join(', ')}), which is a majority, but ${formatMs(now - at)} later it ` +
+        "still hasn't sent an AppendEntries.";
+      const first = cite(event, `receives ${from}'s vote, which makes a majority`);
       this.report('sends-heartbeats', server.id, text, [first]);
     });
   }
@@ -195,33 +189,33 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     const refused = ended ? [refusal] : [];
     const why =
       refused.length > 0 ? ' A refusal in its own term is not a reason to stop leading.' : '';
-    const to = by === server ? 'anybody' : by.id;
+    const to = by === server ? 'any follower' : by.id;
     const text =
       `${server.id} leads term ${term} and has seen no newer term, but it has sent nothing to ` +
-      `${to} for ${formatMs(at - last.at)}. So ${by.id} starts an election.${why}` +
+      `${to} for ${formatMs(at - last.at)}. Now ${by.id} starts an election.${why}` +
       this.#describeSilence(reign, last.at);
     this.report('sends-heartbeats', server.id, text, [
-      proof(last.at, server.id, `sends to ${to === by.id ? to : 'its followers'}`),
+      citeRequest(last.request),
       ...refused,
-      proof(at, by.id, describeRequest(request)),
+      citeRequest(request),
     ]);
   }
 
   /** What the leader did instead, and which reply is missing. Begins with a space. */
   #describeSilence({ server, lastSentTo, lastReplyFrom }: Leadership, since: Millis): string {
     const sent = [...lastSentTo].filter(([, { at }]) => at > since).map(([to]) => to);
-    const proposals = this.#proposals.filter((one) => one.server === server && one.at > since);
+    const proposal = this.#lastProposal;
     const unanswered = [...lastSentTo]
       .filter(([to, { at }]) => (lastReplyFrom.get(to) ?? 0) < at)
       .map(([to]) => to);
     const did = [
-      ...(proposals.length > 0 ? [`accepted ${proposals.length} proposals`] : []),
-      ...(sent.length > 0 ? [`sent to ${sent.join(' and ')}`] : []),
+      ...(proposal?.server === server && proposal.at > since ? ['accepted a proposal'] : []),
+      ...(sent.length > 0 ? [`sent requests to ${joinNames(sent)}`] : []),
     ];
     const meanwhile = did.length === 0 ? '' : ` Meanwhile it ${did.join(' and ')}.`;
     return unanswered.length === 0
       ? meanwhile
-      : `${meanwhile} There is no reply yet to its last request to ${unanswered.join(' and ')}.`;
+      : `${meanwhile} It has received no reply to its last request to ${joinNames(unanswered)}.`;
   }
 
   #lastSent({ lastSentTo }: Leadership): LastSentRequest | undefined {

@@ -1,13 +1,13 @@
 /** That a server without a leader does not wait for ever: only three things reset its timer. */
 import type { Millis } from '#harness';
-import type { Evidence } from '../../../../kit/monitor.ts';
+
 import type { RuleContext } from '../rule-texts.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { citeArrival } from '../cite-events.ts';
+import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { ServerMoment } from '../facts/challenge-history.ts';
 import { findNewestServers } from '../facts/configurations.ts';
-import { describeRequest } from '../texts/descriptions.ts';
-import type { DeliveredRequest } from '../facts/requests.ts';
+import type { DeliveredRequest, NodeEvent } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import type { RunWatcher } from '../facts/run-watcher.ts';
 import type { ServerState } from '../facts/server-state.ts';
@@ -23,7 +23,9 @@ const MAX_WAIT: Millis = 1.2 * LONGEST_TIMEOUT;
 /** The last event of a life that may have reset its timer, and the last request since then. */
 type Wait = ServerMoment & {
   readonly life: number;
-  readonly event: string;
+  /** Missing for the start of the life. */
+  readonly event?: NodeEvent;
+  readonly text: string;
   refused?: DeliveredRequest | undefined;
 };
 
@@ -32,20 +34,20 @@ export const startsElectionRule = { rules: RULES, watch };
 function watch(context: Context, facts: RunFacts): RunWatcher {
   const rule = new StartsElectionRule(context, facts);
   return {
-    onRequest: ({ method, args, at }, server) => {
+    onRequest: ({ method, args, at, event }, server) => {
       if (method !== 'RequestVote' || server.campaigns.has(args.term)) return;
       rule.check(server, at);
-      rule.reset(server, at, 'starts an election');
+      rule.reset(server, event, 'starts an election');
     },
     onRequestDelivered: (delivery, server) => {
-      const { request, isStale, at } = delivery;
+      const { request, isStale, at, event } = delivery;
       const wait = rule.check(server, at);
       if (request.method === 'RequestVote' || isStale) wait.refused = delivery;
-      else rule.reset(server, at, 'receives a message from its leader');
+      else rule.reset(server, event, 'receives a message from its leader');
     },
     onChallengeDelivered: (server, at) => void rule.check(server, at),
-    onReply: ({ server, method, reply, at }) => {
-      if (method === 'RequestVote' && reply.voteGranted) rule.reset(server, at, 'grants a vote');
+    onReply: ({ server, method, reply, event }) => {
+      if (method === 'RequestVote' && reply.voteGranted) rule.reset(server, event, 'grants a vote');
     },
   };
 }
@@ -53,8 +55,9 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
   readonly #waits = new Map<ServerState, Wait>();
 
-  reset(server: ServerState, at: Millis, event: string): Wait {
-    const wait = { at, awake: server.awakeTime(at), life: server.life, event };
+  reset(server: ServerState, event: NodeEvent, text: string): Wait {
+    const { at } = event;
+    const wait = { at, awake: server.awakeTime(at), life: server.life, event, text };
     this.#waits.set(server, wait);
     return wait;
   }
@@ -64,7 +67,7 @@ class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
     const wait =
       known?.life === server.life
         ? known
-        : { at: server.startedAt, awake: server.awakeAtStart, life: server.life, event: 'starts' };
+        : { at: server.startedAt, awake: server.awakeAtStart, life: server.life, text: 'starts' };
     if (wait !== known) this.#waits.set(server, wait);
     if (at - wait.at <= MAX_WAIT) return wait;
     // Where servers come and go, only members must start elections.
@@ -78,26 +81,26 @@ class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
     return wait;
   }
 
-  #report({ id, challenges }: ServerState, since: Wait, at: Millis): void {
-    const { refused } = since;
-    const events: Evidence[] = [proof(since.at, id, since.event)];
+  #report(server: ServerState, since: Wait, at: Millis): void {
+    const { id, challenges } = server;
+    const { refused, event } = since;
+    const events = [event ? cite(event, since.text) : server.citeStart(since.text)];
     const isAsked = (challenges.lastAskedAt ?? 0) > since.at;
-    let cause = isAsked ? ' Meanwhile it was asked for a pre-vote, which resets nothing.' : '';
+    let cause = isAsked ? " Meanwhile it received a PreVote, which doesn't reset the timer." : '';
     if (refused) {
-      const { request } = refused;
-      events.push(
-        proof(refused.at, id, `${describeRequest(request)}, arrives from ${request.from}`),
-      );
+      const { method } = refused.request;
+      events.push(citeArrival(refused));
       cause =
-        request.method === 'RequestVote'
-          ? ' Meanwhile it has refused a vote. Neither that nor a newer term resets the timer.'
-          : ` Meanwhile it has received ${request.method} from the leader of an older term, ` +
-            'which resets nothing.';
+        method === 'RequestVote'
+          ? ' Meanwhile it received a RequestVote, which resets the timer only if the vote is ' +
+            'granted, even if the term is newer.'
+          : ` Meanwhile it received ${method} from an older term, which doesn't reset the timer.`;
     }
     const text =
-      `${id} has had no leader and granted no vote for ${formatMs(at - since.at)}, but has not ` +
-      `started an election in that time. An election timeout is at most ${LONGEST_TIMEOUT} ms.`;
-    this.report('starts-election', id, text + cause, [...events, proof(at, id, 'still waits')]);
+      `${id} went ${formatMs(at - since.at)} without hearing from a leader, granting a vote or ` +
+      `starting an election. The longest allowed election timeout is ${LONGEST_TIMEOUT} ms.`;
+    const now = proof(at, id, 'has been waiting since then');
+    this.report('starts-election', id, text + cause, [...events, now]);
   }
 }
 
@@ -108,13 +111,13 @@ function findLastReset(server: ServerState, wait: Wait): Wait | undefined {
   if (leadingTerm > 0 && !campaigns.has(leadingTerm + 1)) {
     const newer = receivedTerms.find(({ term }) => term > leadingTerm);
     if (!newer) return undefined;
-    const { at, awake, term } = newer;
+    const { at, awake, term, source } = newer;
     if (at > last.at)
-      last = { ...wait, at, awake, event: `learns of term ${term}, and steps down` };
+      last = { ...wait, at, awake, event: source.event, text: `learns of newer term ${term}` };
   }
   const { possibleReset } = challenges;
   if (possibleReset && possibleReset.at > last.at)
-    last = { ...wait, ...possibleReset, event: 'takes part in a pre-vote or a transfer' };
+    last = { ...wait, ...possibleReset, text: 'takes part in a pre-vote or a transfer' };
   if (last.refused && last.refused.at <= last.at) return { ...last, refused: undefined };
   return last;
 }

@@ -5,15 +5,18 @@ import type { Millis } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Term } from '../../../../../labs/lab3-raft/types.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import {
+  citeArrival,
+  citeProposal,
+  citeRequest,
+  citeTermArrival,
+  citeVoteAtStart,
+} from '../cite-events.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
-import { describeReply, describeRequest, describeDiskVote } from '../texts/descriptions.ts';
-import {
-  describeTermArrival,
-  describeTermSource,
-  describeVoteRefusal,
-} from '../progress/explain-cause.ts';
+import { describeReply, describeDiskVote } from '../texts/descriptions.ts';
+import { describeTermSource, describeVoteRefusal } from '../progress/explain-cause.ts';
 import type { ServerState } from '../facts/server-state.ts';
 import { checkVoteOnDisk } from './vote-rules.ts';
 import type { SentReply, RunWatcher } from '../facts/run-watcher.ts';
@@ -39,36 +42,24 @@ type Context = RuleContext<typeof RULES>;
 const MAX_TIME_IN_OLD_TERM: Millis = 30;
 const MAX_EARLIER_SLEEP: Millis = 1000;
 
-/** Something that only the leader, or a candidate, of a term does. */
-type TermAction = {
-  readonly server: ServerState;
-  readonly term: Term;
-  readonly at: Millis;
-  readonly text: () => string;
-};
-
 export const termRules = { rules: RULES, watch };
 
 function watch(context: Context, facts: RunFacts): RunWatcher {
   const rules = new TermRules(context, facts);
   return {
     onRequest: (request, server) => {
-      const { method, args, at, to } = request;
-      const text = () => `${describeRequest(request)}, to ${to}`;
-      const act = { server, term: args.term, at, text };
-      rules.checkAct(act);
-      if (method !== 'RequestVote' && !server.termsLedInThisLife.has(args.term))
-        rules.checkNewLeader(act);
+      const { term } = request.args;
+      const now = citeRequest(request);
+      rules.checkAct(server, term, now);
+      if (request.method !== 'RequestVote' && !server.termsLedInThisLife.has(term))
+        rules.checkNewLeader(server, term, now);
     },
-    onProposalAccepted: ({ server, at, proposed: { index, term } }) => {
-      const act = {
-        server,
-        term,
-        at,
-        text: () => `propose returns index ${index} in term ${term}`,
-      };
-      rules.checkAct(act);
-      if (!server.termsLedInThisLife.has(term)) rules.checkNewLeader(act);
+    onProposalAccepted: (accepted) => {
+      const { server, proposed } = accepted;
+      const now = citeProposal(accepted);
+      rules.checkAct(server, proposed.term, now);
+      if (!server.termsLedInThisLife.has(proposed.term))
+        rules.checkNewLeader(server, proposed.term, now);
     },
     onReply: (reply) => rules.checkReply(reply),
   };
@@ -77,48 +68,43 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 class TermRules extends RulesWithFacts<Context, RunFacts> {
   // ---- restores-from-disk, step-down ----
 
-  checkAct({ server, term, at, text }: TermAction): void {
+  /** A server does something that only the leader or a candidate of a term does. */
+  checkAct(server: ServerState, term: Term, now: Evidence): void {
     const { id } = server;
-    const now = proof(at, id, text);
     this.#checkRestoredTerm(server, term, now);
     const newerTerm = server.receivedTerms.find((one) => one.term > term);
-    const since = newerTerm && server.awakeTime(at) - newerTerm.awake;
+    const since = newerTerm && server.awakeTime(now.at) - newerTerm.awake;
     if (!newerTerm || since === undefined || since <= MAX_TIME_IN_OLD_TERM) return;
     if (since <= MAX_TIME_IN_OLD_TERM / server.clock.slowestSince(newerTerm.at - MAX_EARLIER_SLEEP))
       return;
     const said =
-      `${id} still acts in term ${term}, although it received ` +
-      `${describeTermSource(newerTerm)} with term ${newerTerm.term}, ${formatMs(since)} ago ` +
-      'by its own clock.';
-    const first = proof(newerTerm.at, id, describeTermArrival(newerTerm));
-    this.report('step-down', id, said, [first, now]);
+      `${id} still acts in term ${term}, ${formatMs(since)} (by its own clock) after it received ` +
+      `${describeTermSource(newerTerm)} with term ${newerTerm.term}.`;
+    this.report('step-down', id, said, [citeTermArrival(newerTerm), now]);
   }
 
-  #checkRestoredTerm({ id, diskAtStart, startedAt }: ServerState, term: Term, now: Evidence): void {
+  #checkRestoredTerm(server: ServerState, term: Term, now: Evidence): void {
+    const { id, diskAtStart } = server;
     if (term >= diskAtStart.term) return;
-    const saved = diskAtStart.term;
-    const text = `${id} acts in term ${term}, but its disk said term ${saved} when it started.`;
-    const began = proof(startedAt, id, `starts; its disk says: ${describeDiskVote(diskAtStart)}`);
-    this.report('restores-from-disk', id, text, [began, now]);
+    const text = `${id} acts in term ${term}, but started with term ${diskAtStart.term} on disk.`;
+    this.report('restores-from-disk', id, text, [citeVoteAtStart(server), now]);
   }
 
   // ---- Somebody begins to lead ----
 
-  checkNewLeader({ server, term, at, text }: TermAction): void {
+  checkNewLeader(server: ServerState, term: Term, now: Evidence): void {
     const { id } = server;
-    const now = proof(at, id, text);
     this.#checkVotes(server, term, now);
     const before = this.facts.leaders.leaderOf(term)?.event;
     if (before && before.node !== id) {
       const said = `Both ${before.node} and ${id} lead term ${term}.`;
-      const first = proof(before.at, before.node, `leads term ${term}`);
+      const first = cite(before, `leads term ${term}`);
       this.report('election-safety', id, said, [first, now]);
     }
     const life = server.ledTerms.get(term);
     if (life !== undefined && life !== server.life) {
       const said = `${id} led term ${term} before its restart, and leads the same term again.`;
-      const began = proof(server.startedAt, id, 'restarts');
-      this.report('new-term', id, said, [began, now]);
+      this.report('new-term', id, said, [server.citeStart('restarts'), now]);
     }
     const own = { term, candidate: id, does: 'counts its own vote' };
     checkVoteOnDisk(server, own, [now], this.context);
@@ -134,48 +120,43 @@ class TermRules extends RulesWithFacts<Context, RunFacts> {
     const text =
       `${id} leads term ${term} with ${votes.size} of ${serverNames.length} votes (${voters}). A ` +
       `majority is ${majority}.`;
-    const asks = campaign
-      ? [...campaign.granted].map(([voter, { at }]) =>
-          proof(at, id, `learns that ${voter} votes for it`),
-        )
-      : [];
-    const began = campaign ? [proof(campaign.at, id, `asks for votes in term ${term}`)] : [];
-    this.report('leader-votes', id, text, [...began, ...asks.slice(0, 2), now]);
+    const grants = [...(campaign?.granted ?? [])].map(([voter, event]) =>
+      cite(event, `receives ${voter}'s vote`),
+    );
+    const began = campaign ? [cite(campaign.event, `starts an election in term ${term}`)] : [];
+    this.report('leader-votes', id, text, [...began, ...grants.slice(0, 2), now]);
     if (campaign || leadingTerm === 0 || leadingTerm > term) return;
     const newerTerm = server.receivedTerms.find((one) => one.term >= term);
-    const source = newerTerm ? `, which it knows from ${describeTermSource(newerTerm)}` : '';
+    const source = newerTerm
+      ? ` It learned of that term from ${describeTermSource(newerTerm)}.`
+      : '';
     const said =
-      `${id} led term ${leadingTerm}, and continues as leader in term ${term}${source}, without ` +
-      'an election.';
+      `${id} led term ${leadingTerm} and now acts as leader of term ${term} without an ` +
+      `election.${source}`;
 
-    const arrival = newerTerm ? [proof(newerTerm.at, id, describeTermArrival(newerTerm))] : [];
+    const arrival = newerTerm ? [citeTermArrival(newerTerm)] : [];
     this.report('step-down', id, said, [...server.citeLeading(leadingTerm), ...arrival, now]);
   }
 
   // ---- reply-term, adopts-newer-term, refuses-old-terms, term-durable ----
 
   checkReply(reply: SentReply): void {
-    const { server, delivery, at } = reply;
+    const { server, delivery, event } = reply;
     const { id } = server;
     const { request, knownTerm, isStale } = delivery;
     const { term } = reply.reply;
-    const came = proof(
-      delivery.at,
-      id,
-      () => `${describeRequest(request)}, arrives from ${request.from}`,
-    );
-    const now = proof(at, id, () => `${describeReply(reply)}, with term ${term}`);
+    const now = cite(event, () => `${describeReply(reply)}, with term ${term}`);
     const tell = (rule: (typeof RULES)[number], text: string): void =>
-      this.report(rule, id, text, [came, now]);
+      this.report(rule, id, text, [citeArrival(delivery), now]);
     const yes = isPositiveReply(reply);
     this.#checkRestoredTerm(server, term, now);
     if (isStale && yes)
       tell(
         'refuses-old-terms',
-        `${id} knew term ${knownTerm}, but accepts a request of term ${request.args.term}.`,
+        `${id} is in term ${knownTerm}, but accepts a request from term ${request.args.term}.`,
       );
     if (term < knownTerm)
-      tell('reply-term', `${id} knew term ${knownTerm}, but replies with term ${term}.`);
+      tell('reply-term', `${id} has reached term ${knownTerm}, but replies with term ${term}.`);
     else if (yes && reply.method === 'RequestVote' && term < request.args.term)
       tell(
         'reply-term',
@@ -185,7 +166,7 @@ class TermRules extends RulesWithFacts<Context, RunFacts> {
     if (term < request.args.term && !exempt)
       tell(
         'adopts-newer-term',
-        `${id} received a request of term ${request.args.term}, but replies with term ${term}.` +
+        `${id} received a request for term ${request.args.term}, but replies with term ${term}.` +
           (request.method === 'RequestVote' && !yes
             ? describeVoteRefusal(server, delivery, this.facts.members)
             : ''),

@@ -3,15 +3,14 @@ import type { Millis } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Term } from '../../../../../labs/lab3-raft/types.ts';
-import { proof } from '../../../../kit/values.ts';
+import { citeArrival, citeLogAtStart, citeRequest, citeVoteAtStart } from '../cite-events.ts';
+import { cite } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { isUpToDate, type Position, type ServerDisk } from '../facts/server-disk.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import {
   describeClaimedEnd,
   describeDiskVote,
-  describeLogEnd,
-  describeRequest,
   formatPosition as position,
 } from '../texts/descriptions.ts';
 import {
@@ -22,7 +21,7 @@ import {
   describeSecondVote,
   describeVoteRefusal,
 } from '../progress/explain-cause.ts';
-import type { DeliveredRequest, SentRequest } from '../facts/requests.ts';
+import type { SentRequest } from '../facts/requests.ts';
 import type { ObservedVote, ServerState } from '../facts/server-state.ts';
 import type { SentReply, DurableSave, RunWatcher } from '../facts/run-watcher.ts';
 
@@ -64,9 +63,6 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
   };
 }
 
-const arrivalProof = ({ request, at }: DeliveredRequest) =>
-  proof(at, request.to, `${describeRequest(request)}, comes`);
-
 const candidateLogEnd = ({ args }: VoteRequest): Position => ({
   index: args.lastLogIndex,
   term: args.lastLogTerm,
@@ -78,7 +74,7 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
   checkNeedlessCampaign(request: VoteRequest, server: ServerState): void {
     const { term } = request.args;
     const { id, diskAtStart } = server;
-    const now = proof(request.at, id, describeRequest(request));
+    const now = citeRequest(request);
     const vote = server.voteIn(term);
     if (vote && vote.candidate !== id) {
       const text =
@@ -88,14 +84,9 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
     }
     if (diskAtStart.term === term && diskAtStart.votedFor === id) {
       const text =
-        `${id} asks for votes in term ${term}, but had already done so before its restart. Its ` +
-        'disk said so when it started.';
-      const began = proof(
-        server.startedAt,
-        id,
-        `starts; its disk says: ${describeDiskVote(diskAtStart)}`,
-      );
-      this.report('new-term', id, text, [began, now]);
+        `${id} asks for votes in term ${term}, but its disk shows that it already started an ` +
+        'election in that term before its restart.';
+      this.report('new-term', id, text, [citeVoteAtStart(server), now]);
     }
     if (!server.campaigns.has(term)) this.#checkCandidateLog(request, server);
   }
@@ -112,17 +103,9 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
     const trimmed =
       view.base.index > 0 ? `, and its snapshot covers entries up to ${position(view.base)}` : '';
     const text =
-      `${id} asks for votes, and reports: ${describeClaimedEnd(claim)}. But on its disk, the log ` +
-      'ends at ' +
+      `${id}'s RequestVote says "${describeClaimedEnd(claim)}", but the log on its disk ends at ` +
       `${position(view.lastPosition)}${trimmed}.${describeIndexSource(server, claim.index)}`;
-    const events = [
-      proof(
-        server.startedAt,
-        id,
-        `starts; on its disk is ${describeLogEnd(server.diskAtStart.view)}`,
-      ),
-      proof(request.at, id, describeRequest(request)),
-    ];
+    const events = [citeLogAtStart(server), citeRequest(request)];
     this.report('candidate-log', id, text, events);
     // A restarted server that has saved no log before its election has either loaded its log or
     // not.
@@ -139,11 +122,11 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
   // ---- A vote is given ----
 
   checkGrant(reply: VoteReply, request: VoteRequest): void {
-    const { server, delivery, at } = reply;
+    const { server, delivery, event } = reply;
     const { term, candidateId } = request.args;
     const { id } = server;
     const said = `votes for ${candidateId} in term ${term}`;
-    const now = proof(at, id, said);
+    const now = cite(event, said);
     const vote = server.voteIn(term);
     if (vote && vote.candidate !== candidateId) {
       // If the request came after the vote, nothing needs to be explained.
@@ -155,16 +138,16 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
     const claim = candidateLogEnd(request);
     if (!isUpToDate(claim, delivery.end) && !isUpToDate(claim, server.shortestLogEnd)) {
       const text =
-        `${id} votes for ${candidateId}, whose log ends at ${position(claim)}. But its own log ` +
-        `ends at ${position(server.shortestLogEnd)}, which is more ` +
-        'up-to-date.' +
+        `${id} votes for ${candidateId}, whose log ends at ${position(claim)}, but its own log ` +
+        `is more up-to-date: it ends at ${position(server.shortestLogEnd)}.` +
         (server.view.base.index > 0 && server.view.entries.length === 0
-          ? ' Its snapshot covers all its entries. Which last index and term does it compare then?'
+          ? ' Its snapshot covers all its entries. Which last index and term does it compare in ' +
+            'that case?'
           : describeIndexSource(server, server.lastApplied));
-      this.report('up-to-date', id, text, [arrivalProof(delivery), now]);
+      this.report('up-to-date', id, text, [citeArrival(delivery), now]);
     }
     const does = `votes for ${candidateId}`;
-    const proofs = [arrivalProof(delivery), now];
+    const proofs = [citeArrival(delivery), now];
     const copy = describePendingCopy(server, delivery);
     checkVoteOnDisk(server, { term, candidate: candidateId, does, copy }, proofs, this.context);
   }
@@ -172,7 +155,7 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
   // ---- grants-vote ----
 
   checkRefusal(reply: VoteReply, request: VoteRequest): void {
-    const { server, delivery, at } = reply;
+    const { server, delivery, event } = reply;
     const { term, candidateId } = request.args;
     const { id, view } = server;
     // A server that does not even adopt the term must vote, too.
@@ -190,13 +173,14 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
     if (!server.isLogExact || !delivery.isLogExact) return;
     if (!isUpToDate(candidateLogEnd(request), view.lastPosition)) return;
     const text =
-      `${id} refuses to vote for ${candidateId} in term ${term}, although it has voted for ` +
-      `${again ? 'that candidate before' : 'nobody'} in that term. The candidate's log ends at ` +
-      `${position(candidateLogEnd(request))}, its own at ${position(view.lastPosition)}.` +
+      `${id} refuses to vote for ${candidateId} in term ${term}, although it ` +
+      `${again ? 'already voted for that candidate' : "hasn't voted"} in that term. ` +
+      `The candidate's log ends at ` +
+      `${position(candidateLogEnd(request))}, and its own ends at ${position(view.lastPosition)}.` +
       (again ? '' : describeVoteRefusal(server, delivery, this.facts.members));
     const events = [
-      arrivalProof(delivery),
-      proof(at, id, `refuses; its disk says: ${describeDiskVote(server.disk)}`),
+      citeArrival(delivery),
+      cite(event, `refuses the vote; its disk says: ${describeDiskVote(server.disk)}`),
     ];
     const tell = (): void => this.report('grants-vote', id, text, events);
     if (again || term > delivery.knownTerm + 1) tell();
@@ -223,30 +207,28 @@ class VoteRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- one-vote, keeps-vote, term-never-falls: on the disk ----
 
-  checkSavedVote({ server, at, before, cells }: DurableSave): void {
+  checkSavedVote({ server, event, before, cells }: DurableSave): void {
     const { id, disk } = server;
     if (disk.term === before.term && disk.votedFor === before.votedFor) return;
-    const now = proof(at, id, `the disk says: ${describeDiskVote(disk)}`);
+    const now = cite(event, () => `saves; its disk now says: ${describeDiskVote(disk)}`);
     if (disk.term < before.term) {
-      const text = `The term on the disk of ${id} decreases from ${before.term} to ${disk.term}.`;
-      const first = proof(at, id, `before the save it said: ${describeDiskVote(before)}`);
-      this.report('term-never-falls', id, text, [first, now]);
+      const text = `The term on ${id}'s disk decreases from ${before.term} to ${disk.term}.`;
+      this.report('term-never-falls', id, text, [now]);
     }
     const vote = server.givenVotes.get(disk.term) ?? findErasedOwnVote(server, before);
     if (!vote || vote.candidate === disk.votedFor) return;
     const text =
-      `${id} has voted for ${vote.candidate} in term ${disk.term}, but now its disk says: ` +
+      `${id} voted for ${vote.candidate} in term ${disk.term}, but its disk now says: ` +
       `${describeDiskVote(disk)}.${describeSecondVote(server, vote, cells)}`;
     const rule = disk.votedFor === null ? 'keeps-vote' : 'one-vote';
     this.report(rule, id, text, [vote, now]);
-    const { diskAtStart, startedAt, receivedTerms } = server;
+    const { diskAtStart, receivedTerms } = server;
     const untouched = before.term === diskAtStart.term && before.votedFor === diskAtStart.votedFor;
     if (rule !== 'keeps-vote' || !untouched || server.life === 1) return;
     // If it knows of a newer term, it may have cleared the vote for that: too early, but it has not
     // forgotten it.
     if ((receivedTerms.at(-1)?.term ?? 0) > disk.term) return;
-    const began = proof(startedAt, id, `starts; its disk says: ${describeDiskVote(diskAtStart)}`);
-    this.report('restores-from-disk', id, text, [began, now]);
+    this.report('restores-from-disk', id, text, [citeVoteAtStart(server), now]);
   }
 }
 
@@ -281,6 +263,6 @@ export function checkVoteOnDisk(
   if (disk.term > term || (disk.term === term && disk.votedFor === candidate)) return;
   const text =
     `${id} ${does} in term ${term}, but its disk says: ${describeDiskVote(disk)}. If it crashed ` +
-    `now, it would forget that.${copy || ` ${describeOpenSave(server, now())}`}`;
+    `now, it would forget the vote.${copy || ` ${describeOpenSave(server, now())}`}`;
   report(disk.term < term ? 'term-durable' : 'vote-durable', id, text, proofs);
 }

@@ -49,7 +49,7 @@ export function describeInstalled(
   const covering = [...installed].find((one) => index > 0 && one >= index);
   if (covering === undefined) return '';
   return (
-    ` It has received a snapshot up to entry ${covering}, which covers that configuration. ` +
+    ` It received a snapshot up to entry ${covering}, which includes that configuration. ` +
     'What does your InstallSnapshot handler do with `servers`?'
   );
 }

@@ -1,6 +1,6 @@
 import type { Millis, NodeId } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { DeliveredReply } from './run-watcher.ts';
 
@@ -32,8 +32,8 @@ export class LastSuccesses {
     const { term, prevLogIndex, entries } = success.request.args;
     if (prevLogIndex + entries.length !== index) return [];
     const text =
-      `receives success from ${follower}, for a request of term ${term} ` +
-      `with entries up to ${index}`;
-    return [proof(success.at, leader, text)];
+      `receives ${follower}'s acknowledgment of entries up to ${index}, for a request from ` +
+      `term ${term}`;
+    return [cite(success.event, text)];
   }
 }

@@ -34,7 +34,7 @@ export class ServiceHistory {
     if (sum === undefined) return undefined;
     if (!isFields(data) || typeof data['applied'] !== 'number')
       return 'is not a state of the service';
-    if (data['applied'] !== index) return `is the state after ${data['applied']}`;
-    return data['history'] === sum ? undefined : 'does not follow from the commands up to there';
+    if (data['applied'] !== index) return `is the state after entry ${data['applied']}`;
+    return data['history'] === sum ? undefined : "doesn't match the commands up to that index";
   }
 }

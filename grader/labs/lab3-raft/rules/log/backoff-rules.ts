@@ -2,11 +2,12 @@
 import type { Millis, NodeId } from '#harness';
 import type { AppendEntriesArgs, Index } from '../../../../../labs/lab3-raft/types.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { citeRequest } from '../cite-events.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
 import type { LastSuccesses } from '../facts/last-successes.ts';
-import type { SentRequest } from '../facts/requests.ts';
+import type { NodeEvent, SentRequest } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
-import type { DeliveredReply } from '../facts/run-watcher.ts';
+import type { DeliveredReply, SentReply } from '../facts/run-watcher.ts';
 import { followerKey, type ServerState } from '../facts/server-state.ts';
 import { describeNeededSnapshot, describeRefusedEntry } from '../progress/explain-cause.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -22,20 +23,22 @@ function describeInstalled(follower: NodeId, installed: Index | undefined, asked
   if (installed === undefined || installed >= asked) return '';
   return (
     ` The last snapshot that ${follower} has acknowledged ends at entry ${installed}. ` +
-    'Which index does your leader note when that reply arrives, and can nextIndex still fall?'
+    'Which index does your leader record when that reply arrives, and can nextIndex still decrease?'
   );
 }
 
 function describeHint(conflictIndex: Index | undefined, prevLogIndex: Index): string {
   if (conflictIndex === undefined || conflictIndex <= prevLogIndex) return '';
   return (
-    ` Its conflictIndex, ${conflictIndex}, leads no further back. How does your follower ` +
-    'compute that hint?'
+    ` Its conflictIndex, ${conflictIndex}, doesn't point to an earlier entry. How does your ` +
+    'follower compute that hint?'
   );
 }
 
 export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
-  readonly #refused = new Map<string, { count: number; at: Millis; first: Millis }>();
+  readonly #refused = new Map<string, { count: number; at: Millis; first: NodeEvent }>();
+  /** By follower: its last refusal of a prevLogIndex that its snapshot covers. */
+  readonly #coveredRefusals = new Map<NodeId, SentReply>();
   /** Lines on which a snapshot is under way: since when, and how much was refused meanwhile. */
   readonly #installing = new Map<string, { readonly at: Millis; refused: number }>();
   /** By line: the last snapshot that was acknowledged. */
@@ -55,6 +58,14 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     this.#installing.set(followerKey(server, args.term, to), { at, refused: 0 });
   }
 
+  recordReply(sent: SentReply): void {
+    const { server, method, reply, delivery } = sent;
+    const { request } = delivery;
+    if (method !== 'AppendEntries' || request.method !== method || reply.success) return;
+    if (request.args.prevLogIndex < server.view.base.index && !delivery.isStale)
+      this.#coveredRefusals.set(server.id, sent);
+  }
+
   /** Whether a refused request was a heartbeat. If there are too many, the snapshot was lost. */
   #isWaitingBeat(line: string, request: SentRequest, now: Millis): boolean {
     const install = this.#installing.get(line);
@@ -65,7 +76,7 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
 
   checkBackoff(received: DeliveredReply): void {
     this.#successes.record(received);
-    const { server, from, request, method, reply, at } = received;
+    const { server, from, request, method, reply, at, event } = received;
     const line = followerKey(server, request.args.term, from);
     if (request.method === 'InstallSnapshot') {
       this.#installing.delete(line);
@@ -77,34 +88,34 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     if (reply.term !== term || this.#isWaitingBeat(line, request, at)) return;
     const key = `${line} ${prevLogIndex}`;
     const before = this.#refused.get(key);
-    if (!before) return void this.#refused.set(key, { count: 1, at, first: at });
+    if (!before) return void this.#refused.set(key, { count: 1, at, first: event });
     // Requests that the leader sent before the refusal arrived do not count.
     if (request.at < before.at) return;
     before.count++;
     before.at = at;
     if (before.count < MAX_REFUSALS) return;
     const prev = position({ index: prevLogIndex, term: prevLogTerm });
-    const proofs = [
-      proof(before.first, server.id, `receives the first refusal, of prevLogIndex ${prev}`),
-      proof(at, server.id, `receives refusal number ${before.count}, ${describeRefusal(reply)}`),
-    ];
+    const first = cite(before.first, `receives the first refusal of prevLogIndex ${prev}`);
+    const last = cite(event, `receives refusal number ${before.count}, ${describeRefusal(reply)}`);
     const { base } = this.facts.server(from).view;
     if (prevLogIndex < base.index) {
       const text =
-        `${from} has refused AppendEntries with prevLogIndex ${prev} ${before.count} times. But ` +
-        `its snapshot covers entries up to ${position(base)}, so it has that entry, and no ` +
-        'earlier one can match either.';
-      return this.report('accepts-matching-entries', from, text, proofs);
+        `${from} refused AppendEntries with prevLogIndex ${prev} ${before.count} times, although ` +
+        `its snapshot, which ends at ${position(base)}, covers that entry. What does your ` +
+        'follower reply when prevLogIndex is before the start of its log?';
+      const sent = this.#coveredRefusals.get(from);
+      const refusal = sent ? [cite(sent.event, 'refuses an index that its snapshot covers')] : [];
+      return this.report('accepts-matching-entries', from, text, [first, ...refusal, last]);
     }
     const text =
-      `${server.id} has sent prevLogIndex ${prev} to ${from} for ${formatMs(at - before.first)}, ` +
+      `${server.id} kept sending prevLogIndex ${prev} to ${from} for ${formatMs(at - first.at)}, ` +
       `although ${from} refused it ${before.count} times.` +
       describeRefusedEntry(this.facts.server(from), prevLogIndex) +
       (describeInstalled(from, this.#installed.get(line), prevLogIndex) ||
         describeNeededSnapshot(server, from, prevLogIndex) ||
         describeHint(reply.conflictIndex, prevLogIndex) ||
         this.#describeLastSuccess(server, from, request.args));
-    this.report('next-index-backs-off', server.id, text, proofs);
+    this.report('next-index-backs-off', server.id, text, [first, citeRequest(request), last]);
   }
 
   /** A follower that has accepted an entry can always be asked about that entry again. */
@@ -112,8 +123,8 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     const success = this.#successes.find(id, follower, args.term);
     if (!success || success.index >= args.prevLogIndex) return '';
     return (
-      ` The last success of ${follower}, at ${formatMs(success.at)}, proves only entries up to ` +
-      `${success.index}. Which line has raised matchIndex or nextIndex beyond that?`
+      ` ${follower}'s last acknowledgment, at ${formatMs(success.at)}, proves only entries up to ` +
+      `${success.index}. Which lines can raise matchIndex or nextIndex beyond that?`
     );
   }
 }

@@ -1,19 +1,16 @@
 /** What may be called committed, and applied (§5.3, §5.4.2). */
-import type { Millis, NodeId, Plain } from '#harness';
+import type { NodeId, Plain } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Command, Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import { explainIfAlike } from '../../../../kit/differences.ts';
+import { citeRequest } from '../cite-events.ts';
 import { cite, isDeepEqual, proof, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { describeIndexSource, describeMissedRestore } from '../progress/explain-cause.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import { mayHaveInMemory } from './log-rules.ts';
-import {
-  describeRequest,
-  formatPosition as position,
-  describeLogEnd,
-} from '../texts/descriptions.ts';
+import { formatPosition as position, describeLogEnd } from '../texts/descriptions.ts';
 import type { DeliveredRequest } from '../facts/requests.ts';
 import type { ServerState } from '../facts/server-state.ts';
 import type { DeliveredReply, RunWatcher } from '../facts/run-watcher.ts';
@@ -40,29 +37,21 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
     onRequest: (request, server) => {
       if (request.method !== 'AppendEntries') return;
       const { leaderCommit, term } = request.args;
-      const now = proof(
-        request.at,
-        server.id,
-        () => `${describeRequest(request)}, to ${request.to}`,
-      );
+      const now = citeRequest(request);
       rules.checkSentCommitIndex(server, request.to, term, leaderCommit, now);
       if (leaderCommit > rules.committedBound(server))
         rules.reportTooFar(server, leaderCommit, term, now);
     },
-    onApply: (server, index, command, { at }) => {
-      const now = proof(at, server.id, () => `applies ${toText(command)} at ${index}`);
+    onApply: (server, index, command, event) => {
+      const now = cite(event, () => `applies ${toText(command)} at index ${index}`);
       rules.checkApplyOrder(server, index, now);
       rules.checkSameCommand(server, index, command, now);
       if (index > rules.committedBound(server))
         rules.reportTooFar(server, index, server.leadingTerm, now);
-      rules.recordApplied(server, index, command, at);
+      rules.recordApplied(index, command, now);
     },
-    onRestore: (server, { lastIncludedIndex }, { at }) => {
-      const now = proof(
-        at,
-        server.id,
-        `restores a snapshot that covers entries up to ${lastIncludedIndex}`,
-      );
+    onRestore: (server, { lastIncludedIndex }, event) => {
+      const now = cite(event, `restores a snapshot up to entry ${lastIncludedIndex}`);
       rules.checkRestoreForward(server, lastIncludedIndex, now);
       if (lastIncludedIndex > rules.committedBound(server))
         rules.reportTooFar(server, lastIncludedIndex, server.leadingTerm, now);
@@ -72,7 +61,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 
 class CommitRules extends RulesWithFacts<Context, RunFacts> {
   /** What was applied first at each index. */
-  readonly #firstApplied = new Map<Index, { command: Command; node: string; at: Millis }>();
+  readonly #firstApplied = new Map<Index, { command: Command; row: Evidence }>();
 
   /** By leader: the last acknowledgment that it received. */
   readonly #lastAck = new Map<NodeId, DeliveredReply>();
@@ -86,13 +75,14 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   #proveLastAck(leader: NodeId): Evidence | undefined {
     const ack = this.#lastAck.get(leader);
     if (ack?.request.method !== 'AppendEntries') return undefined;
-    const { from, at } = ack;
+
     const { term, prevLogIndex, entries } = ack.request.args;
     const last = prevLogIndex + entries.length;
     const text =
-      `${from} has accepted prevLogIndex ${prevLogIndex} with ${entries.length} entries in term ` +
-      `${term}: that proves that it has entries up to ${last}, but not more`;
-    return proof(at, leader, text);
+      `receives ${ack.from}'s acknowledgment of prevLogIndex ${prevLogIndex} plus ` +
+      `${entries.length} ${entries.length === 1 ? 'entry' : 'entries'} in term ${term}, which ` +
+      `covers only entries up to ${last}`;
+    return cite(ack.event, text);
   }
 
   /** Up to where a server can know that its log is committed. */
@@ -122,10 +112,10 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     if (leaderCommit < diskAtStart.view.base.index) return;
     if (!campaign || !ack || leaderCommit >= Math.min(campaign.appliedAtStart, ack.index)) return;
     const text =
-      `${id} had applied its log up to entry ${campaign.appliedAtStart} when it was elected in ` +
-      `term ${term}. But it sends leaderCommit ${leaderCommit} to ${to}.`;
+      `${id} had applied entries up to ${campaign.appliedAtStart} before it was elected in ` +
+      `term ${term}, but it sends leaderCommit ${leaderCommit} to ${to}.`;
     this.report('tells-commit-index', id, text, [
-      proof(campaign.at, id, `asks for votes; it has applied up to ${campaign.appliedAtStart}`),
+      cite(campaign.event, `starts an election, having applied up to ${campaign.appliedAtStart}`),
       now,
     ]);
   }
@@ -147,14 +137,14 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     if (highestClaim.commit >= index) {
       const text =
         `${id} treats entry ${index} as committed. A leader has committed entries up to ` +
-        `${highestClaim.commit}, but ${id} does not know that its log matches that leader's ` +
+        `${highestClaim.commit}, but ${id} hasn't confirmed that its log matches the leader's ` +
         `up to entry ${index}.`;
 
       return this.report('commit-min', id, text, [...claimProof, now]);
     }
     const text =
-      `${id} treats entry ${index} as committed. Since its last start, it has learned only that ` +
-      `entries up to ${known} are committed, from leaders or from acknowledgments of a majority.` +
+      `${id} treats entry ${index} as committed. From the messages it has received since it ` +
+      `started, it can only know that entries up to ${known} are committed.` +
       describeIndexSource(server, index);
     this.report('apply-committed', id, text, [...claimProof, now]);
   }
@@ -169,38 +159,38 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
       .filter(([, ack]) => ack.index >= index)
       .slice(0, 2)
       .map(([peer, ack]) =>
-        proof(ack.at, id, `learns that ${peer} has entries up to ${ack.index}`),
+        cite(ack.event, `receives ${peer}'s acknowledgment of entries up to ${ack.index}`),
       );
     const entry = this.facts.leaders.termAt(term, index) ?? view.termAt(index) ?? term;
     const what = position({ index, term: entry });
-    const start = `${id} leads term ${term} and treats ${what} as committed`;
+    const start = `${id} leads term ${term} and treats entry ${what} as committed`;
     const lastAck = this.#proveLastAck(id);
     const proven = events.length === 0 && lastAck ? [lastAck] : events;
     const tell = (rule: (typeof RULES)[number], why: string): void =>
-      this.report(rule, id, `${start}; ${why}`, [...proven, now]);
+      this.report(rule, id, `${start}. ${why}`, [...proven, now]);
     const ownTerm = this.facts.leaders.termAt(term, inMemory) === term;
     if (replicated < inMemory && ownTerm && inMemory >= index)
       return tell(
         'commit-self-durable',
-        `with its own copy of entry ${inMemory}, that is a majority, but on its disk is ` +
+        `Entry ${inMemory} has a majority only if ${id} counts its own copy, but its disk has ` +
           `${describeLogEnd(view)}.`,
       );
     if (entry !== term && replicated >= index)
       return tell(
         'commit-own-term',
-        `a majority has this entry, but it is of term ${entry}, and no entry of term ${term} ` +
-          'is on a majority.',
+        `A majority has this entry, but it is from term ${entry}, and no majority has ` +
+          `acknowledged an entry from term ${term}.`,
       );
     if (replicated < index && inMemory >= index)
       return tell(
         'commit-self-durable',
-        `with its own copy that is a majority, but on its disk is ${describeLogEnd(view)}.`,
+        `It has a majority only if it counts its own copy, but its disk has ` +
+          `${describeLogEnd(view)}.`,
       );
     return tell(
       'commit-majority',
-      `a majority of ${servers} servers is ${Math.floor(servers / 2) + 1}. On its own disk is ` +
-        `${describeLogEnd(view)}. Followers that have acknowledged entries in this term: ` +
-        `${said}.` +
+      `That takes ${Math.floor(servers / 2) + 1} of ${servers} servers. Its own disk has ` +
+        `${describeLogEnd(view)}. Acknowledgments received in this term: ${said}.` +
         describeIndexSource(server, index),
     );
   }
@@ -212,8 +202,8 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     if (index === lastApplied + 1) return;
     const before =
       lastApplied === 0
-        ? 'it has applied nothing since its last start'
-        : `the last one was ${lastApplied}`;
+        ? 'it has applied nothing since it started'
+        : `the last entry it applied was ${lastApplied}`;
     const text =
       `${id} applies entry ${index}, but ${before}.` + describeMissedRestore(server, index);
     this.report('apply-order', id, text, [now]);
@@ -238,19 +228,15 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
       this.report('state-machine-safety', id, text, [first, now]);
     };
     const first = this.#firstApplied.get(index);
-    if (first && !isDeepEqual(first.command, command))
-      return differs(
-        first.command,
-        proof(first.at, first.node, `applies ${toText(first.command)} at ${index}`),
-      );
+    if (first && !isDeepEqual(first.command, command)) return differs(first.command, first.row);
     const committed = this.facts.committed.at(index);
     const entry = committed && this.facts.entryTree.find({ index, term: committed.term });
     if (!committed || !entry || isDeepEqual(entry.command, command)) return;
-    const said = `${position({ index, term: entry.term })}, ${toText(entry.command)}, is committed`;
+    const said = `entry ${position(entry)} (${toText(entry.command)}) is committed`;
     differs(entry.command, proof(committed.at, entry.event.node, said));
   }
 
-  recordApplied({ id }: ServerState, index: Index, command: Command, at: Millis): void {
-    if (!this.#firstApplied.has(index)) this.#firstApplied.set(index, { command, node: id, at });
+  recordApplied(index: Index, command: Command, row: Evidence): void {
+    if (!this.#firstApplied.has(index)) this.#firstApplied.set(index, { command, row });
   }
 }

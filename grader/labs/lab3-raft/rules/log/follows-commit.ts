@@ -1,7 +1,7 @@
 /** A follower that ignores a leaderCommit may break no other rule, but keeps stories waiting. */
 import type { Millis } from '#harness';
 import { isChecked } from '../../../../kit/monitor.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import type { RunWatcher } from '../facts/run-watcher.ts';
 import type { RuleContext } from '../rule-texts.ts';
 
@@ -12,7 +12,7 @@ const MAX_DELAY: Millis = 1500;
 function watch(context: RuleContext<typeof RULES>): RunWatcher {
   if (!isChecked(context, 'follows-commit')) return {};
   return {
-    onReply({ server, delivery: { request }, method, reply, at }) {
+    onReply({ server, delivery: { request }, method, reply, at, event }) {
       if (method !== 'AppendEntries' || request.method !== method || !reply.success) return;
       const { prevLogIndex, entries, leaderCommit } = request.args;
       const index = Math.min(leaderCommit, prevLogIndex + entries.length);
@@ -25,10 +25,10 @@ function watch(context: RuleContext<typeof RULES>): RunWatcher {
         if (server.awakeTime(now) - awake < MAX_DELAY) return;
         const applied = `has applied only entries up to ${server.lastApplied}`;
         const text =
-          `${id} accepted an AppendEntries which shows that entry ${index} is committed. ` +
-          `${formatMs(now - at)} later, it ${applied}.`;
+          `${id} accepted an AppendEntries showing that entry ${index} is committed, but ` +
+          `${formatMs(now - at)} later it ${applied}.`;
         context.report('follows-commit', id, text, [
-          proof(at, id, `accepts AppendEntries with leaderCommit ${leaderCommit}`),
+          cite(event, `accepts AppendEntries with leaderCommit ${leaderCommit}`),
           proof(now, id, applied),
         ]);
       });

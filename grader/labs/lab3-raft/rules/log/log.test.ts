@@ -35,7 +35,7 @@ describe('consistency-check', () => {
     expect(run.brokenRules).toEqual(['consistency-check']);
     expect(run.violations[0]?.text).toBe(
       'n3 accepts AppendEntries with prevLogIndex 2/t1, but it has no entry there: ' +
-        'on its disk is an empty log.',
+        'its disk has an empty log.',
     );
   });
 

@@ -2,7 +2,8 @@
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
-import { cite, proof, toText } from '../../../../kit/values.ts';
+import { citeArrival } from '../cite-events.ts';
+import { cite, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { isSameEntry } from '../facts/server-disk.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
@@ -12,7 +13,7 @@ import {
   describeOwnTrimming,
   INSTALL_QUESTION,
 } from '../progress/explain-cause.ts';
-import { arrivalProof, previousPosition } from './log-rules.ts';
+import { previousPosition } from './log-rules.ts';
 import type { DeliveredRequest } from '../facts/requests.ts';
 import type { DurableSave, RunWatcher } from '../facts/run-watcher.ts';
 
@@ -35,7 +36,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 
 class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
   checkNewEntries(saved: DurableSave, fresh: Index): void {
-    const { server, at } = saved;
+    const { server, event } = saved;
     const { id, view } = server;
     this.#checkPosition(saved, fresh);
     for (let index = fresh; index <= view.lastIndex; index++) {
@@ -44,14 +45,12 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
       const verdict = this.facts.entryTree.compare(index, entry, view.termAt(index - 1));
       if (verdict === 'known') continue;
       const here = { index, term: entry.term };
-      const now = proof(at, id, () => `its log on the disk has ${position(here)}`);
+      const now = cite(event, () => `saves entry ${position(here)}`);
       if (verdict === 'new') {
         const made = server.termsLedInThisLife.has(entry.term) || server.campaigns.has(entry.term);
         if (made || this.facts.serverNames.length === 1) continue;
         if (this.#reportIfShifted(saved, index, now)) return;
-        const text =
-          `${id} has entry ${position(here)} on its disk, but no leader has created that ` +
-          `entry.`;
+        const text = `${id} saves entry ${position(here)}, but no leader created that entry.`;
         this.report('entry-origin', id, text, [now]);
       } else this.#reportMismatch(saved, here, verdict, now);
       return this.#reportStale(saved, fresh);
@@ -60,17 +59,15 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
 
   /** The first entry after a snapshot must follow the last entry of the snapshot. */
   checkRetainedEntries(saved: DurableSave): void {
-    const { server, at } = saved;
-    const { id, view } = server;
+    const { server, event } = saved;
+    const { view } = server;
     const index = view.base.index + 1;
     const entry = view.entryAt(index);
     if (!entry) return;
     const verdict = this.facts.entryTree.compare(index, entry, view.base.term);
-    const now = proof(
-      at,
-      id,
-      `on its disk is ${describeLogEnd(view)}, after a snapshot that ends at ` +
-        `${position(view.base)}`,
+    const now = cite(
+      event,
+      () => `has saved a snapshot up to ${position(view.base)} and ${describeLogEnd(view)}`,
     );
     if (verdict !== 'known') this.#reportMismatch(saved, { index, term: entry.term }, verdict, now);
   }
@@ -82,7 +79,7 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     const was = [index - 1, index + 1].find((one) => isSameEntry(before.view.entryAt(one), entry));
     if (was === undefined || !entry) return false;
     const text =
-      `An entry on the disk of ${id} has moved from index ${was} to ${index}.` +
+      `An entry in ${id}'s saved log moved from index ${was} to ${index}.` +
       describeOwnTrimming(server, before.view);
     this.report('log-matching', id, text, [now]);
     return true;
@@ -96,7 +93,7 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     if (server.view.base.index > before.view.base.index) return INSTALL_QUESTION;
     return verdict === 'other-command'
       ? ''
-      : ' By what does your follower recognize a conflict, and which entries does it remove then?';
+      : ' How does your follower detect a conflict, and which entries does it remove?';
   }
 
   #reportMismatch(
@@ -113,16 +110,16 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
         ? `is ${toText(view.entryAt(here.index)?.command)}, but ${known.event.node} ${known.how} ` +
           `${toText(known.command)} there`
         : `follows an entry of term ${view.termAt(here.index - 1)}, but when ${known.event.node} ` +
-          `${known.how} this entry, the entry before it was of term ${known.previous}`;
+          `${known.how} this entry, the previous one had term ${known.previous}`;
     const text =
-      `On the disk of ${id}, ${position(here)} ${what}.` +
+      `On ${id}'s disk, entry ${position(here)} ${what}.` +
       this.#describeCause(saved, here.index, verdict);
-    const first = cite(known.event, `${position(here)} is ${known.how} first`);
+    const first = cite(known.event, `entry ${position(here)} is first ${known.how}`);
     this.report('log-matching', id, text, [first, now]);
   }
 
   /** New entries must have the index at which their leader sent them, and follow the same entry. */
-  #checkPosition({ server, at, before }: DurableSave, fresh: Index): void {
+  #checkPosition({ server, event, before }: DurableSave, fresh: Index): void {
     const { id, view } = server;
     const entry = view.entryAt(fresh);
     let wrong: DeliveredRequest | undefined;
@@ -140,13 +137,13 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     if (!wrong || wrong.request.method !== 'AppendEntries') return;
     const text =
       `${id} accepts entries that belong after ${position(previousPosition(wrong.request))}, but ` +
-      `does not have that entry. The first of them is at index ${fresh} now.`;
-    const now = proof(at, id, `on its disk is ${describeLogEnd(view)}`);
-    this.report('consistency-check', id, text, [arrivalProof(wrong), now]);
+      `doesn't have that entry. It stored the first of them at index ${fresh}.`;
+    const now = cite(event, `saves ${describeLogEnd(view)}`);
+    this.report('consistency-check', id, text, [citeArrival(wrong), now]);
   }
 
   /** The mistake was caused by a request of an older term. */
-  #reportStale({ server, at }: DurableSave, fresh: Index): void {
+  #reportStale({ server, event }: DurableSave, fresh: Index): void {
     const { id, view } = server;
     const entry = view.entryAt(fresh);
     const stale = [...server.pending.values()].find(
@@ -157,9 +154,9 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     );
     if (!stale) return;
     const text =
-      `${id} accepts entries from a leader of term ${stale.request.args.term}, although it knew ` +
-      `term ${stale.knownTerm}.`;
-    const now = proof(at, id, `on its disk is ${describeLogEnd(view)}`);
-    this.report('refuses-old-terms', id, text, [arrivalProof(stale), now]);
+      `${id} accepts entries from a leader of term ${stale.request.args.term}, although it had ` +
+      `already reached term ${stale.knownTerm}.`;
+    const now = cite(event, `saves ${describeLogEnd(view)}`);
+    this.report('refuses-old-terms', id, text, [citeArrival(stale), now]);
   }
 }

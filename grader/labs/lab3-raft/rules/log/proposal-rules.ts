@@ -2,7 +2,7 @@
 import { pack, type NodeId, type Plain } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
-import { isDeepEqual, proof, toText } from '../../../../kit/values.ts';
+import { cite, isDeepEqual, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { Position } from '../facts/server-disk.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
@@ -42,14 +42,14 @@ export class ProposalRules extends RulesWithFacts<Context, RunFacts> {
     }
   }
 
-  checkSavedEntries({ server, at, firstNew }: DurableSave): void {
+  checkSavedEntries({ server, event, firstNew }: DurableSave): void {
     const { id, view } = server;
     for (let index = firstNew ?? Infinity; index <= view.lastIndex; index++) {
       const entry = view.entryAt(index);
       if (!entry || this.facts.entryTree.find({ index, term: entry.term })) continue;
       const here = { index, term: entry.term };
-      const words = () => `its log on the disk has ${position(here)}, ${toText(entry.command)}`;
-      this.checkProposed(id, here, entry.command, proof(at, id, words));
+      const words = () => `saves entry ${position(here)}: ${toText(entry.command)}`;
+      this.checkProposed(id, here, entry.command, cite(event, words));
     }
   }
 
@@ -59,7 +59,9 @@ export class ProposalRules extends RulesWithFacts<Context, RunFacts> {
     const { proposed } = counts;
     if (++counts.entered <= proposed) return;
     const often =
-      proposed === 0 ? 'was never proposed' : `was proposed only ${proposed}×, but is in the log`;
+      proposed === 0
+        ? 'was never proposed'
+        : `has more entries (${counts.entered}) than proposals (${proposed})`;
     const entry = `entry ${position(here)} with command ${toText(command)}`;
     const text =
       `${id} has ${entry}, which ${often}.` + this.#describeEmptyEntry(id, here, proposed);
@@ -71,9 +73,8 @@ export class ProposalRules extends RulesWithFacts<Context, RunFacts> {
     const isFirstOfTerm = !this.facts.entryTree.find({ index: index - 1, term });
     if (proposed > 0 || !isFirstOfTerm || !this.facts.server(id).campaigns.has(term)) return '';
     return (
-      ` It is the first entry of ${id} as leader of term ${term}. Here this lab departs from §8 ` +
-      'of the paper: a new leader appends no empty entry. Remove that append. In Lab 4, the ' +
-      'service proposes an empty command instead.'
+      ` This is ${id}'s first entry in term ${term}. Unlike in §8 of the paper, a new leader in ` +
+      'this lab must not append a no-op entry; in Lab 4, the service proposes one instead.'
     );
   }
 }

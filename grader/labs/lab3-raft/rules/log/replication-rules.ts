@@ -1,8 +1,9 @@
 /** What a leader may say of its log, and what `propose` may promise (§5.3, Figure 3). */
-import type { Millis, NodeId } from '#harness';
+import type { NodeId } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Entry, Index, Term } from '../../../../../labs/lab3-raft/types.ts';
+import { citeProposal, citeRequest, citeTermArrival } from '../cite-events.ts';
 import { cite, proof, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { LastSuccesses } from '../facts/last-successes.ts';
@@ -10,12 +11,8 @@ import type { Position } from '../facts/server-disk.ts';
 import { BackoffRules } from './backoff-rules.ts';
 import { ProposalRules } from './proposal-rules.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
-import {
-  describeLogEnd,
-  describeRequest,
-  formatPosition as position,
-} from '../texts/descriptions.ts';
-import { describeTermArrival, describeTermSource } from '../progress/explain-cause.ts';
+import { describeLogEnd, formatPosition as position } from '../texts/descriptions.ts';
+import { describeTermSource } from '../progress/explain-cause.ts';
 import type { ServerState } from '../facts/server-state.ts';
 import type { SentRequest } from '../facts/requests.ts';
 import type { AcceptedProposal, RunWatcher } from '../facts/run-watcher.ts';
@@ -46,16 +43,17 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
     onRequest: (request, server) => {
       if (request.method === 'RequestVote') return;
       if (!server.termsLedInThisLife.has(request.args.term))
-        rules.checkLeaderCompleteness(server, request.args.term, request.at);
+        rules.checkLeaderCompleteness(server, request.args.term, citeRequest(request));
       if (request.method === 'AppendEntries') rules.checkAppendEntries(request, server);
       else backoff.recordInstall(request, server);
     },
+    onReply: (reply) => backoff.recordReply(reply),
     onReplyDelivered: (received) => backoff.checkBackoff(received),
     onProposal: (command) => proposals.countProposal(command),
     onProposalAccepted: (promised) => {
-      const { server, proposed, at } = promised;
+      const { server, proposed } = promised;
       if (!server.termsLedInThisLife.has(proposed.term))
-        rules.checkLeaderCompleteness(server, proposed.term, at);
+        rules.checkLeaderCompleteness(server, proposed.term, citeProposal(promised));
       rules.checkProposal(promised);
     },
     onPuppetRequest: (request) => proposals.countPuppetEntries(request),
@@ -76,20 +74,20 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- leader-completeness ----
 
-  checkLeaderCompleteness(server: ServerState, term: Term, at: Millis): void {
+  checkLeaderCompleteness(server: ServerState, term: Term, now: Evidence): void {
     const committed = this.facts.committed.lastBefore(term);
     if (!committed || !server.isLogExact || server.view.holds(committed)) return;
     const { id, view } = server;
     const text =
-      `${id} leads term ${term} with ${describeLogEnd(view)}. But it lacks entry ` +
-      `${position(committed)}, which was committed before.`;
-    this.#reportMissingEntry(server.id, committed, text, proof(at, id, `leads term ${term}`));
+      `${id} leads term ${term} with ${describeLogEnd(view)}, so it is missing entry ` +
+      `${position(committed)}, which was committed in an earlier term.`;
+    this.#reportMissingEntry(id, committed, text, now);
   }
 
   #reportMissingEntry(id: NodeId, { index, term }: Position, text: string, now: Evidence): void {
     const { at, by } = this.facts.committed.at(index) ?? { at: 0, by: term };
     const shown = this.facts.entryTree.find({ index, term })?.event.node ?? id;
-    const said = `${position({ index, term })} is on a majority of the disks, in term ${by}`;
+    const said = `entry ${position({ index, term })} is committed in term ${by}`;
     this.report('leader-completeness', id, text, [proof(at, shown, said), now]);
   }
 
@@ -97,7 +95,7 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
 
   checkAppendEntries(request: AppendRequest, server: ServerState): void {
     const { term, prevLogIndex, prevLogTerm, entries } = request.args;
-    const now = proof(request.at, server.id, () => `${describeRequest(request)}, to ${request.to}`);
+    const now = citeRequest(request);
     this.#checkPrevious(request, server, now);
     this.#checkAgreement(server, term, { index: prevLogIndex, term: prevLogTerm }, now);
     let previous = prevLogTerm;
@@ -118,11 +116,11 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     const own = prev.term === args.term || ledTerms.has(prev.term) || isOnDisk;
     if (isStart || (prev.index > 0 && (own || this.facts.entryTree.find(prev)))) return;
     const text =
-      `${id} names entry ${prev.index} of term ${prev.term} as prevLogIndex, but no server has ` +
-      `such an entry. On the disk of ${id} is ${describeLogEnd(view)}, on that of ${to} ` +
+      `${id} sends prevLogIndex ${prev.index} with prevLogTerm ${prev.term}, but no leader ` +
+      `created such an entry. Its disk has ${describeLogEnd(view)}, and ${to}'s has ` +
       `${describeLogEnd(this.facts.server(to).view)}.` +
       (prev.index > 0 && prev.index <= view.base.index
-        ? ` The snapshot of ${id} covers entries up to ${view.base.index}. Of which of them does ` +
+        ? ` ${id}'s snapshot covers entries up to ${view.base.index}. For which of them does ` +
           'your leader still know the term, and what must it send for the others?'
         : '');
     this.report('names-own-entry', id, text, [...this.successes.prove(id, to, prev.index), now]);
@@ -136,21 +134,20 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     const { id } = server;
     const { index } = here;
     const shown = this.facts.leaders.termAt(term, index);
-    const since = this.facts.leaders.leaderOf(term)?.event.at ?? 0;
+
     if (shown !== undefined && shown !== here.term) {
       const text =
         `As leader of term ${term}, ${id} first sent entry ${position({ index, term: shown })}, ` +
         `and now sends ${position(here)} instead.`;
-      const began = proof(since, id, `leads term ${term}`);
-      this.report('leader-append-only', id, text, [began, now]);
+      this.report('leader-append-only', id, text, [...server.citeLeading(term), now]);
       this.#reportDeposed(server, term, now);
       return false;
     }
     const committed = this.facts.committed.at(index);
     if (!committed || committed.by > term || committed.term === here.term) return true;
     const text =
-      `${id} leads term ${term} and has entry ${position(here)}. But ` +
-      `${position({ index, term: committed.term })} was committed there in term ${committed.by}.`;
+      `${id} leads term ${term} and has entry ${position(here)}, but entry ` +
+      `${position({ index, term: committed.term })} was committed in term ${committed.by}.`;
     this.#reportMissingEntry(id, { index, term: committed.term }, text, now);
     return false;
   }
@@ -160,10 +157,9 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     const newer = receivedTerms.find((one) => one.term > term);
     if (!newer) return;
     const text =
-      `${id} still acts as leader of term ${term}, although it has received ` +
-      `${describeTermSource(newer)} with term ${newer.term}, and its log has changed since then.`;
-    const first = proof(newer.at, id, describeTermArrival(newer));
-    this.report('step-down', id, text, [first, now]);
+      `${id} still acts as leader of term ${term}, although it received ` +
+      `${describeTermSource(newer)} with term ${newer.term} and its log has changed.`;
+    this.report('step-down', id, text, [citeTermArrival(newer), now]);
   }
 
   #checkSentEntry(
@@ -181,7 +177,7 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     if (verdict === 'new') {
       this.#proposals.checkProposed(server.id, here, entry.command, now);
       if (entry.term === term || server.ledTerms.has(entry.term)) return true;
-      const text = `${id} sends entry ${position(here)}, but no leader has created that entry.`;
+      const text = `${id} sends entry ${position(here)}, but no leader created that entry.`;
       this.report('entry-origin', id, text, [now]);
       return false;
     }
@@ -191,9 +187,10 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
         ? `with the command ${toText(entry.command)}`
         : `after an entry of term ${previous}`;
     const text =
-      `${id} sends entry ${position(here)} ${what}, but ${known?.event.node} ${known?.how} a different ` +
-      'one. How does your leader find the entries from nextIndex on in its log?';
-    const said = `${position(here)} is ${known?.how} first: ${toText(known?.command)}`;
+      `${id} sends entry ${position(here)} ${what}, which differs from what ` +
+      `${known?.event.node} ${known?.how} earlier. How does your leader look up the entries ` +
+      'that it sends?';
+    const said = `entry ${position(here)} is first ${known?.how}: ${toText(known?.command)}`;
     const first = known ? [cite(known.event, said)] : [];
     this.report('log-matching', id, text, [...first, now]);
     return false;
@@ -201,37 +198,37 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- propose-index ----
 
-  checkProposal({ server, at, command, proposed }: AcceptedProposal): void {
+  checkProposal({ server, event, command, proposed }: AcceptedProposal): void {
     const { id } = server;
     const { index, term } = proposed;
-    const promise = () => `propose ${toText(command)} returns index ${index} in term ${term}`;
-    const now = proof(at, id, promise);
+    const now = cite(
+      event,
+      () => `${event.method} returns index ${index} in term ${term} for ${toText(command)}`,
+    );
     const verdict = this.facts.entryTree.compare(index, { term, command }, undefined);
     if (verdict === 'new') this.#proposals.checkProposed(id, proposed, command, now);
     const known = this.facts.entryTree.find(proposed);
     if (verdict === 'other-command' && known) {
       const text =
         `propose on ${id} returns ${position(proposed)} for ${toText(command)}, but that entry ` +
-        `is ${toText(known.command)}.`;
+        `already holds ${toText(known.command)}.`;
       const first = cite(
         known.event,
-        `${position(proposed)} is ${known.how}: ${toText(known.command)}`,
+        `entry ${position(proposed)} is first ${known.how}: ${toText(known.command)}`,
       );
       this.report('propose-index', id, text, [first, now]);
     } else if (this.#promised.has(position(proposed))) {
       const place = position(proposed);
-      const text =
-        `propose on ${id} returns ${place} for the second time. Each proposal needs an entry of ` +
-        'its own.';
+      const text = `propose on ${id} returns ${place} twice. Each proposal needs its own entry.`;
       this.report('propose-index', id, text, [now]);
     }
     this.#promised.add(position(proposed));
     const committed = this.facts.committed.at(index);
     if (!committed || committed.by > term || committed.term === term) return;
     const text =
-      `propose on ${id} returns index ${index} in term ${term}, but ` +
-      `${position({ index, term: committed.term })} was committed there in term ${committed.by}.`;
-    const said = `${position({ index, term: committed.term })} is committed`;
+      `propose on ${id} returns index ${index} in term ${term}, but entry ` +
+      `${position({ index, term: committed.term })} was already committed in term ${committed.by}.`;
+    const said = `entry ${position({ index, term: committed.term })} is committed`;
     this.report('propose-index', id, text, [proof(committed.at, id, said), now]);
   }
 }

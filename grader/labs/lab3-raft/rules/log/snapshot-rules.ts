@@ -1,23 +1,20 @@
 /** What a snapshot holds, what it may take the place of, and when it is acknowledged (§7). */
-import type { Millis, Plain } from '#harness';
+import type { Plain } from '#harness';
 import { isChecked, type Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Index, Snapshot, Term } from '../../../../../labs/lab3-raft/types.ts';
-import { cite, proof } from '../../../../kit/values.ts';
+import { citeArrival, citeRequest } from '../cite-events.ts';
+import { cite } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
-import {
-  describeRequest,
-  formatPosition as position,
-  describeLogEnd,
-} from '../texts/descriptions.ts';
+import { formatPosition as position, describeLogEnd } from '../texts/descriptions.ts';
 import {
   describeIndexSource,
   hasInstalledBase,
   INSTALL_QUESTION,
 } from '../progress/explain-cause.ts';
 import { followerKey, type ServerState } from '../facts/server-state.ts';
-import type { SentRequest } from '../facts/requests.ts';
+import type { NodeEvent, SentRequest } from '../facts/requests.ts';
 import { ServiceHistory } from '../facts/service-history.ts';
 import type { DeliveredReply, SentReply, DurableSave, RunWatcher } from '../facts/run-watcher.ts';
 
@@ -42,7 +39,7 @@ type InstallRequest = SentRequest & { readonly method: 'InstallSnapshot' };
  */
 const MAX_RESENDS = 6;
 
-const COPY_QUESTION = " Does your follower save the leader's snapshot as it has arrived?";
+const COPY_QUESTION = " Does your follower save the leader's snapshot unchanged?";
 
 export const snapshotRules = { rules: RULES, watch };
 
@@ -50,17 +47,13 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
   const rules = new SnapshotRules(context, facts);
   const needsHistory = isChecked(context, 'snapshot-content');
   return {
-    onApply: (server, index, command, { at }) => {
-      rules.appliesOwn(server, index, at);
+    onApply: (server, index, command, event) => {
+      rules.appliesOwn(server, index, event);
       if (needsHistory) rules.history.recordApplied(index, command);
     },
-    onRestore: (server, snapshot, { at }) => {
+    onRestore: (server, snapshot, event) => {
       const { lastIncludedIndex, data } = snapshot;
-      const now = proof(
-        at,
-        server.id,
-        `restores a snapshot that covers entries up to ${lastIncludedIndex}`,
-      );
+      const now = cite(event, `restores a snapshot up to entry ${lastIncludedIndex}`);
       rules.checkContent(server, lastIncludedIndex, data, now);
       if (lastIncludedIndex > server.diskAtStart.view.base.index)
         rules.checkNotStale(server, lastIncludedIndex, now);
@@ -92,25 +85,23 @@ const describeSnapshotEnd = ({
 class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
   readonly history = new ServiceHistory();
   /** By leader, life, term and follower: what was acknowledged, and how often it was sent since. */
-  readonly #acked = new Map<string, { index: Index; at: Millis; again: number }>();
+  readonly #acked = new Map<string, { index: Index; event: NodeEvent; again: number }>();
 
   // ---- On the disk: no-gap-on-disk, snapshot-forward, snapshot-applied ----
 
-  checkSaved({ server, at, before }: DurableSave): void {
+  checkSaved({ server, event, before }: DurableSave): void {
     const { id, disk } = server;
     const { snapshot, log } = disk;
     const covered = snapshot?.lastIncludedIndex ?? 0;
-    const now = proof(
-      at,
-      id,
+    const now = cite(
+      event,
       () =>
-        `on its disk ${snapshot ? `the snapshot ends at ${covered}` : 'is no snapshot'}, and the ` +
-        `log begins after ` +
-        `${log.lastIncludedIndex}`,
+        `saves; its disk now has ${snapshot ? `a snapshot up to ${covered}` : 'no snapshot'} ` +
+        `and a log that starts at index ${log.lastIncludedIndex + 1}`,
     );
     if (log.lastIncludedIndex > covered) {
       const text =
-        `The log on the disk of ${id} begins after entry ${log.lastIncludedIndex}, but ` +
+        `The log on ${id}'s disk starts after entry ${log.lastIncludedIndex}, but ` +
         (snapshot
           ? `its snapshot covers only entries up to ${covered}. `
           : 'there is no snapshot. ') +
@@ -120,11 +111,11 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
     const earlier = before.snapshot?.lastIncludedIndex ?? 0;
     if (covered < earlier) {
       const text =
-        `On the disk of ${id}, a snapshot that covers entries up to ${covered} replaces one that ` +
-        `covers entries up to ${earlier}. ` +
+        `${id} replaces its saved snapshot up to entry ${earlier} with an older one up to entry ` +
+        `${covered}. ` +
         (server.installedSnapshots.has(covered)
-          ? 'A leader had sent it. How does your InstallSnapshot handler recognize an old one?'
-          : 'The service has handed it over late. How does your `snapshot` recognize an old one?');
+          ? 'A leader sent that snapshot. How does your InstallSnapshot handler detect an old one?'
+          : 'What does your `snapshot` do when the service calls it late, with an old index?');
       this.report('snapshot-forward', id, text, [now]);
     }
     if (log.lastIncludedIndex !== before.log.lastIncludedIndex)
@@ -162,7 +153,7 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
     if (!staleSnapshots.has(index) || installedSnapshots.has(index)) return;
     const text =
       `${id} accepts a snapshot that covers entries up to ${index} from a leader of an older ` +
-      `term, although it knew term ${knownTerm}.`;
+      `term, although it had already reached term ${knownTerm}.`;
     this.report('refuses-old-terms', id, text, [now]);
   }
 
@@ -183,10 +174,10 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
     const is = right ?? known[0]?.term ?? 0;
     const first = entryTree.find({ index, term: is });
     const text =
-      `The ${place} of ${id} has lastIncludedIndex ${index} and lastIncludedTerm ${term}, but ` +
+      `${id}'s ${place} has lastIncludedIndex ${index} and lastIncludedTerm ${term}, but ` +
       `entry ${index} has term ${is}.${question}`;
     const proofs = first
-      ? [cite(first.event, `${position({ index, term: is })} is ${first.how} first`)]
+      ? [cite(first.event, `entry ${position(first)} is first ${first.how}`)]
       : [];
     this.report('snapshot-term', id, text, [...proofs, now]);
   }
@@ -212,18 +203,18 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
     if (!view.holds({ index: args.lastIncludedIndex, term: args.lastIncludedTerm })) return;
     const text =
       `${from} sends ${to} a snapshot that ends at ${describeSnapshotEnd(args)}, but ${to} ` +
-      `has all entries that the snapshot covers: on its disk is ${describeLogEnd(view)}.`;
+      `already has those entries: its disk has ${describeLogEnd(view)}.`;
     this.report('snapshot-when-needed', from, text, [now]);
   }
 
   checkSent(request: InstallRequest, server: ServerState): void {
     const { lastIncludedIndex: index, lastIncludedTerm, data, term } = request.args;
-    const now = proof(request.at, server.id, `${describeRequest(request)}, to ${request.to}`);
+    const now = citeRequest(request);
     if (index > (server.disk.snapshot?.lastIncludedIndex ?? 0))
       this.#checkApplied(server, index, now);
     this.#checkTerm(server, index, lastIncludedTerm, now, {
       place: 'InstallSnapshot',
-      question: ' From where does your leader take the lastIncludedTerm that it sends?',
+      question: ' Where does your leader get the lastIncludedTerm that it sends?',
     });
     this.checkContent(server, index, data, now);
     this.#checkNeeded(request, now);
@@ -231,24 +222,25 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
     if (!acked || index > acked.index) return;
     if (++acked.again < MAX_RESENDS) return;
     const text =
-      `${request.to} has acknowledged the snapshot that covers entries up to ${acked.index}, but ` +
-      `${server.id} has sent it ${acked.again} more times since then.`;
-    const first = proof(acked.at, server.id, `learns that ${request.to} has the snapshot`);
+      `${request.to} acknowledged the snapshot up to entry ${acked.index}, but ${server.id} has ` +
+      `sent it ${acked.again} more times since then.`;
+    const first = cite(acked.event, `receives ${request.to}'s acknowledgment of the snapshot`);
     this.report('snapshot-once', server.id, text, [first, now]);
   }
 
-  recordAcknowledgement({ server, from, request, reply, at }: DeliveredReply): void {
+  recordAcknowledgement({ server, from, request, reply, event }: DeliveredReply): void {
     const { method, args } = request;
     if (method !== 'InstallSnapshot' || reply.term !== args.term) return;
     const key = followerKey(server, args.term, from);
     const index = args.lastIncludedIndex;
-    if (index > (this.#acked.get(key)?.index ?? 0)) this.#acked.set(key, { index, at, again: 0 });
+    if (index > (this.#acked.get(key)?.index ?? 0))
+      this.#acked.set(key, { index, event, again: 0 });
   }
 
   // ---- apply-committed, where a snapshot says what is committed ----
 
   /** "Discard the entire log" (Figure 13, 7), unless it has the snapshot's last entry. */
-  appliesOwn({ id, view, pending }: ServerState, index: Index, at: Millis): void {
+  appliesOwn({ id, view, pending }: ServerState, index: Index, event: NodeEvent): void {
     const own = view.entryAt(index);
     const committed = this.facts.committed.at(index);
     if (!own || !committed || committed.term === own.term) return;
@@ -258,31 +250,24 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
     );
     if (!given) return;
     const text =
-      `${id} applies entry ${position({ index, term: own.term })} of its own log. But it has ` +
-      'received a snapshot whose last entry is not in that log, so it must discard the log.';
-    const came = proof(
-      given.at,
-      id,
-      `${describeRequest(given.request)}, arrives from ${given.request.from}`,
-    );
-    this.report('apply-committed', id, text, [came, proof(at, id, `applies ${index}`)]);
+      `${id} applies entry ${position({ index, term: own.term })} from its own log, but it ` +
+      "received a snapshot whose last entry isn't in that log, so it must discard the log.";
+    const now = cite(event, `applies entry ${index}`);
+    this.report('apply-committed', id, text, [citeArrival(given), now]);
   }
 
   // ---- install-durable ----
 
-  checkAnswer({ server, delivery, reply, at }: SentReply, request: InstallRequest): void {
+  checkAnswer({ server, delivery, reply, event }: SentReply, request: InstallRequest): void {
     const { id, view } = server;
     const { term, lastIncludedIndex: index } = request.args;
     if (reply.term !== term || delivery.isStale) return;
     if (view.holds({ index, term: request.args.lastIncludedTerm })) return;
     const text =
-      `${id} acknowledges the snapshot that ends at ${describeSnapshotEnd(request.args)}, but on ` +
-      `its disk is ${describeLogEnd(view)}, after a snapshot that ends at ${view.base.index}.`;
-    const came = proof(
-      delivery.at,
-      id,
-      `${describeRequest(request)}, arrives from ${request.from}`,
-    );
-    this.report('install-durable', id, text, [came, proof(at, id, 'answers')]);
+      `${id} acknowledges the snapshot that ends at ${describeSnapshotEnd(request.args)}, but ` +
+      `its disk has ${describeLogEnd(view)} and ` +
+      `${view.base.index > 0 ? `a snapshot up to entry ${view.base.index}` : 'no snapshot'}.`;
+    const now = cite(event, 'acknowledges the snapshot');
+    this.report('install-durable', id, text, [citeArrival(delivery), now]);
   }
 }

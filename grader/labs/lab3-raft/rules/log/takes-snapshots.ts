@@ -1,9 +1,10 @@
 /** A server that ignores `snapshot` breaks no other rule, but keeps stories from their point. */
-import type { Millis, NodeId, TraceEvent } from '#harness';
+import type { Millis, NodeId } from '#harness';
 import type { Snapshot } from '../../../../../labs/lab3-raft/types.ts';
 import { NodeFacts, WorldFacts } from '../../../../kit/facts.ts';
 import type { Monitor, MonitorContext, MonitorFactory } from '../../../../kit/monitor.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
+import type { NodeEvent } from '../facts/requests.ts';
 
 const RULE = 'takes-snapshots';
 /** Of the server's own time, which stands still while it is paused or waits for its disk. */
@@ -11,27 +12,27 @@ const MAX_DELAY: Millis = 100;
 
 type Request = {
   readonly index: number;
-  readonly appliedAt: Millis;
-  readonly at: Millis;
+  readonly applyEvent: NodeEvent | undefined;
+  readonly event: NodeEvent;
   readonly awake: Millis;
 };
 
 class SnapshotFacts extends NodeFacts {
   applied = 0;
-  appliedAt: Millis = 0;
+  applyEvent: NodeEvent | undefined;
   saved = 0;
   request: Request | undefined;
 }
 
 function create({ report }: MonitorContext): Monitor {
   const world = new WorldFacts((id: NodeId) => new SnapshotFacts(id));
-  const record = (event: TraceEvent & { readonly node: NodeId }): void => {
+  const record = (event: NodeEvent): void => {
     const server = world.node(event.node);
     if (event.type === 'crash') [server.applied, server.request] = [0, undefined];
     if (event.type === 'probe' && event.name === 'apply')
-      [server.applied, server.appliedAt] = [
+      [server.applied, server.applyEvent] = [
         (event.data as { readonly index: number }).index,
-        event.at,
+        event,
       ];
     if (event.type === 'durable' || (event.type === 'torn' && event.kept))
       server.saved =
@@ -39,8 +40,8 @@ function create({ report }: MonitorContext): Monitor {
     if (event.type === 'invoke' && event.method === 'snapshot')
       server.request ??= {
         index: server.applied,
-        appliedAt: server.appliedAt,
-        at: event.at,
+        applyEvent: server.applyEvent,
+        event,
         awake: server.awakeTime(event.at),
       };
     if (server.request && server.request.index <= server.saved) server.request = undefined;
@@ -49,12 +50,13 @@ function create({ report }: MonitorContext): Monitor {
     const { id, request, saved } = server;
     if (!request || server.awakeTime(now) - request.awake <= MAX_DELAY) return;
     const before = saved === 0 ? 'no snapshot' : `the snapshot up to ${saved}`;
+    const { index, event, applyEvent } = request;
     const text =
-      `The service of ${id} called snapshot for index ${request.index}. ` +
-      `${formatMs(now - request.at)} later, the disk of ${id} still has ${before}.`;
+      `${id}'s service called snapshot for index ${index}, but ${formatMs(now - event.at)} ` +
+      `later ${id}'s disk still has ${before}.`;
     report(RULE, id, text, [
-      proof(request.appliedAt, id, `applies entry ${request.index}`),
-      proof(request.at, id, `is asked for a snapshot up to ${request.index}`),
+      ...(applyEvent ? [cite(applyEvent, `applies entry ${index}`)] : []),
+      cite(event, `the service calls snapshot for index ${index}`),
     ]);
   };
   return {

@@ -6,10 +6,11 @@
 import type { Millis, Plain } from '#harness';
 import type { RuleContext } from '../rule-texts.ts';
 import type { LogCell } from '../../../../../labs/lab3-raft/types.ts';
-import { isDeepEqual, proof } from '../../../../kit/values.ts';
+import { cite, isDeepEqual } from '../../../../kit/values.ts';
 import { describeRefusal } from '../texts/descriptions.ts';
 import { isSameEntry } from '../facts/server-disk.ts';
 import { describeRefusedEntry } from '../progress/explain-cause.ts';
+import type { NodeEvent } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import { readLimit } from './message-budgets.ts';
 import { followerKey, type ServerState } from '../facts/server-state.ts';
@@ -28,25 +29,25 @@ function watch(context: Context, facts: RunFacts): RunWatcher[] {
 
 function roundTripRule(context: Context, facts: RunFacts): RunWatcher {
   const most = readLimit(context, 'roundTrips');
-  const refused = new Map<string, { count: number; at: Millis; readonly first: Millis }>();
-  const refusal = ({ server, from, request, reply, at }: DeliveredReply): void => {
+  const refused = new Map<string, { count: number; at: Millis; readonly first: NodeEvent }>();
+  const refusal = ({ server, from, request, reply, at, event }: DeliveredReply): void => {
     const key = followerKey(server, request.args.term, from);
     const before = refused.get(key);
-    if (!before) return void refused.set(key, { count: 1, at, first: at });
+    if (!before) return void refused.set(key, { count: 1, at, first: event });
     // The leader sent this request before the refusal arrived, so it does not count.
     if (request.at < before.at) return;
     before.count++;
     before.at = at;
     if (before.count <= most) return;
     const text =
-      `${from} has refused ${before.count} AppendEntries in a row of ${server.id}, the leader of ` +
-      `term ${request.args.term}. The limit here is ${most}.` +
+      `${from} has refused ${before.count} AppendEntries from ${server.id}, the leader of ` +
+      `term ${request.args.term}. The limit is ${most}.` +
       (request.method === 'AppendEntries'
         ? describeRefusedEntry(facts.server(from), request.args.prevLogIndex)
         : '');
     context.report('few-round-trips', server.id, text, [
-      proof(before.first, server.id, `receives the first refusal of ${from}`),
-      proof(at, server.id, `receives refusal number ${before.count}, ${describeRefusal(reply)}`),
+      cite(before.first, `receives the first refusal from ${from}`),
+      cite(event, `receives refusal number ${before.count}, ${describeRefusal(reply)}`),
     ]);
   };
   return {
@@ -65,7 +66,8 @@ const LARGE_CELLS: ReadonlySet<string> = new Set(['log', 'snapshot']);
 
 function needlessSaveRule({ report }: Context): RunWatcher {
   return {
-    onSaveStarted: ({ node, cells, at }, server) => {
+    onSaveStarted: (event, server) => {
+      const { node, cells } = event;
       const again = Object.keys(cells).filter((cell) =>
         isOnDisk(server, cell, cells[cell] ?? null),
       );
@@ -75,9 +77,7 @@ function needlessSaveRule({ report }: Context): RunWatcher {
       const text = nothing
         ? `${node} saves ${again.join(', ')}, although nothing has changed.`
         : `${node} saves ${Object.keys(cells).join(', ')}, although ${large} has not changed.`;
-      report('thrifty-saves', node, text, [
-        proof(at, node, `saves ${Object.keys(cells).join(', ')}`),
-      ]);
+      report('thrifty-saves', node, text, [cite(event, `saves ${Object.keys(cells).join(', ')}`)]);
     },
   };
 }
@@ -102,15 +102,15 @@ function isOnDisk({ disk, openSaves }: ServerState, cell: string, value: Plain):
 function logSizeRule(context: Context): RunWatcher {
   const most = readLimit(context, 'logEntries');
   return {
-    onSaveDurable: ({ server, at, cells }) => {
+    onSaveDurable: ({ server, event, cells }) => {
       const { log, snapshot } = server.disk;
       if (!('log' in cells) || log.entries.length <= most) return;
       const text =
-        `The log on the disk of ${server.id} has ${log.entries.length} entries, although its ` +
-        `snapshot covers entries up to ${snapshot?.lastIncludedIndex ?? 0}. The limit here is ` +
+        `The log on ${server.id}'s disk has ${log.entries.length} entries, and its ` +
+        `snapshot covers entries up to ${snapshot?.lastIncludedIndex ?? 0}. The limit is ` +
         `${most}.`;
       context.report('log-is-trimmed', server.id, text, [
-        proof(at, server.id, `saves a log of ${log.entries.length} entries`),
+        cite(event, `saves a log of ${log.entries.length} entries`),
       ]);
     },
   };

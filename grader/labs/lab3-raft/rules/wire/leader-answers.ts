@@ -2,11 +2,11 @@
 import type { Millis, Plain } from '#harness';
 import type { Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { RuleContext } from '../rule-texts.ts';
-import { formatMs, isFields, proof, toText } from '../../../../kit/values.ts';
+import { citeRequest } from '../cite-events.ts';
+import { cite, formatMs, isFields, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
-import type { ServerMoment } from '../facts/challenge-history.ts';
-import { describeRequest } from '../texts/descriptions.ts';
-import type { SentRequest } from '../facts/requests.ts';
+import type { EventMoment, ServerMoment } from '../facts/challenge-history.ts';
+import type { NodeEvent, SentRequest } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import type { RunWatcher } from '../facts/run-watcher.ts';
 import type { ServerState } from '../facts/server-state.ts';
@@ -21,7 +21,7 @@ const MAX_TIME_TO_STOP: Millis = 2 * HEARTBEAT_INTERVAL;
 const MAX_TRANSFER_TIME: Millis = 1.2 * ELECTION_TIMEOUT_MAX;
 
 /** A server that had led a term answered as if it did not lead. It is wrong if it leads on. */
-type Denial = ServerMoment & {
+type Denial = EventMoment & {
   readonly rule: (typeof RULES)[number];
   readonly life: number;
   readonly term: Term;
@@ -34,8 +34,8 @@ export const leaderAnswerRules = { rules: RULES, watch };
 function watch(context: Context, facts: RunFacts): RunWatcher {
   const rules = new LeaderAnswerRules(context, facts);
   return {
-    onStatus: (server, value, { at }) => rules.checkStatus(server, value, at),
-    onProposalRefused: (server, command, { at }) => rules.recordRefusal(server, command, at),
+    onStatus: (server, value, event) => rules.checkStatus(server, value, event),
+    onProposalRefused: (server, command, event) => rules.recordRefusal(server, command, event),
     onRequest: (request, server) => {
       if (request.method !== 'RequestVote') rules.checkDenial(request, server);
     },
@@ -48,46 +48,47 @@ const ownTimeSince = (server: ServerState, since: ServerMoment, at: Millis): Mil
 class LeaderAnswerRules extends RulesWithFacts<Context, RunFacts> {
   readonly #denials = new Map<ServerState, Denial>();
 
-  checkStatus(server: ServerState, value: Plain, at: Millis): void {
+  checkStatus(server: ServerState, value: Plain, event: NodeEvent): void {
     const { id, knownTerm, campaigns } = server;
     const answer = `status returns ${toText(value)}`;
     const tell = (why: string): void =>
-      this.report('reports-status', id, `On ${id}, ${answer}, but ${why}.`, [
-        proof(at, id, answer),
-      ]);
+      this.report('reports-status', id, `On ${id}, ${answer}, but ${why}.`, [cite(event, answer)]);
     const { term, isLeader } = isFields(value) ? value : { term: null, isLeader: null };
     if (typeof term !== 'number' || typeof isLeader !== 'boolean')
-      return tell('it must return a number as term, and true or false as isLeader');
-    if (term < knownTerm) return tell(`${id} already knew term ${knownTerm}`);
-    if (!isLeader) return this.#recordDenial(server, at, { rule: 'reports-status', answer });
+      return tell('term must be a number and isLeader must be a boolean');
+    if (term < knownTerm) return tell(`${id} had already reached term ${knownTerm}`);
+    if (!isLeader) return this.#recordDenial(server, event, { rule: 'reports-status', answer });
     const votes = 1 + (campaigns.get(term)?.granted.size ?? 0);
     if (votes < this.facts.majority && !this.facts.members)
-      tell(`since its last start, ${id} has not won the votes of a majority in term ${term}`);
+      tell(`${id} hasn't received a majority of votes in term ${term} since it started`);
   }
 
-  recordRefusal(server: ServerState, command: Plain, at: Millis): void {
+  recordRefusal(server: ServerState, command: Plain, event: NodeEvent): void {
+    const { at } = event;
     // Where servers come and go, a leader may refuse a change, or be about to leave.
     if (this.facts.members) return;
     const { transfer } = server.challenges;
     if (transfer && ownTimeSince(server, transfer, at) <= MAX_TRANSFER_TIME) return;
     const cause = transfer
-      ? ` It was last asked to hand over ${formatMs(at - transfer.at)} before that. A transfer ` +
-        `ends after ${ELECTION_TIMEOUT_MAX} ms, or with the leadership.`
+      ? ` transferLeadership was last called ${formatMs(at - transfer.at)} earlier. A transfer ` +
+        `ends after ${ELECTION_TIMEOUT_MAX} ms, or when the leader steps down.`
       : '';
     const answer = `propose returns undefined for the command ${toText(command) || "''"}`;
-    this.#recordDenial(server, at, { rule: 'accepts-proposals', answer, cause });
+    this.#recordDenial(server, event, { rule: 'accepts-proposals', answer, cause });
   }
 
   #recordDenial(
     server: ServerState,
-    at: Millis,
+    event: NodeEvent,
     { cause = '', ...said }: Pick<Denial, 'rule' | 'answer'> & { readonly cause?: string },
   ): void {
     const { life, leadingTerm: term } = server;
     const earlier = this.#denials.get(server);
     if (term === 0 || server.newestHeardTerm > term) return;
     if (earlier?.life === life && earlier.term === term) return;
-    this.#denials.set(server, { ...said, cause, life, term, at, awake: server.awakeTime(at) });
+    const { at } = event;
+    const awake = server.awakeTime(at);
+    this.#denials.set(server, { ...said, cause, life, term, at, awake, event });
   }
 
   checkDenial(request: SentRequest, server: ServerState): void {
@@ -95,12 +96,14 @@ class LeaderAnswerRules extends RulesWithFacts<Context, RunFacts> {
     const { id, life } = server;
     if (denial?.life !== life || denial.term !== request.args.term) return;
     if (ownTimeSince(server, denial, request.at) <= MAX_TIME_TO_STOP) return;
-    const { rule, term, at, answer, cause } = denial;
-    const text = `${id} leads term ${term} before and after ${formatMs(at)}, when ${answer}.`;
+    const { rule, term, at, answer, cause, event } = denial;
+    const text =
+      `On ${id}, ${answer} at ${formatMs(at)}, although ${id} leads term ${term} both before ` +
+      'and after that.';
     this.report(rule, id, text + cause, [
       ...server.citeLeading(term),
-      proof(at, id, answer),
-      proof(request.at, id, `${describeRequest(request)}, to ${request.to}`),
+      cite(event, answer),
+      citeRequest(request),
     ]);
   }
 }

@@ -8,9 +8,10 @@ import type { Millis, NodeId } from '#harness';
 import type { Evidence, MonitorContext } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
-import { formatMs, proof, isFields } from '../../../../kit/values.ts';
+import { citeRequest } from '../cite-events.ts';
+import { cite, formatInteger, formatMs, isFields } from '../../../../kit/values.ts';
 import { describeRefusal, describeRequest } from '../texts/descriptions.ts';
-import type { SentRequest } from '../facts/requests.ts';
+import type { NodeEvent, SentRequest } from '../facts/requests.ts';
 import { followerKey, type ServerState } from '../facts/server-state.ts';
 import type { DeliveredReply, RunWatcher } from '../facts/run-watcher.ts';
 import { HEARTBEAT_INTERVAL } from './wire.ts';
@@ -35,7 +36,7 @@ type ResentEntries = {
   readonly request: SentRequest;
   readonly first: Index;
   readonly last: Index;
-  readonly acknowledgedAt: Millis;
+  readonly ack: NodeEvent;
   /** The last reply that had come from that server. */
   readonly reason?: DeliveredReply;
 };
@@ -49,7 +50,7 @@ function findResentEntries(
   const ack = knowledge.acksOf(term).get(request.to);
   const last = Math.min(ack?.index ?? 0, prevLogIndex + entries.length);
   if (!ack || last <= prevLogIndex) return undefined;
-  return { request, first: prevLogIndex + 1, last, acknowledgedAt: ack.at };
+  return { request, first: prevLogIndex + 1, last, ack: ack.event };
 }
 
 const resentCount = (again: ResentEntries | undefined): number =>
@@ -58,7 +59,7 @@ const resentCount = (again: ResentEntries | undefined): number =>
 function totalsRule(context: Context): RunWatcher {
   const [messages, bytes] = [readLimit(context, 'messages'), readLimit(context, 'bytes')];
   if (messages === Infinity && bytes === Infinity) return {};
-  const sent = new Map<NodeId, number>();
+  const sent = new Map<NodeId, { readonly count: number; readonly last: NodeEvent }>();
   let [count, size] = [0, 0];
   let longest: ResentEntries | undefined;
   const lastReplies = new Map<string, DeliveredReply>();
@@ -74,64 +75,58 @@ function totalsRule(context: Context): RunWatcher {
       const reason = lastReplies.get(followerKey(server, request.args.term, request.to));
       longest = { ...again, ...(reason && { reason }) };
     },
-    onSend: ({ node, message, bytes: more, at }) => {
+    onSend: (event) => {
+      const { node, message, bytes: more } = event;
       if (!isFields(message) || message['kind'] !== 'rpc') return;
       count++;
       size += more;
-      sent.set(node, (sent.get(node) ?? 0) + 1);
+      const own = { count: (sent.get(node)?.count ?? 0) + 1, last: event };
+      sent.set(node, own);
       if (count <= messages && size <= bytes) return;
-      const [most, often] = [...sent].toSorted((a, b) => b[1] - a[1])[0] ?? [node, count];
-      const now = proof(
-        at,
-        most,
-        `has sent ${often} of ${count} requests, more than any other server`,
-      );
+      const most = [...sent.values()].toSorted((a, b) => b.count - a.count)[0] ?? own;
+      const now = cite(most.last, `sends its request number ${most.count}`);
       const text =
-        `The servers have sent more than ${messages} requests, which is the limit. ${most} has ` +
-        `sent ${often} of them.`;
-      if (count > messages) context.report('few-messages', most, text, [now]);
-      if (size > bytes) reportTooManyBytes(context, bytes, most, longest, now);
+        `The servers have sent ${count} requests, ${most.count} of them from ${now.node}. The ` +
+        `limit is ${messages}.`;
+      if (count > messages) context.report('few-messages', now.node, text, [now]);
+      if (size > bytes) reportTooManyBytes(context, size, bytes, longest, now);
     },
   };
 }
 
 function reportTooManyBytes(
   { report }: Context,
-  bytes: number,
-  most: NodeId,
+  size: number,
+  limit: number,
   again: ResentEntries | undefined,
   now: Evidence,
 ): void {
-  const text = `The servers have sent more than ${bytes} bytes of requests, which is the limit`;
+  const text =
+    `The servers have sent ${formatInteger(size)} bytes of requests. The limit is ` +
+    `${formatInteger(limit)}.`;
   if (!again)
-    return report('few-bytes', most, `${text}; ${most} has sent the most requests.`, [now]);
-  const { request, first, last, acknowledgedAt, reason } = again;
+    return report('few-bytes', now.node, `${text} ${now.node} sent the most requests.`, [now]);
+  const { request, first, last, ack, reason } = again;
+  const { from, to } = request;
   const isRefusal = reason?.method === 'AppendEntries' && !reason.reply.success;
   const refusal = isRefusal
-    ? [
-        proof(
-          reason.at,
-          request.from,
-          `learns that ${request.to} refuses, ${describeRefusal(reason.reply)}`,
-        ),
-      ]
+    ? [cite(reason.event, `receives a refusal from ${to}, ${describeRefusal(reason.reply)}`)]
     : [];
-  const isOld = isRefusal && reason.request.at < acknowledgedAt;
-  const why = isOld
-    ? ` The cause was a late refusal of an older AppendEntries, which ${request.from} had sent ` +
-      `${formatMs(acknowledgedAt - reason.request.at)} before the acknowledgment.`
-    : '';
-  const { from, to } = request;
+  const why =
+    isRefusal && reason.request.at < ack.at
+      ? ` The last reply that ${from} had received from ${to} refused an older AppendEntries, ` +
+        `sent ${formatMs(ack.at - reason.request.at)} before the acknowledgment arrived.`
+      : '';
   const [what, them] =
     first === last ? [`Entry ${first} was`, 'it'] : [`Entries ${first} to ${last} were`, 'them'];
   report(
     'few-bytes',
     from,
-    `${text}. ${what} sent to ${to} again, although ${to} had acknowledged ${them}.${why}`,
+    `${text} ${what} sent to ${to} again, although ${to} had acknowledged ${them}.${why}`,
     [
-      proof(acknowledgedAt, from, `learns that ${to} has entries up to ${last}, or more`),
+      cite(ack, `receives ${to}'s acknowledgment of entry ${last}`),
       ...refusal,
-      proof(request.at, from, `${describeRequest(request)}, to ${to}`),
+      citeRequest(request),
     ],
   );
 }
@@ -147,7 +142,11 @@ const describeContent = (request: SentRequest): string =>
     ? `from entry ${request.args.prevLogIndex + 1}`
     : describeRequest(request);
 
-type Silence = { repeated: number; readonly since: Millis; readonly sent: Map<string, Millis> };
+type Silence = {
+  repeated: number;
+  readonly first: SentRequest;
+  readonly sent: Map<string, Millis>;
+};
 
 /** A new entry may leave immediately, however many are on their way. Only repeating it is hasty. */
 function unansweredRequestsRule(context: Context): RunWatcher {
@@ -160,22 +159,22 @@ function unansweredRequestsRule(context: Context): RunWatcher {
     onRequest: (request, server) => {
       const { to, at, args } = request;
       const line = followerKey(server, args.term, to);
-      const wait = waiting.get(line) ?? { repeated: 0, since: at, sent: new Map() };
+      const wait = waiting.get(line) ?? { repeated: 0, first: request, sent: new Map() };
       waiting.set(line, wait);
       const content = describeContent(request);
       const before = wait.sent.get(content) ?? -Infinity;
       wait.sent.set(content, at);
       if (at - before >= HASTY) return;
       wait.repeated++;
-      const allowed = most + Math.floor((at - wait.since) / HASTY);
+      const allowed = most + Math.floor((at - wait.first.at) / HASTY);
       if (wait.repeated <= allowed) return;
       const text =
-        `${to} has not replied since ${formatMs(wait.since)}. In these ` +
-        `${formatMs(at - wait.since)}, ${server.id} has repeated ${wait.repeated} requests to it ` +
-        `less than ${formatMs(HASTY)} after sending them. The limit here is ${allowed}.`;
+        `${server.id} has received no reply from ${to} for ${formatMs(at - wait.first.at)}. In ` +
+        `that time it resent ${wait.repeated} requests within ${Math.ceil(HASTY)} ms of the ` +
+        `previous copy. The limit is ${allowed}.`;
       context.report('few-messages', server.id, text, [
-        proof(wait.since, server.id, `sends to ${to}, and receives no reply from then on`),
-        proof(at, server.id, `${describeRequest(request)}, to ${to}`),
+        cite(wait.first.event, `sends to ${to} and receives no replies from then on`),
+        citeRequest(request),
       ]);
     },
   };
@@ -186,7 +185,7 @@ function unansweredRequestsRule(context: Context): RunWatcher {
 function duplicateHeartbeatRule(context: Context): RunWatcher {
   const most = readLimit(context, 'twins');
   if (most === Infinity) return {};
-  const last = new Map<string, { readonly text: string; readonly at: Millis }>();
+  const last = new Map<string, { readonly text: string; readonly request: SentRequest }>();
   const refusals = new Map<string, number>();
   let count = 0;
   return {
@@ -203,17 +202,17 @@ function duplicateHeartbeatRule(context: Context): RunWatcher {
       const line = followerKey(server, args.term, to);
       const before = last.get(line);
       const text = describeRequest(request);
-      last.set(line, { text, at });
-      if (before?.text !== text || at - before.at > 0.4 * HEARTBEAT_INTERVAL) return;
-      if (++count <= most) return;
+      last.set(line, { text, request });
+      if (before?.text !== text) return;
+      const gap = at - before.request.at;
+      if (gap > 0.4 * HEARTBEAT_INTERVAL || ++count <= most) return;
       const said =
-        `${server.id} has sent the same heartbeat twice within ${formatMs(at - before.at)}, ` +
-        `and has done so ${count} times. So two parts of the program send heartbeats.` +
-        (describeVoteGap(server, args.term, at - before.at) ||
-          describeRefusals(to, refusals.get(line)));
-      context.report('few-messages', server.id, `${said} The limit here is ${most}.`, [
-        proof(before.at, server.id, `${text}, to ${to}`),
-        proof(at, server.id, `${text}, to ${to}`),
+        `${server.id} sent the same AppendEntries to ${to} twice within ${formatMs(gap)}. This ` +
+        `has happened ${count} times in this run, and the limit is ${most}.` +
+        (describeVoteGap(server, args.term, gap) || describeRefusals(to, refusals.get(line)));
+      context.report('few-messages', server.id, said, [
+        citeRequest(before.request),
+        citeRequest(request),
       ]);
     },
   };
@@ -228,8 +227,8 @@ function describeVoteGap({ campaigns }: ServerState, term: Term, gap: Millis): s
   );
   if (twin < 0) return '';
   const [one, other] = [votes[twin]?.[0], later[twin]?.[0]];
-  return ` The votes of ${one} and ${other} also arrived ${formatMs(gap)} apart.`;
+  return ` The votes from ${one} and ${other} also arrived ${formatMs(gap)} apart.`;
 }
 
 const describeRefusals = (from: NodeId, count = 0): string =>
-  count === 0 ? '' : ` ${from} had refused ${count} AppendEntries of this leader before.`;
+  count === 0 ? '' : ` ${from} had refused ${count} AppendEntries from this leader earlier.`;

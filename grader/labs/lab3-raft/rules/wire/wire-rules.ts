@@ -2,7 +2,7 @@
 import type { Plain } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
-import { proof, toText, isFields, type SchemaError } from '../../../../kit/values.ts';
+import { cite, toText, isFields, type SchemaError } from '../../../../kit/values.ts';
 import { findCellError } from './wire.ts';
 import type { RunWatcher } from '../facts/run-watcher.ts';
 
@@ -17,31 +17,32 @@ function watch({ report }: Context): RunWatcher {
     { path, expected }: SchemaError,
     what: string,
     now: Evidence,
-  ): void =>
-    report('wire-format', node, `In ${what} of ${node}, ${path} should be ${expected}.`, [now]);
+  ): void => report('wire-format', node, `In ${what} ${node}, ${path} must be ${expected}.`, [now]);
   return {
-    onSend: ({ node, to, message, at }, wrong) => {
+    onSend: (event, wrong) => {
+      const { node, to, message } = event;
       if (to !== node && !wrong) return;
-      const now = proof(at, node, () => `${toText(message)}, to ${to}`);
+      const now = cite(event, () => `sends to ${to}: ${toText(message)}`);
       if (to === node) report('wire-format', node, `${node} sends a message to itself.`, [now]);
-      if (wrong) reportFormat(node, wrong, 'a message', now);
+      if (wrong) reportFormat(node, wrong, 'a message from', now);
     },
-    onSaveStarted: ({ node, cells, at }, server) => {
+    onSaveStarted: (event, server) => {
+      const { node, cells } = event;
       for (const cell of Object.keys(cells)) {
         const value = cells[cell] ?? null;
         const wrong = findCellError(cell, value, server.disk.log.entries);
         if (wrong)
-          reportFormat(node, wrong, 'a save', proof(at, node, `saves ${cell}: ${toText(value)}`));
+          reportFormat(node, wrong, 'a save by', cite(event, `saves ${cell}: ${toText(value)}`));
       }
     },
-    onInvalidProposalResult: ({ id }, value, { at }) => {
-      const now = proof(at, id, `propose returns ${toText(value)}`);
+    onInvalidProposalResult: ({ id }, value, event) => {
+      const now = cite(event, `propose returns ${toText(value)}`);
       if (isPosition(value)) {
-        const text = `propose on ${id} returns ${toText(value)}, but indexes and terms begin at 1.`;
+        const text = `propose on ${id} returns ${toText(value)}, but indexes and terms start at 1.`;
         return report('propose-index', id, text, [now]);
       }
       const expected = '{ index, term } or undefined';
-      reportFormat(id, { path: 'the result of propose', expected }, 'a call', now);
+      reportFormat(id, { path: 'the result of propose', expected }, 'a call to', now);
     },
   };
 }

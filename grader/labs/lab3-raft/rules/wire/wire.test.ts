@@ -165,5 +165,5 @@ test('the service is known here as it is given', () => {
   }
   expect(service.extendHistory(7, 3, 'x')).toBe(extendHistory(7, 3, 'x'));
   expect(history.findDataError(3, given.state)).toBeUndefined();
-  expect(history.findDataError(3, { ...given.state, history: 1 })).toContain('does not follow');
+  expect(history.findDataError(3, { ...given.state, history: 1 })).toContain("doesn't match");
 });

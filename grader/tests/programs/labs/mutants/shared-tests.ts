@@ -24,7 +24,7 @@ const UNFINISHED_TEXT = /=>|\$\{|\.\w+\(|(?<!")\bNaN\b|(?<!')\[object /;
 const CAUSES: Readonly<Record<string, RegExp>> = {
   'lab2 c2-backed-up-is-never-lost': /lost the output in a crash.*accept the loss/,
   'lab3 b2-heartbeat-matches-all': /proves only entries up to .* matchIndex/,
-  'lab3 d1-late-snapshot-goes-back': /The service has handed it over late/,
+  'lab3 d1-late-snapshot-goes-back': /when the service calls it late/,
   'lab3 d2-install-compares-no-term': /InstallSnapshot handler keep/,
   'lab3 d10-keeps-a-tail-that-conflicts': /InstallSnapshot handler keep/,
   'lab3 d14-edge-has-term-0': /does your leader still know the term/,
@@ -32,7 +32,7 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   'lab3 e2-asks-before-it-takes-over': /After TimeoutNow, the successor has asked for pre-votes/,
   'lab3 e4-install-keeps-the-old-servers': /InstallSnapshot handler do with `servers`/,
   'lab3 d7-installed-is-what-it-has-now': /has acknowledged ends at entry/,
-  'lab3 e3-reads-before-its-own-term': /From which moment on does a new leader/,
+  'lab3 e3-reads-before-its-own-term': /When does a new leader first know/,
   'lab4 d2-restore-wakes-no-reader': /What does your `restore` do/,
   'lab5 c1-deletes-what-is-frozen-again': /has answered DeleteShard/,
   'lab5 d3-always-tells-abort': /But the directory says commit/,

@@ -1,0 +1,28 @@
+/** Proof rows that many rules share. Their text is built only if a violation is reported. */
+import type { Evidence } from '../../../kit/monitor.ts';
+import { cite } from '../../../kit/values.ts';
+import type { DeliveredRequest, SentRequest } from './facts/requests.ts';
+import type { AcceptedProposal } from './facts/run-watcher.ts';
+import type { ReceivedTerm, ServerState } from './facts/server-state.ts';
+import { describeDiskVote, describeLogEnd, describeRequest } from './texts/descriptions.ts';
+
+export const citeRequest = (request: SentRequest): Evidence =>
+  cite(request.event, () => `sends to ${request.to}: ${describeRequest(request)}`);
+
+export const citeArrival = ({ event, request }: DeliveredRequest): Evidence =>
+  cite(event, () => `receives from ${request.from}: ${describeRequest(request)}`);
+
+export const citeProposal = ({ event, proposed: { index, term } }: AcceptedProposal): Evidence =>
+  cite(event, () => `${event.method} returns index ${index} in term ${term}`);
+
+/** The request or reply from which a server learned of a term. */
+export const citeTermArrival = ({ term, source }: ReceivedTerm): Evidence =>
+  'reply' in source
+    ? cite(source.event, `receives from ${source.from}: ${source.method} reply with term ${term}`)
+    : citeArrival(source);
+
+export const citeVoteAtStart = (server: ServerState): Evidence =>
+  server.citeStart(`starts; its disk says: ${describeDiskVote(server.diskAtStart)}`);
+
+export const citeLogAtStart = (server: ServerState): Evidence =>
+  server.citeStart(`starts with ${describeLogEnd(server.diskAtStart.view)} on disk`);
