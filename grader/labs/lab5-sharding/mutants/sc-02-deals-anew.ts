@@ -6,7 +6,7 @@ import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
   mistake: 'A controller distributes all shards again after each change.',
-  killers: ['5a-few-moves', '5a-balanced'],
+  killers: ['5a-few-moves'],
   rule: 'few-moves',
 });
 

@@ -81,6 +81,7 @@ export const transactionRuleTexts = [
     id: 'tx/unlocks-its-keys',
     sentence: 'On a calm network, a client that has locked keys tells their shard the decision.',
     from: 'D1',
+    isPacing: true,
     judgesSpeed: true,
     note: `${TRANSACTIONS}#locks`,
     question: 'Your transaction has ended. Who has to wait now, if nobody removes its locks?',

@@ -6,6 +6,7 @@ export default defineScenario({
   title: 'a join or a leave moves no more shards than necessary.',
   note: '19-sharding#balance',
   shape: 'story',
+  extraRules: ['few-moves'],
   witnesses: { uneven: 'one group had three shards more than another' },
   async run(story) {
     const { dice } = story;

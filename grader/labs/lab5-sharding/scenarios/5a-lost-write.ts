@@ -1,5 +1,5 @@
-import { matchClientRequests } from '#kit/lab4';
-import { defineScenario } from '#kit/lab5';
+import { defineScenario, matchWrites } from '#kit/lab5';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['A3'],
@@ -7,13 +7,12 @@ export default defineScenario({
   title: 'a controller confirms only changes that are in the directory.',
   note: '19-sharding#written-once',
   shape: 'story',
-  witnesses: { lost: 'a controller could not write for 11 seconds, and another one could' },
+  witnesses: { lost: "one controller's writes, or their replies, were lost for 11 seconds" },
   async run(story) {
     story.startCluster({ groups: 3, controllers: 2, areStandIns: true });
     await story.join(['g1'], 'k1');
-    const lost = story.nemesis.drop(
-      matchClientRequests({ from: 'k1', where: ({ operation }) => operation.op !== 'get' }),
-    );
+    const what = seedNumber(story) % 2 === 1 ? 'asked' : 'answered';
+    const lost = story.nemesis.drop(matchWrites('k1', what));
     const change = story.join(['g2'], 'k1');
     await story.waitForProgress(() => lost.count > 0);
     await story.join(['g3'], 'k2');

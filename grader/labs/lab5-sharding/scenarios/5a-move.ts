@@ -18,6 +18,7 @@ export default defineScenario({
   title: 'a move moves one shard and nothing else.',
   note: '19-sharding#the-map',
   shape: 'story',
+  extraRules: ['few-moves'],
   witnesses: { uneven: 'a move has upset the balance' },
   async run(story) {
     const { dice } = story;

@@ -1,10 +1,11 @@
 import { matchClientReplies } from '#kit/lab4';
-import { defineScenario } from '#kit/lab5';
+import { defineScenario, nthOperation } from '#kit/lab5';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['B3', 'B4'],
   points: 4,
-  title: 'a repeated append takes effect once, even if its shard has moved.',
+  title: 'a retried write takes effect once, even if its shard has moved.',
   note: '19-sharding#sessions-move-along',
   shape: 'story',
   witnesses: { retried: 'a shard moved while the reply to an executed request was lost' },
@@ -13,11 +14,12 @@ export default defineScenario({
     story.startClients(['c1', 'c2']);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
-    await story.append('c1');
+    const value = story.nextValue();
+    await story.append('c1', {}, value);
     const loss = story.nemesis.drop(
       matchClientReplies({ from: 'g1', to: 'c1', where: ({ status }) => status === 'ok' }),
     );
-    const repeated = story.append('c1');
+    const repeated = story.call('c1', nthOperation(story, (seedNumber(story) - 1) % 3, 'a', value));
     await story.waitForProgress(() => loss.count > 0);
     // A clerk may lose its patience, but it may not forget which call this is.
     await story.sleep(5500);

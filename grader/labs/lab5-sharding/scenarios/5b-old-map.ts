@@ -6,6 +6,8 @@ export default defineScenario({
   title: 'a clerk with an old map finds the shard.',
   note: '19-sharding#find-the-group',
   shape: 'story',
+  // If the program already moves shards, a wrong move is what leaves the clerk waiting.
+  extraRules: ['moves-by-the-map'],
   witnesses: { refused: 'a clerk was called again after five new configurations' },
   async run(story) {
     story.startCluster({ groups: 3 });

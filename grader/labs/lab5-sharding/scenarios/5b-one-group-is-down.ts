@@ -1,10 +1,11 @@
-import { defineScenario, type ShardStory } from '#kit/lab5';
+import { defineScenario, nthOperation, type ShardStory } from '#kit/lab5';
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 
 /** One call for each shard. Those that are on their way may wait in vain. */
 async function callAll(story: ShardStory, within = 1000): Promise<void> {
-  await Promise.all(KEYS.map((key, clerk) => story.append('c1', { key, clerk, within })));
+  const operations = KEYS.map((key) => nthOperation(story, story.dice.integer(0, 3), key));
+  await Promise.all(operations.map((one, clerk) => story.call('c1', one, { clerk, within })));
 }
 
 export default defineScenario({
@@ -13,7 +14,7 @@ export default defineScenario({
   title: 'if a group is down during a move, other groups still serve their shards.',
   note: '19-sharding#the-three-steps',
   shape: 'story',
-  extraRules: ['serves-meanwhile'],
+  extraRules: ['serves-meanwhile', 'asks-seldom'],
   witnesses: { down: 'a receiver, and then a source, was down while others were served' },
   async run(story) {
     story.startCluster({ groups: 4 });

@@ -1,4 +1,5 @@
-import { defineScenario } from '#kit/lab5';
+import { defineScenario, nthOperation } from '#kit/lab5';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['B1'],
@@ -11,15 +12,19 @@ export default defineScenario({
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2']);
     await Promise.all([story.install(0, 'g1'), story.install(4, 'g2')]);
-    const append = (client: string, group: string, key: string) =>
-      story.ask(client, group, { op: 'append', key, value: story.nextValue() });
+    // The first seed begins with an append.
+    const first = seedNumber(story) - 1;
+    let next = first;
     for (const client of ['c1', 'c2'])
-      for (const key of ['a', 'e'])
-        for (const group of story.dice.shuffled(['g1', 'g2'])) await append(client, group, key);
-    const refusal = await append('c1', 'g1', 'g');
+      for (const key of ['a', 'e']) {
+        const kind = next++;
+        for (const group of story.dice.shuffled(['g1', 'g2']))
+          await story.ask(client, group, nthOperation(story, kind, key));
+      }
+    const refusal = await story.ask('c1', 'g1', nthOperation(story, first % 3, 'g'));
     await story.install(6, 'g1');
     story.witness('refused', refusal !== undefined);
-    await append('c2', 'g1', 'g');
+    await story.ask('c2', 'g1', { op: 'append', key: 'g', value: story.nextValue() });
     await story.settle();
   },
 });

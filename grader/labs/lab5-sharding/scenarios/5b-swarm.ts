@@ -7,7 +7,6 @@ import {
   drawShardKeys,
   restartOwner,
   shardOf,
-  startExtras,
   strikeNodes,
 } from '#kit/lab5';
 import { followRun } from '#kit/wide';
@@ -30,7 +29,6 @@ export default defineScenario({
     const { dice } = story;
     story.startCluster({ groups: GROUPS.length });
     story.startClients(CLIENTS);
-    startExtras(story);
     await story.join(GROUPS);
     const keys = drawShardKeys(dice, 4);
     const operations = new OperationDice(story, keys, MAX_VALUE_LENGTH);

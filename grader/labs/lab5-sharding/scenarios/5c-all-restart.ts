@@ -1,4 +1,5 @@
-import { defineScenario, matchSteps } from '#kit/lab5';
+import { defineScenario } from '#kit/lab5';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['C2'],
@@ -6,14 +7,18 @@ export default defineScenario({
   title: 'if all nodes restart during a move, a controller finishes it.',
   note: '19-sharding#finish-what-others-began',
   shape: 'story',
-  witnesses: { frozen: 'everything restarted while a shard was frozen, and not installed' },
+  witnesses: { frozen: 'everything restarted in the middle of a move' },
   async run(story) {
     story.startCluster({ groups: 2, controllers: 2 });
     story.startClients(['c1', 'c2']);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
     await story.append('c1');
-    const lost = story.nemesis.drop(matchSteps('InstallShard'));
+    const seed = seedNumber(story);
+    const lost = story.nemesis.drop({
+      method: seed % 2 === 1 ? 'InstallShard' : 'FreezeShard',
+      kind: seed % 4 < 2 ? 'rpc' : 'rpc-reply',
+    });
     void story.changeMap({ move: 0, to: 'g2' });
     await story.waitForProgress(() => lost.count > 0);
     story.witness('frozen', lost.count > 0);

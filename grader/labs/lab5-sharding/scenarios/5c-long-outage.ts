@@ -1,5 +1,5 @@
 import type { Millis } from '#harness';
-import { crowdShard, defineScenario, parseStep, startExtras, type ShardStory } from '#kit/lab5';
+import { crowdShard, defineScenario, parseStep, whilePaused, type ShardStory } from '#kit/lab5';
 import { drawDuration, seedNumber } from '#kit/wide';
 
 const GROUPS = ['g1', 'g2', 'g3'];
@@ -27,7 +27,6 @@ export default defineScenario({
     const { dice, nemesis } = story;
     story.startCluster({ groups: GROUPS.length, controllers: 2 });
     story.startClients(['c1', 'c2']);
-    startExtras(story);
     await story.join(GROUPS);
     const keyOf = (group: string): string =>
       'abcdefgh'.charAt(story.map.newest.shards.indexOf(group));
@@ -68,6 +67,7 @@ async function goAway(story: ShardStory, groups: readonly string[]): Promise<voi
   const choices = isTotal(story) ? [both] : [groups, groups, ['s1'], both, both];
   const nodes = isLongest(story) ? groups : story.dice.pick(choices);
   story.crash(...nodes);
-  await story.sleep(isLongest(story) ? LONGEST_OUTAGE : drawDuration(story.dice, 15_000, 120_000));
+  const outage = isLongest(story) ? LONGEST_OUTAGE : drawDuration(story.dice, 15_000, 120_000);
+  await whilePaused(story, ['c1', 'c2'], () => story.sleep(outage));
   story.restart(...nodes);
 }

@@ -5,6 +5,7 @@ import {
   defineScenario,
   drawShardKeys,
   parseStepReply,
+  repeatRounds,
   shardOf,
 } from '#kit/lab5';
 import { followRun } from '#kit/wide';
@@ -24,30 +25,35 @@ export default defineScenario({
     story.startCluster({ groups: GROUPS.length, servers: 3 });
     story.startClients(['c1', 'c2']);
     await story.join(GROUPS);
-    const until = story.now() + BUSY;
+    let [until, freezes] = [0, 0];
     story.on('send', ({ node, to, message }) => {
       const said = parseStepReply(message);
       if (said?.method !== 'FreezeShard' || said.reply.status !== 'ok' || story.now() >= until)
         return;
+      freezes++;
       // The leader, or whoever has asked it for the shard.
       const victim = dice.pick([node, to]);
       if (dice.chance(0.3) || !story.isUp(victim)) return;
       nemesis.crash(victim, { for: dice.between(50, 400) });
       story.witness('frozen', victim === node);
     });
-    copyRequests(followRun(story, { for: BUSY }), { max: 20 });
     const keys = drawShardKeys(dice, 3);
-    const changes = changeMapsUntil(story, ['k1'], GROUPS, until, keys.map(shardOf));
     const operations = new OperationDice(story, keys, 64);
-    const traffic = runWideClerks(story, {
-      operations,
-      gap: dice.between(20, 50),
-      until,
-      within: 1500,
+    const hasFrozen = (): boolean => freezes > 0;
+    await repeatRounds(hasFrozen, async () => {
+      until = story.now() + BUSY;
+      copyRequests(followRun(story, { for: BUSY }), { max: 20 });
+      const changes = changeMapsUntil(story, ['k1'], GROUPS, until, keys.map(shardOf));
+      const traffic = runWideClerks(story, {
+        operations,
+        gap: dice.between(20, 50),
+        until,
+        within: 1500,
+      });
+      await story.sleep(BUSY);
+      await story.healCluster();
+      await Promise.all([traffic, changes]);
     });
-    await story.sleep(BUSY);
-    await story.healCluster();
-    await Promise.all([traffic, changes]);
     await story.settle('c1');
   },
 });

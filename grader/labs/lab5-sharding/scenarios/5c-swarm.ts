@@ -8,6 +8,7 @@ import {
   moveKey,
   parseStep,
   parseStepReply,
+  repeatRounds,
   restartGroupsAfterSnapshots,
   shardOf,
   strikeNodes,
@@ -38,35 +39,38 @@ export default defineScenario({
     const keys = drawShardKeys(dice, 3);
     await moveOften(story, keys[0] ?? 'a');
     const first = story.map.newest.num;
-    nemesis.setDials({
-      loss: dice.pick([0, 0.02, 0.05]),
-      duplication: dice.between(0, 0.2),
-      latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
-      reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 600 } },
-    });
-    const victims = ['s1', ...GROUPS, ...CONTROLLERS];
-    const nodes = [...victims, ...story.clientIds];
-    const from = story.now();
-    const until = from + BUSY;
-    const run = followRun(story, { for: BUSY });
-    if (dice.chance(0.5)) strikeNodes(run, nodes);
-    else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
-    copyRequests(run);
-    restartGroupsAfterSnapshots(story, run, GROUPS);
-    crashBetweenSteps(story, until);
-    const changes = changeMapsUntil(story, CONTROLLERS, GROUPS, until, keys.map(shardOf));
+    const hasMoved = (): boolean => story.map.newest.num > first + 2;
     const operations = new OperationDice(story, keys, 64);
-    const traffic = runWideClerks(story, {
-      operations,
-      gap: dice.between(10, 40),
-      until,
-      within: 800,
+    await repeatRounds(hasMoved, async () => {
+      nemesis.setDials({
+        loss: dice.pick([0, 0.02, 0.05]),
+        duplication: dice.between(0, 0.2),
+        latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
+        reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 600 } },
+      });
+      const victims = ['s1', ...GROUPS, ...CONTROLLERS];
+      const nodes = [...victims, ...story.clientIds];
+      const from = story.now();
+      const until = from + BUSY;
+      const run = followRun(story, { for: BUSY });
+      if (dice.chance(0.5)) strikeNodes(run, nodes);
+      else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
+      copyRequests(run);
+      restartGroupsAfterSnapshots(story, run, GROUPS);
+      crashBetweenSteps(story, until);
+      const changes = changeMapsUntil(story, CONTROLLERS, GROUPS, until, keys.map(shardOf));
+      const traffic = runWideClerks(story, {
+        operations,
+        gap: dice.between(10, 40),
+        until,
+        within: 800,
+      });
+      await story.sleep(BUSY);
+      await story.healCluster();
+      await Promise.all([traffic, changes]);
     });
-    await story.sleep(BUSY);
-    await story.healCluster();
-    await Promise.all([traffic, changes]);
     await story.settle('c1');
-    story.witness('moved', story.map.newest.num > first + 2);
+    story.witness('moved', hasMoved());
   },
 });
 

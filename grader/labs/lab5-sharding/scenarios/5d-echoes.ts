@@ -4,12 +4,12 @@ import {
   crowdShard,
   defineScenario,
   drawShardKeys,
-  EXTRAS,
   moveKey,
   restartOwner,
   runTransactions,
-  startExtras,
   transfer,
+  whilePaused,
+  withTemporaryClient,
 } from '#kit/lab5';
 import { followRun } from '#kit/wide';
 
@@ -28,7 +28,6 @@ export default defineScenario({
     const { dice } = story;
     story.startCluster({ groups: 2, transactions: true });
     story.startClients(CLIENTS);
-    startExtras(story);
     await story.join(['g1', 'g2']);
     const keys = drawShardKeys(dice, 3);
     const [key = ''] = keys;
@@ -45,10 +44,10 @@ export default defineScenario({
     run.stop();
     if (dice.chance(0.3)) await crowdShard(story, key, { transactions: true });
     if (dice.chance(0.4)) {
-      await standStill(story, ['s1', 'g1', 'g2']);
+      await whilePaused(story, ['k1', ...CLIENTS], () => standStill(story, ['s1', 'g1', 'g2']));
       await transfer(story, 'c2', keys);
     }
-    if (dice.chance(0.6)) await story.get(EXTRAS, { key });
+    if (dice.chance(0.6)) await withTemporaryClient(story, (client) => story.get(client, { key }));
     // The copies are addressed to the first owner, so the shard comes back.
     for (let i = dice.pick([0, 2]); i > 0; i--) await moveKey(story, key);
     if (dice.chance(0.5)) await restartOwner(story, key);

@@ -38,6 +38,15 @@ export default defineScenario({
       await Promise.all([write, other]);
       await readKeys(story, 'c2', KEYS);
     }
+    for (const method of ['PrepareTransaction', 'DecideTransaction']) {
+      const kind = story.dice.pick(['rpc', 'rpc-reply']);
+      const read = await readKeys(story, 'c1', KEYS);
+      if (read.status !== 'ok') return;
+      const lost = nemesis.drop({ kind, method, times: 1 });
+      await replaceKeys(story, 'c1', KEYS, read.answers);
+      await story.waitForProgress(() => lost.count > 0);
+      lost.lift();
+    }
     await story.settle('c1');
   },
 });

@@ -8,7 +8,6 @@ import {
   replaceKeys,
   restartOwner,
   shardOf,
-  startExtras,
   transfer,
   type ShardStory,
 } from '#kit/lab5';
@@ -34,7 +33,6 @@ export default defineScenario({
     const { dice } = story;
     story.startCluster({ groups: 2, transactions: true });
     story.startClients(['c1', 'c2']);
-    startExtras(story);
     await story.join(['g1', 'g2']);
     const keys = drawShardKeys(dice, 3);
     const [first = '', second = ''] = keys;

@@ -6,6 +6,7 @@ import {
   defineScenario,
   drawShardKeys,
   onWritten,
+  repeatRounds,
   restartGroupsAfterSnapshots,
   runTransactions,
   shardOf,
@@ -38,37 +39,40 @@ export default defineScenario({
     let written = 0;
     onWritten(story, () => story.witness('wrote', ++written >= 2));
     await story.join(groups);
-    nemesis.setDials({
-      loss: dice.pick([0, 0.02, 0.05]),
-      duplication: dice.between(0, 0.2),
-      latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
-      reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 600 } },
-    });
-    const victims = ['s1', ...story.serverIds, ...story.clientIds.slice(1)];
-    const nodes = [...victims, 'k1', 'c1'];
-    const from = story.now();
-    const until = from + BUSY;
-    const run = followRun(story, { for: BUSY });
-    if (dice.chance(0.5)) strikeNodes(run, victims);
-    else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
-    copyRequests(run, { max: 30 });
-    restartGroupsAfterSnapshots(story, run, groups);
     const drawn = drawShardKeys(dice, 3);
     const keys = dice.chance(0.3) ? drawn.map(addSeparators) : drawn;
-    const changes = changeMapsUntil(story, ['k1'], groups, until, keys.map(shardOf));
-    const gap = dice.between(5, 30);
-    const traffic = runTransactions(story, {
-      keys,
-      clerks,
-      gap,
-      until,
-      within: 1000,
-      writesEmpty: true,
+    const hasMoved = (): boolean => story.map.newest.num > 3;
+    await repeatRounds(hasMoved, async (isFirst) => {
+      nemesis.setDials({
+        loss: dice.pick([0, 0.02, 0.05]),
+        duplication: dice.between(0, 0.2),
+        latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
+        reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 600 } },
+      });
+      const victims = ['s1', ...story.serverIds, ...story.clientIds.slice(1)];
+      const nodes = [...victims, 'k1', 'c1'];
+      const from = story.now();
+      const until = from + BUSY;
+      const run = followRun(story, { for: BUSY });
+      if (dice.chance(0.5)) strikeNodes(run, victims);
+      else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
+      copyRequests(run, { max: 30 });
+      restartGroupsAfterSnapshots(story, run, groups);
+      const changes = changeMapsUntil(story, ['k1'], groups, until, keys.map(shardOf));
+      const gap = dice.between(5, 30);
+      const traffic = runTransactions(story, {
+        keys,
+        clerks,
+        gap,
+        until,
+        within: 1000,
+        writesEmpty: isFirst,
+      });
+      await story.sleep(BUSY);
+      await story.healCluster();
+      await Promise.all([traffic, changes]);
     });
-    await story.sleep(BUSY);
-    await story.healCluster();
-    await Promise.all([traffic, changes]);
     await story.settle('c1');
-    story.witness('moved', story.map.newest.num > 3);
+    story.witness('moved', hasMoved());
   },
 });

@@ -33,6 +33,14 @@ export async function changeMapsUntil(
   await Promise.all(controllers.map(work));
 }
 
+/** Repeats a round of faults until it has met enough moves: a correct controller may be slow. */
+export async function repeatRounds(
+  isEnough: () => boolean,
+  runRound: (isFirst: boolean) => Promise<void>,
+): Promise<void> {
+  for (let round = 0; round < 4 && !isEnough(); round++) await runRound(round === 0);
+}
+
 /** Rules find out why an answer takes so long. */
 const MAX_ANSWER_TIME: Millis = 20_000;
 

@@ -8,7 +8,7 @@ import {
   type RpcMessage,
 } from '#harness';
 import { parseClientReply, parseClientRequest } from '#kit/lab4';
-import type { Key, Value } from '#lab4';
+import type { Key, Operation, Value } from '#lab4';
 import {
   decisionKey,
   type TransactionOperation,
@@ -167,14 +167,25 @@ export function onPrepared(
 }
 
 /** Matches what a client asks the directory when it decides a transaction, or the answers. */
-export function matchDecisions(client: NodeId, what: 'asked' | 'answered'): DatagramFilter {
+export const matchDecisions = (client: NodeId, what: 'asked' | 'answered'): DatagramFilter =>
+  matchCalls(client, what, ({ key }) => key.startsWith(decisionKey('')));
+
+/** Matches the writes that a node sends, or the replies to them. */
+export const matchWrites = (node: NodeId, what: 'asked' | 'answered'): DatagramFilter =>
+  matchCalls(node, what, ({ op }) => op !== 'get');
+
+function matchCalls(
+  client: NodeId,
+  what: 'asked' | 'answered',
+  isWanted: (operation: Operation) => boolean,
+): DatagramFilter {
   const calls = new Set<number>();
   return {
     where: (message, from, to) => {
       const request = parseClientRequest(message);
-      const isDecision = request?.args.operation.key.startsWith(decisionKey('')) ?? false;
-      if (request && from === client && isDecision) calls.add(request.call);
-      if (what === 'asked') return isDecision && from === client;
+      const isMatch = !!request && from === client && isWanted(request.args.operation);
+      if (isMatch) calls.add(request.call);
+      if (what === 'asked') return isMatch;
       const reply = parseClientReply(message);
       return to === client && reply !== undefined && calls.has(reply.call);
     },

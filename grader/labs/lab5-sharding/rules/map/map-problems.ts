@@ -75,7 +75,11 @@ export function findConfigProblem(before: Config, after: Config): MapProblem | u
   const groups = Object.keys(after.groups);
   if (!isDeepEqual(Object.keys(before.groups).toSorted(), groups.toSorted()))
     return findBalanceProblem(before.shards, after.shards, groups);
-  return findOwnerProblem(after.shards, groups) ?? findExcessMoves(before.shards, after.shards, 1);
+  // A move that touches other shards is a different change, not just an inefficient one.
+  const excess = findExcessMoves(before.shards, after.shards, 1);
+  return (
+    findOwnerProblem(after.shards, groups) ?? (excess && { ...excess, rule: 'only-the-change' })
+  );
 }
 
 /** The groups after a change; undefined if the change changes nothing. */

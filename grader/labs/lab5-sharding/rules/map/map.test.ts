@@ -77,7 +77,7 @@ describe('only-the-change', () => {
     const change = { move: 0, to: 'g2' };
     expect(findChangeProblem(two, change, moved('21112222'))).toBeUndefined();
     expect(findChangeProblem(two, change, moved('12112222'))?.rule).toBe('only-the-change');
-    expect(findChangeProblem(two, change, moved('21112221'))?.rule).toBe('few-moves');
+    expect(findChangeProblem(two, change, moved('21112221'))?.rule).toBe('only-the-change');
   });
 });
 

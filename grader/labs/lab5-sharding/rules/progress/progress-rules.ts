@@ -9,6 +9,7 @@ import {
   type Shard,
   type TransactionOperation,
 } from '../../../../../labs/lab5-sharding/types.ts';
+import { isChecked } from '../../../../kit/monitor.ts';
 import { expectInQuiet } from '../../../../kit/quiet.ts';
 import { formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
@@ -228,7 +229,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     const role = roles.get(client);
     if (!request || roles.get(to)?.role !== 'directory' || role?.role === 'directory') return;
     this.#overlaps.observe(event);
-    if (role?.role !== 'client') return;
+    if (role?.role !== 'client' || !isChecked(this.context, 'asks-seldom')) return;
     const { operation, session } = request.args;
     const asked = `${client} ${session?.clientId} ${operation.key}`;
     const times = [...(this.#reads.get(asked) ?? []), at].filter((one) => at - one < 1000);

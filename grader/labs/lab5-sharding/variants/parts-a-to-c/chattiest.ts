@@ -1,0 +1,64 @@
+/**
+ * As eager and chatty as the contract permits. Clerks and controllers poll the directory, every
+ * controller takes every step, and a server also refuses a request as soon as it arrives.
+ */
+import type { NodeId } from '#harness';
+import type { ClientRequestArgs } from '#lab4';
+import { startWith } from '../../../../../labs/lab5-sharding/node.ts';
+import { shardOf, type ClientEnv } from '../../../../../labs/lab5-sharding/types.ts';
+import { Configs } from '../../../../../solutions/lab5-sharding/configs.ts';
+import { ShardController } from '../../../../../solutions/lab5-sharding/controller.ts';
+import { ShardGroup } from '../../../../../solutions/lab5-sharding/group.ts';
+import { parts } from '../../../../../solutions/lab5-sharding/index.ts';
+import { TransactionalClerk } from '../../../../../solutions/lab5-sharding/transactions.ts';
+
+/** Only the background task reads the map, just under 30 times a second. */
+class PollingClerk extends TransactionalClerk {
+  constructor(env: ClientEnv, directory: readonly NodeId[]) {
+    super(env, directory);
+    env.spawn('poll the map', async () => {
+      for (; ; await env.sleep(34)) await this.configs.read();
+    });
+  }
+
+  protected override async readMap(): Promise<void> {}
+}
+
+class CarefulController extends ShardController {
+  protected override async finish(): Promise<void> {
+    do await super.finish();
+    while ((await this.configs.readNext()) !== false);
+  }
+}
+
+/** Runs next to each controller, and carries out every configuration that it finds. */
+class MapWatcher extends ShardController {
+  protected override async recover(): Promise<void> {
+    for (; ; await this.env.sleep(100)) await super.recover();
+  }
+}
+
+class EagerGroup extends ShardGroup {
+  protected override async onClientRequest(request: ClientRequestArgs) {
+    const held = this.holdings[shardOf(request.operation.key)];
+    if (!held || held.isFrozen) return { status: 'wrong-group' } as const;
+    return super.onClientRequest(request);
+  }
+
+  /** Unique within a shard, though a different shard may use the same ID. */
+  protected override nameClient(index: number, num: number): string {
+    return `${num}.${index}`;
+  }
+}
+
+export const start = startWith({
+  ...parts,
+  createGroup: (env, group, _directory, createRaft) =>
+    new EagerGroup(env, group, createRaft).start(),
+  createClerk: (env, directory) => new PollingClerk(env, directory),
+  createTransactionClerk: (env, directory) => new PollingClerk(env, directory),
+  createController(env, directory) {
+    new MapWatcher(env, new Configs(env, directory)).start();
+    return new CarefulController(env, new Configs(env, directory)).start();
+  },
+});
