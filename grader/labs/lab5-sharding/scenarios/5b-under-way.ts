@@ -1,6 +1,16 @@
-import { defineScenario, matchSteps, parseStep, parseStepReply } from '#kit/lab5';
+import { defineScenario, matchSteps, parseStep, parseStepReply, type ShardStory } from '#kit/lab5';
 import { OperationDice, parseClientRequest } from '#kit/lab4';
 import { seedNumber } from '#kit/wide';
+
+/** Appends alone give the clearest report, so only the later seeds mix all kinds of writes. */
+function createWriter(story: ShardStory) {
+  const operations = new OperationDice(story, ['a'], 20);
+  return async (client: string, clerk: number): Promise<unknown> => {
+    if (seedNumber(story) <= 4) return story.append(client, { clerk });
+    const operation = operations.drawWrite();
+    return operations.noteOutcome(operation, await story.call(client, operation, { clerk }));
+  };
+}
 
 export default defineScenario({
   steps: ['B3'],
@@ -27,13 +37,7 @@ export default defineScenario({
     const late = story.nemesis.delay(matchSteps('DeleteShard'), 60);
     const until = story.now() + 400;
     // Each call says what it found: a write that is lost, or done twice, shows at the next.
-    const operations = new OperationDice(story, ['a'], 20);
-    const write = async (client: string, clerk: number): Promise<unknown> => {
-      // Appends alone give the clearest report, so the first seeds use nothing else.
-      if (seedNumber(story) <= 4) return story.append(client, { clerk });
-      const operation = operations.drawWrite();
-      return operations.noteOutcome(operation, await story.call(client, operation, { clerk }));
-    };
+    const write = createWriter(story);
     const writes = clerks.map(async ({ client, clerk }) => {
       for (; story.now() < until; await story.sleep(story.dice.between(0, 10)))
         await write(client, clerk);

@@ -1,6 +1,6 @@
 /** What the three steps of a move promise each other, as the network shows it. */
 import type { Shard } from '../../../../../labs/lab5-sharding/types.ts';
-import { proof } from '../../../../kit/values.ts';
+import { findOwn, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { formatStep } from '../../story/labels.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -65,6 +65,9 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
     if (!move) return `Configuration ${num} does not move shard ${shard}.`;
     const group = method === 'InstallShard' ? move.to : move.from;
     if (this.facts.groupOf(to) === group) return undefined;
+    // In a shrunk run, the right server may not be running.
+    const { groups } = map.configs[method === 'InstallShard' ? num : num - 1] ?? {};
+    if (!this.facts.roles.has(to) && findOwn(groups, group ?? '')?.includes(to)) return undefined;
     return `Configuration ${num} moves shard ${shard} from ${move.from ?? 'nobody'} to ${move.to}.`;
   }
 
