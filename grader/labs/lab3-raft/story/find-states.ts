@@ -7,10 +7,12 @@ import { labels } from './labels.ts';
 /** Rules of elections that compare logs. */
 const ABOUT_LOGS = /up-to-date|candidate-log/;
 
+const NOT_ABOUT_DISK: ReadonlySet<string> = new Set(['wire-format', 'refuses-while-led']);
+
 export const findStates: FindStates = ({ rule, violation }) => {
   const { id, from, judgesSpeed, explainsVacuous } = rule;
   // Timers and budgets are not on a disk.
-  if ((judgesSpeed && id !== 'makes-progress') || id === 'wire-format' || explainsVacuous)
+  if ((judgesSpeed && id !== 'makes-progress') || NOT_ABOUT_DISK.has(id) || explainsVacuous)
     return [];
   const isElection = /^(A|E1)/.test(from) && !ABOUT_LOGS.test(id);
   const cells = isElection ? ['currentTerm', 'votedFor'] : ['log', 'snapshot'];

@@ -1,4 +1,4 @@
-import { describeMessage, shorten, type TimelineLabels, type Plain } from '#harness';
+import { describeMessage, isFields, shorten, type TimelineLabels, type Plain } from '#harness';
 import type { LogCell, Proposed, RaftCells, Snapshot } from '../../../../labs/lab3-raft/types.ts';
 import { guardLabels } from '../../../kit/guard-labels.ts';
 import type { ReplyBody, RequestBody } from '../rules/wire/wire.ts';
@@ -7,8 +7,8 @@ import { parseReply, parseRequest } from './wire.ts';
 /** An index with its term: `4/t2`. */
 const formatPosition = (index: number, term: number): string => `${index}/t${term}`;
 
-function describeRequest({ method, args }: RequestBody): string {
-  const start = `${method} t${args.term}`;
+function describeRequest({ method, args }: RequestBody, name: string = method): string {
+  const start = `${name} t${args.term}`;
   switch (method) {
     case 'RequestVote':
       return `${start}, log ends ${formatPosition(args.lastLogIndex, args.lastLogTerm)}`;
@@ -43,12 +43,21 @@ function describeReply({ method, reply }: ReplyBody): string {
   }
 }
 
+/** A PreVote has the fields of a RequestVote, and gets the same label. */
+function describePreVote(message: Plain): string | undefined {
+  if (!isFields(message) || message['method'] !== 'PreVote') return undefined;
+  const vote = { ...message, method: 'RequestVote' };
+  const [request, reply] = [parseRequest(vote), parseReply(vote)];
+  if (request) return describeRequest(request, 'PreVote');
+  return reply && `pre-vote ${describeReply(reply)}`;
+}
+
 /** A message in a few words. */
 function describe(message: Plain): string {
   const request = parseRequest(message);
   if (request) return describeRequest(request);
   const reply = parseReply(message);
-  return reply ? describeReply(reply) : describeMessage(message);
+  return reply ? describeReply(reply) : (describePreVote(message) ?? describeMessage(message));
 }
 
 function describeRefusal(message: Plain): string | undefined {

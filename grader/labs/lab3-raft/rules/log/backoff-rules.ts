@@ -100,7 +100,7 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     const { base } = this.facts.server(from).view;
     if (prevLogIndex < base.index) {
       const text =
-        `${from} refused AppendEntries with prevLogIndex ${prev} ${before.count} times, although ` +
+        `${from} refused ${before.count} AppendEntries with prevLogIndex ${prev}, although ` +
         `its snapshot, which ends at ${position(base)}, covers that entry. What does your ` +
         'follower reply when prevLogIndex is before the start of its log?';
       const sent = this.#coveredRefusals.get(from);
