@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, pickOperation } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['A2', 'A3'],
@@ -9,6 +9,7 @@ export default defineScenario({
   witnesses: { asked: 'a follower was asked, and a newer write was confirmed meanwhile' },
   async run(story) {
     const { nemesis } = story;
+    story.allowSlowReplies();
     story.startServers(3);
     story.startClients(['c1', 'c2', 'c3']);
     if (!(await story.makeLeader('n1'))) return;
@@ -19,12 +20,13 @@ export default defineScenario({
     const slow = nemesis.delay({ ...answers, times: 1 }, 300);
     const first = story.askGet('c1', 'n2');
     await story.waitForRequests(30);
-    const written = await story.askPut('c2', 'n1');
+    const newer = story.nextValue();
+    const written = await story.ask('c2', 'n1', { op: 'put', key: 'x', value: newer });
     story.witness('asked', written?.status === 'ok');
     await Promise.all([first, story.askGet('c3', 'n2')]);
     slow.lift();
     nemesis.drop({ ...answers, times: 1 });
-    await story.askAppend('c1', 'n2', 3000);
+    await story.ask('c1', 'n2', pickOperation(story, newer), 3000);
     await story.settle();
   },
 });

@@ -10,11 +10,13 @@ export default defineScenario({
   witnesses: { asked: 'the deposed leader was asked after a newer write had been confirmed' },
   async run(story) {
     const { nemesis } = story;
+    story.allowSlowReplies();
     story.startServers(3);
     story.startClients(['c1', 'c2']);
     const old = await story.waitForLeader();
     if (old === undefined) return;
     await story.askPut('c1', old);
+    const term = story.leaderTerm();
     const others = story.otherServers(old);
     // It learns late that its write is committed. Soon after that, the others elect another leader:
     // what was committed a moment ago does not say who leads now.
@@ -27,7 +29,7 @@ export default defineScenario({
       nemesis.drop({ from: others, to: old, kind: 'rpc' }),
     ];
     await second;
-    const next = await story.waitForLeader({ among: others, above: story.leaderTerm() });
+    const next = await story.waitForLeader({ among: others, above: term });
     if (next === undefined) return;
     const written = await story.askPut('c2', next);
     story.witness('asked', written?.status === 'ok');

@@ -8,6 +8,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { leader: 'the leader executed three requests' },
   async run(story) {
+    story.allowSlowReplies();
     story.startServers(3);
     story.startClients(['c1', 'c2']);
     story.world.declareCalm();

@@ -20,6 +20,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { together: 'twenty requests were open at the same time' },
   async run(story) {
+    story.allowSlowReplies();
     story.startServers(3);
     story.startClients(['c1', 'c2']);
     story.world.declareCalm();

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, pickOperation } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['A2'],
@@ -8,13 +8,16 @@ export default defineScenario({
   shape: 'story',
   witnesses: { meanwhile: 'a write was requested while three of five servers were down' },
   async run(story) {
+    story.allowSlowReplies();
     story.startServers(5);
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;
-    await story.askPut('c1', 'n1');
+    const first = story.nextValue();
+    await story.ask('c1', 'n1', { op: 'put', key: 'x', value: first });
     story.crash('n3', 'n4', 'n5');
     story.witness('meanwhile');
-    await Promise.all([story.askAppend('c1', 'n1', 400), story.askGet('c2', 'n1', 400)]);
+    const waiting = story.ask('c1', 'n1', pickOperation(story, first), 400);
+    await Promise.all([waiting, story.askGet('c2', 'n1', 400)]);
     // Whatever n1 had promised alone is lost with it.
     story.crash('n1');
     story.restart('n3', 'n4', 'n5');

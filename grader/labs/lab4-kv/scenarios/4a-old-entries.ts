@@ -10,6 +10,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { again: 'a server that had led led again after a restart, and was asked' },
   async run(story) {
+    story.allowSlowReplies();
     const servers = story.startServers(3);
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;

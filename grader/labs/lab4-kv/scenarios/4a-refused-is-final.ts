@@ -1,5 +1,5 @@
 import { lastIndexOnDisk, matchReplies } from '#kit/lab3';
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, pickOperation } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['A2', 'A3'],
@@ -10,13 +10,15 @@ export default defineScenario({
   witnesses: { later: 'a command was applied in a later term than that of its leader' },
   async run(story) {
     const { nemesis } = story;
+    story.allowSlowReplies();
     story.startServers(3);
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;
-    await story.askPut('c1', 'n1');
+    const first = story.nextValue();
+    await story.ask('c1', 'n1', { op: 'put', key: 'x', value: first });
     const before = lastIndexOnDisk(story, 'n1');
     const unheard = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
-    const waiting = story.askAppend('c1', 'n1', 4000);
+    const waiting = story.ask('c1', 'n1', pickOperation(story, first), 4000);
     const isCopied = (): boolean => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before);
     if (!(await story.until(isCopied, 1000))) return;
     const term = story.leaderTerm();

@@ -37,8 +37,17 @@ export default defineScenario({
       operations.noteOutcome(operation, await story.ask(client, server, operation, 2500));
     };
     const asked: Promise<void>[] = [];
-    for (; story.now() < until; await story.sleep(dice.between(0, 40)))
-      asked.push(ask(dice.pick(story.clientIds)));
+    const askWhile = async (isBusy: () => boolean): Promise<void> => {
+      for (; isBusy(); await story.sleep(dice.between(0, 40)))
+        asked.push(ask(dice.pick(story.clientIds)));
+    };
+    await askWhile(() => story.now() < until);
+    const [only] = leaders;
+    if (only && leaders.size === 1) {
+      // The partitions were too short for this Raft to elect a new leader.
+      story.nemesis.beginFault({ kind: 'halves', groups: [[only], story.otherServers(only)] });
+      await askWhile(() => leaders.size === 1 && story.now() < until + 4000);
+    }
     await story.healCluster();
     await Promise.all(asked);
     await story.settle();

@@ -1,5 +1,5 @@
-import { defineScenario, matchClientRequests, standStill } from '#kit/lab4';
-import { drawCount, OVER_256, isNthSeed } from '#kit/wide';
+import { defineScenario, pickOperation, standStill } from '#kit/lab4';
+import { drawCount, OVER_256, isNthSeed, seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['B3'],
@@ -12,13 +12,17 @@ export default defineScenario({
     const { dice } = story;
     const servers = story.startServers(3);
     story.startClients(['c1', 'c2']);
-    await story.waitForLeader();
-    await story.append('c1');
-    const leader = story.leader() ?? 'n1';
-    const copy = story.nemesis.holdCopy(matchClientRequests({ from: 'c1', to: leader }));
-    await story.append('c1');
-    // Most mistakes need no long run. The first seed shows them in one that is quick to shorten.
+    const leader = (await story.waitForLeader()) ?? 'n1';
+    // Most mistakes need no long run. The first seed shows them in one that is quick to shrink.
     const isShort = isNthSeed(story, 1);
+    // Every second seed also duplicates the registration and the first call.
+    const skipsFirst = seedNumber(story) % 2 === 1;
+    const first = story.nextValue();
+    if (skipsFirst) await story.append('c1', {}, first);
+    const copy = story.nemesis.holdCopy({ from: 'c1', to: leader });
+    if (!skipsFirst) await story.append('c1', {}, first);
+    const operation = pickOperation(story, first);
+    await story.call('c1', operation);
     if (!isShort && dice.chance(0.5)) await story.put('c1');
     copy.lift();
     const calls = isShort ? 3 : isNthSeed(story, 2) ? OVER_256 : drawCount(dice, 3, 105);
@@ -28,7 +32,8 @@ export default defineScenario({
       await standStill(story, servers);
       await story.makeLeader(leader);
     }
-    await story.append('c2');
+    // A duplicate cas does harm only if the key holds the expected value again.
+    await (operation.op === 'cas' ? story.put('c2', {}, first) : story.append('c2'));
     story.witness('late', copy.count > 0 && story.isLeader(leader));
     copy.release();
     await story.sleep(100);

@@ -1,13 +1,13 @@
-import { defineScenario, matchClientReplies, useSessionsAlone } from '#kit/lab4';
+import { defineScenario, matchClientReplies, pickOperation, useSessionsAlone } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['B3'],
   points: 4,
-  title: 'an append whose reply was lost takes effect once.',
+  title: 'an operation whose reply was lost takes effect once.',
   note: '18-replicated-kv#duplicates-in-the-log',
   cites: 'Ongaro, dissertation, §6.3',
   shape: 'story',
-  witnesses: { lost: 'the reply to an executed append was lost' },
+  witnesses: { lost: 'the reply to an executed operation was lost' },
   async run(story) {
     await useSessionsAlone(story);
     story.startServers(3);
@@ -18,7 +18,7 @@ export default defineScenario({
     const loss = story.nemesis.drop(
       matchClientReplies({ to: 'c1', where: ({ status }) => status === 'ok' }),
     );
-    const repeated = story.append('c1');
+    const repeated = story.call('c1', pickOperation(story, ''));
     await story.waitForProgress(() => loss.count > 0);
     story.witness('lost', loss.count > 0);
     await story.append('c2');

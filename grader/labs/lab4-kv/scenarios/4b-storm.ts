@@ -1,4 +1,4 @@
-import { defineScenario, runTraffic } from '#kit/lab4';
+import { defineScenario, runRounds, runTraffic, watchAnswers } from '#kit/lab4';
 
 const BUSY = 2000;
 
@@ -34,8 +34,11 @@ export default defineScenario({
         : ({ ...when, event: 'durable' } as const);
       nemesis.beginFaultWhen(moment, { kind: 'crash', node }, dice.between(100, 600));
     }
-    const traffic = runTraffic(story, { clerks: 2, gap: dice.between(10, 30), until: BUSY });
-    await story.sleep(BUSY);
+    const gap = dice.between(10, 30);
+    const rounds = { length: BUSY, isDone: watchAnswers(story) };
+    const { traffic } = await runRounds(story, rounds, ({ until }) =>
+      runTraffic(story, { clerks: 2, gap, until }),
+    );
     await story.settle('c1', traffic);
   },
 });

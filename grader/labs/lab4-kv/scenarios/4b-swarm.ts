@@ -5,8 +5,10 @@ import {
   drawStoreKeys,
   isolateLeaders,
   OperationDice,
+  runRounds,
   runWideClerks,
   strikeStore,
+  watchAnswers,
 } from '#kit/lab4';
 import { followRun } from '#kit/wide';
 
@@ -21,12 +23,10 @@ export default defineScenario({
   witnesses: { answered: 'thirty calls were answered', unknown: 'a call ended with unknown' },
   async run(story) {
     const { dice, nemesis } = story;
-    let answered = 0;
+    const isDone = watchAnswers(story);
     story.on('return', ({ method, value }) => {
-      if (method !== 'call') return;
-      const { status } = value as { status: string };
-      if (status === 'ok') story.witness('answered', ++answered >= 30);
-      else story.witness('unknown');
+      story.witness('answered', isDone());
+      story.witness('unknown', method === 'call' && (value as { status: string }).status !== 'ok');
     });
     const servers = story.startServers(dice.pick([3, 3, 5]));
     story.startClients(['c1', 'c2', 'c3'], 2);
@@ -37,22 +37,24 @@ export default defineScenario({
       latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
       reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 800 } },
     });
-    void isolateLeaders(story, BUSY);
-    const run = followRun(story, { for: BUSY });
-    if (dice.chance(0.5)) {
-      const nodes = [...servers, ...story.clientIds];
-      nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims: servers, until: BUSY }));
-    } else strikeStore(story, run, ['c2', 'c3']);
-    copyStoreMessages(run);
-    await story.waitForLeader();
-    const traffic = runWideClerks(story, {
-      operations: new OperationDice(story, drawStoreKeys(dice, dice.integer(1, 3))),
-      clerks: 2,
-      gap: dice.between(4, 30),
-      until: BUSY,
-      within: 800,
+    const { traffic } = await runRounds(story, { length: BUSY, isDone }, async (round) => {
+      const { until } = round;
+      void isolateLeaders(story, until);
+      const run = followRun(story, { for: BUSY });
+      if (dice.chance(0.5)) {
+        const nodes = [...servers, ...story.clientIds];
+        round.schedule((seed, span) => generateSwarm(seed, { nodes, victims: servers, ...span }));
+      } else strikeStore(story, run, ['c2', 'c3']);
+      copyStoreMessages(run);
+      await story.waitForLeader();
+      await runWideClerks(story, {
+        operations: new OperationDice(story, drawStoreKeys(dice, dice.integer(1, 3))),
+        clerks: 2,
+        gap: dice.between(4, 30),
+        until,
+        within: 800,
+      });
     });
-    await story.sleep(Math.max(0, BUSY - story.now()));
     await story.settle('c1', traffic);
   },
 });

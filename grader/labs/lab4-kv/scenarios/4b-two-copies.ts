@@ -1,5 +1,5 @@
 import { lastIndexOnDisk, matchReplies } from '#kit/lab3';
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, pickOperation } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['B3'],
@@ -15,11 +15,12 @@ export default defineScenario({
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;
     await story.append('c1');
-    await story.append('c2');
+    const current = story.nextValue();
+    await story.put('c2', {}, current);
     const before = lastIndexOnDisk(story, 'n1');
     // All have the entry, and nobody knows that it is committed.
     nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
-    const repeated = story.append('c1');
+    const repeated = story.call('c1', pickOperation(story, current));
     const isCopied = (): boolean => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before);
     story.witness('both', await story.waitForProgress(isCopied));
     story.crash('n1');

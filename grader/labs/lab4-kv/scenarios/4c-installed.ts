@@ -1,5 +1,5 @@
 import { lastIndexOnDisk, matchReplies } from '#kit/lab3';
-import { defineScenario, matchClientRequests } from '#kit/lab4';
+import { defineScenario, ensureSnapshot, handOver, pickOperation } from '#kit/lab4';
 import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
@@ -17,8 +17,9 @@ export default defineScenario({
     story.startServers(3);
     story.startClients(['c1', 'c2', 'c3']);
     if (!(await story.makeLeader('n1'))) return;
-    await story.append('c1');
-    const copy = nemesis.holdCopy(matchClientRequests({ from: 'c1', to: 'n1' }));
+    const first = story.nextValue();
+    await story.append('c1', {}, first);
+    const copy = nemesis.holdCopy({ from: 'c1', to: 'n1' });
     const before = lastIndexOnDisk(story, 'n1');
     const unheard = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
     const waiting = story.askAppend('c3', 'n1', 8000);
@@ -32,9 +33,10 @@ export default defineScenario({
     const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
     unheard.lift();
     // n1 cannot commit it; then c1 asks another server.
-    await story.append('c1');
+    await story.call('c1', pickOperation(story, first));
     copy.lift();
     for (let i = 0; i < 70; i++) await story.append('c2');
+    await ensureSnapshot(story, ['n2', 'n3'], 'c2');
     let isInstalled = false;
     story.on('probe', ({ node, name }) => {
       isInstalled ||= node === 'n1' && name === 'restore';
@@ -50,9 +52,7 @@ export default defineScenario({
       story.restart('n1');
     } else await waiting;
     await story.append('c2');
-    const next = story.leader();
-    await story.until(() => story.lastApplied('n1') >= story.lastApplied(next ?? 'n2'), 2000);
-    if (!(await story.makeLeader('n1'))) return;
+    if (!(await handOver(story, 'n1'))) return;
     story.witness('led', copy.count > 0);
     copy.release();
     await story.sleep(50);

@@ -1,4 +1,4 @@
-import { defineScenario, matchClientReplies, writeUntilSnapshot } from '#kit/lab4';
+import { defineScenario, matchClientReplies, pickOperation, writeUntilSnapshot } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['C2'],
@@ -17,7 +17,7 @@ export default defineScenario({
     const unheard = nemesis.drop(
       matchClientReplies({ to: 'c1', where: ({ status }) => status === 'ok' }),
     );
-    const repeated = story.append('c1');
+    const repeated = story.call('c1', pickOperation(story, ''));
     await story.waitForProgress(() => unheard.count > 0);
     // From now on c1 asks in vain: no copy of its request comes into the log behind the snapshot.
     const mute = nemesis.isolate('c1');

@@ -15,6 +15,7 @@ export default defineScenario({
   note: '18-replicated-kv#forget',
   cites: 'Ongaro, dissertation, §6.3',
   shape: 'story',
+  extraRules: ['forgets-old-sessions'],
   witnesses: { all: 'every clerk has called twice' },
   async run(story) {
     await useSessionsAlone(story, { opens: CLERKS });

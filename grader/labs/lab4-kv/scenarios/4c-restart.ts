@@ -1,10 +1,11 @@
 import {
-  defineScenario,
-  drawStoreKeys,
-  OperationDice,
-  watchCopies,
   createLongestValue,
   createSplitPuts,
+  defineScenario,
+  drawStoreKeys,
+  ensureSnapshot,
+  OperationDice,
+  watchCopies,
   type KvStory,
 } from '#kit/lab4';
 import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
@@ -29,6 +30,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { restored: 'a server restarted from a snapshot' },
   async run(story) {
+    story.allowSlowReplies();
     const servers = story.startServers(3);
     story.startClients(['c1', 'c2', 'c3', 'c4']);
     story.on('probe', ({ name }) => {
@@ -48,6 +50,7 @@ export default defineScenario({
     for (let i = 0; i < 16; i++)
       await Promise.all(Array.from({ length: 4 }, () => story.askAppend('c2', leader)));
     await story.append('c3');
+    await ensureSnapshot(story, servers, 'c1');
     story.crash(...servers);
     await story.sleep(50);
     story.restart(...servers);

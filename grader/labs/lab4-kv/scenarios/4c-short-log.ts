@@ -7,6 +7,7 @@ export default defineScenario({
   note: '18-replicated-kv#a-short-log',
   cites: 'Raft, §7',
   shape: 'story',
+  extraRules: ['log-stays-short'],
   witnesses: { installed: 'a server received a snapshot from the leader' },
   async run(story) {
     const { nemesis } = story;

@@ -2,7 +2,10 @@ import { generateStorm } from '#harness';
 import {
   defineScenario,
   drawStoreKeys,
+  isSnapshotSettled,
   OperationDice,
+  restartFromSnapshot,
+  runRounds,
   runWideClerks,
   watchCopies,
 } from '#kit/lab4';
@@ -17,25 +20,22 @@ export default defineScenario({
   shape: 'swarm',
   witnesses: { restored: 'a server restarted from a snapshot and went on' },
   async run(story) {
-    const { dice, nemesis, seed } = story;
+    const { dice } = story;
     const servers = story.startServers(3);
     story.startClients(['c1', 'c2', 'c3'], 2);
     story.on('probe', ({ name, at }) => {
       if (name === 'restore' && at > 0) story.witness('restored');
     });
     await story.waitForLeader();
-    nemesis.schedulePlan(generateStorm(seed, { victims: servers, until: BUSY }));
     watchCopies(story);
     const operations = new OperationDice(story, drawStoreKeys(dice, 4));
     const gap = dice.between(8, 16);
-    const traffic = runWideClerks(story, {
-      operations,
-      clerks: 2,
-      gap,
-      until: BUSY,
-      within: 10_000,
+    const rounds = { length: BUSY, isDone: () => isSnapshotSettled(story) };
+    const { traffic } = await runRounds(story, rounds, ({ until, schedule }) => {
+      schedule((seed, span) => generateStorm(seed, { victims: servers, ...span }));
+      return runWideClerks(story, { operations, clerks: 2, gap, until, within: 10_000 });
     });
-    await story.sleep(BUSY - story.now());
+    if (!story.witnessed.has('restored')) restartFromSnapshot(story);
     await story.settle('c1', traffic);
   },
 });

@@ -5,8 +5,11 @@ import {
   defineScenario,
   drawStoreKeys,
   isolateLeaders,
+  isSnapshotSettled,
   OperationDice,
   restartAfterSnapshots,
+  restartFromSnapshot,
+  runRounds,
   runWideClerks,
   sendCrowd,
   strikeStore,
@@ -38,31 +41,36 @@ export default defineScenario({
     });
     await story.waitForLeader();
     watchCopies(story);
-    const run = followRun(story, { for: BUSY - story.now() });
-    const choice = dice.uniform();
-    if (choice < 0.4) void isolateLeaders(story, BUSY);
-    else if (choice < 0.7) strikeStore(story, run, ['c2', 'c3']);
-    else {
-      const nodes = [...servers, ...story.clientIds];
-      nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims: servers, until: BUSY }));
-    }
-    restartAfterSnapshots(run, servers, { chance: 0.1, max: 1 });
-    copyStoreMessages(run);
-    const operations = new OperationDice(story, drawStoreKeys(dice, dice.integer(1, 5)));
-    const traffic = runWideClerks(story, {
-      operations,
-      clerks: 2,
-      gap: 14,
-      until: BUSY,
-      within: 1500,
+    const clients = story.clientIds;
+    const rounds = { length: BUSY, isDone: () => isSnapshotSettled(story) };
+    const { traffic } = await runRounds(story, rounds, ({ until, schedule }) => {
+      const run = followRun(story, { for: until - story.now() });
+      const choice = dice.uniform();
+      const nodes = [...servers, ...clients];
+      if (choice < 0.4) void isolateLeaders(story, until);
+      else if (choice < 0.7) strikeStore(story, run, ['c2', 'c3']);
+      else schedule((seed, span) => generateSwarm(seed, { nodes, victims: servers, ...span }));
+      restartAfterSnapshots(run, servers, { chance: 0.1, max: 1 });
+      copyStoreMessages(run);
+      const operations = new OperationDice(story, drawStoreKeys(dice, dice.integer(1, 5)));
+      const calls = runWideClerks(story, {
+        operations,
+        clients,
+        clerks: 2,
+        gap: 14,
+        until,
+        within: 1500,
+      });
+      if (!story.clientIds.includes('c4') && dice.chance(0.5)) {
+        // With so many, the servers forget some of the busy clerks, or all.
+        const clerks = dice.integer(14, CROWD);
+        story.startClients(['c4'], clerks);
+        const send = (): void => void sendCrowd(story, 'c4', { clerks, within: 1500 });
+        run.after(dice.between(0, 1200), send);
+      }
+      return calls;
     });
-    if (dice.chance(0.5)) {
-      // With so many, the servers forget some of the busy clerks, or all.
-      const clerks = dice.integer(14, CROWD);
-      story.startClients(['c4'], clerks);
-      run.after(dice.between(0, 1200), () => void sendCrowd(story, 'c4', { clerks, within: 1500 }));
-    }
-    await story.sleep(BUSY - story.now());
+    if (!story.witnessed.has('restored')) restartFromSnapshot(story);
     await story.settle('c1', traffic);
   },
 });

@@ -12,6 +12,7 @@ export default defineScenario({
   witnesses: { behind: 'a follower was asked before it had applied a confirmed write' },
   async run(story) {
     const { dice, nemesis } = story;
+    story.allowSlowReplies();
     const servers = story.startReadIndexServers(5);
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;

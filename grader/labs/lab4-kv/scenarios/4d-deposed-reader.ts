@@ -10,6 +10,7 @@ export default defineScenario({
   witnesses: { asked: 'the deposed leader was asked after a newer write had been confirmed' },
   async run(story) {
     const { dice, nemesis } = story;
+    story.allowSlowReplies();
     story.startReadIndexServers(3);
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;

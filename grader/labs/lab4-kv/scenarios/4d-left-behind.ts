@@ -13,6 +13,7 @@ export default defineScenario({
   witnesses: { behind: 'a follower was asked while it received no entries' },
   async run(story) {
     const { dice } = story;
+    story.allowSlowReplies();
     const servers = story.startReadIndexServers(3);
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;

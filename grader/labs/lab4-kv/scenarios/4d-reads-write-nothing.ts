@@ -7,8 +7,10 @@ export default defineScenario({
   note: '18-replicated-kv#read-index',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
+  extraRules: ['reads-write-nothing'],
   witnesses: { answered: 'the leader answered fifty reads' },
   async run(story) {
+    story.allowSlowReplies();
     story.startReadIndexServers(3);
     story.startClients(['c1', 'c2']);
     story.world.declareCalm();

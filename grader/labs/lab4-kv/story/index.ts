@@ -36,6 +36,14 @@ export {
   renameCommands,
 } from './labels.ts';
 export { KvStory, type StoryCall } from './kv-story.ts';
+export {
+  ensureSnapshot,
+  handOver,
+  isSnapshotSettled,
+  restartFromSnapshot,
+  runRounds,
+  watchAnswers,
+} from './pacing.ts';
 export { isolateLeaders, runClerks, runTraffic, type Traffic } from './traffic.ts';
 export { Turns } from './turns.ts';
 export { useSessionsAlone } from './use-sessions-alone.ts';
@@ -54,6 +62,7 @@ export {
   drawStoreKeys,
   isKey,
   OperationDice,
+  pickOperation,
   runWideClerks,
   sendCrowd,
   unlessCrashed,

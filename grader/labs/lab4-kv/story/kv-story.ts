@@ -23,8 +23,10 @@ import { createKvBoot, type NodeOptions } from './boot.ts';
 import { Turns } from './turns.ts';
 import { operationsIn, parseClientReply, parseClientRequest } from './wire.ts';
 
-/** A single request that has no reply by then gets none. */
+/** The default timeout of `ask`. */
 const REPLY_TIMEOUT: Millis = 1000;
+/** The contract gives a server 2 seconds to reply. */
+const MAX_REPLY_TIME: Millis = 2100;
 /** On a calm network, a call takes at most 6 seconds, and so does a move in Lab 5. */
 const MAX_PROGRESS_TIME: Millis = 6500;
 
@@ -38,6 +40,7 @@ export type StoryCall = CallOptions & {
 export class KvStory extends RaftStory {
   /** The key of operations that name none. */
   protected readonly defaultKey: Key = 'x';
+  #replyTimeout: Millis = REPLY_TIMEOUT;
   #clientIds: readonly NodeId[] = [];
   readonly #keys = new Set<Key>();
   #values = 0;
@@ -206,20 +209,26 @@ export class KvStory extends RaftStory {
     return this.call(client, { op: 'cas', key, expected, value }, options);
   }
 
-  /** Sends one request to one server, without a clerk. Returns undefined on timeout. */
+  /** Sends one request to one server, without a clerk. Returns undefined after 1 s, or `within`. */
   async ask(
     client: NodeId,
     server: NodeId,
     operation: Operation,
-    within: Millis = REPLY_TIMEOUT,
+    within?: Millis,
   ): Promise<ClientRequestReply | undefined> {
     this.#keys.add(operation.key);
     const method = 'ask' satisfies keyof Application;
+    const timeout = within ?? this.#replyTimeout;
     const asked = { client, server };
     this.#underWay.add(asked);
-    const reply = await this.world.invoke(client, method, server, operation, within);
+    const reply = await this.world.invoke(client, method, server, operation, timeout);
     this.#underWay.delete(asked);
     return (reply as ClientRequestReply | null) ?? undefined;
+  }
+
+  /** @internal Makes `ask` wait as long as the contract allows a server to take. */
+  allowSlowReplies(): void {
+    this.#replyTimeout = MAX_REPLY_TIME;
   }
 
   /** Waits until servers have picked up the requests from `ask`, then `ms` longer. */
@@ -285,14 +294,15 @@ export class KvStory extends RaftStory {
    * Heals the cluster, waits for `traffic` and open calls, has `reader` read every key, and
    * compares the replicas.
    */
-  async settle(reader?: NodeId, traffic?: Promise<void>): Promise<void> {
+  async settle(reader?: NodeId, traffic?: Promise<unknown>): Promise<void> {
     await this.healCluster();
     await traffic;
     await this.until(() => !this.#calls.isAnyOpen, 12_000);
     if (reader !== undefined) for (const key of this.#keys) await this.get(reader, { key });
     await this.sleep(200);
     // A rule gives a server 2 seconds for a reply, even if the client has stopped waiting.
-    if (this.#unanswered.size > 0) await this.until(() => this.#unanswered.size === 0, 2100);
+    if (this.#unanswered.size > 0)
+      await this.until(() => this.#unanswered.size === 0, MAX_REPLY_TIME);
     await this.compareCopies();
   }
 

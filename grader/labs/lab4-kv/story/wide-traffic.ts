@@ -1,7 +1,13 @@
 /** Clients that use all that the contract allows: awkward keys and values, and any deadline. */
 import type { Dice, Millis, NodeId } from '#harness';
 import type { Key, Operation, Value } from '../../../../labs/lab4-kv/types.ts';
-import { drawDuration, drawKeys, drawText, splitTexts } from '../../../kit/wide/index.ts';
+import {
+  drawDuration,
+  drawKeys,
+  drawText,
+  seedNumber,
+  splitTexts,
+} from '../../../kit/wide/index.ts';
 import type { KvStory, StoryCall } from './kv-story.ts';
 import { valueAfter } from './wire.ts';
 
@@ -30,6 +36,22 @@ export const createLongestValue = (story: KvStory, key: Key): Operation[] =>
     key,
     value: story.nextValue().padStart(250, '.'),
   }));
+
+/**
+ * Returns an append, put, get, cas or delete on 'x'; consecutive seeds cover all five. The cas
+ * expects `current`.
+ */
+export function pickOperation(story: KvStory, current: Value, offset = 0): Operation {
+  const [key, value] = ['x', story.nextValue()];
+  const operations: readonly Operation[] = [
+    { op: 'put', key, value: null },
+    { op: 'append', key, value },
+    { op: 'put', key, value },
+    { op: 'get', key },
+    { op: 'cas', key, expected: current, value },
+  ];
+  return operations[(seedNumber(story) + offset) % operations.length] as Operation;
+}
 
 /** Draws operations on some keys. Most write a text of their own, so that a lost write shows. */
 export class OperationDice {

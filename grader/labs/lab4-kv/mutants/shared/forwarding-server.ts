@@ -1,11 +1,6 @@
 /** A server that does not lead asks the others, one after the other. */
 import type { NodeId } from '#harness';
-import type { CreateRaft } from '#lab3';
-import type {
-  ClientRequestArgs,
-  ClientRequestReply,
-  ServerEnv,
-} from '../../../../../labs/lab4-kv/types.ts';
+import type { ClientRequestArgs, ClientRequestReply } from '../../../../../labs/lab4-kv/types.ts';
 import { KvServer } from '../../../../../solutions/lab4-kv/server.ts';
 
 /** A field of its own: a server has sent this request. */
@@ -14,8 +9,9 @@ type PassedOn = { readonly isPassedOn?: true };
 export class ForwardingServer extends KvServer {
   readonly others: readonly NodeId[];
 
-  constructor(env: ServerEnv, servers: readonly NodeId[], createRaft: CreateRaft) {
-    super(env, servers, createRaft);
+  constructor(...all: ConstructorParameters<typeof KvServer>) {
+    super(...all);
+    const [env, servers] = all;
     this.others = servers.filter((id) => id !== env.id);
   }
 

@@ -1,0 +1,89 @@
+/** Helpers that let a built-in scenario adapt to a slow or a chatty program. */
+import type { FaultPlan, Millis, NodeId } from '#harness';
+import { lastIndexOnDisk, snapshotIndexOnDisk } from '#kit/lab3';
+import type { KvStory } from './kv-story.ts';
+import { writeUntilSnapshot } from './wide-faults.ts';
+import { OperationDice, runWideClerks } from './wide-traffic.ts';
+
+type Span = { readonly from: Millis; readonly until: Millis };
+type Round = {
+  readonly until: Millis;
+  /** Schedules a random fault plan that covers this round. */
+  readonly schedule: (generate: (seed: string, span: Span) => FaultPlan) => void;
+};
+
+const MAX_ROUNDS = 8;
+/** Between rounds, calls continue without new faults, so that a slow program gets going. */
+const REST: Millis = 3000;
+const ENOUGH_ANSWERS = 30;
+
+/** Returns a function that says whether clerks have received ENOUGH_ANSWERS answers. */
+export function watchAnswers(story: KvStory): () => boolean {
+  let count = 0;
+  story.on('return', ({ method, value }) => {
+    if (method === 'call' && (value as { status?: string } | null)?.status === 'ok') count++;
+  });
+  return () => count >= ENOUGH_ANSWERS;
+}
+
+/**
+ * Repeats a round of faults and calls until `isDone`, so a slow program faces faults for longer.
+ * `start` resolves when the round's calls have ended. Pass the returned `traffic` to `settle`.
+ */
+export async function runRounds(
+  story: KvStory,
+  { length, isDone }: { readonly length: Millis; readonly isDone: () => boolean },
+  start: (round: Round) => Promise<void>,
+): Promise<{ readonly traffic: Promise<unknown> }> {
+  const started: Promise<void>[] = [];
+  for (let i = 0; i === 0 || (i < MAX_ROUNDS && !isDone()); i++) {
+    if (i > 0) {
+      const operations = new OperationDice(story, ['x']);
+      const calls = { operations, gap: 50, until: story.now() + REST, within: REST };
+      started.push(runWideClerks(story, calls));
+      await story.sleep(REST);
+    }
+    const [from, suffix] = i === 0 ? [0, ''] : [story.now(), `r${i}`];
+    const until = from + length;
+    const schedule: Round['schedule'] = (generate) => {
+      const plan = generate(story.seed + suffix, { from, until });
+      story.nemesis.schedulePlan(plan.map((fault) => ({ ...fault, id: fault.id + suffix })));
+    };
+    started.push(start({ until, schedule }));
+    await story.sleep(Math.max(0, until - story.now()));
+  }
+  return { traffic: Promise.all(started) };
+}
+
+/** Whether a server has saved a snapshot, or is so overdue that waiting is pointless. */
+export const isSnapshotSettled = (story: KvStory): boolean =>
+  story.serverIds.some((id) => snapshotIndexOnDisk(story, id) > 0 || story.lastApplied(id) > 300);
+
+/** Has a client write until these servers have a snapshot, if they have none yet. */
+export async function ensureSnapshot(
+  story: KvStory,
+  servers: readonly NodeId[],
+  client: NodeId,
+): Promise<void> {
+  const lacking = servers.filter((id) => snapshotIndexOnDisk(story, id) === 0);
+  await writeUntilSnapshot(story, lacking, () => story.put(client, { key: 'y' }));
+}
+
+/** Restarts a server that has a snapshot, for runs in which the random faults hit none. */
+export function restartFromSnapshot(story: KvStory): void {
+  const server = story.serverIds.find((id) => snapshotIndexOnDisk(story, id) > 0);
+  if (server) story.nemesis.crash(server, { for: 1 });
+}
+
+/** Like `makeLeader`, but also works if the current leader keeps proposing no-ops. */
+export async function handOver(story: KvStory, id: NodeId): Promise<boolean> {
+  if (story.isLeader(id)) return true;
+  const from = story.otherServers(id);
+  await story.waitForProgress(() =>
+    from.every((other) => lastIndexOnDisk(story, other) <= lastIndexOnDisk(story, id)),
+  );
+  const silence = story.nemesis.drop({ from, kind: 'rpc' });
+  const leads = await story.makeLeader(id);
+  silence.lift();
+  return leads;
+}

@@ -1,0 +1,29 @@
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { finishGrade, grade } from '../../../../engine/grade.ts';
+import { gradingFolder, solutionEntry } from '../../../../engine/paths.ts';
+import { findLab } from '../../../../labs/run-scenario.ts';
+import { openOneHost } from '../../../support/open-one-host.ts';
+
+const RAFTS = path.join(gradingFolder(findLab('lab3')), 'variants/parts-a-to-d');
+
+test.each([
+  ['lab4', 'slowest'],
+  ['lab4', 'chattiest'],
+  ['lab5', 'slowest'],
+  ['lab5', 'chattiest'],
+])('the solution of %s passes on the %s Raft', async (labId, raft) => {
+  const lab = findLab(labId);
+  const pool = await openOneHost(lab);
+  onTestFinished(() => pool.supervisor.end());
+  const base = path.join(RAFTS, `${raft}.ts`);
+  const options = { target: { lab }, entry: solutionEntry(lab), base };
+  const { rows } = await finishGrade(grade({ ...options, seeds: 1 }, pool));
+  expect(rows).toHaveLength(pool.suite.length);
+  // One seed may miss a witness, so whatever did not pass runs again with the default seeds.
+  const only = rows.filter(({ verdict }) => verdict !== 'pass').map(({ id }) => id);
+  if (only.length === 0) return;
+  const again = await finishGrade(grade({ ...options, only }, pool));
+  const failed = again.rows.filter(({ verdict }) => verdict !== 'pass');
+  expect(failed.map(({ id, failure }) => [id, failure?.violation ?? failure?.text])).toEqual([]);
+});
