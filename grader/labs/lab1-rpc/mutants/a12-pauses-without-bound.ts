@@ -5,7 +5,7 @@ import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A client doubles its pauses without a limit.',
-  killers: ['1a-herd'],
+  killers: ['1a-lost-datagrams', '1a-herd'],
   rule: 'keeps-trying',
 });
 

@@ -4,7 +4,7 @@ import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A client checks before each pause whether the call is still open, but not after it.',
-  killers: ['1a-lost-datagrams', '1a-swarm'],
+  killers: ['1a-nobody-there'],
   rule: 'quiet-after-end',
 });
 

@@ -5,7 +5,7 @@ import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A client checks the deadline only when a pause has ended.',
-  killers: ['1a-nobody-there', '1a-swarm'],
+  killers: ['1a-nobody-there', '1a-no-reply'],
   rule: 'ends-by-deadline',
 });
 

@@ -5,7 +5,7 @@ import { startWithClient } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'While one call gets no reply, a client sends no requests for its other calls.',
   killers: ['1b-two-banks'],
-  rule: 'keeps-trying',
+  rule: 'answers-eventually',
 });
 
 class Mutant extends RpcClient {

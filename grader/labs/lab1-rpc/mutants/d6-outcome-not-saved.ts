@@ -5,7 +5,7 @@ import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A client keeps outcomes only in a variable.',
-  killers: ['1d-told-again', '1d-told-for-ever', '1d-storm'],
+  killers: ['1d-told-again', '1d-told-for-ever'],
   rule: 'outcome-is-kept',
 });
 

@@ -6,7 +6,7 @@ import { startWithSealedNet } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A node seals the message, but not its sender and receiver.',
-  killers: ['1e-replayer'],
+  killers: ['1e-replayer', '1e-swarm'],
   rule: 'ignores-forgeries',
 });
 

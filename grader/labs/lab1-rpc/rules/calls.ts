@@ -33,6 +33,8 @@ export type Call = {
   repliedAt?: Millis;
   /** What has come to its node under one of its ids. */
   readonly receivedReplies: ReceivedReply[];
+  /** The first intact reply in the latest life that received one, even if the call was over. */
+  firstReplyInLife?: EventOf<'deliver'>;
   settled?: { readonly at: Millis; readonly outcome: Plain };
   /** Settled, or its life has ended; an intent is over when it is forgotten. */
   isOver: boolean;

@@ -76,12 +76,14 @@ describe('quiet-after-end, of intents', () => {
     return run.crash('c1').start('c1').calm();
   };
 
-  test('a client that asks for ever for what was forgotten is told', () => {
-    expect(trying(forgotten(), 5000).brokenRules).toEqual(['quiet-after-end']);
+  test('retrying a forgotten intent after its reply has arrived is a violation', () => {
+    const run = forgotten();
+    run.deliver(run.reply('m1', { receipt: 1, balance: 10 }));
+    expect(trying(run, 5000).brokenRules).toEqual(['quiet-after-end']);
   });
 
-  test('a life that does not know the answer yet may ask for it again', () => {
-    expect(trying(forgotten(), 2000).finishAt(9000)).toEqual([]);
+  test('a restarted client may retry until a reply arrives, however slow the server is', () => {
+    expect(trying(forgotten(), 5000).finishAt(9000)).toEqual([]);
   });
 });
 

@@ -14,7 +14,7 @@ import type { RunFacts } from './run-facts.ts';
 import { explainIfAlike } from '../../../kit/differences.ts';
 import { formatMs, proof, isDeepEqual, toText } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
-import { addsLedgerEntry, MAX_SILENCE } from './wire.ts';
+import { addsLedgerEntry, MAX_SILENCE, TIMER_TOLERANCE } from './wire.ts';
 
 const RULES = [
   'intent-before-request',
@@ -99,14 +99,14 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
     });
   }
 
-  /**
-   * A forgotten intent needs one more reply at most. When all faults have ended, it arrives soon.
-   */
+  /** A forgotten intent needs at most one more reply. Until that arrives, retries are fine. */
   expectQuiet(call: Call): void {
     const { intent, node, to } = call;
     const reportMissed = (since: Millis): void => {
       const { last } = call;
       if (!last || last.at < since + MAX_ANSWER_TIME) return;
+      const reply = call.firstReplyInLife;
+      if (!reply || reply.life !== last.life || last.at <= reply.at + TIMER_TOLERANCE) return;
       const text =
         `The application has forgotten ${describeCall(call)}. No fault has affected ${node} or ` +
         `${to} for ${formatMs(last.at - since)}, but ${node} still sends requests for it.`;

@@ -49,6 +49,7 @@ const table = [
     sentence: 'A call ends at its deadline at the latest.',
     from: 'A2',
     judgesSpeed: true,
+    isPacing: true,
     note: `${RPC}#every-call-ends`,
     question: 'When the deadline of a call arrives, what is your client still waiting for?',
   },
@@ -67,6 +68,7 @@ const table = [
     sentence: 'While a call is open, its client sends a request at least every two seconds.',
     from: 'A3',
     judgesSpeed: true,
+    isPacing: true,
     note: `${RPC}#timeouts`,
     question:
       'How long can your client wait between two requests? What if the very first request is lost?',
@@ -98,6 +100,7 @@ const table = [
     id: 'quiet-after-end',
     sentence: 'A client sends no more requests for a call that has ended.',
     from: 'A',
+    isPacing: true,
     note: `${RPC}#every-call-ends`,
     question:
       'A sleep cannot be cancelled. What does your code check after the sleep, before it sends ' +

@@ -190,11 +190,12 @@ export class RunFacts {
   }
 
   #answer(
-    { at, node, from }: EventOf<'deliver'>,
+    event: EventOf<'deliver'>,
     id: string,
     result: Plain | undefined,
     hands: Pick<ReceivedReply, 'isGenuine' | 'isUntouched'>,
   ): void {
+    const { at, node, from, life } = event;
     const calls = this.#line(node, from).ids.get(id) ?? [];
     const { status, value } = isFields(result) ? result : {};
     const answer: ReceivedReply = {
@@ -210,6 +211,7 @@ export class RunFacts {
     recentReplies.push({ ...answer, calls });
     if (recentReplies.length > MAX_RECENT_REPLIES) recentReplies.shift();
     for (const call of calls) {
+      if (hands.isUntouched && call.firstReplyInLife?.life !== life) call.firstReplyInLife = event;
       if (call.isOver) continue;
       call.receivedReplies.push(answer);
       this.#watchers.notify('onReplyReceived', call, answer);

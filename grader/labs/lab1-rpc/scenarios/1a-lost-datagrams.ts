@@ -1,4 +1,4 @@
-import { defineScenario, type BankStory } from '#kit/lab1';
+import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
 import { OVER_1024, isNthSeed } from '#kit/wide';
 
 /** At least one request leaves every two seconds, so this is time for more than a thousand. */
@@ -14,12 +14,13 @@ async function loseThousandRequests(story: BankStory): Promise<void> {
 }
 
 export default defineScenario({
-  steps: ['A3'],
+  steps: ['A3', 'A4'],
   points: 4,
   title: 'a client repeats its request when the request or the reply is lost.',
   note: '04-messages-and-rpc#timeouts',
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',
+  extraRules: ['keeps-trying'],
   witnesses: {
     request: 'a request was lost',
     reply: 'two replies to one call were lost',
@@ -35,12 +36,10 @@ export default defineScenario({
     await story.deposit('c1', dice.integer(1, 50));
     story.witness('request', requests.count === 1);
 
-    story.note(
-      'Of the next call, two replies are lost. The given server may well make two deposits.',
-    );
+    story.note('Two replies to the next call are lost, so the given server executes it again.');
     const memo = story.nextMemo();
     const replies = nemesis.drop({ from: 'bank', where: story.matchCalls(memo), times: 2 });
-    await story.call('c1', 'deposit', { memo, account: 'alice', amount: dice.integer(1, 50) });
+    await story.call('c1', ...drawWrite(story, memo));
     story.witness('reply', replies.count === 2);
 
     story.note('The network is cut for about five seconds, and heals.');

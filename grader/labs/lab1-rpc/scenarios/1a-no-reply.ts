@@ -6,6 +6,7 @@ export default defineScenario({
   title: 'a call that gets no reply returns `unknown` at its deadline.',
   note: '04-messages-and-rpc#every-call-ends',
   shape: 'story',
+  extraRules: ['ends-by-deadline'],
   witnesses: { executed: 'a call that was executed ended unknown' },
   async run(story) {
     const { nemesis, dice } = story;
@@ -26,5 +27,13 @@ export default defineScenario({
     story.note('One is answered long before its deadline, which then passes.');
     await story.balance('c1', 'alice', { within: 500 });
     await story.sleep(1000);
+
+    story.note('Several unanswered calls overlap. The first has the default deadline.');
+    const calls = [story.deposit('c1', amount, { to: 'nobody' })];
+    while (calls.length < 4) {
+      await story.sleep(dice.between(0, 1000));
+      calls.push(story.deposit('c1', amount, { to: 'nobody', within: dice.between(1, 5000) }));
+    }
+    await Promise.all(calls);
   },
 });

@@ -7,6 +7,7 @@ export default defineScenario({
   note: '04-messages-and-rpc#unknown',
   cites: 'Saltzer, Reed & Clark 1984',
   shape: 'story',
+  extraRules: ['ends-by-deadline', 'quiet-after-end'],
   witnesses: {
     executed: 'a call that was executed ended unknown',
     late: 'a server started while a call to it was open',

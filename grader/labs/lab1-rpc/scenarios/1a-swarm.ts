@@ -16,6 +16,8 @@ export default defineScenario({
   title: 'on a bad network, a call ends with its reply or at its deadline.',
   note: '04-messages-and-rpc#every-call-ends',
   shape: 'swarm',
+  extraRules: ['ends-by-deadline'],
+  options: { roughDeadlines: true },
   witnesses: { late: 'a reply arrived after the end of its call' },
   async run(story) {
     const { nemesis, dice } = story;

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab1';
+import { defineScenario, drawWrite } from '#kit/lab1';
 import { drawDuration, seedNumber } from '#kit/wide';
 
 /** ms that the bank works on the call: a mark that expires must not let a copy in. */
@@ -35,13 +35,12 @@ export default defineScenario({
       `The bank works on a deposit for ${think} ms; copies of its request come meanwhile.`,
     );
     const { askedAgain } = story.dropReplies([memo]);
-    const args = { memo, account: 'alice', amount: dice.integer(1, 50) };
-    const deposit = story.call('c1', 'deposit', args, { within: think + 10_000 });
+    const call = story.call('c1', ...drawWrite(story, memo), { within: think + 10_000 });
     await story.until(() => askedAgain.size > 0, think + 60_000);
     story.note('The replies were lost so far, and the client has asked again.');
     nemesis.endAllFaults();
-    await deposit;
+    await call;
     // A copy that was let in ends by then. A new call would take longer than the rules allow.
-    await (think > 1000 ? story.sleep(think) : story.balance('c1'));
+    await (think > 500 ? story.sleep(think) : story.balance('c1'));
   },
 });

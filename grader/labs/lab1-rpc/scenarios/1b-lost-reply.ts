@@ -1,4 +1,4 @@
-import { defineScenario, type BankStory } from '#kit/lab1';
+import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
 import { OVER_128, isNthSeed } from '#kit/wide';
 
 /** Characters of a name: a datagram has room for three such names. */
@@ -19,7 +19,7 @@ async function loseLongReplies(story: BankStory): Promise<void> {
 export default defineScenario({
   steps: ['B2'],
   points: 2,
-  title: 'a deposit is made only once, even if the reply is lost.',
+  title: 'a call is executed only once, even if the reply is lost.',
   note: '05-exactly-once#name-the-call',
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',
@@ -32,8 +32,8 @@ export default defineScenario({
     const memos = [story.nextMemo(), story.nextMemo(), story.nextMemo()];
     const { askedAgain } = story.dropReplies(memos);
     for (const [i, memo] of memos.entries()) {
-      story.note(`Deposit ${i + 1} of 3: the reply is lost until the client has asked again.`);
-      await story.call('c1', 'deposit', { memo, account: 'alice', amount: dice.integer(1, 50) });
+      story.note(`Call ${i + 1} of 3: the reply is lost until the client has asked again.`);
+      await story.call('c1', ...drawWrite(story, memo));
     }
     story.witness('again', askedAgain.size === 3);
     nemesis.endAllFaults();

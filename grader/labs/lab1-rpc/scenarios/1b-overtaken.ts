@@ -1,4 +1,4 @@
-import { defineScenario, type BankStory } from '#kit/lab1';
+import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
 import { seedNumber } from '#kit/wide';
 
 /** More calls than a server may keep in a window of a fixed size. */
@@ -49,16 +49,13 @@ export default defineScenario({
     story.addClients(['c1']);
     const memos = [story.nextMemo(), story.nextMemo(), story.nextMemo(), story.nextMemo()];
     const [first = '', ...later] = memos;
-    const amount = () => dice.integer(1, 50);
 
     story.note(
       'Four calls are open. The requests for the first are held; of all, replies are lost.',
     );
     const held = nemesis.hold({ from: 'c1', where: story.matchCalls(first) });
     const { askedAgain } = story.dropReplies(memos);
-    const calls = memos.map((memo) =>
-      story.call('c1', 'deposit', { memo, account: dice.pick(['alice', 'bob']), amount: amount() }),
-    );
+    const calls = memos.map((memo) => story.call('c1', ...drawWrite(story, memo)));
     await Promise.all([...calls.slice(1), gatherRequests(story)]);
 
     story.note('The three later calls have been answered. Now the first request arrives.');

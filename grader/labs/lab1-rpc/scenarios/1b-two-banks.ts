@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab1';
+import { defineScenario, drawWrite } from '#kit/lab1';
 
 export default defineScenario({
   steps: ['B4'],
@@ -18,12 +18,10 @@ export default defineScenario({
     story.addClients(['c1']);
     const amount = () => dice.integer(1, 50);
 
-    story.note(`Two deposits are made at ${near}, and their replies are lost.`);
+    story.note(`Two calls are executed at ${near}, and their replies are lost.`);
     const memos = [story.nextMemo(), story.nextMemo()];
     const { askedAgain } = story.dropReplies(memos, near);
-    const unheard = memos.map((memo) =>
-      story.call('c1', 'deposit', { memo, account: 'alice', amount: amount() }, { to: near }),
-    );
+    const unheard = memos.map((memo) => story.call('c1', ...drawWrite(story, memo), { to: near }));
     await story.until(() => memos.every((memo) => story.isExecuted(memo, near)));
     story.world.declareCalm();
     for (let left = dice.integer(2, 4); left > 0; left--) {

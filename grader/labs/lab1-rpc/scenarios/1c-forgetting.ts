@@ -22,6 +22,9 @@ async function setOwner(
   return outcome.status === 'ok' ? (outcome.value.previous?.length ?? 0) : 0;
 }
 
+const copyFirstMessages = ({ nemesis }: BankStory, from: NodeId) =>
+  ['note', 'request'].map((kind) => nemesis.holdCopy({ from, kind, times: 1 }));
+
 export default defineScenario({
   steps: ['C2'],
   points: 4,
@@ -58,7 +61,7 @@ export default defineScenario({
     story.addBank();
     story.addClients(NODES);
 
-    const kept = NODES.map((from) => nemesis.holdCopy({ from, kind: 'request', times: 1 }));
+    const kept = NODES.flatMap((from) => copyFirstMessages(story, from));
     story.note('Of each client one call ends unknown: nobody will ask for it again.');
     const given = NODES.map(() => story.nextMemo());
     const unheard = nemesis.drop({ from: 'bank', where: story.matchCalls(...given) });

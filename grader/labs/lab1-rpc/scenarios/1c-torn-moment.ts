@@ -1,5 +1,5 @@
 import type { Millis } from '#harness';
-import { defineScenario, type BankStory } from '#kit/lab1';
+import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
 
 const INSTANTS = [
   'while it works on',
@@ -37,7 +37,7 @@ function crashAt(
 export default defineScenario({
   steps: ['C1'],
   points: 6,
-  title: 'a crash before the reply neither loses nor repeats a deposit.',
+  title: 'a crash before the reply neither loses nor repeats a call.',
   note: '05-exactly-once#one-save',
   cites: 'Gray 1978',
   shape: 'story',
@@ -64,15 +64,14 @@ export default defineScenario({
     for (const instant of dice.shuffled(INSTANTS)) {
       memo = story.nextMemo();
       hasReplied = false;
-      story.note(`The bank crashes ${instant} a deposit.`);
+      story.note(`The bank crashes ${instant} a call.`);
       const lost = nemesis.drop({ from: 'bank', where: story.matchCalls(memo), times: 1 });
       crashAt(instant, think, memo, story);
-      const args = { memo, account: 'alice', amount: dice.integer(1, 50) };
-      const deposit = story.call('c1', 'deposit', args);
+      const call = story.call('c1', ...drawWrite(story, memo));
       await story.until(() => !story.world.nodes.get('bank')?.life, 5000);
       lost.lift();
       story.world.declareCalm();
-      await deposit;
+      await call;
       await story.sleep(dice.between(20, 60));
     }
     nemesis.endAllFaults();

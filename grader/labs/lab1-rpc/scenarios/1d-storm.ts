@@ -70,7 +70,7 @@ function drawWishes(story: BankStory): Wish[] {
 }
 
 export default defineScenario({
-  steps: ['D3', 'D4'],
+  steps: ['D4'],
   points: 5,
   title: 'each intent is carried out exactly once, whatever fails.',
   note: '05-exactly-once#intents',

@@ -1,4 +1,4 @@
-import { defineScenario, type BankStory } from '#kit/lab1';
+import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
 import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
 
 async function makeManyIntents(story: BankStory): Promise<void> {
@@ -26,10 +26,7 @@ export default defineScenario({
     const outcomes = () => Promise.all(memos.map((memo) => story.outcome('c1', memo)));
 
     story.note('The outcomes of some intents are told.');
-    for (const memo of memos) {
-      const args = { memo, account: 'alice', amount: dice.integer(1, 50) };
-      await story.intend('c1', memo, 'deposit', args);
-    }
+    for (const memo of memos) await story.intend('c1', memo, ...drawWrite(story, memo));
     await outcomes();
     if (isNthSeed(story, 2)) await makeManyIntents(story);
 

@@ -108,7 +108,7 @@ export default defineScenario({
   note: '05-exactly-once#forgetting',
   cites: 'Saltzer, Reed & Clark 1984',
   shape: 'story',
-  extraRules: ['bounds-client-memory', 'bounds-server-memory'],
+  extraRules: ['bounds-client-memory', 'bounds-server-memory', 'quiet-after-end'],
   witnesses: {
     lives: 'an outcome was told in two lives',
     between: 'a client crashed soon after an answer, and its next call had been executed',

@@ -1,5 +1,5 @@
 import type { NodeId } from '#harness';
-import { defineScenario, type BankStory } from '#kit/lab1';
+import { defineScenario, isLongRun, type BankStory } from '#kit/lab1';
 
 async function askedTwiceInOneLife(story: BankStory, bank: NodeId): Promise<void> {
   story.note('The first request for one more intent is lost.');
@@ -54,7 +54,8 @@ export default defineScenario({
     const executed = () => reached.every(({ memo }) => story.isExecuted(memo, there));
     story.witness('down', await story.until(executed, 8000));
     await Promise.all(reached.map(({ name }) => story.outcome('c1', name)));
-    await story.sleep(dice.between(0, 3000));
+    // After a long outage, a client that has given up or backed off without limit stalls.
+    await story.sleep(isLongRun(story) ? dice.between(30_000, 60_000) : dice.between(0, 3000));
     down.end();
     nemesis.endAllFaults();
     await Promise.all(intents.map(({ name }) => story.outcome('c1', name)));

@@ -92,7 +92,7 @@ export default defineScenario({
     const instead = nemesis.tamper({ where: () => dice.chance(0.2) }, alter);
     const users = [...NODES, ...NODES, ...NODES].map((node) => callAgainAndAgain(story, node, 4));
     await story.sleep(1500);
-    story.witness('instead', instead.count > 0);
+    story.witness('instead', await story.until(() => instead.count > 0, 8000));
 
     story.note('From here on every true message arrives, among others.');
     nemesis.endAllFaults();

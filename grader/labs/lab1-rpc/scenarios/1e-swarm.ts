@@ -12,7 +12,7 @@ import { drawValue, followRun } from '#kit/wide';
 const NODES = ['c1', 'c2'];
 
 export default defineScenario({
-  steps: ['E1', 'E2'],
+  steps: ['E2'],
   points: 2,
   title: 'behind a seal, calls survive a bad network, restarts and junk.',
   note: '05-exactly-once#middleman',
@@ -24,7 +24,8 @@ export default defineScenario({
     story.on('start', ({ life }) => story.witness('restart', life > 1));
     const keys = createKeyring(story.seed, ['bank', ...NODES]);
     story.addBank({ keys: keys('bank'), think: dice.integer(0, 20) });
-    for (const node of NODES) story.addNode(node, { clients: 2, keys: keys(node) });
+    // The clients are banks too, so they would execute a request that is reflected back to them.
+    for (const node of NODES) story.addBank({ clients: 2, keys: keys(node) }, node);
     nemesis.setDials(drawBadNetwork(dice));
     await story.untilStarted();
     followRun(story).on('send', ({ forged, node, to, message }) => {
@@ -33,6 +34,7 @@ export default defineScenario({
       // A table of keys may seem to have one for a stranger who is called `constructor`.
       const stranger = dice.pick(['constructor', '__proto__', 'mallory']);
       if (dice.chance(0.3)) nemesis.forge(stranger, to, message);
+      else if (dice.chance(0.2)) nemesis.forge(to, node, message);
       else
         nemesis.forge(
           node,

@@ -1,6 +1,7 @@
-/** Before step D4: outcomes survive, and nobody forgets any of them. */
+/** Before step D4: outcomes survive, and `forget` isn't written yet. */
+import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
-import { DurableRpcClient, type Memory } from '../../../../solutions/lab1-rpc/durable-client.ts';
+import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.ts';
 import { otherParts } from './d1-no-durable-client.ts';
 
 export class ForgetsNothing extends DurableRpcClient {
@@ -8,8 +9,8 @@ export class ForgetsNothing extends DurableRpcClient {
     return 0;
   }
 
-  protected override withoutIntent(): Memory {
-    return this.memory;
+  override forget(): void {
+    todo('D4');
   }
 }
 

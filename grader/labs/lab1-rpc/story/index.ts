@@ -14,7 +14,7 @@ export { isLongRun } from './long-runs.ts';
 export { BankStory } from './bank-story.ts';
 export { startTraffic, type RunningTraffic, type TrafficOptions } from './traffic.ts';
 export { drawStrangeMessage, forgeStrangeExtras, JUNK } from './strange-messages.ts';
-export { createCallDrawer, drawNames, isOffered, type DrawnCall } from './wide-calls.ts';
+export { createCallDrawer, drawNames, drawWrite, isOffered, type DrawnCall } from './wide-calls.ts';
 export { harassCalls, widenWorkload } from './wide-runs.ts';
 export { alterMessage, createKeyring } from './alter-message.ts';
 export { drawBadNetwork } from '../../../kit/bad-network.ts';

@@ -14,6 +14,18 @@ export const drawNames = (dice: Dice, count: number): string[] => drawKeys(dice,
 
 export const isOffered = (method: string): boolean => !UNKNOWN_METHODS.includes(method);
 
+/**
+ * The method and arguments of a write, for `story.call('c1', ...drawWrite(story, memo))`. The seeds
+ * cycle through deposits (first), transfers (declined or not) and changes of owner.
+ */
+export function drawWrite(story: Story, memo: string): [Method, Args<Method>] {
+  const amount = story.dice.integer(1, 50);
+  const kind = seedNumber(story) % 3;
+  if (kind === 1) return ['deposit', { memo, account: 'alice', amount }];
+  if (kind === 0) return ['setOwner', { memo, account: 'alice', owner: memo }];
+  return ['transfer', { memo, from: 'alice', to: 'bob', amount: story.dice.pick([0, amount]) }];
+}
+
 /** Draws calls about a few accounts. With `payments`, many of them put a payment, often again. */
 export function createCallDrawer(story: Story, { payments = false } = {}): () => DrawnCall {
   const { dice } = story;
