@@ -17,6 +17,7 @@ export default defineScenario({
       await story.sleep(200);
     }
     await story.sleep(2000);
+    await story.untilWitnessed('lost');
     await story.healAndRead();
 
     story.note(`${replicas[0]} is cut off during one add. During the next, it can only send.`);

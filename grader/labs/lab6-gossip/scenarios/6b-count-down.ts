@@ -26,6 +26,7 @@ export default defineScenario({
       await story.increment(node, 'seats', by);
       await story.sleep(1000);
     }
+    await story.untilWitnessed('again');
     await story.healAndRead();
   },
 });

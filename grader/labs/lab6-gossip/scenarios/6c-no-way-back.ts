@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a session does not find an older value than before when it moves to a stale replica.',
   note: '26-merging#tokens',
   shape: 'story',
-  witnesses: { waited: 'a stale replica answered not-yet' },
+  witnesses: { stale: 'a session moved to a replica that still showed a removed item' },
   async run(story) {
     const [a, b, c] = story.startReplicas(3);
     await story.add(a, 'basket', 'tea');
@@ -14,7 +14,8 @@ export default defineScenario({
     story.nemesis.isolate(b);
     await story.remove(a, 'basket', 'tea');
     await story.read(a, 'basket', 'alice');
-    story.witness('waited', (await story.read(b, 'basket', 'alice')) === 'not-yet');
+    story.witness('stale', await story.isShown(b, 'basket', 'tea'));
+    await story.read(b, 'basket', 'alice');
     // These sessions have a token already, and see a write that their replica has from another.
     await story.read(c, 'wishes', 'bob');
     await story.add(c, 'notes', 'hello', 'carol');

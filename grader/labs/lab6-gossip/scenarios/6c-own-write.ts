@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'a session finds its own write, or is told to wait, when it moves across a cut.',
   note: '26-merging#tokens',
   shape: 'story',
-  witnesses: { waited: 'a replica answered not-yet, and served the session later' },
+  witnesses: { stale: 'a session moved to a replica that lacked its write, and was served later' },
   async run(story) {
     const { dice, nemesis } = story;
     const [a, b] = story.startReplicas(3);
@@ -25,7 +25,9 @@ export default defineScenario({
     // This replica has more writes than the sessions have seen, but other ones.
     for (const item of ['tea', 'jam', 'egg']) await story.add(b, 'basket', item);
     if (seedNumber(story) % 2 === 0) await story.restart(b);
-    const answer = await story.read(b, 'colour', 'alice');
+    // The replica need not answer not-yet, because a token may carry the missing write.
+    const isStale = !(await story.isShown(b, 'colour', 'mine'));
+    await story.read(b, 'colour', 'alice');
     // A call that is served in between must not make the token forget.
     await story.add(b, 'basket', 'oil', 'alice');
     await story.read(b, 'basket', 'alice');
@@ -35,6 +37,6 @@ export default defineScenario({
     await story.healAndRead();
     await story.increment(b, 'likes', 100, 'bob');
     const later = await story.read(b, 'colour', 'alice');
-    story.witness('waited', answer === 'not-yet' && Array.isArray(later));
+    story.witness('stale', isStale && Array.isArray(later));
   },
 });

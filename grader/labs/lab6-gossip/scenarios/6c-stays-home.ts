@@ -10,8 +10,10 @@ export default defineScenario({
   shape: 'story',
   witnesses: { served: 'the isolated replica confirmed all writes' },
   seeds: 3,
+  extraRules: ['within-budget'],
   async run(story) {
-    const [a, b] = story.startReplicas(3);
+    const replicas = story.startReplicas(3);
+    const [a, b] = replicas;
     story.nemesis.isolate(a);
     let confirmed = 0;
     // Each write has a key of its own, so a token cannot list the keys either.
@@ -26,6 +28,8 @@ export default defineScenario({
     story.nemesis.endAllFaults();
     await story.sleep(31_000);
     await story.read(b, 'r1', 'alice');
+    // Only this scenario limits tokens, so they must not grow with reads or moves here either.
+    for (let i = 1; i <= WRITES; i++) await story.read(story.dice.pick(replicas), `r${i}`, 'carol');
     await story.readEverywhere();
   },
 });

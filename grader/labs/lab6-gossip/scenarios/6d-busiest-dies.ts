@@ -9,6 +9,7 @@ export default defineScenario({
   witnesses: { timed: 'the delays of adds were measured' },
   seeds: 2,
   network: DISTANT_LINK,
+  extraRules: ['within-budget', 'visible-soon'],
   ...limitCosts({ messages: 15, longest: 15_000 }, { messages: 4.3, longest: 5403 }),
   async run(story) {
     const { median } = await runLoad(story, { crashesBusiest: true });

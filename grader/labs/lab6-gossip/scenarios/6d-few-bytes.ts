@@ -8,6 +8,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { counted: 'the bytes of 100 writes were counted' },
   seeds: 3,
+  extraRules: ['within-budget'],
   ...limitCosts({ bytes: 10_000 }, { bytes: 1164 }),
   async run(story) {
     const { dice, nemesis } = story;

@@ -9,6 +9,7 @@ export default defineScenario({
   witnesses: { timed: 'the delays of adds were measured' },
   seeds: 2,
   network: DISTANT_LINK,
+  extraRules: ['within-budget', 'visible-soon'],
   ...limitCosts(
     { messages: 15, bytes: 30_000, median: 1200, longest: 2500 },
     { messages: 7.3, bytes: 5509, median: 340, longest: 380 },

@@ -9,6 +9,7 @@ export default defineScenario({
   witnesses: { timed: 'the delays of adds were measured' },
   seeds: 2,
   network: DISTANT_LINK,
+  extraRules: ['within-budget', 'visible-soon'],
   ...limitCosts(
     { messages: 10, bytes: 30_000, median: 400, longest: 600 },
     { messages: 7.3, bytes: 5434, median: 330, longest: 380 },

@@ -194,6 +194,11 @@ export class GossipStory extends Story {
     return true;
   }
 
+  /** @internal Waits for a witness that needs a message: a correct replica may be long silent. */
+  untilWitnessed(name: string): Promise<boolean> {
+    return this.until(() => this.witnessed.has(name), PATIENCE);
+  }
+
   /** Reads everything now, a few times while the replicas catch up, and when they must have. */
   async waitAndRead(): Promise<void> {
     for (const ms of [0, 300, 1500, PATIENCE]) {

@@ -18,10 +18,13 @@ import { Switchboard } from './switchboard.ts';
 const TURN_TIME: Millis = 2500;
 /** The time limit of the calm is not meant for many rivals. */
 const MAX_OPEN_CALLS = 5;
-/** After so many events, no further turn begins. */
-const MAX_EVENTS = 20_000;
+/** A program with slow calls and frequent heartbeats must not reach the run's event limit. */
+const MAX_EVENTS = { turns: 20_000, reads: 100_000 } as const;
 /** Enough writes for a snapshot, or for a transfer in pieces. */
 const MANY_WRITES = [OVER_10, OVER_10, OVER_10, OVER_10, 24, 24, 70, OVER_128];
+
+const mayGoOn = ({ world }: ProjectStory, phase: keyof typeof MAX_EVENTS = 'turns'): boolean =>
+  world.kernel.eventCount < MAX_EVENTS[phase];
 
 class Turns {
   readonly #client: Client;
@@ -164,7 +167,7 @@ class Turns {
   async writeMany(): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
     this.#begin(this.#drawMajority(), 'over');
-    for (let left = dice.pick(MANY_WRITES); left > 0; left--) {
+    for (let left = dice.pick(MANY_WRITES); left > 0 && mayGoOn(story); left--) {
       const write = story.put(dice.pick(this.#group), 'many', this.#client.nextValue());
       if (!(await story.waitFor(write, TURN_TIME))) return;
     }
@@ -177,7 +180,7 @@ class Turns {
       this.#phase = 'whole';
       const { answers } = this.#story;
       await this.#finish([this.#client.read(reader, key)]);
-      if (this.#story.answers === answers) return;
+      if (this.#story.answers === answers || !mayGoOn(this.#story, 'reads')) return;
     }
   }
 }
@@ -200,14 +203,13 @@ export async function runTurns(client: Client, faults?: readonly Fault[]): Promi
   const turns = new Turns(client, has('restart'));
   const manyAt = workload === 'store' && dice.chance(0.15) ? dice.integer(0, 3) : -1;
   const [count, answered] = [dice.integer(5, 12), story.answers];
-  const mayGoOn = (): boolean => story.world.kernel.eventCount < MAX_EVENTS;
-  for (let i = 0; i < count && mayGoOn(); i++) {
+  for (let i = 0; i < count && mayGoOn(story); i++) {
     // After a decision, little is left to go wrong.
     if (workload === 'consensus' && story.answers > answered + 1) break;
     if (i === manyAt) await turns.writeMany();
     await turns.takeTurn(has('clock'));
   }
-  for (let i = 0; i < 2 && mayGoOn(); i++) await turns.readAll();
+  for (let i = 0; i < 2 && mayGoOn(story); i++) await turns.readAll();
   // A server that has got stuck shows only when the others need it.
   if (has('death') && dice.chance(0.6))
     for (const node of servers.slice(0, Math.floor((servers.length - 1) / 2))) story.kill(node);
