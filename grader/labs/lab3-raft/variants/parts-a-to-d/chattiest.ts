@@ -3,11 +3,10 @@ import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import {
   ELECTION_TIMEOUT_MIN,
   HEARTBEAT_INTERVAL,
-  type AppendEntriesArgs,
-  type AppendEntriesReply,
+  type Index,
   type RequestVoteArgs,
 } from '../../../../../labs/lab3-raft/types.ts';
-import type { Follower, Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
+import type { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
 import { lastIndex } from '../../../../../solutions/lab3-raft/log.ts';
 import {
   MembershipLeadership,
@@ -26,29 +25,28 @@ class EagerLeadership extends MembershipLeadership {
   }
 
   override replicate(): void {
-    const args = this.appendEntriesArgs(lastIndex(this.server.log));
-    for (const [peer, follower] of this.followers)
-      if (follower.pendingRequest !== undefined)
-        this.server.env.spawn('pipeline', () => this.#pipeline(peer, follower, args));
+    for (const [peer, { pendingRequest }] of this.followers)
+      if (pendingRequest !== undefined) this.#push(peer, lastIndex(this.server.log));
     super.replicate();
   }
 
-  /** A refusal may only mean that this request overtook an earlier one, so it changes nothing. */
-  async #pipeline(peer: NodeId, follower: Follower, args: AppendEntriesArgs): Promise<void> {
-    const reply = await this.server.env.rpc.call(peer, 'AppendEntries', args);
-    if (reply && this.isStillLeading(reply.term) && reply.success)
-      this.handleAppendReply(follower, args, reply);
+  protected override advanceCommitIndex(): void {
+    const before = this.server.commitIndex;
+    super.advanceCommitIndex();
+    if (this.server.commitIndex === before) return;
+    for (const peer of this.followers.keys()) this.#push(peer, lastIndex(this.server.log) + 1);
   }
 
-  protected override handleAppendReply(
-    follower: Follower,
-    args: AppendEntriesArgs,
-    reply: AppendEntriesReply,
-  ): void {
-    super.handleAppendReply(follower, args, reply);
-    if (args.leaderCommit === this.server.commitIndex) return;
-    for (const [peer, one] of this.followers)
-      if (one === follower && one.pendingRequest === undefined) this.sendTo(peer);
+  /** Doesn't wait for earlier requests, and so ignores a refusal: it may have overtaken them. */
+  #push(peer: NodeId, from: Index): void {
+    const { env } = this.server;
+    const args = this.appendEntriesArgs(from);
+    env.spawn('push', async () => {
+      const reply = await env.rpc.call(peer, 'AppendEntries', args);
+      const follower = this.followers.get(peer);
+      if (reply && this.isStillLeading(reply.term) && reply.success && follower)
+        this.handleAppendReply(follower, args, reply);
+    });
   }
 }
 
