@@ -5,7 +5,7 @@ import { startWithServer } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A candidate does not count its own vote.',
   killers: ['3a-deaf-leader'],
-  rule: 'sends-heartbeats',
+  rule: 'elects-a-leader',
 });
 
 class Mutant extends RaftServer {

@@ -4,7 +4,7 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A deposed leader keeps its old election deadline, and immediately starts an election.',
-  killers: ['3a-old-leader'],
+  killers: ['3a-partitions'],
   rule: 'election-timeout',
 });
 

@@ -4,7 +4,7 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A server starts an election as soon as it is up.',
-  killers: ['3a-first-leader', '3a-new-life'],
+  killers: ['3a-lost-votes'],
   rule: 'election-timeout',
   curedByWaits: { start: 'The wait then takes the place of the first timeout.' },
 });

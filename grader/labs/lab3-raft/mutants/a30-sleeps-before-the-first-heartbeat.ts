@@ -5,7 +5,7 @@ import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A new leader waits for a whole interval before it sends its first heartbeats.',
-  killers: ['3a-first-leader'],
+  killers: ['3a-quiet-leader'],
   rule: 'sends-heartbeats',
 });
 

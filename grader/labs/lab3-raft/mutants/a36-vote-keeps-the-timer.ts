@@ -5,7 +5,7 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A server does not reset its election timer when it grants a vote.',
-  killers: ['3a-slow-network'],
+  killers: ['3a-partitions'],
   rule: 'election-timeout',
 });
 

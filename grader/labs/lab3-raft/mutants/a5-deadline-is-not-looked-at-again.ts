@@ -4,7 +4,7 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A server does not check its election deadline again when it wakes.',
-  killers: ['3a-quiet-leader'],
+  killers: ['3a-one-heartbeat', '3a-quiet-leader'],
   rule: 'election-timeout',
 });
 

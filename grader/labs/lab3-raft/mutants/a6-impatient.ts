@@ -5,7 +5,7 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A server uses election timeouts of 25 to 50 ms, as short as the heartbeat interval.',
-  killers: ['3a-quiet-leader'],
+  killers: ['3a-lost-votes', '3a-quiet-leader'],
   rule: 'election-timeout',
 });
 

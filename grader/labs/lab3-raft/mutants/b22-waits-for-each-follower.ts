@@ -5,7 +5,7 @@ import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader sends to the next follower only when the one before has replied.',
-  killers: ['3b-majority-up'],
+  killers: ['3a-follower-gone'],
   rule: 'sends-heartbeats',
 });
 

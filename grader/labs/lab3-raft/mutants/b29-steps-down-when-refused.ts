@@ -10,7 +10,7 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A leader steps down after any refusal of AppendEntries, whatever its term is.',
-  killers: ['3b-late-refusals'],
+  killers: ['3b-nobody-answers'],
   rule: 'sends-heartbeats',
 });
 

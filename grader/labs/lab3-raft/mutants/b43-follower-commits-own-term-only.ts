@@ -7,7 +7,7 @@ import { startWithServer } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A follower, like a leader, commits only entries of the current term.',
   killers: ['3b-back-up'],
-  rule: 'follows-commit',
+  rule: 'makes-progress',
 });
 
 class Mutant extends RaftServer {

@@ -7,6 +7,7 @@ export default defineScenario({
   note: '11-raft-elections#terms',
   cites: 'Raft §5.1, §5.2',
   shape: 'story',
+  extraRules: ['starts-election'],
   witnesses: {
     heard: 'servers heard the leader of an old term as often as one that leads',
     led: 'one of them led a newer term',

@@ -7,6 +7,7 @@ export default defineScenario({
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2',
   shape: 'story',
+  extraRules: ['sends-heartbeats'],
   witnesses: { stays: 'a follower was down for three seconds, and the term stayed the same' },
   async run(story) {
     const { dice } = story;

@@ -20,6 +20,7 @@ export default defineScenario({
   cites: 'Raft §5.2',
   shape: 'story',
   seeds: 2,
+  extraRules: ['starts-election'],
   witnesses: {
     terms: 'a server went through more than ten terms alone',
     led: 'later a server led',

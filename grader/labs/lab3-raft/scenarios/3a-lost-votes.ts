@@ -10,6 +10,7 @@ export default defineScenario({
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2',
   shape: 'story',
+  extraRules: ['election-timeout'],
   witnesses: {
     candidates: 'every server asked for votes in thirteen terms, and no request arrived',
     led: 'later one of them led',

@@ -9,6 +9,7 @@ export default defineScenario({
   note: '11-raft-elections#step-down',
   cites: 'Raft §5.2',
   shape: 'story',
+  extraRules: ['election-timeout'],
   witnesses: {
     followed: 'four times a candidate accepted one heartbeat of a leader of its term',
     again: 'each time it heard nothing more, and started the next election',

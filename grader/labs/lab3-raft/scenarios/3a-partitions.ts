@@ -17,6 +17,7 @@ export default defineScenario({
   note: '13-raft-safety#election-safety',
   cites: 'Raft §5.2, Figure 3',
   shape: 'swarm',
+  extraRules: ['election-timeout'],
   witnesses: {
     elections: 'there were leaders of two terms',
     calm: 'when the world was calm again, a server led',

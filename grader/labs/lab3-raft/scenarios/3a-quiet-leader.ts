@@ -7,7 +7,7 @@ export default defineScenario({
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2',
   shape: 'story',
-  extraRules: ['few-messages'],
+  extraRules: ['sends-heartbeats', 'few-messages'],
   // Of three servers one leads: 200 heartbeats, and as many more for whoever sends some twice.
   options: { messages: 450, twins: 20 },
   witnesses: { quiet: 'one server led for five seconds' },

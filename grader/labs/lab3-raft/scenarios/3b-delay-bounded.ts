@@ -32,6 +32,12 @@ export default defineScenario({
     const clients = startTraffic(story, { gap: dice.between(50, 150) });
     await disruptLeadersUntil(story, BUSY);
     clients.stop();
+    // A program with long election timeouts may have outlasted every fault.
+    const leader = story.leader();
+    if (leader !== undefined && story.highestTerm() === 1) {
+      nemesis.isolate(leader);
+      await story.waitForLeader({ above: 1 });
+    }
     await agreeAfterCalm(story);
     story.witness('applied', story.isApplied(10));
   },

@@ -8,9 +8,9 @@ export default defineScenario({
   title: 'if a follower does not reply, the leader sends no extra messages.',
   note: '12-raft-log#budgets',
   shape: 'story',
-  extraRules: ['few-messages'],
-  // About 100 heartbeats, 80 commands, and as many again for what is missed; 20 may be in flight.
-  options: { messages: 300, unanswered: 20 },
+  extraRules: ['sends-heartbeats', 'few-messages'],
+  // Twice what two followers need for 80 commands and 45 heartbeats; 20 may be in flight.
+  options: { messages: 500, unanswered: 20 },
   witnesses: {
     away: 'a leader applied forty commands, and still led, while a follower did not answer',
   },

@@ -10,6 +10,7 @@ export default defineScenario({
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2, §5.4.1, Figure 2',
   shape: 'story',
+  extraRules: ['starts-election'],
   witnesses: {
     asked: 'a server without the last entries asked for votes, with no leader to be heard',
     won: 'a server that had them was elected all the same',

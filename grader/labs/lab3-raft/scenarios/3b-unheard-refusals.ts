@@ -11,6 +11,7 @@ export default defineScenario({
   cites: 'Raft, Figure 2: Followers',
   shape: 'story',
   seeds: 4,
+  extraRules: ['election-timeout'],
   witnesses: { refused: 'n1 refused the AppendEntries of its leader for more than a second' },
   async run(story) {
     startWithPuppets(story, 3);

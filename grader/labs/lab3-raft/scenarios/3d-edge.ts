@@ -14,8 +14,6 @@ export default defineScenario({
   note: '15-raft-snapshots#trim',
   cites: 'Raft §7, Figure 12 (lastIncludedIndex, lastIncludedTerm)',
   shape: 'story',
-  extraRules: ['log-is-trimmed'],
-  options: { logEntries: 18 },
   witnesses: {
     edge: 'AppendEntries went on right behind the snapshots of its sender and its receiver',
     vote: 'a vote was asked for by a server whose log was a snapshot and nothing else',

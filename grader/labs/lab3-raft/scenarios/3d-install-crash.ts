@@ -7,8 +7,6 @@ export default defineScenario({
   note: '15-raft-snapshots#install',
   cites: 'Raft §7',
   shape: 'story',
-  extraRules: ['log-is-trimmed'],
-  options: { logEntries: 22 },
   witnesses: {
     acknowledged: 'a server crashed in the instant in which it acknowledged a snapshot',
     carried: 'its next life carried a majority on',

@@ -14,8 +14,7 @@ export default defineScenario({
   note: '15-raft-snapshots#install',
   cites: 'Raft §7',
   shape: 'story',
-  extraRules: ['log-is-trimmed'],
-  options: { logEntries: 20 },
+  extraRules: ['snapshot-once'],
   witnesses: {
     late: 'a leader heard that its snapshot had arrived when it had a later one, and still led',
     caughtUp: 'the server that was given it caught up',

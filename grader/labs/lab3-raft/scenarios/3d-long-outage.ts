@@ -12,6 +12,7 @@ export default defineScenario({
   cites: 'Raft §7',
   shape: 'story',
   seeds: 2,
+  extraRules: ['sends-heartbeats'],
   witnesses: { caught: 'a follower that had been away for eight seconds applied all commands' },
   async run(story) {
     const { dice } = story;

@@ -8,8 +8,6 @@ export default defineScenario({
   note: '15-raft-snapshots#install',
   cites: 'Raft §7',
   shape: 'story',
-  extraRules: ['log-is-trimmed'],
-  options: { logEntries: 20 },
   witnesses: {
     running: 'a copy of a snapshot reached a server that had applied more than it holds',
     restarted: 'a copy of a snapshot reached the next life of the server that had been given it',

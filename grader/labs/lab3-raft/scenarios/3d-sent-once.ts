@@ -6,8 +6,7 @@ export default defineScenario({
   title: 'a leader does not send an acknowledged snapshot again.',
   note: '15-raft-snapshots#install',
   shape: 'story',
-  extraRules: ['log-is-trimmed'],
-  options: { logEntries: 20 },
+  extraRules: ['snapshot-once'],
   witnesses: {
     sent: 'a snapshot of twenty kilobytes was sent to a server that had been away',
     went: 'the server applied ten more commands behind it',

@@ -14,6 +14,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',
   extraRules: [
+    'starts-election',
     'pre-vote-first',
     'pre-vote-up-to-date',
     'refuses-while-led',

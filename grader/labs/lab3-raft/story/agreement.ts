@@ -23,9 +23,14 @@ export async function reachAgreement(
   return undefined;
 }
 
-/** Calm, and then one more command: everybody must come to apply it, and all before it. */
+/** Ends all faults. Every server must catch up with the leader, then apply one more command. */
 export async function agreeAfterCalm(story: RaftStory): Promise<void> {
   await story.healCluster();
+  // A new command would hide a leader that never repairs an idle follower.
+  const applied = story.lastApplied(story.leader() ?? '');
+  const hasCaughtUp = (): boolean =>
+    story.serversUp().every((id) => story.lastApplied(id) >= applied);
+  if (!hasCaughtUp()) await story.until(hasCaughtUp, 2000);
   const accepted = await story.proposeToLeader();
   if (accepted) await story.until(() => story.isApplied(accepted.command), 2000);
 }

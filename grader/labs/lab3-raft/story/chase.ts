@@ -3,6 +3,7 @@ import type { FaultKind, Millis, NodeId } from '#harness';
 import {
   drawDuration,
   followRun,
+  isNthSeed,
   keepLateCopies,
   strikeAfterEachKind,
   type Harm,
@@ -11,7 +12,7 @@ import {
 import type { RaftStory } from './raft-story.ts';
 import { isolateAll, outlastTimeouts } from './long-outage.ts';
 import { proposeMany } from './wide-clients.ts';
-import { isFromLeader, messageTerm } from './wire.ts';
+import { isFromLeader, matchReplies, matchRequests, messageTerm, parseRequest } from './wire.ts';
 
 export type ChaseOptions = {
   readonly for: Millis;
@@ -61,6 +62,45 @@ function cutOffLeader(story: RaftStory, run: RunFollower, node: NodeId, options:
 }
 
 /**
+ * Two moments that random faults rarely hit: rival candidates restart before they hear from each
+ * other, and a candidate gets its votes only after it has started its next election.
+ */
+async function disruptElection(story: RaftStory, crashes: boolean): Promise<void> {
+  const { nemesis, serverIds } = story;
+  nemesis.endAllFaults();
+  story.note('The leader falls silent, and vote requests and votes are delayed.');
+  for (const method of ['AppendEntries', 'InstallSnapshot'])
+    nemesis.beginFault({ kind: 'block', match: { kind: 'rpc', method } });
+  if (crashes) {
+    const requests = nemesis.hold(matchRequests('RequestVote'));
+    const before = story.highestTerm();
+    const findRivals = (): NodeId[] =>
+      serverIds.filter((id) => story.termOf(id) === Math.max(before + 1, story.highestTerm()));
+    await story.until(() => findRivals().length >= 2, 3000);
+    const rivals = findRivals();
+    story.crash(...rivals);
+    await story.sleep(5);
+    story.restart(...rivals);
+    await story.sleep(5);
+    requests.lift();
+    requests.release();
+    await story.sleep(20);
+  }
+  const votes = nemesis.hold(matchReplies('RequestVote', { where: (one) => one.voteGranted }));
+  const campaigns = new Map<NodeId, number>();
+  let isAskingAgain = false;
+  story.on('send', ({ node, message }) => {
+    const request = parseRequest(message);
+    if (request?.method !== 'RequestVote') return;
+    isAskingAgain ||= request.args.term > (campaigns.get(node) ?? Infinity);
+    campaigns.set(node, request.args.term);
+  });
+  await story.until(() => isAskingAgain, 4000);
+  votes.release();
+  await story.sleep(20);
+}
+
+/**
  * Cuts off each new leader soon after its election, harms servers right after each kind of message
  * and save, and delivers late copies at new terms and snapshots. Each run draws how much of each,
  * and most runs then outlast every timeout of a call or of an election. Resolves with the number of
@@ -104,5 +144,7 @@ export async function chaseCluster(story: RaftStory, options: ChaseOptions): Pro
   await story.sleep(options.for);
   if (dice.chance(0.5)) await outlastTimeouts(story);
   else if (dice.chance(0.6)) await isolateAll(story);
+  if (victims.length > 2 && [3, 6, 9].some((nth) => isNthSeed(story, nth)))
+    await disruptElection(story, crashes);
   return leaders;
 }

@@ -262,7 +262,9 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
   #checkChange(server: ServerState, change: PlacedConfiguration, now: Evidence): void {
     const { id, leadingTerm, view } = server;
     const previous = this.#newest(server, change.index - 1);
-    const bound = Math.min(this.#committedBound(server, previous), change.index - 1);
+    // The same save may hold a snapshot. What it covers is committed, and has no term in the log.
+    const committed = Math.max(this.#committedBound(server, previous), view.base.index);
+    const bound = Math.min(committed, change.index - 1);
     const start =
       `${id} leads term ${leadingTerm} and appends the configuration ` +
       `${describeConfiguration(change)}`;

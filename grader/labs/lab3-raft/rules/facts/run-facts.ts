@@ -60,7 +60,7 @@ export class RunFacts {
   updateCommitted(server: ServerState, term: Term): void {
     if (!server.termsLedInThisLife.has(term)) return;
     const termAt = (index: Index): Term =>
-      this.leaders.termAt(term, index) ?? server.view.termAt(index) ?? 0;
+      this.leaders.termAt(term, index) ?? server.view.termAt(index) ?? term;
     server.knowledge.updateCommitted(term, server.view, this.serverNames.length, termAt);
   }
 }

@@ -256,6 +256,28 @@ describe('makes-progress', () => {
     expect(down.run.at(2000).brokenRules).toEqual([]);
   });
 
+  describe('an idle follower that missed a committed entry', () => {
+    const missed = (): HandWrittenRaftRun => {
+      const run = lead();
+      run.replicate('n1', 'n2', 1, run.proposeAndSave('n1', 1, [], 'x1'));
+      return run.exchange(run.append('n1', 'n2', 1, [1, 1], [], 1), createAppendSuccess(1));
+    };
+
+    test('must catch up within 1.5 s of calm', () => {
+      expect(beats(missed(), 3000, 1, ['n3']).brokenRules).toEqual([]);
+      const run = beats(missed().calm(), 1500, 1, ['n3']);
+      expect(run.brokenRules).toEqual([]);
+      expect(beats(run, 1700, 1, ['n3']).brokenRules).toContain('makes-progress');
+    });
+
+    test("need not apply an older term's entry that the new leader can't commit", () => {
+      const run = missed().elect('n2', 2, ['n1'], [1, 1]).save('n3', { currentTerm: 2 }).calm();
+      for (let at = 100; at < 3000; at += 50)
+        run.at(at).exchange(run.append('n2', 'n3', 2, [0, 0]), createAppendSuccess(2));
+      expect(run.brokenRules).toEqual([]);
+    });
+  });
+
   test('after another election nothing is owed, and before the calm nothing was', () => {
     const { run } = accepted();
     const came = run.deliver(run.requestVote('n2', 'n3', 2));
