@@ -9,7 +9,7 @@ import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'The coordinator gives each worker a fixed share of the tasks.',
-  killers: ['2b-last-map'],
+  killers: ['2b-parallel-maps'],
   rule: 'keeps-workers-busy',
 });
 

@@ -153,8 +153,18 @@ describe('shares-reduce-tasks', () => {
 
   test('a worker that is idle while nobody reduces for an output file is reported', () => {
     const run = mapAll().reduce('w1', 'the', 2);
+    // Each of the two input files adds time to fetch its output.
+    run.waitUntil(380);
+    expect(run.brokenRequestedRules).not.toContain('shares-reduce-tasks');
     run.waitUntil(400);
     expect(run.brokenRequestedRules).toContain('shares-reduce-tasks');
+  });
+
+  test('a worker that commits an output with no keys is not idle', () => {
+    const run = new HandWrittenJob({ a: 'the' }).map('w1', 'a', 3).at(300);
+    run.beginMap('w2', 'a', 3);
+    run.commit('w1', 'out-1', '').waitUntil(600);
+    expect(run.brokenRequestedRules).not.toContain('shares-reduce-tasks');
   });
 
   test('a worker may be idle when somebody has begun each reduce task', () => {

@@ -100,6 +100,7 @@ const table = [
     sentence: 'While all workers are healthy, each map task runs at most twice.',
     from: 'B',
     judgesSpeed: true,
+    isPacing: true,
     note: `${NOTE}#stragglers`,
     question:
       'Why was this task started again? What did your program assume when no reply came, or ' +
@@ -117,6 +118,7 @@ const table = [
     sentence: 'No healthy worker is idle while a map task waits.',
     from: 'B',
     judgesSpeed: true,
+    isPacing: true,
     note: `${NOTE}#the-model`,
     question: 'A map task is waiting and a worker is idle. What is that worker waiting for?',
   },

@@ -226,7 +226,11 @@ export class RunFacts {
         this.beginnings.delete(change.from ?? change.name);
         const writes = (this.outputs.get(change.name)?.writes ?? 0) + 1;
         this.outputs.set(change.name, { ...change, at, writes });
-        return;
+        // A reduce task with no keys never calls `reduce`, but its worker wasn't idle.
+        const writer = this.world.node(change.by);
+        if (writer.tasks > 0) return;
+        writer.idleSince = at;
+        return this.#watchers.notify('onIdle', writer);
       }
     }
   }

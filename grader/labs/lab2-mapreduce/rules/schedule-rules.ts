@@ -19,12 +19,16 @@ export const scheduleRules = { rules: RULES, watch };
 
 /** A worker that asks for work five times a second is idle for up to 200 ms. */
 const MAX_IDLE: Millis = 300;
+/** The rules see a task begin only at `job.map` or `job.reduce`, after a few messages … */
+const TIME_TO_BEGIN: Millis = 50;
+/** … and after a reduce task has fetched each map output, perhaps one by one from busy workers. */
+const TIME_TO_FETCH: Millis = 20;
 /** So often a map task may run while all are healthy: once, and once more as a backup. */
 const MAX_RUNS = 2;
 /** What a worker and the disk need to let the coordinator know of a completed task. */
 const TIME_TO_RECORD: Millis = 500;
-/** Messages take time too, and a slow worker must be noticed. */
-const SLACK = { factor: 1.1, parallel: 150, straggler: 2000 };
+/** Messages take time, each phase may begin with idle workers, and a straggler must be noticed. */
+const SLACK = { factor: 1.1, parallel: 2 * MAX_IDLE + 150, straggler: 2000 };
 
 function watch(context: Context, facts: RunFacts): RunWatcher {
   const rules = new ScheduleRules(context, facts);
@@ -74,8 +78,9 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     if (own.slice(0, -1).some((one) => this.facts.world.node(one.node).hasFailed)) return;
     // A later life may not know a task that an earlier one gave out, and wait for a failed worker.
     const lives = coordinatorLives.slice(0, this.#hasWorkerFailed() ? 1 : -1);
-    const before = own.find(({ endedAt = Infinity }) =>
-      lives.some((life) => this.#couldRecord(endedAt, life)),
+    // A coordinator hears only about the tasks that it assigned since its last restart.
+    const before = own.find(({ startedAt: begun, endedAt = Infinity }) =>
+      lives.some((life) => begun >= life.startedAt && endedAt + TIME_TO_RECORD <= life.endedAt),
     );
     if (before?.endedAt === undefined) return;
     const began = coordinatorLives.at(-1)?.startedAt ?? startedAt;
@@ -89,13 +94,6 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  #couldRecord(
-    at: Millis,
-    life: { readonly startedAt: Millis; readonly endedAt: Millis },
-  ): boolean {
-    return at >= life.startedAt && at + TIME_TO_RECORD <= life.endedAt;
-  }
-
   #hasWorkerFailed(): boolean {
     return this.facts.workers.some((id) => this.facts.world.node(id).hasFailed);
   }
@@ -104,14 +102,15 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
 
   expectWork(worker: WorkerFacts): void {
     const since = worker.idleSince;
-    this.context.after(MAX_IDLE, () => {
+    const limit = MAX_IDLE + TIME_TO_BEGIN;
+    this.context.after(limit, () => {
       const { firstFaultAt, doneAt, completeAt, coordinator = '' } = this.facts;
       if (firstFaultAt !== undefined || doneAt !== undefined || completeAt === undefined) return;
       if (worker.tasks > 0 || worker.idleSince !== since) return;
       const waiting = this.#findWaitingInput();
       if (waiting === undefined) return;
       const text =
-        `${worker.id} has been idle for ${formatMs(MAX_IDLE)}, although nobody has begun to map ` +
+        `${worker.id} has been idle for ${formatMs(limit)}, although nobody has begun to map ` +
         `${waiting}.`;
       this.report('keeps-workers-busy', coordinator, text, [
         proof(since, worker.id, worker.lastWork?.text ?? 'starts, and is idle'),
@@ -154,7 +153,8 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
 
   #expectReducer(worker: WorkerFacts): void {
     const since = worker.idleSince;
-    this.context.after(MAX_IDLE, () => {
+    const limit = MAX_IDLE + TIME_TO_BEGIN + TIME_TO_FETCH * (this.facts.job?.inputs.length ?? 0);
+    this.context.after(limit, () => {
       const { firstFaultAt, doneAt, completeAt, coordinator = '' } = this.facts;
       if (firstFaultAt !== undefined || doneAt !== undefined || completeAt === undefined) return;
       if (worker.tasks > 0 || worker.idleSince !== since) return;
@@ -162,7 +162,7 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
       if (waiting === undefined) return;
       const now = this.context.now();
       const text =
-        `The last map task ended at least ${formatMs(MAX_IDLE)} ago. ${worker.id} has been idle ` +
+        `The last map task ended at least ${formatMs(limit)} ago. ${worker.id} has been idle ` +
         `since then, although nobody has begun the reduce task for out-${waiting}.`;
       this.report('shares-reduce-tasks', coordinator, text, [
         proof(since, worker.id, worker.lastWork?.text ?? 'starts, and is idle'),

@@ -10,8 +10,6 @@ export default defineScenario({
   witnesses: {
     empty: 'an output file was empty',
   },
-  // A program may ask every few milliseconds during a large job.
-  limits: { events: 600_000 },
   async run(story) {
     story.onOutputChange(({ text }) => story.witness('empty', text === ''));
     if (isNthSeed(story, 3)) return runLargeJob(story, { lengths: [0, 400], reducers: OVER_256 });

@@ -19,8 +19,6 @@ export default defineScenario({
   witnesses: {
     done: 'the job was done',
   },
-  // A program may ask every few milliseconds during a large job.
-  limits: { events: 600_000 },
   options: { forgivesForm: true },
   async run(story) {
     const { dice } = story;

@@ -9,7 +9,7 @@ export default defineScenario({
   note: '07-scaling#amdahls-law',
   shape: 'story',
   witnesses: { done: 'the job was done' },
-  extraRules: ['parallel-speed'],
+  extraRules: ['keeps-workers-busy', 'parallel-speed'],
   // 2a-any-text judges the order of awkward keys.
   ignoredRules: ['sorted-by-key'],
   options: { forgivesForm: true },
@@ -21,7 +21,7 @@ export default defineScenario({
     const isLong = (file: number): boolean =>
       file % workers === unlucky || Math.floor((file * workers) / FILES) === unlucky;
     const lengths = Array.from({ length: FILES }, (_, file) =>
-      isLong(file) ? dice.integer(600, 700) : dice.integer(20, 40),
+      isLong(file) ? dice.integer(900, 1050) : dice.integer(20, 40),
     );
     story.startJob({ app: 'grep', lengths, workers });
     story.nemesis.endAllFaults();

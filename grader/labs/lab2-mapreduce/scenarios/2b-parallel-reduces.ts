@@ -11,8 +11,11 @@ export default defineScenario({
   options: { forgivesForm: true },
   async run(story) {
     const { dice } = story;
-    const lengths = Array.from({ length: 8 }, () => dice.integer(150, 250));
-    story.startJob({ app: 'invertedIndex', lengths, reducers: 16, workers: dice.integer(3, 5) });
+    // Keys with many values make the reduce phase long enough to dwarf a program's fixed delays.
+    const lines = Array.from({ length: 36 }, (_, key) => `${key}=\n`.repeat(dice.integer(3, 5)));
+    const files = Array.from({ length: 8 }, (_, i) => [`file-${i}`, lines.join('')] as const);
+    const inputs = Object.fromEntries(files);
+    story.startJob({ app: 'pairs', inputs, reducers: 12, workers: dice.integer(3, 5) });
     story.nemesis.endAllFaults();
     story.witness('done', await story.untilDone());
   },

@@ -15,15 +15,13 @@ async function failOneTask(story: MapReduceStory, nth: number): Promise<void> {
 }
 
 export default defineScenario({
-  steps: ['C2', 'C3'],
+  steps: ['C2'],
   points: 2,
   title: 'the job finishes, at whichever step and however often workers crash.',
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
   seeds: SEEDS,
   witnesses: { deaths: 'three workers died for good, and the job was done' },
-  // Thirteen workers may each ask every few milliseconds.
-  limits: { events: 600_000 },
   options: { forgivesForm: true },
   async run(story) {
     const { dice } = story;

@@ -8,8 +8,6 @@ export default defineScenario({
   note: '09-mapreduce#execute-again',
   shape: 'story',
   witnesses: { long: 'for ten seconds nobody reached the coordinator, and map output was lost' },
-  // A program may ask every few milliseconds for minutes.
-  limits: { events: 600_000 },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

@@ -1,16 +1,14 @@
 import { generateStorm } from '#harness';
-import { defineScenario, drawJob, harassJob } from '#kit/lab2';
-import { drawDuration } from '#kit/wide';
+import { crashDuringWrite, defineScenario, drawJob, harassJob } from '#kit/lab2';
+import { drawDuration, seedNumber } from '#kit/wide';
 
 export default defineScenario({
-  steps: ['C2', 'C3'],
+  steps: ['C3'],
   points: 3,
   title: 'random crashes, pauses and lost messages do not change the output.',
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
   witnesses: { crashes: 'workers crashed twice or more while the job ran, and it was done' },
-  // Twelve workers may each ask every few milliseconds.
-  limits: { events: 600_000 },
   // 2a-any-text judges the order of awkward keys.
   ignoredRules: ['sorted-by-key'],
   options: { forgivesForm: true },
@@ -24,6 +22,7 @@ export default defineScenario({
       latency: { kind: 'exponential', min: 1, mean: dice.between(1, 20) },
     });
     story.startJob(drawJob(story));
+    if (seedNumber(story) % 2 === 1) crashDuringWrite(story);
     const victims = story.workers;
     const busy = drawDuration(dice, 1000, 20_000);
     const harassed = harassJob(story, victims, busy);

@@ -46,8 +46,6 @@ export default defineScenario({
   note: '09-mapreduce#the-journal',
   shape: 'swarm',
   seeds: SEEDS,
-  // Twelve workers may each ask every few milliseconds.
-  limits: { events: 600_000 },
   witnesses: { twice: 'the coordinator crashed twice while the job ran' },
   // 2a-any-text judges the order of awkward keys.
   ignoredRules: ['sorted-by-key'],

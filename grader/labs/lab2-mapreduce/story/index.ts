@@ -13,11 +13,16 @@ export { drawBadNetwork } from '../../../kit/bad-network.ts';
 export { FILE_STORE, parseWrite, type OutputChange } from './file-store.ts';
 export { COORDINATOR, MapReduceStory, type JobSetup } from './map-reduce-story.ts';
 export { runSequentially } from './sequential.ts';
-export { harassJob, strikeOneTask } from './wide-faults.ts';
+export {
+  crashDuringWrite,
+  harassJob,
+  loseEachKindOfMessage,
+  strikeOneTask,
+} from './wide-faults.ts';
 export { dealIntoFiles, drawJob, drawPairLines, runLargeJob } from './wide-jobs.ts';
 
-/** A program that asks without a pause would fill 30 virtual seconds with 350,000 events. */
-const LIMITS = { events: 60_000 };
+/** Enough for a program that polls every few milliseconds while it waits out a long timeout. */
+const LIMITS = { events: 600_000 };
 
 /** Checks the shape of a scenario, and gives its story the words of a job. */
 export const defineScenario = createDefineScenario<MapReduceStory>({ limits: LIMITS });

@@ -1,5 +1,6 @@
 /** Faults that follow a job, whatever protocol its nodes speak. */
-import type { Millis, NodeId } from '#harness';
+import type { Intervention, Millis, NodeId } from '#harness';
+import { kindOfMessage } from '../../../kit/wide/event-kinds.ts';
 import {
   drawDuration,
   followRun,
@@ -11,7 +12,30 @@ import {
   strikeEachTime,
   waitWhileProgressing,
 } from '../../../kit/wide/index.ts';
-import type { MapReduceStory } from './map-reduce-story.ts';
+import { FILE_STORE, parseWrite } from './file-store.ts';
+import { COORDINATOR, type MapReduceStory } from './map-reduce-story.ts';
+
+/** Bounds the losses if a protocol's data is mistaken for kinds of messages. */
+const MAX_KINDS_LOST = 3;
+
+/**
+ * Drops one message of each kind, in each direction and in each phase of a job with `maps` map
+ * tasks. The losses stay armed however late a phase begins.
+ */
+export function loseEachKindOfMessage(story: MapReduceStory, maps: number): Intervention {
+  const lostKinds = new Map<string, Set<string>>();
+  return story.nemesis.drop({
+    where(message, from, to) {
+      if (from === FILE_STORE || to === FILE_STORE) return false;
+      const route = [from === COORDINATOR, to === COORDINATOR, story.mappedInputs.size === maps];
+      const lost = lostKinds.get(route.join()) ?? new Set();
+      const kind = kindOfMessage(message);
+      if (lost.size >= MAX_KINDS_LOST || lost.has(kind) || !story.dice.chance(0.25)) return false;
+      lostKinds.set(route.join(), lost.add(kind));
+      return true;
+    },
+  });
+}
 
 /**
  * Until the job has run for so many ms, or is done: crashes, pauses and silence after each kind
@@ -38,6 +62,19 @@ export async function harassJob(
   await story.untilBegun();
   run.soon(1000, () => story.nemesis.beginFault(slow, { for: drawDuration(dice, 100, busy) }));
   await story.untilDone(busy);
+}
+
+/** Crashes the first worker that writes, and delivers its write once that file is written again. */
+export function crashDuringWrite(story: MapReduceStory): void {
+  const run = followRun(story);
+  run.on('send', ({ node, to, number, message }) => {
+    const first = parseWrite(message);
+    if (!first) return;
+    run.stop();
+    const late = story.nemesis.hold({ from: node, to, number });
+    void story.sleep(0).then(() => story.nemesis.crash(node, { for: 50 }));
+    story.onWrite(({ name, isLast }) => isLast && name === first.name && late.release());
+  });
 }
 
 /** A program that asks very often, or pauses for a minute, gets fewer blows. */

@@ -1,0 +1,59 @@
+/** As slow and lazy as the contract allows, in every way at once. */
+import type { Millis, NodeId } from '#harness';
+import { startWith } from '../../../../../labs/lab2-mapreduce/node.ts';
+import { SILENCE } from '../../../../../labs/lab2-mapreduce/types.ts';
+import { Coordinator, type Task } from '../../../../../solutions/lab2-mapreduce/coordinator.ts';
+import { Worker } from '../../../../../solutions/lab2-mapreduce/worker.ts';
+
+const IDLE_PAUSE: Millis = 299;
+
+class SlowCoordinator extends Coordinator {
+  protected override async keepBusy(worker: NodeId): Promise<void> {
+    for (await this.env.sleep(IDLE_PAUSE); !this.isFinished();) {
+      const task = this.chooseTask(worker);
+      await (task ? this.assign(task, worker) : this.env.sleep(IDLE_PAUSE));
+    }
+  }
+
+  /** The order of tasks is free, so the last one goes first. */
+  protected override chooseTask(worker: NodeId): Task | undefined {
+    const tasks = this.mayReduce() ? this.reduces : this.maps;
+    const waiting = tasks.findLast((task) => !task.completedBy && task.attempts.size === 0);
+    return waiting ?? super.chooseTask(worker);
+  }
+
+  protected override wantsBackup({ attempts }: Task): boolean {
+    return attempts.size === 1 && this.env.now() - Math.min(...attempts.values()) > 600;
+  }
+
+  protected override isSilent(since: Millis): boolean {
+    return this.env.now() - since >= 10 * SILENCE;
+  }
+
+  protected override saveJournal(): void {
+    void this.env.sleep(450).then(() => super.saveJournal());
+  }
+}
+
+/** Fetches one output at a time, and skips a source that has just failed to answer. */
+class SlowWorker extends Worker {
+  #last: Promise<unknown> = Promise.resolve();
+  readonly #failedAt = new Map<NodeId, Millis>();
+
+  protected override fetch(map: number, partition: number, source: NodeId): Promise<string | null> {
+    const text = this.#last.then(async () => {
+      if (this.outputs.has(map)) return super.fetch(map, partition, source);
+      if (this.#failedAt.get(source) === this.env.now()) return null;
+      const reply = await this.env.rpc.call(source, 'Fetch', { map, partition });
+      if (reply === undefined) this.#failedAt.set(source, this.env.now());
+      return reply ?? null;
+    });
+    this.#last = text;
+    return text;
+  }
+}
+
+export const start = startWith({
+  createWorker: (env, job, files) => new SlowWorker(env, job, files).start(),
+  runJob: (env, plan, workers) => new SlowCoordinator(env, plan, workers).run(),
+});
