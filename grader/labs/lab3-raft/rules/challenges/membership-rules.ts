@@ -3,7 +3,8 @@ import type { Millis } from '#harness';
 import type { Configuration, Index, Snapshot, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { Evidence, MonitorFactory } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { citeProposal, citeRequest } from '../cite-events.ts';
+import { cite, formatMs, joinNames } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import {
   AppliedConfigurations,
@@ -18,7 +19,8 @@ import {
 import { RunFacts } from '../facts/run-facts.ts';
 import { MembershipProgressRules } from './membership-progress.ts';
 import { TraceReader } from '../facts/trace-reader.ts';
-import { describeRequest, formatPosition as position } from '../texts/descriptions.ts';
+import { formatPosition as position } from '../texts/descriptions.ts';
+import type { NodeEvent } from '../facts/requests.ts';
 import type { ServerState } from '../facts/server-state.ts';
 import type { DurableSave, RunWatcher } from '../facts/run-watcher.ts';
 import { ELECTION_TIMEOUT_MIN } from '../wire/wire.ts';
@@ -46,31 +48,28 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       if (request.method === 'RequestVote') return;
       progress.trail.recordRequest(request);
       if (request.method === 'InstallSnapshot')
-        rules.checkSnapshotServers(server, request.args, request.at);
-      const { at, to } = request;
-      const now = proof(at, server.id, () => `${describeRequest(request)}, to ${to}`);
+        rules.checkSnapshotServers(server, request.args, request.event);
+      const now = citeRequest(request);
       rules.checkLeader(server, request.args.term, now);
       if (request.method === 'AppendEntries')
         rules.checkCommitted(server, request.args.leaderCommit, now);
     },
     onReplyDelivered: (delivered) => progress.trail.recordReply(delivered),
     onProposalAccepted: (promised) => {
-      const { server, proposed, at } = promised;
-      const now = proof(at, server.id, `appends entry ${position(proposed)}`);
-      rules.checkLeader(server, proposed.term, now);
+      rules.checkLeader(promised.server, promised.proposed.term, citeProposal(promised));
       progress.expectApplied(promised);
     },
     onProposalRefused: (server, command, event) =>
       progress.checkRefusedChange(server, command, event),
     onSaveDurable: (saved) => {
       rules.checkSavedChanges(saved);
-      const { server, before, at } = saved;
+      const { server, before, event } = saved;
       const { snapshot } = server.disk;
       if (snapshot && snapshot !== before.snapshot)
-        rules.checkSnapshotServers(server, snapshot, at);
+        rules.checkSnapshotServers(server, snapshot, event);
     },
-    onApply: (server, index, command, { at }) => {
-      const now = proof(at, server.id, `applies entry ${index}`);
+    onApply: (server, index, command, event) => {
+      const now = cite(event, `applies entry ${index}`);
       rules.checkCommitted(server, index, now);
       if (!isConfiguration(command)) return;
       configurations.record(index, command);
@@ -148,15 +147,13 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     const acks = [...knowledge.acksOf(leadingTerm)].filter(([, ack]) => ack.index >= index);
     const have = [id, ...acks.map(([peer]) => peer)];
     const text =
-      `${id} leads term ${leadingTerm} and treats entry ${index} as committed. It knows that ` +
-      `${have.join(', ')} have it. But the newest configuration in its log is ` +
-      `${describeConfiguration(configuration)}, and a majority is ${majoritySize(configuration)} ` +
-      'of these servers.';
+      `${id} leads term ${leadingTerm} and treats entry ${index} as committed, knowing only of ` +
+      `copies on ${joinNames(have)}. The newest configuration in its log is ` +
+      `${describeConfiguration(configuration)}, so it needs ${majoritySize(configuration)} of ` +
+      'those servers.';
     const ackProofs = acks
       .slice(0, 1)
-      .map(([peer, ack]) =>
-        proof(ack.at, id, `learns that ${peer} has entries up to ${ack.index}`),
-      );
+      .map(([peer, ack]) => cite(ack.event, `learns that ${peer} has entries up to ${ack.index}`));
     this.report('counts-by-newest', id, text, [
       ...this.#arrivalOf(server, configuration),
       ...ackProofs,
@@ -175,11 +172,11 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     const counted = configuration.servers.filter((one) => votes.includes(one));
     if (counted.length >= majoritySize(configuration)) return;
     const text =
-      `${id} leads term ${term} with the votes of ${votes.join(', ')}. But the newest ` +
-      `configuration in its log is ${describeConfiguration(configuration)}, and a majority is ` +
-      `${majoritySize(configuration)} of these servers.` +
+      `${id} leads term ${term} with votes from ${joinNames(votes)}. The newest configuration in ` +
+      `its log is ${describeConfiguration(configuration)}, so it needs ` +
+      `${majoritySize(configuration)} of those servers.` +
       describeInstalled(server.installedSnapshots, configuration);
-    const began = campaign ? [proof(campaign.at, id, `asks for votes in term ${term}`)] : [];
+    const began = campaign ? [cite(campaign.event, `starts an election in term ${term}`)] : [];
     this.report('counts-by-newest', id, text, [
       ...this.#arrivalOf(server, configuration),
       ...began,
@@ -210,8 +207,8 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     const since = server.awakeTime(now.at) - left.awake;
     if (since <= MAX_TIME_AFTER_REMOVAL) return;
     const text =
-      `${server.id} still acts as leader of term ${term}, although it applied its own removal ` +
-      `${formatMs(since)} ago, by its own clock.`;
+      `${server.id} still acts as leader of term ${term}, ${formatMs(since)} (by its own clock) ` +
+      `after it applied its own removal. The limit is ${formatMs(MAX_TIME_AFTER_REMOVAL)}.`;
     this.report('leaves-when-removed', server.id, text, [left.now, now]);
   }
 
@@ -221,26 +218,23 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
   checkSnapshotServers(
     { id, installedSnapshots }: ServerState,
     { lastIncludedIndex, servers }: SnapshotServers,
-    at: Millis,
+    event: NodeEvent,
   ): void {
     const valid = this.#configurations.validAt(this.facts.members ?? [], lastIncludedIndex);
     if (servers && countDifferences(servers, valid.servers) === 0) return;
     const said = servers ? `servers ${servers.join(', ')}` : 'no servers';
     const text =
-      `The snapshot of ${id} covers entries up to ${lastIncludedIndex} and lists ${said}. But ` +
-      `the configuration there is ${describeConfiguration(valid)}.` +
+      `${id}'s snapshot covers entries up to ${lastIncludedIndex} and lists ${said}, but the ` +
+      `configuration at that index is ${describeConfiguration(valid)}.` +
       describeInstalled(installedSnapshots, valid);
-    const now = proof(
-      at,
-      id,
-      `a snapshot that covers entries up to ${lastIncludedIndex}, with ${said}`,
-    );
+    const verb = event.type === 'send' ? 'sends' : 'saves';
+    const now = cite(event, `${verb} a snapshot up to entry ${lastIncludedIndex}, with ${said}`);
     this.report('snapshot-servers', id, text, [now]);
   }
 
   // ---- A leader's log gets a configuration: one-change-at-a-time, own-term-first ----
 
-  checkSavedChanges({ server, at, firstNew, before }: DurableSave): void {
+  checkSavedChanges({ server, event, firstNew, before }: DurableSave): void {
     const first = this.facts.members ?? [];
     // Before this configuration arrived, the server counted by the previous one.
     this.#count(server, this.#configurations.newestConfigurationInLog(first, before.view));
@@ -249,11 +243,7 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
       const entry = view.entryAt(index);
       if (!entry || !isConfiguration(entry.command)) continue;
       const change = { servers: entry.command.servers, index };
-      const now = proof(
-        at,
-        server.id,
-        `its log has the configuration ${describeConfiguration(change)}`,
-      );
+      const now = cite(event, `saves the configuration ${describeConfiguration(change)}`);
       this.#arrivals.set(`${server.id} ${index}`, now);
       if (entry.term === leadingTerm) this.#checkChange(server, change, now);
     }
@@ -274,24 +264,22 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
         'one-change-at-a-time',
         id,
         `${start}. It differs from the previous one, ${describeConfiguration(previous)}, by ` +
-          `${many} servers. Only one is allowed.`,
+          `${many} servers, but a change must add or remove exactly one.`,
         [now],
       );
     if (previous.index > bound)
       this.report(
         'one-change-at-a-time',
         id,
-        `${start}. But it cannot know yet that the previous one, ` +
-          `${describeConfiguration(previous)}, is committed. It knows that only for entries up ` +
-          `to ${bound}.`,
+        `${start}. The previous one is ${describeConfiguration(previous)}, but it only knows ` +
+          `that entries up to ${bound} are committed.`,
         [now],
       );
-    if (view.termAt(bound) === leadingTerm) return;
-
+    const term = view.termAt(bound) ?? leadingTerm;
+    if (term === leadingTerm) return;
     const text =
-      `${start}. But it cannot know yet that an entry of term ${leadingTerm} is committed. It ` +
-      'knows that only for entries up to ' +
-      `${position({ index: bound, term: view.termAt(bound) ?? 0 })}.`;
+      `${start} before committing an entry of its own term. It only knows that entries up to ` +
+      `${position({ index: bound, term })} are committed.`;
     this.report('own-term-first', id, text, [...server.citeLeading(leadingTerm), now]);
   }
 }

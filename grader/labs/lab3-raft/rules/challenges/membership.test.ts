@@ -43,9 +43,9 @@ describe('counts-by-newest', () => {
     run.apply(n1, 2, of(n1, n2, n3, n4));
     expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
     expect(run.violations[0]?.text).toBe(
-      'n1 leads term 1 and treats entry 2 as committed. It knows that n1, n2 have it. But the ' +
-        'newest configuration in its log is n1, n2, n3, n4 (entry 2), and a majority is 3 of ' +
-        'these servers.',
+      'n1 leads term 1 and treats entry 2 as committed, knowing only of copies on n1 and n2. The ' +
+        'newest configuration in its log is n1, n2, n3, n4 (entry 2), so it needs 3 of those ' +
+        'servers.',
     );
   });
 
@@ -153,7 +153,7 @@ describe('own-term-first', () => {
     const run = next([createEntry(1, 'x')], false);
     expect(run.brokenRulesOnRequest).toEqual(['own-term-first']);
     expect(run.violations[0]?.text).toMatch(
-      /cannot know yet that an entry of term 2 is committed\. .* 1\/t1/,
+      /before committing an entry of its own term\. .* 1\/t1/,
     );
   });
 

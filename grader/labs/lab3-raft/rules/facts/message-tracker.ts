@@ -136,12 +136,9 @@ export class MessageTracker {
       this.#facts.watchers.notify('onRequestDelivered', delivery, server);
       return;
     }
+    if (event.late) return;
     const { method, reply } = message;
     const delivered = { method, reply, server, from, request, at, event } as DeliveredReply;
-    if (event.late) {
-      this.#facts.watchers.notify('onLateReply', delivered);
-      return;
-    }
     this.#facts.watchers.notify('onReplyDelivered', delivered);
     server.recordReceivedTerm(reply.term, delivered);
     this.#recordReceivedReply(delivered);

@@ -52,8 +52,6 @@ export type RunWatcher = {
   /** A PreVote or a TimeoutNow, or the reply to one, has reached a server. */
   readonly onChallengeDelivered?: (server: ServerState, at: Millis) => void;
   readonly onReplyDelivered?: (delivered: DeliveredReply) => void;
-  /** An answer comes when its call has ended: the program is not told. */
-  readonly onLateReply?: (delivered: DeliveredReply) => void;
   /** A save begins. */
   readonly onSaveStarted?: (event: EventOf<'save'>, server: ServerState) => void;
   readonly onSaveDurable?: (saved: DurableSave) => void;

@@ -7,7 +7,7 @@ import type { Millis, NodeId } from '#harness';
 import { formatMs } from '../../../../kit/values.ts';
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
 import { findNewestServers } from '../facts/configurations.ts';
-import { describeLogEnd, describeReply, describeRequest } from '../texts/descriptions.ts';
+import { describeLogEnd, describeRequest } from '../texts/descriptions.ts';
 import type { DeliveredRequest } from '../facts/requests.ts';
 import type { DurableSave } from '../facts/run-watcher.ts';
 import { isSameEntry, type LogView } from '../facts/server-disk.ts';
@@ -16,22 +16,12 @@ import { ELECTION_TIMEOUT_MAX } from '../wire/wire.ts';
 
 /** Names the message without judging it. */
 export function describeTermSource({ source }: ReceivedTerm): string {
-  if ('reply' in source) return `the reply of ${source.from} to ${source.method}`;
+  if ('reply' in source) return `${source.from}'s ${source.method} reply`;
   return `${source.request.method} from ${source.request.from}`;
 }
 
-/** The message that brought a term, as a row of a proof. */
-export function describeTermArrival({ source }: ReceivedTerm): string {
-  if (!('reply' in source))
-    return `${describeRequest(source.request)}, arrives from ${source.request.from}`;
-  return (
-    `the reply of ${source.from} arrives: it ${describeReply(source)}, with term ` +
-    `${source.reply.term}`
-  );
-}
-
 /** The role of a server before it learned of its newest term, unless it was a follower. */
-export function describeFormerRole(server: ServerState): string | undefined {
+function describeFormerRole(server: ServerState): string | undefined {
   const latest = server.receivedTerms.at(-1);
   if (!latest) return undefined;
   const { leadingTerm, campaigns } = server;
@@ -41,15 +31,12 @@ export function describeFormerRole(server: ServerState): string | undefined {
   return asked > 0 && asked < latest.term ? `was a candidate in term ${asked}` : undefined;
 }
 
-/** Whether a save is open that could still bring the missing data. */
+/** Says whether a save in progress could still hold the missing data. */
 export function describeOpenSave({ openSaves, lastSavedAt }: ServerState, now: Millis): string {
-  if (openSaves > 0) return 'A save has begun, but has not ended.';
-  const last =
-    lastSavedAt === undefined
-      ? 'it has saved nothing since its last start'
-      : `its last save ended ` +
-        `${lastSavedAt === now ? 'just now' : `${formatMs(now - lastSavedAt)} ago`}`;
-  return `No save is under way: ${last}.`;
+  if (openSaves > 0) return 'A save has started but not finished.';
+  if (lastSavedAt === undefined) return 'It has saved nothing since it started.';
+  const when = lastSavedAt === now ? 'just now' : `${formatMs(now - lastSavedAt)} ago`;
+  return `No save is in progress; the last one finished ${when}.`;
 }
 
 /**
@@ -61,18 +48,16 @@ export function describeIndexSource(
   index: Index,
 ): string {
   const names = [
-    ...(index === view.lastIndex ? ['the last entry of its log'] : []),
+    ...(index === view.lastIndex ? ['the last entry in its log'] : []),
     ...(index === knowledge.committed && index > lastApplied
-      ? ['the last entry that it knows to be committed']
+      ? ['the last entry it knows to be committed']
       : []),
-    ...(index === lastApplied && index < view.lastIndex
-      ? ['the last entry that it has applied']
-      : []),
+    ...(index === lastApplied && index < view.lastIndex ? ['the last entry it has applied'] : []),
   ];
   return names.length === 0 ? '' : ` For ${id}, ${index} is ${names.join(' and ')}.`;
 }
 
-/** An earlier copy of a request that is not answered yet; begins with a space. */
+/** Mentions earlier copies of a request that are still pending. Begins with a space. */
 export function describePendingCopy(
   { pending }: ServerState,
   { request }: DeliveredRequest,
@@ -107,8 +92,8 @@ export function describeLossCause(
   if (!last || last.request.method !== 'AppendEntries') return '';
   if (grown && grown.at > last.at && lost >= grown.from)
     return (
-      ` It had saved entry ${lost} only ${formatMs(grown.at - last.at)} after this AppendEntries ` +
-      'arrived. Can two requests be handled at the same time?'
+      ` It saved entry ${lost} ${formatMs(grown.at - last.at)} after this AppendEntries arrived. ` +
+      'Can your server handle two requests at the same time?'
     );
   const { prevLogIndex, entries } = last.request.args;
   return prevLogIndex + entries.length === server.view.lastIndex
@@ -129,8 +114,8 @@ export function describeSecondVote(
   );
   if (isVoteAlone && asked && asked.request.args.term > term)
     return (
-      ` ${votedFor} asked in term ${asked.request.args.term}, so the server saves the vote ` +
-      'before its term.'
+      ` ${votedFor} asked in term ${asked.request.args.term}, but this save contains the vote ` +
+      'without that term.'
     );
   if (isVoteAlone && votedFor === id)
     return ' This save contains votedFor, but not currentTerm. Is the vote for a newer term?';
@@ -144,8 +129,8 @@ export function describeRequestOrder(
 ): string {
   const order = at < first.at ? 'before' : 'after';
   return (
-    ` ${request.from} had asked ${formatMs(Math.abs(first.at - at))} ${order} ${first.candidate} ` +
-    'got this vote.'
+    ` ${request.from}'s request arrived ${formatMs(Math.abs(first.at - at))} ${order} ` +
+    `${first.candidate} got the vote.`
   );
 }
 
@@ -159,20 +144,20 @@ export function describeVoteRefusal(
   const members = firstMembers && findNewestServers(disk, firstMembers);
   if (members && !members.includes(request.from))
     return (
-      ` ${request.from} is not in the newest configuration that ${id} has. That is not a reason ` +
-      `to refuse: ${id} may lack the entry that adds ${request.from}.`
+      ` ${request.from} isn't in ${id}'s newest configuration, but that is no reason to ` +
+      `refuse: ${id} may be missing the entry that adds ${request.from}.`
     );
   if (members && !members.includes(id))
-    return ` ${id} is not in its own newest configuration, but it must vote nevertheless.`;
+    return ` ${id} isn't in its own newest configuration, but it must still vote.`;
   if (request.args.term <= knownTerm) return '';
   const leads = leadingTerm > 0 && leadingTerm >= knownTerm;
   if (!leads && at - lastHeartbeatAt > ELECTION_TIMEOUT_MAX) return '';
   const state = leads
     ? `led term ${leadingTerm}`
-    : `had received a heartbeat ${formatMs(at - lastHeartbeatAt)} before`;
+    : `had received a heartbeat ${formatMs(at - lastHeartbeatAt)} earlier`;
   return (
-    ` ${id} ${state}. If that is the reason, remove that check: this lab departs from §6 of the ` +
-    'paper, and a server votes and adopts the term even while it has a leader.'
+    ` ${id} ${state}. In this lab, unlike in §6 of the paper, a server adopts the term and ` +
+    'votes even while it has a leader.'
   );
 }
 
@@ -180,8 +165,8 @@ export function describeVoteRefusal(
 export function describeRefusedEntry({ id, view }: ServerState, prevLogIndex: Index): string {
   const term = view.termAt(prevLogIndex);
   if (prevLogIndex > view.lastIndex)
-    return ` ${id} has no entry ${prevLogIndex}: on its disk is ${describeLogEnd(view)}.`;
-  return term === undefined ? '' : ` ${id} has an entry of term ${term} at ${prevLogIndex}.`;
+    return ` ${id} has no entry ${prevLogIndex}: its disk has ${describeLogEnd(view)}.`;
+  return term === undefined ? '' : ` ${id} has an entry of term ${term} at index ${prevLogIndex}.`;
 }
 
 /** If a leader's log begins after that entry, asking about an earlier one cannot help. */
@@ -192,7 +177,7 @@ export function describeNeededSnapshot(
 ): string {
   if (prevLogIndex === 0 || prevLogIndex > view.base.index) return '';
   return (
-    ` The log of ${id} begins after entry ${view.base.index}: ${follower} needs the snapshot. ` +
+    ` ${id}'s log starts after entry ${view.base.index}, so ${follower} needs the snapshot. ` +
     'How far can nextIndex fall, and at which nextIndex does your leader send its snapshot?'
   );
 }
@@ -216,7 +201,7 @@ export function describeOtherPlace(
       );
   }
   const was = [index - 1, index + 1].find((one) => isSameEntry(before.entryAt(one), entry));
-  return was === undefined ? '' : ` This entry was at index ${was} before, and is at ${index} now.`;
+  return was === undefined ? '' : ` This entry has moved from index ${was} to ${index}.`;
 }
 
 /** Whether a leader has sent the snapshot at which the log of this server begins. */
@@ -228,15 +213,15 @@ export function describeOwnTrimming(server: ServerState, before: LogView): strin
   const { index } = server.view.base;
   if (index <= before.base.index || hasInstalledBase(server)) return '';
   return (
-    ` The same save trims the log up to entry ${index}, for a snapshot of its own service. ` +
+    ` The same save trims the log up to entry ${index}, for a snapshot from its own service. ` +
     'Which entries does your `snapshot` keep, and at which indexes?'
   );
 }
 
 /** Asked if a log keeps something that conflicts with a leader's snapshot. Begins with a space. */
 export const INSTALL_QUESTION =
-  " If your entry at the snapshot's last index has another term than the snapshot, which " +
-  'entries does your InstallSnapshot handler keep?';
+  " If your entry at the snapshot's last index has a different term, which entries does your " +
+  'InstallSnapshot handler keep?';
 
 /** If the next entry to apply depends on a snapshot that was not restored. Begins with a space. */
 export function describeMissedRestore(server: ServerState, index: Index): string {
@@ -248,8 +233,8 @@ export function describeMissedRestore(server: ServerState, index: Index): string
       'applies a later entry?'
     );
   if (lastApplied < diskAtStart.view.base.index)
-    return ' It has started with a snapshot on its disk. Does `createRaft` call `restore` with it?';
+    return ' It started with a snapshot on disk. Does `createRaft` call `restore` with it?';
   return index <= lastApplied && installedSnapshots.has(lastApplied)
-    ? ' A snapshot of its leader ends there. What is lastApplied after `restore`?'
+    ? ' A snapshot from its leader ends there. What is lastApplied after `restore`?'
     : '';
 }

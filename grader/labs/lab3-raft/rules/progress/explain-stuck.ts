@@ -1,9 +1,10 @@
 /** Where an entry is stuck on its way from a leader to a service, and since which event. */
-import type { Millis, NodeId } from '#harness';
+import type { NodeId } from '#harness';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { formatMs, joinNames, proof } from '../../../../kit/values.ts';
-import { describeLogEnd, describeReply, describeRequest } from '../texts/descriptions.ts';
+import { formatMs, joinNames } from '../../../../kit/values.ts';
+import { citeRequest } from '../cite-events.ts';
+import { describeLogEnd, describeReply } from '../texts/descriptions.ts';
 import type { SentRequest } from '../facts/requests.ts';
 import type { DeliveredReply } from '../facts/run-watcher.ts';
 import type { ServerState } from '../facts/server-state.ts';
@@ -28,9 +29,6 @@ type Exchange = {
   reply?: DeliveredReply;
   installReply?: DeliveredReply;
 };
-
-const sendProof = (request: SentRequest): Evidence =>
-  proof(request.at, request.from, `${describeRequest(request)}, to ${request.to}`);
 
 export class ReplicationTrail {
   /** By follower. An exchange of an older term explains nothing. */
@@ -70,7 +68,7 @@ export class ReplicationTrail {
     if (behind !== leader && !has(behind.id)) return this.#explainMissingCopy(entry, behind);
     if (holders.length <= voters.length / 2) {
       const lacking = awake.find(({ id }) => voters.includes(id) && !has(id));
-      const count = ` It knows of ${holders.length} of ${voters.length} copies, not a majority.`;
+      const count = ` ${leader.id} knows of only ${holders.length} of ${voters.length} copies.`;
       const why = lacking
         ? this.#explainMissingCopy(entry, lacking)
         : { node: leader.id, text: '' };
@@ -81,23 +79,23 @@ export class ReplicationTrail {
     const { request } = last ?? {};
     const commit = request?.method === 'AppendEntries' ? request.args.leaderCommit : undefined;
     if (!request || commit === undefined) return { node: leader.id, text: '' };
-    const event = sendProof(request);
+    const event = citeRequest(request);
     if (commit < index) {
       const times = holders.map((id) => acks.get(id)?.at ?? 0).toSorted((a, b) => a - b);
       const text =
-        ` ${joinNames(followers)} acknowledged entry ${index}. So ${holders.length} of ` +
-        `${voters.length} servers have it, which is a majority, since ` +
-        `${formatMs(times[Math.floor(voters.length / 2)] ?? 0)} at the latest. But the last ` +
-        `leaderCommit that ${leader.id} has sent to ${request.to} is ${commit}.`;
+        ` ${joinNames(followers)} acknowledged entry ${index}, so a majority (${holders.length} ` +
+        `of ${voters.length}) has had it since ` +
+        `${formatMs(times[Math.floor(voters.length / 2)] ?? 0)}. But the last leaderCommit that ` +
+        `${leader.id} sent to ${request.to} is ${commit}.`;
       return { node: leader.id, text, event };
     }
     const text =
-      ` The entry is committed and in the log of ${behind.id}, and ${leader.id} sends ` +
-      `leaderCommit ${commit}. So commitIndex or lastApplied of ${behind.id} is stuck.`;
+      ` ${behind === leader ? 'A majority has' : `${behind.id} has acknowledged`} the entry, and ` +
+      `${leader.id} has sent leaderCommit ${commit}.`;
     return { node: behind.id, text, event };
   }
 
-  #explainMissingCopy({ leader, term, index }: WaitingEntry, follower: ServerState): Stuck {
+  #explainMissingCopy({ leader, term }: WaitingEntry, follower: ServerState): Stuck {
     const { id, view } = follower;
     const node = leader.id;
     const exchange = this.#exchangeWith(id, term);
@@ -107,18 +105,17 @@ export class ReplicationTrail {
     const { request, withEntries, reply } = exchange;
     const ack = leader.knowledge.acksOf(term).get(id);
     const known = ack
-      ? `Since ${formatMs(ack.at)}, ${id} has acknowledged nothing beyond entry ${ack.index}`
+      ? `${id} has acknowledged only entries up to ${ack.index}`
       : `${id} has acknowledged nothing in this term`;
     const sent = withEntries
       ? `${node} last sent it entries at ${formatMs(withEntries.at)}`
-      : `${node} has sent it only heartbeats`;
+      : `${node} has sent it no entries in this term`;
     const answer = reply
-      ? `In its last reply, at ${formatMs(reply.at)}, ${id} ${describeReply(reply)}`
-      : 'No reply has arrived';
-    const text =
-      ` ${known}, so it lacks entry ${index} as far as ${node} knows. On its disk is ` +
-      `${describeLogEnd(view)}. ${sent}. ${answer}.`;
-    return { node, text, event: sendProof(withEntries ?? request) };
+      ? `In the last reply that ${node} received, at ${formatMs(reply.at)}, ${id} ` +
+        describeReply(reply)
+      : `${node} has received no reply from it`;
+    const text = ` ${known}, and its disk has ${describeLogEnd(view)}. ${sent}. ${answer}.`;
+    return { node, text, event: citeRequest(withEntries ?? request) };
   }
 }
 
@@ -128,15 +125,13 @@ function explainMissingSnapshot(
   { install, installReply }: Exchange,
 ): Stuck {
   const needs =
-    ` ${follower} needs the snapshot, because the log of ${node} begins after entry ` +
+    ` ${follower} needs the snapshot, because ${node}'s log starts after entry ` +
     `${view.base.index}.`;
   if (!install) return { node, text: `${needs} But ${node} has not sent it in this term.` };
-  const answeredAt: Millis | undefined =
-    installReply?.request === install ? installReply.at : undefined;
   const fate =
-    answeredAt === undefined
-      ? 'got no reply, and has not sent it again'
-      : `got the reply at ${formatMs(answeredAt)}, and has sent no snapshot since`;
-  const text = `${needs} ${node} last sent a snapshot at ${formatMs(install.at)}, ${fate}.`;
-  return { node, text, event: sendProof(install) };
+    installReply?.request === install
+      ? `and received the reply at ${formatMs(installReply.at)}`
+      : 'and has received no reply';
+  const text = `${needs} ${node} last sent a snapshot at ${formatMs(install.at)} ${fate}.`;
+  return { node, text, event: citeRequest(install) };
 }

@@ -46,7 +46,7 @@ describe('elects-a-leader', () => {
     const run = new HandWrittenRaftRun().calm();
     expect(run.at(2999).brokenRules).toEqual([]);
     expect(run.at(3000).brokenRules).toEqual(['elects-a-leader']);
-    expect(run.violations[0]?.text).toContain('No server has asked for votes.');
+    expect(run.violations[0]?.text).toContain('No server has started an election');
   });
 
   test('a server that could win, and does not ask for votes, is named', () => {
@@ -69,16 +69,6 @@ describe('elects-a-leader', () => {
       .calm();
     expect(run.at(6000).brokenRules).toEqual([]);
     expect(run.at(6100).brokenRules).toEqual(['elects-a-leader']);
-  });
-
-  test('answers that came too late are told of', () => {
-    const run = new HandWrittenRaftRun().calm().at(500);
-    const came = run.deliver(run.requestVote('n1', 'n2', 1));
-    run.save('n2', { currentTerm: 1, votedFor: 'n1' });
-    run.at(600).deliver(run.reply(came, createGrant(1)), true);
-    expect(run.at(3000).violations.at(-1)?.text).toMatch(
-      /One reply arrived .* 100 ms after the Req/,
-    );
   });
 
   test('a leader of an older term than somebody knows is none', () => {

@@ -48,7 +48,8 @@ export const challengeRuleTexts = [
     note: `${CHALLENGES}#pre-vote`,
     cites: PREVOTE,
     question:
-      'Which message made your server adopt the new term? Was that message only a pre-vote?',
+      'Which lines change the term or the vote? Can a PreVote request or reply reach one of ' +
+      'them?',
   },
   {
     id: 'hands-over',
@@ -92,8 +93,8 @@ export const challengeRuleTexts = [
     note: `${CHALLENGES}#reads`,
     cites: READS,
     question:
-      'Before your leader answers a read, how does it know that no newer leader has committed ' +
-      'more commands?',
+      'Before your leader answers a read, how does it know that its commitIndex covers ' +
+      'everything committed so far?',
   },
   {
     id: 'read-is-confirmed',
@@ -126,7 +127,9 @@ export const challengeRuleTexts = [
     onRequest: true,
     note: `${CHALLENGES}#reads`,
     cites: READS,
-    question: 'Which reply or event is your unanswered read still waiting for?',
+    question:
+      'Which conditions make your `readIndex` keep waiting or return `undefined`? Which one ' +
+      'holds here?',
   },
   {
     id: 'one-change-at-a-time',
@@ -179,8 +182,7 @@ export const challengeRuleTexts = [
     explainsVacuous: true,
     note: `${CHANGES}#newcomers-and-those-who-leave`,
     cites: 'Ongaro, dissertation §4.2.2',
-    question:
-      'When does your leader step down: when it appends its removal, or when that is committed?',
+    question: 'What makes your leader step down after it has appended its own removal?',
   },
   {
     id: 'snapshot-servers',
@@ -190,8 +192,8 @@ export const challengeRuleTexts = [
     note: `${CHANGES}#from-before`,
     cites: 'Ongaro, dissertation §5.1',
     question:
-      "Which configuration do you save in a snapshot: the one at the snapshot's last entry, or " +
-      'the newest one in the log?',
+      "Where does a snapshot's `servers` come from? Is that the configuration at the snapshot's " +
+      'last entry?',
   },
   {
     id: 'accepts-permitted-change',
@@ -202,7 +204,7 @@ export const challengeRuleTexts = [
     note: `${CHANGES}#one-at-a-time`,
     cites: CHANGE,
     question:
-      'Your leader refused a permitted membership change. Which check in your code was too strict?',
+      'Which conditions make your `changeServers` return `undefined`? Which one holds here?',
   },
   {
     id: 'members-keep-up',

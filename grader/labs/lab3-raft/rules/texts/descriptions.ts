@@ -42,8 +42,8 @@ export function describeRequest({ method, args }: RequestBody): string {
 /** A reply in a few words. */
 export function describeReply({ method, reply }: ReplyBody): string {
   if (method === 'RequestVote') return `${reply.voteGranted ? 'grants' : 'refuses'} its vote`;
-  if (method === 'InstallSnapshot') return 'answers InstallSnapshot';
-  return reply.success ? 'answers success' : 'refuses AppendEntries';
+  if (method === 'InstallSnapshot') return 'acknowledges InstallSnapshot';
+  return reply.success ? 'replies with success' : 'refuses AppendEntries';
 }
 
 /** Says which hints a refusal contains. A negative number counts as no hint. */
@@ -53,5 +53,5 @@ export function describeRefusal(reply: ReplyBody['reply']): string {
     ...(conflictTerm >= 0 ? [`conflictTerm ${conflictTerm}`] : []),
     ...(conflictIndex >= 0 ? [`conflictIndex ${conflictIndex}`] : []),
   ];
-  return hints.length > 0 ? `with ${hints.join(' and ')}` : 'without a hint about its log';
+  return hints.length > 0 ? `with ${hints.join(' and ')}` : 'with no conflict hint';
 }

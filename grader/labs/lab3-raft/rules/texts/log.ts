@@ -25,7 +25,8 @@ export const logRuleTexts = [
     note: `${NOTE}#consistency-check`,
     cites: 'Raft §5.3',
     question:
-      'Why did your follower refuse AppendEntries although the entry at prevLogIndex matched?',
+      'Which conditions can make your follower refuse AppendEntries? Which one holds for this ' +
+      'request?',
   },
   {
     id: 'truncate-on-conflict',
@@ -84,7 +85,8 @@ export const logRuleTexts = [
     note: `${NOTE}#next-index`,
     cites: 'Raft, Figure 2: AppendEntries',
     question:
-      'Which reply has set nextIndex to this value? Did it answer a request of your present term?',
+      'How does your leader compute prevLogIndex and prevLogTerm? Which lines change nextIndex, ' +
+      'and for which replies?',
   },
   {
     id: 'next-index-backs-off',
@@ -131,8 +133,8 @@ export const logRuleTexts = [
     from: 'B2',
     note: `${NOTE}#propose`,
     question:
-      'Which call to `propose` created this entry? Could the same call create two entries? (A ' +
-      'new leader appends no empty entry: here this lab departs from §8 of the paper.)',
+      'Which lines of your code append entries? Does each entry come from exactly one call to ' +
+      '`propose`? (Unlike in §8 of the paper, a new leader appends no no-op in this lab.)',
   },
   {
     id: 'few-round-trips',
