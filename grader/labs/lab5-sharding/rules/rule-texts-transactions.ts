@@ -52,7 +52,7 @@ export const transactionRuleTexts = [
     sentence: 'A written value stays until another write replaces it.',
     from: 'D1',
     note: `${TRANSACTIONS}#late-messages`,
-    question: 'An old value has come back. Which message could have brought it?',
+    question: 'An old value reappeared. Which code could have stored or returned it?',
   },
   {
     id: 'tx/fresh-answers',

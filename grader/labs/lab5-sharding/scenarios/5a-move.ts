@@ -19,7 +19,7 @@ export default defineScenario({
   note: '19-sharding#the-map',
   shape: 'story',
   extraRules: ['few-moves'],
-  witnesses: { uneven: 'a move has upset the balance' },
+  witnesses: { uneven: 'a move left the map unbalanced' },
   async run(story) {
     const { dice } = story;
     story.startPlanner();

@@ -18,7 +18,7 @@ export default defineScenario({
   title: 'if a controller has missed some maps, it continues from the newest one.',
   note: '19-sharding#written-once',
   shape: 'story',
-  witnesses: { missed: 'another controller has written three configurations' },
+  witnesses: { missed: 'a different controller wrote three configurations' },
   async run(story) {
     story.startCluster({ groups: 4, controllers: 2, areStandIns: true });
     const known = await story.join(['g1', 'g2'], 'k1');

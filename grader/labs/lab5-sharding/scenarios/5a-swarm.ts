@@ -12,7 +12,7 @@ export default defineScenario({
   note: '19-sharding#written-once',
   shape: 'swarm',
   seeds: 6,
-  witnesses: { long: 'the map has had more than ten configurations' },
+  witnesses: { long: 'more than ten configurations were written' },
   async run(story) {
     const { dice } = story;
     story.startCluster({ groups: GROUPS.length, controllers: 2, areStandIns: true });

@@ -7,7 +7,7 @@ export default defineScenario({
   note: '19-sharding#delete',
   shape: 'story',
   extraRules: ['keeps-nothing'],
-  witnesses: { saved: 'the old owner has saved a snapshot after the move' },
+  witnesses: { saved: 'the old owner saved a snapshot after the move' },
   async run(story) {
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2']);

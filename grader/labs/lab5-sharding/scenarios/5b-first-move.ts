@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'when a shard moves, its keys move with it.',
   note: '19-sharding#the-three-steps',
   shape: 'story',
-  witnesses: { moved: 'four shards with data have moved' },
+  witnesses: { moved: 'four shards with data moved' },
   async run(story) {
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2'], 8);

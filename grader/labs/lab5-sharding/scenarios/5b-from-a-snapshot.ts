@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a group that restarts still knows which shard it has frozen.',
   note: '19-sharding#the-three-steps',
   shape: 'story',
-  witnesses: { restored: 'a group began a life from a snapshot while its shard was frozen' },
+  witnesses: { restored: 'a group restarted from a snapshot while its shard was frozen' },
   async run(story) {
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2'], 4);

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'two clerks never get the same name, even if shards move.',
   note: '19-sharding#sessions-move-along',
   shape: 'story',
-  witnesses: { same: 'clerks began to use one shard while two different groups had it' },
+  witnesses: { same: 'clerks registered with the same shard before and after it moved' },
   async run(story) {
     const { dice } = story;
     story.startCluster({ groups: 2 });

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'no data is lost if a shard gets a new owner while it is still moving.',
   note: '19-sharding#the-three-steps',
   shape: 'story',
-  witnesses: { moved: 'three configurations have moved one shard' },
+  witnesses: { moved: 'three configurations in a row moved the same shard' },
   async run(story) {
     story.startCluster({ groups: 3, controllers: 3 });
     story.startClients(['c1', 'c2']);

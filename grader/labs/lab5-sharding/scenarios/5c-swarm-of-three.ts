@@ -19,7 +19,7 @@ export default defineScenario({
   title: 'a leader that crashes with a frozen shard loses nothing.',
   note: '19-sharding#finish-what-others-began',
   shape: 'swarm',
-  witnesses: { frozen: 'a leader crashed when its group had frozen a shard' },
+  witnesses: { frozen: 'a leader crashed right after its group froze a shard' },
   async run(story) {
     const { dice, nemesis } = story;
     story.startCluster({ groups: GROUPS.length, servers: 3 });

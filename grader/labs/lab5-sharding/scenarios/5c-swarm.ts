@@ -27,7 +27,7 @@ export default defineScenario({
   note: '19-sharding#finish-what-others-began',
   shape: 'swarm',
   witnesses: {
-    moved: 'three configurations have moved shards',
+    moved: 'the map changed three times while faults were injected',
     answered: 'ten calls were answered',
   },
   async run(story) {

@@ -7,7 +7,7 @@ export default defineScenario({
   note: '19-sharding#late-steps',
   shape: 'story',
   witnesses: {
-    both: 'two controllers have moved the shard at the same time',
+    both: 'two controllers moved the shard at the same time',
   },
   async run(story) {
     story.startCluster({ groups: 3, controllers: 2 });

@@ -54,7 +54,7 @@ export default defineScenario({
   note: '20-transactions#all-or-nothing',
   shape: 'swarm',
   seeds: 6,
-  witnesses: { removed: 'a transaction has removed a key' },
+  witnesses: { removed: 'a transaction removed a key' },
   async run(story) {
     const { dice } = story;
     story.startCluster({ groups: GROUPS.length, transactions: true });

@@ -12,7 +12,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: {
     asked: 'the request for a decision was lost',
-    answered: 'the answer to such a request was lost',
+    answered: 'the reply to a request for a decision was lost',
   },
   async run(story) {
     const { nemesis } = story;

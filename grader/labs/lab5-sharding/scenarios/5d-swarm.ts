@@ -25,8 +25,8 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 20,
   witnesses: {
-    moved: 'three configurations have moved shards',
-    wrote: 'two transactions of several keys have written',
+    moved: 'the map changed three times while faults were injected',
+    wrote: 'two multi-key transactions committed writes',
   },
   async run(story) {
     const { dice, nemesis } = story;

@@ -37,7 +37,7 @@ const createShardState = (shard: Shard, needsMove: boolean): StateInQuestion => 
     const step = request && parseStep(request.message);
     // That a shard once began empty explains nothing about a transaction.
     if (needsMove && step?.args.state === null) return undefined;
-    return step?.args.shard === shard ? `answers ${formatStep(step)} with ok` : undefined;
+    return step?.args.shard === shard ? `replies ok to ${formatStep(step)}` : undefined;
   },
 });
 

@@ -61,6 +61,8 @@ export type ConfigWrite = {
   readonly before: string | undefined;
   readonly at: Millis;
   readonly node: NodeId;
+  /** The directory's event that shows the write. */
+  readonly event: EventOf<'probe' | 'send' | 'deliver'>;
 };
 
 /** What a run shows of the map: which configurations stand, and how far their moves have come. */
@@ -151,7 +153,7 @@ export class MapTracker {
     for (const { key, value, before } of this.#directory.observe(event)) {
       const num = configNumber(key);
       if (num === undefined || value === null) continue;
-      this.#onWrite({ num, text: value, before: before ?? undefined, at, node });
+      this.#onWrite({ num, text: value, before: before ?? undefined, at, node, event });
       const config = num === this.configs.length ? parseConfig(value) : undefined;
       if (config) this.configs.push({ ...config, num });
     }

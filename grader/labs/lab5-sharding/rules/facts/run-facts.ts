@@ -1,29 +1,27 @@
 /** Reads the events of a run, keeps what the rules must remember, and tells it in their words. */
-import type { EventOf, Millis, NodeId, Plain, TraceEvent } from '#harness';
+import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
+import { parseClientRequest } from '#kit/lab4';
 import type { Change, Changed, GroupId } from '../../../../../labs/lab5-sharding/types.ts';
 import { NodeFacts, WorldFacts } from '../../../../kit/facts.ts';
-import type { MonitorContext, RuleGroup } from '../../../../kit/monitor.ts';
+import type { Evidence, MonitorContext, RuleGroup } from '../../../../kit/monitor.ts';
+import { cite } from '../../../../kit/values.ts';
 import { Watchers } from '../../../../kit/watchers.ts';
 import type { NodeRole } from '../../story/boot.ts';
-import { MapTracker, type ConfigWrite } from '../../story/map-tracker.ts';
+import { configNumber, MapTracker, type ConfigWrite } from '../../story/map-tracker.ts';
 import { parseStep, parseStepReply, type StepReply, type StepRequest } from '../../story/wire.ts';
 
 /** A change of the map that a story asks for. */
 export type MapChange = {
   readonly change: Change;
-  readonly controller: NodeId;
   /** The newest configuration at that time. */
   readonly newest: number;
-  readonly at: Millis;
+  readonly called: EventOf<'invoke'>;
 };
 
 /** What a function of balance.ts has returned. */
 export type PlannedMap = {
-  readonly method: 'balanced' | 'nextConfig';
-  readonly args: readonly Plain[];
-  readonly value: Plain;
-  readonly node: NodeId;
-  readonly at: Millis;
+  readonly called: EventOf<'invoke'>;
+  readonly returned: EventOf<'return'>;
 };
 
 /** A request to take a step of a move. */
@@ -31,12 +29,13 @@ export type SentStep = StepRequest & {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly at: Millis;
+  readonly event: EventOf<'send'>;
 };
 export type AnsweredStep = {
   readonly step: SentStep;
   readonly reply: StepReply['reply'];
   readonly delivery: number;
-  readonly at: Millis;
+  readonly event: EventOf<'send'>;
 };
 
 /** What groups of rules are told. */
@@ -44,7 +43,7 @@ export type RunWatcher = {
   readonly onPlanned?: (planned: PlannedMap) => void;
   /** Told before the configuration stands in `map`. */
   readonly onWrite?: (write: ConfigWrite) => void;
-  readonly onChanged?: (asked: MapChange, num: number, at: Millis) => void;
+  readonly onChanged?: (asked: MapChange, num: number, returned: EventOf<'return'>) => void;
   readonly onStep?: (step: SentStep) => void;
   readonly onStepDelivered?: (step: SentStep, delivery: number) => void;
   /** A server sends its reply. Told before `map` counts the step as done. */
@@ -55,10 +54,14 @@ export type RunWatcher = {
 export class RunFacts {
   readonly world = new WorldFacts((id) => new NodeFacts(id));
   readonly roles = new Map<NodeId, NodeRole>();
-  readonly map = new MapTracker((write) => this.#watchers.notify('onWrite', write));
+  readonly map = new MapTracker((write) => this.#observeWrite(write));
+  /** By configuration number: the request that wrote it. */
+  readonly writers = new Map<number, Evidence>();
+  /** The first request to write each value to a configuration's key. */
+  readonly #writeRequests = new Map<string, EventOf<'send'>>();
   /** The changes that no controller has answered, by their calls. */
   readonly openChanges = new Map<number, MapChange>();
-  readonly #plans = new Map<number, Omit<PlannedMap, 'value' | 'at'>>();
+  readonly #plans = new Map<number, EventOf<'invoke'>>();
   readonly #steps = new Map<number, SentStep>();
   readonly #watchers: Watchers<RunWatcher>;
 
@@ -94,33 +97,46 @@ export class RunFacts {
     this.map.observe(event);
   }
 
-  #observeInvoke({ method, args, call, node, at }: EventOf<'invoke'>): void {
-    if (method === 'balanced' || method === 'nextConfig')
-      this.#plans.set(call, { method, args, node });
-    if (method !== 'change') return;
-    const newest = this.map.newest.num;
-    this.openChanges.set(call, { change: args[0] as Change, controller: node, newest, at });
+  #observeWrite(write: ConfigWrite): void {
+    const { num, text } = write;
+    const request = this.#writeRequests.get(`${num} ${text}`);
+    if (request)
+      this.writers.set(num, cite(request, `asks the directory to write configuration ${num}`));
+    this.#watchers.notify('onWrite', write);
   }
 
-  #observeReturn({ call, value, at }: EventOf<'return'>): void {
+  #observeInvoke(called: EventOf<'invoke'>): void {
+    const { method, args, call } = called;
+    if (method === 'balanced' || method === 'nextConfig') this.#plans.set(call, called);
+    if (method !== 'change') return;
+    this.openChanges.set(call, { change: args[0] as Change, newest: this.map.newest.num, called });
+  }
+
+  #observeReturn(returned: EventOf<'return'>): void {
+    const { call, value } = returned;
     const asked = this.openChanges.get(call);
     this.openChanges.delete(call);
-    if (asked) this.#watchers.notify('onChanged', asked, (value as Changed).num, at);
-    const plan = this.#plans.get(call);
-    if (plan) this.#watchers.notify('onPlanned', { ...plan, value, at });
+    if (asked) this.#watchers.notify('onChanged', asked, (value as Changed).num, returned);
+    const called = this.#plans.get(call);
+    if (called) this.#watchers.notify('onPlanned', { called, returned });
   }
 
-  #observeSend({ node: from, to, at, message, forged }: EventOf<'send'>): void {
+  #observeSend(event: EventOf<'send'>): void {
+    const { node: from, to, at, message, forged } = event;
     const request = parseStep(message);
     if (request) {
-      const step = { ...request, from, to, at };
+      const step = { ...request, from, to, at, event };
       this.#steps.set(step.call, step);
       if (!forged) this.#watchers.notify('onStep', step);
       return;
     }
     const said = parseStepReply(message);
     const step = said && this.#steps.get(said.call);
-    if (said && step) this.#watchers.notify('onStepAnswered', { ...said, step, at });
+    if (said && step) this.#watchers.notify('onStepAnswered', { ...said, step, event });
+    const operation = parseClientRequest(message)?.args.operation;
+    if (!operation || operation.op === 'get' || configNumber(operation.key) === undefined) return;
+    const write = `${configNumber(operation.key)} ${operation.value}`;
+    if (!this.#writeRequests.has(write)) this.#writeRequests.set(write, event);
   }
 
   #observeDelivery({ message, delivery }: EventOf<'deliver'>): void {

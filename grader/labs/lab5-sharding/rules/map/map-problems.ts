@@ -38,7 +38,7 @@ function findOwnerProblem(after: Owners, groups: readonly GroupId[]): MapProblem
   );
   if (shard === undefined) return undefined;
   const text =
-    `Shard ${shard} is given to ${after[shard] ?? 'nobody'}. The groups are ` +
+    `Shard ${shard} is assigned to ${after[shard] ?? 'no group'}, but the groups are ` +
     `${groups.join(', ') || 'none'}.`;
   return { rule: 'shards-have-owners', text };
 }
@@ -47,8 +47,8 @@ function findExcessMoves(before: Owners, after: Owners, fewest: number): MapProb
   const moves = countMoves(before, after);
   if (moves <= fewest) return undefined;
   const text =
-    `${moves} shards move: from ${formatOwners(before)} to ${formatOwners(after)}. ` +
-    `${fewest} would have been enough.`;
+    `The owners change from ${formatOwners(before)} to ${formatOwners(after)}. ` +
+    `That moves ${moves} shards, but ${fewest} would be enough.`;
   return { rule: 'few-moves', text };
 }
 
@@ -106,7 +106,7 @@ export function findChangeProblem(
     return isDeepEqual(before, after)
       ? undefined
       : fail(
-          'This change changes nothing, so the configuration should be the same one. But ' +
+          'This change has no effect, so the configuration should stay the same, but ' +
             `${describeDifference('config', before, after)}.`,
         );
   if ('move' in change && after.shards[change.move] !== change.to)
@@ -115,12 +115,16 @@ export function findChangeProblem(
         `not to ${after.shards[change.move] ?? 'nobody'}.`,
     );
   if (isDeepEqual(before, after))
-    return fail(`Nothing has changed. The groups should be ${Object.keys(groups).join(', ')} now.`);
+    return fail(
+      `The configuration is unchanged, but its groups should be ${Object.keys(groups).join(', ')}.`,
+    );
   if (after.num !== before.num + 1)
-    return fail(`The number after ${before.num} is ${before.num + 1}, not ${after.num}.`);
+    return fail(
+      `The new configuration has number ${after.num}, but should have ${before.num + 1}.`,
+    );
   if (!isDeepEqual(after.groups, groups))
     return fail(
-      `The groups should be ${Object.keys(groups).join(', ')}, each with its servers. But ` +
+      `The groups should be ${Object.keys(groups).join(', ')}, each with its servers, but ` +
         `${describeDifference('groups', groups, after.groups)}.`,
     );
   return findConfigProblem(before, after);

@@ -1,7 +1,8 @@
 /** The map: what balance.ts returns, what controllers write, and what they tell of it. */
-import type { Plain } from '#harness';
+import type { EventOf, Plain } from '#harness';
 import type { Change, Config } from '../../../../../labs/lab5-sharding/types.ts';
-import { isDeepEqual, proof, toText } from '../../../../kit/values.ts';
+import type { Evidence } from '../../../../kit/monitor.ts';
+import { cite, isDeepEqual, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { formatChange } from '../../story/labels.ts';
 import { isConfig, isOwners, parseConfig, type ConfigWrite } from '../../story/map-tracker.ts';
@@ -26,7 +27,7 @@ const RULES = [
 ] as const;
 type Context = RuleContext<typeof RULES>;
 
-const OWNERS_FORM = 'an array with the name of a group for each shard';
+const OWNERS_FORM = 'an array with one group ID for each shard';
 const CONFIG_FORM = 'a Config: { num, shards, groups }, as types.ts defines it';
 
 export const mapRules = {
@@ -36,57 +37,56 @@ export const mapRules = {
     return {
       onPlanned: (planned) => rules.checkPlan(planned),
       onWrite: (write) => rules.checkWrite(write),
-      onChanged: (asked, num, at) => rules.checkChange(asked, num, at),
+      onChanged: (asked, num, returned) => rules.checkChange(asked, num, returned),
     };
   },
 };
 
 class MapRules extends RulesWithFacts<Context, RunFacts> {
-  checkPlan({ method, args, value, node, at }: PlannedMap): void {
+  checkPlan({ called, returned }: PlannedMap): void {
+    const [{ method, args, node }, { value }] = [called, returned];
     const isBalancing = method === 'balanced';
     if (!(isBalancing ? isOwners(value) : isConfig(value))) {
       const text = `${method} should return ${isBalancing ? OWNERS_FORM : CONFIG_FORM}.`;
-      const returned = proof(at, node, `${method} returned ${toText(value)}`);
-      return this.report('shards-have-owners', node, text, [returned]);
+      const row = cite(returned, `${method} returns ${toText(value)}`);
+      return this.report('shards-have-owners', node, text, [row]);
     }
-    const said = `${method} returned ${describeMap(value)}`;
+    const said = cite(returned, `${method} returns ${describeMap(value)}`);
     if (isBalancing) {
       const [before, groups] = args as [Config['shards'], readonly string[]];
       const problem = findBalanceProblem(before, value as Config['shards'], groups);
       const asked = `balanced(${formatOwners(before)}; ${groups.join(', ')})`;
-      return this.#reportProblem(problem, node, [proof(at, node, asked), proof(at, node, said)]);
+      return this.#reportProblem(problem, node, [cite(called, asked), said]);
     }
     const [before, change] = args as unknown as [Config, Change];
     const problem = findChangeProblem(before, change, value as unknown as Config);
     const asked = `${formatChange(change)}, from ${describeMap(before as unknown as Plain)}`;
-    this.#reportProblem(problem, node, [proof(at, node, asked), proof(at, node, said)]);
+    this.#reportProblem(problem, node, [cite(called, asked), said]);
   }
 
-  #reportProblem(
-    problem: MapProblem | undefined,
-    node: string,
-    events: readonly ReturnType<typeof proof>[],
-  ): void {
+  #reportProblem(problem: MapProblem | undefined, node: string, events: readonly Evidence[]): void {
     if (problem) this.report(problem.rule, node, problem.text, events);
   }
 
-  checkWrite({ num, text, before, at, node }: ConfigWrite): void {
+  checkWrite({ num, text, before, node, event }: ConfigWrite): void {
     const last = this.facts.map.configs[num - 1];
     const config = parseConfig(text);
-    const written = proof(at, node, `applies configuration ${num}: ${text}`);
+    const writer = this.facts.writers.get(num);
+    const stored = cite(event, `holds configuration ${num}: ${text}`);
+    const written = writer ? [writer, stored] : [stored];
     if (!config) {
       const said = `Configuration ${num} in the directory should be the JSON of ${CONFIG_FORM}.`;
-      return this.report('shards-have-owners', node, said, [written]);
+      return this.report('shards-have-owners', node, said, written);
     }
     if (before === undefined && last) {
       const problem = findConfigProblem(last, config) ?? this.#findOtherChange(last, config);
-      return this.#reportProblem(problem, node, [written]);
+      return this.#reportProblem(problem, node, written);
     }
     const said =
       before === undefined
-        ? `Configuration ${num} is written, but there is no configuration ${num - 1}.`
-        : `Configuration ${num} was already in the directory, but another one has replaced it.`;
-    this.report('written-once', node, said, [written]);
+        ? `Configuration ${num} was written before configuration ${num - 1}.`
+        : `Configuration ${num} was already in the directory, and a later write replaced it.`;
+    this.report('written-once', node, said, written);
   }
 
   /** A controller may write a configuration that changes nothing, for example as a marker. */
@@ -103,20 +103,24 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
     return { rule: 'only-the-change', text };
   }
 
-  checkChange({ change, controller, newest, at: since }: MapChange, num: number, at: number): void {
+  checkChange(
+    { change, newest, called }: MapChange,
+    num: number,
+    returned: EventOf<'return'>,
+  ): void {
     const config = this.facts.map.configs[num];
     if (config && num >= newest && includesChange(config, change)) return;
     const state = !config
       ? 'is not in the directory'
       : num < newest
-        ? `is an old one: when the change was requested, the directory already had ${newest}`
-        : `has ${formatOwners(config.shards)}`;
+        ? `is stale: the directory already had configuration ${newest} when the call began`
+        : `does not include the change. Its owners are ${formatOwners(config.shards)}`;
     const text =
-      `${controller} has answered ${formatChange(change)} with ok and configuration ${num}. But ` +
+      `${called.node} returned ok with configuration ${num} for ${formatChange(change)}, but ` +
       `that configuration ${state}.`;
-    this.report('changes-count', controller, text, [
-      proof(since, controller, `is asked to ${formatChange(change)}`),
-      proof(at, controller, `answers ok, configuration ${num}`),
+    this.report('changes-count', called.node, text, [
+      cite(called, `is asked to ${formatChange(change)}`),
+      cite(returned, `returns ok with configuration ${num}`),
     ]);
   }
 }

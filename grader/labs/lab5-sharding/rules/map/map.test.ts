@@ -88,7 +88,7 @@ describe('written-once', () => {
     run.write(createConfig(2, '31122233'), JSON.stringify(stands));
     expect(run.brokenRules).toEqual(['written-once']);
     expect(run.violations[0]?.text).toBe(
-      'Configuration 2 was already in the directory, but another one has replaced it.',
+      'Configuration 2 was already in the directory, and a later write replaced it.',
     );
   });
 
@@ -120,7 +120,7 @@ describe('changes-count', () => {
     const run = new HandWrittenShardRun().writeFirst().write(createConfig(2, '21122233'));
     run.write(createConfig(3, '11122233'));
     run.endChange(run.change('k1', change), 2);
-    expect(run.violations[0]?.text).toContain('is an old one: when the change');
+    expect(run.violations[0]?.text).toContain('is stale: the directory already had');
   });
 
   test('another controller may have undone it when it is answered', () => {

@@ -2,7 +2,7 @@
 import type { EventOf } from '#harness';
 import type { Index } from '#lab3';
 import type { GroupId } from '../../../../../labs/lab5-sharding/types.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { formatStep } from '../../story/labels.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
@@ -24,19 +24,19 @@ export const commitRules = {
     return {
       onEvent: (event) => event.type === 'probe' && event.name === 'apply' && recordEntry(event),
       onWrite: ({ num }) => void before.set(num, new Map(applied)),
-      onStepAnswered({ step, reply, at }) {
+      onStepAnswered({ step, reply, event }) {
         const { method, args, to: server } = step;
         const [group, then] = [facts.groupOf(server), before.get(args.num)];
         const isTaken = method === 'InstallShard' || (method === 'FreezeShard' && reply.state);
         if (reply.status !== 'ok' || !isTaken || group === undefined || !then) return;
         if (applied.get(group) !== then.get(group)) return;
         const text =
-          `${server} answers ok to ${formatStep(step)}. But no server of ${group} has applied ` +
-          `an entry since configuration ${args.num} was written. If ${server} crashes or is ` +
-          'deposed now, its group has never taken this step.';
+          `${server} replied ok to ${formatStep(step)}, but no server of ${group} has applied a ` +
+          `log entry since configuration ${args.num} was written. If ${server} crashes or is ` +
+          'deposed now, the step is lost.';
         report('steps-after-commit', server, text, [
-          proof(step.at, step.from, `sends ${formatStep(step)} to ${server}`),
-          proof(at, server, `answers ok to ${formatStep(step)}`),
+          cite(step.event, `sends ${formatStep(step)} to ${server}`),
+          cite(event, `replies ok to ${formatStep(step)}`),
         ]);
       },
     };

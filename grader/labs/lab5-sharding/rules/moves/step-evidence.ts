@@ -2,11 +2,10 @@
 import type { EventOf, TraceEvent } from '#harness';
 import type { Operation } from '#lab4';
 import { shardOf, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
-import { toProof, type Evidence } from '../../../../kit/monitor.ts';
-import { proof } from '../../../../kit/values.ts';
+import type { Evidence } from '../../../../kit/monitor.ts';
+import { cite } from '../../../../kit/values.ts';
 import { formatStep } from '../../story/labels.ts';
 import { parseStep } from '../../story/wire.ts';
-import { Handovers } from './handovers.ts';
 
 /** More rows than this hide the answers themselves. */
 const MAX_STEPS = 3;
@@ -15,34 +14,22 @@ type Arrival = { readonly shard: Shard; readonly evidence: Evidence };
 
 export class StepEvidence {
   readonly #arrivals: Arrival[] = [];
-  readonly #handovers = new Handovers();
   readonly #shards = new Map<number, Shard>();
   /** The shard of the call that ends now. */
   #shard: Shard | undefined;
 
   observe(event: TraceEvent): void {
     this.#shard = event.type === 'return' ? this.#shards.get(event.call) : undefined;
-    this.#handovers.observe(event);
     if (event.type === 'deliver') this.#recordStep(event);
     if (event.type === 'invoke' && event.method === 'call')
       this.#shards.set(event.call, shardOf((event.args[1] as Operation).key));
   }
 
-  #recordStep({ node, from, at, message }: EventOf<'deliver'>): void {
-    const step = parseStep(message);
+  #recordStep(event: EventOf<'deliver'>): void {
+    const step = parseStep(event.message);
     if (!step) return;
-    const evidence = proof(at, node, () => `receives ${formatStep(step)} from ${from}`);
+    const evidence = cite(event, () => `receives ${formatStep(step)} from ${event.from}`);
     this.#arrivals.push({ shard: step.args.shard, evidence });
-  }
-
-  /** A space and a sentence, if a move explains what became of a write in these events. */
-  explain(events: readonly Evidence[]): string {
-    if (this.#shard === undefined) return '';
-    const texts = events.map((event) => toProof(event).text);
-    const isNamed = (operation: string): boolean =>
-      texts.some((text) => text.startsWith(`${operation},`));
-    const sentence = this.#handovers.explain(this.#shard, isNamed);
-    return sentence === undefined ? '' : ` ${sentence}`;
   }
 
   /** Adds the last steps that have reached a group between the first event of a proof and now. */

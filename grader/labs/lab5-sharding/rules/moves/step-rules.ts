@@ -1,6 +1,6 @@
 /** What the three steps of a move promise each other, as the network shows it. */
 import type { Shard } from '../../../../../labs/lab5-sharding/types.ts';
-import { findOwn, proof } from '../../../../kit/values.ts';
+import { cite, findOwn } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { formatStep } from '../../story/labels.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -29,7 +29,7 @@ export const stepRules = {
 
 class StepRules extends RulesWithFacts<Context, RunFacts> {
   readonly #frozenFor = new Map<Shard, number>();
-  readonly #deletesSinceFreeze = new Map<Shard, Pick<AnsweredStep, 'step' | 'at'>>();
+  readonly #deletesSinceFreeze = new Map<Shard, AnsweredStep>();
   /** The newest configuration for which a shard has certainly arrived. */
   readonly #arrivedFor = new Map<Shard, number>();
   /** Deliveries of a freeze whose shard had been deleted for the same configuration. */
@@ -38,22 +38,22 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
   readonly #installs = new Set<string>();
 
   checkStep(step: SentStep): void {
-    const { method, from, to, args, at } = step;
+    const { method, from, to, args } = step;
     const { shard, num } = args;
-    const sent = proof(at, from, `sends ${formatStep(step)} to ${to}`);
+    const sent = cite(step.event, `sends ${formatStep(step)} to ${to}`);
     const { map } = this.facts;
     const problem = this.#findMapProblem(step);
     if (problem !== undefined)
       this.report(
         'moves-by-the-map',
         from,
-        `${from} sends ${formatStep(step)} to ${to}. ${problem}`,
+        `${from} sent ${formatStep(step)} to ${to}. ${problem}`,
         [sent],
       );
     if (method !== 'DeleteShard' || map.isDone('InstallShard', { shard, num })) return;
     const text =
-      `${from} tells ${to} to delete shard ${shard}, which configuration ${num} moves. But no ` +
-      'server has confirmed yet that it has installed the shard.';
+      `${from} told ${to} to delete shard ${shard} for configuration ${num} before the new ` +
+      'owner had confirmed the install.';
     this.report('installed-before-deleted', from, text, [sent]);
   }
 
@@ -79,7 +79,7 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
 
   /** Later installs for the same configuration change nothing, so only the first one matters. */
   #checkContents(step: SentStep): void {
-    const { args, from, at } = step;
+    const { args, from } = step;
     const { shard, num, state } = args;
     const name = `${shard} ${num}`;
     const isFirst = !this.#installs.has(name);
@@ -87,9 +87,9 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
     const owner = this.facts.map.movesOf(num).find((move) => move.shard === shard)?.from;
     if (!isFirst || state !== null || !owner) return;
     const text =
-      `${from} tells ${step.to} to begin with an empty shard ${shard}. But until configuration ` +
-      `${num}, ${owner} had this shard, with all its data.`;
-    const sent = proof(at, from, `sends ${formatStep(step)}, without a state`);
+      `${from} told ${step.to} to install shard ${shard} as an empty shard, but configuration ` +
+      `${num} moves it from ${owner}, so its data would be lost.`;
+    const sent = cite(step.event, `sends ${formatStep(step)} with state: null`);
     this.report('installs-what-was-frozen', from, text, [sent]);
   }
 
@@ -97,14 +97,15 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
     this.#arrivedFor.set(shard, Math.max(num, this.#arrivedFor.get(shard) ?? 0));
   }
 
-  checkReply({ step, reply, delivery, at }: AnsweredStep): void {
+  checkReply(answer: AnsweredStep): void {
+    const { step, reply, delivery, event } = answer;
     const { method, args, to } = step;
     const { shard, num } = args;
     if (reply.status !== 'ok') return;
     if (method === 'InstallShard') this.#recordArrival(shard, num);
-    if (method === 'DeleteShard') this.#deletesSinceFreeze.set(shard, { step, at });
+    if (method === 'DeleteShard') this.#deletesSinceFreeze.set(shard, answer);
     if (method !== 'FreezeShard') return;
-    const answered = proof(at, to, `answers ${formatStep(step)}`);
+    const answered = cite(event, `replies to ${formatStep(step)}`);
     if (reply.state !== null) {
       this.#deletesSinceFreeze.delete(shard);
       this.#frozenFor.set(shard, num);
@@ -112,21 +113,21 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
       this.#recordArrival(shard, num - 1);
       if (!this.#lateFreezes.has(delivery)) return;
       const text =
-        `${to} hands shard ${shard} over for configuration ${num}. But it has already handed it ` +
-        'over and deleted it. This is an old request.';
+        `${to} handed over shard ${shard} for configuration ${num}, but the request was stale: ` +
+        'that move had already ended with DeleteShard.';
       return this.report('old-steps-do-nothing', to, text, [answered]);
     }
     if ((this.#arrivedFor.get(shard) ?? 0) >= num) return;
     const text =
-      `${to} says that it has nothing of shard ${shard} to hand over for configuration ${num}. ` +
-      'But no server has confirmed yet that it has installed the shard.';
+      `${to} replied state: null to the freeze of shard ${shard} for configuration ${num}, but ` +
+      'the new owner has not confirmed the install yet.';
     const old = this.#frozenFor.get(shard) === num && this.#deletesSinceFreeze.get(shard);
     if (!old || old.step.args.num >= num)
       return this.report('handed-over-until-installed', to, text, [answered]);
     const cause =
-      ` Since the freeze, ${old.step.to} has answered ${formatStep(old.step)}. For which numbers ` +
-      'does your group delete a frozen shard?';
-    const deleted = proof(old.at, old.step.to, `answers ${formatStep(old.step)}`);
+      ` Since the freeze, ${old.step.to} replied ok to ${formatStep(old.step)}. For which ` +
+      'configuration numbers does your group delete a frozen shard?';
+    const deleted = cite(old.event, `replies ok to ${formatStep(old.step)}`);
     this.report('handed-over-until-installed', to, text + cause, [deleted, answered]);
   }
 }

@@ -7,7 +7,7 @@ import {
   type MoveArgs,
   type Shard,
 } from '../../../../../labs/lab5-sharding/types.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { AnsweredStep, RunFacts, RunWatcher } from '../facts/run-facts.ts';
@@ -80,7 +80,8 @@ class StorageRule extends RulesWithFacts<Context, RunFacts> {
     });
   }
 
-  checkSnapshot({ node, cells, at }: EventOf<'durable'>): void {
+  checkSnapshot(event: EventOf<'durable'>): void {
+    const { node, cells } = event;
     const group = this.facts.groupOf(node);
     const snapshot = cells['snapshot'] as { lastIncludedIndex: number; data: Plain } | undefined;
     if (group === undefined || !snapshot) return;
@@ -89,10 +90,10 @@ class StorageRule extends RulesWithFacts<Context, RunFacts> {
       const deletedAt = this.#deleted.get(`${group} ${shard}`) ?? Infinity;
       if (snapshot.lastIncludedIndex < deletedAt || !saved.includes(text)) continue;
       const said =
-        `Shard ${shard} has moved from ${group}, and its new owner has installed it. But ` +
-        `${text}, which was written to that shard, is still in a snapshot of ${node}.`;
+        `Shard ${shard} has left ${group} and its new owner has installed it, but a snapshot of ` +
+        `${node} still contains "${text}", which was written to that shard.`;
       this.report('keeps-nothing', node, said, [
-        proof(at, node, `saves a snapshot up to entry ${snapshot.lastIncludedIndex}`),
+        cite(event, `saves a snapshot up to entry ${snapshot.lastIncludedIndex}`),
       ]);
     }
   }

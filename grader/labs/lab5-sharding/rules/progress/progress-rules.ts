@@ -1,5 +1,5 @@
 /** A store that does nothing loses nothing, and is of no use: these rules refuse it. */
-import type { EventOf, Millis, NodeId } from '#harness';
+import type { EventOf, Millis } from '#harness';
 import { formatOperation, parseClientRequest } from '#kit/lab4';
 import type { Operation, Outcome } from '#lab4';
 import {
@@ -11,7 +11,7 @@ import {
 } from '../../../../../labs/lab5-sharding/types.ts';
 import { isChecked } from '../../../../kit/monitor.ts';
 import { expectInQuiet } from '../../../../kit/quiet.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { formatChange, formatTransaction } from '../../story/labels.ts';
 import type { ConfigWrite, ShardMove } from '../../story/map-tracker.ts';
@@ -39,6 +39,7 @@ export const progressRules = {
     const rules = new ProgressRules(context, facts);
     return {
       onWrite: (write) => rules.expectArrival(write),
+      onStep: (step) => rules.stalls.recordStep(step),
       onEvent(event) {
         rules.obstacles.observe(event);
         rules.quiet.observe(event);
@@ -59,7 +60,6 @@ const MAX_TIME: Millis = 6000;
 /** A clerk may look at the map every 50 ms; some requests may be lost. */
 const MAX_READS_PER_SECOND = 30;
 
-type OpenCall = { readonly operation: Operation; readonly client: NodeId; readonly at: Millis };
 type Invocation = EventOf<'invoke'>;
 
 class ProgressRules extends RulesWithFacts<Context, RunFacts> {
@@ -68,11 +68,11 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly stalls: Stalls;
   readonly #overlaps = new OverlappingCalls();
   readonly obstacles = new Obstacles();
-  readonly #open = new Map<number, OpenCall>();
+  readonly #open = new Map<number, Invocation>();
   /** Changes of the map, and transactions. */
   readonly #others = new Set<number>();
   /** When a clerk has asked for a configuration, within the last second. */
-  readonly #reads = new Map<string, readonly Millis[]>();
+  readonly #reads = new Map<string, readonly EventOf<'send'>[]>();
 
   constructor(context: Context, facts: RunFacts) {
     super(context, facts);
@@ -105,9 +105,8 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   // ---- calls-succeed, changes-succeed, serves-meanwhile ----
 
   expectAnswer(event: Invocation): void {
-    const { node: client, call, args, at } = event;
-    const operation = args[1] as Operation;
-    this.#open.set(call, { operation, client, at });
+    const operation = event.args[1] as Operation;
+    this.#open.set(event.call, event);
     this.#expectEnd('calls-succeed', event, formatOperation(operation), [shardOf(operation.key)]);
   }
 
@@ -133,26 +132,25 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     const report = (now: Millis): void => {
       this.#reportOverlap();
       const waits =
-        `${node} has not answered ${asked} for ${formatMs(now - at)}, although no fault has ` +
-        `affected the store for ${formatMs(MAX_TIME)}.`;
-      const called = proof(at, node, `is asked: ${asked}`);
+        `${node} has not finished ${asked} after ${formatMs(now - at)}. The limit on a calm ` +
+        `network is ${formatMs(MAX_TIME)}.`;
+      const called = cite(event, `starts ${asked}`);
       const move = this.#findOpenMove(shards);
       const stuck = move && this.stalls.describeMove(move);
       // The client that waits is not to blame. Before step B3, only the rule below is checked.
       if (stuck && rule !== 'changes-succeed')
         this.#reportStall('shards-arrive', {
           ...stuck,
-          text: `${stuck.text} So ${node} waits in vain: ${asked}.`,
+          text: `${stuck.text} Meanwhile, ${node} is waiting for ${asked}.`,
         });
-      const cause = stuck ?? this.stalls.describeWait(node, now);
       const locks = this.obstacles.findWaits(node, at);
       const events = [
         called,
-        ...cause.events,
+        ...(stuck?.events ?? []),
         ...locks,
-        proof(now, node, 'has still not answered'),
+        proof(now, node, 'the call is still pending'),
       ];
-      this.#reportStall(rule, { node, text: `${waits} ${cause.text}`, events });
+      this.#reportStall(rule, { node, text: stuck ? `${waits} ${stuck.text}` : waits, events });
     };
     expectInQuiet(this.context, rule === 'changes-succeed' ? this.quietForChanges : this.quiet, {
       node: this.facts.world.node(node),
@@ -163,20 +161,22 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     });
   }
 
-  checkAnswer({ call, value, at }: EventOf<'return'>): void {
+  checkAnswer(event: EventOf<'return'>): void {
+    const { call, value, at } = event;
     this.#others.delete(call);
     const asked = this.#open.get(call);
     this.#open.delete(call);
     if (!asked || (value as Outcome).status === 'ok') return;
-    const { operation, client, at: since } = asked;
+    const { node: client, at: since } = asked;
+    const operation = asked.args[1] as Operation;
     const owner = this.#findReadyOwner(operation, since);
     if (owner === undefined) return;
     const text =
-      `${formatOperation(operation)} of ${client} was not answered within ` +
-      `${formatMs(at - since)}. But its shard stayed with ${owner}, which was up.`;
+      `${client} got no result for ${formatOperation(operation)} within ${formatMs(at - since)}, ` +
+      `although the key's shard stayed with ${owner}, which was up.`;
     this.report('serves-meanwhile', client, text, [
-      proof(since, client, `calls ${formatOperation(operation)}`),
-      proof(at, client, 'the call has ended with unknown'),
+      cite(asked, `calls ${formatOperation(operation)}`),
+      cite(event, 'returns unknown'),
     ]);
   }
 
@@ -194,7 +194,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- shards-arrive ----
 
-  expectArrival({ num, at, node: directory }: ConfigWrite): void {
+  expectArrival({ num, at, event }: ConfigWrite): void {
     const { map } = this.facts;
     // Another configuration may stand by now, but this one still says who has the shard.
     const findLate = (): ShardMove | undefined =>
@@ -208,8 +208,10 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       const { node, text, events } = this.stalls.describeMove(map.findOpenMove(late.shard) ?? late);
       this.#reportStall('shards-arrive', {
         node,
-        text: `${text} The directory has had configuration ${num} for ${formatMs(now - at)}.`,
-        events: [proof(at, directory, `applies configuration ${num}`), ...events],
+        text:
+          `${text} Configuration ${num} was written ${formatMs(now - at)} ago. The limit on a ` +
+          `calm network is ${formatMs(MAX_TIME)}.`,
+        events: [cite(event, `holds configuration ${num}`), ...events],
       });
     };
     expectInQuiet(this.context, this.quiet, {
@@ -232,17 +234,17 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     if (role?.role !== 'client' || !isChecked(this.context, 'asks-seldom')) return;
     const { operation, session } = request.args;
     const asked = `${client} ${session?.clientId} ${operation.key}`;
-    const times = [...(this.#reads.get(asked) ?? []), at].filter((one) => at - one < 1000);
-    this.#reads.set(asked, times);
+    const reads = [...(this.#reads.get(asked) ?? []), event].filter((one) => at - one.at < 1000);
+    this.#reads.set(asked, reads);
     // Without a session, a request does not show which clerk of the client has sent it.
-    if (times.length <= MAX_READS_PER_SECOND * (session ? 1 : role.clerks)) return;
+    if (reads.length <= MAX_READS_PER_SECOND * (session ? 1 : role.clerks)) return;
     this.#reportOverlap();
     const text =
-      `A clerk of ${client} has asked the directory for ${operation.key} ${times.length} times ` +
-      'within a second.';
+      `${client} asked the directory for ${operation.key} ${reads.length} times in one second. ` +
+      `The limit is ${MAX_READS_PER_SECOND} per clerk.`;
     this.report('asks-seldom', client, text, [
-      proof(times[0] ?? at, client, `asks for ${operation.key}`),
-      proof(at, client, 'asks for it again'),
+      cite(reads[0] ?? event, `asks for ${operation.key}`),
+      cite(event, 'asks for it again'),
     ]);
   }
 }

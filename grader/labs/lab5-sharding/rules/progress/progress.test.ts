@@ -144,17 +144,20 @@ describe('a failure of progress names its cause', () => {
     expect(run.violations[0]).toMatchObject({
       node: 'k1',
       text: expect.stringMatching(
-        /^Configuration 2 moves .* Nobody has sent InstallShard/,
+        /^Configuration 2 moves .* No node has sent InstallShard/,
       ) as string,
     });
   });
 
-  test('a request to a group that is switched off is named', () => {
-    const run = startAll().write(createConfig(2, '11122212', ['g1', 'g2']));
-    run.moveShard(6, 2, 'g3', 'g1').moveShard(7, 2, 'g3', 'g2');
-    run.emit(crashOf('g3', 'begin')).crash('g3').change('k1', { move: 0, to: 'g2' });
-    for (let i = 0; i < 7; i++) run.wait(900).send('k1', 'g3', 'FreezeShard', { shard: 6, num: 2 });
-    expect(run.violations[0]?.text).toContain('but g3 has left the map, and is switched off');
+  test('the proof of a stalled move cites its last request', () => {
+    const run = startAll().write(createConfig(2, '21122233'));
+    for (let i = 0; i < 2; i++) run.wait(100).send('k2', 'g1', 'FreezeShard', { shard: 0, num: 2 });
+    expect(run.at(6050).violations[0]?.proof.at(-1)).toEqual({
+      at: 200,
+      node: 'k2',
+      text: 'sends FreezeShard 0 for 2 to g1',
+      event: expect.stringContaining('"send","k2",200') as string,
+    });
   });
 
   const overlap = (repeats: number): readonly string[] => {

@@ -2,10 +2,14 @@
 import type { EventOf, Millis, NodeId } from '#harness';
 import { formatOperation, parseClientRequest } from '#kit/lab4';
 import type { Operation } from '#lab4';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import type { Stall } from '../progress/stalls.ts';
 
-type SentCall = { readonly number: number; readonly operation: Operation; readonly at: Millis };
+type SentCall = {
+  readonly number: number;
+  readonly operation: Operation;
+  readonly event: EventOf<'send'>;
+};
 
 /** A request or two may still leave after their call has ended. */
 const MIN_REPEATS = 3;
@@ -20,10 +24,11 @@ export class OverlappingCalls {
   #last: { readonly stall: Stall; readonly at: Millis } | undefined;
 
   /** Takes in a request to the directory. */
-  observe({ node, message, at }: EventOf<'send'>): void {
+  observe(event: EventOf<'send'>): void {
+    const { node, message, at } = event;
     const { session, operation } = parseClientRequest(message)?.args ?? {};
     if (!session || !operation) return;
-    const call = { number: session.sequenceNum, operation, at };
+    const call = { number: session.sequenceNum, operation, event };
     const newest = this.#newest.get(session.clientId);
     if (!newest || call.number > newest.number)
       return void this.#newest.set(session.clientId, call);
@@ -45,12 +50,12 @@ function describe(node: NodeId, older: SentCall, newer: SentCall): Stall {
   const name = ({ number, operation }: SentCall): string =>
     `#${number} (${formatOperation(operation)})`;
   const text =
-    `On one Lab 4 clerk of ${node}, call ${name(newer)} began while call ${name(older)} was ` +
-    'open. The directory answers only the newest call of a session, so the clerk repeats the ' +
-    'older one in vain.';
+    `${node} started call ${name(newer)} while call ${name(older)} was still pending on the ` +
+    "same Lab 4 clerk. The directory answers only a session's latest call, so the clerk keeps " +
+    'retrying the older one.';
   const events = [
-    proof(newer.at, node, `sends call ${name(newer)}`),
-    proof(older.at, node, `still repeats call ${name(older)}`),
+    cite(newer.event, `sends call ${name(newer)}`),
+    cite(older.event, `still retries call ${name(older)}`),
   ];
   return { node, text, events };
 }

@@ -49,8 +49,8 @@ export class SerialStore {
   #describe(key: Key, found: Value, evidence: Evidence): Mismatch {
     const [written, refused] = [this.#written.get(key), this.#refused.get(key)];
     const text =
-      `${evidence.node} found ${formatKey(key)} = ${formatValue(found)}. But the calls ran one ` +
-      `after another, and they had left ${formatValue(written?.value ?? null)} there.`;
+      `${evidence.node} read ${formatKey(key)} = ${formatValue(found)}, but no calls overlapped, ` +
+      `and the earlier ones left ${formatValue(written?.value ?? null)} in that key.`;
     if (refused?.value !== found)
       return {
         rule: 'tx/fresh-answers',
@@ -59,7 +59,7 @@ export class SerialStore {
       };
     return {
       rule: 'tx/aborted-writes-nothing',
-      text: `${text} The value that it found is that of a transaction in which a cas had failed.`,
+      text: `${text} The value that it read comes from a transaction in which a cas failed.`,
       events: [refused.evidence, evidence],
     };
   }

@@ -1,9 +1,9 @@
 /** Which requests a group executes, and which it refuses. */
-import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
+import type { EventOf, NodeId, TraceEvent } from '#harness';
 import { formatOperation, parseClientReply, parseClientRequest } from '#kit/lab4';
 import type { Operation } from '#lab4';
 import { shardOf, type GroupId, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { Rules, RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { AnsweredStep, RunFacts, RunWatcher, SentStep } from '../facts/run-facts.ts';
@@ -28,7 +28,11 @@ export const servingRules = {
 };
 
 /** A shard that the only server of its group has installed, and that nobody has asked for since. */
-type Holder = { readonly server: NodeId; readonly group: GroupId; readonly since: Millis };
+type Holder = {
+  readonly server: NodeId;
+  readonly group: GroupId;
+  readonly installed: EventOf<'send'>;
+};
 
 class ServingRule extends RulesWithFacts<Context, RunFacts> {
   readonly #holders = new Map<Shard, Holder>();
@@ -42,13 +46,13 @@ class ServingRule extends RulesWithFacts<Context, RunFacts> {
     if (method === 'FreezeShard') this.#holders.delete(shard);
   }
 
-  recordInstall({ step: { method, args, to: server }, reply, at: since }: AnsweredStep): void {
+  recordInstall({ step: { method, args, to: server }, reply, event }: AnsweredStep): void {
     const { shard, num } = args;
     const role = this.facts.roles.get(server);
     if (method !== 'InstallShard' || reply.status !== 'ok' || role?.role !== 'server') return;
     // Other servers of its group may be behind.
     if (role.servers.length > 1 || num < (this.#newest.get(shard) ?? 0)) return;
-    this.#holders.set(shard, { server, group: role.group, since });
+    this.#holders.set(shard, { server, group: role.group, installed: event });
   }
 
   observe(event: TraceEvent): void {
@@ -66,7 +70,8 @@ class ServingRule extends RulesWithFacts<Context, RunFacts> {
     if (holder?.server === node) this.#due.set(delivery, { operation, holder });
   }
 
-  #checkReply({ node, at, message }: EventOf<'send'>): void {
+  #checkReply(event: EventOf<'send'>): void {
+    const { node, message } = event;
     const said = parseClientReply(message);
     const due = said && this.#due.get(said.delivery);
     if (!due || (said.reply.status as string) !== 'wrong-group') return;
@@ -76,20 +81,24 @@ class ServingRule extends RulesWithFacts<Context, RunFacts> {
     // A group may stop as soon as it learns that the shard is given to another.
     if (this.#holders.get(shard) !== holder || (owner ?? holder.group) !== holder.group) return;
     const text =
-      `${node} refuses ${formatOperation(operation)} with wrong-group. But it has installed ` +
-      `shard ${shard}, and nobody has asked it to hand the shard over.`;
+      `${node} replied wrong-group to ${formatOperation(operation)}, but it has installed ` +
+      `shard ${shard} and has not been asked to freeze it since.`;
     this.report('serves-its-shards', node, text, [
-      proof(holder.since, node, `says that it has installed shard ${shard}`),
-      proof(at, node, `answers wrong-group to ${formatOperation(operation)}`),
+      cite(holder.installed, `confirms the install of shard ${shard}`),
+      cite(event, `replies wrong-group to ${formatOperation(operation)}`),
     ]);
   }
 }
 
 /** A single write that was refused: whoever finds its text finds what was never done. */
-type Refusal = { readonly server: NodeId; readonly operation: Operation; readonly at: Millis };
+type Refusal = { readonly server: NodeId; readonly operation: Operation };
 
 class RefusalRule extends Rules<Context> {
-  readonly #asks = new Map<number, Omit<Refusal, 'at'>>();
+  readonly #asks = new Map<number, Refusal>();
+  /** By written value: the latest reply to its request. */
+  readonly #replies = new Map<string, EventOf<'send'>>();
+  /** By delivery: the value that the request writes. */
+  readonly #delivered = new Map<number, string>();
   readonly #refusals = new Map<string, Refusal>();
   /** How often a write has reached a server: a copy of it may be executed. */
   readonly #arrivals = new Map<string, number>();
@@ -101,26 +110,34 @@ class RefusalRule extends Rules<Context> {
     }
     if (event.type === 'deliver') {
       const text = writtenText(parseClientRequest(event.message)?.args.operation);
-      if (text !== undefined) this.#arrivals.set(text, (this.#arrivals.get(text) ?? 0) + 1);
+      if (text === undefined) return;
+      this.#arrivals.set(text, (this.#arrivals.get(text) ?? 0) + 1);
+      this.#delivered.set(event.delivery, text);
+    }
+    if (event.type === 'send' && this.#asks.size > 0) {
+      const text = this.#delivered.get(parseClientReply(event.message)?.delivery ?? -1);
+      if (text !== undefined) this.#replies.set(text, event);
     }
     if (event.type === 'return') this.#observeReturn(event);
   }
 
-  #observeReturn({ node: client, call, value, at }: EventOf<'return'>): void {
+  #observeReturn(event: EventOf<'return'>): void {
+    const { node: client, call, value } = event;
     const { status, answer } = (value ?? {}) as { status?: string; answer?: string | null };
     const ask = this.#asks.get(call);
     const text = writtenText(ask?.operation);
     if (ask && text !== undefined && status === 'wrong-group' && this.#arrivals.get(text) === 1)
-      this.#refusals.set(text, { ...ask, at });
+      this.#refusals.set(text, ask);
     if (typeof answer !== 'string') return;
-    for (const [found, { server, operation, at: refusedAt }] of this.#refusals) {
+    for (const [found, { server, operation }] of this.#refusals) {
       if (!answer.includes(found) || this.#arrivals.get(found) !== 1) continue;
       const said =
-        `${server} refused ${formatOperation(operation)} with wrong-group, which promises that ` +
-        `it never executes the request. But ${client} has found ${found}`;
+        `${server} replied wrong-group to ${formatOperation(operation)}, which promises that the ` +
+        `request has no effect. But ${client} later read "${found}".`;
+      const reply = this.#replies.get(found);
       this.report('refused-is-final', server, said, [
-        proof(refusedAt, server, `has answered wrong-group to ${formatOperation(operation)}`),
-        proof(at, client, `finds ${found}`),
+        ...(reply ? [cite(reply, `replies wrong-group to ${formatOperation(operation)}`)] : []),
+        cite(event, `reads "${found}"`),
       ]);
     }
   }

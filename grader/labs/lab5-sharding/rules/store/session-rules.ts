@@ -3,7 +3,7 @@ import type { EventOf, Plain, RpcMessage } from '#harness';
 import { formatOperation, parseClientReply, parseClientRequest } from '#kit/lab4';
 import type { ClientRequestArgs } from '#lab4';
 import { shardOf, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
-import { formatMs, isFields, proof } from '../../../../kit/values.ts';
+import { cite, formatMs, isFields } from '../../../../kit/values.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -50,20 +50,21 @@ class SessionRule extends RulesWithFacts<Context, RunFacts> {
   }
 
   /** A registration may have several answers, if it comes several times. */
-  #checkName({ node, to, at }: EventOf<'send'>, call: number, shard: Shard, name: string): void {
+  #checkName(event: EventOf<'send'>, call: number, shard: Shard, name: string): void {
+    const { node, to } = event;
     const id = `${shard} ${name}`;
-    const given = proof(at, node, `registers a client on ${to} as ${name}`);
+    const given = cite(event, `assigns client ID ${name} to a clerk on ${to}`);
     const before = this.#names.get(id);
     if (!before) return void this.#names.set(id, { call, proof: given });
     if (before.call === call) return;
     const text =
-      `${node} gives the name ${name} to a client of shard ${shard}. But another client of this ` +
-      `shard has had that name since ${formatMs(before.proof.at)}.`;
+      `${node} assigned the ID ${name} to a client of shard ${shard}, but a different client of ` +
+      `this shard has had that ID since ${formatMs(before.proof.at)}.`;
     this.report('gives-name-once', node, text, [before.proof, given]);
   }
 
   observeReply(event: EventOf<'send'>): void {
-    const { node, message, at } = event;
+    const { node, message } = event;
     const { call = -1, reply } = (message ?? {}) as { call?: number; reply?: Plain };
     const shard = this.#registering.get(call);
     if (shard !== undefined && isFields(reply) && typeof reply['clientId'] === 'string')
@@ -75,10 +76,10 @@ class SessionRule extends RulesWithFacts<Context, RunFacts> {
     const isKnown = this.#names.has(`${owner} ${session.clientId}`);
     if (!isKnown || (this.#opened.get(owner) ?? 0) > MIN_KEPT_SESSIONS) return;
     const text =
-      `${node} says that the session of client ${session.clientId} is forgotten. But a shard ` +
-      `keeps its last ${MIN_KEPT_SESSIONS} sessions, and shard ${owner} has not had more.`;
+      `${node} replied session-expired to client ${session.clientId}. Shard ${owner} has had at ` +
+      `most ${this.#opened.get(owner)} sessions, and must keep the last ${MIN_KEPT_SESSIONS}.`;
     this.report('keeps-sessions', node, text, [
-      proof(at, node, `answers session-expired to ${formatOperation(operation)}`),
+      cite(event, `replies session-expired to ${formatOperation(operation)}`),
     ]);
   }
 }

@@ -2,8 +2,13 @@
 import type { EventOf, Plain, TraceEvent } from '#harness';
 import { formatValue } from '#kit/lab4';
 import { decisionKey } from '../../../../../labs/lab5-sharding/types.ts';
-import { isChecked, type Monitor, type MonitorFactory } from '../../../../kit/monitor.ts';
-import { isFields, proof } from '../../../../kit/values.ts';
+import {
+  isChecked,
+  type Evidence,
+  type Monitor,
+  type MonitorFactory,
+} from '../../../../kit/monitor.ts';
+import { cite, isFields } from '../../../../kit/values.ts';
 import { Rules } from '../../../../kit/rules.ts';
 import { DirectoryStore, type DirectoryWrite } from '../../story/directory-store.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -23,17 +28,14 @@ export const explainByDecisions = (other: MonitorFactory): MonitorFactory => ({
   rules: other.rules,
   create(context) {
     if (isChecked(context, 'tx/decided-before-told')) return other.create(context);
-    let cause = '';
-    const decisions = new DecisionMonitor({
-      ...context,
-      report(rule, _node, text) {
-        if (rule !== 'tx/decided-before-told' || text.endsWith(NO_DECISION)) return;
-        cause ||= ` Before that: ${text} From where does your clerk take what it tells a group?`;
-      },
-    });
+    const decisions = new DecisionMonitor({ ...context, report: () => {} });
     const inner = other.create({
       ...context,
-      report: (rule, node, text, events) => context.report(rule, node, text + cause, events),
+      report(rule, node, text, events) {
+        const { contradiction: cause } = decisions;
+        if (!cause) return context.report(rule, node, text, events);
+        context.report(rule, node, `${cause.text} Later: ${text}`, [cause.row, ...events]);
+      },
     });
     return {
       observe(event) {
@@ -45,9 +47,11 @@ export const explainByDecisions = (other: MonitorFactory): MonitorFactory => ({
   },
 });
 
-const NO_DECISION = 'The directory has no decision about it, so another client may still abort it.';
+const NO_DECISION = 'The directory has no decision for it, so another client may still abort it.';
 
 class DecisionMonitor extends Rules<RuleContext<typeof RULES>> implements Monitor {
+  /** The first message that contradicted a decision in the directory. */
+  contradiction: { readonly text: string; readonly row: Evidence } | undefined;
   readonly #directory = new DirectoryStore();
 
   observe(event: Parameters<Monitor['observe']>[0]): void {
@@ -57,18 +61,18 @@ class DecisionMonitor extends Rules<RuleContext<typeof RULES>> implements Monito
 
   #checkWrite({ key, before, value }: DirectoryWrite, event: TraceEvent): void {
     if (before === null || !key.startsWith(decisionKey('')) || !('node' in event)) return;
-    const { node, at } = event;
     const text =
-      `The directory had ${before} under ${key}, and now it has ${formatValue(value)}. A client ` +
-      'that has read the first decision may still act on it.';
-    this.report('tx/decided-once', node, text, [proof(at, node, `replaces ${key}`)]);
+      `${key} changed from ${before} to ${formatValue(value)} in the directory. A client that ` +
+      'read the first decision may still act on it.';
+    this.report('tx/decided-once', event.node, text, [cite(event, `replaces ${key}`)]);
   }
 
   /**
    * A client that gives up may say so before anybody has decided: it will not commit any more. So
    * an abort is wrong only if the directory says `commit`.
    */
-  #checkMessage({ node, to, at, message }: EventOf<'send'>): void {
+  #checkMessage(event: EventOf<'send'>): void {
+    const { node, to, message } = event;
     const { kind, method, args } = message as { readonly [field: string]: Plain };
     if (kind !== 'rpc' || method !== 'DecideTransaction' || !isFields(args ?? null)) return;
     const { id, commit } = args as { readonly id: string; readonly commit: boolean };
@@ -76,8 +80,10 @@ class DecisionMonitor extends Rules<RuleContext<typeof RULES>> implements Monito
     if (commit === (decision === 'commit')) return;
     const verb = commit ? 'commit' : 'abort';
     const text =
-      `${node} tells ${to} to ${verb} transaction ${id}. ` +
+      `${node} told ${to} to ${verb} transaction ${id}. ` +
       (decision === null ? NO_DECISION : `But the directory says ${decision}.`);
-    this.report('tx/decided-before-told', node, text, [proof(at, node, `tells ${to}: ${verb}`)]);
+    const row = cite(event, `tells ${to} to ${verb}`);
+    if (decision !== null) this.contradiction ??= { text, row };
+    this.report('tx/decided-before-told', node, text, [row]);
   }
 }

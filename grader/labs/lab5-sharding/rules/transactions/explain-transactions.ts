@@ -31,15 +31,15 @@ export function explainError(error: TransactionError, history: History): Explana
   if (error.type === 'cycle') return explainCycle(error.dependencies, history);
   const found = formatFound(error.key, error.value);
   if (error.type === 'invented') {
-    const text = `${error.finder.client} found ${found}, but nobody has written that.`;
+    const text = `${error.finder.client} found ${found}, but no client wrote that value.`;
     return { rule: 'tx/nothing-invented', text, transactions: [error.finder] };
   }
   if (error.type === 'aborted') {
     const { finder, writer } = error;
     const name = createNamer([finder, writer], history);
     const text =
-      `${name(finder)} found ${found}. But ${name(writer)} did not write that: another cas of ` +
-      'its transaction had found a different value than it expected.';
+      `${name(finder)} found ${found}, but ${name(writer)} should not have written that: a cas ` +
+      'in its transaction did not find the expected value.';
     return {
       rule: 'tx/aborted-writes-nothing',
       text,
@@ -48,7 +48,7 @@ export function explainError(error: TransactionError, history: History): Explana
   }
   const [first, second] = error.writers;
   const name = createNamer(error.writers, history);
-  const text = `${name(first)} and ${name(second)} have both replaced ${found}: one write is lost.`;
+  const text = `${name(first)} and ${name(second)} both replaced ${found}, so one write was lost.`;
   return { rule: 'tx/no-lost-update', text, transactions: error.writers };
 }
 
@@ -77,7 +77,7 @@ function describeDependency(
   name: (one: Transaction) => string,
 ): string {
   const [earlier, later] = [name(before), name(after)];
-  if (reason.type === 'time') return `${earlier} was answered before ${later} called`;
+  if (reason.type === 'time') return `${earlier} finished before ${later} started`;
   const found = formatFound(reason.key, reason.value);
   return reason.type === 'found'
     ? `${later} found ${found}, which ${earlier} wrote`

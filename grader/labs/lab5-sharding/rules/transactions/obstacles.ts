@@ -2,7 +2,7 @@ import type { EventOf, Millis, NodeId, Plain, TraceEvent } from '#harness';
 import { parseClientRequest } from '#kit/lab4';
 import { decisionKey } from '../../../../../labs/lab5-sharding/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 
 type LockMessage = {
   readonly kind?: string;
@@ -33,20 +33,22 @@ export class Obstacles {
   readonly #aborts = new Map<string, Evidence>();
 
   observe(event: TraceEvent): void {
-    if (event.type === 'deliver') this.#observeReply(event);
+    if (event.type === 'deliver' && !event.late) this.#observeReply(event);
     if (event.type === 'send') this.#observeRequest(event);
   }
 
-  #observeReply({ node: client, from, message, at }: EventOf<'deliver'>): void {
+  #observeReply(event: EventOf<'deliver'>): void {
+    const { node: client, from, message } = event;
     const { kind, reply } = parseLockMessage(message) ?? {};
     if (kind !== 'rpc-reply') return;
     this.#locks.delete(`${client} ${from}`);
     if (reply?.status !== 'locked') return;
-    const evidence = proof(at, client, `learns from ${from} that ${reply.by} has locked a key`);
+    const evidence = cite(event, `learns from ${from} that ${reply.by} has locked a key`);
     this.#locks.set(`${client} ${from}`, { client, by: reply.by ?? '', evidence });
   }
 
-  #observeRequest({ node, message, at }: EventOf<'send'>): void {
+  #observeRequest(event: EventOf<'send'>): void {
+    const { node, message } = event;
     const { id } = parseLockMessage(message)?.args ?? {};
     if (id !== undefined && !this.#owners.has(id)) this.#owners.set(id, node);
     const operation = parseClientRequest(message)?.args.operation;
@@ -54,7 +56,7 @@ export class Obstacles {
     const aborted = [...this.#owners].find(([one]) => decisionKey(one) === operation.key);
     if (!aborted) return;
     const [name, owner] = aborted;
-    this.#aborts.set(owner, proof(at, node, `asks the directory to abort transaction ${name}`));
+    this.#aborts.set(owner, cite(event, `asks the directory to abort transaction ${name}`));
   }
 
   /** The locks of others that a client knew of, and that no later answer has lifted. */

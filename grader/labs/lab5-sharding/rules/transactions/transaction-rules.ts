@@ -6,7 +6,7 @@ import { TransactionChecker, type EventOf, type NodeId, type Transaction } from 
 import type { Operation, Value } from '#lab4';
 import type { TransactionOperation } from '../../../../../labs/lab5-sharding/types.ts';
 import type { Evidence, Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
 import { Rules } from '../../../../kit/rules.ts';
 import type { NodeRole } from '../../story/boot.ts';
 import { formatTransaction, formatTransactionAnswers } from '../../story/labels.ts';
@@ -39,6 +39,8 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
   #areValuesDistinct = true;
   readonly #open = new Map<number, Transaction>();
   readonly #history = new Map<Transaction, Times>();
+  /** Each transaction's return, or its call while it has no result. */
+  readonly #events = new Map<Transaction, EventOf<'invoke' | 'return'>>();
 
   observe(event: Parameters<Monitor['observe']>[0]): void {
     this.#obstacles.observe(event);
@@ -53,7 +55,8 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
   }
 
   /** A call of a clerk is a transaction with one operation. */
-  #observeCall({ node, method, call, args, at }: EventOf<'invoke'>): void {
+  #observeCall(event: EventOf<'invoke'>): void {
+    const { node, method, call, args, at } = event;
     if (!this.#clients.has(node) || (method !== 'transact' && method !== 'call')) return;
     const operations = [args[1]].flat() as unknown as readonly Operation[];
     this.#operations.set(call, operations);
@@ -64,6 +67,7 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     const one = this.#checker.call(node, operations.map(toTransactionOperation));
     this.#open.set(call, one);
     this.#history.set(one, { at });
+    this.#events.set(one, event);
   }
 
   #isDistinct(operation: Operation): boolean {
@@ -75,13 +79,13 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     return true;
   }
 
-  #checkSerial({ node, call, value, at }: EventOf<'return'>): void {
+  #checkSerial(event: EventOf<'return'>): void {
+    const { node, call, value } = event;
     const operations = this.#operations.get(call);
     if (!operations) return;
     const answers = parseAnswers(value);
-    const evidence = proof(
-      at,
-      node,
+    const evidence = cite(
+      event,
       () => `${formatTransaction(operations)}, found ${formatTransactionAnswers(answers ?? [])}`,
     );
     const mismatch = this.#serial.end(operations, answers, evidence);
@@ -96,6 +100,7 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     const answers = parseAnswers(value);
     if (!one || !answers) return;
     this.#history.set(one, { at: this.#history.get(one)?.at ?? at, endedAt: at });
+    this.#events.set(one, event);
     if (this.#operations.get(call)?.[0]?.op === 'put')
       Object.assign(one.operations[0] ?? {}, { expected: answers[0] });
     const error = this.#checker.answer(one, answers);
@@ -106,7 +111,7 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     const locks = this.#obstacles.findLocks(node, this.#history.get(one)?.at ?? at);
     this.report(rule, node, text, [
       ...(rule === 'tx/no-lost-update' ? locks : []),
-      ...inOrder.map((each) => this.#prove(each)),
+      ...inOrder.flatMap((each) => this.#prove(each)),
     ]);
   }
 
@@ -115,14 +120,16 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     return endedAt;
   }
 
-  #prove(one: Transaction): Evidence {
+  #prove(one: Transaction): Evidence[] {
+    const event = this.#events.get(one);
+    if (!event) return [];
     const { at = 0, endedAt } = this.#history.get(one) ?? {};
-    const { client, operations, answers } = one;
+    const { operations, answers } = one;
     const asked = formatTransaction(operations);
     if (endedAt === undefined || !answers)
-      return proof(at, client, `calls ${asked}; its outcome is unknown`);
+      return [cite(event, `calls ${asked}; its outcome is unknown`)];
     const found = formatTransactionAnswers(answers);
-    return proof(endedAt, client, `${asked}, called at ${formatMs(at)}, found ${found}`);
+    return [cite(event, `${asked}, called at ${formatMs(at)}, found ${found}`)];
   }
 }
 

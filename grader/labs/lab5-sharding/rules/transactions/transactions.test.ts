@@ -139,10 +139,10 @@ describe('the end of a transaction', () => {
       run.answerStep(request, { status: 'locked', by: i === 0 ? 'c2#1' : 'c1#1' });
     const [late] = run.at(6100).violations;
     expect(late?.proof.map(({ node, text }) => `${node} ${text}`)).toEqual([
-      'c1 is asked: get a, get b',
+      'c1 starts get a, get b',
       'c2 learns from g1 that c1#1 has locked a key',
       'c1 learns from g1 that c2#1 has locked a key',
-      'c1 has still not answered',
+      'c1 the call is still pending',
     ]);
   });
 

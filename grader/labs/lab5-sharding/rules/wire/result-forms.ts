@@ -15,6 +15,6 @@ export const resultMonitor = createResultMonitor('wire-format', {
       if (status !== 'ok') return typeof status === 'string';
       return Array.isArray(answers) && answers.every(isValue);
     },
-    expected: "{ status: 'ok', answers } with texts or null as answers, or { status: 'unknown' }",
+    expected: "{ status: 'ok', answers } with strings or null as answers, or { status: 'unknown' }",
   },
 });

@@ -3,7 +3,7 @@ import type { Plain, RpcMessage, TraceEvent } from '#harness';
 import { kit as kvKit, wireMonitor as kvWireMonitor } from '#kit/lab4';
 import { SHARDS } from '../../../../../labs/lab5-sharding/types.ts';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
-import { isFields, proof, toText } from '../../../../kit/values.ts';
+import { cite, isFields, toText } from '../../../../kit/values.ts';
 import { isStep } from '../../story/wire.ts';
 import type { RuleId } from '../rule-texts.ts';
 
@@ -68,10 +68,10 @@ export const wireMonitor: MonitorFactory = {
         if (!isRefusal(event.message)) kvMonitor.observe(event);
         const expected = findError(event.message as RpcMessage);
         if (expected === undefined) return;
-        const { node, to, at, message } = event;
+        const { node, to, message } = event;
         const said = (message as RpcMessage).kind === 'rpc' ? 'A request' : 'A reply';
-        context.report(RULES[0], node, `${said} of ${node} should hold ${expected}.`, [
-          proof(at, node, `sends ${toText(message)} to ${to}`),
+        context.report(RULES[0], node, `${said} from ${node} should contain ${expected}.`, [
+          cite(event, `sends ${toText(message)} to ${to}`),
         ]);
       },
     };
