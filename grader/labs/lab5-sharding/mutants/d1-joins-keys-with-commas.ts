@@ -7,7 +7,7 @@ import { startWithStore } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A group compares keys with its locks after it has joined the locked keys with commas.',
   killers: ['5d-swarm'],
-  rule: 'tx/all-or-nothing',
+  rule: 'tx/no-lost-update',
 });
 
 class Mutant extends LockingStore {
