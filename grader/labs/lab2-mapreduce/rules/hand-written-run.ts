@@ -65,6 +65,12 @@ export class HandWrittenJob extends HandWrittenRun {
     return this;
   }
 
+  /** A worker's message is lost to a partition. */
+  lose(from: NodeId, to: NodeId): this {
+    const { id } = this.emitSend(from, to, 'fetch', false);
+    return this.emit({ type: 'drop', id, from, to, why: 'cut' });
+  }
+
   /** A complete file is renamed to its final name. */
   commit(by: NodeId, name: string, text: string, writers: readonly NodeId[] = []): this {
     const change = { name, text, writers, by, how: 'rename', from: `tmp-${by}` };

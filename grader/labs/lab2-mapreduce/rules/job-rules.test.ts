@@ -20,7 +20,7 @@ describe('output-is-whole', () => {
   test('a file that another worker is still writing is reported', () => {
     const run = reduced().commit('w1', 'out-0', 'the', ['w2']);
     expect(run.brokenRules).toEqual(['output-is-whole']);
-    expect(run.violations[0]?.text).toMatch(/before w2 had written all of it/);
+    expect(run.violations[0]?.text).toMatch(/while a write by w2 was still in progress/);
   });
 
   test('the same bytes may be written again', () => {
@@ -49,7 +49,7 @@ describe('the lines of an output file', () => {
       run.commit('w1', 'out-0', 'cat 1\n').violations[0]?.text;
     const begun = (): HandWrittenJob => reduced().beginWrite('w1', 'cat');
     expect(tell(begun().beginWrite('w1', 'the'))).toMatch(
-      /both out-0 and out-1 were written into tmp-w1\. Can two .* name\?$/,
+      /both out-0 and out-1 were written to tmp-w1\. Can two .* name\?$/,
     );
     expect(tell(begun())).toMatch(/belongs in out-1\.$/);
     const inTurn = begun().commit('w1', 'out-1', 'cat 1\n').beginWrite('w1', 'the');
@@ -87,15 +87,14 @@ describe('the lines of an output file', () => {
     run.beginMap('w2', 'b');
     run.reduce('w1', 'the', 1).commit('w1', 'out-0', 'the 2\n');
     expect(run.brokenRules).toEqual(['no-pair-lost']);
-    expect(run.violations[0]?.proof[0]?.text).toMatch(/begins to map b/);
+    expect(run.violations[0]?.proof[0]?.text).toMatch(/starts mapping b/);
   });
 
   test('a key whose missing value is on a worker out of reach', () => {
     const run = new HandWrittenJob().map('w1', 'a').map('w2', 'b');
-    run.emit({ type: 'drop', id: 1, from: 'w1', to: 'w2', why: 'cut' });
-    run.reduce('w1', 'the', 1).commit('w1', 'out-0', 'the 2\n');
+    run.lose('w1', 'w2').reduce('w1', 'the', 1).commit('w1', 'out-0', 'the 2\n');
     expect(run.brokenRules).toEqual(['no-pair-lost']);
-    expect(run.violations[0]?.text).toMatch(/w2 has the output of b, but w1 could not reach w2/);
+    expect(run.violations[0]?.text).toMatch(/w2 mapped b, and a message from w1 to w2 was lost/);
   });
 
   test('a key that was reduced with a value too many', () => {
@@ -191,6 +190,16 @@ describe('keeps-completed-work', () => {
     expect(restartAfter(100).brokenRules).toEqual([]);
   });
 
+  test('a task that was assigned before the previous restart may be repeated', () => {
+    const run = new HandWrittenJob();
+    const restart = () =>
+      run.crash('coordinator').start('coordinator').probe('coordinator', 'workers', ['w1', 'w2']);
+    const attempt = run.beginMap('w1', 'a');
+    run.at(10);
+    restart().probe('w1', 'mapped', { run: attempt, input: 'a' }).at(900);
+    expect(restart().map('w2', 'a').brokenRules).toEqual([]);
+  });
+
   test.each([
     ['w1', []],
     ['w2', ['keeps-completed-work']],
@@ -209,14 +218,16 @@ describe('finishes', () => {
     run.crash('w2').calm();
     expect(run.waitUntil(60_000)).toEqual(['finishes']);
     const finishes = run.violations.find(({ rule }) => rule === 'finishes');
-    expect(finishes?.text).toMatch(/w2 began to map b and crashed/);
+    expect(finishes?.text).toMatch(/w2 started mapping b and crashed/);
   });
 
   test('a worker that has reduced its keys and never commits them is named', () => {
     const run = reduced().commit('w1', 'out-0', 'the 3\n').calm();
     run.waitUntil(60_000);
     const finishes = run.violations.find(({ rule }) => rule === 'finishes');
-    expect(finishes?.text).toMatch(/w2 had reduced all keys of out-1 at 0 ms, but has not written/);
+    expect(finishes?.text).toMatch(
+      /w2 had reduced every key of out-1 by 0 ms, but has not written/,
+    );
   });
 });
 
@@ -225,6 +236,12 @@ describe('parallel-speed and backs-up-stragglers', () => {
     const run = reduced().commit('w1', 'out-0', 'the 3\n');
     run.waitUntil(10_000);
     expect(run.brokenRequestedRules).toEqual(['parallel-speed', 'backs-up-stragglers']);
+  });
+
+  test('the report says so if all output existed before the deadline', () => {
+    const run = reduced().commit('w1', 'out-0', 'the 3\n').at(20).commit('w2', 'out-1', 'cat 1\n');
+    run.at(40).commit('w2', 'out-0', 'the 3\n').waitUntil(10_000);
+    expect(run.violations.at(-1)?.text).toMatch(/All output files have existed since 20 ms/);
   });
 });
 

@@ -1,51 +1,72 @@
-/** How far the reduce task for an output file has come, if the file does not exist. */
-import type { Millis } from '#harness';
+/** Describes which output files are missing, and how far their reduce tasks got. */
 import type { FileName } from '../../../../labs/lab2-mapreduce/types.ts';
-import type { Evidence } from '../../../kit/monitor.ts';
-import { formatMs, proof } from '../../../kit/values.ts';
-import type { RunFacts, WorkerFacts } from './run-facts.ts';
+import type { Evidence, MonitorContext } from '../../../kit/monitor.ts';
+import { cite, formatMs } from '../../../kit/values.ts';
+import { isFormForgiven } from './output-form.ts';
+import type { RunFacts } from './run-facts.ts';
 
 export type Cause = { readonly text: string; readonly proof: readonly Evidence[] };
+type Options = Pick<MonitorContext, 'options'>;
 
-/** The workers that have reduced all keys of the file, and when; the latest comes last. */
+export const inOrder = (rows: readonly Evidence[]): Evidence[] =>
+  rows.toSorted((a, b) => a.at - b.at);
+
+export const listMissingOutputs = (context: Options, { job, outputs }: RunFacts): FileName[] =>
+  [...(job?.output ?? [])]
+    .filter(([name, text]) => !outputs.has(name) && (text !== '' || !isFormForgiven(context)))
+    .map(([name]) => name);
+
+/** If no output file is missing, says since when: only `runJob` has yet to resolve. */
+export function describeCompleteOutput(context: Options, facts: RunFacts): Cause | undefined {
+  const last = [...facts.outputs.values()].at(-1);
+  if (!last || listMissingOutputs(context, facts).length > 0) return undefined;
+  const since = formatMs(Math.round(last.created.at));
+  return {
+    text: `All output files have existed since ${since}, but runJob has not resolved.`,
+    proof: [cite(last.created, `${last.name} is created, so all output files exist`)],
+  };
+}
+
+/** The workers that have reduced every key of a file, in the order in which they finished. */
 export function findReducers(name: FileName, { job, workers, world }: RunFacts) {
   const lines = job?.linesOf(name) ?? [];
   return workers
     .map((id) => world.node(id))
-    .filter(({ reductions }) => lines.length > 0 && lines.every(({ key }) => reductions.has(key)))
-    .map((worker) => {
-      const at = Math.max(...lines.map(({ key }) => worker.reductions.get(key)?.at ?? 0));
-      return { worker, at, crashAt: [...worker.crashes.values()].find((crash) => crash >= at) };
+    .flatMap((worker) => {
+      const ends = lines.flatMap(({ key }) => worker.reductions.get(key)?.event ?? []);
+      const end = ends.toSorted((a, b) => a.at - b.at).at(-1);
+      if (!end || ends.length < lines.length) return [];
+      return [{ worker, end, crash: [...worker.crashes.values()].find(({ at }) => at >= end.at) }];
     })
-    .toSorted((a, b) => a.at - b.at);
+    .toSorted((a, b) => a.end.at - b.end.at);
 }
 
-type Reducer = { worker: WorkerFacts; at: Millis; crashAt: Millis | undefined };
+type Reducer = ReturnType<typeof findReducers>[number];
 
-function describeReducer(name: FileName, { worker, at, crashAt }: Reducer): Cause {
+function describeReducer(name: FileName, { worker, end, crash }: Reducer): Cause {
   const { id, lastWrite } = worker;
-  const reduced = proof(at, id, `has reduced all keys of ${name}`);
-  const said = `${id} had reduced all keys of ${name} at ${formatMs(Math.round(at))}`;
-  if (crashAt !== undefined)
+  const reduced = cite(end, `reduces the last key of ${name}`);
+  const said = `${id} had reduced every key of ${name} by ${formatMs(Math.round(end.at))}`;
+  if (crash)
     return {
-      text: `${said}, and crashed before its rename.`,
-      proof: [reduced, proof(crashAt, id, `crashes before it has renamed a file to ${name}`)],
+      text: `${said}, but crashed before renaming a file to ${name}.`,
+      proof: [reduced, cite(crash, 'crashes')],
     };
-  if (!lastWrite || lastWrite.at < at)
-    return { text: `${said}, but has not written them.`, proof: [reduced] };
+  if (!lastWrite || lastWrite.event.at < end.at)
+    return { text: `${said}, but has not written the result.`, proof: [reduced] };
   return {
-    text: `${said}, and has written ${lastWrite.name}, but has renamed no file to ${name}.`,
-    proof: [proof(lastWrite.at, id, `writes the rest of ${lastWrite.name}`)],
+    text: `${said} and wrote ${lastWrite.name}, but has not renamed any file to ${name}.`,
+    proof: [cite(lastWrite.event, `writes the rest of ${lastWrite.name}`)],
   };
 }
 
 export function describeMissingOutput(name: FileName, facts: RunFacts): Cause {
   const rename = facts.renames.get(name);
   if (rename) {
-    const { at, node, from } = rename;
+    const { event, from } = rename;
     return {
-      text: `${node} has asked to rename ${from} to ${name}, but that rename has not happened.`,
-      proof: [proof(at, node, `calls rename(${from}, ${name})`)],
+      text: `${event.node} asked to rename ${from} to ${name}, but the rename has not happened.`,
+      proof: [cite(event, `calls rename(${from}, ${name})`)],
     };
   }
   const reducers = findReducers(name, facts);
@@ -60,10 +81,10 @@ export function describeMissingOutput(name: FileName, facts: RunFacts): Cause {
     };
   const lines = facts.job?.linesOf(name) ?? [];
   if (lines.length === 0)
-    return { text: `${name} has no keys, but it must exist all the same.`, proof: [] };
+    return { text: `${name} has no keys, but the file must still exist.`, proof: [] };
   const isBegun = lines.some(({ key }) => facts.begunKeys.has(key));
   const text = isBegun
-    ? `The reduce task for ${name} has begun, but no worker has reduced all its keys.`
-    : `No worker has begun to reduce a key of ${name}.`;
+    ? `The reduce task for ${name} has started, but no worker has reduced all its keys.`
+    : `No worker has called job.reduce for any key of ${name}.`;
   return { text, proof: [] };
 }

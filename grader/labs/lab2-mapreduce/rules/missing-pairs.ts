@@ -1,12 +1,11 @@
 /** Why a pair did not reach `reduce`. */
-import type { Millis, NodeId } from '#harness';
+import { describeMessage, type Millis, type NodeId } from '#harness';
 import type { Key } from '../../../../labs/lab2-mapreduce/types.ts';
-import { proof } from '../../../kit/values.ts';
+import { cite } from '../../../kit/values.ts';
 import type { OutputChange } from '../story/file-store.ts';
 import { quote, type JobFacts } from './job-facts.ts';
+import type { Cause } from './missing-output.ts';
 import type { RunFacts } from './run-facts.ts';
-
-const NOTHING_FAILED = 'Nothing has failed, so your own code has dropped a pair. ';
 
 /** Whether the values of a key were reduced under another key, in a sentence. */
 export function describeChangedKey(
@@ -26,70 +25,73 @@ export function describeChangedKey(
   return (
     `Map tasks emit the key ${quote(key)}, but ${by} never reduced it. It reduced ` +
     `${quote(instead)} with ${count} value${count === 1 ? '' : 's'}, although map tasks emit ` +
-    `${emitted(instead)}. Has a key changed on its way from \`map\` to \`reduce\`?`
+    `${emitted(instead)} for that key.`
   );
 }
 
-/** Why pairs were missing at that moment: not mapped yet, lost in a crash, or out of reach. */
+/** Describes what may have kept pairs from a reducer: an unfinished map, a crash, or a loss. */
 export function findWhyMissing(
   facts: RunFacts,
   inputs: readonly string[],
   at: Millis,
   reducer: NodeId,
-) {
-  const attempts = facts.mapAttempts;
+): Cause {
   for (const input of inputs) {
-    const own = attempts.filter((one) => one.input === input && one.startedAt <= at);
-    if (own.some(({ endedAt = Infinity }) => endedAt <= at)) continue;
-    const running = own.at(-1);
-    const node = running?.node ?? facts.coordinator ?? '';
+    const own = facts.mapAttempts.filter((one) => one.input === input && one.start.at <= at);
+    if (own.some(({ end }) => end && end.at <= at)) continue;
     return {
-      text: `At that moment ${input} had not been mapped. `,
-      proof: running
-        ? [proof(running.startedAt, node, `begins to map ${input}, and is still working on it`)]
-        : [proof(at, node, `nobody has begun to map ${input}`)],
+      text: `At that point, ${input} had not been mapped. `,
+      proof: own.slice(-1).map(({ start }) => cite(start, `starts mapping ${input} (unfinished)`)),
     };
   }
   return (
     findLostOutput(facts, inputs, at) ??
-    findCutOutput(facts, inputs, at, reducer) ?? {
-      text: facts.firstFaultAt === undefined ? NOTHING_FAILED : '',
+    findLostMessage(facts, inputs, at, reducer) ?? {
+      text: facts.firstFaultAt === undefined ? 'Nothing had crashed or been lost. ' : '',
       proof: [],
     }
   );
 }
 
-function findLostOutput(facts: RunFacts, inputs: readonly string[], at: Millis) {
+function findLostOutput(facts: RunFacts, inputs: readonly string[], at: Millis): Cause | undefined {
   for (const input of inputs) {
     const done = facts.mapAttempts.filter(
-      ({ input: own, endedAt = Infinity }) => own === input && endedAt <= at,
+      (one) => one.input === input && one.end && one.end.at <= at,
     );
-    const losses = done.map((one) => facts.findLoss(one) ?? Infinity);
-    const lostAt = Math.max(...losses);
-    const last = done[losses.indexOf(lostAt)];
-    if (!last || lostAt > at) continue;
-    const { node, endedAt = at } = last;
-    const text = `${node} had mapped ${input}, but lost the output in a crash. `;
+    const losses = done.map((one) => facts.findLoss(one)?.at ?? Infinity);
+    const last = done[losses.indexOf(Math.max(...losses))];
+    const crash = last && facts.findLoss(last);
+    if (!last?.end || !crash || crash.at > at) continue;
     return {
-      text,
-      proof: [proof(endedAt, node, `has mapped ${input}`), proof(lostAt, node, 'crashes')],
+      text: `${last.node} mapped ${input}, but lost the output in a crash. `,
+      proof: [cite(last.end, `finishes mapping ${input}`), cite(crash, 'crashes')],
     };
   }
   return undefined;
 }
 
-/** Finds output that still exists on a worker that the reducing worker cannot reach. */
-function findCutOutput(facts: RunFacts, inputs: readonly string[], at: Millis, reducer: NodeId) {
-  const { mapAttempts, world } = facts;
-  const cut = mapAttempts.find(
-    ({ input, node, endedAt = Infinity }) =>
-      inputs.includes(input) &&
-      endedAt <= at &&
-      world.lastCutBetween(node, reducer) !== undefined &&
-      !mapAttempts.some((one) => one.input === input && one.node === reducer),
-  );
-  if (!cut) return undefined;
-  const { node, input, endedAt = at } = cut;
-  const text = `${node} has the output of ${input}, but ${reducer} could not reach ${node}. `;
-  return { text, proof: [proof(endedAt, node, `has mapped ${input}`)] };
+/** Finds the latest lost message between the reducer and a worker that mapped one of the inputs. */
+function findLostMessage(
+  { mapAttempts, world }: RunFacts,
+  inputs: readonly string[],
+  at: Millis,
+  reducer: NodeId,
+): Cause | undefined {
+  const [last] = mapAttempts
+    .filter(({ input, end }) => inputs.includes(input) && end)
+    .flatMap(({ node, input, end }) =>
+      [
+        world.node(reducer).lostMessages.get(node),
+        world.node(node).lostMessages.get(reducer),
+      ].flatMap((send) =>
+        send && end && send.at >= end.at && send.at <= at ? [{ node, input, send }] : [],
+      ),
+    )
+    .toSorted((a, b) => b.send.at - a.send.at);
+  if (!last) return undefined;
+  const { node, input, send } = last;
+  return {
+    text: `${node} mapped ${input}, and a message from ${send.node} to ${send.to} was lost. `,
+    proof: [cite(send, `sends "${describeMessage(send.message)}" to ${send.to}, which is lost`)],
+  };
 }

@@ -20,8 +20,7 @@ const table = [
     from: 'A3',
     note: `${NOTE}#atomic-commit`,
     cites: `${PAPER}, §3.3`,
-    question:
-      'If somebody opens an output file while your worker is writing it, what do they read?',
+    question: 'Which writes can still change this file after it gets its final name?',
   },
   {
     id: 'key-in-its-partition',
@@ -84,7 +83,8 @@ const table = [
     sentence: "The output is computed with the job's own `map` and `reduce`.",
     from: 'A',
     note: `${NOTE}#the-model`,
-    question: 'Which part of your code writes output lines that do not come from `reduce`?',
+    question:
+      'How does your code compute this line from the results of `job.map` and `job.reduce`?',
   },
   {
     id: 'done-means-done',
@@ -92,8 +92,7 @@ const table = [
     from: 'A',
     note: `${NOTE}#the-barrier`,
     question:
-      'When does your worker report a reduce task as completed: before or after `rename` has ' +
-      'resolved? Which reports does your coordinator count for that task?',
+      'What makes your coordinator count a reduce task as completed? Does its file exist by then?',
   },
   {
     id: 'few-reruns',
@@ -102,9 +101,7 @@ const table = [
     judgesSpeed: true,
     isPacing: true,
     note: `${NOTE}#stragglers`,
-    question:
-      'Why was this task started again? What did your program assume when no reply came, or ' +
-      'when a request came a second time?',
+    question: 'What started this task again: a retry, a duplicate request, or a backup?',
   },
   {
     id: 'keeps-completed-work',
@@ -142,7 +139,7 @@ const table = [
     needsWholeRun: true,
     note: '07-scaling#amdahls-law',
     cites: 'Graham, Bounds for Certain Multiprocessing Anomalies (1966)',
-    question: 'Which worker did the least work? What was that worker waiting for?',
+    question: 'Where did the time go? Was a worker idle, or was the coordinator waiting?',
   },
   {
     id: 'backs-up-stragglers',
@@ -153,7 +150,7 @@ const table = [
     needsWholeRun: true,
     note: `${NOTE}#stragglers`,
     cites: `${PAPER}, §3.6`,
-    question: 'Which task did the job wait for at the end? Which workers were idle at that time?',
+    question: 'What was the job waiting for at the end? Which workers were idle at that time?',
   },
   {
     id: 'finishes',
@@ -163,8 +160,8 @@ const table = [
     judgesSpeed: true,
     note: `${NOTE}#execute-again`,
     question:
-      'Which task is still not completed? What keeps your coordinator from giving it to a ' +
-      'running worker, or that worker from completing it?',
+      'What is `runJob` still waiting for? Follow that task from the coordinator to a worker ' +
+      'and back: where does it stop?',
   },
 ] as const satisfies readonly Rule[];
 

@@ -1,7 +1,4 @@
-/**
- * Reads the events of a run, keeps what the rules must remember, and tells it in the words of a
- * job.
- */
+/** Reads the events of a run, remembers what the rules need, and notifies them in job terms. */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import type { FileName, Key } from '../../../../labs/lab2-mapreduce/types.ts';
 import { isDisturbance } from '../../../kit/disturbances.ts';
@@ -10,20 +7,26 @@ import type { MonitorContext, RuleGroup } from '../../../kit/monitor.ts';
 import { Watchers } from '../../../kit/watchers.ts';
 import type { JobOptions } from '../story/boot.ts';
 import { FILE_STORE, parseRename, parseWrite, type OutputChange } from '../story/file-store.ts';
-import { JobFacts } from './job-facts.ts';
+import { JobFacts, quote } from './job-facts.ts';
+
+type Probe = EventOf<'probe'>;
 
 /** One run of a map task. */
 export type MapAttempt = {
   readonly input: FileName;
   readonly node: NodeId;
-  readonly life: number;
-  readonly startedAt: Millis;
+  readonly start: Probe;
   /** It was given the whole text of the file. */
   readonly isWhole: boolean;
-  endedAt: Millis | undefined;
+  end: Probe | undefined;
 };
 
-export type Reduction = { readonly at: Millis; readonly node: NodeId; readonly count: number };
+/** A change of an output file. */
+export type Commit = OutputChange & {
+  readonly event: Probe;
+  /** The worker's request that made the change, or else the change itself. */
+  readonly request: EventOf<'send' | 'probe'>;
+};
 
 export class WorkerFacts extends NodeFacts {
   /** Map tasks and keys that it works on at this moment. */
@@ -32,15 +35,19 @@ export class WorkerFacts extends NodeFacts {
   idleSince: Millis = 0;
   #busyTime: Millis = 0;
   #busySince: Millis = 0;
-  /** What it has done last, in words. */
-  lastWork: { readonly at: Millis; readonly text: string } | undefined;
-  readonly reductions = new Map<Key, Reduction>();
+  /** The end of its latest task, or else its start. */
+  lastWork: { readonly event: EventOf<'probe' | 'start'>; readonly text: string } | undefined;
+  readonly reductions = new Map<Key, { readonly event: Probe; readonly count: number }>();
+  /** By file name: its latest request to begin writing the file, or to rename another to it. */
+  readonly fileRequests = new Map<FileName, EventOf<'send'>>();
+  /** By recipient: its latest message that the network dropped. */
+  readonly lostMessages = new Map<NodeId, EventOf<'send'>>();
   /** The last file of which it has sent all the text. */
-  lastWrite: { readonly at: Millis; readonly name: FileName } | undefined;
+  lastWrite: { readonly event: EventOf<'send'>; readonly name: FileName } | undefined;
   /** It has crashed, or was paused. */
   hasFailed = false;
-  /** By life: when it ended. */
-  readonly crashes = new Map<number, Millis>();
+  /** By life: the crash that ended it. */
+  readonly crashes = new Map<number, EventOf<'crash'>>();
   /** By life: when its last save became durable. */
   readonly saves = new Map<number, Millis>();
 
@@ -53,8 +60,9 @@ export class WorkerFacts extends NodeFacts {
     if (this.tasks++ === 0) this.#busySince = at;
   }
 
-  endTask(at: Millis, text: string): void {
-    this.lastWork = { at, text };
+  endTask(event: Probe, text: string): void {
+    const { at } = event;
+    this.lastWork = { event, text };
     if (this.tasks === 0 || --this.tasks > 0) return;
     this.idleSince = at;
     this.#busyTime += at - this.#busySince;
@@ -63,7 +71,6 @@ export class WorkerFacts extends NodeFacts {
   override endLife(at: Millis): void {
     super.endLife(at);
     this.hasFailed = true;
-    this.crashes.set(this.life, at);
   }
 
   override setPaused(isPaused: boolean, at: Millis): void {
@@ -81,12 +88,12 @@ export class WorkerFacts extends NodeFacts {
 /** What groups of rules are told. */
 export type RunWatcher = {
   readonly onMapStarted?: (attempt: MapAttempt) => void;
-  readonly onOutput?: (change: OutputChange, at: Millis) => void;
+  readonly onOutput?: (commit: Commit) => void;
   readonly onIdle?: (worker: WorkerFacts) => void;
   /** All nodes of the job have started. */
   readonly onComplete?: () => void;
   readonly onCalm?: () => void;
-  readonly onDone?: (at: Millis) => void;
+  readonly onDone?: (event: EventOf<'return'>) => void;
 };
 
 export class RunFacts {
@@ -96,10 +103,10 @@ export class RunFacts {
   readonly mapAttempts: MapAttempt[] = [];
   /** The keys that somebody has begun to reduce. */
   readonly begunKeys = new Set<Key>();
-  /** The output files as they are now, and how often each has been written. */
-  readonly outputs = new Map<FileName, OutputChange & { readonly at: Millis; writes: number }>();
+  /** The output files in order of creation: their current state, and how often each was written. */
+  readonly outputs = new Map<FileName, Commit & { created: Probe; writes: number }>();
   /** By the new name: the last rename that a worker has asked for. */
-  readonly renames = new Map<FileName, { at: Millis; node: NodeId; from: FileName }>();
+  readonly renames = new Map<FileName, { event: EventOf<'send'>; from: FileName }>();
   /** By the name of a file: the first halves of the texts for it, since it was last renamed. */
   readonly beginnings = new Map<FileName, string[]>();
   /** When the first fault began, or the first message was lost. */
@@ -108,12 +115,13 @@ export class RunFacts {
   isDisturbed = false;
   coordinator: NodeId | undefined;
   /** When each life of the coordinator began and ended. */
-  readonly coordinatorLives: { readonly startedAt: Millis; endedAt: Millis }[] = [];
+  readonly coordinatorLives: { readonly start: Probe; endedAt: Millis }[] = [];
   completeAt: Millis | undefined;
   /** Somebody waits for the end of the job: a shorter run may lack the question. */
   isAwaited = false;
   /** When this life of the coordinator said that the job is done. */
   doneAt: Millis | undefined;
+  #lastSend: EventOf<'send'> | undefined;
   readonly #running = new Map<string, MapAttempt>();
   readonly #watchers: Watchers<RunWatcher>;
 
@@ -128,16 +136,22 @@ export class RunFacts {
       case 'probe':
         return this.#observeProbe(event);
       case 'send':
+        this.#lastSend = event;
         return event.to === FILE_STORE ? this.#observeFileRequest(event) : undefined;
       case 'start':
+        this.world.node(event.node).lastWork ??= { event, text: 'starts' };
         return this.#checkComplete(event.at);
       case 'crash':
+        this.world.node(event.node).crashes.set(event.life, event);
         if (event.node === this.coordinator) this.#endCoordinatorLife(event.at);
         return this.#recordFault(event.at);
       case 'durable':
         return void this.world.node(event.node).saves.set(event.life, event.at);
-      case 'pause':
       case 'drop':
+        if (this.#lastSend?.id === event.id)
+          this.world.node(event.from).lostMessages.set(event.to, this.#lastSend);
+        return this.#recordFault(event.at);
+      case 'pause':
         return this.#recordFault(event.at);
       case 'fault':
         return event.phase === 'begin' ? this.#recordFault(event.at) : undefined;
@@ -149,22 +163,29 @@ export class RunFacts {
       case 'return':
         if (event.method !== 'finished' || this.doneAt !== undefined) return;
         this.doneAt = event.at;
-        return this.#watchers.notify('onDone', event.at);
+        return this.#watchers.notify('onDone', event);
     }
   }
 
-  /** When the output of a map task was lost, unless its worker may have it on its disk. */
-  findLoss({ node, life, endedAt = Infinity }: MapAttempt): Millis | undefined {
+  /** The crash that lost a map task's output, unless its worker may have saved it to disk. */
+  findLoss({ node, start, end }: MapAttempt): EventOf<'crash'> | undefined {
     const { crashes, saves, isUp } = this.world.node(node);
-    return isUp && (saves.get(life) ?? -1) >= endedAt ? undefined : crashes.get(life);
+    const isSaved = isUp && (saves.get(start.life) ?? -1) >= (end?.at ?? Infinity);
+    return isSaved ? undefined : crashes.get(start.life);
   }
 
-  #observeFileRequest({ node, at, message }: EventOf<'send'>): void {
-    const [write, rename] = [parseWrite(message), parseRename(message)];
-    if (write?.isLast) this.world.node(node).lastWrite = { at, name: write.name };
-    if (write?.isLast === false && !this.beginnings.get(write.name)?.push(write.text))
-      this.beginnings.set(write.name, [write.text]);
-    if (rename) this.renames.set(rename.to, { at, node, from: rename.from });
+  #observeFileRequest(event: EventOf<'send'>): void {
+    const worker = this.world.node(event.node);
+    const [write, rename] = [parseWrite(event.message), parseRename(event.message)];
+    if (write?.isLast) worker.lastWrite = { event, name: write.name };
+    else if (write) {
+      worker.fileRequests.set(write.name, event);
+      if (!this.beginnings.get(write.name)?.push(write.text))
+        this.beginnings.set(write.name, [write.text]);
+    } else if (rename) {
+      worker.fileRequests.set(rename.to, event);
+      this.renames.set(rename.to, { event, from: rename.from });
+    }
   }
 
   #recordFault(at: Millis): void {
@@ -186,7 +207,8 @@ export class RunFacts {
     this.#watchers.notify('onComplete');
   }
 
-  #observeProbe({ node: id, life, name, data, at }: EventOf<'probe'>): void {
+  #observeProbe(event: Probe): void {
+    const { node: id, life, name, data, at } = event;
     const node = this.world.node(id);
     switch (name) {
       case 'job':
@@ -195,12 +217,12 @@ export class RunFacts {
       case 'workers':
         this.workers = data as readonly NodeId[];
         this.coordinator = id;
-        this.coordinatorLives.push({ startedAt: at, endedAt: Infinity });
+        this.coordinatorLives.push({ start: event, endedAt: Infinity });
         return this.#checkComplete(at);
       case 'map': {
         const { run, input, length } = data as { run: number; input: FileName; length: number };
         const isWhole = this.job?.options.inputs[input]?.length === length;
-        const attempt = { input, node: id, life, startedAt: at, isWhole, endedAt: undefined };
+        const attempt = { input, node: id, start: event, isWhole, end: undefined };
         this.#running.set(`${id} ${life} ${run}`, attempt);
         this.mapAttempts.push(attempt);
         node.beginTask(at);
@@ -209,34 +231,38 @@ export class RunFacts {
       case 'mapped': {
         const { run, input } = data as { run: number; input: FileName };
         const attempt = this.#running.get(`${id} ${life} ${run}`);
-        if (attempt) attempt.endedAt = at;
-        return this.#endTask(node, at, `has mapped ${input}`);
+        if (attempt) attempt.end = event;
+        return this.#endTask(node, event, `finishes mapping ${input}`);
       }
       case 'reduce':
         this.begunKeys.add((data as { key: Key }).key);
         return node.beginTask(at);
       case 'reduced': {
         const { key, count } = data as { key: Key; count: number };
-        node.reductions.set(key, { at, node: id, count });
-        return this.#endTask(node, at, `has reduced ${key}`);
+        node.reductions.set(key, { event, count });
+        return this.#endTask(node, event, `reduces ${quote(key)}`);
       }
-      case 'output': {
-        const change = data as OutputChange;
-        this.#watchers.notify('onOutput', change, at);
-        this.beginnings.delete(change.from ?? change.name);
-        const writes = (this.outputs.get(change.name)?.writes ?? 0) + 1;
-        this.outputs.set(change.name, { ...change, at, writes });
-        // A reduce task with no keys never calls `reduce`, but its worker wasn't idle.
-        const writer = this.world.node(change.by);
-        if (writer.tasks > 0) return;
-        writer.idleSince = at;
-        return this.#watchers.notify('onIdle', writer);
-      }
+      case 'output':
+        return this.#observeOutput(event);
     }
   }
 
-  #endTask(node: WorkerFacts, at: Millis, text: string): void {
-    node.endTask(at, text);
+  #observeOutput(event: Probe): void {
+    const change = event.data as OutputChange;
+    const writer = this.world.node(change.by);
+    const commit = { ...change, event, request: writer.fileRequests.get(change.name) ?? event };
+    this.#watchers.notify('onOutput', commit);
+    this.beginnings.delete(change.from ?? change.name);
+    const { created = event, writes = 0 } = this.outputs.get(change.name) ?? {};
+    this.outputs.set(change.name, { ...commit, created, writes: writes + 1 });
+    // A reduce task with no keys never calls `reduce`, but its worker wasn't idle.
+    if (writer.tasks > 0) return;
+    writer.idleSince = event.at;
+    this.#watchers.notify('onIdle', writer);
+  }
+
+  #endTask(node: WorkerFacts, event: Probe, text: string): void {
+    node.endTask(event, text);
     if (node.tasks === 0) this.#watchers.notify('onIdle', node);
   }
 }

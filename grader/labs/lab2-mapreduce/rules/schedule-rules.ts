@@ -1,7 +1,9 @@
 /** How the work is shared: what workers do while nothing goes wrong, and how long the job takes. */
 import type { Millis } from '#harness';
-import { formatMs, proof } from '../../../kit/values.ts';
+import type { Evidence } from '../../../kit/monitor.ts';
+import { cite, formatMs, proof } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
+import { describeCompleteOutput, inOrder } from './missing-output.ts';
 import type { RuleContext } from './rule-texts.ts';
 import type { MapAttempt, RunFacts, RunWatcher, WorkerFacts } from './run-facts.ts';
 
@@ -27,7 +29,7 @@ const TIME_TO_FETCH: Millis = 20;
 const MAX_RUNS = 2;
 /** What a worker and the disk need to let the coordinator know of a completed task. */
 const TIME_TO_RECORD: Millis = 500;
-/** Messages take time, each phase may begin with idle workers, and a straggler must be noticed. */
+/** Messages take time, workers may idle before each phase, and a straggler must be noticed. */
 const SLACK = { factor: 1.1, parallel: 2 * MAX_IDLE + 150, straggler: 2000 };
 
 function watch(context: Context, facts: RunFacts): RunWatcher {
@@ -56,19 +58,19 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     const own = mapAttempts.filter((one) => one.input === input);
     if (firstFaultAt !== undefined || own.length <= MAX_RUNS) return;
     const text =
-      `${node} begins to map ${input}. That is run number ${own.length}, although nothing has ` +
-      'failed.';
+      `The map task for ${input} was started ${own.length} times although nothing failed. ` +
+      `The limit is ${MAX_RUNS}.`;
     this.report(
       'few-reruns',
       this.facts.coordinator ?? node,
       text,
-      own.map((one) => proof(one.startedAt, one.node, `begins to map ${input}`)),
+      own.map((one) => cite(one.start, `starts mapping ${input}`)),
     );
   }
 
   // ---- keeps-completed-work ----
 
-  checkJournal({ input, node, startedAt }: MapAttempt): void {
+  checkJournal({ input, node, start }: MapAttempt): void {
     const { coordinator, coordinatorLives, mapAttempts } = this.facts;
     if (coordinator === undefined || coordinatorLives.length < 2) return;
     // If messages are lost or late, a coordinator cannot know in time which tasks are completed.
@@ -79,18 +81,19 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     // A later life may not know a task that an earlier one gave out, and wait for a failed worker.
     const lives = coordinatorLives.slice(0, this.#hasWorkerFailed() ? 1 : -1);
     // A coordinator hears only about the tasks that it assigned since its last restart.
-    const before = own.find(({ startedAt: begun, endedAt = Infinity }) =>
-      lives.some((life) => begun >= life.startedAt && endedAt + TIME_TO_RECORD <= life.endedAt),
+    const before = own.find(({ start: { at }, end }) =>
+      lives.some((life) => end && at >= life.start.at && end.at + TIME_TO_RECORD <= life.endedAt),
     );
-    if (before?.endedAt === undefined) return;
-    const began = coordinatorLives.at(-1)?.startedAt ?? startedAt;
+    const restart = coordinatorLives.at(-1)?.start;
+    if (!before?.end || !restart) return;
     const text =
-      `${node} maps ${input} again. ${before.node} had completed that task ` +
-      `${formatMs(began - before.endedAt)} before the coordinator restarted, and has not failed.`;
+      `${node} is mapping ${input} again. ${before.node} completed that task ` +
+      `${formatMs(restart.at - before.end.at)} before the coordinator restarted, and has ` +
+      'not failed.';
     this.report('keeps-completed-work', coordinator, text, [
-      proof(before.endedAt, before.node, `has mapped ${input}`),
-      proof(began, coordinator, 'starts again'),
-      proof(startedAt, node, `begins to map ${input} again`),
+      cite(before.end, `finishes mapping ${input}`),
+      cite(restart, 'restarts'),
+      cite(start, `starts mapping ${input} again`),
     ]);
   }
 
@@ -98,77 +101,62 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     return this.facts.workers.some((id) => this.facts.world.node(id).hasFailed);
   }
 
-  // ---- keeps-workers-busy ----
+  // ---- keeps-workers-busy, shares-reduce-tasks ----
 
   expectWork(worker: WorkerFacts): void {
-    const since = worker.idleSince;
-    const limit = MAX_IDLE + TIME_TO_BEGIN;
-    this.context.after(limit, () => {
-      const { firstFaultAt, doneAt, completeAt, coordinator = '' } = this.facts;
-      if (firstFaultAt !== undefined || doneAt !== undefined || completeAt === undefined) return;
-      if (worker.tasks > 0 || worker.idleSince !== since) return;
-      const waiting = this.#findWaitingInput();
-      if (waiting === undefined) return;
-      const text =
-        `${worker.id} has been idle for ${formatMs(limit)}, although nobody has begun to map ` +
-        `${waiting}.`;
-      this.report('keeps-workers-busy', coordinator, text, [
-        proof(since, worker.id, worker.lastWork?.text ?? 'starts, and is idle'),
-        ...this.#describeOthers(worker),
-        proof(this.context.now(), worker.id, `is still idle; nobody has begun to map ${waiting}`),
-      ]);
+    const { job, mapAttempts } = this.facts;
+    this.#expectTask('keeps-workers-busy', worker, MAX_IDLE + TIME_TO_BEGIN, () => {
+      const input = job?.inputs.find((name) => !mapAttempts.some((one) => one.input === name));
+      return input === undefined ? undefined : `no worker has called job.map for ${input}`;
     });
   }
-
-  #findWaitingInput(): string | undefined {
-    const { job, mapAttempts } = this.facts;
-    return job?.inputs.find((input) => !mapAttempts.some((one) => one.input === input));
-  }
-
-  /** Another worker that is busy: the coordinator often waits for it. */
-  #describeOthers({ id }: WorkerFacts) {
-    const running = this.facts.mapAttempts.find(
-      (one) => one.node !== id && one.endedAt === undefined,
-    );
-    return running
-      ? [
-          proof(
-            running.startedAt,
-            running.node,
-            `begins to map ${running.input}, and is still working on it`,
-          ),
-        ]
-      : [];
-  }
-
-  // ---- shares-reduce-tasks ----
 
   /** From the end of the last map task on, all workers can reduce. */
   expectReducers(): void {
     const { job, mapAttempts, workers, world } = this.facts;
     const isMapped = (input: string): boolean =>
-      mapAttempts.some((one) => one.input === input && one.endedAt !== undefined);
-    if (job?.inputs.every(isMapped)) for (const id of workers) this.#expectReducer(world.node(id));
+      mapAttempts.some((one) => one.input === input && one.end);
+    if (!job?.inputs.every(isMapped)) return;
+    const limit = MAX_IDLE + TIME_TO_BEGIN + TIME_TO_FETCH * job.inputs.length;
+    for (const id of workers)
+      this.#expectTask('shares-reduce-tasks', world.node(id), limit, () => {
+        const partition = this.#findWaitingPartition();
+        if (partition === undefined) return undefined;
+        return `all map tasks were done and no worker has called job.reduce for out-${partition}`;
+      });
   }
 
-  #expectReducer(worker: WorkerFacts): void {
+  #expectTask(
+    rule: 'keeps-workers-busy' | 'shares-reduce-tasks',
+    worker: WorkerFacts,
+    limit: Millis,
+    describeWaitingTask: () => string | undefined,
+  ): void {
     const since = worker.idleSince;
-    const limit = MAX_IDLE + TIME_TO_BEGIN + TIME_TO_FETCH * (this.facts.job?.inputs.length ?? 0);
     this.context.after(limit, () => {
       const { firstFaultAt, doneAt, completeAt, coordinator = '' } = this.facts;
       if (firstFaultAt !== undefined || doneAt !== undefined || completeAt === undefined) return;
       if (worker.tasks > 0 || worker.idleSince !== since) return;
-      const waiting = this.#findWaitingPartition();
+      const waiting = describeWaitingTask();
       if (waiting === undefined) return;
-      const now = this.context.now();
       const text =
-        `The last map task ended at least ${formatMs(limit)} ago. ${worker.id} has been idle ` +
-        `since then, although nobody has begun the reduce task for out-${waiting}.`;
-      this.report('shares-reduce-tasks', coordinator, text, [
-        proof(since, worker.id, worker.lastWork?.text ?? 'starts, and is idle'),
-        proof(now, worker.id, `is still idle; nobody has begun the reduce task for out-${waiting}`),
+        `${worker.id} computed nothing for ${formatMs(limit)}, although ${waiting}. The limit is ` +
+        `${formatMs(MAX_IDLE)}, plus ${formatMs(limit - MAX_IDLE)} to get the task and its input.`;
+      this.report(rule, coordinator, text, [
+        ...this.#describeWork(worker),
+        proof(this.context.now(), worker.id, 'has still not begun another task'),
       ]);
     });
+  }
+
+  /** An idle worker's last work, and a running map task: the coordinator often waits for that. */
+  #describeWork(idle: WorkerFacts | undefined): Evidence[] {
+    const running = this.facts.mapAttempts.find(({ end }) => !end);
+    const { lastWork } = idle ?? {};
+    return inOrder([
+      ...(running ? [cite(running.start, `starts mapping ${running.input} (unfinished)`)] : []),
+      ...(lastWork ? [cite(lastWork.event, `${lastWork.text}, then computes nothing`)] : []),
+    ]);
   }
 
   #findWaitingPartition(): number | undefined {
@@ -192,44 +180,23 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   #expectDone(rule: 'parallel-speed' | 'backs-up-stragglers', within: Millis): void {
-    const { completeAt = 0, coordinator = '', workers, world, job } = this.facts;
+    const { coordinator = '', workers, world, job } = this.facts;
     this.context.after(within, () => {
       if (this.facts.doneAt !== undefined || !this.facts.isAwaited || !job) return;
-      const total = job.maxDuration(1, 0);
-      const shares = workers.map(
-        (id) => `${id} ${Math.round(world.node(id).workedUntil(this.context.now()))}`,
-      );
-      const text =
-        `The job is not done after ${formatMs(Math.round(within))}. Its tasks need ` +
-        `${formatMs(total)} of processor time in all, and there are ${workers.length} workers. ` +
-        `They have worked for these times, in ms: ${shares.join(', ')}.`;
-      this.report(rule, coordinator, text, [
-        proof(completeAt, coordinator, 'all nodes have started'),
-        ...this.#describeOpenTasks(),
-        proof(this.context.now(), coordinator, 'the job is not done'),
+      const nodes = workers.map((id) => world.node(id));
+      const now = this.context.now();
+      const shares = nodes.map((one) => `${one.id} ${formatMs(Math.round(one.workedUntil(now)))}`);
+      const cause = describeCompleteOutput(this.context, this.facts) ?? {
+        text:
+          `Its tasks need ${formatMs(job.maxDuration(1, 0))} of CPU time in total. Time spent ` +
+          `computing: ${shares.join(', ')}.`,
+        proof: this.#describeWork(nodes.find(({ tasks }) => tasks === 0)),
+      };
+      const text = `The job did not finish within its limit of ${formatMs(Math.round(within))}.`;
+      this.report(rule, coordinator, `${text} ${cause.text}`, [
+        ...cause.proof,
+        proof(now, coordinator, 'the deadline passes'),
       ]);
     });
-  }
-
-  #describeOpenTasks() {
-    const open = this.facts.mapAttempts.filter(({ endedAt }) => endedAt === undefined);
-    const others = this.facts.workers.map((id) => this.facts.world.node(id));
-    const last = others.find(({ lastWork, tasks }) => tasks === 0 && lastWork !== undefined);
-    return [
-      ...open
-        .slice(0, 1)
-        .map((one) =>
-          proof(one.startedAt, one.node, `begins to map ${one.input}, and is still working on it`),
-        ),
-      ...(last?.lastWork
-        ? [
-            proof(
-              last.lastWork.at,
-              last.id,
-              `${last.lastWork.text}, and has computed nothing since`,
-            ),
-          ]
-        : []),
-    ];
   }
 }

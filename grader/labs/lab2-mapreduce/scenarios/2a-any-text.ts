@@ -16,7 +16,7 @@ export default defineScenario({
   title: 'keys and values of any text appear unchanged and in order in the output.',
   note: '09-mapreduce#partitions',
   shape: 'story',
-  witnesses: { longer: 'a key was the beginning of another one, and occurred several times' },
+  witnesses: { longer: 'a key that is a prefix of another key occurred several times' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice } = story;

@@ -9,7 +9,7 @@ export default defineScenario({
   title: 'with only one worker, each word appears in the correct output file.',
   note: '09-mapreduce#partitions',
   shape: 'story',
-  witnesses: { done: 'the job was done' },
+  witnesses: { done: 'the job finished' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice } = story;

@@ -7,7 +7,7 @@ export default defineScenario({
   note: '09-mapreduce#partitions',
   shape: 'story',
   witnesses: {
-    done: 'the job was done',
+    done: 'the job finished',
   },
   options: { forgivesForm: true },
   async run(story) {

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'idle workers start reduce tasks as soon as the last map task ends.',
   note: '09-mapreduce#the-barrier',
   shape: 'story',
-  witnesses: { long: 'somebody mapped a file for two seconds after all others were mapped' },
+  witnesses: { long: 'the last map task ran for two seconds after all the others had finished' },
   extraRules: ['shares-reduce-tasks'],
   options: { forgivesForm: true },
   async run(story) {

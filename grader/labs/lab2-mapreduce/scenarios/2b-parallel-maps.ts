@@ -8,7 +8,7 @@ export default defineScenario({
   title: 'several workers finish the map tasks much faster than one worker.',
   note: '07-scaling#amdahls-law',
   shape: 'story',
-  witnesses: { done: 'the job was done' },
+  witnesses: { done: 'the job finished' },
   extraRules: ['keeps-workers-busy', 'parallel-speed'],
   // 2a-any-text judges the order of awkward keys.
   ignoredRules: ['sorted-by-key'],

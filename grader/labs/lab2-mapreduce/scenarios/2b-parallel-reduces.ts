@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'the reduce tasks are spread over all workers.',
   note: '07-scaling#amdahls-law',
   shape: 'story',
-  witnesses: { done: 'the job was done' },
+  witnesses: { done: 'the job finished' },
   extraRules: ['parallel-speed'],
   options: { forgivesForm: true },
   async run(story) {

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a map task is completed even if two of three workers crash.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
-  witnesses: { both: 'two workers crashed, and one of them was within the last map task' },
+  witnesses: { both: 'two workers crashed, one of them during the last map task' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'if a worker crashes, another worker runs its map task again.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
-  witnesses: { within: 'a worker crashed within its first map task' },
+  witnesses: { within: 'a worker crashed during its first map task' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

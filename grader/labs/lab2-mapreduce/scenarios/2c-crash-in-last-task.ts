@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'if a worker crashes during the last task, an idle worker takes it over.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
-  witnesses: { half: 'a worker crashed when it had written half of the last output file' },
+  witnesses: { half: 'a worker crashed after writing half of the last output file' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

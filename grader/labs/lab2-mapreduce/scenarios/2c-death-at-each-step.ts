@@ -21,7 +21,7 @@ export default defineScenario({
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
   seeds: SEEDS,
-  witnesses: { deaths: 'three workers died for good, and the job was done' },
+  witnesses: { deaths: 'three workers crashed permanently, and the job finished' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice } = story;

@@ -6,7 +6,9 @@ export default defineScenario({
   title: 'late writes of a crashed worker do not damage the output.',
   note: '09-mapreduce#atomic-commit',
   shape: 'story',
-  witnesses: { late: 'a write from before the crash arrived after those of the next life' },
+  witnesses: {
+    late: 'a write from before the crash arrived after the restarted worker had written the file',
+  },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis, world } = story;

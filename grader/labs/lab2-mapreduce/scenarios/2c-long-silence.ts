@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'the job continues when an unreachable coordinator comes back.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
-  witnesses: { long: 'for ten seconds nobody reached the coordinator, and map output was lost' },
+  witnesses: { long: 'the coordinator was unreachable for ten seconds, and map output was lost' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'map output that is lost in a crash is produced again.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
-  witnesses: { lost: 'a worker crashed after the last map task, and had completed one itself' },
+  witnesses: { lost: 'a worker that held map output crashed after the last map task' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'repeating many lost map tasks takes hardly longer than repeating one.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
-  witnesses: { many: 'a worker with forty map outputs or more crashed, and did not come back' },
+  witnesses: { many: 'a worker with at least forty map outputs crashed and stayed down' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

@@ -6,7 +6,9 @@ export default defineScenario({
   title: 'if a worker crashes and restarts at once, its map tasks are run again.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
-  witnesses: { quick: 'a worker with map output was back before anybody could miss it' },
+  witnesses: {
+    quick: 'a worker with map output crashed and restarted before it could be presumed dead',
+  },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

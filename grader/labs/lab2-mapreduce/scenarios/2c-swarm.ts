@@ -8,7 +8,7 @@ export default defineScenario({
   title: 'random crashes, pauses and lost messages do not change the output.',
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
-  witnesses: { crashes: 'workers crashed twice or more while the job ran, and it was done' },
+  witnesses: { crashes: 'workers crashed at least twice during the job, and it finished' },
   // 2a-any-text judges the order of awkward keys.
   ignoredRules: ['sorted-by-key'],
   options: { forgivesForm: true },

@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'if two workers run one task, the slower worker changes nothing.',
   note: '09-mapreduce#stragglers',
   shape: 'story',
-  witnesses: { late: 'a slow worker was still at work when the job was done' },
+  witnesses: { late: 'a slow worker was still working when the job finished' },
   extraRules: ['backs-up-stragglers'],
   options: { forgivesForm: true },
   async run(story) {

@@ -8,7 +8,7 @@ export default defineScenario({
   note: '09-mapreduce#stragglers',
   cites: 'Dean & Ghemawat, MapReduce (2004), §3.6',
   shape: 'story',
-  witnesses: { slow: 'a worker became slow in a reduce task' },
+  witnesses: { slow: 'a worker became slow during a reduce task' },
   extraRules: ['backs-up-stragglers'],
   options: { forgivesForm: true },
   async run(story) {

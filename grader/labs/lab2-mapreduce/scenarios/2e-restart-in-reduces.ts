@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a coordinator that restarts during reduce tasks repeats no map task.',
   note: '09-mapreduce#the-journal',
   shape: 'story',
-  witnesses: { reducing: 'keys were being reduced, and the job was not done' },
+  witnesses: { reducing: 'keys were being reduced, and the job had not finished' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

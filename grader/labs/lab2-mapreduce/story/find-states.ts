@@ -1,15 +1,13 @@
-/** The states in question are an output file, and what the blamed node has heard of a task. */
+/** The state in question is what the blamed node last heard about a task. */
 import { canonical, describeMessage, type Plain } from '#harness';
-import {
-  isNamedIn,
-  type FailedRun,
-  type FindStates,
-  type LinkedEvent,
-  type StateInQuestion,
+import type {
+  FailedRun,
+  FindStates,
+  LinkedEvent,
+  StateInQuestion,
 } from '../../../kit/state-changes.ts';
 import { isFields } from '../../../kit/values.ts';
 import { FILE_STORE } from './file-store.ts';
-import { labels } from './labels.ts';
 
 /** The protocol is the student's. The method and the single values of a request name its task. */
 function nameTask({ event, request }: LinkedEvent): string | undefined {
@@ -30,7 +28,7 @@ const readContent = (message: Plain): string =>
 
 function findTaskState({ violation, history }: FailedRun): StateInQuestion[] {
   const heard = history.filter(
-    ({ event }) => event.type === 'deliver' && event.node === violation.node,
+    ({ event }) => event.type === 'deliver' && event.node === violation.node && !event.late,
   );
   const last = heard.findLast((one) => nameTask(one) !== undefined);
   if (!last) return [];
@@ -43,25 +41,13 @@ function findTaskState({ violation, history }: FailedRun): StateInQuestion[] {
     const content = readContent(request?.message ?? null) + readContent(event.message);
     if (said.get(event.from) === content) continue;
     said.set(event.from, content);
-    const asked = request ? `, for "${describeMessage(request.message)}"` : '';
+    const asked = request ? `, in reply to "${describeMessage(request.message)}"` : '';
     news.set(one, `receives "${describeMessage(event.message)}" from ${event.from}${asked}`);
   }
-  const caption = 'its last news of this task, apart from repeats';
+  const caption = 'the last message about this task, ignoring repeats';
   return [{ caption, describeChange: (one) => news.get(one) }];
 }
 
-const findOutputState = ({ violation }: FailedRun): StateInQuestion[] =>
-  (violation.text.match(/\bout-\d+/) ?? []).map((name) => ({
-    caption: `the last change of ${name}`,
-    describeChange({ event }) {
-      const words =
-        event.type === 'probe' ? labels.describeProbe?.(event.name, event.data) : undefined;
-      return words !== undefined && isNamedIn(words, name) ? words : undefined;
-    },
-  }));
-
 /** A job that is only slow has no one task to blame. */
 export const findStates: FindStates = (run) =>
-  run.rule.judgesSpeed && run.rule.id !== 'finishes'
-    ? []
-    : [...findTaskState(run), ...findOutputState(run)];
+  run.rule.judgesSpeed && run.rule.id !== 'finishes' ? [] : findTaskState(run);

@@ -46,20 +46,20 @@ function describe(message: Plain): string {
   return (call && describeFileCall(call)) ?? describeMessage(message);
 }
 
-/** `maps file-2`, `has reduced constructor (3 values)`, `out-1 is complete`. */
+/** Returns a label such as `starts mapping file-2` or `reduces constructor (3 values)`. */
 function describeProbe(name: string, data: Plain): string | undefined {
   const { input, key, count } = data as { input?: string; key?: string; count?: number };
   switch (name) {
     case 'map':
-      return `begins to map ${input}`;
+      return `starts mapping ${input}`;
     case 'mapped':
-      return `has mapped ${input}`;
+      return `finishes mapping ${input}`;
     case 'reduced':
-      return `has reduced ${shorten(key ?? '')} (${count} value${count === 1 ? '' : 's'})`;
+      return `reduces ${shorten(key ?? '')} (${count} value${count === 1 ? '' : 's'})`;
     case 'output': {
       const { name: file, writers, how, by } = data as OutputChange;
       const what = how === 'rename' ? 'is renamed into place' : 'is written';
-      return `${file} ${what} by ${by}${writers.length > 0 ? ', and is not complete' : ''}`;
+      return `${file} ${what} by ${by}${writers.length > 0 ? ', but is incomplete' : ''}`;
     }
     default:
       return undefined;

@@ -92,7 +92,8 @@ test('Lab 2 shows the earlier report of the same task, and no other', async () =
   expect(await listRows('lab2', violate('done-means-done', 'coordinator', 23, ''), events)).toEqual(
     [
       '3 coordinator receives "Reduce reply done" from w1, ' +
-        'for "Reduce {partition: 3}" (its previous news of this task, apart from repeats)',
+        'in reply to "Reduce {partition: 3}" ' +
+        '(the previous message about this task, ignoring repeats)',
     ],
   );
 });

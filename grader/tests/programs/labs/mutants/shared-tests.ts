@@ -22,7 +22,7 @@ const UNFINISHED_TEXT = /=>|\$\{|\.\w+\(|(?<!")\bNaN\b|(?<!')\[object /;
 
 /** Where several mistakes break one rule, the report must point to the one that was made. */
 const CAUSES: Readonly<Record<string, RegExp>> = {
-  'lab2 c2-backed-up-is-never-lost': /lost the output in a crash.*accept the loss/,
+  'lab2 c2-backed-up-is-never-lost': /lost the output in a crash.*No running worker has/,
   'lab3 b2-heartbeat-matches-all': /proves only entries up to .* matchIndex/,
   'lab3 d1-late-snapshot-goes-back': /when the service calls it late/,
   'lab3 d2-install-compares-no-term': /InstallSnapshot handler keep/,
