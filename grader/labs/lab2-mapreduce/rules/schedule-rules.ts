@@ -29,7 +29,7 @@ const TIME_TO_FETCH: Millis = 20;
 const MAX_RUNS = 2;
 /** What a worker and the disk need to let the coordinator know of a completed task. */
 const TIME_TO_RECORD: Millis = 500;
-/** Messages take time, workers may idle before each phase, and a straggler must be noticed. */
+/** Messages take time, workers may idle before each phase, and stragglers must be found. */
 const SLACK = { factor: 1.1, parallel: 2 * MAX_IDLE + 150, straggler: 2000 };
 
 function watch(context: Context, facts: RunFacts): RunWatcher {

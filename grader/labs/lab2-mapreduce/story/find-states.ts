@@ -48,6 +48,5 @@ function findTaskState({ violation, history }: FailedRun): StateInQuestion[] {
   return [{ caption, describeChange: (one) => news.get(one) }];
 }
 
-/** A job that is only slow has no one task to blame. */
-export const findStates: FindStates = (run) =>
-  run.rule.judgesSpeed && run.rule.id !== 'finishes' ? [] : findTaskState(run);
+/** In a slow or stalled job, the latest message needn't concern the task that is to blame. */
+export const findStates: FindStates = (run) => (run.rule.judgesSpeed ? [] : findTaskState(run));
