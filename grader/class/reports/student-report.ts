@@ -68,7 +68,9 @@ export async function packReport(
   };
   const nothing = { typeErrors: [], fileErrors: [], fixed: [], completed: [] };
   const finished = { result, isOwnCode: false, asked: rows.length, ...nothing };
-  const text = gradeReportLines(finished, kit, FILE_STYLE, false).map(escapeLine).join('\n');
+  const text = gradeReportLines(finished, kit, FILE_STYLE, false, 'whole')
+    .map(escapeLine)
+    .join('\n');
   return gzipSync(JSON.stringify({ text, run: await findRun(result, kit, suite) })).toString(
     'base64',
   );

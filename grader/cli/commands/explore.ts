@@ -64,7 +64,7 @@ function failureSection(found: Exploration, kit: LabKit, style: TerminalStyle): 
   const { failure: row } = found;
   if (!row) return [];
   const step = row.steps[0] ?? '';
-  return ['', ...failureLines({ row, step, otherCount: 0 }, kit, style, 'whole')];
+  return ['', ...failureLines({ row, step, otherCount: 0 }, kit, style, 'short')];
 }
 
 /** `npm run explore 3a-one-vote`: a short story, and all that can go wrong once or twice. */

@@ -52,7 +52,7 @@ type FailedRun = {
   readonly release?: string | undefined;
 };
 
-/** The seed that failed last, for a scenario, and what stood below it; 1 if none did. */
+/** The scenario's last failing seed (or 1), and the earlier labs that it ran on. */
 function findLastFailedRun(lab: Lab, id: string): FailedRun {
   const { scenarios = [], base, course: release } = readLastReport(lab) ?? {};
   const { number = 1, digest } = scenarios.find((one) => one.id === id)?.failure?.seed ?? {};
@@ -65,7 +65,7 @@ type ReplayRequest = {
   readonly lab: Lab;
   readonly seed: Seed;
   readonly options: ReplayOptions;
-  /** The digest of this very run, if something tells of it, and what. */
+  /** The expected digest of this run, if one is known, and where it comes from. */
   readonly known:
     | { readonly digest: string; readonly by: string; readonly release: string | undefined }
     | undefined;
@@ -83,9 +83,9 @@ function loadCapsule(word: string): { readonly saved: Capsule; readonly file: st
   if (file === undefined) {
     const id = path.basename(word, '.json');
     const isScenario = !isKeptForSuite(word) && LABS.some((lab) => scenarioIds(lab).includes(id));
-    const again = isScenario ? ` To run its scenario, type: npm run replay ${id}` : '';
+    const again = isScenario ? ` To run its scenario: npm run replay ${id}` : '';
     throw new UsageError(
-      `There is no file ${word}. A failure is deleted once its scenario passes.${again}`,
+      `There is no file ${word}. A saved failure is deleted once its scenario passes.${again}`,
     );
   }
   try {
@@ -101,13 +101,13 @@ function readRunFlags(flags: Flags<'replay'>): Pick<ReplayOptions, 'inspect' | '
   return { inspect, records: isWhole ? 'whole' : 'proof', to: flags.to };
 }
 
-/** A suite is code that runs with all rights, so a file that somebody has sent cannot choose it. */
+/** A suite runs with full privileges, so a file that someone sent must not be able to choose it. */
 function findSuiteFolder(word: string, suite: string, typed: string | undefined): string {
   if (typed !== undefined) return resolveTypedPath(typed);
   const folder = resolveDisplayPath(suite);
   if (isKeptForSuite(word) && fs.existsSync(folder)) return folder;
   throw new UsageError(
-    `A suite has found this failure. Name its folder: npm run replay ${word} -- --suites DIR`,
+    `This failure comes from a suite. Pass its folder: npm run replay ${word} -- --suites DIR`,
   );
 }
 
@@ -118,7 +118,9 @@ async function loadSuiteOfCapsule(
   { suites: typed }: Flags<'replay'>,
 ): Promise<OutsideSuite | undefined> {
   if (place === undefined && typed)
-    throw new UsageError('The course has found this failure, not a suite: leave out --suites.');
+    throw new UsageError(
+      'This failure comes from a built-in scenario, not a suite. Leave out --suites.',
+    );
   if (place === undefined) return undefined;
   const suite = await loadSuite(findSuiteFolder(word, place, typed), LABS);
   const entry = suite.entries.find(({ id }) => id === scenario && suite.lab.id === lab);
@@ -126,7 +128,7 @@ async function loadSuiteOfCapsule(
   const hasRule = rule === RUN_ENDS || suite.kit.rules.rules.some(({ id }) => id === rule);
   if (entry && hasRule) return suite;
   throw new UsageError(
-    `The suite has no ${entry ? `rule ${rule}` : `scenario ${scenario}`} now. ` +
+    `The suite no longer has ${entry ? `the rule ${rule}` : `the scenario ${scenario}`}. ` +
       `Grade again: npm run grade ${suite.lab.id} -- ${suiteFlag(suite.folder)}`,
   );
 }
@@ -168,12 +170,12 @@ async function requestScenarioReplay(id: string, flags: Flags<'replay'>): Promis
     lab,
     seed,
     options,
-    known: known ? { digest: known, by: 'the last grade', release: last.release } : undefined,
+    known: known ? { digest: known, by: 'the last report', release: last.release } : undefined,
     run,
   };
 }
 
-/** The first seed that fails is looked for; a grade with more seeds may have kept a later one. */
+/** Looks for the first failing seed. A grading run with more seeds may have saved a later one. */
 async function requestSuiteReplay(id: string, flags: Flags<'replay'>): Promise<ReplayRequest> {
   const suite = await loadSuite(resolveTypedPath(flags.suites ?? ''), LABS);
   const { lab } = suite;
@@ -213,17 +215,16 @@ function describeUnknownScenario(
 ): string {
   const which = findNearest(id, ids) ?? ids[0];
   const none = id ? `There is no scenario "${id}". ` : '';
-  const what = 'Type the id of a scenario, or the file of a failure';
-  return `${none}Replay what? ${what}: npm run replay ${which}`;
+  const what = 'Pass a scenario ID or a saved failure';
+  return `${none}${what}: npm run replay ${which}`;
 }
 
 /** @throws UsageError */
 function assertNodesExist(known: readonly string[], asked: readonly string[]): void {
   const unknown = asked.find((node) => !known.includes(node));
   if (unknown === undefined) return;
-  const are = known.length === 1 ? 'is' : 'are';
-  const none = `There is no node ${unknown} in this run; there ${are} ${known.join(', ')}.`;
-  const each = unknown.includes(',') ? ' Name each by itself: --node a --node b.' : '';
+  const none = `There is no node ${unknown} in this run. Its nodes: ${known.join(', ')}.`;
+  const each = unknown.includes(',') ? ' Repeat the flag for each node: --node a --node b.' : '';
   throw new UsageError(none + each);
 }
 
@@ -233,7 +234,7 @@ type TimelineView = Pick<TimelineOptions, 'from' | 'to' | 'nodes'>;
 /** @throws UsageError */
 function readView({ node, from, to }: Flags<'replay'>): TimelineView {
   if (from !== undefined && to !== undefined && from > to)
-    throw new UsageError(`--from ${from} comes after --to ${to}: nothing lies between them.`);
+    throw new UsageError(`--from ${from} is later than --to ${to}, so the range is empty.`);
   return {
     ...(from !== undefined && { from }),
     ...(to !== undefined && { to }),
@@ -253,14 +254,16 @@ function timelineLines(
   const at = trace.run?.violation?.at;
   const whole = view.from !== undefined || view.to !== undefined || at === undefined;
   const around = whole ? {} : { around: { at, before: 40, after: 4 } };
-  // What repeats is all that there is to see of a run that was stopped.
+  // In a run that was stopped, the repetition is the interesting part.
   const labels = {
     ...kit.labels,
     ...((!trace.run || trace.run.stretch) && { foldsRepeats: false }),
   };
   const options = { width, unicode, showsWholeTexts: true, ...labels, ...view, ...around };
-  const removedNodes = capsule?.removedNodes ?? [];
-  return [...runTimelineLines({ ...trace, removedNodes }, options, form), ''];
+  // Older releases removed nodes while shrinking.
+  const removed = capsule?.removedNodes.join(', ');
+  const notice = removed ? wrapText(`This saved run leaves out ${removed}.`, width) : [];
+  return [...notice, ...runTimelineLines(trace, options, form), ''];
 }
 
 /** The code behind the proof, or that of the part of the run that was asked for. */
@@ -279,11 +282,11 @@ function codeLines(
 
 function describeOtherRun({ by, release }: NonNullable<ReplayRequest['known']>): string[] {
   const change = describeCourseChange(release);
-  const other = `This is not the run of ${by}`;
-  return change ? [`${other}.`, change] : [`${other}: the code has changed since.`];
+  const other = `This run differs from the one in ${by}`;
+  return change ? [`${other}.`, change] : [`${other}, because the code has changed.`];
 }
 
-/** Says if this is not the run that was meant; with `--verbose`, also what tells it from others. */
+/** Warns if this isn't the expected run. With `--verbose`, also prints its digest. */
 function runLines(
   { run, eventCount }: NonNullable<ReplayReport['trace']>,
   { known }: ReplayRequest,
@@ -297,7 +300,7 @@ function runLines(
   ];
 }
 
-/** Where a run left the way that its capsule describes. */
+/** Where a run diverged from its saved failure. */
 function divergenceLines(
   detour: ReplayDivergence,
   { decisions }: Capsule,
@@ -309,7 +312,7 @@ function divergenceLines(
   const now = one ? `at ${one.at} ms ${describeEvent(one, kit.labels)}` : 'nothing more happens';
   return wrapText(
     `The run differs from the recorded one after decision ${detour.decisions} of ` +
-      `${decisions}${last}. Event ${event} is now another one: ${now}.`,
+      `${decisions}${last}. Event ${event} is now different: ${now}.`,
     width,
   );
 }
@@ -330,8 +333,8 @@ function conclusionLines(
     : `seed ${seed.number} passes: ${row.title}`;
   if (row.verdict === 'pass' && replayed.trace?.run.isCut)
     return wrapText(
-      `This run is long, so --to has ended it at ${wanted.options.to} ms. It has broken no rule ` +
-        'until then. For its verdict, leave out --to.',
+      `This run is long, so --to stopped it at ${wanted.options.to} ms. No rule was broken up to ` +
+        'that point. To get a verdict, leave out --to.',
       style.width,
     );
   // Another release may put other probes into the trace of the same run.

@@ -1,21 +1,21 @@
-/** Adds the student's lines to a failure that has been judged. */
+/** Adds source lines to a failure after it has been judged. */
 import type { ResultRow } from '../grading/score.ts';
 import { ASSERTION } from '../grading/verdict.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 import type { Program } from '../programs/submission.ts';
-import { findFirstDecisions } from './decisions.ts';
+import { findDecisions } from './decisions.ts';
 import { findProofPlaces } from './proof-code.ts';
 import { recordCode, type Extent } from './record-code.ts';
 import type { RunCode } from './run-code.ts';
 
-/** The row with the lines behind the proof that it shows, and before it. Nothing else changes. */
+/** Adds the proof's source lines, the most relevant function and the failed calls to a row. */
 export function addProofPlaces(row: ResultRow, code: RunCode | undefined): ResultRow {
   const { failure } = row;
   const violation = failure?.story ? failure.story.run.violation : failure?.violation;
   if (!failure || !violation || !code || violation.rule === ASSERTION) return row;
   const proofPlaces = findProofPlaces(code, violation.proof);
-  const decisions = findFirstDecisions(code, violation);
-  return { ...row, failure: { ...failure, proofPlaces, decisions } };
+  const [decision] = findDecisions(code, violation);
+  return { ...row, failure: { ...failure, proofPlaces, decision, failedCalls: code.failedCalls } };
 }
 
 /**

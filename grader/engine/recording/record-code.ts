@@ -1,4 +1,4 @@
-/** In the parent: repeats a run with probes in the student's code. No score depends on it. */
+/** Runs in the parent: reruns a run with probes in the student's code. No score depends on it. */
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import { NO_THROW } from '../../kit/monitor.ts';
 import { escapeControlChars } from '../base/escape-control-chars.ts';
@@ -8,16 +8,16 @@ import type { TaskOutcome } from '../host/task-outcome.ts';
 import type { Program } from '../programs/submission.ts';
 import { MAX_TRACE_EVENTS } from '../run/trace-tail.ts';
 import { openProbedText, type ProbedProgram } from './probed-program.ts';
-import type { CodePlace, Effect, NoCode, RunCode } from './run-code.ts';
+import type { CodePlace, Effect, FailedCall, NoCode, RunCode } from './run-code.ts';
 
-/** How many of the last turns are kept: of a replay, of the trace that a grade has, for a proof. */
+/** How many of the last turns are kept for a replay, for a report's trace, and for a proof. */
 const MAX_TURNS = { whole: 2000, tail: MAX_TRACE_EVENTS, proof: 300 } as const;
 export type Extent = keyof typeof MAX_TURNS;
 
-/** A grade does not wait longer for lines than this processor time, in ms. */
+/** The CPU time that a recording may take, in ms. */
 const MAX_CPU_MS: Readonly<Record<Extent, number>> = { whole: 20_000, tail: 5000, proof: 5000 };
 
-/** Many times the size of any lab, and the processor time of that, in ms. */
+/** Many times the size of any lab, and the CPU time to instrument that much code, in ms. */
 const MAX_CODE_LENGTH = 1_000_000;
 const MAX_PROBING_MS = 3000;
 
@@ -44,7 +44,7 @@ async function probeProgram(runner: Runner, program: Program): Promise<ProbedPro
   return settled.result.sites.length > 0 ? openProbedText(settled.result) : 'not-own';
 }
 
-/** The program has had its hands on a recording: what names no site of it is left out. */
+/** The program could have tampered with the recording, so unknown sites are dropped. */
 function toRunCode(
   probed: ProbedProgram,
   recording: Recording,
@@ -62,7 +62,7 @@ function toRunCode(
     const made = site === undefined ? undefined : sites[site];
     const places = made ? [{ owner: made.owner, line: made.line }] : frames.flatMap(findLine);
     const isNew = ({ owner }: CodePlace, i: number): boolean => owner !== places[i - 1]?.owner;
-    // An engine quotes the code in the text of an error, and so it would quote the probes.
+    // JavaScript engines quote code in error messages, which would expose the probes.
     const text = effect.type === 'bug' ? (error ?? 'throws an error') : effect.text;
     return { ...effect, text, places: places.filter(isNew) };
   };
@@ -71,20 +71,28 @@ function toRunCode(
     visits: turn.visits.filter(isKnown),
     effects: turn.effects.map(toEffect),
   }));
-  const { tally, completeFrom, isStuck, waits } = recording;
+  const failedCalls = recording.failedCalls.map(({ frames, ...call }): FailedCall => {
+    const places = frames.flatMap(findLine);
+    const { owner = -1, line = 0 } =
+      places.find((one) => !functions[one.owner]?.isBelow) ?? places[0] ?? {};
+    const caller = functions[owner];
+    return caller ? { ...call, place: { file: caller.file, line, name: caller.name } } : call;
+  });
+  const { completeFrom, isStuck, blamesGivenCode, waits } = recording;
   const code = {
     functions,
     sites,
     turns,
-    tally,
+    failedCalls,
     completeFrom,
     isStuck,
+    blamesGivenCode,
     waits: waits.filter(isKnown),
   };
   return escapeControlChars(code);
 }
 
-/** @param shown what came of this run without probes */
+/** @param shown the outcome of the same run without probes */
 export async function tryRecording(
   runner: Runner,
   program: Program,

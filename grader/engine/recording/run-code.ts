@@ -1,7 +1,7 @@
 /** The student's code that ran in one run, as plain data: a terminal and a page show the same. */
 import type { Millis, NodeId } from '#harness';
 
-/** A function of the student's, with its text. */
+/** One of the student's functions, with its source. */
 export type CodeFunction = {
   readonly name: string;
   readonly file: string;
@@ -35,7 +35,7 @@ export const SITE_KINDS = [
   'resume',
 ] as const;
 
-/** A place that tells the recorder when it runs. */
+/** A location that notifies the recorder when it runs. */
 export type ProbeSite = CodePlace & {
   readonly kind: (typeof SITE_KINDS)[number];
   /** What its values are called. Without a label, those of a `return` are not shown. */
@@ -49,7 +49,7 @@ export type SiteVisit = {
   readonly site: number;
   readonly count: number;
   readonly values: readonly string[];
-  /** Of a condition: 1 if it was true, 2 if it was false, 3 if it was both. */
+  /** For a condition: 1 if it was true, 2 if it was false, 3 if it was both. */
   readonly outcomes: number;
 };
 
@@ -57,7 +57,7 @@ export type SiteVisit = {
 export const nameWay = ({ site, outcomes }: Pick<SiteVisit, 'site' | 'outcomes'>): number =>
   4 * site + outcomes;
 
-/** Something that a turn did to the world, perhaps later, when a save had ended. */
+/** A side effect of a turn. It may take place later, after a save has finished. */
 export type Effect = {
   /** See `nameEvent`. */
   readonly event: string;
@@ -70,7 +70,7 @@ export type Effect = {
   readonly places: readonly CodePlace[];
 };
 
-/** All that the code of one node did for one message, call, timer or start. */
+/** Everything that one node's code did for one message, call, timer or start. */
 export type Turn = {
   readonly node: NodeId;
   readonly at: Millis;
@@ -84,14 +84,29 @@ export type Turn = {
   readonly effects: readonly Effect[];
 };
 
-/** An `await` that a node has reached in the life that it leads when the run ends. */
+/** An `await` that a node has reached since its last restart. */
 export type Wait = {
   readonly node: NodeId;
   readonly site: number;
   /** How many tasks still wait there. */
   readonly open: number;
-  /** When the oldest of them began to wait; if none waits, when the last one went on. */
+  /** When the oldest of them started waiting; if there is none, when the last one resumed. */
   readonly at: Millis;
+};
+
+/** Calls from one line that failed in the same way. `at` and `text` describe the last one. */
+export type FailedCall = {
+  readonly method: string;
+  /** `late`: the reply arrived after the timeout. `unanswered`: Lab 1's request got no reply. */
+  readonly outcome: 'refused' | 'timed-out' | 'late' | 'unanswered';
+  /** The lab's label for the refusal, or the `DropReason` of a lost message, or empty. */
+  readonly reason: string;
+  readonly node: NodeId;
+  readonly to: NodeId;
+  readonly count: number;
+  readonly at: Millis;
+  readonly text: string;
+  readonly place?: { readonly file: string; readonly line: number; readonly name: string };
 };
 
 export type RunCode = {
@@ -99,13 +114,15 @@ export type RunCode = {
   readonly sites: readonly ProbeSite[];
   /** In order. Only turns in which a line of the student's ran. */
   readonly turns: readonly Turn[];
-  /** In how many turns of the whole run each way was taken: see `nameWay`. */
-  readonly tally?: Readonly<Record<number, number>>;
-  /** Of a long run: before this time, most turns were not kept. */
+  /** Only recorded if the run is stuck. */
+  readonly failedCalls?: readonly FailedCall[];
+  /** In a long run, most turns before this time were discarded. */
   readonly completeFrom: Millis;
   readonly waits: readonly Wait[];
   /** The rule that the run breaks is about something that did not happen in time. */
   readonly isStuck: boolean;
+  /** The rule blames a server that runs none of the student's code. */
+  readonly blamesGivenCode?: boolean;
 };
 
 /** Why a run has no code to show. */

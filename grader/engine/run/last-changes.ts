@@ -21,9 +21,9 @@ import {
 } from '../../kit/state-changes.ts';
 import { cite } from '../../kit/values.ts';
 import { linkEvents } from './link-events.ts';
-import { describeStimulus, markCrashFree } from './proof-context.ts';
+import { describeStimulus, isStimulus, markCrashFree } from './proof-context.ts';
 
-/** More rows than these hide the proof itself. */
+/** More rows would bury the proof itself. */
 const MAX_NODES_OF_STATE = 2;
 const MAX_CHANGES = 3;
 /** Names and values in a row are the program's. */
@@ -39,7 +39,7 @@ type Change = Omit<Proof, 'event'> & {
 export const isAtOneOf = (rows: readonly Moment[], event: TraceEvent): boolean =>
   'node' in event && rows.some(({ node, at }) => event.at === at && event.node === node);
 
-/** Plain data has no NaN, so that word is one of the workload's texts, and must look like one. */
+/** Plain data has no NaN, so this word must be one of the workload's strings, and needs quotes. */
 function fitInRow(words: string): string {
   const text = words.replaceAll(/(?<!")\bNaN\b/g, '"NaN"');
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text;
@@ -118,7 +118,7 @@ function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proo
   const sent = first?.event.type === 'durable' ? findTrigger(run.history, first.event) : undefined;
   if (!sent || sent.forged || !first?.state.showsTrigger?.(sent.message)) return rows;
   const what = fitInRow((labels.describe ?? describeMessage)(sent.message));
-  const text = `sends "${what}", which leads to that save of ${sent.to}`;
+  const text = `sends "${what}", which triggers ${sent.to}'s save`;
   return [toProof(cite(sent, text)), ...rows];
 }
 
@@ -131,15 +131,13 @@ function addStimulus(
   events: readonly TraceEvent[],
   labels: LabKit['labels'],
 ): Violation {
-  const event = events.findLast(
-    (one) => (one.type === 'deliver' || one.type === 'invoke') && isAtOneOf([violation], one),
-  );
-  if (event?.type !== 'deliver' && event?.type !== 'invoke') return violation;
+  const event = events.filter(isStimulus).findLast((one) => isAtOneOf([violation], one));
+  if (!event) return violation;
   const row = toProof(cite(event, fitInRow(describeStimulus(event, labels))));
   return { ...violation, proof: [...violation.proof, row] };
 }
 
-/** The violation, its proof with the events that last changed the state in question. */
+/** Adds the events that last changed the relevant state to a violation's proof. */
 export function addLastChanges(
   violation: Violation,
   events: readonly TraceEvent[],
@@ -151,7 +149,8 @@ export function addLastChanges(
     return REFUSED_RESULT.test(violation.text)
       ? addStimulus(violation, events, kit.labels)
       : violation;
-  const history = linkEvents(events);
+  // A late reply never reaches the program, so it can't have changed anything.
+  const history = linkEvents(events).filter(({ event }) => !('late' in event));
   const proving = history
     .filter(({ event }) => violation.proof.some((row) => isEventOfRow(row, event)))
     .toReversed();
@@ -161,7 +160,7 @@ export function addLastChanges(
     const longer = { ...violation, proof };
     return violation.isCrashFree ? markCrashFree(longer, rule, events) : longer;
   } catch {
-    // A lab's words may meet data of a wrong form. The violation stands all the same.
+    // A lab's labels may throw on malformed data. The violation still stands.
     return violation;
   }
 }

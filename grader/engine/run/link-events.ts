@@ -2,13 +2,13 @@ import type { Cells, EventOf, MessageId, NodeId, Plain, TraceEvent } from '#harn
 import type { LinkedEvent } from '../../kit/state-changes.ts';
 import { isFields } from '../../kit/values.ts';
 
-/** Names the call that a message belongs to: rpc.ts numbers its calls, and Lab 1 gives them ids. */
-function nameCall(client: NodeId, server: NodeId, message: Plain): string {
+/** Identifies the call that a message belongs to: rpc.ts numbers its calls; Lab 1 uses IDs. */
+export function nameCall(client: NodeId, server: NodeId, message: Plain): string {
   const { call, id } = isFields(message) ? message : {};
   return JSON.stringify([client, server, call ?? id]);
 }
 
-const isReply = (message: Plain): boolean =>
+export const isReply = (message: Plain): boolean =>
   isFields(message) && (message['kind'] === 'rpc-reply' || message['kind'] === 'reply');
 
 /** Gives each reply its request, each answer its call, and each save the disk before it. */

@@ -12,9 +12,9 @@ import type { LabKit } from '../../kit/lab-kit.ts';
 import { toProof, type Rule, type Violation } from '../../kit/monitor.ts';
 import { cite } from '../../kit/values.ts';
 
-/** What a node does so soon after a message is most likely done because of it. */
+/** What a node does this soon after a message is most likely a reaction to it. */
 const MAX_REACTION_TIME: Millis = 50;
-/** More rows than this are no proof that anybody reads. */
+/** Nobody reads a longer proof. */
 const MAX_PROOF_ROWS = 5;
 
 /**
@@ -23,36 +23,37 @@ const MAX_PROOF_ROWS = 5;
  */
 export class ProofContext {
   readonly #restarts = new Map<NodeId, EventOf<'start'>>();
-  /** What each node was last told, or asked. */
+  /** Each node's last message or call. */
   readonly #stimuli = new Map<NodeId, EventOf<'deliver'> | EventOf<'invoke'>>();
   /** The crashes and restarts of all nodes. */
   readonly downs: TraceEvent[] = [];
 
   observe(event: TraceEvent): void {
     if (isCrashOrRestart(event)) this.downs.push(event);
-    if (event.type === 'deliver' || event.type === 'invoke') this.#stimuli.set(event.node, event);
+    if (isStimulus(event)) this.#stimuli.set(event.node, event);
     else if (event.type === 'start' && event.life > 1) this.#restarts.set(event.node, event);
   }
 
-  /** The violation, its proof completed by what came before. */
+  /** Adds the preceding restart and message to a violation's proof. */
   complete(violation: Violation, { labels }: Pick<LabKit, 'labels'>): Violation {
     const { node, at, proof } = violation;
     const [restart, stimulus] = [this.#restarts.get(node), this.#stimuli.get(node)];
     const before: Proof[] = [];
-    const isRestartShown = proof.some(
-      (one) =>
-        restart && isEventOfRow(one, restart) && (one.event ?? one.text.startsWith('starts')),
-    );
-    // A proof that tells of earlier times has said where its story begins.
+    const isRestartShown = proof.some((one) => restart && isEventOfRow(one, restart));
+    // A proof that has earlier rows already says where the relevant history begins.
     const isRestartOlder =
       proof.some((one) => one.at < at) && proof.every((one) => one.at > (restart?.at ?? 0));
     if (restart && !isRestartShown && !isRestartOlder && proof.length < MAX_PROOF_ROWS)
-      before.push(toProof(cite(restart, `starts again: this is its life ${restart.life}`)));
+      before.push(toProof(cite(restart, 'restarts')));
     if (stimulus && proof.length === 1 && at - stimulus.at <= MAX_REACTION_TIME)
       before.push(toProof(cite(stimulus, describeStimulus(stimulus, labels))));
     return { ...violation, proof: [...before, ...proof].toSorted((a, b) => a.at - b.at) };
   }
 }
+
+/** A message or call that the program sees. It never sees a late reply. */
+export const isStimulus = (event: TraceEvent): event is EventOf<'deliver' | 'invoke'> =>
+  event.type === 'invoke' || (event.type === 'deliver' && !event.late);
 
 const isCrashOrRestart = (event: TraceEvent): event is EventOf<'crash' | 'start'> =>
   event.type === 'crash' || (event.type === 'start' && event.life > 1);
@@ -78,5 +79,5 @@ export function describeStimulus(
 ): string {
   if (event.type === 'deliver') return `receives "${describe(event.message)}" from ${event.from}`;
   const { method, args } = event;
-  return `the application asks: ${describeCall?.(method, args) ?? method}`;
+  return `is called by the application: ${describeCall?.(method, args) ?? method}`;
 }

@@ -9,8 +9,6 @@ export type ShownRun = {
   /** Its last events. */
   readonly tail: readonly TraceEvent[];
   readonly eventCount: number;
-  /** Nodes of the scenario that this run does without. */
-  readonly removedNodes: readonly string[];
   /** See `ReplayResult`. */
   readonly faultyMessages?: readonly number[] | undefined;
 };
@@ -29,7 +27,6 @@ export function shownRun({ violation, trace, story }: FailureDetails): ShownRun 
     digest: run.digest,
     tail,
     eventCount,
-    removedNodes: story?.removedNodes ?? [],
     faultyMessages: story?.faultyMessages,
   };
 }

@@ -17,7 +17,7 @@ const MISHAP_TEXTS = {
   held: 'is held',
   quick: 'arrives without any delay',
   altered: 'is altered',
-  late: 'is late',
+  late: 'is delayed',
   again: 'arrives twice',
 } as const;
 
@@ -102,13 +102,12 @@ export function describePiece(
       if (action?.do !== 'forge') return '';
       const said = `"${shrunkEvents.describe(action.message)}" from ${action.from} to ${action.to}`;
       return isCopy(action, shrunkEvents)
-        ? `another copy of ${said}, at ${formatMs(at)}`
+        ? `a duplicate of ${said}, at ${formatMs(at)}`
         : `${said}, which the scenario sends at ${formatMs(at)}`;
     }
     case 'network':
-      return 'the network of the story, and not a quiet one';
+      return "the scenario's network settings";
     case 'operation':
-    case 'node':
     case 'latencies':
       return piece.kind;
     default: {

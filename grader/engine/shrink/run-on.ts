@@ -53,7 +53,7 @@ export async function testFaults(
       const later = trials.accept(rest, run);
       return testFaults(await reduce(later), trials, reduce);
     }
-    // A report says nothing of any fault then, and the other runs would be as long.
+    // The runs without the other faults would be just as long.
     if (!run || !isConclusive(run)) break;
     without.push(run);
   }

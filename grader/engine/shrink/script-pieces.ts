@@ -1,5 +1,4 @@
 import {
-  affectedNodes,
   reliableLink,
   type DatagramName,
   type Fate,
@@ -9,9 +8,12 @@ import {
   type ScriptStep,
 } from '#harness';
 
-/** What can be taken out of a script, each alone. */
+/**
+ * A part of a script that can be removed on its own. Nodes can't: a missing node is an outage that
+ * the scenario never injected, and it can trigger a different bug.
+ */
 export type ScriptPiece =
-  /** A fault of a plan, or one that was begun. */
+  /** A planned fault, or one that the scenario started directly. */
   | {
       readonly kind: 'fault';
       readonly fault: FaultKind;
@@ -19,25 +21,22 @@ export type ScriptPiece =
       readonly nth: number;
     }
   | { readonly kind: 'forged'; readonly step: number }
-  /** What befell one datagram. */
+  /** A fault that affects one datagram. */
   | { readonly kind: DatagramMishap; readonly datagram: DatagramName }
-  /** The dials with which the run began. */
+  /** The run's initial network settings. */
   | { readonly kind: 'network' }
-  /** The time that each datagram took: without it, what a quiet network takes. */
+  /** The recorded latencies. Without them, datagrams take the network's default time. */
   | { readonly kind: 'latencies' }
-  /** Something that a client asked for. */
-  | { readonly kind: 'operation'; readonly step: number }
-  | { readonly kind: 'node'; readonly node: NodeId };
+  /** A call from the application. */
+  | { readonly kind: 'operation'; readonly step: number };
 
-/** What befalls a datagram, beside the time that each takes. */
+/** The faults that can affect one datagram. */
 export const DATAGRAM_MISHAPS = ['lost', 'held', 'altered', 'late', 'again'] as const;
 export type DatagramMishap = (typeof DATAGRAM_MISHAPS)[number];
 
-/** All that can go: faults first, then operations, nodes, and what befell single datagrams. */
 export type ScriptPieces = {
   readonly faults: readonly ScriptPiece[];
   readonly operations: readonly ScriptPiece[];
-  readonly nodes: readonly ScriptPiece[];
   readonly mishaps: readonly ScriptPiece[];
 };
 
@@ -55,9 +54,6 @@ export function splitIntoPieces({ steps, fates, network }: Script): ScriptPieces
     operations: steps.flatMap(({ action }, step): ScriptPiece[] =>
       action.do === 'invoke' ? [{ kind: 'operation', step }] : [],
     ),
-    nodes: steps.flatMap(({ action }): ScriptPiece[] =>
-      action.do === 'add' ? [{ kind: 'node', node: action.node }] : [],
-    ),
     mishaps: fates.flatMap(([datagram, fate]) =>
       DATAGRAM_MISHAPS.filter((kind) => fate[kind] !== undefined).map((kind) => ({
         kind,
@@ -71,7 +67,7 @@ export function splitIntoPieces({ steps, fates, network }: Script): ScriptPieces
 export const addedNodes = ({ steps }: Script): NodeId[] =>
   steps.flatMap(({ action }) => (action.do === 'add' ? [action.node] : []));
 
-/** Tells pieces apart, in a script and in those that are made of it by taking others away. */
+/** Identifies a piece within its script. */
 function pieceKey(piece: ScriptPiece): string {
   switch (piece.kind) {
     case 'fault':
@@ -82,35 +78,9 @@ function pieceKey(piece: ScriptPiece): string {
     case 'network':
     case 'latencies':
       return piece.kind;
-    case 'node':
-      return `node ${piece.node}`;
     default:
       return `${piece.kind} ${piece.datagram}`;
   }
-}
-
-/** Whether a step is about a node that is not there any more. */
-function needsRemovedNode({ action }: ScriptStep, left: (node: NodeId) => boolean): boolean {
-  switch (action.do) {
-    case 'add':
-    case 'start':
-      return !left(action.node);
-    case 'invoke':
-      // To hand something over to a node that is not there fails in every program.
-      return !left(action.node) || action.args.some((one) => typeof one === 'string' && !left(one));
-    case 'forge':
-      return !left(action.to);
-    case 'begin':
-      return !isStillPossible(action.fault, left);
-    default:
-      return false;
-  }
-}
-
-/** A fault that is done to nodes needs one of them. */
-function isStillPossible(fault: FaultKind, left: (node: NodeId) => boolean): boolean {
-  const nodes = affectedNodes(fault);
-  return nodes.length === 0 || nodes.some(left);
 }
 
 function fateWithout(fate: Fate, goes: (kind: keyof Fate) => boolean): Fate {
@@ -122,14 +92,10 @@ function fateWithout(fate: Fate, goes: (kind: keyof Fate) => boolean): Fate {
 export function removePieces(script: Script, pieces: readonly ScriptPiece[]): Script {
   const keys = new Set(pieces.map(pieceKey));
   const has = (...words: (string | number)[]): boolean => keys.has(words.join(' '));
-  const left = (node: NodeId): boolean => !has('node', node);
   const steps = script.steps.flatMap((step, i): ScriptStep[] => {
     const { action } = step;
-    if (needsRemovedNode(step, left)) return [];
     if (action.do === 'plan') {
-      const plan = action.plan.filter(
-        (fault, nth) => !has('step', i, nth) && isStillPossible(fault, left),
-      );
+      const plan = action.plan.filter((fault, nth) => !has('step', i, nth));
       return [{ ...step, action: { ...action, plan } }];
     }
     return has('step', i, 0) ? [] : [step];
@@ -162,13 +128,13 @@ export const limitEvents = (script: Script, most: number): Script => ({
   limits: { ...script.limits, events: Math.min(script.limits.events, most) },
 });
 
-/** Without the storyteller's words: they tell of what has been taken away. */
+/** Drops the scenario's notes, which may describe pieces that were removed. */
 export const removeNotes = (script: Script): Script => ({
   ...script,
   steps: script.steps.filter(({ action }) => action.do !== 'note'),
 });
 
-/** What a fault of a run is: all that can go but what clients ask for. */
+/** All removable pieces except the application's calls. */
 export const faultPieces = (script: Script): readonly ScriptPiece[] => {
   const { faults, mishaps } = splitIntoPieces(script);
   return [...faults, ...mishaps];

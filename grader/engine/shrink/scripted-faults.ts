@@ -4,7 +4,7 @@ import { guardNamer } from '../../kit/guard-labels.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { faultPieces } from './script-pieces.ts';
 
-/** More faults than this are too many for one timeline, so a report names none of them. */
+/** With more faults than this, a timeline doesn't try to show them all. */
 const MAX_SHOWN_FAULTS = 24;
 
 /** @param faultyMessages undefined if the run has too many faults to show all */

@@ -1,6 +1,6 @@
 /** How the search for a shorter run can end. */
 export const SEARCH_ENDS = [
-  /** Nothing more can go: no fault, operation or node alone. */
+  /** No single fault or operation can be removed. */
   'minimal',
   /** Many candidates in a row were hardly shorter. */
   'no-gain',

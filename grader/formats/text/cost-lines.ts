@@ -8,11 +8,11 @@ import {
   isOverLimit,
 } from '../../kit/costs.ts';
 import type { TerminalStyle } from './terminal-style.ts';
-import { isStillToCome } from '../../engine/grading/part-state.ts';
+import { hasFailed, isStillToCome } from '../../engine/grading/part-state.ts';
 
-/** What the scenarios have measured. Pure: the same grade gives the same lines. */
+/** The costs that scenarios measured. Pure. */
 
-const TITLE = 'Costs, of the worst seed';
+const TITLE = 'Costs (worst seed)';
 const HEADINGS = ['now', 'limit', 'your best', 'reference'];
 
 function findBest({ id }: ResultRow, name: string, record?: CostRecord): number | undefined {
@@ -76,7 +76,15 @@ function referenceLines(
   ];
 }
 
-/** @param record of the student's own programs */
+/** While a scenario fails, only the costs of scenarios that exceed a limit are worth showing. */
+export function selectCosts(parts: readonly PartScore[]): readonly PartScore[] {
+  if (!parts.some((one) => !isStillToCome(one, parts) && one.rows.some(hasFailed))) return parts;
+  const hideCosts = (row: ResultRow): ResultRow =>
+    row.costs?.some(isOverLimit) ? row : { ...row, costs: [] };
+  return parts.map((part) => ({ ...part, rows: part.rows.map(hideCosts) }));
+}
+
+/** @param record the student's earlier costs */
 export function costLines(
   parts: readonly PartScore[],
   record: CostRecord | undefined,

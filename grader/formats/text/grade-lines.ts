@@ -4,7 +4,7 @@ import { formatReferenceRun } from './blame.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 import { splitColumns, takeColumns, textWidth } from '../../../labs/harness/timeline/text.ts';
 
-/** Lines of a report, for a person at a terminal. Pure: the same grade gives the same lines. */
+/** A scenario's row in the score table. Pure. */
 
 const VERDICT_MARKS = {
   pass: '✓',
@@ -19,11 +19,11 @@ const VERDICT_MARKS = {
 const VERDICT_TEXTS = {
   pass: '',
   fail: '',
-  'not-started': 'came to a todo',
+  'not-started': 'reached a todo',
   vacuous: 'not reached yet',
   nondeterministic: 'nondeterministic',
   hung: 'hung',
-  broken: 'broken, not by you',
+  broken: 'grader error',
 } as const;
 
 function describeVerdict({ verdict, failure, unclaimed, isEdited }: ResultRow): string {

@@ -1,9 +1,8 @@
-/** The words around hints, for a terminal and for the editor. */
+/** Hint texts that the terminal and the editor share. */
 export const HINT_TEXTS = {
-  question: 'A question',
-  decisions: 'The decisions on the way there',
-  ofSolution: 'This describes our solution of the step. Yours may have another design.',
+  decisions: 'More of the code that ran',
+  ofSolution: 'This hint describes the reference solution. Your design may differ.',
   notOfFailure:
-    'This describes our solution of the step, and not your failure. Your program may have ' +
-    'another design and other files, and its mistake may be elsewhere.',
+    'This hint describes the reference solution, not your failure. Your design may differ, and ' +
+    'your bug may be elsewhere.',
 } as const;

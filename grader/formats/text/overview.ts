@@ -32,7 +32,7 @@ export function labLine({ result, isSkeleton }: FinishedGrade, style: TerminalSt
     isSkeleton && rows.every(isUntouched)
       ? 'not started'
       : parts.map((one) => formatPart(one, parts)).join('  ');
-  const state = unreadable ? 'cannot be read' : progress;
+  const state = unreadable ? "can't be loaded" : progress;
   return `${style.bold(name)}${formatSum(parts)}   ${state}`;
 }
 
@@ -62,7 +62,7 @@ function nextLines(
   const unproven = grades.find(({ hasTooFewSeeds }) => hasTooFewSeeds);
   if (!here) return unproven ? fewSeedsLines(unproven.result.lab) : ['All labs are complete.'];
   const { lab, unreadable } = here.result;
-  if (unreadable) return [`Next: npm run grade ${lab.id} says why your code cannot be read.`];
+  if (unreadable) return [`Next: npm run grade ${lab.id} shows why your code can't be loaded.`];
   const { next } = findGradeStanding(here);
   if (next?.found !== 'failure') return nextStepLines(here, style);
   const { id } = next.part;

@@ -7,7 +7,7 @@ import { tableLines } from './table-lines.ts';
 
 const formatVerdict = ({ problem, refused }: ScenarioCheck): string => {
   if (problem !== undefined) return 'not judged';
-  return refused.length === 0 ? 'all pass' : `refuses ${refused.length}`;
+  return refused.length === 0 ? 'all pass' : `rejects ${refused.length}`;
 };
 
 /** Sentences that say what to change, the worst first. */
@@ -16,7 +16,7 @@ function findingsOf({ scenarios, survivors, surprises, warnings }: SuiteCheck): 
     if (!first) return [];
     const more = others.length > 0 ? `, and ${others.length} more` : '';
     return [
-      `✗ ${id} refuses a correct program: ${first.program} (${first.reason})${more}.`,
+      `✗ ${id} rejects a correct program: ${first.program} (${first.reason})${more}.`,
       ...details.map((line) => `  ${line}`),
     ];
   });

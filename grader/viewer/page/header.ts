@@ -101,8 +101,11 @@ export class Header {
   #createProof(row: ProofMoment, places: readonly ProofPlace[]): HTMLElement {
     const { at, text, node, moment } = row;
     const place = findPlaceOfRow(places, row);
-    const attributes = { class: 'proof', 'data-moment': moment, title: text };
-    const one = button('', () => this.#onSelect(moment), attributes);
+    const attributes = { class: 'proof', title: text };
+    const one =
+      moment < 0
+        ? html('div', attributes)
+        : button('', () => this.#onSelect(moment), { ...attributes, 'data-moment': moment });
     one.append(html('b', {}, formatTime(at)), ` ${node}`, html('span', {}, `: ${text}`));
     if (place)
       one.append(' ', html('span', { class: 'place' }, `${toFileName(place.file)}:${place.line}`));

@@ -195,9 +195,9 @@ export class RunReading {
     const { proof, moments, rowOf } = this.#run;
     const { code } = this;
     const blamed = findViolation(moments)?.node;
-    const own = proof.flatMap(({ at, moment }) => {
+    const own = proof.flatMap(({ moment }) => {
       const event = moments[moment]?.event;
-      const isOwn = event?.at === at && event.type !== 'violation' && findNodeOf(event) === blamed;
+      const isOwn = event !== undefined && findNodeOf(event) === blamed;
       return isOwn ? (rowOf[moment] ?? []) : [];
     });
     const withCode = own.filter(
@@ -210,7 +210,7 @@ export class RunReading {
 
   /** After the last event of the proof comes the first. */
   moveToNextProof(): void {
-    const rows = this.#run.proof.map(({ moment }) => this.#run.rowOf[moment] ?? NONE);
+    const rows = this.#run.proof.flatMap(({ moment }) => this.#run.rowOf[moment] ?? []);
     this.#row = rows.find((row) => row > this.#row) ?? rows[0] ?? this.#row;
   }
 

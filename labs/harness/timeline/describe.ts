@@ -213,7 +213,7 @@ export function describeAction(event: TraceEvent, labels: TimelineLabels, before
     case 'pause':
       return 'paused';
     case 'resume':
-      return 'goes on';
+      return 'resumes';
     case 'send':
       return `${event.forged ? 'scripted, ' : ''}${describe(event.message)}`;
     case 'drop':
@@ -225,7 +225,7 @@ export function describeAction(event: TraceEvent, labels: TimelineLabels, before
     case 'tamper':
       return `altered: ${describe(event.message)}`;
     case 'deliver':
-      return describe(event.message);
+      return `${event.late ? 'too late, ' : ''}${describe(event.message)}`;
     case 'save':
       return `saving ${describeSave(before, event.cells)}`;
     case 'durable':
@@ -254,13 +254,13 @@ function describeTextEvent(event: TextEvent, labels: TimelineLabels): string {
     case 'fault':
       return `${event.phase === 'begin' ? 'begins' : 'over'}: ${event.text}`;
     case 'calm':
-      return 'calm: the rules now expect progress, even if a fault goes on';
+      return 'calm: the rules now expect progress, even if a fault continues';
     case 'note':
       return event.text;
     case 'bug':
       return `bug in ${event.where}: ${event.error.name}: ${event.error.message}`;
     case 'violation':
-      return `breaks ${event.rule}: ${event.text}`;
+      return `breaks ${event.rule}${event.text && `: ${event.text}`}`;
   }
 }
 
@@ -281,7 +281,6 @@ export function describeTimelineEvent(moment: TimelineEvent, labels: TimelineLab
   const action = describeAction(event, labels, cellsBefore);
   const what = moment.isCopy ? `network's copy, ${action.replace(/^scripted, /, '')}` : action;
   if (event.type === 'deliver' && isRepeated) return `again, ${what}`;
-  if (event.type === 'deliver') return event.late ? `too late, ${what}` : what;
   if (event.type !== 'send') return what;
   const altered = fates.find((fate) => fate.type === 'tamper');
   const dropped = fates.find((fate) => fate.type === 'drop');

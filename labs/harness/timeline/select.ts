@@ -1,6 +1,6 @@
 import type { Millis, NodeId } from '../env.ts';
 import { followTrace, type TimelineEvent } from './history.ts';
-import type { TraceEvent } from '../world/trace.ts';
+import { isEventOfRow, type TraceEvent } from '../world/trace.ts';
 
 /** Which part of a trace is shown. */
 export type TraceSelection = {
@@ -90,31 +90,19 @@ function concernsNodes(
 const isFailure = ({ event }: TimelineEvent): boolean =>
   event.type === 'violation' || event.type === 'bug';
 
+/** Marks the event that each proof row cites. An uncited row marks all of its node's instant. */
 function markProofs(moments: readonly TimelineEvent[]): void {
-  const key = (node: NodeId, at: Millis): string => `${node} ${at}`;
-  const proofs = new Set<string>();
-  for (const { event } of moments) {
-    if (event.type === 'violation')
-      for (const { node, at } of event.proof) proofs.add(key(node, at));
-  }
-  // Backwards: a proof speaks of the first start of a node only if the node does nothing else then.
-  const proved = new Set<string>();
-  for (const moment of moments.toReversed()) {
+  const rows = moments.flatMap(({ event }) => (event.type === 'violation' ? event.proof : []));
+  for (const moment of moments) {
     const { event } = moment;
-    if (!('node' in event) || event.type === 'violation') continue;
-    const own = key(event.node, event.at);
     const isFirstStart = event.type === 'start' && event.life === 1;
-    moment.isProof = proofs.has(own) && !(isFirstStart && proved.has(own));
-    proved.add(own);
+    moment.isProof =
+      event.type !== 'violation' &&
+      rows.some((row) => isEventOfRow(row, event) && (row.event !== undefined || !isFirstStart));
   }
-  if (moments.some(({ isProof }) => isProof)) return;
-  // A node may prove something by what it has others do: a file that it renames on another node.
-  const times = new Set([...proofs].map((one) => Number(one.split(' ').at(-1))));
-  for (const moment of moments)
-    moment.isProof = 'node' in moment.event && times.has(moment.event.at) && !isFailure(moment);
 }
 
-/** A proof marks all that a node does in one instant. So many are shown at each end of a burst. */
+/** An uncited row may mark a burst of events. This many are shown at each end of it. */
 const BURST_EDGE = 12;
 
 /**

@@ -1,4 +1,4 @@
-/** What a hint is about, in whatever state the last grade has left the student. Pure. */
+/** Chooses a hint's topic from the last grading run. Pure. */
 import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
 import type { Verdict } from '../../../engine/grading/score.ts';
 import { listOpenRows } from '../../../engine/grading/open-rows.ts';
@@ -10,29 +10,31 @@ type ReportRow = GradeReport['scenarios'][number];
 
 /** A step of the assignment, and the scenario that fails in it, if one does. */
 export type StepTopic = {
-  /** Paragraphs that stand before the hint. */
+  /** Paragraphs to print before the hint. */
   readonly opening: readonly string[];
   readonly lab: Lab;
   readonly step: string;
   readonly scenario?: string;
   readonly verdict?: Verdict;
   readonly failure?: ReportRow['failure'];
-  /** With a failure: all scenarios of its grade. */
+  /** The grade's report showed this failure in full. */
+  readonly isReported?: boolean;
+  /** For a failure: all scenarios of its grading run. */
   readonly rows?: readonly ReportRow[];
 };
 
 /** Without a step, the opening is all that there is to say. */
 export type HintTopic = StepTopic | Pick<StepTopic, 'opening'>;
 
-/** The most mistakes of a text that are shown: the first one often makes the others. */
+/** The first error often causes the others. */
 const MAX_ERRORS = 3;
 
 const describeUnreadable = (lab: Lab, errors: readonly string[]): HintTopic => ({
   opening: [
-    'The last grade could not run your code:',
+    "The last grading run couldn't load your code:",
     ...errors.slice(0, MAX_ERRORS),
-    'Begin with the first of these lines: one mistake often causes the others. If the grader ' +
-      'refuses an import or a name, docs/language.md says what to use instead.',
+    'Start with the first error, which often causes the others. If the grader rejects an import ' +
+      'or a name, see docs/language.md for alternatives.',
     `Then grade again: npm run grade ${lab.id}`,
   ],
 });
@@ -53,7 +55,7 @@ function describeRow(lab: Lab, row: ReportRow, shownStep?: string): HintTopic {
   if (verdict === 'broken') {
     const opening = [
       `${scenario} could not be run: ${failure?.text ?? 'there is no result'}`,
-      'That is not your fault. Grade again; if it stays, tell the maintainers of the course.',
+      "This isn't your fault. Grade again, and tell the course maintainers if it keeps happening.",
     ];
     return { opening };
   }
@@ -86,5 +88,6 @@ export function findReportTopic(
   ];
   const all = [...shown, ...left.map((row) => ({ row, step: undefined }))];
   const first = all.find(({ row }) => row.verdict !== 'broken') ?? all[0];
-  return first && { ...describeRow(lab, first.row, first.step), rows: scenarios };
+  const isReported = first?.row.id === failures[0]?.scenario;
+  return first && { ...describeRow(lab, first.row, first.step), rows: scenarios, isReported };
 }

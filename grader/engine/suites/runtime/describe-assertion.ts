@@ -29,6 +29,8 @@ export function describeAssertion(error: unknown): string | undefined {
   const text = cutText(message.trim(), MAX_CHARS).replace(/(?<![.!?])$/, '.');
   const [expected, actual] = [format(error.expected), format(error.actual)];
   const not = /^(not|doesNot|!)/.test(ofNode?.operator ?? '') ? 'not ' : '';
-  if (error.showDiff === false || not + expected === actual) return text;
+  // vitest's message usually quotes both values, and abbreviates only long ones.
+  const isQuoted = !ofNode && text.includes(expected) && text.includes(actual);
+  if (error.showDiff === false || isQuoted || not + expected === actual) return text;
   return `${text} Expected: ${not}${expected}. Actual: ${actual}.`;
 }

@@ -22,5 +22,4 @@ export const kit: LabKit = {
   createMessageNamer: () => defaultMessageName,
   labels,
   findStates,
-  keepsNodes: true,
 };

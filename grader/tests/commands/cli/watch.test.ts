@@ -84,9 +84,9 @@ test('when the watched step passes, an earlier one is checked again', async () =
   first.stdout?.resume();
   await once(first, 'close');
   const readProgress = (): Promise<string> => waitFor(course.start(['progress']), 'Estimated');
-  expect(await readProgress()).not.toContain('old (');
+  expect(await readProgress()).not.toContain('since your last edit');
   course.change(CLIENT, 'return { ...args };', 'return args;');
-  expect(await readProgress()).toContain('old (A)');
+  expect(await readProgress()).toContain('Not graded since your last edit: part A.');
 
   const watching = course.start(['grade', 'lab1b1', '--watch', '--jobs', '1']);
   const out = await waitFor(watching, 'but an earlier step does not.');
@@ -96,7 +96,7 @@ test('when the watched step passes, an earlier one is checked again', async () =
   watching.stdin?.write('q');
   await once(watching, 'close');
   expect(out).toMatch(/✗ .*1a-reused-arguments/);
-  expect(await readProgress()).not.toContain('old (');
+  expect(await readProgress()).not.toContain('since your last edit');
 }, 120_000);
 
 test('a suite is watched with its own scenarios, and keeps what it hides', async () => {

@@ -95,11 +95,11 @@ test('a broken rule of the lab below is said to be a mistake of that lab', async
   expect(row.failure?.below?.reference).toEqual({ asked: 3, passed: 3 });
   const rule = { id: row.failure?.violation?.rule, lab: 'lab3' } as Rule;
   expect(describeBlame(row, rule)).toBe(
-    'The mistake is in your Lab 3, not in your Lab 4: it breaks a rule of Lab 3. ' +
+    'The bug is in your Lab 3, not in your Lab 4: it breaks a rule of Lab 3. ' +
       'Continue with: npm run grade lab3',
   );
   expect(describeBlame(row, undefined)).toMatch(
-    /^This fails only on your Lab 3: on the reference Lab 3, all 3 seeds pass\./,
+    /^This fails only on your Lab 3: all 3 seeds pass on the reference Lab 3\./,
   );
 });
 

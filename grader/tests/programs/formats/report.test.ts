@@ -48,11 +48,13 @@ test('what explains a failure stands in its first 20 lines, above the timeline',
   expect(lines.slice(0, lines.indexOf('')).join('\n')).toMatchInlineSnapshot(`
     "✗ one-call-one-id (B2): a client uses one id for all requests of a call, even
       after a restart.
-      c1, at 406.347 ms of 1b-lost-reply
+      c1, at 406.347 ms in 1b-lost-reply
       Two requests of one call, deposit m1 of c1, have different ids: c1-cu8xcws2r/1
       and c1-cu8xcws2r/2.
              0.000  c1  request c1-cu8xcws2r/1, deposit m1, sent to bank
            406.347  c1  request c1-cu8xcws2r/2, deposit m1, sent to bank
+      Injected fault: "reply {receipt: 1, balance: 47} [c1-cu…s2r/1]" from bank to
+      c1 is lost, at 7.356 ms.
       Ask yourself: How can a server distinguish a repeated request from a new call?
       Read:    notes/05-exactly-once.md#name-the-call"
   `);
@@ -83,7 +85,9 @@ test('of the scenarios that break one rule one is told, and the others are count
   const others = failed.filter(({ part }) => !later.has(part)).length - 1;
   expect(others).toBeGreaterThan(1);
   expect(headlines(reported(false))).toHaveLength(1);
-  expect(reported(false)).toContainEqual(expect.stringContaining(`and ${others} more scenarios`));
+  expect(reported(false)).toContainEqual(
+    expect.stringContaining(`and in ${others} more scenarios`),
+  );
   expect(headlines(reported(true))).toHaveLength(failed.length);
 });
 
@@ -99,7 +103,10 @@ test('the first failure is of the step where the student is', async () => {
 
 test('a rule that is judged long after its proof shows the moment of the proof', async () => {
   const result = await broken('a11-no-jitter', '1a-herd');
-  const text = failureSections(result, await loadKit('lab1'), plain(100), false).join('\n');
+  const kit = await loadKit('lab1');
+  const short = failureSections(result, kit, plain(100), false).join('\n');
+  expect(short, 'a long timeline is left to the replay').not.toContain('!!');
+  const text = failureSections(result, kit, plain(100), false, 'whole').join('\n');
   expect(text.match(/^! .* request deposit/gm)).toHaveLength(2);
   expect(text.match(/^ .* request deposit/gm)?.length).toBeGreaterThan(10);
 });
@@ -131,12 +138,18 @@ test('each other rule that the part breaks is named once, and none of another pa
     breaking('1a-three', 'A4', 'backs-off'),
     breaking('1b-four', 'B2', 'at-most-once'),
   ];
-  const lines = failureSections({ ...result, rows }, await loadKit('lab1'), plain(100), false);
-  expect(lines.filter((line) => line.includes('Also broken'))).toEqual([
-    '  Also broken: keeps-trying (A3), in 1a-one. It shows in A3.',
-    '  Also broken: backs-off (A4), in 1a-three. It shows in A4.',
-  ]);
-  expect(lines.filter((line) => line.includes('It shows in A1.'))).toHaveLength(1);
+  const kit = await loadKit('lab1');
+  const listOthers = (detail?: 'whole'): string[] =>
+    failureSections({ ...result, rows }, kit, plain(100), false, detail).filter((line) =>
+      line.includes('Also failing'),
+    );
+  const others = [
+    '  Also failing: ends-by-deadline in 1a-same-step: It shows in A1.',
+    '  Also failing: keeps-trying in 1a-one: It shows in A3.',
+    '  Also failing: backs-off in 1a-three: It shows in A4.',
+  ];
+  expect(listOthers('whole')).toEqual(others);
+  expect(listOthers()).toEqual(others.slice(0, 2));
 });
 
 test('a grade of one part lists what passed, and one of the whole lab does not', () => {
@@ -167,7 +180,7 @@ test('a terminal and JSON show the same run of a failure', async () => {
   expect(proof.length).toBeGreaterThan(0);
   for (const one of proof) expect(words).toContain(`${one.at.toFixed(3)} ${one.node} ${one.text}`);
   expect(words).toContain(text);
-  expect(words).toContain(`at ${at} ms of 1b-swarm`);
+  expect(words).toContain(`at ${at} ms in 1b-swarm`);
 });
 
 test('colours only where they are wanted', () => {

@@ -107,7 +107,7 @@ test('part C alone is complete, unless the whole lab is asked for', () => {
   expect(findCodes(gradeWith({}, 'C'))).toEqual([0, 0]);
   expect(findCodes(gradeWith({}))).toEqual([1, 0]);
   expect(findCodes(gradeWith(PRIMARY_BACKUP))).toEqual([1, 1]);
-  expect(report(gradeWith({}))).toContain('All that you have begun of Lab 7 is complete.');
+  expect(report(gradeWith({}))).toContain('Everything you have started in Lab 7 is complete.');
   expect(findTopic(gradeWith({}))).toBeUndefined();
 });
 
@@ -127,5 +127,5 @@ test('progress goes on with what is claimed, and then says how to claim more', (
 test('old passes of one part are not called the whole lab', () => {
   const record = new Map(lab.parts[2].steps.map(({ id }) => [id, 'complete'] as const));
   const text = report({ ...gradeWith({}, 'C7'), record, unproven: ['C1'] });
-  expect(text).toContain('Every step of part C has passed, but not all');
+  expect(text).toContain('Every step of part C has passed, but some haven');
 });

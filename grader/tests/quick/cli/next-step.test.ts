@@ -67,7 +67,7 @@ test('a student who has begun is never told "not started", but where each todo i
   const begun = { ...grade, result: { ...grade.result, rows } };
   const kit = await loadKit('lab1');
   expect(gradeReportLines(begun, kit, style, false).slice(1, -1)).toEqual([
-    'Not finished: your program ran until it came to a todo.',
+    'Not finished: your program reached a todo.',
     'Next: step A1 (match).',
     'Open a.ts and fill in first, at line 9.',
     'Then fill in second, at a.ts:8.',
@@ -89,7 +89,7 @@ test.each([undefined, { step: 'nonsense', places: [] }])(
 test('a part that is complete for the first time says what comes next', () => {
   expect(nextStepLines(gradeWith(['pass', 'fail'], 'A'), style)).toEqual([
     'Part A is complete.',
-    'Test its idea in the game: break-it.html#level=pays-twice (npm run notes)',
+    'Try its main idea in the game: break-it.html#level=pays-twice (npm run notes)',
     'Next: step B1 (name calls).',
     'Open labs/lab1-rpc/server.ts.',
     'The assignment: labs/lab1-rpc/README.md, "Part B"',
@@ -110,7 +110,11 @@ test('of a part that is still to come, no scenario is listed unless all are aske
   const [, partB] = parts;
   const countLines = (isVerbose: boolean): number =>
     partLines(parts, { ...style, width: 100 }, isVerbose).length;
-  expect(countLines(false)).toBe(parts.length + (partB?.rows.length ?? 0));
+  const listed = partLines(parts, style, false)
+    .join(' ')
+    .match(/\b1[a-z]-[\w-]+/g);
+  expect(listed).toEqual(partB?.rows.map(({ id }) => id));
+  expect(countLines(false)).toBeLessThan(parts.length + (partB?.rows.length ?? 0));
   expect(partLines(parts, style, false)).toContainEqual(
     expect.stringMatching(`^· Part C .* still to do`),
   );
@@ -211,7 +215,7 @@ test('what comes next is not a step that is complete, nor a challenge', () => {
 test('a lab is not complete while a step has passed only with earlier code', () => {
   const grade = gradePartAfter('D', (step) => step < 'E');
   expect(nextStepLines({ ...grade, unproven: ['C2'] }, style).slice(1)).toEqual([
-    'Every step has passed, but not all of them with the present code.',
+    "Every step has passed, but some haven't been graded since your last edit.",
     'To finish the lab: npm run grade lab1',
   ]);
 });
@@ -219,7 +223,7 @@ test('a lab is not complete while a step has passed only with earlier code', () 
 test('no lab is complete after a grade with fewer seeds than usual', () => {
   const grade = { ...gradeWith(['pass', 'pass', 'pass', 'pass']), hasTooFewSeeds: true };
   const lines = [
-    'These scenarios have passed, but with fewer seeds than usual.',
+    'These scenarios have passed, but with fewer than the default seeds.',
     'To finish the lab: npm run grade lab1',
   ];
   expect(nextStepLines(grade, style)).toEqual(lines);

@@ -38,26 +38,24 @@ function listFailureHints(scenario: string, failure: { rule?: string; text?: str
   return listHints({ ...step, scenario, verdict, failure, rows } as unknown as StepTopic);
 }
 
-test("a rule's question and the decisions come first, and the step's hints last", async () => {
+test("the student's code comes first, and the step's hints last", async () => {
   const known = (await readKnownMistakes(lab1)).find(({ rule }) => rule === 'own-reply');
   const hints = await listFailureHints(known?.killers[0] ?? '', { rule: 'own-reply' });
-  const first = ['A question', 'The decisions on the way there'];
+  const first = ['More of the code that ran'];
   const titles = hints.map(({ title }) => title);
   expect(titles).toEqual([...first, 'Programs that failed like this one', ...OF_STEP]);
-  const rule = (await loadKit('lab1')).rules.rules.find(({ id }) => id === 'own-reply');
-  expect(hints[0]?.paragraphs).toEqual([`Ask yourself: ${rule?.question}`]);
   for (const { paragraphs } of hints.slice(-OF_STEP.length))
-    expect(paragraphs[0]).toContain('our solution of the step, and not your failure');
+    expect(paragraphs[0]).toContain('the reference solution, not your failure');
   const elsewhere = await listFailureHints('1a-unknown', { rule: 'own-reply' });
   expect(elsewhere.map(({ title }) => title)).toEqual([...first, ...OF_STEP]);
 });
 
-test('without a broken rule, there is no question about one', async () => {
+test('without a broken rule, there is no hint about the code', async () => {
   const vacuous = await listFailureHints('1a-unknown', { text: 'Nothing happened.' });
   expect(vacuous.map(({ title }) => title)).toEqual(['What happened', ...OF_STEP]);
   const unwritten = await listHints(step);
   expect(unwritten.map(({ title }) => title)).toEqual(OF_STEP);
-  expect(unwritten[0]?.paragraphs[0]).toMatch(/^This describes our solution of the step\. /);
+  expect(unwritten[0]?.paragraphs[0]).toMatch(/^This hint describes the reference solution\. /);
 });
 
 test('hints are about the rule and the step that the report shows first', async () => {

@@ -6,7 +6,7 @@ import { TraceTail } from '../../../engine/run/trace-tail.ts';
 import { isOfFault } from '../../../engine/shrink/scripted-faults.ts';
 import { runTimelineLines } from '../../../formats/text/run-timeline.ts';
 import type { FailureDetails } from '../../../engine/grading/score.ts';
-import { neededFaultLines } from '../../../formats/text/shrunk-story.ts';
+import { faultLines } from '../../../formats/text/fault-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 
 const STYLE = {
@@ -40,10 +40,31 @@ test.each([
     tail: events,
     faults: { left },
   };
-  expect(neededFaultLines({ places: [], story } as unknown as FailureDetails, STYLE)).toEqual([
-    `  The grader made this fault on purpose: request m1 from c1 to bank ${words}. ` +
-      'Your program must cope with it. Without it, the run breaks no rule.',
+  const failure = { places: [], violation: {}, story } as unknown as FailureDetails;
+  expect(faultLines(failure, {}, STYLE)).toEqual([
+    `  Injected fault: request m1 from c1 to bank ${words}.`,
   ]);
+});
+
+test("a run that wasn't shrunk lists the faults in its trace, and says if it's partial", () => {
+  const send = { type: 'send', node: 'c1', life: 1, to: 'bank', number: 0, bytes: 1 } as const;
+  const tail: TraceEvent[] = [
+    { ...send, at: 1, id: 7, message: 'm1' },
+    { type: 'drop', at: 1, id: 7, from: 'c1', to: 'bank', why: 'blocked' },
+    { type: 'fault', at: 5, id: 'f', text: 'crash bank', phase: 'begin', nodes: ['bank'] },
+  ];
+  const list = (eventCount: number): string[] =>
+    faultLines(
+      { violation: {}, trace: { tail, eventCount } } as unknown as FailureDetails,
+      {},
+      STYLE,
+    );
+  expect(list(3)).toEqual([
+    '  Injected faults:',
+    '    - "m1" from c1 to bank is lost, at 1 ms',
+    '    - crash bank, at 5 ms',
+  ]);
+  expect(list(900)[0]).toBe('  Injected faults include:');
 });
 
 test('a folded timeline has one row for a broadcast, but none of its faults in that row', () => {
@@ -54,7 +75,7 @@ test('a folded timeline has one row for a broadcast, but none of its faults in t
     { ...way, type: 'hold', at: 1 },
     { ...way, type: 'release', at: 9 },
   ];
-  const run = { tail, removedNodes: [], faultyMessages: [4] };
+  const run = { tail, faultyMessages: [4] };
   const options = { width: 100, around: { at: 1, before: 3, after: 0 }, foldsBroadcasts: true };
   const text = runTimelineLines(run, options).join('\n');
   expect(text.match(/n\d[^\n│]*ask|released/g)).toEqual(['n2, n3: ask', 'n4: held, ask']);
@@ -78,7 +99,7 @@ test('a timeline shows the faults that its report names, however long before its
     tail.observe({ ...send, at: id, id, message: `m${id}` });
     tail.observe({ type: 'drop', at: id, id, from: 'c1', to: 'bank', why: 'loss' });
   }
-  const run = { tail: tail.events, removedNodes: [], faultyMessages: [2] };
+  const run = { tail: tail.events, faultyMessages: [2] };
   const around = { at: 99, before: 2, after: 0 };
   const lines = runTimelineLines(run, { width: 100, around, completeFrom: 85 }).join('\n');
   expect(lines).toContain('96 ms left out');

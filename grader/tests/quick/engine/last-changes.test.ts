@@ -64,7 +64,7 @@ const TWICE = violate('at-most-once', 'bank', 30, 'bank made two entries for dep
 
 test('Lab 1 shows the save that dropped a client, and the request that led to it', async () => {
   expect(await listRows('lab1', TWICE, EVICTION)).toEqual([
-    '10 c2 sends "request deposit m10 [bert/1]", which leads to that save of bank',
+    `10 c2 sends "request deposit m10 [bert/1]", which triggers bank's save`,
     '12 bank saves memory.anna gone (its previous change for m1 or its client)',
   ]);
 });
@@ -214,7 +214,7 @@ test('an error without a line shows the call that its node was handling', async 
     proof: [],
   };
   expect(addLastChanges(thrown, [read], await loadKit('lab6')).proof).toMatchObject([
-    { at: 4, node: 'n1', text: 'the application asks: read "__proto__"' },
+    { at: 4, node: 'n1', text: 'is called by the application: read "__proto__"' },
   ]);
 });
 

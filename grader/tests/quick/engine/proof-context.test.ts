@@ -1,12 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#harness';
 import { runTimelineLines } from '../../../formats/text/run-timeline.ts';
-import { neededFaultLines } from '../../../formats/text/shrunk-story.ts';
-import { createStyle } from '../../../formats/text/terminal-style.ts';
 import { markCrashFree, ProofContext } from '../../../engine/run/proof-context.ts';
-import type { FailureDetails } from '../../../engine/grading/score.ts';
-
-const STYLE = createStyle({ env: {}, tty: false, columns: 80, platform: 'linux' });
 
 const message = { kind: 'ping' };
 const sent = { type: 'send', life: 1, number: 0, message, bytes: 1 } as const;
@@ -25,7 +20,7 @@ const delivered = (at: number): TraceEvent =>
 
 test('a proof begins with the restart and the message that led to it', () => {
   expect(complete({ type: 'start', at: 5, node: 'n1', life: 2 }, delivered(59))).toEqual([
-    '5 starts again: this is its life 2',
+    '5 restarts',
     '59 receives "ping" from n2',
     '60 does what it must not',
   ]);
@@ -49,28 +44,16 @@ test.each([
   expect(marked.isCrashFree ?? false).toBe(!isInvolved);
 });
 
-test('a timeline leaves out what was sent to nodes that the run does without', () => {
-  const tail: TraceEvent[] = [
-    { type: 'start', at: 0, node: 'n1', life: 1 },
-    { ...sent, at: 1, node: 'n1', to: 'n2', id: 1 },
-    { ...sent, at: 1, node: 'n1', to: 'n3', id: 2 },
-    { type: 'drop', at: 2, id: 2, from: 'n1', to: 'n3', why: 'no-such-node' },
-  ];
-  const lines = runTimelineLines({ tail, removedNodes: ['n3'] }, { width: 80 }).join('\n');
-  expect(lines).toContain('This run does not need n3, so n3 is left out.');
-  expect(lines).toContain('n2: ping');
-  expect(lines).not.toMatch(/n3: ping|no such node/);
+test('a late reply is never the message that led to a violation', () => {
+  expect(complete({ ...delivered(59), late: true } as TraceEvent)).toHaveLength(1);
 });
 
-test('a run that needs no fault says which receivers of messages do not run', () => {
-  const tail: TraceEvent[] = [{ ...sent, at: 1, node: 'n1', to: 'n3', id: 2 }];
-  const linesWithout = (...removedNodes: string[]): string => {
-    const faults = { before: 1, left: [] };
-    const search = { runs: 1, end: 'minimal', faultyMessages: [] };
-    const story = { ...search, run: {}, eventCount: 1, tail, faults, removedNodes };
-    const failure = { places: [], story } as unknown as FailureDetails;
-    return neededFaultLines(failure, STYLE).join('\n').trim();
-  };
-  expect(linesWithout('n3', 'c2')).toBe('It needs no fault, but n3 does not run here.');
-  expect(linesWithout('c2')).toBe('It needs no fault: it happens even when no message is lost.');
+test("a timeline omits idle nodes, and doesn't repeat the violation's text", () => {
+  const tail: TraceEvent[] = [
+    ...['n1', 'n2', 'n3'].map((node) => ({ type: 'start', at: 0, node, life: 1 }) as const),
+    { ...sent, at: 1, node: 'n1', to: 'n2', id: 1 },
+    { type: 'violation', ...violation },
+  ];
+  const lines = runTimelineLines({ tail }, { width: 80 }).join('\n');
+  expect(lines).toMatch(/ms +n1 +n2\n[^]*n1 breaks rule$/);
 });

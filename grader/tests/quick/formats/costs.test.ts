@@ -43,12 +43,12 @@ describe('the table of costs', () => {
       { messages: 9.3, median: 640 },
     ];
     expect(costLines(parts, new Map([['6d-cheap', earlier]]), style)).toEqual([
-      'Costs, of the worst seed   now  limit  your best  reference',
+      'Costs (worst seed)       now  limit  your best  reference',
       '  6d-cheap',
-      '    messages per write     9.3     15          7        8.1',
-      '    median delay (ms)      640  1,200        640        301',
+      '    messages per write   9.3     15          7        8.1',
+      '    median delay (ms)    640  1,200        640        301',
       '  6d-dear',
-      '  ✗ messages per write    15.1     15                   8.1',
+      '  ✗ messages per write  15.1     15                   8.1',
     ]);
   });
 

@@ -39,7 +39,8 @@ test('of a burst in a proof, only the ends are shown, unless a span of time is a
   const run = new RecordedTrace().start('a').start('b').at(1);
   for (let i = 0; i < 100; i++) run.send('a', 'b', `burst${i}`);
   for (let at = 2; at < 40; at++) run.at(at).send('b', 'a', at);
-  run.breakRule('rule', 'a', [1, 'a']);
+  const proof = [{ at: 1, node: 'a', text: 'cites no event' }];
+  run.emit({ type: 'violation', rule: 'rule', node: 'a', text: '', proof });
   const list = (span: object) => renderList(run.events, { width: 100, ...span }).match(/burst\d+/g);
   expect(list({})).toHaveLength(24);
   expect(list({})).toEqual(expect.arrayContaining(['burst0', 'burst99']));

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '#harness';
+import { nameEvent, type Proof } from '../../../../labs/harness/world/trace.ts';
 import { runTimelineLines } from '../../../formats/text/run-timeline.ts';
 import { describeChanges } from '../../../../labs/harness/timeline/describe.ts';
 import { timeWidth } from '../../../../labs/harness/timeline/layout.ts';
@@ -17,7 +18,7 @@ it('says what changed in a list that keeps its length', () => {
 
 it('a report shows one row for a calm that is declared twice', () => {
   const tail = [1, 2].map((at) => ({ at, type: 'calm' }) as const);
-  const lines = runTimelineLines({ tail, removedNodes: [] }, { width: 100 }, 'list');
+  const lines = runTimelineLines({ tail }, { width: 100 }, 'list');
   expect(lines.filter((line) => line.includes('calm'))).toEqual([expect.stringMatching(/^ +2 /)]);
 });
 
@@ -95,7 +96,7 @@ describe('the diagram', () => {
           80.002  △ answers #1: {status: ok, value: {receipt: 3, balance: 30}}
           80.002  │                    │                    ┆ paused                ┏  pause c2
                ⋮  3 s pass
-        3080.002  — calm: the rules now expect progress, even if a fault goes on
+        3080.002  — calm: the rules now expect progress, even if a fault continues
       "
     `);
   });
@@ -128,18 +129,19 @@ describe('the diagram', () => {
     expect(renderTimeline([...events, ...strange], { width: 80 })).toMatch(/scripted, x/);
   });
 
-  it('marks what happened elsewhere at the moment of a proof', async () => {
+  it('marks only the event that a proof row cites', async () => {
     const events = await lostReply();
-    const draw = (change: (at: number) => number): string => {
-      const moved = events.map((event) => {
-        if (event.type !== 'violation') return event;
-        const proof = event.proof.map(({ at, text }) => ({ at: change(at), node: 'c2', text }));
-        return { ...event, proof };
-      });
-      return renderTimeline(moved, { width: 80, describe: label });
+    const saved = events.find(({ type }) => type === 'durable') as TraceEvent;
+    const draw = (row: Proof): string[] => {
+      const cited = events.map((one) =>
+        one.type === 'violation' ? { ...one, proof: [row] } : one,
+      );
+      return renderTimeline(cited, { width: 80, describe: label }).match(/^! .*/gm) ?? [];
     };
-    expect(draw((at) => at)).toMatch(/^! {2}8\.001 .*■ saved books[^]*the rows marked !/m);
-    expect(draw((at) => at + 0.5)).not.toContain('marked');
+    const row = { at: saved.at, node: 'bank', text: '' };
+    expect(draw({ ...row, event: nameEvent(saved) })).toEqual([expect.stringContaining('saved')]);
+    expect(draw(row)).toHaveLength(2);
+    expect(draw({ ...row, node: 'c2' })).toEqual([]);
   });
 
   it('does not speak of a datagram that is held for no time at all', async () => {
@@ -229,7 +231,7 @@ describe('the diagram', () => {
           78.002  │                          ■ saved books:
                   │                          │ balances.alice 20→30,…
                ⋮  3 events, 3 s
-        3080.002  — calm: the rules now expect progress, even if a fault goes on
+        3080.002  — calm: the rules now expect progress, even if a fault continues
       "
     `);
   });

@@ -89,7 +89,7 @@ test('the shortest run of a failover shows the death, and leaves out no server',
     const outcome = await runScript({ kit, program, script, rules: [violation.rule], options: {} });
     return { run: outcome, cost: outcome.events };
   };
-  const { script } = await shrinkScript(long, violation, run, { keepsNodes: kit.keepsNodes });
+  const { script } = await shrinkScript(long, violation, run);
   expect(addedNodes(script)).toEqual(addedNodes(long));
   expect(faultPieces(script)).toMatchObject([{ fault: { kind: 'crash', node: 'n1' } }]);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { nameEvent, type TraceEvent } from '#harness';
 import type { RecordedRun } from '../../../viewer/run-document.ts';
 import { describeRow } from '../../../viewer/run/describe-row.ts';
 import { RunReading } from '../../../viewer/run/run-reading.ts';
@@ -112,6 +113,15 @@ test('a run opens at the last event of the blamed node in the proof, or at the b
   expect(open([1, 'c'], [2, 's'], [3, 's'], [4, 'c'])).toBe(3);
   expect(open([2, 's'], [8, 's'], [9, 's']), 'rows about what has not happened').toBe(2);
   expect(open([1, 'c'])).toBe(9);
+});
+
+test('a proof row leads to the event that it cites, and an uncited row to none', () => {
+  const run = new RecordedTrace().start('s').at(1).probe('s', 'acts', 1).probe('s', 'acts', 2);
+  const row = { at: 1, node: 's', text: 'acts' };
+  const proof = [{ ...row, event: nameEvent(run.events[2] as TraceEvent) }, row];
+  run.emit({ type: 'violation', rule: 'r', node: 's', text: '', proof });
+  const reading = new RunReading([recordRun(run)], countingView);
+  expect(reading.run.proof.map(({ moment }) => moment)).toEqual([2, -1]);
 });
 
 test('no evidence is ever faded', () => {

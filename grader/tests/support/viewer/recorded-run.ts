@@ -1,5 +1,5 @@
 import type { NodeId, Plain, TraceEvent } from '#harness';
-import type { DropReason } from '../../../../labs/harness/world/trace.ts';
+import { isEventOfRow, nameEvent, type DropReason } from '../../../../labs/harness/world/trace.ts';
 import { HandWrittenRun, type SentDatagram } from '../kit/hand-written-run.ts';
 import type { LabView } from '../../../viewer/lab-view.ts';
 
@@ -27,8 +27,13 @@ export class RecordedTrace extends HandWrittenRun {
     return this.emit({ type: 'drop', id, from, to, why });
   }
 
+  /** Each row cites its node's first event at its time, if there is one. */
   breakRule(rule: string, node: NodeId, ...proof: readonly (readonly [number, NodeId])[]): this {
-    const events = proof.map(([at, by]) => ({ at, node: by, text: 'acts' }));
+    const events = proof.map(([at, by]) => {
+      const row = { at, node: by, text: 'acts' };
+      const event = this.events.find((one) => isEventOfRow(row, one));
+      return event ? { ...row, event: nameEvent(event) } : row;
+    });
     return this.emit({ type: 'violation', rule, node, text: 'It is broken.', proof: events });
   }
 }

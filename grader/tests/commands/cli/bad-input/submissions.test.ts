@@ -56,11 +56,11 @@ const REPLAY = '    Replay:  npm run replay 1a-first-call';
 const FRAMES: readonly { name: string; first: string[]; last: string[] }[] = [
   {
     name: 'thrown in the call',
-    first: [...THROWN, '    c1, at 0 ms of 1a-first-call'],
+    first: [...THROWN, '    c1, at 0 ms in 1a-first-call'],
     last: ['    at labs/lab1-rpc/client.ts:6 (call)', REPLAY],
   },
   { name: 'thrown', first: THROWN, last: [REPLAY] },
-  { name: 'not run', first: [], last: ['    Fix this, and grade again: nothing could be run.'] },
+  { name: 'not run', first: [], last: ['    Nothing could be run. Fix this and grade again.'] },
 ];
 
 function formatBlock({ name, code, rows, said }: PrintedGrade): string {

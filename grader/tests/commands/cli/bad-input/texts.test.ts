@@ -14,7 +14,7 @@ test('with CRLF and accents in its path a lab is graded, its type errors are sho
     const { code, out } = await course.run(['grade', 'lab1a']);
     const line = course.read(`${LAB}/client.ts`).split('\r\n').length - 2;
     expect(out.split('\n').filter((one) => /type|error/.test(one))).toEqual([
-      '2 type errors (graded all the same):',
+      '2 type errors (graded anyway):',
       `  ${LAB}/client.ts:${line}:14: error TS2322: ` +
         "Type 'string' is not assignable to type 'number'.",
       `  ${LAB}/client.ts:${line + 1}:24: error TS2591: Cannot find name 'process'.`,

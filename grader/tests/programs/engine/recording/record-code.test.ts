@@ -9,6 +9,7 @@ import { ROOT, solutionEntry, studentEntry } from '../../../../engine/paths.ts';
 import { openSubmission, type Program } from '../../../../engine/programs/submission.ts';
 import { addCode } from '../../../../engine/recording/add-code.ts';
 import { addProbes } from '../../../../engine/recording/add-probes.ts';
+import { findDecisions } from '../../../../engine/recording/decisions.ts';
 import { findProofPlaces, findProofTurns } from '../../../../engine/recording/proof-code.ts';
 import { tryRecording } from '../../../../engine/recording/record-code.ts';
 import { readSuite } from '../../../../engine/suites/suite.ts';
@@ -50,10 +51,10 @@ async function fail(program: Program, id: string, explainsVacuous = false) {
   assert(entry);
   const judged = judgeScenario(entry, seeds, false, settled, program.findPlaces);
   const row = await addCode(judged, program, runner, 'tail');
-  const { violation, trace, code, proofPlaces = [], decisions = [] } = row.failure ?? {};
+  const { violation, trace, code, proofPlaces = [], decision } = row.failure ?? {};
   assert(violation && trace && code?.trace);
   const text = proofCodeLines(code.trace, violation, style).join('\n');
-  return { judged, trace, code: code.trace, proofPlaces, decisions, text };
+  return { judged, trace, code: code.trace, proofPlaces, decision, text };
 }
 
 const readLine = ({ file, line }: { file: string; line: number }): string | undefined =>
@@ -72,15 +73,12 @@ test('a reply that has waited for a save names its line, and conditions have val
   expect(files.filter((file) => raft.given.includes(file))).toEqual([]);
 });
 
-test('a place says so if its act is not the one that the row tells of', async () => {
+test('a row that cites no event has no source line', async () => {
   const { proofPlaces, code } = await fail(forgetful, '3a-one-vote');
-  const vote = proofPlaces.find(({ text }) => text.startsWith('votes for'));
-  assert(vote);
-  const rows = ['leads term 1', 'RequestVote, log empty, comes'].map((text) => ({ ...vote, text }));
-  expect(findProofPlaces(code, rows).map(({ verb }) => verb)).toEqual([
-    expect.stringMatching(/^meanwhile /),
-    'handled',
-  ]);
+  expect(findProofPlaces(code, proofPlaces)).toHaveLength(proofPlaces.length);
+  const uncited = proofPlaces.map(({ at, node, text }) => ({ at, node, text }));
+  expect(uncited.length).toBeGreaterThan(0);
+  expect(findProofPlaces(code, uncited)).toEqual([]);
 });
 
 test('an event of a proof is not folded into a later one that has other values', async () => {
@@ -100,20 +98,25 @@ test('an event of a proof is not folded into a later one that has other values',
 });
 
 test('a recording adds lines to a row, and nothing else; a run that differs has none', async () => {
-  const { judged, proofPlaces, decisions, trace } = await fail(forgetful, '3a-one-vote');
+  const { judged, proofPlaces, decision, trace } = await fail(forgetful, '3a-one-vote');
   const placed = await addCode(judged, forgetful, runner, 'proof');
-  expect(placed).toEqual({ ...judged, failure: { ...judged.failure, proofPlaces, decisions } });
+  expect(placed).toEqual({
+    ...judged,
+    failure: { ...judged.failure, proofPlaces, decision, failedCalls: [] },
+  });
   const told = { scenario: judged.id, seed: 'another seed', ownLabs: [] };
   expect(await tryRecording(runner, forgetful, told, trace.run, 'proof')).toBe('differs');
 });
 
 test('a turn knows the one that sent its message, and the one that began its wait', async () => {
   const program = await writeRaft('count > servers / 2', 'count > 1 && servers > 0');
-  const { code, decisions } = await fail(program, '3a-minority');
+  const { code, trace } = await fail(program, '3a-minority');
   const reply = code.turns.findLast(({ cause }) => cause?.text.includes('granted'));
   const voter = code.turns[reply?.sender ?? -1];
   expect(voter?.cause?.text).toContain(`← ${reply?.node}: RequestVote`);
   expect(reply?.resumes).toEqual([voter?.sender]);
+  assert(trace.run.violation);
+  const decisions = findDecisions(code, trace.run.violation).slice(0, 4);
   const lines = decisions.flatMap((one) => one.lines.map(({ text }) => text));
   expect(lines.join()).toContain('count > 1');
 });
@@ -142,7 +145,7 @@ test('an error has the text that it has without probes, also one that is caught'
 test('a stuck node shows a task that has ended, and each message shows its code', async () => {
   const program = await writeRaft(') this.startElection();', ') return this.startElection();');
   const { text, trace, code } = await fail(program, '3a-lost-votes');
-  const [, waits] = text.split(/Where the tasks|Outside the proof/);
+  const [, waits] = text.split(/tasks last waited|Other events that led/);
   expect(waits).toMatch(/ watchForSilence, \S+\n +No task waits here any more\./);
   expect(waits).toMatch(/^ +>.* return this\.startElection/m);
   const { run } = new RunReading([toRecordedRun('', trace, code)], view);
@@ -165,7 +168,7 @@ test('a rule that only explains a vacuous scenario has its code, too', async () 
   expect(text).toMatch(/lastIncludedIndex \+ 1 .*\s+« (\d+) <= \1: true/);
 });
 
-test('of many calls in one instant, a row of a proof has the code of the one that it names', () => {
+test('of many calls in one instant, a row of a proof has the code of the one that it cites', () => {
   const turns = ['m1', 'm2', 'm3', 'm4'].map((name) => ({
     node: 'c1',
     at: 5,
@@ -174,7 +177,7 @@ test('of many calls in one instant, a row of a proof has the code of the one tha
     effects: [],
   }));
   const code = { functions: [], sites: [], turns, completeFrom: 0, waits: [], isStuck: false };
-  const proof = [{ node: 'c1', at: 5, text: 'the application asks for deposit m2' }];
+  const proof = [{ node: 'c1', at: 5, text: 'deposit m4', event: 'm2' }];
   expect(findProofTurns(code, { node: 'bank', at: 9, proof }).proving).toEqual([turns[1]]);
 });
 

@@ -1,0 +1,89 @@
+/** Runs in a host: tracks the calls that were refused, timed out, or were answered too late. */
+import { describeMessage, type EventOf, type MessageId, type TraceEvent } from '#harness';
+import type { LabKit } from '../../kit/lab-kit.ts';
+import { isFields } from '../../kit/values.ts';
+import type { RecordedCalls } from '../host/protocol.ts';
+import { isReply, nameCall } from '../run/link-events.ts';
+
+type Call = {
+  readonly request: EventOf<'send'>;
+  /** Where the program made the call. Formatting a stack is slow, so it's only read on failure. */
+  readonly here: Error | undefined;
+  outcome: RecordedCalls['outcome'] | 'pending' | 'succeeded';
+  /** The lab's label for a refusal, or why the network dropped the request or its reply. */
+  reason?: string;
+};
+
+const MAX_GROUPS = 500;
+const MAX_TEXT_LENGTH = 80;
+
+export class FailedCalls {
+  readonly #kit: Pick<LabKit, 'labels' | 'reliableNodes'>;
+  readonly #calls = new Map<string, Call>();
+  readonly #byNumber = new Map<unknown, Call>();
+  readonly #byMessage = new Map<MessageId, Call>();
+
+  constructor(kit: Pick<LabKit, 'labels' | 'reliableNodes'>) {
+    this.#kit = kit;
+  }
+
+  /** @param here where the program was when it caused the event */
+  observe(event: TraceEvent, here?: Error): void {
+    if (event.type === 'send' && !event.forged) this.#observeSend(event, here);
+    if (event.type === 'drop') {
+      const call = this.#byMessage.get(event.id);
+      if (call && call.outcome !== 'refused') call.reason = event.why;
+    }
+    if (event.type !== 'deliver' || !isReply(event.message)) return;
+    const call = this.#calls.get(nameCall(event.node, event.from, event.message));
+    if (!call) return;
+    if (event.late) {
+      if (call.outcome === 'timed-out') [call.outcome, call.reason] = ['late', ''];
+      return;
+    }
+    const refusal = this.#kit.labels.describeRefusal?.(event.message);
+    [call.outcome, call.reason] = refusal ? ['refused', refusal] : ['succeeded', ''];
+  }
+
+  #observeSend(request: EventOf<'send'>, here: Error | undefined): void {
+    const { id, node, to, message } = request;
+    if (!isFields(message) || this.#kit.reliableNodes?.includes(to)) return;
+    const name = isReply(message) ? nameCall(to, node, message) : nameCall(node, to, message);
+    if (message['kind'] === 'rpc') {
+      const call: Call = { request, here, outcome: 'pending' };
+      this.#calls.set(name, call);
+      this.#byNumber.set(message['call'], call);
+    }
+    // Lab 1 implements its own timeouts, so all that the simulator sees is a missing reply.
+    if (message['kind'] === 'request')
+      this.#calls.set(name, { request, here, outcome: 'unanswered' });
+    const call = this.#calls.get(name);
+    if (call) this.#byMessage.set(id, call);
+  }
+
+  /** A reply is observed before it ends its call, so a call that is still pending has timed out. */
+  closeCall(number: number): void {
+    const call = this.#byNumber.get(number);
+    if (call?.outcome === 'pending') call.outcome = 'timed-out';
+  }
+
+  /** Counts the calls that failed in the same way, between the same nodes, from the same line. */
+  finish(
+    listFrames: (stack?: string) => RecordedCalls['frames'],
+    isIgnored: (request: EventOf<'send'>) => boolean,
+  ): RecordedCalls[] {
+    const { describe = describeMessage } = this.#kit.labels;
+    const groups = new Map<string, RecordedCalls>();
+    for (const { request, here, outcome, reason = '' } of this.#calls.values()) {
+      if (outcome === 'pending' || outcome === 'succeeded' || isIgnored(request)) continue;
+      const { node, to, at, message } = request;
+      const method = String(isFields(message) && message['method']).slice(0, MAX_TEXT_LENGTH);
+      const group = { method, outcome, reason, node, to, frames: listFrames(here?.stack) };
+      const key = JSON.stringify(group);
+      const count = (groups.get(key)?.count ?? 0) + 1;
+      const text = describe(message).replace(new RegExp(`(?<=^.{${MAX_TEXT_LENGTH}}).+`, 's'), '…');
+      if (count > 1 || groups.size < MAX_GROUPS) groups.set(key, { ...group, count, at, text });
+    }
+    return [...groups.values()];
+  }
+}

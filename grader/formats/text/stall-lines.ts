@@ -1,0 +1,71 @@
+/** Explains a stall: the calls that were refused, timed out, or were answered too late. */
+import type { FailedCall } from '../../engine/recording/run-code.ts';
+import { formatMs, joinNames } from '../../kit/values.ts';
+import { formatCount } from './format-count.ts';
+import { wrapText, type TerminalStyle } from './terminal-style.ts';
+
+const MAX_GROUPS = 4;
+const MAX_NAMED_NODES = 3;
+
+const DROP_REASONS: Readonly<Record<string, string>> = {
+  cut: ' (partition)',
+  'node-down': ' (receiver down)',
+};
+
+function describeOutcome({ outcome, reason }: FailedCall): string {
+  if (outcome === 'refused') return `got the reply "${reason}"`;
+  if (outcome === 'late') return 'timed out before the reply arrived';
+  return (outcome === 'timed-out' ? 'timed out' : 'got no reply') + (DROP_REASONS[reason] ?? '');
+}
+
+export function formatNodes(nodes: readonly string[]): string {
+  const names = [...new Set(nodes)].toSorted();
+  return names.length > MAX_NAMED_NODES ? `${names.length} nodes` : joinNames(names);
+}
+
+const sumCounts = (calls: readonly FailedCall[]): number =>
+  calls.reduce((sum, { count }) => sum + count, 0);
+
+/** Timeouts come last, because injected faults often explain them. */
+const isTimeout = ([call]: readonly FailedCall[]): number =>
+  Number(call?.outcome !== 'late' && call?.outcome !== 'refused');
+
+/** The largest group of each outcome comes first, so that a flood can't hide a single refusal. */
+function groupCalls(calls: readonly FailedCall[]): FailedCall[][] {
+  const groups = new Map<string, FailedCall[]>();
+  for (const call of calls.toSorted((a, b) => b.at - a.at)) {
+    const key = [call.method, describeOutcome(call), call.place?.file, call.place?.line].join();
+    groups.set(key, [...(groups.get(key) ?? []), call]);
+  }
+  const sorted = [...groups.values()].toSorted(
+    (a, b) => isTimeout(a) - isTimeout(b) || sumCounts(b) - sumCounts(a),
+  );
+  const outcomes = sorted.map(([one]) => (one?.outcome === 'refused' ? one.reason : one?.outcome));
+  return [...new Set([...sorted.filter((_, i) => outcomes.indexOf(outcomes[i]) === i), ...sorted])];
+}
+
+function groupLines(group: readonly FailedCall[], { width, dim }: TerminalStyle): string[] {
+  const [last] = group;
+  if (!last) return [];
+  const { method, text, at, place } = last;
+  const count = sumCounts(group);
+  const [from, to] = [group.map(({ node }) => node), group.map((one) => one.to)].map(formatNodes);
+  const calls = count === 1 ? `"${text}"` : formatCount(count, `${method} call`);
+  const nodes = from === to ? `between ${from}` : `from ${from} to ${to}`;
+  const sent = count === 1 ? 'sent' : `last: "${text}"`;
+  const line = place ? `, ${place.file}:${place.line} (${place.name})` : '';
+  return [
+    ...wrapText(`${calls} ${nodes} ${describeOutcome(last)}`, width, '    '),
+    ...wrapText(`${sent} at ${formatMs(at)}${line}`, width, '      ').map(dim),
+  ];
+}
+
+export function stallLines(calls: readonly FailedCall[], style: TerminalStyle): string[] {
+  const groups = groupCalls(calls);
+  if (groups.length === 0) return [];
+  const rest = sumCounts(groups.slice(MAX_GROUPS).flat());
+  return [
+    `  Calls that failed${rest > 0 ? ` (${rest} more not shown)` : ''}:`,
+    ...groups.slice(0, MAX_GROUPS).flatMap((group) => groupLines(group, style)),
+  ];
+}
