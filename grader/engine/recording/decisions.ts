@@ -44,7 +44,7 @@ const WORTH = {
   /** A restarted node uses its disk. */
   restart: 2.25,
   /** Per function: for each factor of e in its number of deciding lines. */
-  size: 0.3,
+  size: 0.5,
   /** The function ran on a node other than the one that the rule blames. */
   elsewhere: -1,
   /** The function belongs to a lab that the graded one depends on. */
