@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a follower refuses a request, or passes it on, but never twice.',
   note: '18-replicated-kv#the-waiter',
   shape: 'story',
-  witnesses: { asked: 'a follower was asked, and a newer write was confirmed meanwhile' },
+  witnesses: { asked: 'a write was confirmed right after a follower had received a read' },
   async run(story) {
     const { nemesis } = story;
     story.allowSlowReplies();

@@ -18,7 +18,7 @@ export default defineScenario({
   title: 'of twenty requests that arrive together, each gets its own answer.',
   note: '18-replicated-kv#wait-for-the-log',
   shape: 'story',
-  witnesses: { together: 'twenty requests were open at the same time' },
+  witnesses: { together: 'twenty requests were pending at the same time' },
   async run(story) {
     story.allowSlowReplies();
     story.startServers(3);

@@ -8,7 +8,7 @@ export default defineScenario({
   title: 'a new request never gets the result of an old log entry.',
   note: '18-replicated-kv#the-waiter',
   shape: 'story',
-  witnesses: { again: 'a server that had led led again after a restart, and was asked' },
+  witnesses: { again: 'a former leader was reelected after a restart and received requests' },
   async run(story) {
     story.allowSlowReplies();
     const servers = story.startServers(3);

@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'a request that was refused with `not-leader` is never executed.',
   note: '18-replicated-kv#the-waiter',
   shape: 'story',
-  witnesses: { later: 'a command was applied in a later term than that of its leader' },
+  witnesses: { later: "a new leader committed its predecessor's command" },
   async run(story) {
     const { nemesis } = story;
     story.allowSlowReplies();

@@ -17,7 +17,7 @@ export default defineScenario({
   note: '18-replicated-kv#the-waiter',
   shape: 'swarm',
   seeds: 8,
-  witnesses: { changed: 'two different servers led while clients asked' },
+  witnesses: { changed: 'the leader changed while clients were sending requests' },
   async run(story) {
     const { dice } = story;
     const servers = story.startServers(3);

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'each clerk has its own name, and a new name after a restart.',
   note: '18-replicated-kv#a-name-and-a-number',
   shape: 'story',
-  witnesses: { restarted: 'a clerk of a restarted machine wrote' },
+  witnesses: { restarted: 'a clerk wrote after its node had restarted' },
   async run(story) {
     story.startServers(3);
     story.startClients(['c1'], 2);

@@ -8,7 +8,7 @@ export default defineScenario({
   note: '18-replicated-kv#ask-again',
   shape: 'story',
   extraRules: ['answers-soon'],
-  witnesses: { another: 'another server led after the crash of the first leader' },
+  witnesses: { another: 'a different server took over after the leader crashed' },
   async run(story) {
     story.startServers(5);
     story.startClients(['c1']);

@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'a copy of a request changes nothing, even if it arrives many calls later.',
   note: '18-replicated-kv#duplicates-in-the-log',
   shape: 'story',
-  witnesses: { late: 'the copy reached the leader after three later calls' },
+  witnesses: { late: 'a duplicate request reached the leader after at least three later calls' },
   async run(story) {
     const { dice } = story;
     const servers = story.startServers(3);

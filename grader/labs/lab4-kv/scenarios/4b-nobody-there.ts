@@ -7,7 +7,10 @@ export default defineScenario({
   title: 'without a majority, a call ends at its deadline with `unknown`.',
   note: '18-replicated-kv#ask-again',
   shape: 'story',
-  witnesses: { unknown: 'a call ended with unknown', executed: 'such a write took effect later' },
+  witnesses: {
+    unknown: 'a call returned unknown',
+    executed: 'a write that had returned unknown took effect later',
+  },
   async run(story) {
     story.startServers(3);
     story.startClients(['c1', 'c2', 'c3', 'c4']);

@@ -8,7 +8,7 @@ export default defineScenario({
   title: 'clients on both sides of a split network see one history.',
   note: '17-consistency#one-order',
   shape: 'swarm',
-  witnesses: { both: 'two servers that believed to lead were both asked' },
+  witnesses: { both: 'both the old and the new leader received requests during a partition' },
   async run(story) {
     const { dice, nemesis } = story;
     story.startServers(5);

@@ -20,7 +20,7 @@ export default defineScenario({
   title: 'whatever fails, all operations seem to run one after another.',
   note: '17-consistency#one-order',
   shape: 'swarm',
-  witnesses: { answered: 'thirty calls were answered', unknown: 'a call ended with unknown' },
+  witnesses: { answered: 'thirty calls were answered', unknown: 'a call returned unknown' },
   async run(story) {
     const { dice, nemesis } = story;
     const isDone = watchAnswers(story);

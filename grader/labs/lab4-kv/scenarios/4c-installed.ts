@@ -9,8 +9,8 @@ export default defineScenario({
   note: '18-replicated-kv#the-state-is-more-than-the-data',
   shape: 'story',
   witnesses: {
-    installed: 'a deposed leader received a snapshot while a request waited there',
-    led: 'it led again, and received a copy of an old request',
+    installed: 'a deposed leader received a snapshot while it had a pending request',
+    led: 'the deposed leader was reelected and received a late duplicate',
   },
   async run(story) {
     const { nemesis } = story;

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'after a restart from a snapshot, a server still knows its earlier replies.',
   note: '18-replicated-kv#the-state-is-more-than-the-data',
   shape: 'story',
-  witnesses: { answered: 'a request was repeated after all servers had restarted from snapshots' },
+  witnesses: { answered: 'a request was retried after all servers had restarted from snapshots' },
   async run(story) {
     const { nemesis } = story;
     const servers = story.startServers(3);

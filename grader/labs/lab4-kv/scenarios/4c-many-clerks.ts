@@ -16,7 +16,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation, §6.3',
   shape: 'story',
   extraRules: ['forgets-old-sessions'],
-  witnesses: { all: 'every clerk has called twice' },
+  witnesses: { all: 'every clerk made two calls' },
   async run(story) {
     await useSessionsAlone(story, { opens: CLERKS });
     story.startServers(3);

@@ -9,8 +9,8 @@ export default defineScenario({
   note: '18-replicated-kv#forget',
   shape: 'story',
   witnesses: {
-    both: 'clerks registered on both sides of a split network',
-    again: 'the first leader led again after all servers had restarted',
+    both: 'clerks registered on both sides of a partition',
+    again: 'the first leader was reelected after all servers had restarted',
   },
   async run(story) {
     const { nemesis } = story;

@@ -18,7 +18,7 @@ export default defineScenario({
   title: 'the store loses no write, even if servers keep crashing.',
   note: '18-replicated-kv#a-short-log',
   shape: 'swarm',
-  witnesses: { restored: 'a server restarted from a snapshot and went on' },
+  witnesses: { restored: 'a server restarted from a snapshot' },
   async run(story) {
     const { dice } = story;
     const servers = story.startServers(3);

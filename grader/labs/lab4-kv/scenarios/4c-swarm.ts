@@ -25,7 +25,7 @@ export default defineScenario({
   title: 'a server that restarts from a snapshot gives the same answers as the others.',
   note: '17-consistency#one-order',
   shape: 'swarm',
-  witnesses: { restored: 'a server continued from a snapshot' },
+  witnesses: { restored: 'a server restored a snapshot' },
   async run(story) {
     const { dice, nemesis } = story;
     const servers = story.startServers(3);

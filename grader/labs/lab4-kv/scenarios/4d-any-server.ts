@@ -9,7 +9,7 @@ export default defineScenario({
   note: '18-replicated-kv#any-server',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
-  witnesses: { behind: 'a follower was asked before it had applied a confirmed write' },
+  witnesses: { behind: 'a follower received a read before it had applied a confirmed write' },
   async run(story) {
     const { dice, nemesis } = story;
     story.allowSlowReplies();

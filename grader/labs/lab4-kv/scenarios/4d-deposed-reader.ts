@@ -7,7 +7,7 @@ export default defineScenario({
   note: '18-replicated-kv#read-index',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
-  witnesses: { asked: 'the deposed leader was asked after a newer write had been confirmed' },
+  witnesses: { asked: 'the deposed leader received a read after a newer write was confirmed' },
   async run(story) {
     const { dice, nemesis } = story;
     story.allowSlowReplies();

@@ -10,7 +10,7 @@ export default defineScenario({
   note: '18-replicated-kv#any-server',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
-  witnesses: { behind: 'a follower was asked while it received no entries' },
+  witnesses: { behind: 'a follower received a read while no entries reached it' },
   async run(story) {
     const { dice } = story;
     story.allowSlowReplies();

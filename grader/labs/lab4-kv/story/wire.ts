@@ -24,6 +24,17 @@ export function isKvMessage(message: Plain): boolean {
   return (kind === 'rpc' || kind === 'rpc-reply') && METHODS.has(method ?? '');
 }
 
+const RAFT_METHODS: readonly unknown[] = [
+  'RequestVote',
+  'PreVote',
+  'AppendEntries',
+  'InstallSnapshot',
+  'TimeoutNow',
+];
+
+export const isRaftMessage = (message: Plain): boolean =>
+  isFields(message) && RAFT_METHODS.includes(message['method']);
+
 const isOperation = (value: unknown): value is Operation =>
   isFields(value) && typeof value['op'] === 'string' && typeof value['key'] === 'string';
 

@@ -2,7 +2,7 @@
  * Since when nothing has disturbed the cluster, and who has led it since: a majority of the servers
  * is up, and all is quiet.
  */
-import type { Millis, NodeId, TraceEvent } from '#harness';
+import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { isFromLeader, messageTerm } from '#kit/lab3';
 import { Quiet } from '../../../../kit/quiet.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -10,7 +10,12 @@ import type { RunFacts } from './run-facts.ts';
 /**
  * A server that has sent messages as a leader, and has not been disturbed since the first of them.
  */
-export type Leader = { readonly node: NodeId; readonly term: number; readonly since: Millis };
+export type Leader = {
+  readonly node: NodeId;
+  readonly term: number;
+  readonly since: Millis;
+  readonly event: EventOf<'send'>;
+};
 
 export class ClusterQuiet extends Quiet {
   #leader: Leader | undefined;
@@ -25,7 +30,7 @@ export class ClusterQuiet extends Quiet {
 
   override observe(event: TraceEvent): void {
     super.observe(event);
-    if (event.type === 'send') this.#observeTerm(event.node, event.at, event.message);
+    if (event.type === 'send') this.#observeTerm(event);
   }
 
   /** A leader that was disturbed may have stepped down, also without a newer term. */
@@ -34,13 +39,14 @@ export class ClusterQuiet extends Quiet {
     this.#leader = undefined;
   }
 
-  #observeTerm(node: NodeId, at: Millis, message: Parameters<typeof messageTerm>[0]): void {
+  #observeTerm(event: EventOf<'send'>): void {
+    const { node, at, message } = event;
     const term = messageTerm(message) ?? 0;
     if (term < this.#highestTerm) return;
     const leads = isFromLeader(message);
     if (term > this.#highestTerm) this.#leader = undefined;
     this.#highestTerm = term;
-    if (leads && this.#leader?.node !== node) this.#leader = { node, term, since: at };
+    if (leads && this.#leader?.node !== node) this.#leader = { node, term, since: at, event };
   }
 
   /** The leader of the newest term, as the network shows it. */

@@ -3,7 +3,7 @@ import type { EventOf, Millis, NodeId } from '#harness';
 import type { ClientRequestArgs, Operation, Value } from '../../../../../labs/lab4-kv/types.ts';
 import { formatOperation, formatValue } from '../../story/labels.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
 
 /** The same text for equal operations, whatever fields a program adds to them. */
 export function identifyOperation(operation: Operation): string {
@@ -46,8 +46,8 @@ export type StoreCall = {
   endedAt: Millis | undefined;
   status: string | undefined;
   answer: Value | undefined;
-  /** Its answer; its beginning, as long as it has none. */
-  event?: EventOf<'invoke' | 'return'>;
+  readonly invoked: EventOf<'invoke'>;
+  returned?: EventOf<'return'>;
   /** The client's own time when it began: see `awakeTime`. */
   readonly awakeBefore: Millis;
 };
@@ -62,21 +62,26 @@ export type SentRequest = ClientRequestArgs & {
   readonly life: number;
   readonly server: NodeId;
   readonly at: Millis;
+  readonly event: EventOf<'send'>;
 };
 
-export const describeCall = ({ client, operation }: StoreCall): string =>
-  `${formatOperation(operation)} of ${client}`;
+export const describeCall = ({
+  client,
+  operation,
+}: Pick<StoreCall, 'client' | 'operation'>): string => `${client}'s ${formatOperation(operation)}`;
 
 export const calledProof = (call: StoreCall): Evidence =>
-  proof(call.at, call.client, `calls ${formatOperation(call.operation)}`);
+  cite(call.invoked, `calls ${formatOperation(call.operation)}`);
 
-/** When a call began, and what it was told. */
+/** A proof row for the end of a call that has returned. */
+export const returnedProof = (call: StoreCall, text: string): Evidence =>
+  cite(call.returned ?? call.invoked, text);
+
+/** A proof row that shows when a call began and what it returned. */
 export function answeredProof(call: StoreCall): Evidence {
-  const { client, operation, answer, endedAt, at, event } = call;
-  const asked = `${formatOperation(operation)}, called at ${formatMs(at)}`;
-  const row =
-    answer === undefined || endedAt === undefined
-      ? proof(at, client, `calls ${formatOperation(operation)}; its outcome is unknown`)
-      : proof(endedAt, client, `${asked}, found ${formatValue(answer)}`);
-  return { ...row, ...(event && { event }) };
+  const { operation, answer, at } = call;
+  const name = formatOperation(operation);
+  return answer === undefined
+    ? cite(call.invoked, `calls ${name}; its outcome is unknown`)
+    : returnedProof(call, `${name}, called at ${formatMs(at)}, found ${formatValue(answer)}`);
 }

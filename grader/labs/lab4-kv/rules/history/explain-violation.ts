@@ -2,9 +2,9 @@
  * What went wrong in a history that no order explains. Every sentence here is true of the calls.
  */
 import type { Value } from '../../../../../labs/lab4-kv/types.ts';
-import { formatOperation, formatValue } from '../../story/labels.ts';
+import { formatValue } from '../../story/labels.ts';
 import { formatMs } from '../../../../kit/values.ts';
-import { isChange, type StoreCall } from '../facts/store-calls.ts';
+import { describeCall, isChange, type StoreCall } from '../facts/store-calls.ts';
 
 export const HISTORY_RULES = [
   'exactly-once',
@@ -63,8 +63,8 @@ function findSecondExecution(call: StoreCall, history: History): Explanation | u
     return {
       rule: 'exactly-once',
       text:
-        `${client} called ${formatOperation(call.operation)}, and was told that the key held ` +
-        `${formatValue(answer)} before. So the write had already taken effect.`,
+        `${describeCall(call)} found ${formatValue(answer)}, which already contains its own ` +
+        'value. An operation must return what the key held before it.',
       calls: [call],
     };
   const other = own === undefined ? undefined : findOtherPlace(call, own, history);
@@ -72,10 +72,9 @@ function findSecondExecution(call: StoreCall, history: History): Explanation | u
     return {
       rule: 'exactly-once',
       text:
-        `${other.client} found ${formatValue(other.answer ?? null)}. But ${client} was told that ` +
-        `it had appended ${formatValue(own ?? null)} to ${formatValue(answer)}. Both are ` +
-        `possible ` +
-        'only if the append has taken effect twice.',
+        `${other.client} found ${formatValue(other.answer ?? null)}, but ${client} was told that ` +
+        `it had appended ${formatValue(own ?? null)} to ${formatValue(answer)}. Both can be true ` +
+        'only if the append took effect twice.',
       calls: [other, call],
     };
   const twice = history.find((one) => {
@@ -87,8 +86,8 @@ function findSecondExecution(call: StoreCall, history: History): Explanation | u
   return {
     rule: 'exactly-once',
     text:
-      `${client} found ${formatValue(answer)}: what ${twice.client} wrote once, ` +
-      `${formatValue(writtenText(twice) ?? null)}, is there twice.`,
+      `${client} found ${formatValue(answer)}, which contains ` +
+      `${formatValue(writtenText(twice) ?? null)} twice. ${twice.client} wrote it only once.`,
     calls: [twice, call],
   };
 }
@@ -118,8 +117,8 @@ function findReturnedAppend(call: StoreCall, history: History): Explanation | un
     return {
       rule: 'exactly-once',
       text:
-        `${client} found ${formatValue(answer)}. ${append.client} had appended ` +
-        `${formatValue(text)} once, and a put had replaced it. Now it is back, in another place.`,
+        `${client} found ${formatValue(answer)}. ${append.client} appended ${formatValue(text)} ` +
+        'only once, and a put then overwrote it, but now it is back.',
       calls: [append, put, call],
     };
   }
@@ -142,9 +141,8 @@ function findStaleAnswer(call: StoreCall, history: History): Explanation | undef
     return {
       rule: hasReplaced(call) ? 'no-lost-update' : 'fresh-answers',
       text:
-        `${client} found ${value}. But ${before.client} had replaced that with ` +
-        `${formatOperation(before.operation)}, which was confirmed at ` +
-        `${formatMs(before.endedAt ?? 0)}, before ${client} called.`,
+        `${client} found the stale value ${value}. ${describeCall(before)} had replaced it and ` +
+        `returned at ${formatMs(before.endedAt ?? 0)}, before this call began.`,
       calls: [before, call],
     };
   const rival = hasReplaced(call) ? rivals[0] : undefined;
@@ -152,8 +150,8 @@ function findStaleAnswer(call: StoreCall, history: History): Explanation | undef
   return {
     rule: 'no-lost-update',
     text:
-      `${rival.client} and ${client} have both replaced ${value}: one of the two writes is ` +
-      `lost.`,
+      `${describeCall(rival)} and ${describeCall(call)} both replaced ${value}, so one of the ` +
+      'two writes is lost.',
     calls: [rival, call],
   };
 }
@@ -194,7 +192,7 @@ function findLostWrite(call: StoreCall, history: History): Explanation | undefin
       text:
         `${client} found ${formatValue(answer)}. ${behind.client} had appended ` +
         `${formatValue(text)} to a value that contained ` +
-        `${formatValue(writtenText(lost) ?? null)}. That part is gone.`,
+        `${formatValue(writtenText(lost) ?? null)}. That part is now missing.`,
       calls: [lost, behind, call],
     };
   }
@@ -213,7 +211,7 @@ function findInventedValue(call: StoreCall, history: History): Explanation | und
   );
   if (invented === undefined) return undefined;
   const text =
-    `${client} found ${formatValue(answer)}. Nobody has written ${formatValue(invented)} to ` +
+    `${client} found ${formatValue(answer)}. No client wrote ${formatValue(invented)} to ` +
     `${operation.key}.`;
   return { rule: 'nothing-invented', text, calls: [call] };
 }

@@ -5,7 +5,7 @@
  */
 import type { Key } from '../../../../../labs/lab4-kv/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { formatOperation } from '../../story/labels.ts';
 import { explainViolation, HISTORY_RULES } from './explain-violation.ts';
 import { KeyHistory } from './key-history.ts';
@@ -67,6 +67,6 @@ const proveExpiry =
         identifyOperation(request.operation) === identifyOperation(call.operation),
     );
     if (!expiry) return [];
-    const text = `is told session-expired for ${formatOperation(call.operation)}`;
-    return [proof(expiry.at, call.client, text)];
+    const text = `receives session-expired for ${formatOperation(call.operation)}`;
+    return [cite(expiry.event, text)];
   };

@@ -31,19 +31,19 @@ describe('exactly-once', () => {
     const run = new History().tell(['c1', put('v1.'), null], ['c2', append('v2.'), 'v1.v2.']);
     expect(run.brokenRules).toEqual(['exactly-once']);
     expect(run.violations[0]).toMatchObject({ node: 'c2' });
-    expect(run.explanation).toContain('was told that the key held v1.v2 before');
+    expect(run.explanation).toContain('found v1.v2, which already contains its own value');
   });
 
   test('a text that stands twice in a value was written once', () => {
     const run = new History().tell(['c1', append('v1.'), null], ['c2', get(), 'v1.v1.']);
-    expect(run.explanation).toBe('c2 found v1.v1: what c1 wrote once, v1, is there twice.');
+    expect(run.explanation).toBe('c2 found v1.v1, which contains v1 twice. c1 wrote it only once.');
   });
 
   test('an append that is back after a put is named', () => {
     const run = new History().tell(['c1', append('v1.'), null], ['c1', put('v2.'), 'v1.']);
     run.tell(['c2', get(), 'v2.v1.']);
     expect(run.brokenRules).toEqual(['exactly-once']);
-    expect(run.explanation).toContain('c1 had appended v1 once, and a put had replaced it.');
+    expect(run.explanation).toContain('c1 appended v1 only once, and a put then overwrote it');
   });
 
   test('an append that stands behind another value than its client was told is reported', () => {
@@ -52,7 +52,7 @@ describe('exactly-once', () => {
     run.tell(['c2', put('v2.'), 'v1.'], ['c2', put('v3.'), 'v2.']);
     run.end(asked, ok('v3.'));
     expect(run.brokenRules).toEqual(['exactly-once']);
-    expect(run.explanation).toContain('only if the append has taken effect twice.');
+    expect(run.explanation).toContain('only if the append took effect twice.');
   });
 
   test('a clerk that repeats a call after session-expired sees this reply in the proof', () => {
@@ -63,7 +63,7 @@ describe('exactly-once', () => {
     run.exchange(run.request('c1', 'n1', append('v1.'), '9 1'), ok('v3.')).end(call, ok('v3.'));
     const violation = run.violations.find(({ rule }) => rule === 'exactly-once');
     const texts = violation?.proof.map(({ text }) => text);
-    expect(texts).toContain('is told session-expired for append x v1');
+    expect(texts).toContain('receives session-expired for append x v1');
   });
 
   test('a text that two calls wrote may stand there twice', () => {
@@ -79,7 +79,7 @@ describe('fresh-answers', () => {
     run.end(run.ask('c1', 'n1', get()), ok('v1.'));
     expect(run.brokenRules).toEqual(['fresh-answers']);
     expect(run.violations[0]).toMatchObject({ node: 'c1' });
-    expect(run.explanation).toContain('c1 found v1. But c2 had replaced that with put x v2, which');
+    expect(run.explanation).toContain("c1 found the stale value v1. c2's put x v2 had replaced it");
   });
 
   test('a write that has vanished is reported', () => {
@@ -124,7 +124,9 @@ describe('no-lost-update', () => {
     const [one, other] = [run.ask('c1', 'n1', append('v2.')), run.ask('c2', 'n2', put('v3.'))];
     run.end(one, ok('v1.')).end(other, ok('v1.'));
     expect(run.brokenRules).toEqual(['no-lost-update']);
-    expect(run.explanation).toBe('c1 and c2 have both replaced v1: one of the two writes is lost.');
+    expect(run.explanation).toBe(
+      "c1's append x v2 and c2's put x v3 both replaced v1, so one of the two writes is lost.",
+    );
   });
 });
 
@@ -133,14 +135,14 @@ describe('keeps-writes and nothing-invented', () => {
     const run = new History().tell(['c1', append('v1.'), null], ['c2', append('v2.'), 'v1.']);
     expect(run.tell(['c1', get(), 'v2.']).brokenRules).toEqual(['keeps-writes']);
     expect(run.explanation).toBe(
-      'c1 found v2. c2 had appended v2 to a value that contained v1. That part is gone.',
+      'c1 found v2. c2 had appended v2 to a value that contained v1. That part is now missing.',
     );
   });
 
   test('a value that nobody wrote to this key is reported', () => {
     const run = new History().tell(['c1', put('v1.', 'y'), null], ['c2', get(), 'v1.']);
     expect(run.brokenRules).toEqual(['nothing-invented']);
-    expect(run.explanation).toBe('c2 found v1. Nobody has written v1 to x.');
+    expect(run.explanation).toBe('c2 found v1. No client wrote v1 to x.');
   });
 });
 

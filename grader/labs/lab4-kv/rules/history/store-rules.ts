@@ -2,7 +2,7 @@
 import type { EventOf, NodeId, Plain } from '#harness';
 import type { Operation, Value } from '../../../../../labs/lab4-kv/types.ts';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
-import { proof, toText } from '../../../../kit/values.ts';
+import { cite, toText } from '../../../../kit/values.ts';
 import { formatOperation, formatValue } from '../../story/labels.ts';
 import { valueAfter } from '../../story/wire.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -12,7 +12,7 @@ const RULES = ['tells-what-was-there'] as const;
 /** What a store should hold, and the last operation on each key. */
 type Model = {
   readonly data: Map<string, Value>;
-  readonly last: Map<string, { readonly at: number; readonly operation: Operation }>;
+  readonly last: Map<string, { readonly event: EventOf<'return'>; readonly operation: Operation }>;
 };
 
 export const storeMonitor: MonitorFactory = {
@@ -39,20 +39,21 @@ function checkAnswer(
   report: RuleContext<typeof RULES>['report'],
   { data, last }: Model,
   operation: Operation,
-  { node, at, value }: EventOf<'return'>,
+  event: EventOf<'return'>,
 ): void {
+  const { node, value } = event;
   const { key } = operation;
   const before = data.get(key) ?? null;
   const earlier = last.get(key);
   data.set(key, valueAfter(before, operation));
-  last.set(key, { at, operation });
+  last.set(key, { event, operation });
   if (value === before) return;
   const text =
-    `${formatOperation(operation)} returned ${formatAnswer(value)}. But the key ${key} held ` +
-    `${formatValue(before)} before.`;
+    `${formatOperation(operation)} returned ${formatAnswer(value)}, but key ${key} held ` +
+    `${formatValue(before)} before the operation.`;
   report('tells-what-was-there', node, text, [
-    ...(earlier ? [proof(earlier.at, node, `executes ${formatOperation(earlier.operation)}`)] : []),
-    proof(at, node, `executes ${formatOperation(operation)}, and returns ${formatAnswer(value)}`),
+    ...(earlier ? [cite(earlier.event, `executes ${formatOperation(earlier.operation)}`)] : []),
+    cite(event, `executes ${formatOperation(operation)} and returns ${formatAnswer(value)}`),
   ]);
 }
 

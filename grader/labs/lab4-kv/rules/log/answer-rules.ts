@@ -2,12 +2,12 @@
 import type { Key, Value } from '../../../../../labs/lab4-kv/types.ts';
 import { formatOperation, formatValue } from '../../story/labels.ts';
 import { valueAfter } from '../../story/wire.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { Rules } from '../../../../kit/rules.ts';
 import { sessionsIn } from '../sessions/memory-rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { AppliedEntry, ReplyEvent, RunWatcher } from '../facts/run-facts.ts';
-import { identifyOperation } from '../facts/store-calls.ts';
+import { describeCall, identifyOperation } from '../facts/store-calls.ts';
 
 const RULES = ['answers-for-its-entry'] as const;
 type Context = RuleContext<typeof RULES>;
@@ -50,19 +50,18 @@ class AnswerRule extends Rules<Context> {
     }
   }
 
-  checkReply({ request, reply, at }: ReplyEvent): void {
-    const { operation, server, client } = request;
+  checkReply({ request, reply, event }: ReplyEvent): void {
+    const { operation, server } = request;
     const found = this.#found.get(identifyOperation(operation));
     if (reply.status !== 'ok' || !found || found.value === reply.answer) return;
     const { entry, value } = found;
     const name = formatOperation(operation);
     const text =
-      `${server} answers ${name} of ${client}: found ${formatValue(reply.answer)}. But the ` +
-      `request is entry ${entry.index} of the log, and that entry found ` +
-      `${formatValue(value)}.`;
+      `${server} replied that ${describeCall(request)} found ${formatValue(reply.answer)}. But ` +
+      `that request is log entry ${entry.index}, which found ${formatValue(value)}.`;
     this.report('answers-for-its-entry', server, text, [
-      proof(entry.at, entry.node, `applies entry ${entry.index}: ${name}`),
-      proof(at, server, `answers ${name}: found ${formatValue(reply.answer)}`),
+      cite(entry.event, `applies entry ${entry.index}: ${name}`),
+      cite(event, `replies to ${name}: found ${formatValue(reply.answer)}`),
     ]);
   }
 }

@@ -18,8 +18,8 @@ describe('answers-for-its-entry', () => {
     expect(run.brokenRules).toEqual(['answers-for-its-entry']);
     expect(run.violations[0]).toMatchObject({ node: 'n1' });
     expect(run.violations[0]?.text).toBe(
-      'n1 answers append x v2 of c2: found nothing. But the request is entry 2 of the log, and ' +
-        'that entry found v1.',
+      "n1 replied that c2's append x v2 found nothing. But that request is log entry 2," +
+        ' which found v1.',
     );
   });
 

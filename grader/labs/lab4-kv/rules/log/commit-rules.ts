@@ -9,10 +9,10 @@ import {
 } from '#harness';
 import type { Proposed } from '#lab3';
 import type { Operation } from '../../../../../labs/lab4-kv/types.ts';
-import { formatKey, formatOperation, formatValue } from '../../story/labels.ts';
+import { formatCommand, formatKey, formatOperation, formatValue } from '../../story/labels.ts';
 import { operationsIn, parseClientRequest } from '../../story/wire.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { cite, proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import {
@@ -24,7 +24,12 @@ import {
   type RunFacts,
   type RunWatcher,
 } from '../facts/run-facts.ts';
-import { identifyOperation, isChange, type SentRequest } from '../facts/store-calls.ts';
+import {
+  describeCall,
+  identifyOperation,
+  isChange,
+  type SentRequest,
+} from '../facts/store-calls.ts';
 
 const RULES = ['answers-after-commit', 'refusal-is-final', 'replicas-agree'] as const;
 type Context = RuleContext<typeof RULES>;
@@ -41,15 +46,12 @@ export const commitRules = {
         if (event.type === 'probe' && event.name === 'restore') rules.recordRestore(event);
       },
       onRequestDelivered: (request) => rules.countDelivery(request),
-      onSaved: (cells, { id }, at) => rules.recordSave({ cells, node: id, at }),
       onFirstApplied: (entry) => rules.recordEntry(entry),
       onReply: (event) => rules.checkReply(event),
       onPeek: (copy) => rules.checkCopy(copy),
     };
   },
 };
-
-type Save = Pick<EventOf<'durable'>, 'cells' | 'node' | 'at'>;
 
 type RestoredCopy = Copy & { readonly restore: EventOf<'probe'> | undefined };
 
@@ -61,14 +63,10 @@ type Fate = {
   /** When servers have passed it on. */
   readonly forwards: EventOf<'send'>[];
   entry: AppliedEntry | undefined;
-  /** The first save of each server that had received it, until it is applied. */
-  readonly saves: Save[];
 };
 
 class CommitRules extends RulesWithFacts<Context, RunFacts> {
   readonly #fates = new Map<string, Fate>();
-  /** What each server has received since its last save. */
-  readonly #received = new Map<NodeId, Fate[]>();
   /** What came out of the log last, by server. */
   readonly #lastApplied = new Map<NodeId, TraceEvent & { readonly type: 'probe' }>();
   readonly #proposals: EventOf<'probe'>[] = [];
@@ -81,34 +79,24 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const id = identifyOperation(operation);
     let fate = this.#fates.get(id);
     if (!fate) {
-      fate = { pending: 0, refusals: [], forwards: [], entry: undefined, saves: [] };
+      fate = { pending: 0, refusals: [], forwards: [], entry: undefined };
       this.#fates.set(id, fate);
     }
     return fate;
   }
 
-  countDelivery({ operation, server }: SentRequest): void {
-    const fate = this.#fateOf(operation);
-    fate.pending++;
-    const received = this.#received.get(server);
-    if (received) received.push(fate);
-    else this.#received.set(server, [fate]);
+  countDelivery({ operation }: SentRequest): void {
+    this.#fateOf(operation).pending++;
   }
 
-  recordSave(save: Save): void {
-    for (const { entry, saves } of this.#received.get(save.node) ?? [])
-      if (!entry) saves.push(save);
-    this.#received.delete(save.node);
-  }
-
-  /** When a server put an operation into its log, where another one has taken its place. */
-  #proveProposal(operation: Operation, server: NodeId): Evidence[] {
+  /** The accepted proposals that hold an operation, oldest first. */
+  #findProposals(operation: Operation): { event: EventOf<'probe'>; index: number }[] {
     const id = identifyOperation(operation);
-    const save = this.#fateOf(operation).saves.find(
-      ({ node, cells }) =>
-        node === server && operationsIn(cells).some((one) => identifyOperation(one) === id),
-    );
-    return save ? [proof(save.at, server, `saves ${formatOperation(operation)} in its log`)] : [];
+    return this.#proposals.flatMap((event) => {
+      const { command, where } = event.data as { command: Plain; where: Proposed | null };
+      const holdsIt = operationsIn(command).some((one) => identifyOperation(one) === id);
+      return where && holdsIt ? [{ event, index: where.index }] : [];
+    });
   }
 
   /**
@@ -138,30 +126,25 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     this.#restores.set(event.node, event);
   }
 
-  /**
-   * A server that answers as soon as it applies an entry may have mistaken that entry for the
-   * request.
-   */
-  #findMistaken(server: NodeId, at: Millis): string | undefined {
+  /** The entry that a server applied right before its reply, perhaps taking it for the request. */
+  #proveApplied(server: NodeId, at: Millis): Evidence[] {
     const applied = this.#lastApplied.get(server);
-    if (applied?.at !== at) return undefined;
+    if (applied?.at !== at) return [];
     const { index, command } = applied.data as { index: number; command: Plain };
-    const other = operationsIn(command).map(formatOperation).join(', ') || 'another command';
-    return `applies ${formatEntry(index)}, which is ${other}`;
+    return [cite(applied, `applies ${formatEntry(index)}: ${formatCommand(command)}`)];
   }
 
   recordEntry(entry: AppliedEntry): void {
     for (const operation of entry.operations) {
       const fate = this.#fateOf(operation);
       fate.entry ??= entry;
-      fate.saves.length = 0;
       this.#checkRefusal(operation, fate);
     }
   }
 
   checkReply(event: ReplyEvent): void {
     const { request, reply, at } = event;
-    const { operation, server, client } = request;
+    const { operation, server } = request;
     const fate = this.#fateOf(operation);
     if (reply.status === 'not-leader') {
       fate.pending--;
@@ -170,15 +153,16 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     }
     if (reply.status !== 'ok' || fate.entry || !isChange(operation, reply.answer)) return;
     if (this.facts.isOutdated(request)) return;
-    const mistaken = this.#findMistaken(server, at);
-    const why = mistaken
-      ? `It ${mistaken}. No server has applied this request yet.`
-      : 'No server has applied an entry with this operation yet. If the entry is lost, the ' +
-        'answer was wrong.';
-    const text = `${server} answers ok to ${formatOperation(operation)} of ${client}. ${why}`;
+    const name = formatOperation(operation);
+    const proposal = this.#findProposals(operation).findLast((one) => one.event.node === server);
+    const text =
+      `${server} replied ok to ${describeCall(request)} before the grader saw any server apply ` +
+      'it.' +
+      (proposal ? '' : ' The grader recognizes a request in the log by its `operation` field.');
     this.report('answers-after-commit', server, text, [
-      ...(mistaken ? [...this.#proveProposal(operation, server), proof(at, server, mistaken)] : []),
-      proof(at, server, `answers ok to ${formatOperation(operation)}`),
+      ...(proposal ? [cite(proposal.event, `proposes ${name} as entry ${proposal.index}`)] : []),
+      ...this.#proveApplied(server, at),
+      cite(event.event, `replies ok to ${name}`),
     ]);
   }
 
@@ -187,14 +171,12 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const name = formatOperation(operation);
     const hasRefused = ({ node }: { readonly node: NodeId }): boolean =>
       fate.refusals.some(({ request }) => request.server === node);
-    const proposal = this.#proposals.filter(hasRefused).findLast(({ data }) => {
-      const { command, where } = data as { command: Plain; where: Proposed | null };
-      const isSame = (one: Operation) => identifyOperation(one) === identifyOperation(operation);
-      return where?.index === index % LOG_SPAN && operationsIn(command).some(isSame);
-    });
-    if (proposal) return cite(proposal, `proposes ${name} as ${formatEntry(index)}`);
+    const proposal = this.#findProposals(operation).findLast(
+      (one) => hasRefused(one.event) && one.index === index % LOG_SPAN,
+    );
+    if (proposal) return cite(proposal.event, `proposes ${name} as ${formatEntry(index)}`);
     const forward = fate.forwards.find(hasRefused);
-    return forward && cite(forward, `passes ${name} on to ${forward.to}`);
+    return forward && cite(forward, `forwards ${name} to ${forward.to}`);
   }
 
   /** A read that is executed in vain changes nothing. */
@@ -206,15 +188,15 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const own = refusals.filter(({ request }) => !cause || request.server === cause.node);
     const refusal = own.find(({ at }) => cause && at >= cause.at) ?? own.at(-1);
     if (!refusal) return;
-    const { server, client } = refusal.request;
+    const { server } = refusal.request;
     const [name, place] = [formatOperation(operation), formatEntry(entry.index)];
     const text =
-      `${server} refused ${name} of ${client} with not-leader, which promises that it is never ` +
-      `executed. But it is ${place} of the log, and was executed.`;
+      `${server} replied not-leader to ${describeCall(refusal.request)}, which promises that it ` +
+      `will never be executed. But the request was applied as ${place}.`;
     const events = [
       ...(cause ? [cause] : []),
-      proof(refusal.at, server, `answers not-leader to ${name}`),
-      proof(entry.at, entry.node, `applies ${place}: ${name}`),
+      cite(refusal.event, `replies not-leader to ${name}`),
+      cite(entry.event, `applies ${place}: ${name}`),
     ];
     this.report(
       'refusal-is-final',
@@ -231,36 +213,25 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     if (other?.value === value) return;
     const copy = { ...peeked, restore: this.#restores.get(server) };
     if (!other) return void this.#copies.set(place, copy);
-    const events = [other, copy].map((one) =>
-      proof(one.at, one.server, `holds ${formatValue(one.value)}`),
-    );
+    const events = [other, copy].map((one) => cite(one.event, `holds ${formatValue(one.value)}`));
     const restored = [copy, other].find(({ restore }) => restore)?.restore;
     const text = describeDifference(other, copy);
     if (!restored) return this.report('replicas-agree', server, text, events);
     const { lastIncludedIndex } = restored.data as { readonly lastIncludedIndex: number };
-    const restores = proof(
-      restored.at,
-      restored.node,
-      `restores entries 1 to ${lastIncludedIndex % LOG_SPAN}`,
-    );
+    const restores = cite(restored, `restores entries 1 to ${lastIncludedIndex % LOG_SPAN}`);
     this.report(
       'replicas-agree',
       server,
-      `${text} The data of ${restored.node} comes from a snapshot. ${SNAPSHOT_QUESTION}`,
+      `${text} ${restored.node} restored a snapshot earlier.`,
       [...events, restores].toSorted((a, b) => a.at - b.at),
     );
   }
 }
 
-const SNAPSHOT_QUESTION =
-  'Does your snapshot hold all of the state, and does restore put back exactly that? If so, does ' +
-  "executing a command use a clock, a random number, or the server's name?";
-
 function describeDifference(first: Copy, { server, applied, key, value }: Copy): string {
   const [before, now] = [formatValue(first.value), formatValue(value)];
-  const log = `the log up to ${formatEntry(applied)}. For key ${formatKey(key)}`;
+  const subject = `After ${formatEntry(applied)}, key ${formatKey(key)}`;
   return first.server === server
-    ? `${server} has twice had ${log}, it held ${before} the first time, but now it holds ${now}.`
-    : `${first.server} and ${server} have both applied ${log}, ${first.server} holds ${before}, ` +
-        `but ${server} holds ${now}.`;
+    ? `${subject} held ${before} on ${server} the first time, but now it holds ${now}.`
+    : `${subject} holds ${before} on ${first.server}, but ${now} on ${server}.`;
 }

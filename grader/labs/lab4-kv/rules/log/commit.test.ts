@@ -25,7 +25,9 @@ describe('answers-after-commit', () => {
     run.reply(came, ok(null));
     expect(run.brokenRules).toEqual(['answers-after-commit']);
     expect(run.violations[0]).toMatchObject({ node: 'n1' });
-    expect(run.violations[0]?.text).toMatch(/^n1 answers ok to put x v1 of c1\. No server has/);
+    expect(run.violations[0]?.text).toMatch(
+      /^n1 replied ok to c1's put x v1 before the grader saw/,
+    );
   });
 
   test('an entry with another operation does not count', () => {
@@ -36,13 +38,12 @@ describe('answers-after-commit', () => {
 
   test('the proof shows that the server had the request in its log', () => {
     const { run, came, operation } = asked();
-    const entries = [{ term: 1, command: { operation } }];
-    run.save('n1', { log: { lastIncludedIndex: 0, lastIncludedTerm: 0, entries } }).wait(5);
+    run.probe('n1', 'proposed', { command: { operation }, where: { index: 1, term: 1 } }).wait(5);
     run.apply({ operation: put('v2.') }).reply(came, ok(null));
     expect(run.violations[0]?.proof.map(({ text }) => text)).toEqual([
-      'saves put x v1 in its log',
-      'applies entry 1, which is put x v2',
-      'answers ok to put x v1',
+      'proposes put x v1 as entry 1',
+      'applies entry 1: put x v2',
+      'replies ok to put x v1',
     ]);
   });
 
@@ -91,7 +92,7 @@ describe('refusal-is-final', () => {
     run.wait(30).apply({ operation }, ['n2']);
     expect(run.brokenRules).toEqual(['refusal-is-final']);
     expect(run.violations[0]).toMatchObject({ node: 'n1' });
-    expect(run.violations[0]?.text).toContain('n1 refused put x v1 of c1 with not-leader');
+    expect(run.violations[0]?.text).toContain("n1 replied not-leader to c1's put x v1");
     expect(run.violations[0]?.proof.map(({ node }) => node)).toEqual(['n1', 'n2']);
   });
 
@@ -102,12 +103,12 @@ describe('refusal-is-final', () => {
     expect(run.violations[0]?.proof.map(({ node }) => node)).toEqual(['n2', 'n1']);
   });
 
-  test.each(['proposes', 'passes'])(
+  test.each(['proposes', 'forwards'])(
     'the server that %s it is blamed, not the last to refuse',
     (verb) => {
       const { run, came, operation } = asked();
       const where = { index: 1, term: 1 };
-      if (verb === 'passes') run.send('n1', 'n2', 'ClientRequest', { operation });
+      if (verb === 'forwards') run.send('n1', 'n2', 'ClientRequest', { operation });
       else run.probe('n1', 'proposed', { command: { operation }, where });
       run.wait(5).reply(came, REFUSED);
       run.wait(5).exchange(run.request('c1', 'n3', operation), REFUSED);
@@ -187,20 +188,16 @@ describe('replicas-agree', () => {
     run.peek('n1', 'v1.').peek('n2', null);
     expect(run.brokenRules).toEqual(['replicas-agree']);
     expect(run.violations[0]).toMatchObject({ node: 'n2' });
-    expect(run.violations[0]?.text).toBe(
-      'n1 and n2 have both applied the log up to entry 1. For key x, n1 holds v1, but n2 ' +
-        'holds nothing.',
-    );
+    expect(run.violations[0]?.text).toBe('After entry 1, key x holds v1 on n1, but nothing on n2.');
   });
 
-  test('if a copy comes from a snapshot, the report asks about the snapshot first', () => {
+  test('if a copy comes from a snapshot, the report says so', () => {
     const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
     run.peek('n1', 'v1.').crash('n1').start('n1');
     run.probe('n1', 'restore', { lastIncludedIndex: 1, data: {} }).peek('n1', null);
     expect(run.brokenRules).toEqual(['replicas-agree']);
     expect(run.violations[0]?.text).toContain(
-      'n1 has twice had the log up to entry 1. For key x, it held v1 the first time, but now it ' +
-        'holds nothing. The data of n1 comes from a snapshot. Does your snapshot hold',
+      'key x held v1 on n1 the first time, but now it holds nothing. n1 restored a snapshot',
     );
   });
 

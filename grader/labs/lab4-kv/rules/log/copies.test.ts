@@ -16,7 +16,7 @@ describe('restores-its-state', () => {
   test('a snapshot that is one entry ahead of its index is reported', () => {
     const run = restore(write(), 1, 'v2.');
     expect(run.brokenRules).toEqual(['restores-its-state']);
-    expect(run.violations[0]?.text).toContain('which entry 2 has left');
+    expect(run.violations[0]?.text).toContain('holds v2, the value from entry 2');
   });
 
   test('an empty text must not become nothing', () => {

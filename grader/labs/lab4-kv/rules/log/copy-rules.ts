@@ -1,9 +1,9 @@
 /** That a restored copy holds what the confirmed writes up to its snapshot have left. */
-import type { EventOf, Millis, NodeId } from '#harness';
+import type { EventOf, NodeId } from '#harness';
 import type { Index } from '#lab3';
 import type { Key, Operation, Value } from '../../../../../labs/lab4-kv/types.ts';
 import { Rules } from '../../../../kit/rules.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { formatKey, formatOperation, formatValue } from '../../story/labels.ts';
 import { requestsIn, valueAfter } from '../../story/wire.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -33,7 +33,7 @@ type LoggedWrite = {
   /** The order within an entry is up to the program, so two writes to one key there say nothing. */
   readonly isAlone: boolean;
   /** What it has left in its key, as soon as a server has told what it found. */
-  confirmed?: { readonly value: Value; readonly server: NodeId; readonly at: Millis };
+  confirmed?: { readonly value: Value; readonly event: ReplyEvent['event'] };
 };
 
 class CopyRules extends Rules<Context> {
@@ -41,13 +41,17 @@ class CopyRules extends Rules<Context> {
   /** By request: its first entry. Undefined if equal requests without a session have several. */
   readonly #byRequest = new Map<string, LoggedWrite | undefined>();
   /** By server: the last snapshot that it has restored, until it applies an entry. */
-  readonly #restored = new Map<NodeId, { readonly index: Index; readonly at: Millis }>();
+  readonly #restored = new Map<
+    NodeId,
+    { readonly index: Index; readonly event: EventOf<'probe'> }
+  >();
 
-  observeRestore({ node, name, data, at }: EventOf<'probe'>): void {
+  observeRestore(event: EventOf<'probe'>): void {
+    const { node, name, data } = event;
     if (name === 'apply' || name === 'servers') this.#restored.delete(node);
     if (name !== 'restore') return;
     const { lastIncludedIndex: index } = data as { readonly lastIncludedIndex: Index };
-    this.#restored.set(node, { index, at });
+    this.#restored.set(node, { index, event });
   }
 
   recordEntry({ index, command }: AppliedEntry): void {
@@ -64,15 +68,15 @@ class CopyRules extends Rules<Context> {
     }
   }
 
-  recordReply({ request: { operation, session, server }, reply, at }: ReplyEvent): void {
+  recordReply({ request: { operation, session }, reply, event }: ReplyEvent): void {
     if (reply.status !== 'ok' || operation.op === 'get') return;
     const id = identifyOperation(operation);
     const write = this.#byRequest.get(session ? identifySession(session) : id);
     if (write?.isAlone && identifyOperation(write.operation) === id)
-      write.confirmed ??= { value: valueAfter(reply.answer, operation), server, at };
+      write.confirmed ??= { value: valueAfter(reply.answer, operation), event };
   }
 
-  checkCopy({ server, applied, key, value, at }: Copy): void {
+  checkCopy({ server, applied, key, value, event }: Copy): void {
     const restored = this.#restored.get(server);
     if (restored?.index !== applied) return;
     const writes = this.#writes.get(key) ?? [];
@@ -81,18 +85,13 @@ class CopyRules extends Rules<Context> {
     const { index, operation, confirmed } = last;
     const origin = writes.findLast((one) => value && one.confirmed?.value === value);
     const text =
-      `${server} has restored a snapshot up to entry ${applied}. For key ${formatKey(key)}, it ` +
-      `holds ${formatValue(value)}${origin ? `, which entry ${origin.index} has left` : ''}. ` +
-      `But after entry ${applied}, the key held ${formatValue(confirmed.value)}, from entry ` +
-      `${index}.`;
+      `After ${server} restored a snapshot up to entry ${applied}, key ${formatKey(key)} holds ` +
+      `${formatValue(value)}${origin ? `, the value from entry ${origin.index}` : ''}. It should ` +
+      `hold ${formatValue(confirmed.value)}, the value from entry ${index}.`;
     const events = [
-      proof(
-        confirmed.at,
-        confirmed.server,
-        `confirms entry ${index}: ${formatOperation(operation)}`,
-      ),
-      proof(restored.at, server, `restores entries 1 to ${applied}`),
-      proof(at, server, `holds ${formatValue(value)}`),
+      cite(confirmed.event, `confirms entry ${index}: ${formatOperation(operation)}`),
+      cite(restored.event, `restores entries 1 to ${applied}`),
+      cite(event, `holds ${formatValue(value)}`),
     ];
     this.report(
       'restores-its-state',

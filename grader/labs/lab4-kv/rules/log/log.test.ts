@@ -30,12 +30,12 @@ describe('log-stays-short', () => {
     run.applyMany(1).saveLog('n2', 66).wait(200);
     expect(run.brokenRules).toEqual(['log-stays-short']);
     expect(run.violations[0]).toMatchObject({ node: 'n2' });
-    expect(run.violations[0]?.text).toContain('disk of n2 holds 61 entries that n2 has applied');
+    expect(run.violations[0]?.text).toContain("n2's disk holds 61 applied entries");
     const [first, last] = run.violations[0]?.proof ?? [];
-    expect(first?.text).toBe('has applied entry 61');
+    expect(first?.text).toBe('saves its log, having applied up to entry 61');
     expect(last).toMatchObject({
       at: (first?.at ?? 0) + 100,
-      text: 'still has a log from entry 1 on',
+      text: 'its log still starts at entry 1',
     });
   });
 
@@ -88,7 +88,7 @@ describe('snapshot-is-small', () => {
   test('a snapshot with all sessions that there ever were is reported', () => {
     const run = afterManyClerks().saveSnapshot('n1', 100, createSnapshot(100));
     expect(run.brokenRules).toEqual(['snapshot-is-small']);
-    expect(run.violations[0]?.text).toMatch(/^n1 saves a snapshot of \d+ bytes\. The data and 40/);
+    expect(run.violations[0]?.text).toMatch(/^n1 saved a snapshot of \d+ bytes\..* 40 sessions/);
   });
 
   test('40 sessions fit, whatever the form, with their requests and answers', () => {

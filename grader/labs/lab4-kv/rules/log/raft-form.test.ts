@@ -24,7 +24,8 @@ test("a log that Lab 3's rules cannot read breaks wire-format", () => {
   const { save, listOwnReports } = watch();
   expect(() => save([])).toThrow(TypeError);
   expect(listOwnReports()).toEqual([
-    'wire-format: In a save of n1, cell log should be an object. This is data of Lab 3.',
+    'wire-format: In a save by n1, cell log must be an object. This data comes from ' +
+      'your Lab 3 code.',
   ]);
 });
 

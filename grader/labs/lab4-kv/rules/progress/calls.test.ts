@@ -16,7 +16,7 @@ describe('ends-by-deadline', () => {
     run.wait(2);
     expect(run.brokenRules).toEqual(['ends-by-deadline']);
     expect(run.violations[0]).toMatchObject({ node: 'c1' });
-    expect(run.violations[0]?.text).toContain('put x v1 of c1 had 1000 ms. It is still open');
+    expect(run.violations[0]?.text).toContain('pending after 1030 ms. Its deadline was 1000 ms');
   });
 
   test('a call without an option has ten seconds', () => {
@@ -60,7 +60,7 @@ describe('honest-outcome', () => {
     run.wait(900).end(call, UNKNOWN);
     expect(run.brokenRules).toEqual(['honest-outcome']);
     expect(run.violations[0]).toMatchObject({ node: 'c1' });
-    expect(run.violations[0]?.text).toContain('ended with unknown after 900 ms. It had 1000 ms');
+    expect(run.violations[0]?.text).toContain('after 900 ms, but its deadline was 1000 ms');
   });
 
   test('there is no third outcome', () => {

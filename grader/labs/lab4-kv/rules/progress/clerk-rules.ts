@@ -1,11 +1,10 @@
 /** When a clerk ends a call, and with what. */
 import type { EventOf, Millis, NodeId } from '#harness';
-import type { Evidence } from '../../../../kit/monitor.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
-import { calledProof, describeCall, type StoreCall } from '../facts/store-calls.ts';
+import { calledProof, describeCall, returnedProof, type StoreCall } from '../facts/store-calls.ts';
 
 const RULES = ['ends-by-deadline', 'honest-outcome'] as const;
 type Context = RuleContext<typeof RULES>;
@@ -35,18 +34,21 @@ const RECHECK_INTERVAL: Millis = 50;
 class ClerkRules extends RulesWithFacts<Context, RunFacts> {
   readonly #expiries = new Map<string, Millis>();
   /** The last request that each node has sent. */
-  readonly #requests = new Map<NodeId, Evidence>();
+  readonly #requests = new Map<
+    NodeId,
+    { readonly event: EventOf<'send'>; readonly method?: string }
+  >();
 
   recordExpiry(client: string, at: Millis): void {
     this.#expiries.set(client, at);
   }
 
-  recordSend({ node, to, message, at }: EventOf<'send'>): void {
-    const { kind, method } = (message ?? {}) as {
+  recordSend(event: EventOf<'send'>): void {
+    const { kind, method } = (event.message ?? {}) as {
       readonly kind?: string;
       readonly method?: string;
     };
-    if (kind === 'rpc') this.#requests.set(node, proof(at, node, `sends ${method} to ${to}`));
+    if (kind === 'rpc') this.#requests.set(event.node, { event, ...(method && { method }) });
   }
 
   /** How long the client has been able to work on a call. */
@@ -69,13 +71,15 @@ class ClerkRules extends RulesWithFacts<Context, RunFacts> {
       return this.context.after(Math.max(left, RECHECK_INTERVAL), () => this.#checkEnded(call));
     const now = this.context.now();
     const text =
-      `${describeCall(call)} had ${formatMs(call.within)}. It is still open ` +
-      `${formatMs(now - call.at)} after it began.`;
+      `${describeCall(call)} is still pending after ${formatMs(now - call.at)}. Its deadline was ` +
+      `${formatMs(call.within)}.`;
     const last = this.#requests.get(call.client);
     this.report('ends-by-deadline', call.client, text, [
       calledProof(call),
-      ...(last && last.at >= call.at ? [last] : []),
-      proof(now, call.client, 'the call is still open'),
+      ...(last && last.event.at >= call.at
+        ? [cite(last.event, `sends ${last.method} to ${last.event.to}`)]
+        : []),
+      proof(now, call.client, 'the call is still pending'),
     ]);
   }
 
@@ -83,20 +87,22 @@ class ClerkRules extends RulesWithFacts<Context, RunFacts> {
     if (call.askedServer !== undefined || call.endedAt === undefined || call.status === 'ok')
       return;
     if (call.status !== 'unknown') {
-      const text = `${describeCall(call)} ended with "${call.status}": only ok and unknown exist.`;
-      return this.report('honest-outcome', call.client, text, [calledProof(call)]);
+      const text = `${describeCall(call)} returned "${call.status}" instead of ok or unknown.`;
+      return this.report('honest-outcome', call.client, text, [
+        calledProof(call),
+        returnedProof(call, 'the clerk returns'),
+      ]);
     }
     const clock = this.facts.world.node(call.client).clock.fastestSince(call.at);
     const used = (at - call.at) * clock;
     const isExpired = (this.#expiries.get(call.client) ?? -1) >= call.at;
     if (isExpired || used >= call.within - tolerance(call.within)) return;
     const text =
-      `${describeCall(call)} ended with unknown after ${formatMs(at - call.at)}. It had ` +
-      `${formatMs(call.within)}, and its session was not forgotten: the clerk could have asked ` +
-      `again.`;
+      `${describeCall(call)} returned unknown after ${formatMs(at - call.at)}, but its deadline ` +
+      `was ${formatMs(call.within)}, and the clerk had not received session-expired.`;
     this.report('honest-outcome', call.client, text, [
       calledProof(call),
-      proof(at, call.client, 'the clerk returns unknown'),
+      returnedProof(call, 'the clerk returns unknown'),
     ]);
   }
 }

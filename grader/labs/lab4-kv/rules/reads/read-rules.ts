@@ -1,14 +1,14 @@
 /** Part D: what a read costs, and who answers it. */
-import type { EventOf, Millis, NodeId, Plain, RpcMessage, TraceEvent } from '#harness';
+import type { EventOf, Millis, Plain, RpcMessage, TraceEvent } from '#harness';
 import type { Index, Proposed, Term } from '#lab3';
 import { formatOperation } from '../../story/labels.ts';
 import { operationsIn, parseClientRequest } from '../../story/wire.ts';
-import { formatMs, proof } from '../../../../kit/values.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { ClusterQuiet } from '../facts/quiet.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
-import { calledProof, type StoreCall } from '../facts/store-calls.ts';
+import { calledProof, describeCall, returnedProof, type StoreCall } from '../facts/store-calls.ts';
 
 const RULES = ['reads-write-nothing', 'every-server-reads'] as const;
 type Context = RuleContext<typeof RULES>;
@@ -32,8 +32,7 @@ export const readRules = {
 
 /** A request that a server has received from a client, and has not answered. */
 type WaitingRequest = {
-  readonly server: NodeId;
-  readonly at: Millis;
+  readonly event: EventOf<'deliver'>;
   /** Undefined if it may have to write something. */
   readonly read: string | undefined;
 };
@@ -62,26 +61,28 @@ class ReadEntries extends RulesWithFacts<Context, RunFacts> {
     if (event.type === 'deliver') return this.#observeRequest(event);
     if (event.type === 'send') return this.#observeReply(event.message as RpcMessage);
     if (event.type === 'crash')
-      for (const [delivery, { server }] of this.#waiting)
-        if (server === event.node) this.#waiting.delete(delivery);
+      for (const [delivery, request] of this.#waiting)
+        if (request.event.node === event.node) this.#waiting.delete(delivery);
     if (event.type === 'probe' && event.name === 'proposed') this.#observeProposal(event);
   }
 
-  #observeRequest({ node: server, at, message, delivery }: EventOf<'deliver'>): void {
+  #observeRequest(event: EventOf<'deliver'>): void {
+    const { message, delivery } = event;
     const { kind, method } = message as RpcMessage;
     const isRequest = method === 'ClientRequest' || method === 'RegisterClient';
     if (kind !== 'rpc' || !isRequest) return;
     const operation = parseClientRequest(message)?.args.operation;
     const read = operation?.op === 'get' ? formatOperation(operation) : undefined;
     if (read !== undefined) this.#reads++;
-    this.#waiting.set(delivery, { server, at, read });
+    this.#waiting.set(delivery, { event, read });
   }
 
   #observeReply(message: RpcMessage): void {
     if (message.kind === 'rpc-reply') this.#waiting.delete(message.delivery);
   }
 
-  #observeProposal({ node, at, data }: EventOf<'probe'>): void {
+  #observeProposal(event: EventOf<'probe'>): void {
+    const { node, data } = event;
     const { command, where } = data as { command: Plain; where: Proposed | null };
     if (!where) return;
     const first = this.#firstIndexes.get(where.term) ?? where.index;
@@ -93,12 +94,11 @@ class ReadEntries extends RulesWithFacts<Context, RunFacts> {
     this.#entries += Math.max(1, operations.length);
     if (this.#entries <= MAX_OTHER_ENTRIES || this.#entries * 2 <= this.#reads) return;
     const text =
-      `${node} adds entry ${where.index} to the log, although only reads are waiting. So far, ` +
-      `${this.#entries} of ${this.#reads} reads have added an entry, although no fault affected ` +
-      'the leader.';
+      `${node} proposed entry ${where.index} while only reads were pending. That makes ` +
+      `${this.#entries} such entries for ${this.#reads} reads, without any fault.`;
     this.report('reads-write-nothing', node, text, [
-      proof(read.at, read.server, `receives ${read.read}`),
-      proof(at, node, `adds entry ${where.index} to the log`),
+      cite(read.event, `receives ${read.read}`),
+      cite(event, `proposes entry ${where.index}`),
     ]);
   }
 
@@ -106,7 +106,7 @@ class ReadEntries extends RulesWithFacts<Context, RunFacts> {
   #findOnlyCause(): WaitingRequest | undefined {
     const { since = Infinity } = this.#quiet;
     const waiting = [...this.#waiting.values()];
-    const isOnlyReads = waiting.every(({ read, at }) => read !== undefined && at > since);
+    const isOnlyReads = waiting.every(({ read, event }) => read !== undefined && event.at > since);
     return isOnlyReads ? waiting[0] : undefined;
   }
 }
@@ -117,19 +117,18 @@ class ReadEntries extends RulesWithFacts<Context, RunFacts> {
 const SETTLING_TIME: Millis = 500;
 
 function checkServer({ report }: Context, quiet: ClusterQuiet, call: StoreCall): void {
-  const { askedServer, status, operation, endedAt, at, client } = call;
+  const { askedServer, status, operation, endedAt, at } = call;
   const isRefused = status === 'not-leader' || status === 'unknown';
   if (askedServer === undefined || endedAt === undefined || !isRefused) return;
   const { leader, since = Infinity } = quiet;
   if (operation.op !== 'get' || !leader) return;
   if (Math.max(leader.since, since) + SETTLING_TIME > at) return;
   const text =
-    `${askedServer} answered ${formatOperation(operation)} with ${status}. But ` +
-    `${leader.node} has led term ${leader.term} at least since ` +
-    `${formatMs(leader.since)}, and no fault has affected the cluster.`;
+    `${askedServer} replied ${status} to ${describeCall(call)}, although ${leader.node} has led ` +
+    `term ${leader.term} without a fault since ${formatMs(leader.since)}.`;
   report('every-server-reads', askedServer, text, [
-    proof(leader.since, leader.node, `leads term ${leader.term}`),
+    cite(leader.event, `leads term ${leader.term}`),
     calledProof(call),
-    proof(endedAt, client, `is answered: ${status}`),
+    returnedProof(call, `receives ${status}`),
   ]);
 }

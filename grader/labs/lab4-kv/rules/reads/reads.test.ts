@@ -38,7 +38,7 @@ describe('reads-write-nothing', () => {
     run.readWithEntry(command);
     expect(run.brokenRules).toEqual(['reads-write-nothing']);
     expect(run.violations[0]).toMatchObject({ node: 'n1' });
-    expect(run.violations[0]?.text).toContain('So far, 3 of 3 reads have added an entry');
+    expect(run.violations[0]?.text).toContain('3 such entries for 3 reads');
   });
 
   test('a program may write something from time to time, whoever reads', () => {
@@ -87,7 +87,7 @@ describe('every-server-reads', () => {
     run.end(run.ask('c1', 'n2', get()), reply);
     expect(run.brokenRules).toEqual(['every-server-reads']);
     expect(run.violations[0]).toMatchObject({ node: 'n2' });
-    expect(run.violations[0]?.text).toContain('n1 has led term 1 at least since 300 ms');
+    expect(run.violations[0]?.text).toContain('n1 has led term 1 without a fault since 300 ms');
   });
 
   test('it may refuse a write, and a read while the leader is new', () => {

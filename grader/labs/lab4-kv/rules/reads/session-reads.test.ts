@@ -25,14 +25,14 @@ describe('own-writes', () => {
     run.readCopy('c1', old);
     expect(run.brokenRules).toEqual(['own-writes']);
     expect(run.violations[0]).toMatchObject({ node: 'c1' });
-    expect(run.violations[0]?.text).toContain('The same clerk had written v1.v2 before');
+    expect(run.violations[0]?.text).toContain('had already written the newer value v1.v2');
   });
 
   test('a session read that is older than one before it is reported', () => {
     const run = new SessionRun().write('c2', put('v1.'), null).write('c2', put('v2.'), 'v1.');
     run.readCopy('c1', 'v2.').readCopy('c1', 'v1.');
     expect(run.brokenRules).toEqual(['own-writes']);
-    expect(run.violations[0]?.text).toContain('The same clerk had read v2 before');
+    expect(run.violations[0]?.text).toContain('had already read the newer value v2');
   });
 
   test('it may miss what others have written, also another clerk of its client', () => {

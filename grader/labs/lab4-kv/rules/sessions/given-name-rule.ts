@@ -1,6 +1,6 @@
 /** That clerks do not make up their names once servers can forget them. */
 import type { MonitorFactory } from '../../../../kit/monitor.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { formatOperation } from '../../story/labels.ts';
 import { parseClientRequest, parseGivenName } from '../../story/wire.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -14,14 +14,16 @@ export const givenNameMonitor: MonitorFactory = {
     return {
       observe(event) {
         if (event.type !== 'send') return;
-        const { node, to, at, message } = event;
+        const { node, to, message } = event;
         const name = parseGivenName(message);
         if (name !== undefined) given.add(name);
         const { operation, session } = parseClientRequest(message)?.args ?? {};
         if (!operation || !session || given.has(session.clientId)) return;
-        const text = `${node} calls itself ${session.clientId}. No server has given it that name.`;
+        const text =
+          `${node} used the client ID ${session.clientId}, but no server has returned that as ` +
+          'the clientId of a RegisterClient reply.';
         report('uses-given-name', node, text, [
-          proof(at, node, `sends ${formatOperation(operation)} to ${to} under this name`),
+          cite(event, `sends ${formatOperation(operation)} to ${to} with this ID`),
         ]);
       },
     };

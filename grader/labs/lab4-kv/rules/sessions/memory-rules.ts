@@ -1,10 +1,10 @@
 /** How long a server remembers a session. */
-import type { Plain, RpcMessage, TraceEvent } from '#harness';
+import type { EventOf, Plain, RpcMessage } from '#harness';
 import type { Index } from '#lab3';
 import type { Session } from '../../../../../labs/lab4-kv/types.ts';
 import { formatOperation } from '../../story/labels.ts';
 import { operationsIn, parseGivenName } from '../../story/wire.ts';
-import { formatMs, isFields, proof } from '../../../../kit/values.ts';
+import { cite, formatMs, isFields } from '../../../../kit/values.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -49,7 +49,8 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
   readonly #namedAfter = new Map<string, Index>();
   readonly #uses: EntryUses[] = [];
 
-  observeRegistration({ node, message, at }: TraceEvent & { readonly type: 'send' }): void {
+  observeRegistration(event: EventOf<'send'>): void {
+    const { message } = event;
     const { kind, method, call = 0 } = (message ?? {}) as Partial<RpcMessage>;
     if (method !== 'RegisterClient') return;
     if (kind === 'rpc') return void this.#registering.set(call, this.facts.lastApplied);
@@ -57,7 +58,7 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
     const index = this.#registering.get(call);
     if (index === undefined || clientId === undefined) return;
     this.#namedAfter.set(clientId, index);
-    this.#confirm(clientId, index, proof(at, node, `registers client ${clientId}`));
+    this.#confirm(clientId, index, cite(event, `registers client ${clientId}`));
   }
 
   #confirm(clientId: string, index: Index, evidence: Evidence): void {
@@ -74,7 +75,7 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
     this.#uses.push({ index, clients, registrations: countRegistrations(command) });
   }
 
-  checkReply({ request, reply, at }: ReplyEvent): void {
+  checkReply({ request, reply, event }: ReplyEvent): void {
     const { session, server, operation } = request;
     if (!session) return;
     const { clientId } = session;
@@ -83,20 +84,20 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
       return this.#confirm(
         clientId,
         index,
-        proof(at, server, `confirms ${formatOperation(operation)} of client ${clientId}`),
+        cite(event, `confirms ${formatOperation(operation)} for client ${clientId}`),
       );
     }
     if (reply.status !== 'session-expired') return;
     const last = this.#confirmed.get(clientId);
     const others = this.#countSessionsAfter(last?.index ?? 0, clientId);
     if (others >= MIN_KEPT_SESSIONS) return;
-    const since = last ? `Since ${formatMs(last.proof.at)}, when it was in use,` : 'So far,';
+    const since = last ? `since it was last used at ${formatMs(last.proof.at)}` : 'so far';
     const text =
-      `${server} says that the session of client ${clientId} is forgotten. ${since} at most ` +
-      `${others} other sessions were used, but a server must keep the last ${MIN_KEPT_SESSIONS}.`;
+      `${server} replied session-expired to client ${clientId}, but at most ${others} other ` +
+      `sessions have been used ${since}. A server must keep the last ${MIN_KEPT_SESSIONS}.`;
     this.report('keeps-recent-sessions', server, text, [
       ...(last ? [last.proof] : []),
-      proof(at, server, `answers session-expired to ${formatOperation(operation)}`),
+      cite(event, `replies session-expired to ${formatOperation(operation)}`),
     ]);
   }
 

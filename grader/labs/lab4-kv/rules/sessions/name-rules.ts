@@ -1,6 +1,6 @@
 /** That each clerk has a name of its own. */
 import { formatOperation } from '../../story/labels.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { RunWatcher } from '../facts/run-facts.ts';
 import {
@@ -27,30 +27,30 @@ export const nameRules = {
         callers.set(id, callers.has(id) ? undefined : call);
       },
       onRequest(request) {
-        const { client, session, operation, at } = request;
+        const { client, session, operation, event } = request;
         const call = callers.get(identifyOperation(operation));
         if (!session || operation.op === 'get' || call?.clerk === undefined) return;
         const owner = owners.get(session.clientId);
         if (!owner) return void owners.set(session.clientId, { call, request });
         if (isOfSameClerk(owner.call, call)) return;
         const text =
-          `${describeClerk(call)} calls itself ${session.clientId}. That is the name of ` +
-          `${describeOwner(owner.call, call)}: the servers cannot tell the two apart.`;
+          `${describeClerk(call)} used the client ID ${session.clientId}, and so did ` +
+          `${describeOwner(owner.call, call)}. The servers can't tell them apart.`;
         report('one-name-per-clerk', client, text, [
-          proof(owner.request.at, owner.call.client, describeRequest(owner.request)),
-          proof(at, client, describeRequest(request)),
+          cite(owner.request.event, describeRequest(owner.request)),
+          cite(event, describeRequest(request)),
         ]);
       },
     };
   },
 };
 
-const describeClerk = ({ client, clerk }: StoreCall): string => `clerk ${clerk} of ${client}`;
+const describeClerk = ({ client, clerk }: StoreCall): string => `${client}'s clerk ${clerk}`;
 
 /** A clerk does not survive a crash of its machine. */
 const describeOwner = (owner: StoreCall, other: StoreCall): string =>
   describeClerk(owner) +
-  (owner.client === other.client && owner.life !== other.life ? ' before the crash' : '');
+  (owner.client === other.client && owner.life !== other.life ? ' before the restart' : '');
 
 const describeRequest = ({ operation, server, session }: SentRequest): string =>
   `sends ${formatOperation(operation)} to ${server} as client ${session?.clientId}`;

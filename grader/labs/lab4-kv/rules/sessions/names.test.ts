@@ -12,8 +12,8 @@ describe('one-name-per-clerk', () => {
     expect(run.brokenRules).toEqual(['one-name-per-clerk']);
     expect(run.violations[0]).toMatchObject({ node: 'c1' });
     expect(run.violations[0]?.text).toBe(
-      'clerk 1 of c1 calls itself a. That is the name of clerk 0 of c1: the servers cannot tell ' +
-        'the two apart.',
+      "c1's clerk 1 used the client ID a, and so did c1's clerk 0. The servers can't " +
+        'tell them apart.',
     );
   });
 
@@ -22,7 +22,7 @@ describe('one-name-per-clerk', () => {
     run.crash('c1').start('c1').call('c1', put('v2.'));
     run.request('c1', 'n1', put('v2.'), 'a 2');
     expect(run.brokenRules).toEqual(['one-name-per-clerk']);
-    expect(run.violations[0]?.text).toContain('clerk 0 of c1 before the crash');
+    expect(run.violations[0]?.text).toContain("c1's clerk 0 before the restart");
   });
 
   test('a clerk may have several names, and ask several servers', () => {
@@ -62,7 +62,8 @@ describe('uses-given-name', () => {
     run.request('c1', 'n1', get(), 'c1-0.25 1');
     expect(run.brokenRules).toEqual(['uses-given-name']);
     expect(run.violations[0]?.text).toBe(
-      'c1 calls itself c1-0.25. No server has given it that name.',
+      'c1 used the client ID c1-0.25, but no server has returned that as the clientId ' +
+        'of a RegisterClient reply.',
     );
   });
 

@@ -1,7 +1,7 @@
 /** That a server forgets sessions: those of a snapshot are too short to count them by its size. */
 import type { Index } from '#lab3';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { Rules } from '../../../../kit/rules.ts';
 import { formatOperation } from '../../story/labels.ts';
 import { sessionsIn } from './memory-rules.ts';
@@ -42,11 +42,14 @@ class OldSessionsRule extends Rules<Context> {
     }
   }
 
-  checkReply({ request: { session, server, operation }, reply, at }: ReplyEvent): void {
+  checkReply({ request: { session, server, operation }, reply, event }: ReplyEvent): void {
     const index = session && this.#entries.get(identifySession(session));
     if (!session || index === undefined || reply.status !== 'ok') return;
     const { clientId } = session;
-    const answers = proof(at, server, `answers ${formatOperation(operation)} of ${clientId}`);
+    const answers = cite(
+      event,
+      `replies ok to ${formatOperation(operation)} from client ${clientId}`,
+    );
     const before = this.#spans.get(clientId);
     if (before && before.to >= index) return;
     this.#spans.set(clientId, { from: index, proof: answers, ...before, to: index });
@@ -54,9 +57,8 @@ class OldSessionsRule extends Rules<Context> {
     const [oldest] = known;
     if (!oldest || known.length <= MAX_KEPT_SESSIONS) return;
     const text =
-      `${server} and its group have kept ${known.length} sessions at the same time: each of ` +
-      `them was used before entry ${known.at(-1)?.from} and after it. At most ` +
-      `${MAX_KEPT_SESSIONS} may be kept.`;
+      `The servers kept ${known.length} sessions at once: each was in use both before and after ` +
+      `entry ${known.at(-1)?.from}. The limit is ${MAX_KEPT_SESSIONS}.`;
     this.report('forgets-old-sessions', server, text, [oldest.proof, answers]);
   }
 

@@ -1,8 +1,8 @@
 /** One name and number for a call, and one answer for it. */
-import type { Millis, NodeId } from '#harness';
+import type { NodeId } from '#harness';
 import type { Session, Value } from '../../../../../labs/lab4-kv/types.ts';
 import { formatOperation, formatReply, formatValue } from '../../story/labels.ts';
-import { proof } from '../../../../kit/values.ts';
+import { cite } from '../../../../kit/values.ts';
 import { Rules } from '../../../../kit/rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { ReplyEvent, RunFacts, RunWatcher } from '../facts/run-facts.ts';
@@ -10,6 +10,7 @@ import {
   calledProof,
   describeCall,
   identifyOperation,
+  returnedProof,
   type SentRequest,
   type StoreCall,
 } from '../facts/store-calls.ts';
@@ -30,15 +31,15 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       numbers.recordExpiry(event);
       answers.recordReply(event);
     },
-    onCallEnded(call, at) {
+    onCallEnded(call) {
       numbers.recordEnd(call);
-      answers.checkCall(call, at);
+      answers.checkCall(call);
     },
   };
 }
 
 const formatSession = ({ clientId, sequenceNum }: Session): string =>
-  `client ${clientId}, number ${sequenceNum}`;
+  `client ${clientId}, sequence number ${sequenceNum}`;
 export const identifySession = ({ clientId, sequenceNum }: Session): string =>
   `${clientId} ${sequenceNum}`;
 
@@ -83,13 +84,11 @@ class NumberRules extends Rules<Context> {
     this.#checkOtherNumber(request, session);
   }
 
-  #checkNumbered({ client, server, operation, at }: SentRequest): void {
+  #checkNumbered({ client, server, operation, event }: SentRequest): void {
     if (!this.#openWrites.has(`${client} ${identifyOperation(operation)}`)) return;
-    const what = `sends ${formatOperation(operation)} to ${server} without a session`;
-    const text =
-      `${client} ${what}. If ${client} repeats the request, no server can recognize the ` +
-      'repetition.';
-    this.report('one-number-per-call', client, text, [proof(at, client, what)]);
+    const what = `${formatOperation(operation)} to ${server} without a session`;
+    const text = `${client} sent ${what}, so no server could recognize a retry as a duplicate.`;
+    this.report('one-number-per-call', client, text, [cite(event, `sends ${what}`)]);
   }
 
   /** A client that has crashed remembers no number, so a call never goes on in another life. */
@@ -100,11 +99,11 @@ class NumberRules extends Rules<Context> {
     const isSameCall =
       before.client === client && before.life === life && isSameOperation(before, request);
     if (isSameCall) return;
-    const user = before.client === client ? 'It' : before.client;
-    const when = before.client === client && before.life !== life ? ', before it crashed' : '';
+    const when = before.client === client && before.life !== life ? ' before the restart' : '';
     const text =
-      `${client} sends ${formatOperation(operation)} as ${formatSession(session)}. ${user} had ` +
-      `used that number for ${formatOperation(before.operation)}${when}.`;
+      `${client} sent ${formatOperation(operation)} as ${formatSession(session)}. ` +
+      `${before.client} had already used that pair for ` +
+      `${formatOperation(before.operation)}${when}.`;
     this.#report(before, request, text);
   }
 
@@ -119,17 +118,15 @@ class NumberRules extends Rules<Context> {
     // If the forgotten session had executed the write, other rules will see it twice.
     if (this.#expired.has(before.session.clientId)) return void this.#byWrite.set(id, request);
     const text =
-      `${client} sends ${formatOperation(operation)} again, with another number: first as ` +
-      `${formatSession(before.session)}, now as ${formatSession(session)}. No server can ` +
-      'see that both requests belong to one call.';
+      `${client} sent ${formatOperation(operation)} as ${formatSession(before.session)}, and ` +
+      `retried it as ${formatSession(session)}. No server can tell that this is one call.`;
     this.#report(before, request, text);
   }
 
   #report(before: SentRequest, now: SentRequest, text: string): void {
     const describe = (one: SentRequest) =>
-      proof(
-        one.at,
-        one.client,
+      cite(
+        one.event,
         `sends ${formatOperation(one.operation)} to ${one.server} as ` +
           (one.session ? formatSession(one.session) : 'nobody'),
       );
@@ -138,7 +135,7 @@ class NumberRules extends Rules<Context> {
 
   /** Reads may be done anew: they change nothing. */
   checkReply(event: ReplyEvent): void {
-    const { request, reply, at } = event;
+    const { request, reply } = event;
     const { session, operation, server } = request;
     if (!session || reply.status !== 'ok' || operation.op === 'get') return;
     const first = this.#firstAnswers.get(identifySession(session));
@@ -148,12 +145,11 @@ class NumberRules extends Rules<Context> {
     }
     if (first.answer === reply.answer || !isSameOperation(first.request, request)) return;
     const text =
-      `The first reply to ${formatOperation(operation)} of ${request.client} was: ` +
-      `${formatReply(first.reply)}. To the repeated request, ${server} replies: ` +
-      `${formatReply(reply)}.`;
+      `The first reply to ${describeCall(request)} was "${formatReply(first.reply)}", but ` +
+      `${server} replied "${formatReply(reply)}" to a duplicate.`;
     this.report('repeats-first-answer', server, text, [
-      proof(first.at, first.request.server, `replies: ${formatReply(first.reply)}`),
-      proof(at, server, `replies to the same number: ${formatReply(reply)}`),
+      cite(first.event, `replies: ${formatReply(first.reply)}`),
+      cite(event.event, `replies to the duplicate: ${formatReply(reply)}`),
     ]);
   }
 }
@@ -174,7 +170,7 @@ class AnswerRule extends Rules<Context> {
     this.#received.set(request.client, answers);
   }
 
-  checkCall(call: StoreCall, at: Millis): void {
+  checkCall(call: StoreCall): void {
     const { client, life, status, answer, askedServer } = call;
     if (status !== 'ok' || askedServer !== undefined) return;
     const isOwn = ({ request, answer: received }: ReceivedAnswer): boolean =>
@@ -185,11 +181,11 @@ class AnswerRule extends Rules<Context> {
     // It is nearly always the last one.
     if (this.#received.get(client)?.findLast(isOwn)) return;
     const text =
-      `${describeCall(call)} ended with: found ${formatValue(answer ?? null)}. But no reply to ` +
-      'its requests contained that answer.';
+      `${describeCall(call)} returned ${formatValue(answer ?? null)}, but the clerk had not ` +
+      'received an ok reply to this call with that `answer`.';
     this.report('returns-own-answer', client, text, [
       calledProof(call),
-      proof(at, client, `the clerk returns: found ${formatValue(answer ?? null)}`),
+      returnedProof(call, `the clerk returns: found ${formatValue(answer ?? null)}`),
     ]);
   }
 }

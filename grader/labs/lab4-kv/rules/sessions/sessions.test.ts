@@ -19,7 +19,8 @@ describe('one-number-per-call', () => {
     expect(run.brokenRules).toEqual(['one-number-per-call']);
     expect(run.violations[0]).toMatchObject({ node: 'c1' });
     expect(run.violations[0]?.text).toBe(
-      'c1 sends put x v2 as client a, number 1. It had used that number for put x v1.',
+      'c1 sent put x v2 as client a, sequence number 1. c1 had already used that pair ' +
+        'for put x v1.',
     );
   });
 
@@ -30,7 +31,7 @@ describe('one-number-per-call', () => {
     run.request('c1', 'n2', append('v1.'), 'a 2');
     expect(run.brokenRules).toEqual(['one-number-per-call']);
     expect(run.violations[0]?.text).toContain(
-      'first as client a, number 1, now as client a, number 2',
+      'number 1, and retried it as client a, sequence number 2',
     );
   });
 
@@ -52,16 +53,14 @@ describe('one-number-per-call', () => {
     run.call('c2', get());
     run.request('c2', 'n1', get(), 'a 1');
     expect(run.brokenRules).toEqual(['one-number-per-call']);
-    expect(run.violations[0]?.text).toContain('c1 had used that number for get x.');
+    expect(run.violations[0]?.text).toContain('c1 had already used that pair for get x.');
   });
 
   test('a name that comes back after a crash is reported', () => {
     const run = new HandWrittenKvRun().complete('c1', get(), null, 'a 1');
     run.crash('c1').start('c1').call('c1', get());
     run.request('c1', 'n1', get(), 'a 1');
-    expect(run.violations[0]?.text).toContain(
-      'It had used that number for get x, before it crashed.',
-    );
+    expect(run.violations[0]?.text).toContain('used that pair for get x before the restart.');
   });
 
   test('all requests of a call may leave together, and later copies carry the same number', () => {
@@ -111,8 +110,8 @@ describe('repeats-first-answer', () => {
     expect(run.brokenRules).toEqual(['repeats-first-answer']);
     expect(run.violations[0]).toMatchObject({ node: 'n2' });
     expect(run.violations[0]?.text).toBe(
-      'The first reply to append x v1 of c1 was: found nothing. To the repeated request, n2 ' +
-        'replies: found v1.',
+      'The first reply to c1\'s append x v1 was "found nothing", but n2 replied "found ' +
+        'v1" to a duplicate.',
     );
   });
 
@@ -149,7 +148,7 @@ describe('returns-own-answer', () => {
     run.end(call, ok(''));
     expect(run.brokenRules).toContain('returns-own-answer');
     expect(run.violations[0]).toMatchObject({ node: 'c1' });
-    expect(run.violations[0]?.text).toContain("get x of c1 ended with: found ''.");
+    expect(run.violations[0]?.text).toContain("c1's get x returned '', but");
   });
 
   test('the answer to an equal call before it is not its own', () => {
@@ -189,9 +188,7 @@ describe('keeps-recent-sessions', () => {
     const run = afterOthers(19);
     expect(retry(run)).toEqual(['keeps-recent-sessions']);
     expect(run.violations[0]).toMatchObject({ node: 'n1' });
-    expect(run.violations[0]?.text).toContain(
-      'at most 19 other sessions were used, but a server must keep the last 20',
-    );
+    expect(run.violations[0]?.text).toContain('at most 19 other sessions have been used since');
     expect(retry(afterOthers(20))).toEqual([]);
   });
 
@@ -244,7 +241,7 @@ describe('keeps-recent-sessions', () => {
   test('a server that says session-expired to everything is reported', () => {
     const run = new HandWrittenKvRun();
     run.exchange(run.request('c1', 'n1', get(), 'a 1'), EXPIRED);
-    expect(run.violations[0]?.text).toContain('So far, at most 0 other sessions were used');
+    expect(run.violations[0]?.text).toContain('at most 0 other sessions have been used so far');
   });
 });
 

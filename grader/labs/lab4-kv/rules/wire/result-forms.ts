@@ -10,13 +10,14 @@ const OUTCOME: ResultForm = {
     const { status, answer } = isFields(outcome) ? outcome : {};
     return outcome === null || (status === 'ok' ? isValue(answer) : typeof status === 'string');
   },
-  expected: "{ status: 'ok', answer } with a text or null as answer, or { status: 'unknown' }",
+  expected:
+    "{ status: 'ok', answer } with a string or null as the answer, or { status: 'unknown' }",
 };
 
 export const kvResultForms: Readonly<Record<string, ResultForm>> = {
   call: OUTCOME,
   ask: OUTCOME,
-  peek: { fits: isValue, expected: 'a text or null' },
+  peek: { fits: isValue, expected: 'a string or null' },
 };
 
 export const resultMonitor = createResultMonitor('wire-format', kvResultForms);

@@ -70,7 +70,9 @@ describe('tells-what-was-there', () => {
     run.wait(1).execute('s1', get(), null);
     expect(run.brokenRules).toEqual(['tells-what-was-there']);
     expect(run.violations[0]).toMatchObject({ node: 's1' });
-    expect(run.violations[0]?.text).toBe("get x returned nothing. But the key x held '' before.");
+    expect(run.violations[0]?.text).toBe(
+      "get x returned nothing, but key x held '' before the operation.",
+    );
   });
 
   test('all operations, on nothing, on an empty text, and on a text', () => {

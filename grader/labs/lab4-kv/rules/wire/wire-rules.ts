@@ -2,7 +2,7 @@
 import type { EventOf, Plain, RpcMessage } from '#harness';
 import { kit as raftKit } from '#kit/lab3';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
-import { formatInteger, isFields, proof, toText } from '../../../../kit/values.ts';
+import { cite, formatInteger, isFields, toText } from '../../../../kit/values.ts';
 import { isKvMessage } from '../../story/wire.ts';
 import type { RuleContext } from '../rule-texts.ts';
 
@@ -28,7 +28,7 @@ function findRequestError(args: Plain): string | undefined {
   if (session === undefined) return undefined;
   const { clientId, sequenceNum } = isFields(session) ? session : {};
   if (!isName(clientId)) return `a clientId of 1 to ${MAX_NAME} characters`;
-  return isNumber(sequenceNum, 1) ? undefined : 'a sequenceNum from 1 on';
+  return isNumber(sequenceNum, 1) ? undefined : 'a sequenceNum of at least 1';
 }
 
 const STATUSES: ReadonlySet<Plain | undefined> = new Set([
@@ -39,13 +39,15 @@ const STATUSES: ReadonlySet<Plain | undefined> = new Set([
 ]);
 
 function findReplyError(method: string, reply: Plain): string | undefined {
-  if (!isFields(reply)) return 'an object with a status';
+  if (!isFields(reply)) return 'a status field';
   if (method === 'ReadIndex')
-    return reply['index'] === null || isNumber(reply['index'], 0) ? undefined : 'an index or null';
-  if (!STATUSES.has(reply['status'])) return 'a status that types.ts names';
+    return reply['index'] === null || isNumber(reply['index'], 0)
+      ? undefined
+      : 'an index that is a number or null';
+  if (!STATUSES.has(reply['status'])) return 'a status that types.ts defines';
   if (reply['status'] !== 'ok') return undefined;
   if (method === 'RegisterClient') return isName(reply['clientId']) ? undefined : 'a clientId';
-  return isValue(reply['answer']) ? undefined : 'an answer: a text or null';
+  return isValue(reply['answer']) ? undefined : 'an answer that is a string or null';
 }
 
 /** What should stand in a message, if it does not. */
@@ -62,25 +64,27 @@ type Report = RuleContext<typeof RULES>['report'];
 
 const RAFT_CELLS: ReadonlySet<string> = new Set(['currentTerm', 'votedFor', 'log', 'snapshot']);
 
-function checkCells({ node, at, cells }: EventOf<'save'>, report: Report): void {
+function checkCells(event: EventOf<'save'>, report: Report): void {
+  const { node, cells } = event;
   const cell = Object.keys(cells).find((name) => !RAFT_CELLS.has(name));
   if (cell === undefined) return;
   const text =
-    `${node} saves the cell ${toText(cell)}, but only Raft may save something: its term, vote, ` +
-    'log and snapshot. How would another server learn what is in this cell?';
-  report('wire-format', node, text, [proof(at, node, `saves ${toText(cell)}`)]);
+    `${node} saved the cell ${toText(cell)}, but a server may save only Raft's term, vote, log ` +
+    'and snapshot. Other servers never learn what is in this cell.';
+  report('wire-format', node, text, [cite(event, `saves ${toText(cell)}`)]);
 }
 
 const MAX_COMMAND_LENGTH = 4096;
 
-function checkCommand({ node, at, data }: EventOf<'probe'>, report: Report): void {
+function checkCommand(event: EventOf<'probe'>, report: Report): void {
+  const { node, data } = event;
   const { command = null } = isFields(data) ? data : {};
   const { length } = JSON.stringify(command);
   if (length <= MAX_COMMAND_LENGTH) return;
   const text =
-    `${node} proposes a command of ${formatInteger(length)} characters as JSON. The limit is ` +
-    `${formatInteger(MAX_COMMAND_LENGTH)}. What does it hold beside one request?`;
-  report('wire-format', node, text, [proof(at, node, `proposes ${toText(command)}`)]);
+    `${node} proposed a command of ${formatInteger(length)} characters as JSON. The limit is ` +
+    `${formatInteger(MAX_COMMAND_LENGTH)}.`;
+  report('wire-format', node, text, [cite(event, `proposes ${toText(command)}`)]);
 }
 
 export const wireMonitor: MonitorFactory = {
@@ -93,10 +97,10 @@ export const wireMonitor: MonitorFactory = {
         if (event.type !== 'send' || event.forged || !isKvMessage(event.message)) return;
         const expected = findError(event.message);
         if (expected === undefined) return;
-        const { node, to, at, message } = event;
-        const said = (message as RpcMessage).kind === 'rpc' ? 'A request' : 'A reply';
-        report('wire-format', node, `${said} of ${node} should hold ${expected}.`, [
-          proof(at, node, `sends ${toText(message)} to ${to}`),
+        const { node, to, message } = event;
+        const said = (message as RpcMessage).kind === 'rpc' ? 'request' : 'reply';
+        report('wire-format', node, `${node}'s ${said} must have ${expected}.`, [
+          cite(event, `sends ${toText(message)} to ${to}`),
         ]);
       },
     };

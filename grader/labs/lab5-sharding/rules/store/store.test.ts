@@ -55,7 +55,7 @@ describe('the rules of Lab 4, over several groups', () => {
     expect(run.brokenRules).toEqual([]);
     complete(run, 'c2', 'g1', put('v3.', 'i'), null, 'x 1');
     expect(run.brokenRules).toEqual(['one-number-per-call']);
-    expect(run.violations[0]?.text).toContain('as client x of shard 0, number 1');
+    expect(run.violations[0]?.text).toContain('as client x of shard 0, sequence number 1');
   });
 
   test('two groups have two logs: at one index, their copies may differ', () => {

@@ -33,10 +33,9 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   'lab3 e4-install-keeps-the-old-servers': /InstallSnapshot handler do with `servers`/,
   'lab3 d7-installed-is-what-it-has-now': /has acknowledged ends at entry/,
   'lab3 e3-reads-before-its-own-term': /When does a new leader first know/,
-  'lab4 d2-restore-wakes-no-reader': /What does your `restore` do/,
   'lab5 c1-deletes-what-is-frozen-again': /replied ok to DeleteShard/,
+  'lab4 d2-restore-wakes-no-reader': /It restored a snapshot while the request was waiting/,
   'lab5 d3-always-tells-abort': /But the directory says commit/,
-  'lab4 b2-waits-for-the-missing-number': /keeps replying unknown. The request has sequenceNum/,
 };
 
 /** For each lab. `npm run matrix lab1 -- --waits` runs them all. */
