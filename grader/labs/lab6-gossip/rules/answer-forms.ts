@@ -14,8 +14,8 @@ export const isReadAnswer = (answer: Plain, query: Query): answer is ReadAnswer 
   answer === 'not-yet' ||
   (isFields(answer) && Object.hasOwn(answer, 'token') && isFound(answer['found'], query));
 
-/** Continues "should return". */
+/** Continues "must return". */
 export function describeReadForm({ type }: Query): string {
-  const found = type === 'counter' ? 'a number' : 'an array of texts';
-  return `{ found, token }, and \`found\` of a ${type} is ${found}`;
+  const found = type === 'counter' ? 'a number' : 'an array of strings';
+  return `{ found, token }, where \`found\` for a ${type} is ${found}`;
 }

@@ -241,17 +241,17 @@ describeRule(
 );
 
 test.each<readonly [string, Run]>([
-  ['It has restarted since.', (run) => tea(run).crash('n1').start('n1').read('n1', CART, [])],
+  ['n1 has restarted since then.', (run) => tea(run).crash('n1').start('n1').read('n1', CART, [])],
   [
-    'no chain of messages has led from n1 to n2',
+    'No later message from n1 has reached n2, even indirectly',
     (run) => tea(run).wait(SPREAD).read('n2', CART, []),
   ],
   [
-    'on n2 was made without this add',
+    "n2 didn't have the add at that point",
     (run) => tea(removedTea(run)).tell('n2', 'n1').read('n1', CART, []),
   ],
-  ['seems to count the +1 twice', (run) => counted(run).read('n2', COUNTER, 102)],
-  ['seems to lack the +100', (run) => counted(run).read('n2', COUNTER, -9)],
+  ['Counting the +1 twice', (run) => counted(run).read('n2', COUNTER, 102)],
+  ['must include the +100', (run) => counted(run).read('n2', COUNTER, -9)],
 ])('a report points at the cause: %s', (words, run) => {
   expect(run(new HandWrittenStore()).violations[0]?.text).toContain(words);
 });

@@ -9,7 +9,7 @@ import {
 } from '../../../../labs/lab6-gossip/types.ts';
 import { isChecked, type Monitor } from '../../../kit/monitor.ts';
 import { Rules } from '../../../kit/rules.ts';
-import { formatInteger, isDeepEqual, proof, toText } from '../../../kit/values.ts';
+import { cite, formatInteger, isDeepEqual, toText } from '../../../kit/values.ts';
 import { describeReadForm, isReadAnswer, isWriteAnswer } from './answer-forms.ts';
 import { Bounds } from './bounds.ts';
 import { argumentsOf, canEndWrites, LOOK, PROMISE, toQuery } from './calls.ts';
@@ -74,7 +74,7 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
   #begin(event: EventOf<'invoke'>): void {
     const [{ node, at }, [request, sessionName]] = [event, argumentsOf(event)];
     const session = this.#sessions.get(sessionName);
-    const call: Call = { node, request, sessionName, session, begunAt: at, at };
+    const call: Call = { node, request, sessionName, session, begunAt: at, at, event };
     this.#bounds.hear(node, session?.heard);
     if (!('kind' in request)) return void this.#open.set(event.call, { call, write: undefined });
     const write: Write = {
@@ -91,16 +91,17 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     this.#open.set(event.call, { call, write });
   }
 
-  #look({ node, at, data }: EventOf<'probe'>): void {
+  #look(event: EventOf<'probe'>): void {
+    const { node, at, data } = event;
     const open = [...this.#open.values()].find(
       ({ call, write, aim }) => call.node === node && write && canEndWrites(write.change) && !aim,
     );
     if (!open?.write) return;
     const { call, write } = open;
     const query = toQuery(call.request);
-    if (!isReadAnswer(data, query)) return this.#reportForm({ ...call, request: query, at }, data);
     // The look is a read of its own: it proves what it shows, even if the write is cut off.
-    const look: Call = { ...call, request: query, at };
+    const look: Call = { ...call, request: query, at, event };
+    if (!isReadAnswer(data, query)) return this.#reportForm(look, data);
     if (data !== 'not-yet') call.found = data.found;
     open.aim = this.#aim(write, data === 'not-yet' ? [] : this.#check(look, data.found, write));
   }
@@ -131,12 +132,14 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     };
   }
 
-  #end({ call: number, at, value }: EventOf<'return'>): void {
+  #end(event: EventOf<'return'>): void {
+    const { call: number, at, value } = event;
     const open = this.#open.get(number);
     this.#open.delete(number);
     if (!open) return;
     const { call, write, aim } = open;
     call.at = at;
+    call.event = event;
     if (value === 'not-yet') return this.#checkRefusal(call);
     if (write && isWriteAnswer(value) && value !== 'not-yet')
       return this.#keepToken(call, value.token, () => this.#confirm(write, aim));
@@ -181,8 +184,8 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     this.#finalReads.set(request.key, call);
     if (!other || isDeepEqual(sortFound(other.found), sortFound(found))) return;
     const text =
-      `${node} finds ${describeFound(found)} in ${describeKey(request)}, but ${other.node} found ` +
-      `${describeFound(other.found ?? [])}. Nobody has written to this key for 30 s, and ` +
+      `${node} returned ${describeFound(found)} for ${describeKey(request)}, but ${other.node} ` +
+      `returned ${describeFound(other.found ?? [])}. The key hasn't been written for 30 s, and ` +
       `${describeConnection(node, other.node)}.`;
     this.report('spreads', node, text, prove(this.#writesOn(call).at(-1)?.call, other, call));
   }
@@ -197,8 +200,8 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     const { bytes } = pack(token, 'token');
     if (bytes <= MAX_TOKEN) return;
     const text =
-      `${node} returns a token of ${formatInteger(bytes)} bytes; the limit is ` +
-      `${formatInteger(MAX_TOKEN)}. The token is ${toText(token)}`;
+      `${node} returned a token of ${formatInteger(bytes)} bytes; the limit is ` +
+      `${formatInteger(MAX_TOKEN)} bytes. The token is ${toText(token)}`;
     this.report('within-budget', node, text, prove(call));
   }
 
@@ -209,30 +212,29 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
       this.report(
         'always-answers',
         node,
-        `${node} answers not-yet to ${whom}.`,
+        `${node} returned not-yet to ${whom}.`,
         prove(session?.lastCall, call),
       );
     if (!session) return refuse('a call whose token is null');
     if (session.home === node)
-      return refuse(`${sessionName}, although this session has all its answers from ${node}`);
+      return refuse(`${sessionName}, although no other replica has answered that session`);
     const isOld = session.lastCall.at <= begunAt - SPREAD_TIME;
     if (isOld && this.#connections.areAllConnected(node, begunAt))
-      refuse(`${sessionName}, although all replicas have had 30 s to catch up with the token`);
+      refuse(`${sessionName}, although all replicas were connected for 30 s after its last call`);
   }
 
-  #reportForm({ node, at, request }: Call, value: Plain): void {
+  #reportForm({ node, event, request }: Call, value: Plain): void {
     const [method, form] =
       'kind' in request ? ['write', '{ token }'] : ['read', describeReadForm(request)];
     const returned = value === null ? 'nothing' : JSON.stringify(value).slice(0, 200);
-    this.report('always-answers', node, `${method} on ${node} should return ${form}.`, [
-      proof(at, node, `${describeRequest(request)} → ${returned}`),
+    this.report('always-answers', node, `${method} on ${node} must return ${form}.`, [
+      cite(event, `${describeRequest(request)} → ${returned}`),
     ]);
   }
 
-  #reportPromise({ node, at, data }: EventOf<'probe'>): void {
-    const text = `${toText(data)} on ${node} must return its answer, so it cannot be async.`;
-    this.report('always-answers', node, text, [
-      proof(at, node, `${toText(data)} returns a promise`),
-    ]);
+  #reportPromise(event: EventOf<'probe'>): void {
+    const { node, data } = event;
+    const text = `${toText(data)} on ${node} must return its answer directly; it can't be async.`;
+    this.report('always-answers', node, text, [cite(event, `${toText(data)} returns a promise`)]);
   }
 }

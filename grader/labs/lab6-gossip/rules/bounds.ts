@@ -76,14 +76,14 @@ export class Bounds {
     return call.session?.duties.get(fact);
   }
 
-  /** A sentence that may name the cause of a broken duty, or nothing. */
+  /** Returns a sentence with a fact that helps to explain a broken duty, or ''. */
   suggestCause(duty: Duty, call: Call, write: Write): string {
     const { node } = call;
-    if (duty.kind === 'own')
-      return (this.#crashedAt.get(node) ?? -1) >= duty.call.at ? ' It has restarted since.' : '';
-    if (duty.kind !== 'spread') return ` ${node} may answer not-yet instead.`;
+    const hasRestarted = (this.#crashedAt.get(node) ?? -1) >= duty.call.at;
+    if (duty.kind === 'own') return hasRestarted ? ` ${node} has restarted since then.` : '';
+    if (duty.kind !== 'spread') return ` ${node} could have returned not-yet instead.`;
     return this.mayHave(call, write)
       ? ''
-      : ` Since the write, no chain of messages has led from ${write.call.node} to ${node}.`;
+      : ` No later message from ${write.call.node} has reached ${node}, even indirectly.`;
   }
 }

@@ -35,6 +35,8 @@ export type Call = {
   /** Before this call. Undefined if the token is null. */
   readonly session: Session | undefined;
   readonly begunAt: Millis;
+  /** The event that a proof cites: the answer, or the request if there is no answer yet. */
+  event: EventOf<'invoke' | 'return' | 'probe'>;
   /** When it was answered; until then, when it began. */
   at: Millis;
   /** What the read has found, or the look before the write. */

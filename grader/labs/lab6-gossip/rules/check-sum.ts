@@ -1,7 +1,7 @@
 /** Judges what a read of a counter has found. */
 import type { Duty, Write } from './calls.ts';
 import { RULE_OF_DUTY, type Check } from './check-texts.ts';
-import { describeDuty, describeKey, formatAmount, listCallsOf, listSome, prove } from './words.ts';
+import { describeDuty, describeRead, formatAmount, listCallsOf, listSome, prove } from './words.ts';
 
 /** Of more increments that may or may not have arrived, only the range of their sums is checked. */
 const MAX_UNCERTAIN = 12;
@@ -55,17 +55,17 @@ function findLeftOut(check: Check, sum: number, duties: ReadonlyMap<Write, Duty>
 
 function reportSum(check: Check, sum: number, duties: ReadonlyMap<Write, Duty>): void {
   const { report, bounds, call } = check;
-  const said = `${call.node} says that ${describeKey(call.request)} is ${sum}`;
+  const said = `${describeRead(call)} returned ${sum}`;
   const expected = describeExpected(check, [...duties.keys()]);
   const write = findLeftOut(check, sum, duties);
   const duty = write && duties.get(write);
   if (write && duty) {
-    const why = describeDuty(duty, call, 'this increment');
+    const why = describeDuty(duty, call, 'that increment');
     return report(
       duty.kind === 'own' ? 'counts-once' : RULE_OF_DUTY[duty.kind],
       call.node,
-      `${said}; ${expected}. The sum seems to lack the ${formatAmount(amountOf(write))}, ` +
-        `although ${why}.${bounds.suggestCause(duty, call, write)}`,
+      `${said}; ${expected}. The sum must include the ${formatAmount(amountOf(write))}, ` +
+        `because ${why}.${bounds.suggestCause(duty, call, write)}`,
       prove(write.call, ...listCallsOf(duty), call),
     );
   }
@@ -73,15 +73,15 @@ function reportSum(check: Check, sum: number, duties: ReadonlyMap<Write, Duty>):
   const twice = possible.find((one) =>
     explainSum(check, sum - amountOf(one), [...new Set([...duties.keys(), one])]),
   );
-  const guess = twice ? ` The sum seems to count the ${formatAmount(amountOf(twice))} twice.` : '';
+  const clue = twice && ` Counting the ${formatAmount(amountOf(twice))} twice would give this sum.`;
   const shown = twice ? [twice] : possible.slice(-3);
   const calls = shown.map((one) => one.call);
-  report('counts-once', call.node, `${said}; ${expected}.${guess}`, prove(...calls, call));
+  report('counts-once', call.node, `${said}; ${expected}.${clue ?? ''}`, prove(...calls, call));
 }
 
 function describeExpected({ bounds, call, writes }: Check, due: readonly Write[]): string {
   const rest = writes.filter((one) => !due.includes(one) && bounds.mayHave(call, one));
   const choices = listSome(rest.map((one) => formatAmount(amountOf(one))));
-  const expected = `it should be ${addUp(due.map(amountOf))}`;
-  return rest.length === 0 ? expected : `${expected}, with or without each of ${choices}`;
+  const expected = `expected ${addUp(due.map(amountOf))}`;
+  return rest.length === 0 ? expected : `${expected}, optionally plus any of ${choices}`;
 }

@@ -2,7 +2,7 @@
 import type { Bounds } from './bounds.ts';
 import { canEndWrites, type Call, type Duty, type Write } from './calls.ts';
 import type { GossipContext, RuleId } from './rule-texts.ts';
-import { describeDuty, describeKey, describeRequest, listCallsOf, prove, quote } from './words.ts';
+import { describeDuty, describeRead, describeRequest, listCallsOf, prove, quote } from './words.ts';
 
 export type Check = {
   readonly report: GossipContext['report'];
@@ -35,7 +35,7 @@ export function checkTexts(check: Check, found: readonly string[], forgivesForm:
     Math.max(1, forgivesForm ? writes.filter((write) => textOf(write) === text).length : 1);
   const twice = sources.size < found.length ? found.find(isTooOften) : undefined;
   if (twice !== undefined) {
-    const text = `${call.node} lists ${quote(twice)} twice in ${describeKey(call.request)}.`;
+    const text = `${describeRead(call)} returned ${quote(twice)} more than once.`;
     const origins = writes.filter((write) => textOf(write) === twice).slice(-2);
     report('nothing-invented', call.node, text, prove(...origins.map((one) => one.call), call));
   }
@@ -62,9 +62,10 @@ export function isAimedAt(ender: Write, write: Write): boolean {
 
 function describeRival(rival: Write, write: Write): string {
   const why = isAimedAt(rival, write)
-    ? `was made without this ${write.change.kind}`
-    : 'names another text';
-  return ` \`${describeRequest(rival.change)}\` on ${rival.call.node} ${why}, and does not end it.`;
+    ? `${rival.call.node} didn't have the ${write.change.kind} at that point`
+    : 'it removes a different item';
+  const request = describeRequest(rival.change);
+  return ` \`${request}\` on ${rival.call.node} doesn't supersede it: ${why}.`;
 }
 
 function checkMissing({ report, bounds, call, writes }: Check, write: Write, text: string): void {
@@ -73,7 +74,7 @@ function checkMissing({ report, bounds, call, writes }: Check, write: Write, tex
   if (!duty) return;
   if (write.possibleEnders.some((ender) => bounds.mayHave(call, ender)))
     return bounds.prove(write.ended, call);
-  const why = describeDuty(duty, call, `this ${write.change.kind}`);
+  const why = describeDuty(duty, call, `that ${write.change.kind}`);
   const cause = bounds.suggestCause(duty, call, write);
   // A merge may have let this one win.
   const enders = writes.filter((one) => canEndWrites(one.change) && bounds.mayHave(call, one));
@@ -84,7 +85,7 @@ function checkMissing({ report, bounds, call, writes }: Check, write: Write, tex
   report(
     duty.kind === 'own' ? 'keeps-writes' : RULE_OF_DUTY[duty.kind],
     call.node,
-    `${call.node} does not list ${quote(text)} in ${describeKey(call.request)}, although ${why}.` +
+    `${describeRead(call)} didn't return ${quote(text)}, although ${why}.` +
       `${cause}${rival ? describeRival(rival, write) : ''}`,
     prove(write.call, rival?.call, ...listCallsOf(duty), call),
   );
@@ -126,23 +127,23 @@ function reportReturn(check: Check, text: string, write: Write, { duty, ender }:
   const replacement = ender && textOf(ender);
   const what =
     replacement === undefined
-      ? `the ${ender ? 'remove' : 'write'} that ended it`
+      ? `the ${ender ? 'remove' : 'write'} that superseded it`
       : `the put of ${quote(replacement)} that replaced it`;
   // If the end may have arrived, a merge that ignores it is the likelier mistake.
   const hasArrived = duty.kind === 'spread' && (!ender || bounds.mayHave(call, ender));
   report(
     duty.kind === 'own' || hasArrived ? 'removed-stays-removed' : RULE_OF_DUTY[duty.kind],
     call.node,
-    `${call.node} lists ${quote(text)} in ${describeKey(call.request)}, although ` +
+    `${describeRead(call)} returned ${quote(text)}, although ` +
       `${describeDuty(duty, call, what)}.${bounds.suggestCause(duty, call, ender ?? write)}`,
     prove(write.call, ender?.call, ...listCallsOf(duty), call),
   );
 }
 
 function reportInvention({ report, call }: Check, text: string, write: Write | undefined): void {
-  let why = 'nobody has written this text to this key';
-  if (write?.call.outcome === 'not-yet') why = 'the answer to its write was not-yet';
-  else if (write) why = `no message can have brought it from ${write.call.node}`;
-  const said = `${call.node} lists ${quote(text)} in ${describeKey(call.request)}, but ${why}.`;
+  let why = 'no client has written that value to this key';
+  if (write?.call.outcome === 'not-yet') why = 'the write of that value was refused with not-yet';
+  else if (write) why = `no message from ${write.call.node} could have carried it there`;
+  const said = `${describeRead(call)} returned ${quote(text)}, but ${why}.`;
   report('nothing-invented', call.node, said, prove(write?.call, call));
 }

@@ -18,14 +18,18 @@ export type GossipCosts = {
 
 type Add = {
   readonly change: Change & { readonly value: string };
-  readonly node: NodeId;
-  readonly at: Millis;
+  readonly confirmed: EventOf<'return'>;
   /** Of a timed add: the replicas that are up, and have not shown it so far. */
   readonly waitsFor: Set<NodeId> | undefined;
 };
 
-/** An add that has needed at least so long to reach a replica. */
-export type Delay = { readonly add: Add; readonly node: NodeId; readonly ms: Millis };
+/** The time from an add to a read that still misses it, or that is the first to show it. */
+export type Delay = {
+  readonly add: Add;
+  readonly read: EventOf<'return'>;
+  readonly isShown: boolean;
+  readonly ms: Millis;
+};
 
 /** Measures what adds cost. The story reports the numbers, and the rules check the limits. */
 export class CostMeter {
@@ -79,12 +83,13 @@ export class CostMeter {
       for (const { waitsFor } of adds) waitsFor?.delete(node);
       this.#adds.set(
         key,
-        adds.filter((add) => add.node !== node),
+        adds.filter((add) => add.confirmed.node !== node),
       );
     }
   }
 
-  #observeAnswer({ call, node, at, value }: EventOf<'return'>): void {
+  #observeAnswer(event: EventOf<'return'>): void {
+    const { call, node, at, value } = event;
     const [request, , isTimed] = this.#open.get(call) ?? [];
     this.#open.delete(call);
     if (!request || value === 'not-yet') return;
@@ -92,7 +97,8 @@ export class CostMeter {
     if ('kind' in request) {
       const waitsFor = isTimed ? new Set(this.#up) : undefined;
       // After a remove, a text that is missing says nothing about a delay.
-      const kept = request.kind === 'add' ? [...adds, { change: request, node, at, waitsFor }] : [];
+      const kept =
+        request.kind === 'add' ? [...adds, { change: request, confirmed: event, waitsFor }] : [];
       return void this.#adds.set(request.key, kept);
     }
     if (!isReadAnswer(value, request) || value === 'not-yet' || typeof value.found === 'number')
@@ -101,7 +107,8 @@ export class CostMeter {
       const isShown = value.found.includes(add.change.value);
       const isLast = isShown && add.waitsFor?.delete(node) === true && add.waitsFor.size === 0;
       if (isShown && !isLast) continue;
-      const delay = { add, node, ms: Math.round((at - add.at) * 1000) / 1000 };
+      const ms = Math.round((at - add.confirmed.at) * 1000) / 1000;
+      const delay = { add, read: event, isShown, ms };
       if (isLast) this.delays.push(delay);
       if (delay.ms > (this.longest?.ms ?? -1)) this.longest = delay;
     }

@@ -3,7 +3,7 @@ import type { TraceEvent } from '#harness';
 import { roundCost } from '../../../kit/costs.ts';
 import type { Evidence, Monitor } from '../../../kit/monitor.ts';
 import { Rules } from '../../../kit/rules.ts';
-import { formatInteger, proof } from '../../../kit/values.ts';
+import { cite, formatInteger } from '../../../kit/values.ts';
 import { CostMeter, type Delay, type GossipCosts } from './cost-meter.ts';
 import type { GossipContext, RuleId } from './rule-texts.ts';
 import { describeRequest, quote } from './words.ts';
@@ -12,14 +12,13 @@ export const COST_RULES: readonly RuleId[] = ['within-budget', 'visible-soon'];
 
 const formatCost = (cost: number): string => formatInteger(roundCost(cost));
 
-const proveDelay = ({ add, node, ms }: Delay): Evidence[] => [
-  proof(add.at, add.node, `${describeRequest(add.change)} → done`),
-  proof(
-    Math.round((add.at + ms) * 1000) / 1000,
-    node,
-    `no earlier read here has found ${quote(add.change.value)}`,
-  ),
-];
+function proveDelay({ add, read, isShown }: Delay): Evidence[] {
+  const item = quote(add.change.value);
+  return [
+    cite(add.confirmed, `${describeRequest(add.change)} → done`),
+    cite(read, isShown ? `a read first returns ${item}` : `a read still doesn't return ${item}`),
+  ];
+}
 
 /** They judge only at the end, so that a report has all costs of a run that breaks one limit. */
 export class CostRules extends Rules<GossipContext> implements Monitor {
@@ -40,8 +39,8 @@ export class CostRules extends Rules<GossipContext> implements Monitor {
     this.#checkTraffic('bytes');
     const { longest, delays } = this.#meter;
     const middle = delays.toSorted((a, b) => a.ms - b.ms)[Math.floor(delays.length / 2)];
-    if (middle) this.#checkDelay('median', middle, 'Half of the timed adds need');
-    if (longest) this.#checkDelay('longest', longest, 'The slowest add needs');
+    if (middle) this.#checkDelay('median', middle);
+    if (longest) this.#checkDelay('longest', longest);
   }
 
   /** Says by how much a cost is above its limit, if it is. */
@@ -56,18 +55,19 @@ export class CostRules extends Rules<GossipContext> implements Monitor {
     const { traffic } = this.#meter;
     const [busiest = ''] = [...this.#sent].toSorted((a, b) => b[1][what] - a[1][what])[0] ?? [];
     const text =
-      `The replicas send ${excess.cost} ${what} for each write; the limit is ${excess.limit}. In ` +
-      `all, they send ${formatInteger(traffic.messages)} messages with ` +
-      `${formatInteger(traffic.bytes)} bytes for ${traffic.writes} writes. ${busiest} sends most.`;
+      `The replicas sent ${excess.cost} ${what} per write; the limit is ${excess.limit}. In ` +
+      `total, they sent ${formatInteger(traffic.messages)} messages and ` +
+      `${formatInteger(traffic.bytes)} bytes for ${traffic.writes} writes. ` +
+      `${busiest} sent the most.`;
     this.report('within-budget', busiest, text, []);
   }
 
-  #checkDelay(name: 'median' | 'longest', example: Delay, subject: string): void {
+  #checkDelay(name: 'median' | 'longest', example: Delay): void {
     const excess = this.#findExcess(name);
     if (!excess) return;
     const text =
-      `${subject} ${excess.cost} ms or more to reach all replicas; ` +
+      `The ${name} delay until all replicas showed an add was ${excess.cost} ms; ` +
       `the limit is ${excess.limit} ms.`;
-    this.report('visible-soon', example.node, text, proveDelay(example));
+    this.report('visible-soon', example.read.node, text, proveDelay(example));
   }
 }

@@ -21,8 +21,8 @@ const table = [
     from: 'A',
     note: `${GOSSIP}#always-answer`,
     question:
-      'Does the answer have the form of types.ts? If it is `not-yet`: which write does the ' +
-      'token stand for that this replica lacks?',
+      "Does the answer match the types in types.ts? If it's `not-yet`, what does the token " +
+      "require that this replica doesn't have?",
   },
   {
     id: 'nothing-invented',
@@ -30,8 +30,8 @@ const table = [
     from: 'A',
     note: `${GOSSIP}#name-each-write`,
     question:
-      'Where does your replica keep this text, and which write put it there? Can two keys, or ' +
-      'two texts, end up in the same place?',
+      'Where does your replica store this value, and which write put it there? Can two ' +
+      'different keys or values end up in the same place?',
   },
   {
     id: 'keeps-writes',
@@ -39,12 +39,12 @@ const table = [
     from: 'A',
     note: `${GOSSIP}#save-before-you-show`,
     question:
-      'Was the write on the disk before the replica confirmed or showed it? After a restart, ' +
-      'can another write get the same name, or the same place on the disk?',
+      'Was the write saved before the replica confirmed or showed it, and is it loaded again ' +
+      'after a restart? Can a later write reuse its ID or its cell?',
     withoutCrash: {
       question:
-        'Which other write has ended this one, or has the same name or place? Had its writer ' +
-        'seen this write?',
+        'Which code in your replica can drop, overwrite or hide a write? What does it check ' +
+        'first?',
       note: `${GOSSIP}#name-each-write`,
     },
   },
@@ -54,8 +54,8 @@ const table = [
     from: 'B',
     note: `${MERGING}#counters`,
     question:
-      'What does your merge do with a message that comes twice, or after a newer one? How does ' +
-      'it know which increments it has counted?',
+      'Which increments does this sum include? What does your merge do with a duplicate or ' +
+      'reordered message?',
   },
   {
     id: 'removed-stays-removed',
@@ -63,8 +63,8 @@ const table = [
     from: 'B',
     note: `${MERGING}#carts`,
     question:
-      'How does your merge tell a text that was removed or replaced from one that is new? And ' +
-      'what does it do if the remove or the put arrives before the write that it ends?',
+      'How does your merge tell a removed or replaced value from a new one? What does it do if ' +
+      'the remove or put arrives before the write that it supersedes?',
   },
   {
     id: 'spreads',
@@ -75,8 +75,8 @@ const table = [
     note: `${GOSSIP}#compare-and-repair`,
     cites: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance (1987), §1',
     question:
-      'Did the write never arrive: which replica sends it again, and to whom? Or did it arrive, ' +
-      'and your merge threw it away?',
+      'Did the write reach this replica? If not, which replica should have sent it again? If it ' +
+      'did, what did your merge do with it?',
   },
   {
     id: 'session-goes-forward',
@@ -85,8 +85,8 @@ const table = [
     note: `${MERGING}#tokens`,
     cites: `${SESSIONS}, §3.1 and §3.2`,
     question:
-      'What does the token say after the earlier call, and how does this replica compare it with ' +
-      'its own copy? Do `read` and `write` both do that?',
+      'What does the token contain after the earlier call, and how does this replica compare it ' +
+      'with its own state? Do both `read` and `write` check it?',
   },
   {
     id: 'causes-first',
@@ -95,8 +95,8 @@ const table = [
     note: `${MERGING}#causes-first`,
     cites: `${SESSIONS}, §3.3 and §3.4`,
     question:
-      'A write arrives before one that its writer had seen. How can the replica notice that, and ' +
-      'what does it do with the write meanwhile?',
+      'How does a replica know which writes a write depends on? What does it do with a write ' +
+      "whose dependencies haven't arrived?",
   },
   {
     id: 'within-budget',
@@ -107,8 +107,8 @@ const table = [
     judgesSpeed: true,
     note: `${GOSSIP}#send-only-news`,
     question:
-      'What grows with the number of writes, or of replicas? How much of it does the receiver ' +
-      'already have, and what could travel together?',
+      'What grows with the number of writes or replicas? How much of it does the receiver ' +
+      'already have, and what could be batched?',
   },
   {
     id: 'visible-soon',
@@ -119,8 +119,8 @@ const table = [
     judgesSpeed: true,
     note: `${GOSSIP}#batch-and-route`,
     question:
-      'Over how many links does a write travel, and how long does it wait before each? Which way ' +
-      'does it take if a replica on its route is down?',
+      'How many hops does a write take, and how long does it wait before each one? Which route ' +
+      'does it take if a replica is down?',
   },
 ] as const satisfies readonly Rule[];
 

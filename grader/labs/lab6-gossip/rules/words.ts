@@ -2,7 +2,7 @@
 import type { NodeId } from '#harness';
 import type { Change, Found, Query } from '../../../../labs/lab6-gossip/types.ts';
 import type { Evidence } from '../../../kit/monitor.ts';
-import { formatMs, proof } from '../../../kit/values.ts';
+import { cite, formatMs } from '../../../kit/values.ts';
 import { toQuery, type Call, type Duty } from './calls.ts';
 
 const MAX_QUOTED = 24;
@@ -29,6 +29,10 @@ export function describeKey(request: Query | Change): string {
   return `${type} ${quote(key)}`;
 }
 
+/** `A read of cart "basket" on n1`. */
+export const describeRead = ({ node, request }: Call): string =>
+  `A read of ${describeKey(request)} on ${node}`;
+
 const PREPOSITIONS = { add: 'to', remove: 'from', put: 'into' } as const;
 
 /** `add "tea" to "basket"`. */
@@ -44,16 +48,16 @@ function describeCall({ request, sessionName, found, outcome }: Call): string {
   if (outcome === 'not-yet') return `${asked} → not-yet`;
   const shown = found === undefined ? undefined : describeFound(found);
   if (!('kind' in request)) return `${asked} → ${shown}`;
-  const answer = outcome === 'done' ? ' → done' : ' (no answer so far)';
-  return asked + answer + (shown === undefined ? '' : `; a read just before found ${shown}`);
+  const answer = outcome === 'done' ? ' → done' : ' (not answered)';
+  return asked + answer + (shown === undefined ? '' : `; a read just before it returned ${shown}`);
 }
 
-/** One row for each of these calls, at the moment at which a timeline shows its request. */
+/** Returns one proof row for each call, in time order. */
 export const prove = (...calls: readonly (Call | undefined)[]): Evidence[] =>
   [...new Set(calls)]
     .filter((call) => call !== undefined)
-    .toSorted((a, b) => a.begunAt - b.begunAt)
-    .map((call) => proof(call.begunAt, call.node, () => describeCall(call)));
+    .toSorted((a, b) => a.at - b.at)
+    .map((call) => cite(call.event, () => describeCall(call)));
 
 /** The calls that a reader needs to believe a duty. */
 export const listCallsOf = (duty: Duty): Call[] =>
@@ -61,21 +65,24 @@ export const listCallsOf = (duty: Duty): Call[] =>
 
 /** Says why a replica must have `what`, such as "this add". */
 export function describeDuty(duty: Duty, { node, sessionName }: Call, what: string): string {
-  const { node: other, begunAt: at } = duty.call;
+  const { node: other, at } = duty.call;
   switch (duty.kind) {
     case 'own':
-      return `at ${formatMs(at)}, ${node} itself had ${what}`;
+      return `${node} already had ${what} at ${formatMs(at)}`;
     case 'spread':
-      return `at ${formatMs(at)}, ${other} had ${what}, and ${describeConnection(node, other)}`;
+      return (
+        `${other} had ${what} at ${formatMs(at)} and ` +
+        `has been connected to ${node} for at least 30 s`
+      );
     case 'seen':
-      return `on ${other}, ${sessionName} has already seen ${what}`;
+      return `${sessionName} has already seen ${what} on ${other}`;
     case 'cause':
       return (
         `${sessionName} has seen \`${describeRequest(duty.effect.change)}\`, ` +
-        `and ${what} is one of its causes`
+        `which causally depends on ${what}`
       );
   }
 }
 
 export const describeConnection = (a: NodeId, b: NodeId): string =>
-  `${a} and ${b} have been connected for 30 s or more`;
+  `${a} and ${b} have been connected for at least 30 s`;

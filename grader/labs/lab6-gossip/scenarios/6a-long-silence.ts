@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'a replica catches up after it was cut off for minutes.',
   note: '25-gossip#compare-and-repair',
   shape: 'story',
-  witnesses: { back: 'the replica showed what it had missed' },
+  witnesses: { back: 'the reconnected replica showed the writes that it had missed' },
   seeds: 6,
   async run(story) {
     const { dice, nemesis } = story;

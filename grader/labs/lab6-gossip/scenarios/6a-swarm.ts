@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'random crashes, cuts and late messages lose no add.',
   note: '25-gossip#save-before-you-show',
   shape: 'swarm',
-  witnesses: { cutOff: 'a crash cut off an add, and 20 others were confirmed' },
+  witnesses: { cutOff: 'a crash interrupted an add, and at least 20 other adds were confirmed' },
   seeds: 20,
   options: { forgivesForm: true },
   async run(story) {

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a put replaces a value even on a replica that hears of this value later.',
   note: '26-merging#siblings',
   shape: 'story',
-  witnesses: { ended: 'a replica replaced a value that a third replica had not heard of' },
+  witnesses: { ended: 'a replica replaced a value that a third replica had not received yet' },
   async run(story) {
     story.witness('ended', await endBeforeArrival(story, 'put'));
   },

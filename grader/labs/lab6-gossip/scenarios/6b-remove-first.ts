@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a remove ends an add even on a replica that hears of this add later.',
   note: '26-merging#carts',
   shape: 'story',
-  witnesses: { ended: 'a replica removed an item that a third replica had not heard of' },
+  witnesses: { ended: 'a replica removed an item that a third replica had not received yet' },
   async run(story) {
     story.witness('ended', await endBeforeArrival(story, 'add'));
   },

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'all three types merge correctly under random crashes, cuts and late messages.',
   note: '26-merging#carts',
   shape: 'swarm',
-  witnesses: { cutOff: 'a crash cut off a write, and 20 others were confirmed' },
+  witnesses: { cutOff: 'a crash interrupted a write, and at least 20 other writes were confirmed' },
   options: { forgivesForm: true },
   async run(story) {
     const types = ['cart', 'cart', 'register', 'counter'] as const;

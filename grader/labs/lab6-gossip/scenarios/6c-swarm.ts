@@ -6,7 +6,9 @@ export default defineScenario({
   title: 'sessions that move keep their guarantees under random crashes, cuts and late messages.',
   note: '26-merging#causes-first',
   shape: 'swarm',
-  witnesses: { moves: 'sessions moved 10 times, and 20 writes were confirmed' },
+  witnesses: {
+    moves: 'sessions switched replicas at least 10 times, and 20 writes were confirmed',
+  },
   options: { forgivesForm: true },
   async run(story) {
     const types = ['cart', 'cart', 'register', 'counter'] as const;

@@ -100,7 +100,9 @@ export class GossipStory extends Story {
     isTimed = false,
   ): Promise<WriteResult> {
     if (change.kind === 'increment' ? !Number.isSafeInteger(change.by) : !isText(change.value))
-      throw new TypeError(`a value has up to ${MAX_TEXT} characters, and an amount is whole`);
+      throw new TypeError(
+        `a value must be a string of up to ${MAX_TEXT} characters, and an amount an integer`,
+      );
     const answer = await this.#call(node, 'write', [change, session ?? null, isTimed]);
     if (answer === undefined) return 'cut-off';
     return answer === 'not-yet' ? answer : 'done';
@@ -144,7 +146,7 @@ export class GossipStory extends Story {
 
   #declareKey(query: Query): void {
     const { key, type } = query;
-    if (!isText(key)) throw new TypeError(`a key is a text of up to ${MAX_TEXT} characters`);
+    if (!isText(key)) throw new TypeError(`a key must be a string of up to ${MAX_TEXT} characters`);
     const known = this.#queries.get(key) ?? query;
     if (known.type !== type)
       throw new TypeError(`the key "${key}" is a ${known.type}, and cannot also be a ${type}`);

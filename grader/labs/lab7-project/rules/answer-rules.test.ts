@@ -34,8 +34,8 @@ describeRule(
 test('a cas that returns a boolean is told what to return', () => {
   const run = new HandWrittenCalls().ask('n1', 'cas', 'x', null, 'a').answer('n1', true);
   expect(run.violations[0]?.text).toBe(
-    'n1 answers cas("x", null, "a") with true, ' +
-      'but cas returns what the key held before: a text, or null.',
+    'cas("x", null, "a") on n1 returned true, ' +
+      "but cas must return the key's previous value: a string or null.",
   );
 });
 

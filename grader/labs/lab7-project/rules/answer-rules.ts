@@ -14,9 +14,9 @@ import { describeCall, findWritten, proveCall, quote, type Call } from './calls.
 export const ANSWER_RULES = ['nothing-invented', 'agreement', 'linearizable'] as const;
 
 const EXPECTED: Readonly<Record<string, string>> = {
-  get: 'get returns a text, or null',
-  cas: 'cas returns what the key held before: a text, or null',
-  propose: 'propose returns the text that is decided',
+  get: 'get must return a string or null',
+  cas: "cas must return the key's previous value: a string or null",
+  propose: 'propose must return the decided string',
 };
 
 function toOperation({ asked, answered, begin, end }: Call): StoreOperation {
@@ -62,19 +62,19 @@ export class AnswerRules implements Monitor {
       const rows = calls.flatMap(proveCall).toSorted((a, b) => a.at - b.at);
       this.#context.report(rule, node, text, rows);
     };
-    const said = (): string => `${node} answers ${describeCall(method, args)} with ${quote(value)}`;
+    const said = (): string => `${describeCall(method, args)} on ${node} returned ${quote(value)}`;
     if (typeof value !== 'string' && (value !== null || method === 'propose'))
       return fail('nothing-invented', `${said()}, but ${EXPECTED[method]}.`, [call]);
     if (value !== null && !history.some(({ asked }) => findWritten(asked) === value))
       return fail(
         'nothing-invented',
-        `${said()}, but no call has brought this value for this key.`,
+        `${said()}, but no call has passed that value for this key.`,
         [call],
       );
     if (method === 'propose') {
       const other = history.find(({ answered }) => answered && answered.value !== value);
       if (!other?.answered) return;
-      const before = `${other.asked.node} has answered ${quote(other.answered.value)}`;
+      const before = `${other.asked.node} had already returned ${quote(other.answered.value)}`;
       const values = [value, other.answered.value];
       const origins = history
         .filter((one) => one !== other && one !== call)

@@ -38,6 +38,9 @@ export const describeAnswer = (method: string, value: Plain): string =>
 export function proveCall({ asked, answered }: Pick<Call, 'asked' | 'answered'>): Evidence[] {
   const { method, args } = asked;
   const call = describeCall(method, args);
-  const answer = answered && `answers ${call}: ${describeAnswer(method, answered.value)}`;
-  return [cite(asked, `is asked ${call}`), ...(answered && answer ? [cite(answered, answer)] : [])];
+  const answer = answered && `${call} → ${describeAnswer(method, answered.value)}`;
+  return [
+    cite(asked, `a client calls ${call}`),
+    ...(answered && answer ? [cite(answered, answer)] : []),
+  ];
 }

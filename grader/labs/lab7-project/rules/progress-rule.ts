@@ -72,12 +72,12 @@ export class ProgressRule implements Monitor {
     if (!claim || gone.length < faults.length || this.#claims.size < claim.servers) return;
     if (away.includes(asked.node) || away.length > countSpare(claim)) return;
     const who =
-      away.length === 0 ? `all ${claim.servers} servers` : `all servers but ${joinNames(away)}`;
+      away.length === 0 ? `all ${claim.servers} servers` : `all servers except ${joinNames(away)}`;
     const { at, waitsSince = at } = asked;
-    const wait = ` The call was made at ${formatMs(waitsSince)}, and taken at ${formatMs(at)}.`;
+    const wait = ` The call was made at ${formatMs(waitsSince)} but started at ${formatMs(at)}.`;
     const waited = at - waitsSince < LONG_WAIT ? '' : wait;
     const text =
-      `${asked.node} has not answered ${describeCall(asked.method, asked.args)} within 10 s, ` +
+      `${describeCall(asked.method, asked.args)} on ${asked.node} didn't return within 10 s, ` +
       `although ${who} have been up and connected since ${formatMs(since)}.${waited}`;
     this.#context.report('majority-answers', asked.node, text, proveCall({ asked }));
   }

@@ -2,20 +2,20 @@
 import type { Rule } from '../../../kit/monitor.ts';
 
 const WHO_HAD_IT =
-  'Which server decided the last answer, and what did it know of the other calls? Was one of ' +
-  'them missed, executed twice, or mistaken for another?';
+  'Which server determined the last answer, and what did it know about the other calls? Did each ' +
+  'of them take effect exactly once?';
 const WHO_WAS_BEHIND =
-  'Where was each of the two values decided? What did the servers behind the second one know of ' +
-  'the first?';
-const WHAT_WAS_SAVED =
-  'If a server has restarted: which of its values, promises and counters were on its disk?';
+  'Where was each of the two values decided? What did the servers that decided the second one ' +
+  'know about the first?';
+const WHAT_WAS_SAVED = 'If a server restarted, what had it saved, and what did it load?';
 
+/** The protocol is the student's choice, so no question or note assumes quorums or a leader. */
 export const ruleTexts: readonly Rule[] = [
   {
     id: 'no-throw',
     sentence: 'A server never throws an error, even if messages are lost or other servers crash.',
     from: 'A',
-    note: '27-quorums#ask-a-majority',
+    note: '04-messages-and-rpc#the-five-ways-in-which-a-call-fails',
     question:
       'Which line threw the error? What did that line assume about its input, and what ' +
       'guarantees that?',
@@ -24,16 +24,16 @@ export const ruleTexts: readonly Rule[] = [
     id: 'nothing-invented',
     sentence: 'A server answers only with a value that a call has brought for this key.',
     from: 'A',
-    note: '27-quorums#ask-a-majority',
+    note: '17-consistency#linearizability',
     question:
-      'Where does this value come from? Can two keys end up in the same place, or can a reply ' +
-      'be counted for another call?',
+      'Where does this value come from? Can two keys share the same storage, or can a reply be ' +
+      'matched to the wrong call?',
   },
   {
     id: 'linearizable',
     sentence: 'One order of all calls explains all answers, and respects real time.',
     from: 'A',
-    note: '27-quorums#majorities-overlap',
+    note: '17-consistency#linearizability',
     cites: 'Herlihy and Wing, Linearizability (1990)',
     question: `${WHO_HAD_IT} ${WHAT_WAS_SAVED}`,
     withoutCrash: { question: WHO_HAD_IT },
@@ -42,7 +42,7 @@ export const ruleTexts: readonly Rule[] = [
     id: 'agreement',
     sentence: 'All calls of propose for one key return the same value.',
     from: 'B',
-    note: '28-consensus#paxos',
+    note: '28-consensus#what-consensus-promises',
     cites: 'Lamport, Paxos Made Simple (2001), §2.1',
     question: `${WHO_WAS_BEHIND} ${WHAT_WAS_SAVED}`,
     withoutCrash: { question: WHO_WAS_BEHIND },
@@ -51,10 +51,10 @@ export const ruleTexts: readonly Rule[] = [
     id: 'majority-answers',
     sentence: 'When the faults have ended, a connected majority answers every call within 10 s.',
     from: 'A',
-    note: '27-quorums#ask-a-majority',
+    note: '04-messages-and-rpc#timeouts',
     judgesSpeed: true,
     question:
-      'What does this call wait for? If that message was lost, or its sender is dead, which ' +
-      'line tries again, and how soon?',
+      'What is this call waiting for? If a message was lost or a server is down, which line ' +
+      'retries, and how soon?',
   },
 ];

@@ -30,7 +30,7 @@ function readClaim(claim: unknown, creator: string): Fault[] {
   const known: readonly unknown[] = FAULTS;
   for (const fault of survives as unknown[]) {
     if (known.includes(fault)) continue;
-    const name = typeof fault === 'string' ? quote(fault) : 'something that is not a text';
+    const name = typeof fault === 'string' ? quote(fault) : 'something that is not a string';
     throw new TypeError(
       `the claim of ${creator} lists ${name}, but the faults are ${joinNames(FAULTS)}`,
     );

@@ -40,7 +40,7 @@ export class Stage {
     this.#group.members = members;
     const who =
       members.length === this.cast.length ? 'All servers' : `Only ${members.toSorted().join(', ')}`;
-    this.story.note(`${who} can talk now.`);
+    this.story.note(`${who} can communicate now.`);
   }
 
   /** Lets a bare majority talk that has these servers and, if that is possible, not those. */

@@ -203,7 +203,7 @@ test('Lab 6 shows the message that first brought a text, and not its repetitions
   );
   expect(rows).toEqual([
     '1 n1 adds',
-    expect.stringMatching(/^6 n2 receives .* \(its last news of "tea"\)$/),
+    expect.stringMatching(/^6 n2 receives .* \(this message contains "tea"\)$/),
   ]);
 });
 
@@ -245,7 +245,7 @@ test('a question speaks of the disk only if a node of the proof crashes', async 
     judge.finish();
     return rule && chooseAdvice(rule, judge.violation).question;
   };
-  expect(ask()).toMatch(/^Which other write/);
-  expect(ask(event(1, 'n3', 'crash'))).toMatch(/^Which other write/);
-  expect(ask(event(1, 'n2', 'crash'))).toMatch(/^Was the write on the disk/);
+  expect(ask()).toMatch(/^Which code in your replica/);
+  expect(ask(event(1, 'n3', 'crash'))).toMatch(/^Which code in your replica/);
+  expect(ask(event(1, 'n2', 'crash'))).toMatch(/^Was the write saved/);
 });

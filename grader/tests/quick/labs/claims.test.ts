@@ -54,7 +54,7 @@ test.each([
   [{ claim: { survives: 'loss, death' } }, 'must return a claim with a list'],
   [{ claim: { survives: new Set(['loss']) } }, 'must return a claim with a list'],
   [{ claim: { survives: ['loss', 'deaths'] } }, 'lists "deaths", but the faults are loss,'],
-  [{ claim: { survives: [['loss']] } }, 'lists something that is not a text'],
+  [{ claim: { survives: [['loss']] } }, 'lists something that is not a string'],
   [{ put: undefined }, 'createRegister must return an object with the function put'],
 ])('a server with %j is told what is wrong', async (fields, sentence) => {
   const { violation } = await runWith(fields);

@@ -97,7 +97,7 @@ test('a proof follows the missed value, not what the failing cas writes', async 
   const { violation, events } = await run(scenario, forgetful);
   if (!violation) throw new Error('the run has passed');
   const rows = addLastChanges(violation, events, kit).proof.map(({ text }) => text);
-  expect(rows.filter((text) => text.endsWith(')') && !text.startsWith('is asked'))).toEqual([
-    'saves cell (after this, its disk no longer names "tea")',
+  expect(rows.filter((text) => text.endsWith(')') && !text.startsWith('a client calls'))).toEqual([
+    'saves cell (this overwrites data that contained "tea")',
   ]);
 });
