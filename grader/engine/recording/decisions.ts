@@ -2,13 +2,7 @@
 import type { Millis, NodeId } from '#harness';
 import { PROMISE } from './preview-value.ts';
 import type { ProvenMoment } from './proof-code.ts';
-import {
-  type CodeFunction,
-  type ProbeSite,
-  type RunCode,
-  type SiteVisit,
-  type Turn,
-} from './run-code.ts';
+import type { CodeFunction, ProbeSite, RunCode, SiteVisit, Turn } from './run-code.ts';
 import { measureDistances } from './turn-distances.ts';
 import { formatValues } from './turn-listing.ts';
 

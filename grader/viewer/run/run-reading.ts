@@ -3,7 +3,7 @@ import type { LaneState } from '../../../labs/harness/timeline/history.ts';
 import type { LabView, StateCard } from '../lab-view.ts';
 import type { RecordedRun } from '../run-document.ts';
 import { findNodeOf } from './describe-row.ts';
-import { findCausalPast, NONE } from './event-links.ts';
+import { findCausalPast } from './event-links.ts';
 import { guardView } from './guard-view.ts';
 import * as navigation from './navigation.ts';
 import { findViolation } from './proof.ts';

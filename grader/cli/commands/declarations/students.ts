@@ -31,7 +31,7 @@ export const STUDENT_COMMANDS = {
   hint: declareCommand({
     purpose: 'Gives the next hint about your last failure or your next step.',
     examples: [
-      ['', 'a question, your decisions, our solution'],
+      ['', 'your code, then similar bugs, then the solution'],
       ['3a-one-vote', 'about the failure of one scenario'],
       ['lab3b2', 'about one step'],
     ],

@@ -47,8 +47,8 @@ function parsePiece(text: string, place: ReportPlace): Piece {
 }
 
 /** The page has buttons for these lines, and neither vitest nor flags. */
-const TERMINAL_LINE = /^ {2}(Replay|See it|The long run):/;
-const TERMINAL_WORDS = /(?<=open tests? fails?): npm run open \w+|; --verbose shows them all/;
+const TERMINAL_LINE = /^ {2}(Replay|See it):/;
+const TERMINAL_WORDS = /(?<=open tests? fails?): npm run open \w+/;
 
 export const splitSpan = ({ text, looks }: ReportSpan, place: ReportPlace): ReportPiece[] =>
   text

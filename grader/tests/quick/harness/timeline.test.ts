@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '#harness';
-import { nameEvent, type Proof } from '../../../../labs/harness/world/trace.ts';
 import { runTimelineLines } from '../../../formats/text/run-timeline.ts';
 import { describeChanges } from '../../../../labs/harness/timeline/describe.ts';
 import { timeWidth } from '../../../../labs/harness/timeline/layout.ts';
 import { renderList, renderTimeline } from '../../../../labs/harness/timeline/timeline.ts';
-import type { EventOf } from '../../../../labs/harness/world/trace.ts';
+import { nameEvent, type EventOf, type Proof } from '../../../../labs/harness/world/trace.ts';
 import { crashInSave, label, lostReply } from './timeline-runs.ts';
 
 it('says what changed in a list that keeps its length', () => {

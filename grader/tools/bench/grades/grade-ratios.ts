@@ -52,7 +52,7 @@ export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
   },
   'long-failure': {
     title: 'a failure that stays long (4c-short-log, c1-restore-merges)',
-    grade: { args: ['4c-short-log', '--entry', STAYS_LONG], prints: /search for a shorter run/ },
+    grade: { args: ['4c-short-log', '--entry', STAYS_LONG], prints: /^ +Replay: .*\.json/m },
     against: gradeSolution('4c-short-log'),
     limit: 3,
   },
@@ -64,7 +64,7 @@ export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
   },
   ghost: {
     title: 'a failure after hundreds of calls (part 4B, b2-numbers-up-to-256)',
-    grade: { args: ['lab4b', '--entry', GHOST], prints: /ms of 4b-ghost/ },
+    grade: { args: ['lab4b', '--entry', GHOST], prints: /ms in 4b-ghost/ },
     against: LAB4B,
     limit: 3,
   },

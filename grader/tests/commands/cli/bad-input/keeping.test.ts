@@ -171,7 +171,7 @@ test.skipIf(isWindows)('Ctrl-C keeps what was graded, and says so', async () => 
   const { code, out } = await collectOutput(child);
   expect(about(out, 'Stopped')).toMatchInlineSnapshot(`
     [
-      "Stopped after 29 of 30 scenarios; the others have no score here. The report is",
+      "Stopped after 29 of 30 scenarios; the rest weren't graded. The report is in",
       "in .grades/lab1.json.",
     ]
   `);

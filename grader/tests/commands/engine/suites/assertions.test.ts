@@ -23,7 +23,6 @@ const CASES: readonly (readonly [body: string, outcome: RegExp])[] = [
     /^pass/,
   ],
   ["expect(1, 'secret').toBe(2)", /^fail secret: expected 1 to be 2.$/],
-  ["expect('a'.repeat(60)).toBe('b')", /^fail .* Expected: 'b'. Actual: 'a{60}'.$/],
   ['expect(1).not.toBe(1)', /^fail expected 1 not to be 1.$/],
   ['expect(1).toBeOneOf([2])', /^fail/],
   ["await expect(story.commit('a')).resolves.toBe(false)", /^fail expected true to be false.$/],

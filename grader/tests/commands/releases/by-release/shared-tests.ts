@@ -132,11 +132,13 @@ export function testRelease(release: string): void {
     }
     const line = 'replay .grades/failures/3a-minority.json';
     const other = await clone.type(line);
-    expect(other.stdout).toMatch(/not the run of the saved failure\.\nThe course has changed/);
+    expect(other.stdout).toMatch(
+      /differs from the one in the saved failure\.\nThe course has changed/,
+    );
     clone.makeMistake();
     const same = await clone.type(line);
     expect(same.stdout).toContain(`✗ ${readCapsule(clone.path(line.slice(7)), LABS).rule}`);
-    expect(same.stdout).not.toMatch(/not the run|differs from the recorded/);
+    expect(same.stdout).not.toMatch(/run differs from/);
     expect(same.code).toBe(1);
   });
 
