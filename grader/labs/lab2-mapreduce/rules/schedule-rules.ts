@@ -23,7 +23,7 @@ export const scheduleRules = { rules: RULES, watch };
 const MAX_IDLE: Millis = 300;
 /** The rules see a task begin only at `job.map` or `job.reduce`, after a few messages … */
 const TIME_TO_BEGIN: Millis = 50;
-/** Allows for messages, for idle workers before each phase, and for noticing a straggler. */
+/** … and after a reduce task has fetched each map output, perhaps one at a time. */
 const TIME_TO_FETCH: Millis = 20;
 /** So often a map task may run while all are healthy: once, and once more as a backup. */
 const MAX_RUNS = 2;
