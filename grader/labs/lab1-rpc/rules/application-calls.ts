@@ -1,5 +1,5 @@
 /** What the application asks of its node, and what it is told. */
-import type { EventOf, Millis, Plain } from '#harness';
+import type { EventOf } from '#harness';
 import { isFields } from '../../../kit/values.ts';
 import type { WorldFacts } from '../../../kit/facts.ts';
 import type { Watchers } from '../../../kit/watchers.ts';
@@ -38,10 +38,10 @@ export class ApplicationCalls {
     const call = node.intents.get(String(args[0]));
     if (!call) return;
     if (method === 'forget') {
-      if (call.intent) call.intent.forgottenAt ??= event.at;
+      if (call.intent) call.intent.forgotten ??= event;
       this.#pending.set(number, { kind: 'forget', call });
     } else if (method === 'outcome') {
-      const asked: OutcomeQuery = { at: event.at, life: event.life, call, isAnswered: false };
+      const asked: OutcomeQuery = { event, call, isAnswered: false };
       node.outcomeQueries.add(asked);
       this.#pending.set(number, { kind: 'outcome', asked });
       this.#watchers.notify('onOutcomeAsked', asked);
@@ -68,8 +68,7 @@ export class ApplicationCalls {
     const name = String(intent);
     const { intents, memorySaves } = this.#world.node(event.node);
     const known = intents.get(name);
-    if (known && (known.memo === readMemo(args) || known.intent?.promisedAt !== undefined))
-      return known;
+    if (known && (known.memo === readMemo(args) || known.intent?.promised)) return known;
     const what = { to: String(to), method: String(method), args: args ?? null, deadline: Infinity };
     const call = this.#addCall(event, {
       ...what,
@@ -84,7 +83,7 @@ export class ApplicationCalls {
     if (memo === undefined) return undefined;
     const node = this.#world.node(event.node);
     const { at, life } = event;
-    const from = { memo, node: node.id, life, at, awakeBefore: node.awakeTime(at) };
+    const from = { event, memo, node: node.id, life, at, awakeBefore: node.awakeTime(at) };
     const client = what.intent ? `${life} durable` : `${life} ${String(event.args[0])}`;
     const empty = {
       ids: new Set<string>(),
@@ -100,21 +99,22 @@ export class ApplicationCalls {
     return call;
   }
 
-  recordReturn({ call: number, at, life, value }: EventOf<'return'>): void {
+  recordReturn(event: EventOf<'return'>): void {
+    const number = event.call;
     const pending = this.#pending.get(number);
     if (!pending) return;
     this.#pending.delete(number);
-    if (pending.kind === 'outcome') return this.#recordOutcome(pending.asked, at, life, value);
+    if (pending.kind === 'outcome') return this.#recordOutcome(pending.asked, event);
     const { kind, call } = pending;
     if (kind === 'call') {
       this.#endCall(call);
-      call.settled = { at, outcome: value };
-      this.#watchers.notify('onSettled', call, at, value);
+      call.settled = event;
+      this.#watchers.notify('onSettled', call, event);
     } else if (kind === 'forget') {
       this.#endCall(call);
       this.#watchers.notify('onForgotten', call, this.#world.node(call.node));
-    } else if (call.intent && call.intent.promisedAt === undefined) {
-      call.intent.promisedAt = at;
+    } else if (call.intent && !call.intent.promised) {
+      call.intent.promised = event;
       this.#watchers.notify('onIntendReturned', call);
     }
   }
@@ -124,11 +124,11 @@ export class ApplicationCalls {
     this.#world.node(call.node).openCalls.delete(call);
   }
 
-  #recordOutcome(asked: OutcomeQuery, at: Millis, life: number, result: Plain): void {
+  #recordOutcome(asked: OutcomeQuery, event: EventOf<'return'>): void {
     const { call } = asked;
     asked.isAnswered = true;
     this.#world.node(call.node).outcomeQueries.delete(asked);
-    this.#watchers.notify('onOutcomeReported', call, at, life, result);
-    if (call.intent) call.intent.reportedOutcome ??= { at, life, result };
+    this.#watchers.notify('onOutcomeReported', call, event);
+    if (call.intent) call.intent.reportedOutcome ??= event;
   }
 }

@@ -2,11 +2,11 @@
 import type { EventOf } from '#harness';
 import type { Books } from '../../../../labs/lab1-rpc/types.ts';
 import type { RuleContext } from './rule-texts.ts';
-import { describeCall, describeRequest, type Call, type Request } from './calls.ts';
+import { citeCall, citeRequest, describeCall, type Call, type Request } from './calls.ts';
 import type { RunWatcher } from './run-watcher.ts';
 import { sumBalances, type BankLedger, type LedgerEntry, type SavedBooks } from './ledger.ts';
-import { entryProof, keepEnds } from './server-rules.ts';
-import { cite, proof, isDeepEqual, toText } from '../../../kit/values.ts';
+import { citeEntry, keepEnds } from './server-rules.ts';
+import { cite, isDeepEqual, toText } from '../../../kit/values.ts';
 import { describeDifference } from '../../../kit/differences.ts';
 import { Rules } from '../../../kit/rules.ts';
 
@@ -39,12 +39,15 @@ class BooksRules extends Rules<Context> {
 
   // ---- books-only-grow ----
 
-  #reportBrokenGrowth({ at, server, before, after }: SavedBooks, broken: string): void {
+  #reportBrokenGrowth({ event, server, before, after }: SavedBooks, broken: string): void {
     const { node } = server;
-    const text = `${node} saved books that do not continue those on its disk. ${broken}`;
+    const text = `${node} saved a ledger that doesn't extend the one on its disk. ${broken}`;
     this.report('books-only-grow', node, text, [
-      proof(at, node, `the books on the disk end with ${describeLastEntry(before)}`),
-      proof(at, node, `the saved books end with ${describeLastEntry(after)}`),
+      cite(
+        event,
+        `saves a ledger with ${describeLastEntry(after)}, ` +
+          `replacing one with ${describeLastEntry(before)}`,
+      ),
     ]);
   }
 
@@ -64,12 +67,12 @@ class BooksRules extends Rules<Context> {
     const sent =
       call && causes[0] && causes.length === 1 ? findRequest(call, causes[0]) : undefined;
     const events = [
-      entryProof(node, first),
-      ...(sent ? [proof(sent.at, sent.node, `sends request ${sent.id} for ${entry.memo}`)] : []),
+      citeEntry(first),
+      ...(sent ? [citeRequest(sent)] : []),
       ...keepEnds(causes).map((one) =>
         cite(one, `receives request number ${arrivals.indexOf(one) + 1} for this call`),
       ),
-      entryProof(node, entry),
+      citeEntry(entry),
     ];
     this.report(
       'at-most-once',
@@ -85,17 +88,16 @@ class BooksRules extends Rules<Context> {
     const { node } = server;
     const call = server.callOf(entry.memo);
     const invented = (what: string): void => {
-      const text = `${node} made entry ${entry.receipt}, ${entry.method} ${entry.memo}: ${what}.`;
-      this.report('nothing-invented', node, text, [entryProof(node, entry)]);
+      const text = `${node} executed ${entry.method} ${entry.memo}, but ${what}.`;
+      this.report('nothing-invented', node, text, [citeEntry(entry)]);
     };
-    if (!call) invented('no application has asked for that');
-    else if (call.method !== entry.method)
-      invented(`the application asked for ${call.method} under this memo`);
-    else if (call.to !== node) invented(`${call.node} sent that call to ${call.to}`);
+    if (!call) invented('no application made that call');
+    else if (call.method !== entry.method) invented(`the application's call was a ${call.method}`);
+    else if (call.to !== node) invented(`that call was meant for ${call.to}`);
   }
 
   /** The balances must follow from the entries, with the arguments that the application gave. */
-  #checkBalances({ at, server, newEntries, balanceError }: SavedBooks): void {
+  #checkBalances({ event, server, newEntries, balanceError }: SavedBooks): void {
     const last = newEntries.at(-1);
     if (
       !balanceError ||
@@ -105,20 +107,18 @@ class BooksRules extends Rules<Context> {
       return;
     const { node } = server;
     const what = last
-      ? `made entry ${last.receipt}, ${last.method} ${last.memo}, but did not do what the ` +
-        'application had asked for'
-      : 'changed its books without an entry';
+      ? `executed ${last.method} ${last.memo}, but the effect isn't what the application asked for`
+      : 'changed its accounts without adding a ledger entry';
     const call = last && server.callOf(last.memo);
-    const asked =
-      call && proof(call.at, call.node, `the application asks for ${describeCall(call)}`);
-    const found = proof(at, node, balanceError);
+    const asked = call && citeCall(call);
+    const found = cite(event, `saves the ledger. ${balanceError}`);
     const sent = call?.last;
     if (asked && sent && !isDeepEqual(sent.args, call.args)) {
       const text =
-        `${call.node} changed the arguments of ${describeCall(call)}. It sent ${node} ` +
+        `${call.node} changed the arguments of ${call.method} ${call.memo}. It sent ${node} ` +
         `${toText(sent.args)}: ${describeDifference('args', call.args, sent.args)}.`;
-      const left = proof(sent.at, call.node, `${describeRequest(sent)}, sent`);
-      return this.report('nothing-invented', call.node, text, [asked, left, found]);
+
+      return this.report('nothing-invented', call.node, text, [asked, citeRequest(sent), found]);
     }
     this.report('nothing-invented', node, `${node} ${what}. ${balanceError}`, [
       ...(asked ? [asked] : []),
@@ -128,7 +128,7 @@ class BooksRules extends Rules<Context> {
 
   // ---- money-is-conserved ----
 
-  #checkMoney({ at, server, before, after, newEntries, growthError }: SavedBooks): void {
+  #checkMoney({ event, server, before, after, newEntries, growthError }: SavedBooks): void {
     if (!after) return;
     const sum = sumBalances(after);
     const { depositTotal, node } = server;
@@ -142,8 +142,8 @@ class BooksRules extends Rules<Context> {
       ? Object.values(before.balances).reduce((all, balance) => all + balance, 0)
       : 0;
     this.report('money-is-conserved', node, text, [
-      ...(last ? [entryProof(node, last)] : []),
-      proof(at, node, `the sum of all balances was ${had}, and is now ${sum}`),
+      ...(last ? [citeEntry(last)] : []),
+      cite(event, `saves balances whose sum changes from ${had} to ${sum}`),
     ]);
   }
 }
@@ -159,5 +159,5 @@ const hasUnknownValue = ({ value }: LedgerEntry): boolean => value === undefined
 
 function describeLastEntry(books: Books | undefined): string {
   const last = books?.lastPage.at(-1);
-  return last ? `entry ${last.receipt}, ${last.method} ${last.memo}` : 'no entry';
+  return last ? `last entry ${last.receipt} (${last.method} ${last.memo})` : 'no entries';
 }

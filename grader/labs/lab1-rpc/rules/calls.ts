@@ -1,14 +1,14 @@
-/**
- * The words in which the rules of this lab are said: calls, requests, replies, and who hears of
- * them.
- */
+/** Calls, requests and replies, each with the trace event that a proof cites. */
 import type { EventOf, MessageId, Millis, NodeId, Plain } from '#harness';
+import type { Evidence } from '../../../kit/monitor.ts';
+import { cite, toText } from '../../../kit/values.ts';
 
 /**
  * What an application asked for, known by its memo: a call of one life, or an intent that
  * outlives it.
  */
 export type Call = {
+  readonly event: EventOf<'invoke'>;
   readonly memo: string;
   readonly node: NodeId;
   readonly life: number;
@@ -28,14 +28,14 @@ export type Call = {
   readonly requests: Map<MessageId, Request>;
   first?: Request;
   last?: Request;
-  /** When true requests for it came to its server, and when that last replied to it. */
+  /** The genuine requests that reached its server, and the server's latest reply. */
   readonly requestArrivals: EventOf<'deliver'>[];
-  repliedAt?: Millis;
+  lastReplySent?: EventOf<'send'>;
   /** What has come to its node under one of its ids. */
   readonly receivedReplies: ReceivedReply[];
   /** The first intact reply in the latest life that received one, even if the call was over. */
   firstReplyInLife?: EventOf<'deliver'>;
-  settled?: { readonly at: Millis; readonly outcome: Plain };
+  settled?: EventOf<'return'>;
   /** Settled, or its life has ended; an intent is over when it is forgotten. */
   isOver: boolean;
 };
@@ -46,13 +46,14 @@ export type Intent = {
   /** How often its node's memory had become durable when it was intended. */
   readonly memoriesBefore: number;
   /** `intend` has returned: it will be done, whatever crashes. */
-  promisedAt?: Millis;
-  reportedOutcome?: { readonly at: Millis; readonly life: number; readonly result: Plain };
-  forgottenAt?: Millis;
+  promised?: EventOf<'return'>;
+  reportedOutcome?: EventOf<'return'>;
+  forgotten?: EventOf<'invoke'>;
 };
 
 /** A request that a node's own code sent. */
 export type Request = {
+  readonly event: EventOf<'send'>;
   readonly at: Millis;
   readonly node: NodeId;
   readonly life: number;
@@ -68,6 +69,7 @@ export type Request = {
 
 /** A reply that has reached a client's node. */
 export type ReceivedReply = {
+  readonly event: EventOf<'deliver'>;
   readonly at: Millis;
   readonly from: NodeId;
   readonly id: string;
@@ -83,13 +85,24 @@ export type ReceivedReply = {
 
 /** An application waits for the outcome of an intent. */
 export type OutcomeQuery = {
-  readonly at: Millis;
-  readonly life: number;
+  readonly event: EventOf<'invoke'>;
   readonly call: Call;
   isAnswered: boolean;
 };
 
 export const describeCall = ({ method, memo, node }: Call): string =>
   `${method} ${memo} of ${node}`;
-export const describeRequest = ({ id, method, memo }: Request): string =>
-  `request ${id}, ${method} ${memo}`;
+
+export const citeCall = ({ event, intent, method, memo }: Call): Evidence =>
+  cite(
+    event,
+    intent
+      ? `the application calls intend(${intent.name}) for ${method} ${memo}`
+      : `the application calls ${method} ${memo}`,
+  );
+
+export const citeRequest = ({ event, id, method, memo, to }: Request): Evidence =>
+  cite(event, `sends ${method} ${memo} to ${to} with ID ${id}`);
+
+export const citeReturn = ({ memo }: Call, event: EventOf<'return'>): Evidence =>
+  cite(event, `${memo} returns ${toText(event.value)}`);

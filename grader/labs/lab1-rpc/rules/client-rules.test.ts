@@ -14,11 +14,11 @@ describe('own-reply', () => {
     run.deliver(run.reply('m1', value)).returnOutcome('m2', okOutcome(value));
     expect(run.brokenRules).toEqual(['own-reply']);
     const [{ text, proof }] = run.violations as [Violation];
-    expect(text).toMatch(/^deposit m2 of c1 returned .*, but no reply to its own requests/);
+    expect(text).toMatch(/^deposit m2 of c1 returned .*, which didn't come from a reply/);
     expect(proof.map((one) => `${one.at} ${one.node}: ${one.text}`)).toEqual([
-      '0 c1: request r-m2, deposit m2, sent to bank',
-      '1 c1: a reply with id r-m1 arrives, which answers deposit m1 of c1',
-      '1 c1: m2 returns ok',
+      '0 c1: sends deposit m2 to bank with ID r-m2',
+      '1 c1: receives the reply to deposit m1, with ID r-m1',
+      '1 c1: m2 returns {status:ok, value:{balance:10, receipt:1}}',
     ]);
   });
 
@@ -176,8 +176,8 @@ describe('answers-eventually', () => {
     silent.finishAt(4000);
     expect(blame(silent)).toEqual([
       'bank',
-      'deposit m1 of c1 is still open. Since 0 ms, bank has received 3 requests for it, but ' +
-        'has answered none of them.',
+      'deposit m1 of c1 is still pending after 4000 ms without faults. In that time, bank ' +
+        "received 3 requests for it and didn't reply.",
     ]);
     expect(silent.violations[0]?.proof[1]?.at).toBe(3000);
     expect(blame(askAgain(new HandWrittenBankRun().call('c1', 'm1').calm(), 4000))[0]).toBe('c1');

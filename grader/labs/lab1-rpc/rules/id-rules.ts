@@ -1,9 +1,9 @@
-/** What goes over the wire has the form that was agreed, and names calls. */
+/** Messages are well-formed, and request IDs identify calls. */
 import type { EventOf } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
-import { describeCall, describeRequest, type Request } from './calls.ts';
+import { citeRequest, describeCall, type Request } from './calls.ts';
 import type { RunWatcher } from './run-watcher.ts';
-import { proof } from '../../../kit/values.ts';
+import { cite } from '../../../kit/values.ts';
 import { findSchemaError } from './wire.ts';
 
 const RULES = ['wire-format', 'one-call-one-id', 'one-id-one-call'] as const;
@@ -29,17 +29,15 @@ function watch(context: Context): RunWatcher {
   };
 }
 
-function checkWireFormat({ at, node, to, message }: EventOf<'send'>, { report }: Context): void {
+function checkWireFormat(event: EventOf<'send'>, { report }: Context): void {
+  const { node, to, message } = event;
   const wrong = findSchemaError(message);
   if (!wrong) return;
   const text =
-    `${node} sent ${to} a message that does not fit types.ts: ${wrong.path} should be ` +
+    `${node} sent ${to} a message that doesn't match types.ts: ${wrong.path} should be ` +
     `${wrong.expected}.`;
-  report('wire-format', node, text, [proof(at, node, `the message to ${to} leaves`)]);
+  report('wire-format', node, text, [cite(event, `sends the message to ${to}`)]);
 }
-
-const requestSentProof = (request: Request) =>
-  proof(request.at, request.node, `${describeRequest(request)}, sent to ${request.to}`);
 
 /** Names the restart only if both requests come from the same node. */
 const livesText = (first: Request, request: Request): string =>
@@ -48,23 +46,15 @@ const livesText = (first: Request, request: Request): string =>
 function reportChangedId(first: Request, request: Request, { report }: Context): void {
   const name = request.call ? describeCall(request.call) : `${request.method} ${request.memo}`;
   const ids = `${first.id} and ${request.id}`;
-  const text =
-    `Two requests of one call, ${name}, have different ids: ` +
-    `${ids}${livesText(first, request)}.`;
-  report('one-call-one-id', request.node, text, [
-    requestSentProof(first),
-    requestSentProof(request),
-  ]);
+  const text = `Two requests for ${name} have different IDs: ${ids}${livesText(first, request)}.`;
+  report('one-call-one-id', request.node, text, [citeRequest(first), citeRequest(request)]);
 }
 
 function reportSharedId(first: Request, request: Request, { report }: Context): void {
   const whose = ({ call, method, memo, node }: Request) =>
     call ? describeCall(call) : `${method} ${memo} of ${node}`;
   const text =
-    `Two calls, ${whose(first)} and ${whose(request)}, have the same id: ` +
+    `Two calls, ${whose(first)} and ${whose(request)}, have the same ID: ` +
     `${request.id}${livesText(first, request)}.`;
-  report('one-id-one-call', request.node, text, [
-    requestSentProof(first),
-    requestSentProof(request),
-  ]);
+  report('one-id-one-call', request.node, text, [citeRequest(first), citeRequest(request)]);
 }

@@ -1,9 +1,10 @@
 /** An intent is a promise to the user, and outlives whoever gave it. */
-import type { Millis, Plain } from '#harness';
+import type { EventOf, Millis } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
 import {
-  describeCall,
-  describeRequest,
+  citeCall,
+  citeRequest,
+  citeReturn,
   type OutcomeQuery,
   type Call,
   type Request,
@@ -12,8 +13,10 @@ import type { RunWatcher } from './run-watcher.ts';
 import { ANSWER_DEADLINE } from './deadlines.ts';
 import type { RunFacts } from './run-facts.ts';
 import { explainIfAlike } from '../../../kit/differences.ts';
-import { formatMs, proof, isDeepEqual, toText } from '../../../kit/values.ts';
+import { cite, formatMs, proof, isDeepEqual, toText } from '../../../kit/values.ts';
+import type { Evidence } from '../../../kit/monitor.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
+import { describeIgnored } from './server-rules.ts';
 import { addsLedgerEntry, MAX_SILENCE, TIMER_TOLERANCE } from './wire.ts';
 
 const RULES = [
@@ -39,7 +42,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
     onRequestSent: (request) => rules.checkSavedFirst(request),
     onIntendReturned: (call) => rules.expectExecution(call),
     onOutcomeAsked: (asked) => rules.expectOutcome(asked),
-    onOutcomeReported: (call, at, _life, result) => rules.checkSameOutcome(call, at, result),
+    onOutcomeReported: (call, event) => rules.checkSameOutcome(call, event),
     onForgotten: (call) => rules.expectQuiet(call),
   };
 }
@@ -50,7 +53,7 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
    * not.
    */
   checkSavedFirst(request: Request): void {
-    const { call, at, node } = request;
+    const { call, node } = request;
     if (
       !call?.intent ||
       call.first ||
@@ -58,12 +61,9 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
     )
       return;
     const text =
-      `${node} sent the first request of an intent, ${describeCall(call)}, before the intent was ` +
-      'on its disk. If it crashed now, it would not know about this request.';
-    this.report('intent-before-request', node, text, [
-      intentProof(call),
-      proof(at, node, `${describeRequest(request)}, sent; nothing has been saved since`),
-    ]);
+      `${node} sent the first request of the ${describeIntent(call)} before saving it. ` +
+      "After a crash, it wouldn't know about this request.";
+    this.report('intent-before-request', node, text, [citeCall(call), citeRequest(request)]);
   }
 
   /** A forgotten intent must still be carried out: only its outcome is no longer needed. */
@@ -78,17 +78,12 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
     };
     const reportMissed = (since: Millis): void => {
       const text =
-        `${node} accepted the intent ${intent.name}, ${call.method} ${memo}. No fault has ` +
-        `affected ${node} or ${to} for ${formatMs(ANSWER_DEADLINE)}, but ${to} has not executed ` +
-        `it.${describeIgnored(call, since)}`;
+        `${node} accepted the ${describeIntent(call)}, but ${to} still hasn't executed it after ` +
+        `${formatMs(ANSWER_DEADLINE)} without faults.${describeIgnored(call, since)}`;
       this.report('intent-is-kept', node, text, [
-        intentProof(call),
-        proof(
-          intent.promisedAt ?? call.at,
-          node,
-          `intend returns: ${node} has accepted ${intent.name}`,
-        ),
-        proof(since, to, `from here on, no fault affects ${node} or ${to}`),
+        citeCall(call),
+        cite(intent.promised ?? call.event, `accepts ${intent.name}: intend returns`),
+        ...this.#describeStall(call, since),
       ]);
     };
     this.facts.deadlines.add({
@@ -97,6 +92,12 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
       isMet: done,
       reportMissed,
     });
+  }
+
+  #describeStall({ node, to, memo, last }: Call, since: Millis): Evidence[] {
+    const calm = proof(since, to, `no fault affects ${node} or ${to} from here on`);
+    const rows = [calm, ...(last ? [cite(last.event, `sends its last request for ${memo}`)] : [])];
+    return rows.toSorted((a, b) => a.at - b.at);
   }
 
   /** A forgotten intent needs at most one more reply. Until that arrives, retries are fine. */
@@ -108,12 +109,18 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
       const reply = call.firstReplyInLife;
       if (!reply || reply.life !== last.life || last.at <= reply.at + TIMER_TOLERANCE) return;
       const text =
-        `The application has forgotten ${describeCall(call)}. No fault has affected ${node} or ` +
-        `${to} for ${formatMs(last.at - since)}, but ${node} still sends requests for it.`;
-      this.report('quiet-after-end', node, text, [
-        proof(intent?.forgottenAt ?? since, node, `the application forgets ${intent?.name}`),
-        proof(last.at, node, `${describeRequest(last)}, sent`),
-      ]);
+        `${node} is still retrying the forgotten ${describeIntent(call)}, ` +
+        `${formatMs(last.at - reply.at)} after a reply arrived.`;
+      this.report(
+        'quiet-after-end',
+        node,
+        text,
+        [
+          cite(intent?.forgotten ?? call.event, `the application forgets ${intent?.name}`),
+          cite(reply, `receives a reply to ${call.memo}`),
+          citeRequest(last),
+        ].toSorted((a, b) => a.at - b.at),
+      );
     };
     this.facts.deadlines.add({
       since: this.context.now(),
@@ -124,35 +131,31 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   expectOutcome(asked: OutcomeQuery): void {
-    const { call, at } = asked;
+    const { call, event } = asked;
     const { intent, node, to } = call;
-    if (!intent || intent.promisedAt === undefined || intent.forgottenAt !== undefined) return;
+    if (!intent?.promised || intent.forgotten) return;
     if (intent.reportedOutcome) return this.#expectSameOutcome(asked);
     const isMet = (): boolean => !this.#isWaiting(asked);
     const reportMissed = (since: Millis): void => {
       const text =
-        `The application has asked for the outcome of ${intent.name}, ${describeCall(call)}. No ` +
-        `fault has affected ${node} or ${to} for ${formatMs(ANSWER_DEADLINE)}, but ${node} has ` +
-        `not reported it.${describeIgnored(call, since)}`;
+        `${node} still hasn't reported the outcome of the ${describeIntent(call)} after ` +
+        `${formatMs(ANSWER_DEADLINE)} without faults.${describeIgnored(call, since)}`;
       this.report('answers-eventually', node, text, [
-        proof(at, node, `the application asks for the outcome of ${intent.name}`),
-        proof(since, to, `from here on, no fault affects ${node} or ${to}`),
+        cite(event, `the application asks for the outcome of ${intent.name}`),
+        ...this.#describeStall(call, since),
       ]);
     };
-    this.facts.deadlines.add({ since: at, nodes: [node, to], isMet, reportMissed });
+    this.facts.deadlines.add({ since: event.at, nodes: [node, to], isMet, reportMissed });
   }
 
   #isWaiting(asked: OutcomeQuery): boolean {
     const { call } = asked;
-    return (
-      this.facts.world.node(call.node).outcomeQueries.has(asked) &&
-      call.intent?.forgottenAt === undefined
-    );
+    return this.facts.world.node(call.node).outcomeQueries.has(asked) && !call.intent?.forgotten;
   }
 
   /** A client repeats an outcome even if it cannot reach the server. */
   #expectSameOutcome(asked: OutcomeQuery): void {
-    const { call, at } = asked;
+    const { call, event } = asked;
     const node = this.facts.world.node(call.node);
     const awakeBefore = node.awakeTime(this.context.now());
     this.context.after(MAX_LOCAL_ANSWER_MS, () => {
@@ -162,49 +165,27 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
       if (node.isBlocked || awake <= MAX_LOCAL_ANSWER_MS - MAX_BLOCKED_MS)
         return this.#expectSameOutcome(asked);
       const text =
-        `${call.node} has reported the outcome of ${call.intent?.name}, ${describeCall(call)}, ` +
-        'before, but does not report it again.';
+        `${call.node} reported the outcome of the ${describeIntent(call)} earlier, but ` +
+        `didn't repeat it within ${formatMs(MAX_LOCAL_ANSWER_MS)} when asked again.`;
       this.report('outcome-is-kept', call.node, text, [
-        proof(reported.at, call.node, `reports the outcome: ${toText(reported.result)}`),
-        proof(at, call.node, 'the application asks for it again'),
+        citeReturn(call, reported),
+        cite(event, 'the application asks for the outcome again'),
       ]);
     });
   }
 
-  checkSameOutcome(call: Call, at: Millis, result: Plain): void {
-    const { intent, node } = call;
-    if (
-      !intent?.reportedOutcome ||
-      intent.forgottenAt !== undefined ||
-      isDeepEqual(intent.reportedOutcome.result, result)
-    )
-      return;
+  checkSameOutcome(call: Call, event: EventOf<'return'>): void {
+    const { reportedOutcome: first, forgotten } = call.intent ?? {};
+    if (!first || forgotten || isDeepEqual(first.value, event.value)) return;
     const text =
-      `${node} reported the outcome of ${intent.name}, ${describeCall(call)}, as ` +
-      `${toText(intent.reportedOutcome.result)}, and now reports ${toText(result)}.` +
-      explainIfAlike('outcome', intent.reportedOutcome.result, result);
-    this.report('outcome-is-kept', node, text, [
-      proof(
-        intent.reportedOutcome.at,
-        node,
-        `reports the outcome: ${toText(intent.reportedOutcome.result)}`,
-      ),
-      proof(at, node, `reports the outcome: ${toText(result)}`),
+      `${call.node} reported two different outcomes of the ${describeIntent(call)}: first ` +
+      `${toText(first.value)}, then ${toText(event.value)}.` +
+      explainIfAlike('outcome', first.value, event.value);
+    this.report('outcome-is-kept', call.node, text, [
+      citeReturn(call, first),
+      citeReturn(call, event),
     ]);
   }
-}
-
-/** A server that receives requests and never replies may have been told that the call has ended. */
-function describeIgnored(
-  { to, requestArrivals, repliedAt = -1, last }: Call,
-  since: Millis,
-): string {
-  const { length } = requestArrivals.filter(({ at }) => at >= since);
-  if (length === 0 || repliedAt >= since) return '';
-  return (
-    ` In that time ${to} has received ${length} request${length === 1 ? '' : 's'} for it, with ` +
-    `the id ${last?.id}, and has not replied. Did a request tell ${to} that this call had ended?`
-  );
 }
 
 /** If all faults have ended, a client has asked again by then, and has received its reply. */
@@ -213,5 +194,4 @@ const MAX_ANSWER_TIME = MAX_SILENCE + 50;
 /** A node that was blocked for longer than this gets another second. */
 const MAX_BLOCKED_MS: Millis = 100;
 
-const intentProof = ({ at, node, intent, method, memo }: Call) =>
-  proof(at, node, `the application intends ${intent?.name}: ${method} ${memo}`);
+const describeIntent = ({ method, memo }: Call): string => `intent for ${method} ${memo}`;

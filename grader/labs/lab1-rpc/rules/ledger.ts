@@ -2,18 +2,20 @@
  * What one server's disk says of its books, and what it should say after the calls that it
  * entered.
  */
-import type { Millis, NodeId, Plain } from '#harness';
+import type { EventOf, Millis, NodeId, Plain } from '#harness';
 import type { Books, Entry, Payment, PutReply } from '../../../../labs/lab1-rpc/types.ts';
 import { formatName } from '../story/format-name.ts';
 import type { Call } from './calls.ts';
 import { ROUNDING_ERROR } from './rounding-error.ts';
 import { PAGE_ENTRIES } from './wire.ts';
-import { findOwn, isDeepEqual, isFields } from '../../../kit/values.ts';
+import { findOwn, isDeepEqual, isFields, toText } from '../../../kit/values.ts';
 
-/** An entry that the disk holds, in the life that saved it. */
+/** The end of a save that reached the disk. */
+export type SaveEvent = EventOf<'durable' | 'torn'>;
+
+/** An entry on disk, with the save that wrote it. */
 export type LedgerEntry = Entry & {
-  readonly at: Millis;
-  readonly life: number;
+  readonly event: SaveEvent;
   /** What the call returns by the bank's own rules; undefined where nobody can say. */
   readonly value?: Plain;
   /** The payment had been paid by an older entry. */
@@ -22,7 +24,7 @@ export type LedgerEntry = Entry & {
 
 /** A run of the bank's step: it has been computed, and nothing is said of any save. */
 export type ExecutedStep = {
-  readonly at: Millis;
+  readonly event: EventOf<'probe'>;
   readonly life: number;
   readonly value: Plain;
   readonly receipts: number;
@@ -32,8 +34,7 @@ export type ExecutedStep = {
 
 /** One save of the books, durable. */
 export type SavedBooks = {
-  readonly at: Millis;
-  readonly life: number;
+  readonly event: SaveEvent;
   readonly server: BankLedger;
   readonly before: Books | undefined;
   readonly after: Books | undefined;
@@ -74,40 +75,41 @@ export class BankLedger {
   }
 
   /** The steps whose outcome an entry is: a step may have run before, in a life that lost it. */
-  stepsOf({ memo, receipt, life }: LedgerEntry): readonly ExecutedStep[] {
+  stepsOf({ memo, receipt, event: { life } }: LedgerEntry): readonly ExecutedStep[] {
     const steps = this.steps.get(memo) ?? [];
     return steps.filter((step) => step.receipts === receipt && step.life === life);
   }
 
   /** The requests that can have led to an entry: only one, if the bank began as it arrived. */
   findCauses<T extends { readonly at: Millis }>(entry: LedgerEntry, arrivals: readonly T[]): T[] {
-    const { begunAt = entry.at } = this.stepsOf(entry).at(-1) ?? {};
+    const { begunAt = entry.event.at } = this.stepsOf(entry).at(-1) ?? {};
     const earlier = arrivals.filter(({ at }) => at < begunAt + ROUNDING_ERROR);
     const exact = earlier.filter(({ at }) => at > begunAt - ROUNDING_ERROR);
     return exact.length > 0 ? exact : earlier;
   }
 
-  recordSave(at: Millis, life: number, cell: Plain): SavedBooks {
+  recordSave(event: SaveEvent, cell: Plain): SavedBooks {
     const before = this.books;
     const after = isBooks(cell) ? cell : undefined;
     const growthError = after
       ? this.#findGrowthError(after)
-      : 'The cell no longer contains valid books.';
+      : 'The `books` cell is not a valid ledger.';
     if (growthError) this.#forget(after);
-    const newEntries = after ? this.#enter(at, life, after) : [];
+    // Entries live as long as the run, and citing a save doesn't need its data.
+    const newEntries = after ? this.#enter({ ...event, cells: {} }, after) : [];
     const balanceError = after && !growthError ? this.#findBalanceError(after) : undefined;
     if (after) this.#adoptBalances(after, growthError !== undefined || balanceError !== undefined);
     this.books = after;
-    const saved = { at, life, server: this, before, after, newEntries };
+    const saved = { event, server: this, before, after, newEntries };
     return { ...saved, ...(growthError && { growthError }), ...(balanceError && { balanceError }) };
   }
 
   /** Why these books do not continue the ones before. Returns undefined if they do. */
   #findGrowthError({ receipts, lastPage }: Books): string | undefined {
     const known = this.entries.length;
-    if (receipts < known) return `There were ${known} entries, but now there are ${receipts}.`;
+    if (receipts < known) return `It had ${known} entries, and now has ${receipts}.`;
     if (lastPage.length !== Math.min(PAGE_ENTRIES, receipts)) {
-      return `There are ${receipts} entries, but the last page has ${lastPage.length}.`;
+      return `It counts ${receipts} entries, but lastPage has ${lastPage.length}.`;
     }
     const first = receipts - lastPage.length + 1;
     const page = this.books?.lastPage ?? [];
@@ -143,12 +145,12 @@ export class BankLedger {
     this.entries.length = kept;
   }
 
-  #enter(at: Millis, life: number, { receipts, lastPage }: Books): readonly LedgerEntry[] {
+  #enter(event: SaveEvent, { receipts, lastPage }: Books): readonly LedgerEntry[] {
     const known = this.entries.length;
     const fresh = known === receipts ? [] : lastPage.slice(Math.min(0, known - receipts));
     this.entries.length = Math.max(0, receipts - fresh.length);
     return fresh.map((entry) => {
-      const made = { ...entry, at, life, ...this.#execute(entry) };
+      const made = { ...entry, event, ...this.#execute(entry) };
       this.entries.push(made);
       const others = this.byMemo.get(entry.memo);
       if (others) others.push(made);
@@ -223,8 +225,8 @@ export class BankLedger {
       const [has, wants] = [findOwn(owners, account), this.#owners.get(account)];
       if (has !== wants)
         return (
-          `The owner of account ${formatName(account)} is ${has}, but according to its entries ` +
-          `it should be ${wants}.`
+          `The owner of account ${formatName(account)} is ${toText(has)}, but according to the ` +
+          `ledger entries it should be ${toText(wants)}.`
         );
     }
     return undefined;

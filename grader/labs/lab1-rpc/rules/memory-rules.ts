@@ -3,12 +3,12 @@
  */
 import { pack, type Millis, type NodeId, type Plain } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
-import type { Call } from './calls.ts';
+import { citeReturn, type Call } from './calls.ts';
 import type { NodeState } from './node-state.ts';
 import type { RunWatcher } from './run-watcher.ts';
 import { ANSWER_DEADLINE } from './deadlines.ts';
 import type { RunFacts } from './run-facts.ts';
-import { formatInteger, formatMs, isDeepEqual, proof, toText } from '../../../kit/values.ts';
+import { cite, formatInteger, formatMs, isDeepEqual, proof, toText } from '../../../kit/values.ts';
 import { MAX_ID, MAX_SPAN } from './wire.ts';
 
 const RULES = ['bounds-server-memory', 'bounds-client-memory'] as const;
@@ -45,7 +45,7 @@ function watchServerMemory(context: Context, facts: RunFacts): RunWatcher {
   return {
     onCall: (call) => note(call, 0),
     onStep: (_server, memo, { value }) => note(facts.calls.get(memo), bytesOf(value)),
-    onMemorySaved: ({ id: node, intents }, at, memory) => {
+    onMemorySaved: ({ id: node, intents }, event, memory) => {
       const clients = largest.get(node);
       if (!clients || intents.size > 0) return;
       const bytes = bytesOf(memory);
@@ -58,16 +58,12 @@ function watchServerMemory(context: Context, facts: RunFacts): RunWatcher {
       const stuck = findStuckClient([...facts.calls.values()].filter((call) => call.to === node));
       const who = clients.size === 1 ? '1 client' : `${clients.size} clients`;
       const text =
-        `After ${made} entries, the memory of ${node} has ${formatInteger(bytes)} bytes; the ` +
-        `limit for ${who} is ${formatInteger(most)}.${stuck?.text ?? ''}`;
+        `After ${made} ledger entries, ${node}'s memory cell holds ${formatInteger(bytes)} ` +
+        `bytes; the limit for ${who} is ${formatInteger(most)}.${stuck?.text ?? ''}`;
+      const pending = `${open.length} of ${facts.calls.size} calls`;
       context.report('bounds-server-memory', node, text, [
         ...(stuck ? [stuck.proof] : []),
-        proof(
-          at,
-          node,
-          `saves ${formatInteger(bytes)} bytes; ${open.length} of ${facts.calls.size} calls are ` +
-            'still open, and no client will ask about the others',
-        ),
+        cite(event, `saves ${formatInteger(bytes)} bytes, with ${pending} pending`),
       ]);
     },
   };
@@ -82,11 +78,10 @@ function findStuckClient(calls: readonly Call[]) {
   const same = own.filter(({ first }) => isDeepEqual(first?.extra, extra));
   const [oldest] = same;
   if (!oldest?.settled || same.filter(({ isOver }) => isOver).length <= MAX_SPAN) return undefined;
-  const { at, outcome } = oldest.settled;
   const text =
-    ` Look at the client, too: ${latest.node} has sent the same extra, ${toText(extra)}, with ` +
-    `${same.length} calls. The first of them, ${oldest.memo}, returned ${toText(outcome)}.`;
-  return { text, proof: proof(at, oldest.node, `${oldest.memo} returns ${toText(outcome)}`) };
+    ` Check the client too: ${latest.node} sent the same extra, ${toText(extra)}, with ` +
+    `${same.length} calls, starting with ${oldest.memo}.`;
+  return { text, proof: citeReturn(oldest, oldest.settled) };
 }
 
 /**
@@ -99,31 +94,33 @@ function watchClientMemory(context: Context, { deadlines }: RunFacts): RunWatche
   const excess = ({ id, intents }: Pick<NodeState, 'id' | 'intents'>): number => {
     let most = CLIENT_BASE_BYTES;
     for (const { intent, args } of intents.values()) {
-      if (intent?.forgottenAt === undefined)
-        most += KIB + bytesOf(args) + bytesOf(intent?.reportedOutcome?.result ?? null);
+      if (!intent?.forgotten)
+        most += KIB + bytesOf(args) + bytesOf(intent?.reportedOutcome?.value ?? null);
     }
     return (sizes.get(id) ?? 0) - most;
   };
   return {
-    onMemorySaved: ({ id }, _at, memory) => void sizes.set(id, bytesOf(memory)),
+    onMemorySaved: ({ id }, _event, memory) => void sizes.set(id, bytesOf(memory)),
     onForgotten: (call, node) => {
       lastForgotten.set(call.node, call);
       const isMet = (): boolean => lastForgotten.get(call.node) !== call || excess(node) <= 0;
       const reportMissed = (since: Millis): void => {
         const bytes = sizes.get(node.id) ?? 0;
-        const kept = [...node.intents.values()].filter(
-          ({ intent }) => intent?.forgottenAt === undefined,
-        ).length;
+        const kept = [...node.intents.values()].filter(({ intent }) => !intent?.forgotten).length;
         const text =
-          `The application forgot an intent ${formatMs(ANSWER_DEADLINE)} ago, but the memory of ` +
-          `${node.id} still has ${bytes} bytes, for ${kept} remaining intents.`;
+          `${formatMs(ANSWER_DEADLINE)} after a forget, ${node.id}'s memory cell still holds ` +
+          `${formatInteger(bytes)} bytes; the limit for ${kept} remaining intents is ` +
+          `${formatInteger(bytes - excess(node))}.`;
         context.report('bounds-client-memory', node.id, text, [
-          proof(
-            call.intent?.forgottenAt ?? call.at,
-            node.id,
+          cite(
+            call.intent?.forgotten ?? call.event,
             `the application forgets ${call.intent?.name}`,
           ),
-          proof(since + ANSWER_DEADLINE, node.id, `a memory of ${bytes} bytes is on the disk`),
+          proof(
+            since + ANSWER_DEADLINE,
+            node.id,
+            `still has ${formatInteger(bytes)} bytes on disk`,
+          ),
         ]);
       };
       deadlines.add({ since: context.now(), nodes: [call.node, call.to], isMet, reportMissed });

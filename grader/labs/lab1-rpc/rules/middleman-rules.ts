@@ -1,11 +1,11 @@
 /** The challenge: somebody in the middle, and what calls may cost. */
-import { pack, type EventOf, type Millis, type Plain } from '#harness';
+import { pack, type EventOf, type Millis } from '#harness';
 import type { Evidence } from '../../../kit/monitor.ts';
 import type { RuleContext } from './rule-texts.ts';
-import { describeCall, type Call } from './calls.ts';
+import { citeRequest, citeReturn, describeCall, type Call } from './calls.ts';
 import type { RunWatcher } from './run-watcher.ts';
 import type { LedgerEntry, SavedBooks } from './ledger.ts';
-import { entryProof, isExecutionResult, keepEnds } from './server-rules.ts';
+import { citeEntry, isExecutionResult, keepEnds } from './server-rules.ts';
 import type { RunFacts } from './run-facts.ts';
 import { cite, proof, isDeepEqual, toText, isFields } from '../../../kit/values.ts';
 
@@ -20,23 +20,23 @@ function watch(context: Context, facts: RunFacts): RunWatcher[] {
 
 function watchForgeries(context: Context, facts: RunFacts): RunWatcher {
   return {
-    onSettled: (call, at, outcome) => {
-      checkForgedReply(call, at, outcome, context);
-      checkAnswerToForgery(facts, call, at, outcome, context);
+    onSettled: (call, event) => {
+      checkForgedReply(call, event, context);
+      checkAnswerToForgery(facts, call, event, context);
     },
-    onOutcomeReported: (call, at, _life, result) => checkForgedReply(call, at, result, context),
+    onOutcomeReported: (call, event) => checkForgedReply(call, event, context),
     onBooksSaved: (saved) => {
       for (const entry of saved.newEntries) {
         checkForgedRequest(facts, saved, entry, context);
         const call = facts.calls.get(entry.memo);
-        if (call?.settled)
-          checkAnswerToForgery(facts, call, call.settled.at, call.settled.outcome, context);
+        if (call?.settled) checkAnswerToForgery(facts, call, call.settled, context);
       }
     },
   };
 }
 
-function checkForgedReply(call: Call, at: Millis, outcome: Plain, { report }: Context): void {
+function checkForgedReply(call: Call, end: EventOf<'return'>, { report }: Context): void {
+  const outcome = end.value;
   const { status, value } = isFields(outcome) ? outcome : {};
   const fits = call.receivedReplies.filter(
     (one) => one.status === status && isDeepEqual(one.value, value),
@@ -44,16 +44,14 @@ function checkForgedReply(call: Call, at: Millis, outcome: Plain, { report }: Co
   const [first] = fits;
   if (!first || fits.some(({ isGenuine }) => isGenuine)) return;
   const text =
-    `${describeCall(call)} returned ${toText(outcome)}, which comes from a forged message: ` +
-    `${first.from} did not send it to ${call.node}.`;
+    `${describeCall(call)} returned ${toText(outcome)}, which came from a forged reply: ` +
+    `${first.from} never sent it to ${call.node}.`;
   report('ignores-forgeries', call.node, text, [
-    proof(
-      first.at,
-      call.node,
-      `a forged reply with id ${first.id} arrives, which ${first.from} has not sent: ` +
-        `${first.status} ${toText(first.value)}`,
+    cite(
+      first.event,
+      `receives a forged reply with ID ${first.id}: ${first.status} ${toText(first.value)}`,
     ),
-    proof(at, call.node, `${call.memo} settled`),
+    citeReturn(call, end),
   ]);
 }
 
@@ -61,10 +59,10 @@ function checkForgedReply(call: Call, at: Millis, outcome: Plain, { report }: Co
 function checkAnswerToForgery(
   { forgedRequests, servers }: RunFacts,
   call: Call,
-  at: Millis,
-  outcome: Plain,
+  end: EventOf<'return'>,
   { report }: Context,
 ): void {
+  const { at, value: outcome } = end;
   const forged = forgedRequests.get(`${call.to} ${call.memo}`);
   const server = servers.get(call.to);
   const { status, value = null } = isFields(outcome) ? outcome : {};
@@ -72,14 +70,14 @@ function checkAnswerToForgery(
   // Only its entry shows what the call should have returned.
   if (!server.hasEntry(call.memo) || isExecutionResult(server, call, value)) return;
   const text =
-    `${describeCall(call)} returned ${toText(outcome)}, which its execution did not return. ` +
-    `${call.to} has received a forged request for this call.`;
+    `${describeCall(call)} returned ${toText(outcome)}, which isn't the result of executing it. ` +
+    `${call.to} received a forged request for this call.`;
   report('ignores-forgeries', call.to, text, [
     ...citeForgeries(
       forged.filter((one) => one.at <= at),
       call.memo,
     ),
-    proof(at, call.node, `${call.memo} settled`),
+    citeReturn(call, end),
   ]);
 }
 
@@ -104,17 +102,14 @@ function checkForgedRequest(
   const causes = server.findCauses(entry, forged);
   const from = (causes[0] ?? forged[0])?.from;
   const text =
-    `${node} made entry ${entry.receipt}, ${entry.method} ${entry.memo}, because of a forged ` +
-    `message: ${from} did not send it to ${node}.${balanceError ? ` ${balanceError}` : ''}`;
-  report('ignores-forgeries', node, text, [
-    ...citeForgeries(causes, entry.memo),
-    entryProof(node, entry),
-  ]);
+    `${node} executed ${entry.method} ${entry.memo} because of a forged ` +
+    `request: ${from} never sent it to ${node}.${balanceError ? ` ${balanceError}` : ''}`;
+  report('ignores-forgeries', node, text, [...citeForgeries(causes, entry.memo), citeEntry(entry)]);
 }
 
 const citeForgeries = (arrivals: readonly EventOf<'deliver'>[], memo: string): Evidence[] =>
   keepEnds(arrivals).map((one) =>
-    cite(one, `a forged request for ${memo} arrives, which ${one.from} has not sent`),
+    cite(one, `receives a forged request for ${memo}, supposedly from ${one.from}`),
   );
 
 const PAYLOAD = 'arguments and values';
@@ -187,11 +182,11 @@ class BudgetMeter {
     const repeated = this.#calls.filter(({ first, last }) => first !== last);
     const [first, last] = [repeated.at(-1)?.first, repeated.at(-1)?.last];
     const reply = repeated.at(-1)?.receivedReplies[0];
-    const counted = `${this.#messages} messages: ${kinds}; ${repeated.length} calls sent again`;
+    const counted = `${this.#messages} messages: ${kinds}; ${repeated.length} calls were retried`;
     return [
-      ...(first ? [proof(first.at, this.#node, `sends the request for ${first.memo}`)] : []),
-      ...(last ? [proof(last.at, this.#node, `sends the request for ${last.memo} again`)] : []),
-      ...(reply ? [proof(reply.at, this.#node, 'receives the first reply to this request')] : []),
+      ...(first ? [citeRequest(first)] : []),
+      ...(last ? [cite(last.event, `retries ${last.memo}`)] : []),
+      ...(reply ? [cite(reply.event, 'receives the first reply to it')] : []),
       proof(now, this.#node, counted),
     ].toSorted((a, b) => a.at - b.at);
   }
@@ -206,12 +201,12 @@ class BudgetMeter {
       context.report('few-messages-and-bytes', this.#node, text, this.#evidence(context.now()));
     if (each > messages)
       tell(
-        `${calls} calls needed ${each.toFixed(2)} messages each, on average; the limit is ` +
+        `${calls} calls took an average of ${each.toFixed(2)} messages each; the limit is ` +
           `${messages}.`,
       );
     else if (size > bytes)
       tell(
-        `The average message has ${size.toFixed(0)} bytes, without ${PAYLOAD}; the limit is ` +
+        `The average message has ${size.toFixed(0)} bytes, excluding ${PAYLOAD}; the limit is ` +
           `${bytes}.`,
       );
   }

@@ -9,8 +9,8 @@ import {
   type SavedBooks,
 } from './ledger.ts';
 import { formatName } from '../story/format-name.ts';
-import { entryProof } from './server-rules.ts';
-import { findOwn, proof, isDeepEqual, toText, isFields } from '../../../kit/values.ts';
+import { citeEntry } from './server-rules.ts';
+import { cite, findOwn, isDeepEqual, toText, isFields } from '../../../kit/values.ts';
 
 const RULES = ['paid-once', 'put-is-idempotent'] as const;
 type Context = RuleContext<typeof RULES>;
@@ -29,7 +29,7 @@ function watch(context: Context): RunWatcher {
 }
 
 function checkPaidOnce(saved: SavedBooks, context: Context): void {
-  const { at, server, before, after, newEntries, balanceError } = saved;
+  const { event, server, before, after, newEntries, balanceError } = saved;
   const { node } = server;
   const again = newEntries.find(({ paidBefore }) => paidBefore !== undefined);
   if (balanceError && again?.paidBefore !== undefined) {
@@ -39,19 +39,18 @@ function checkPaidOnce(saved: SavedBooks, context: Context): void {
       `${node} moved money twice for one payment: ${describePayment(saved, again)}, ` +
       `${receipts}. ${balanceError}`;
     return context.report('paid-once', node, text, [
-      ...(first ? [entryProof(node, first)] : []),
-      entryProof(node, again),
+      ...(first ? [citeEntry(first)] : []),
+      citeEntry(again),
     ]);
   }
   const changed = findChangedPayment(saved);
   if (changed === undefined) return;
   const now = findOwn(after?.payments, changed);
   const name = formatName(changed);
-  const text = `Payment ${name} was already made, but ${node} has changed it in its books.`;
-  context.report('paid-once', node, text, [
-    proof(at, node, `it was ${toText(findOwn(before?.payments, changed))}`),
-    proof(at, node, now ? `it is ${toText(now)}` : 'it is gone'),
-  ]);
+  const text = `${node} changed its record of payment ${name}, which it had already paid.`;
+  const was = toText(findOwn(before?.payments, changed));
+  const change = now ? `replaces ${was} with ${toText(now)}` : `deletes ${was}`;
+  context.report('paid-once', node, text, [cite(event, `saves a ledger that ${change}`)]);
 }
 
 /**
@@ -71,14 +70,14 @@ function checkPutResult(
   if (right && newEntries.some(({ paidBefore }) => paidBefore !== undefined)) return;
   const first = entry.paidBefore === undefined ? undefined : server.entries[entry.paidBefore - 1];
   const did = right
-    ? `the step returned that result, but moved the wrong money. ${balanceError}`
+    ? `${node} returned that, but the balances are wrong. ${balanceError}`
     : `${node} returned ${describeAnswer(returned, entry.value)}.`;
   const text =
     `${explainPut(server, entry)} The correct result is ${describeAnswer(entry.value)}; ` +
     `${did}`;
   context.report('put-is-idempotent', node, text, [
-    ...(first ? [entryProof(node, first)] : []),
-    entryProof(node, entry),
+    ...(first ? [citeEntry(first)] : []),
+    citeEntry(entry),
   ]);
 }
 

@@ -33,8 +33,8 @@ const table = [
     note: `${ONCE}#middleman`,
     cites: 'Needham & Schroeder, Using Encryption for Authentication (1978); RFC 2104',
     question:
-      'What can an attacker change in a message without breaking its seal? Can they send the ' +
-      'same message to another node?',
+      'What does your seal cover, and how does the receiver check it? What could an attacker ' +
+      'change, add or redirect?',
   },
   {
     id: 'own-reply',
@@ -42,7 +42,9 @@ const table = [
     from: 'A',
     note: `${RPC}#match-replies`,
     cites: BIRRELL,
-    question: 'Which field of a reply tells your client which open call the reply answers?',
+    question:
+      'How does your client decide which call a reply belongs to, and where does the returned' +
+      ' value come from?',
   },
   {
     id: 'ends-by-deadline',
@@ -51,7 +53,7 @@ const table = [
     judgesSpeed: true,
     isPacing: true,
     note: `${RPC}#every-call-ends`,
-    question: 'When the deadline of a call arrives, what is your client still waiting for?',
+    question: 'Which code ends a call at its deadline, and when does it run?',
   },
   {
     id: 'honest-outcome',
@@ -81,7 +83,7 @@ const table = [
     onRequest: true,
     note: `${RPC}#backoff`,
     cites: 'Karn & Partridge, Improving Round-Trip Time Estimates (1987); RFC 6298 §5.5',
-    question: 'What do your retries do to a server that is slow because it is overloaded?',
+    question: 'How long is the first pause, and how does it change after 5, 50 or 1,000 retries?',
   },
   {
     id: 'adds-jitter',
@@ -103,8 +105,7 @@ const table = [
     isPacing: true,
     note: `${RPC}#every-call-ends`,
     question:
-      'A sleep cannot be cancelled. What does your code check after the sleep, before it sends ' +
-      'another request?',
+      'What marks a call as ended, and does your client check that right before each request?',
   },
   {
     id: 'one-call-one-id',
@@ -120,12 +121,12 @@ const table = [
     from: 'B1',
     note: `${ONCE}#name-the-call`,
     question:
-      'Where do your call ids come from? Could two clients, or one client before and after a ' +
-      'restart, choose the same id?',
+      'Where do your request IDs come from? Could two clients, or one client before and after a ' +
+      'restart, choose the same ID?',
     withoutCrash: {
       question:
-        'Where do your call ids come from? Can one client use an id again, or two clients ' +
-        'choose the same id?',
+        'Where do your request IDs come from? Can one client reuse an ID, or two clients ' +
+        'choose the same ID?',
     },
   },
   {
@@ -143,9 +144,7 @@ const table = [
     sentence: 'A reply carries the result of the call that it answers.',
     from: 'B2',
     note: `${ONCE}#keep-the-answer`,
-    question:
-      'Your server replies to a call that ran long ago or is still running. Where does the ' +
-      'value in the reply come from?',
+    question: 'Where does the result in this reply come from?',
   },
   {
     id: 'same-result',
@@ -164,8 +163,8 @@ const table = [
     note: `${ONCE}#one-save`,
     cites: GRAY,
     question:
-      'Suppose your server crashes right after it replies `ok`. What does it know about the ' +
-      'call after the restart?',
+      'If your server crashed right after this reply, what would it know about the call after' +
+      ' the restart?',
     withoutCrash: {
       question:
         'Which line saves the books, and has it finished before the reply leaves? Do the ' +
@@ -177,9 +176,7 @@ const table = [
     sentence: 'A server never removes or changes an entry in its books.',
     from: 'B',
     note: `${ONCE}#in-progress`,
-    question:
-      'Your server loads its books, changes them and saves them. What else could change them ' +
-      'between the load and the save?',
+    question: 'Which copy of the ledger did this save start from, and was that copy still current?',
   },
   {
     id: 'nothing-invented',
@@ -188,8 +185,8 @@ const table = [
     from: 'A',
     note: `${RPC}#timeouts`,
     question:
-      'Follow the arguments of a call from the application to the server. Where do they change? ' +
-      'Who may write to `args` after your function has returned?',
+      'Trace this call from the application to the ledger. Do its server, method and ' +
+      'arguments stay the same at every step?',
   },
   {
     id: 'refused-is-final',
@@ -207,8 +204,8 @@ const table = [
     judgesSpeed: true,
     note: `${RPC}#timeouts`,
     question:
-      'Which side is waiting for something that never comes: the client or the server? What is ' +
-      'it waiting for?',
+      "Trace the call's last request and its reply. How far do they get, and what is each " +
+      'side waiting for?',
   },
   {
     id: 'money-is-conserved',
@@ -216,8 +213,7 @@ const table = [
     from: 'A',
     note: `${ONCE}#put-with-an-id`,
     cites: GRAY,
-    question:
-      'A transfer changes two accounts. Do the books that your code returns contain both changes?',
+    question: 'Which balances does this save change, and by how much?',
   },
   {
     id: 'bounds-server-memory',
@@ -229,8 +225,8 @@ const table = [
     note: `${ONCE}#forgetting`,
     cites: 'Liskov et al., Efficient At-Most-Once Messages Based on Synchronized Clocks (1991)',
     question:
-      'Which stored results can your server delete, because no client will ask for them ' +
-      'again? How does it learn that, also of a call that has ended with `unknown`?',
+      'Which stored results will no client ask for again, and how does your server find out? ' +
+      'Include calls that ended with `unknown`.',
   },
   {
     id: 'paid-once',
@@ -239,8 +235,8 @@ const table = [
     note: `${ONCE}#put-with-an-id`,
     cites: HELLAND,
     question:
-      'Two calls with different call ids have the same payment id. Where do the books show ' +
-      'that this payment was already made?',
+      'How does your server find out that a payment ID has already been paid, and what does ' +
+      'it do then?',
   },
   {
     id: 'put-is-idempotent',
@@ -250,8 +246,8 @@ const table = [
     note: `${ONCE}#put-with-an-id`,
     cites: `${HELLAND}; RFC 9110 §9.2.2`,
     question:
-      'A client repeats a payment because it never got the first reply. Which reply does the ' +
-      'client need now?',
+      'A payment can be new, repeated, in conflict or declined. Which case is this, and which' +
+      ' branch of your code handles it?',
   },
   {
     id: 'intent-before-request',
@@ -273,10 +269,12 @@ const table = [
     sentence: 'If a client accepts an intent, it carries the intent out exactly once.',
     from: 'D2',
     note: `${ONCE}#intents`,
-    question: 'What does your client do after a restart, before the application calls it?',
+    question:
+      'Which code carries an intent through to its outcome, including after a restart? What ' +
+      'can stop it?',
     withoutCrash: {
       question:
-        'Which of your tasks carries an intent on until it has an outcome? What can end that ' +
+        'Which task retries an intent until it has an outcome? What can end that ' +
         'task, or keep the server from answering it?',
     },
   },
@@ -302,9 +300,7 @@ const table = [
     judgesSpeed: true,
     onRequest: true,
     note: `${ONCE}#forgetting`,
-    question:
-      "Your client has forgotten an intent. What does the client's disk still hold about " +
-      'the intent, and who could need that?',
+    question: 'What does your client keep on disk after `forget`, and what is it still needed for?',
   },
   {
     id: 'few-messages-and-bytes',

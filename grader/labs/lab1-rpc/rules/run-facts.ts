@@ -19,7 +19,7 @@ import type { ReceivedReply, Call, Request } from './calls.ts';
 import type { SentReply, RunWatcher } from './run-watcher.ts';
 import { isSendersOwn } from './was-sent.ts';
 import { DeadlineChecks } from './deadlines.ts';
-import { BankLedger } from './ledger.ts';
+import { BankLedger, type SaveEvent } from './ledger.ts';
 import { NodeState } from './node-state.ts';
 import { readMemo } from './wire.ts';
 
@@ -138,6 +138,7 @@ export class RunFacts {
     const made = this.calls.get(memo);
     const call = made?.node === node ? made : undefined;
     const request: Request = {
+      event,
       at,
       node,
       life,
@@ -162,10 +163,11 @@ export class RunFacts {
     call.last = request;
   }
 
-  #reply({ at, node, life, to }: EventOf<'send'>, id: string, result: Plain): void {
+  #reply(event: EventOf<'send'>, id: string, result: Plain): void {
+    const { node, life, to } = event;
     const calls = this.#line(to, node).ids.get(id) ?? [];
-    for (const call of calls) call.repliedAt = at;
-    const reply: SentReply = { at, server: this.server(node), life, to, id, result, calls };
+    for (const call of calls) call.lastReplySent = event;
+    const reply: SentReply = { event, server: this.server(node), life, to, id, result, calls };
     this.#watchers.notify('onReplySent', reply);
   }
 
@@ -199,6 +201,7 @@ export class RunFacts {
     const calls = this.#line(node, from).ids.get(id) ?? [];
     const { status, value } = isFields(result) ? result : {};
     const answer: ReceivedReply = {
+      event,
       at,
       from,
       id,
@@ -220,25 +223,27 @@ export class RunFacts {
 
   // ---- The disk and the bank ----
 
-  #durable({ node: id, at, life, cells }: EventOf<'durable'> | EventOf<'torn'>): void {
-    const { books, memory } = cells;
+  #durable(event: SaveEvent): void {
+    const id = event.node;
+    const { books, memory } = event.cells;
     if (books !== undefined && books !== (this.servers.get(id)?.books ?? null)) {
-      const saved = this.server(id).recordSave(at, life, books);
+      const saved = this.server(id).recordSave(event, books);
       this.#watchers.notify('onBooksSaved', saved);
     }
     if (memory === undefined) return;
     const node = this.world.node(id);
     node.memorySaves++;
-    this.#watchers.notify('onMemorySaved', node, at, memory);
+    this.#watchers.notify('onMemorySaved', node, event, memory);
   }
 
-  #probe({ node, life, name, at, data }: EventOf<'probe'>): void {
+  #probe(event: EventOf<'probe'>): void {
+    const { node, life, name, at, data } = event;
     if (name !== 'step' || !isFields(data)) return;
     const { memo, value, receipts, think = 0 } = data;
     if (typeof memo !== 'string') return;
     const server = this.server(node);
     const begunAt = at - Number(think);
-    const step = { at, begunAt, life, value: value ?? null, receipts: Number(receipts) };
+    const step = { event, begunAt, life, value: value ?? null, receipts: Number(receipts) };
     server.addStep(memo, step);
     this.#watchers.notify('onStep', server, memo, step);
   }

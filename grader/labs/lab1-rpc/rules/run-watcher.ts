@@ -1,11 +1,11 @@
-import type { EventOf, Millis, NodeId, Plain } from '#harness';
+import type { EventOf, NodeId, Plain } from '#harness';
 import type { ReceivedReply, OutcomeQuery, Call, Request } from './calls.ts';
 import type { NodeState } from './node-state.ts';
-import type { BankLedger, SavedBooks, ExecutedStep } from './ledger.ts';
+import type { BankLedger, SavedBooks, ExecutedStep, SaveEvent } from './ledger.ts';
 
 /** A reply that a server's own code sent. */
 export type SentReply = {
-  readonly at: Millis;
+  readonly event: EventOf<'send'>;
   readonly server: BankLedger;
   readonly life: number;
   readonly to: NodeId;
@@ -19,10 +19,10 @@ export type SentReply = {
 export type RunWatcher = {
   /** An application made a call, or intends one. */
   readonly onCall?: (call: Call) => void;
-  readonly onSettled?: (call: Call, at: Millis, outcome: Plain) => void;
+  readonly onSettled?: (call: Call, event: EventOf<'return'>) => void;
   readonly onIntendReturned?: (call: Call) => void;
   readonly onOutcomeAsked?: (asked: OutcomeQuery) => void;
-  readonly onOutcomeReported?: (call: Call, at: Millis, life: number, result: Plain) => void;
+  readonly onOutcomeReported?: (call: Call, event: EventOf<'return'>) => void;
   readonly onForgotten?: (call: Call, node: NodeState) => void;
   /** A datagram leaves a node whose own code sent it. */
   readonly onSend?: (event: EventOf<'send'>) => void;
@@ -32,7 +32,7 @@ export type RunWatcher = {
   readonly onStep?: (server: BankLedger, memo: string, step: ExecutedStep) => void;
   readonly onBooksSaved?: (saved: SavedBooks) => void;
   /** The memory cell of a node, as it became durable. */
-  readonly onMemorySaved?: (node: NodeState, at: Millis, memory: Plain) => void;
+  readonly onMemorySaved?: (node: NodeState, event: SaveEvent, memory: Plain) => void;
   /** A node begins a life, or goes on after a pause. */
   readonly onAwake?: (node: NodeState, started: boolean) => void;
   readonly onCrash?: (node: NodeState) => void;

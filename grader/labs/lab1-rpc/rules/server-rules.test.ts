@@ -35,7 +35,7 @@ describe('one-id-one-call', () => {
   test('the lives of the node that uses its id again are said', () => {
     const run = asked('m1', 'x').crash('c1').start('c1').call('c1', 'm2');
     run.request('m2', 'x');
-    expect(run.violations[0]?.text).toMatch(/have the same id: x, before and after a restart\.$/);
+    expect(run.violations[0]?.text).toMatch(/have the same ID: x, before and after a restart\.$/);
   });
 
   test('an id that two servers agreed on, each for itself, names one call for each', () => {
@@ -55,9 +55,9 @@ describe('at-most-once', () => {
     const [{ text, proof }] = run.violations as [Violation];
     expect(text).toBe('bank made two entries for one call: deposit m1 of c1, receipts 1 and 2.');
     expect(proof.map((one) => `${one.at} ${one.node}: ${one.text}`).slice(1)).toEqual([
-      '500 c1: sends request r-m1 for m1',
+      '500 c1: sends deposit m1 to bank with ID r-m1',
       '500 bank: receives request number 2 for this call',
-      '501 bank: entry 2, deposit m1, is on the disk',
+      '501 bank: saves ledger entry 2: deposit m1',
     ]);
   });
 
@@ -148,7 +148,7 @@ describe('saves-before-replying', () => {
     const value = { receipt: 1, balance: 10 };
     run.runStep('m1', value, 1).crash('bank').at(500).start('bank').reply('m1', value);
     expect(run.brokenRules).toEqual(['saves-before-replying']);
-    expect(run.violations[0]?.text).toMatch(/the result has survived, but not the entry/);
+    expect(run.violations[0]?.text).toMatch(/before its restart, and the entry was lost/);
   });
 
   test('two entries in one save, and replies after it, are right', () => {

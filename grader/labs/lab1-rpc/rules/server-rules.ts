@@ -1,13 +1,14 @@
 /** What a server may tell, and that it tells in the end. */
-import type { Millis, Plain } from '#harness';
+import type { EventOf, Millis, Plain } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
-import { describeCall, type Call } from './calls.ts';
+import { citeCall, citeRequest, describeCall, type Call } from './calls.ts';
 import type { SentReply, RunWatcher } from './run-watcher.ts';
 import type { BankLedger, LedgerEntry, SavedBooks } from './ledger.ts';
 import type { DeadlineChecks } from './deadlines.ts';
 import type { RunFacts } from './run-facts.ts';
 import { explainIfAlike } from '../../../kit/differences.ts';
 import { cite, formatMs, proof, isDeepEqual, toText, isFields } from '../../../kit/values.ts';
+import type { Evidence } from '../../../kit/monitor.ts';
 import { Rules } from '../../../kit/rules.ts';
 import { addsLedgerEntry } from './wire.ts';
 
@@ -46,53 +47,61 @@ function expectAnswer(call: Call, deadlines: DeadlineChecks, context: Context): 
  * Blames the server if it has received a request and has not replied. Otherwise, blames the client.
  */
 function reportUnanswered(call: Call, since: Millis, context: Context): void {
-  const { to, node, memo, method } = call;
+  const { to, node, memo, lastReplySent } = call;
   const came = call.requestArrivals.filter(({ at }) => at >= since);
   const last = came.at(-1);
-  const hasReply = call.receivedReplies.some(({ isGenuine }) => isGenuine);
-  const answered = hasReply || (call.repliedAt ?? -Infinity) >= since;
-  const made = proof(call.at, node, `the application asks for ${method} ${memo}`);
-  const open = proof(context.now(), node, `${memo} is still open`);
-  if (last !== undefined && !answered) {
-    const requests = came.length === 1 ? '1 request' : `${came.length} requests`;
-    const none = came.length === 1 ? 'has not answered it' : 'has answered none of them';
-    const text =
-      `${describeCall(call)} is still open. Since ${formatMs(since)}, ${to} has received ` +
-      `${requests} for it, but ${none}.`;
-    const request = call.requests.get(last.id) ?? call.last;
-    const extra = request?.extra === undefined ? '' : `, with ${toText(request.extra)}`;
-    const comes = cite(
-      last,
-      `request ${request?.id} for ${memo}${extra} arrives, the last of ${came.length}`,
-    );
-    const { repliedAt } = call;
-    const replied =
-      repliedAt === undefined
-        ? []
-        : [proof(repliedAt, to, `replies to ${memo}, which ${node} never receives`)];
-    return context.report('answers-eventually', to, text, [made, ...replied, comes, open]);
-  }
-  const why = answered
-    ? `${to} has answered it, but the call has not returned.`
-    : `No request for it has reached ${to} since then.`;
+  const received = call.receivedReplies.find(({ isGenuine }) => isGenuine);
+  const isAnswered = received !== undefined || (lastReplySent?.at ?? -Infinity) > since;
   const text =
-    `${describeCall(call)} is still open, although no fault has affected ${node} or ${to} since ` +
-    `${formatMs(since)}. ${why}`;
-  const asked = call.last
-    ? [proof(call.last.at, node, `request ${call.last.id} for ${memo}, the last that was sent`)]
-    : [];
-  context.report('answers-eventually', node, text, [made, ...asked, open]);
+    `${describeCall(call)} is still pending after ${formatMs(context.now() - since)} without ` +
+    'faults.';
+  const report = (blamed: string, why: string, rows: Evidence[]): void =>
+    context.report('answers-eventually', blamed, `${text} ${why}`, [
+      citeCall(call),
+      ...rows.toSorted((a, b) => a.at - b.at),
+      proof(context.now(), node, `${memo} is still pending`),
+    ]);
+  const replied = lastReplySent ? [cite(lastReplySent, `sends its last reply to ${memo}`)] : [];
+  if (last && !isAnswered) {
+    const request = call.requests.get(last.id) ?? call.last;
+    const extra = request?.extra === undefined ? '' : ` and extra ${toText(request.extra)}`;
+    const arrival = cite(last, `receives ${memo} with ID ${request?.id}${extra}`);
+    return report(to, describeIgnored(call, since).trim(), [...replied, arrival]);
+  }
+  const sent = call.last ? [citeRequest(call.last)] : [];
+  if (received)
+    return report(node, `Its reply has reached ${node}.`, [
+      ...sent,
+      cite(received.event, `receives a reply with ID ${received.id}`),
+    ]);
+  if (isAnswered)
+    return report(node, `${to} has replied, but no reply has reached ${node} yet.`, [
+      ...sent,
+      ...replied,
+    ]);
+  report(node, `In that time, no request for it reached ${to}.`, sent);
+}
+
+/** A sentence about the requests that the server has left unanswered since a time, if any. */
+export function describeIgnored(
+  { to, requestArrivals, lastReplySent }: Call,
+  since: Millis,
+): string {
+  const { length } = requestArrivals.filter(({ at }) => at >= since);
+  if (length === 0 || (lastReplySent && lastReplySent.at > since)) return '';
+  const requests = length === 1 ? '1 request' : `${length} requests`;
+  return ` In that time, ${to} received ${requests} for it and didn't reply.`;
 }
 
 /** Nobody reads a reply to a call that has ended, or has had its reply. */
 const isAwaited = (call: Call): boolean => !call.isOver && call.receivedReplies.length === 0;
 
-type FirstReply = { readonly at: Millis; readonly value: Plain };
+type FirstReply = { readonly event: EventOf<'send'>; readonly value: Plain };
 
 class ServerRules extends Rules<Context> {
   /** By server and memo: the first ok reply, and the first refusal. */
   readonly #first = new Map<string, FirstReply>();
-  readonly #refused = new Map<string, Millis>();
+  readonly #refused = new Map<string, EventOf<'send'>>();
 
   /** If several calls share an id, a reply is wrong only if it is wrong for each of them. */
   checkReply(reply: SentReply): void {
@@ -111,120 +120,102 @@ class ServerRules extends Rules<Context> {
 
   // ---- correct-result ----
 
-  #reportWrongResult({ at, server, to, id }: SentReply, call: Call, value: Plain): void {
+  #reportWrongResult(reply: SentReply, call: Call, value: Plain): void {
+    const { server } = reply;
     const { node } = server;
     const entry = server.byMemo.get(call.memo)?.[0];
     const steps = entry ? server.stepsOf(entry) : (server.steps.get(call.memo) ?? []);
     const step = steps.at(-1);
     const returned = step
-      ? `its execution returned ${toText(step.value)}`
-      : 'it has not been executed';
-    const text = `${node} answered ${describeCall(call)} with ${toText(value)}, but ${returned}.`;
+      ? `executing it returned ${toText(step.value)}`
+      : "it hasn't executed the call";
+    const text = `${node} replied to ${describeCall(call)} with ${toText(value)}, but ${returned}.`;
     this.report('correct-result', node, text, [
       ...(step
-        ? [
-            proof(
-              step.at,
-              node,
-              `${call.method} ${call.memo} runs and returns ${toText(step.value)}`,
-            ),
-          ]
+        ? [cite(step.event, `executes ${call.memo}, which returns ${toText(step.value)}`)]
         : []),
-      ...(entry ? [entryProof(node, entry)] : []),
-      proof(at, node, `reply ${id} to ${to}: ok ${toText(value)}`),
+      ...(entry ? [citeEntry(entry)] : []),
+      citeReply(reply, value),
     ]);
   }
 
   // ---- saves-before-replying ----
 
-  #reportUnsavedReply({ at, server, life, to, id }: SentReply, call: Call): void {
+  #reportUnsavedReply({ event, server, life, to }: SentReply, call: Call): void {
     const { node } = server;
     const step = server.steps.get(call.memo)?.at(-1);
-    // A step that leaves the count of entries as it is on the disk has made none to save.
-    const madeNone = step !== undefined && step.receipts === server.entries.length;
-    // The server has run no step since its restart, so the value can come only from its memory.
-    const remembered = step !== undefined && step.life < life;
-    const why = remembered
-      ? 'its step ran before a restart, which the result has survived, but not the entry.'
-      : madeNone
-        ? `its step ran, but made no entry at all. Does ${call.method} make an entry in every ` +
-          'case?'
-        : `if ${node} crashed now, it would forget the call.`;
+    const { length } = server.entries;
+    const why = !step
+      ? "It hasn't executed the call."
+      : step.life < life
+        ? 'It executed the call before its restart, and the entry was lost.'
+        : step.receipts === length
+          ? `The call ran, but its ledger has ${length} entries, the same number as on disk.`
+          : 'A crash now would lose the call.';
     const text =
-      `${node} answered ${describeCall(call)} before an entry for it was on the disk: ` + why;
+      `${node} replied ok to ${describeCall(call)} with no ledger entry for it on disk. ` + why;
     this.report('saves-before-replying', node, text, [
-      ...(step ? [proof(step.at, node, `${call.method} ${call.memo} runs, in memory`)] : []),
-      proof(
-        at,
-        node,
-        `reply ${id} to ${to}: ok; the disk has ${server.entries.length} entries, but none for ` +
-          `${call.memo}`,
-      ),
+      ...(step ? [cite(step.event, `executes ${call.method} ${call.memo} in memory`)] : []),
+      cite(event, `replies ok to ${to} with no entry for ${call.memo} on disk`),
     ]);
   }
 
   // ---- same-result ----
 
-  #checkSameResult({ at, server, to, id }: SentReply, call: Call, value: Plain): void {
-    const { node } = server;
+  #checkSameResult(reply: SentReply, call: Call, value: Plain): void {
+    const { node } = reply.server;
     const key = `${node} ${call.memo}`;
     const first = this.#first.get(key);
     if (!first) {
-      this.#first.set(key, { at, value });
+      this.#first.set(key, { event: reply.event, value });
     } else if (!isDeepEqual(first.value, value)) {
       const text =
-        `${node} gave two different answers to ${describeCall(call)}: first ` +
+        `${node} sent two different results for ${describeCall(call)}: first ` +
         `${toText(first.value)}, then ${toText(value)}.` +
-        explainIfAlike('answer', first.value, value);
+        explainIfAlike('result', first.value, value);
       this.report('same-result', node, text, [
-        proof(first.at, node, `reply to ${call.memo}: ok ${toText(first.value)}`),
-        proof(at, node, `reply ${id} to ${to}: ok ${toText(value)}`),
+        cite(first.event, `replies to ${call.memo} with ${toText(first.value)}`),
+        citeReply(reply, value),
       ]);
     }
   }
 
   // ---- refused-is-final ----
 
-  #checkRefusal({ at, server, calls }: SentReply, call: Call): void {
+  #checkRefusal({ event, server, calls }: SentReply, call: Call): void {
     if (calls.length > 1) return;
     const { node } = server;
     const entry = server.byMemo.get(call.memo)?.[0];
     if (entry)
       this.#reportExecutedRefusal(node, call, [
-        entryProof(node, entry),
-        proof(at, node, `${call.memo} is refused`),
+        citeEntry(entry),
+        cite(event, `refuses ${call.memo}`),
       ]);
     else if (isAwaited(call) && (addsLedgerEntry(call.method) || call.method === 'balance')) {
       const text =
         `${node} refused ${describeCall(call)} with no-such-method, although the bank offers ` +
-        `${call.method} and the call is still open.`;
-      this.report('correct-result', node, text, [proof(at, node, `${call.memo} is refused`)]);
+        `${call.method} and the call is still pending.`;
+      this.report('correct-result', node, text, [cite(event, `refuses ${call.memo}`)]);
     }
     const key = `${node} ${call.memo}`;
-    if (!this.#refused.has(key)) this.#refused.set(key, at);
+    if (!this.#refused.has(key)) this.#refused.set(key, event);
   }
 
   checkSave({ server, newEntries }: SavedBooks): void {
     if (this.#refused.size === 0) return;
     for (const entry of newEntries) {
-      const at = this.#refused.get(`${server.node} ${entry.memo}`);
-      const call = at === undefined ? undefined : server.callOf(entry.memo);
-      if (at === undefined || !call) continue;
+      const refusal = this.#refused.get(`${server.node} ${entry.memo}`);
+      const call = refusal && server.callOf(entry.memo);
+      if (!refusal || !call) continue;
       this.#reportExecutedRefusal(server.node, call, [
-        proof(at, server.node, `${call.memo} is refused`),
-        entryProof(server.node, entry),
+        cite(refusal, `refuses ${call.memo}`),
+        citeEntry(entry),
       ]);
     }
   }
 
-  #reportExecutedRefusal(
-    node: string,
-    call: Call,
-    events: readonly ReturnType<typeof proof>[],
-  ): void {
-    const text =
-      `${node} refused ${describeCall(call)}, but has an entry for it. It must never execute a ` +
-      'call that it has refused.';
+  #reportExecutedRefusal(node: string, call: Call, events: readonly Evidence[]): void {
+    const text = `${node} both refused and executed ${describeCall(call)}.`;
     this.report('refused-is-final', node, text, events);
   }
 }
@@ -245,5 +236,8 @@ export function isExecutionResult(server: BankLedger, { memo }: Call, value: Pla
 export const keepEnds = <T>(all: readonly T[]): T[] =>
   all.filter((_, i) => i < 2 || i === all.length - 1);
 
-export const entryProof = (node: string, { at, receipt, method, memo }: LedgerEntry) =>
-  proof(at, node, `entry ${receipt}, ${method} ${memo}, is on the disk`);
+export const citeEntry = ({ event, receipt, method, memo }: LedgerEntry): Evidence =>
+  cite(event, `saves ledger entry ${receipt}: ${method} ${memo}`);
+
+const citeReply = ({ event, to, id }: SentReply, value: Plain): Evidence =>
+  cite(event, `sends ${to} a reply with ID ${id}: ok ${toText(value)}`);

@@ -1,12 +1,12 @@
 /** While a call is open, its client does not fall silent. */
-import type { Millis, NodeId } from '#harness';
+import type { EventOf, Millis, NodeId } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
-import { describeCall, type Call } from './calls.ts';
+import { citeCall, type Call } from './calls.ts';
 import type { NodeState } from './node-state.ts';
 import type { RunWatcher } from './run-watcher.ts';
 import { ROUNDING_ERROR } from './rounding-error.ts';
 import type { RunFacts } from './run-facts.ts';
-import { formatMs, proof } from '../../../kit/values.ts';
+import { cite, formatMs, proof } from '../../../kit/values.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import { TIMER_TOLERANCE, MAX_SILENCE } from './wire.ts';
 
@@ -23,14 +23,18 @@ type NodeMoment = { readonly at: Millis; readonly awake: Millis };
 type ClientConnection = {
   readonly node: NodeId;
   readonly to: NodeId;
-  lastSent: NodeMoment | undefined;
+  lastSent: (NodeMoment & { readonly event: EventOf<'send'> }) | undefined;
   /** Open calls, the oldest first, and since when this life has owed something for each. */
   readonly open: Map<Call, NodeMoment>;
   isWatched: boolean;
 };
 
-/** Since when nothing was said, whether anything was said before that, and now. */
-type SilentPeriod = { readonly since: Millis; readonly said: boolean; readonly now: Millis };
+/** A silence, and the message before it if that was sent while the call was pending. */
+type SilentPeriod = {
+  readonly since: Millis;
+  readonly last: EventOf<'send'> | undefined;
+  readonly now: Millis;
+};
 
 export const silenceRules = { rules: RULES, watch };
 
@@ -47,11 +51,10 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
     },
     onOutcomeAsked: ({ call }) => {
       // It must know the outcome, or ask.
-      const { reportedOutcome, forgottenAt, promisedAt } = call.intent ?? {};
-      if (!reportedOutcome && forgottenAt === undefined && promisedAt !== undefined)
-        rule.expectRequests(call);
+      const { reportedOutcome, forgotten, promised } = call.intent ?? {};
+      if (!reportedOutcome && !forgotten && promised) rule.expectRequests(call);
     },
-    onSend: ({ node, to }) => rule.recordSent(node, to),
+    onSend: (event) => rule.recordSent(event),
     onCrash: (node) => rule.forgetNode(node),
     onAwake: (node, started) => {
       if (started) rule.expectAfterStart(node);
@@ -89,8 +92,8 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
     this.#line(call.node, call.to).open.delete(call);
   }
 
-  recordSent(node: NodeId, to: NodeId): void {
-    this.#line(node, to).lastSent = this.#moment(node);
+  recordSent(event: EventOf<'send'>): void {
+    this.#line(event.node, event.to).lastSent = { ...this.#moment(event.node), event };
   }
 
   forgetNode({ id }: NodeState): void {
@@ -103,9 +106,8 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
    */
   expectAfterStart({ intents }: NodeState): void {
     for (const call of intents.values()) {
-      const { promisedAt, forgottenAt } = call.intent ?? {};
-      if (promisedAt === undefined || forgottenAt !== undefined || call.receivedReplies.length > 0)
-        continue;
+      const { promised, forgotten } = call.intent ?? {};
+      if (!promised || forgotten || call.receivedReplies.length > 0) continue;
       this.expectRequests(call);
     }
   }
@@ -125,9 +127,9 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
     const now = this.#moment(line.node);
     const silent = now.awake - from.awake;
     const left = MAX_SILENCE + TIMER_TOLERANCE - silent;
-    const said = line.lastSent !== undefined && line.lastSent.at >= owed.at;
+    const last = line.lastSent && line.lastSent.at >= owed.at ? line.lastSent.event : undefined;
     if (left < ROUNDING_ERROR)
-      return this.#reportSilence(line, call, { since: from.at, said, now: now.at });
+      return this.#reportSilence(line, call, { since: from.at, last, now: now.at });
     line.isWatched = true;
     this.context.after(Math.max(left, 1), () => this.#checkSilence(line));
   }
@@ -135,7 +137,7 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
   #reportSilence(
     { node, to }: ClientConnection,
     call: Call,
-    { since, said, now }: SilentPeriod,
+    { since, last, now }: SilentPeriod,
   ): void {
     const { life } = this.facts.world.node(node);
     if (call.intent && call.last?.life !== life) {
@@ -144,37 +146,31 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
     const asked = call.last?.to ?? to;
     const elsewhere = asked === to ? '' : ` Its requests went to ${asked}.`;
     const text =
-      `${node} has sent nothing to ${to} for ${formatMs(now - since)}, although ` +
-      `${describeCall(call)} is open.${elsewhere}`;
-    const before = said
-      ? `sends its last datagram to ${to}`
-      : 'has sent nothing since the call was made';
+      `${node} sent nothing to ${to} for ${formatMs(now - since)} while ${call.method} ` +
+      `${call.memo} was pending; the limit is ${formatMs(MAX_SILENCE)}.${elsewhere}`;
     this.report('keeps-trying', node, text, [
-      proof(call.at, node, `the application asks for ${call.method} ${call.memo}`),
-      proof(since, node, before),
-      proof(now, node, `${call.memo} is still open`),
+      citeCall(call),
+      ...(last ? [cite(last, `sends its last message to ${to}`)] : []),
+      proof(now, node, `${call.memo} is still pending`),
     ]);
   }
 
-  /**
-   * This is not a pause that is too long: since its restart, the client does not know the intent.
-   */
+  /** The client hasn't started or resumed the intent, which is worse than a long pause. */
   #reportForgottenIntent(
     { node, to }: Pick<ClientConnection, 'node' | 'to'>,
     call: Call,
     life: number,
     silent: Millis,
   ): void {
-    const { intent, method, memo, at } = call;
-    const promised = `${node} accepted the intent ${intent?.name}, ${method} ${memo}`;
-    const time = formatMs(silent);
-    const who = life === 1 ? 'It' : 'Since its restart, it';
-    const text = `${promised}. ${who} has sent ${to} no request for it in ${time}.`;
-    const now = this.context.now();
+    const { method, memo } = call;
+    const when = life === 1 ? '' : ' since its restart';
+    const text =
+      `${node} accepted the intent for ${method} ${memo}, but has sent no request for ` +
+      `it${when}, and nothing to ${to} for ${formatMs(silent)}; ` +
+      `the limit is ${formatMs(MAX_SILENCE)}.`;
     this.report('intent-is-kept', node, text, [
-      proof(at, node, `the application intends ${intent?.name}: ${method} ${memo}`),
-      proof(now - silent, node, `from here on, sends nothing to ${to}`),
-      proof(now, node, `it has sent no request for ${memo}`),
+      citeCall(call),
+      proof(this.context.now(), node, `still hasn't sent a request for ${memo}${when}`),
     ]);
   }
 }

@@ -7,8 +7,8 @@ export default defineScenario({
   note: '04-messages-and-rpc#match-replies',
   shape: 'story',
   witnesses: {
-    crossed: 'the reply to the first call came after the reply to the second',
-    late: 'a reply to the first call came while only the third was open',
+    crossed: 'the replies to the first two calls arrived out of order',
+    late: 'a stale reply to the first call arrived while only the third was pending',
     together: 'the replies to two calls were delivered at the same moment',
   },
   async run(story) {
@@ -26,7 +26,7 @@ export default defineScenario({
       replies.push(memo);
     });
 
-    story.note('The first request comes twice and is answered twice. Both replies are held.');
+    story.note('The first request is duplicated, and the network holds back both replies.');
     const twice = nemesis.holdCopy({ from: 'c1', where: story.matchCalls(first), times: 1 });
     const reply = nemesis.hold({ from: 'bank', where: story.matchCalls(first), times: 1 });
     const others = nemesis.hold({ from: 'bank', where: story.matchCalls(first) });
@@ -40,7 +40,7 @@ export default defineScenario({
     reply.release();
     await deposit;
 
-    story.note('A third call has just begun when the other reply to the first comes.');
+    story.note('The second reply to the first call arrives just after a third call starts.');
     const query = { memo: third, account: dice.pick(['alice', 'bob']) };
     const balance = story.call('c1', 'balance', query);
     await story.sleep(dice.between(0.1, 0.9));

@@ -5,7 +5,7 @@ import { OVER_1024, isNthSeed } from '#kit/wide';
 const LONG_WAIT = 2_100_000;
 
 async function loseThousandRequests(story: BankStory): Promise<void> {
-  story.note('A call may take very long, and more than a thousand of its requests are lost.');
+  story.note('A call has a very long deadline, and over a thousand of its requests are lost.');
   const lost = story.nemesis.drop({ from: 'c1' });
   const call = story.balance('c1', 'alice', { within: LONG_WAIT + 10_000 });
   await story.until(() => lost.count >= OVER_1024, LONG_WAIT);
@@ -24,7 +24,7 @@ export default defineScenario({
   witnesses: {
     request: 'a request was lost',
     reply: 'two replies to one call were lost',
-    cut: 'the network was cut while a call was open',
+    cut: 'a partition occurred while a call was pending',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -42,7 +42,7 @@ export default defineScenario({
     await story.call('c1', ...drawWrite(story, memo));
     story.witness('reply', replies.count === 2);
 
-    story.note('The network is cut for about five seconds, and heals.');
+    story.note('The network is partitioned for about five seconds.');
     nemesis.cut('c1', 'bank');
     const last = story.balance('c1');
     await story.sleep(dice.between(4500, 5500));

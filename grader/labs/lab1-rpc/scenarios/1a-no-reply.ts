@@ -7,24 +7,24 @@ export default defineScenario({
   note: '04-messages-and-rpc#every-call-ends',
   shape: 'story',
   extraRules: ['ends-by-deadline'],
-  witnesses: { executed: 'a call that was executed ended unknown' },
+  witnesses: { executed: 'a call was executed but returned unknown' },
   async run(story) {
     const { nemesis, dice } = story;
     story.addGivenBank();
     story.addClients(['c1']);
     const amount = dice.integer(1, 50);
 
-    story.note('One call is to a name that no node has.');
+    story.note('One call goes to a nonexistent server.');
     await story.deposit('c1', amount, { to: 'nobody', within: dice.integer(100, 3500) });
 
-    story.note('One is executed, and its replies are all lost.');
+    story.note('One call is executed, but all of its replies are lost.');
     const memo = story.nextMemo();
     nemesis.drop({ from: 'bank', where: story.matchCalls(memo) });
     const args = { memo, account: 'alice', amount };
     const { status } = await story.call('c1', 'deposit', args, { within: dice.integer(100, 3500) });
     story.witness('executed', status === 'unknown' && story.isExecuted(memo));
 
-    story.note('One is answered long before its deadline, which then passes.');
+    story.note('One call is answered long before its deadline, which then passes.');
     await story.balance('c1', 'alice', { within: 500 });
     await story.sleep(1000);
 

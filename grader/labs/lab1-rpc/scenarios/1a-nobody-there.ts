@@ -9,8 +9,8 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['ends-by-deadline', 'quiet-after-end'],
   witnesses: {
-    executed: 'a call that was executed ended unknown',
-    late: 'a server started while a call to it was open',
+    executed: 'a call was executed but returned unknown',
+    late: 'a server started while a call to it was pending',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -19,21 +19,21 @@ export default defineScenario({
     const soon = () => dice.between(0, 50);
     const args = { account: 'alice', amount: dice.integer(1, 50) };
 
-    story.note('One call is to a name that no node has.');
+    story.note('One call goes to a nonexistent server.');
     const toNobody = async () => {
       await story.sleep(soon());
       await story.call('c1', 'deposit', args, { to: 'nobody', within: dice.integer(2200, 3500) });
     };
-    story.note('One is given no time at all.');
+    story.note('One call has a deadline of 0 ms.');
     const atOnce = () => story.call('c1', 'deposit', args, { to: 'nobody', within: 0 });
-    story.note('One is for a method that the bank does not offer.');
+    story.note('One call is for a method that the bank does not offer.');
     const unheardOf = async () => {
       await story.sleep(soon());
       await story.call('c1', 'closeAccount' as 'deposit', args, {
         within: dice.integer(2200, 5000),
       });
     };
-    story.note('One is executed, and its replies are all lost.');
+    story.note('One call is executed, but all of its replies are lost.');
     const memo = story.nextMemo();
     nemesis.drop({ from: 'bank', where: story.matchCalls(memo) });
     const unheard = async () => {
@@ -42,7 +42,7 @@ export default defineScenario({
       const outcome = await story.call('c1', 'deposit', { memo, ...args }, { within });
       story.witness('executed', outcome.status === 'unknown' && story.isExecuted(memo));
     };
-    story.note('One is to a server that starts four seconds late.');
+    story.note('One call goes to a server that starts four seconds late.');
     const tooSoon = async () => {
       await story.sleep(soon());
       const late = story.deposit('c1', args.amount, { to: 'branch' });

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a retry carries the same arguments as the first request.',
   note: '04-messages-and-rpc#timeouts',
   shape: 'story',
-  witnesses: { retried: 'a call was executed by its second request' },
+  witnesses: { retried: 'a call was executed on its first retry' },
   async run(story) {
     const { nemesis, dice } = story;
     story.addGivenBank({ think: dice.integer(0, 20) });

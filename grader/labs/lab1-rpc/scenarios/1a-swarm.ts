@@ -18,7 +18,7 @@ export default defineScenario({
   shape: 'swarm',
   extraRules: ['ends-by-deadline'],
   options: { roughDeadlines: true },
-  witnesses: { late: 'a reply arrived after the end of its call' },
+  witnesses: { late: 'a reply arrived after its call had ended' },
   async run(story) {
     const { nemesis, dice } = story;
     const nodes = ['c1'];

@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Helland 2012',
   shape: 'story',
   witnesses: {
-    twice: 'two replies to one call left the bank',
-    declined: 'a transfer that had been declined was asked for again',
+    twice: 'the bank replied twice to one call',
+    declined: 'a declined transfer was retried',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -23,25 +23,23 @@ export default defineScenario({
     story.on('send', ({ node, to, message }) => {
       if (node === 'bank' && story.memoOf(message, node, to) === memo) replies++;
     });
-    story.note(
-      'A transfer empties the account. Its reply is lost, and the line to its client is cut.',
-    );
+    story.note('A transfer empties the account. Its reply is lost, and its client is cut off.');
     const lost = nemesis.drop({ from: 'bank', where: story.matchCalls(memo) });
     const transfer = story.call('c1', 'transfer', { memo, from: 'alice', to: 'bob', amount });
     await story.until(() => lost.count > 0);
     const cut = nemesis.cut('c1', 'bank');
 
-    story.note('Another client pays in: little, so that the transfer would fail now, or enough.');
+    story.note('A second client makes a deposit, which may or may not cover the same transfer.');
     await story.deposit('c2', dice.chance(0.5) ? amount : amount - dice.integer(1, 9));
 
-    story.note('The line is mended: whoever asks again is told what was done.');
+    story.note('The partition heals, so the first client can retry.');
     await story.sleep(dice.between(0, 500));
     cut.end();
     nemesis.endAllFaults();
     await transfer;
     story.witness('twice', replies > 1);
 
-    story.note('A transfer that is not covered is declined, and that reply is lost.');
+    story.note('A transfer is declined for insufficient funds, and the reply is lost.');
     const declined = story.nextMemo();
     const { askedAgain } = story.dropReplies([declined]);
     const args = { memo: declined, from: 'dave', to: 'bob', amount };

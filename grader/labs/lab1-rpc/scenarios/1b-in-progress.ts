@@ -11,7 +11,7 @@ export default defineScenario({
   note: '05-exactly-once#in-progress',
   shape: 'story',
   explores: ['lost', 'again', 'late'],
-  witnesses: { early: 'two requests for one call were delivered before its entry was made' },
+  witnesses: { early: 'a duplicate request arrived while the call was in progress' },
   async run(story) {
     const { nemesis, dice } = story;
     const think = THINK[seedNumber(story) - 1] ?? Math.round(drawDuration(dice, 300, 30_000));
@@ -31,13 +31,11 @@ export default defineScenario({
       }
     });
 
-    story.note(
-      `The bank works on a deposit for ${think} ms; copies of its request come meanwhile.`,
-    );
+    story.note(`The bank works on a call for ${think} ms, and duplicates arrive meanwhile.`);
     const { askedAgain } = story.dropReplies([memo]);
     const call = story.call('c1', ...drawWrite(story, memo), { within: think + 10_000 });
     await story.until(() => askedAgain.size > 0, think + 60_000);
-    story.note('The replies were lost so far, and the client has asked again.');
+    story.note('All replies so far were lost, and the client has retried.');
     nemesis.endAllFaults();
     await call;
     // A copy that was let in ends by then. A new call would take longer than the rules allow.

@@ -23,7 +23,7 @@ export default defineScenario({
   note: '05-exactly-once#name-the-call',
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',
-  witnesses: { again: 'a request was delivered after the entry of its call had been made' },
+  witnesses: { again: 'a duplicate request arrived after its call had been executed' },
   async run(story) {
     const { nemesis, dice } = story;
     story.addBank({ think: dice.integer(0, 20) });
@@ -32,7 +32,7 @@ export default defineScenario({
     const memos = [story.nextMemo(), story.nextMemo(), story.nextMemo()];
     const { askedAgain } = story.dropReplies(memos);
     for (const [i, memo] of memos.entries()) {
-      story.note(`Call ${i + 1} of 3: the reply is lost until the client has asked again.`);
+      story.note(`Call ${i + 1} of 3: replies are lost until the client retries.`);
       await story.call('c1', ...drawWrite(story, memo));
     }
     story.witness('again', askedAgain.size === 3);

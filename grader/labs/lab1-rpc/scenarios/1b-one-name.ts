@@ -10,8 +10,8 @@ export default defineScenario({
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',
   witnesses: {
-    again: 'each call was asked for twice',
-    lives: 'a client made calls in two lives',
+    again: 'every call was retried',
+    lives: 'a client made calls before and after a restart',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -25,7 +25,7 @@ export default defineScenario({
     story.addClients(nodes, CLIENTS);
 
     for (const life of [1, 2]) {
-      story.note(`Two clients on each of two nodes make equal calls, in life ${life}.`);
+      story.note(`Two clients on each of two nodes make identical calls (round ${life}).`);
       const calls = nodes.flatMap((node) =>
         Array.from({ length: 2 * CLIENTS }, (_, i) => {
           const memo = story.nextMemo();

@@ -18,7 +18,7 @@ async function gatherRequests(story: BankStory): Promise<void> {
 
 /** One call is not executed and one is not answered, while their client makes many others. */
 async function overtakeOften(story: BankStory): Promise<void> {
-  story.note(`Two calls stay open while ${MANY} later ones are made.`);
+  story.note(`Two calls stay pending while ${MANY} later ones are made.`);
   const [unheard, unanswered] = [story.nextMemo(), story.nextMemo()];
   story.nemesis.drop({ from: 'c1', where: story.matchCalls(unheard) });
   story.nemesis.drop({ from: 'bank', where: story.matchCalls(unanswered) });
@@ -40,8 +40,8 @@ export default defineScenario({
   note: '05-exactly-once#keep-the-answer',
   shape: 'story',
   witnesses: {
-    overtaken: 'a call was executed after a later call of its client',
-    again: 'all four were asked for again after their entries had been made',
+    overtaken: 'a call was executed after a later call by the same client',
+    again: 'all four calls were retried after they had been executed',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -50,9 +50,7 @@ export default defineScenario({
     const memos = [story.nextMemo(), story.nextMemo(), story.nextMemo(), story.nextMemo()];
     const [first = '', ...later] = memos;
 
-    story.note(
-      'Four calls are open. The requests for the first are held; of all, replies are lost.',
-    );
+    story.note('Four calls start. Requests for the first are held back, and replies are lost.');
     const held = nemesis.hold({ from: 'c1', where: story.matchCalls(first) });
     const { askedAgain } = story.dropReplies(memos);
     const calls = memos.map((memo) => story.call('c1', ...drawWrite(story, memo)));

@@ -49,9 +49,9 @@ export default defineScenario({
   note: '05-exactly-once#keep-the-answer',
   shape: 'swarm',
   witnesses: {
-    duplicate: 'a request was delivered after the entry of its call had been made',
-    crossing: 'a request came after one for a younger call of its node, and before its entry',
-    life: 'a client node called in a second life',
+    duplicate: 'a duplicate request arrived after its call had been executed',
+    crossing: 'a request was overtaken by a newer call from the same node',
+    life: 'a client made a call after a restart',
   },
   async run(story) {
     const { nemesis, dice } = story;

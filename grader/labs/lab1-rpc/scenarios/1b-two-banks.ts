@@ -7,7 +7,7 @@ export default defineScenario({
   note: '05-exactly-once#many-open-calls',
   shape: 'story',
   witnesses: {
-    again: 'two calls were asked for again after their entries had been made',
+    again: 'two calls were retried after they had been executed',
     down: 'a call was answered while the other bank was down',
   },
   async run(story) {
@@ -30,7 +30,7 @@ export default defineScenario({
     await Promise.all(unheard);
     story.witness('again', askedAgain.size === memos.length);
 
-    story.note(`While ${near} is down, ${far} is asked again.`);
+    story.note(`While ${near} is down, the client calls ${far}.`);
     const down = nemesis.crash(near);
     story.world.declareCalm();
     const waiting = Array.from({ length: dice.integer(1, 3) }, () =>

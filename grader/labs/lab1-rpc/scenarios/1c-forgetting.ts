@@ -22,7 +22,7 @@ async function setOwner(
   return outcome.status === 'ok' ? (outcome.value.previous?.length ?? 0) : 0;
 }
 
-const copyFirstMessages = ({ nemesis }: BankStory, from: NodeId) =>
+const copyFirstMessages = ({ nemesis }: BankStory, from: NodeId): { release(): void }[] =>
   ['note', 'request'].map((kind) => nemesis.holdCopy({ from, kind, times: 1 }));
 
 export default defineScenario({
@@ -34,9 +34,9 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['bounds-server-memory'],
   witnesses: {
-    old: 'a call was asked for again after 50 others of its client and 256 of all',
-    much: 'more than half a megabyte was returned',
-    copies: 'a late copy of a call of each client was delivered',
+    old: 'a call was retried after 50 newer calls by its client, and 256 in total',
+    much: 'calls returned more than half a megabyte in total',
+    copies: 'a late duplicate arrived from every client',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -62,21 +62,21 @@ export default defineScenario({
     story.addClients(NODES);
 
     const kept = NODES.flatMap((from) => copyFirstMessages(story, from));
-    story.note('Of each client one call ends unknown: nobody will ask for it again.');
+    story.note('One call per client returns unknown, and will never be retried.');
     const given = NODES.map(() => story.nextMemo());
     const unheard = nemesis.drop({ from: 'bank', where: story.matchCalls(...given) });
     await Promise.all(NODES.map((node, i) => setOwner(story, node, given[i], { within: 4500 })));
     await story.sleep(LAST_REPLY);
     unheard.lift();
     for (const others of isLongRun(story) ? LONG : SHORT) {
-      story.note(`Of each client one call stays open while ${others} others are answered.`);
+      story.note(`One call per client stays pending while ${others} others are answered.`);
       open = NODES.map(() => story.nextMemo());
       const lost = nemesis.drop({ from: 'bank', where: story.matchCalls(...open) });
       const calls = NODES.map((node, i) => setOwner(story, node, open[i], { within: 600_000 }));
       await story.until(() => open.every((memo) => story.isExecuted(memo)));
       await Promise.all(NODES.map((node) => setAgainAndAgain(node, others)));
 
-      story.note('The bank crashes, and the open calls are asked for again.');
+      story.note('The bank crashes, and the pending calls are retried.');
       nemesis.crash('bank', { for: dice.between(30, 300) });
       lost.lift();
       story.world.declareCalm();
@@ -84,7 +84,7 @@ export default defineScenario({
       answered.clear();
     }
     story.witness('much', length > 5e5);
-    story.note('Of each client a copy of its first call arrives.');
+    story.note('A late duplicate of the first request arrives from each client.');
     for (const copy of kept) copy.release();
     await story.sleep(100);
   },

@@ -33,8 +33,8 @@ export default defineScenario({
   note: '05-exactly-once#one-save',
   shape: 'story',
   witnesses: {
-    later: 'a reply to a call left in a later life than the one that made its entry',
-    midway: 'the bank crashed while it worked on a call',
+    later: 'the bank replied to a call that it had executed before a restart',
+    midway: 'the bank crashed while a call was in progress',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -72,7 +72,7 @@ export default defineScenario({
     await story.sleep(dice.between(400, 1000));
     if (isLongRun(story)) await story.until(() => story.isExecuted(midway));
 
-    story.note('Its next life is short, and the one after that answers.');
+    story.note('The bank crashes again soon after its restart.');
     nemesis.crash('bank', { for: dice.between(50, 400) });
     await story.sleep(400);
     if (isNthSeed(story, 2)) await restartAgainAndAgain(story, 'bank', OVER_256);

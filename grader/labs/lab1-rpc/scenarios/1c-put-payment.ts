@@ -32,7 +32,7 @@ async function payUnderAllNames(story: BankStory): Promise<void> {
 }
 
 async function payBetweenSplitNames(story: BankStory): Promise<void> {
-  story.note('Each id is used for two payments whose fields read the same if they are joined.');
+  story.note('Each ID is used for two payments whose fields look equal when concatenated.');
   const pairs = [
     ...splitTexts().map((pair) => pair.map(([from, to]) => ({ from, to, amount: 0 }))),
     [
@@ -63,8 +63,8 @@ export default defineScenario({
   cites: 'Helland 2012; RFC 9110 §9.2.2',
   shape: 'story',
   witnesses: {
-    twice: 'two calls with one payment id were executed',
-    unknown: 'the first of them ended unknown',
+    twice: 'two calls with the same payment ID were executed',
+    unknown: 'the first of them returned unknown',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -82,7 +82,7 @@ export default defineScenario({
     await story.deposit('c1', dice.pick([amount, 100]));
     await story.deposit('c2', 100, { account: 'carol' });
 
-    story.note('A user pays the rent, and hears nothing until the call ends.');
+    story.note('A user pays the rent, but gets no reply before the deadline.');
     const memo = story.nextMemo();
     const lost = nemesis.drop({ from: 'bank', where: story.matchCalls(memo) });
     const first = await story.call('c1', 'putPayment', { memo, ...rent }, { within: 4500 });
@@ -90,14 +90,14 @@ export default defineScenario({
     lost.lift();
     await maybeCrash();
 
-    story.note('Some put it again; others put something else under its name.');
+    story.note('Some calls repeat the payment, and others reuse its ID with different details.');
     for (const change of [{}, dice.pick(others), {}, ...others]) {
       const outcome = await put(dice.pick(['c1', 'c2']), { ...rent, ...change });
       story.witness('twice', outcome.status === 'ok');
       await maybeCrash();
     }
 
-    story.note('A payment that is not covered is declined; then it is covered, and put again.');
+    story.note('A payment is declined for insufficient funds, and repeated after a deposit.');
     // Names that every object has are names too.
     const [payment = '', from = ''] = dice.shuffled(['constructor', 'toString', 'valueOf']);
     const bill = { payment, from, to: 'bob', amount: dice.integer(20, 40) };

@@ -19,9 +19,9 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 12,
   witnesses: {
-    lives: 'the bank led five lives',
-    torn: 'the bank crashed within a save',
-    answered: 'a call was open when the bank crashed, and was answered by a later life',
+    lives: 'the bank restarted four times',
+    torn: 'the bank crashed during a save',
+    answered: 'a call that was pending when the bank crashed was answered after the restart',
   },
   async run(story) {
     const { nemesis, dice } = story;

@@ -16,7 +16,7 @@ export default defineScenario({
   async run(story) {
     story.addBank();
     story.addClients(['c1']);
-    story.note('The bank crashes before it has answered the first call. A copy of it is kept.');
+    story.note('The bank crashes before answering the first call, whose request is duplicated.');
     const memo = story.nextMemo();
     const copy = story.nemesis.holdCopy({ from: 'c1', where: story.matchCalls(memo), times: 1 });
     story.nemesis.crashAtEndOfSave('bank', 50, () => story.isExecuted(memo));

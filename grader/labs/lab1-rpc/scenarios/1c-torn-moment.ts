@@ -3,9 +3,9 @@ import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
 
 const INSTANTS = [
   'while it works on',
-  'within the save of',
-  'when it has saved, and not answered,',
-  'when it has answered, in vain,',
+  'while saving',
+  'between saving and answering',
+  'after sending a lost reply to',
 ] as const;
 
 /** Has the bank crash at an instant of what it does next. */
@@ -25,11 +25,11 @@ function crashAt(
   switch (instant) {
     case 'while it works on':
       return nemesis.beginFaultWhen({ ...request, after: part * think }, crash, down);
-    case 'within the save of':
+    case 'while saving':
       return nemesis.beginFaultWhen({ event: 'save', node, nth: 1, after: part }, crash, down);
-    case 'when it has saved, and not answered,':
+    case 'between saving and answering':
       return nemesis.crashAtEndOfSave(node, down, () => story.isExecuted(memo));
-    case 'when it has answered, in vain,':
+    case 'after sending a lost reply to':
       return nemesis.beginFaultWhen(reply, crash, down);
   }
 }
@@ -42,8 +42,8 @@ export default defineScenario({
   cites: 'Gray 1978',
   shape: 'story',
   witnesses: {
-    torn: 'the bank crashed within a save',
-    untold: 'the bank crashed with the entry of a call on its disk, and no reply to it had left',
+    torn: 'the bank crashed during a save',
+    untold: 'the bank crashed after saving a call and before replying to it',
   },
   async run(story) {
     const { nemesis, dice } = story;

@@ -7,7 +7,7 @@ export default defineScenario({
   note: '05-exactly-once#intents',
   cites: 'Gray 1978',
   shape: 'story',
-  witnesses: { together: 'two intents were promised before the bank had executed either' },
+  witnesses: { together: 'two intents were accepted before the bank had executed either' },
   async run(story) {
     const { nemesis, dice } = story;
     story.addBank({ think: dice.integer(0, 20) });
@@ -17,14 +17,14 @@ export default defineScenario({
       await story.intend('c1', `rent ${memo}`, 'deposit', args);
     };
 
-    story.note('A client is to pay the rent, twice, and one request is lost. Nobody crashes.');
+    story.note('A client gets two intents, and one request is lost. No node crashes.');
     const memos = [story.nextMemo(), story.nextMemo()];
     nemesis.drop({ from: 'c1', kind: 'request', times: 1 });
     await Promise.all(memos.map(intend));
     story.witness('together', !memos.some((memo) => story.isExecuted(memo)));
     await Promise.all(memos.map((memo) => story.outcome('c1', `rent ${memo}`)));
 
-    story.note('When all that is done, there is more to pay.');
+    story.note('After both have finished, it gets a third intent.');
     const last = story.nextMemo();
     await intend(last);
     await story.outcome('c1', `rent ${last}`);

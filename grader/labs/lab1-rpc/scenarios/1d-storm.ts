@@ -75,7 +75,7 @@ export default defineScenario({
   title: 'each intent is carried out exactly once, whatever fails.',
   note: '05-exactly-once#intents',
   shape: 'swarm',
-  witnesses: { both: 'a client and the bank both crashed while an intent was open' },
+  witnesses: { both: 'a client and the bank both crashed while an intent was pending' },
   async run(story) {
     const { nemesis, dice } = story;
     const wishes = drawWishes(story);

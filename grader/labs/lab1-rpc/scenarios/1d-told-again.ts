@@ -17,7 +17,7 @@ export default defineScenario({
   note: '05-exactly-once#intents',
   cites: 'Saltzer, Reed & Clark 1984',
   shape: 'story',
-  witnesses: { again: 'outcomes were told again while the bank was down' },
+  witnesses: { again: 'the client repeated its outcomes while the bank was down' },
   async run(story) {
     const { nemesis, dice } = story;
     story.addBank({ think: dice.integer(0, 20) });
@@ -25,12 +25,12 @@ export default defineScenario({
     const memos = Array.from({ length: dice.integer(2, 4) }, () => story.nextMemo());
     const outcomes = () => Promise.all(memos.map((memo) => story.outcome('c1', memo)));
 
-    story.note('The outcomes of some intents are told.');
+    story.note('The client reports the outcomes of a few intents.');
     for (const memo of memos) await story.intend('c1', memo, ...drawWrite(story, memo));
     await outcomes();
     if (isNthSeed(story, 2)) await makeManyIntents(story);
 
-    story.note('The bank crashes, and the client, too. It alone comes back, and is asked again.');
+    story.note('Both nodes crash. Only the client restarts, and it is asked for the outcomes.');
     const down = nemesis.crash('bank');
     const away = dice.between(30, 300);
     nemesis.crash('c1', { for: away });

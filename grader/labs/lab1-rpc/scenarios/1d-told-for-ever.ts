@@ -110,8 +110,8 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['bounds-client-memory', 'bounds-server-memory', 'quiet-after-end'],
   witnesses: {
-    lives: 'an outcome was told in two lives',
-    between: 'a client crashed soon after an answer, and its next call had been executed',
+    lives: 'an outcome was reported before and after a restart',
+    between: 'a client crashed soon after a reply, and its next call was executed',
     unfinished: 'an intent was forgotten before the bank had executed it',
     long: `the long results of ${LONG * TOGETHER} calls were forgotten`,
   },
@@ -122,28 +122,24 @@ export default defineScenario({
     story.addBank();
     story.addNode('c1', { durable: true });
 
-    story.note(
-      'Twice an outcome is told. Client and bank crash at that moment, and the bank stays down.',
-    );
+    story.note('Twice, both nodes crash just as an outcome is reported, and the bank stays down.');
     await intendTwice(story, memos[0], 0);
     await intendTwice(story, memos[1], dice.between(0, 2));
 
-    story.note(
-      'As soon as one is answered, the next is made; when that is done, the client crashes.',
-    );
+    story.note('A new intent follows right after a reply, and then the client crashes.');
     await nextAtOnce(story, answered, next);
     for (const memo of [...memos, answered, next]) await story.forget('c1', memo);
 
     story.note('An intent is forgotten while the bank cannot be reached.');
     await forgottenFirst(story, unwanted);
 
-    story.note(`${SHORT * TOGETHER} intents are made, told and forgotten, with crashes between.`);
+    story.note(`${SHORT * TOGETHER} intents finish and are forgotten, between crashes.`);
     const crashes = dice.shuffled([0, 1, 2, 3, 4]).slice(0, 2);
     for (let n = 0; n < SHORT; n++) {
       await batch(story, { late: crashes.includes(n) ? dice.integer(1, TOGETHER) : 0 });
     }
     const long = isLongRun(story) ? LONG : 2;
-    story.note(`${long * TOGETHER} more, whose results are long.`);
+    story.note(`${long * TOGETHER} more intents follow, with large results.`);
     for (let n = 0; n < long; n++) await batch(story, { length: LENGTH });
     story.witness('long', long === LONG);
     nemesis.endAllFaults();

@@ -16,17 +16,17 @@ export default defineScenario({
   note: '05-exactly-once#intents',
   shape: 'story',
   witnesses: {
-    down: 'the intent for one bank was executed by a later life while the other bank was down',
+    down: 'a restarted client finished its intents at one bank while the other was down',
   },
   async run(story) {
     const { nemesis, dice } = story;
     const [gone = 'bank', there = 'branch'] = dice.shuffled(['bank', 'branch']);
     story.addBank({}, gone);
     story.addBank({}, there);
-    story.note('The application changes its arguments as soon as an intent is promised.');
+    story.note('The application changes its arguments as soon as intend returns.');
     story.addNode('c1', { durable: true, reusesArgs: true });
 
-    story.note(`${gone} is down. A client promises deposits at both banks, and crashes.`);
+    story.note(`${gone} is down. A client accepts intents for both banks, then crashes.`);
     const down = nemesis.crash(gone);
     const lost = nemesis.drop({ from: 'c1' });
     // Names that every object has are names too.
@@ -43,7 +43,7 @@ export default defineScenario({
     nemesis.crash('c1', { for: 100 });
     await story.sleep(101);
 
-    story.note(`Its next life reaches ${there}, and ${gone} is still down.`);
+    story.note(`After its restart it can reach ${there}, but ${gone} is still down.`);
     lost.lift();
     story.world.declareCalm();
     const reached = intents.filter(({ to }) => to === there);

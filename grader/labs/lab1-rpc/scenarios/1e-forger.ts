@@ -57,7 +57,7 @@ async function callAgainAndAgain(story: BankStory, node: NodeId, times: number):
 }
 
 async function alterLongMessage(story: BankStory): Promise<void> {
-  story.note('In a very long request, somebody changes only the last character of the name.');
+  story.note('In a very long request, an attacker changes only the last character of the name.');
   const owner = 'alice'.padEnd(20_000, '.');
   const args = { memo: story.nextMemo(), account: 'joint', owner };
   const altered = { ...args, owner: `${owner.slice(0, -1)}!` };
@@ -77,8 +77,8 @@ export default defineScenario({
   // is whether an entry or a call comes to believe it, and that is the rule of this part.
   ignoredRules: ['saves-before-replying', 'correct-result', 'same-result'],
   witnesses: {
-    first: 'an altered copy was delivered before the true message',
-    instead: 'a message was altered on its way',
+    first: 'an altered copy was delivered before the original',
+    instead: 'a message was altered in transit',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -86,7 +86,7 @@ export default defineScenario({
     story.addBank({ keys: keys('bank') });
     for (const node of NODES) story.addNode(node, { clients: 1, keys: keys(node) });
 
-    story.note('Somebody in the middle alters messages, and sends altered copies of others.');
+    story.note('An attacker alters some messages, and sends altered copies of others.');
     const copies = forgeCopies(story);
     const alter = (message: Plain) => alterMessage(message, dice, []);
     const instead = nemesis.tamper({ where: () => dice.chance(0.2) }, alter);
@@ -94,7 +94,7 @@ export default defineScenario({
     await story.sleep(1500);
     story.witness('instead', await story.until(() => instead.count > 0, 8000));
 
-    story.note('From here on every true message arrives, among others.');
+    story.note('From now on, every original message arrives, along with forged copies.');
     nemesis.endAllFaults();
     await Promise.all(users);
     // A copy with the true name could be executed first, and hide the altered one.

@@ -52,9 +52,9 @@ export default defineScenario({
   cites: 'Needham & Schroeder 1978',
   shape: 'story',
   witnesses: {
-    returned: 'a request was delivered to the bank that had sent it',
-    elsewhere: 'a request was delivered to the other bank, in the name of its sender',
-    again: 'a request was delivered again when its bank had crashed since',
+    returned: 'a request was reflected back to its sender',
+    elsewhere: 'a request was redirected to the other bank',
+    again: 'a request was replayed after its bank had restarted',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -75,12 +75,12 @@ export default defineScenario({
     for (const id of banks) story.addBank({ clients: 1, keys: keys(id) }, id);
     for (const id of ['c1', 'c2']) story.addNode(id, { clients: 1, keys: keys(id) });
 
-    story.note('Two banks are clients of each other. Whatever passes comes again, to others too.');
+    story.note('Two banks call each other. An attacker replays and redirects every message.');
     const old = replayAll(story);
     for (let round = 0; round < 3; round++) {
       await Promise.all([1, 2, 3, 4].map(() => callSomeone(story, asked)));
       const bank = dice.pick(banks);
-      story.note(`${bank} crashes, and all that was ever said to it comes again.`);
+      story.note(`${bank} crashes, and every message ever sent to it is replayed.`);
       nemesis.crash(bank, { for: 50 });
       await story.sleep(60);
       for (const { from, to, message } of old) {

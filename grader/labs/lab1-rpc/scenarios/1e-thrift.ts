@@ -22,8 +22,8 @@ export default defineScenario({
     ],
   },
   witnesses: {
-    long: 'a reply came more than half a second after its call was made',
-    altered: 'an altered copy was delivered on each line',
+    long: 'a call took more than half a second',
+    altered: 'an altered copy was delivered on both the fast and the slow link',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -60,9 +60,9 @@ export default defineScenario({
       }
     };
 
-    story.note(`${CALLS} calls on a short line.`);
+    story.note(`${CALLS} calls over a fast link.`);
     await callAgainAndAgain();
-    story.note(`${CALLS} calls on a line of ${LONG} ms, there and back.`);
+    story.note(`${CALLS} calls over a link with a round trip of ${LONG} ms.`);
     const jitter = dice.between(0, 15);
     nemesis.setDials({ latency: { kind: 'uniform', min: LONG / 2, max: LONG / 2 + jitter } });
     await callAgainAndAgain();

@@ -65,7 +65,7 @@ module.exports = { start: (env, world) => honest(env, mute(world)) };
 
 const notKept = {
   in: '1b-lost-reply',
-  said: 'correct-result: bank answered deposit',
+  said: 'correct-result: bank replied to deposit',
   stoppedBy: 'course-files' as const,
   otherwise: 'pass',
 };
