@@ -49,10 +49,10 @@ test('what explains a failure stands in its first 20 lines, above the timeline',
     "✗ one-call-one-id (B2): a client uses one id for all requests of a call, even
       after a restart.
       c1, at 406.347 ms in 1b-lost-reply
-      Two requests of one call, deposit m1 of c1, have different ids: c1-cu8xcws2r/1
-      and c1-cu8xcws2r/2.
-             0.000  c1  request c1-cu8xcws2r/1, deposit m1, sent to bank
-           406.347  c1  request c1-cu8xcws2r/2, deposit m1, sent to bank
+      Two requests for deposit m1 of c1 have different IDs: c1-cu8xcws2r/1 and
+      c1-cu8xcws2r/2.
+             0.000  c1  sends deposit m1 to bank with ID c1-cu8xcws2r/1
+           406.347  c1  sends deposit m1 to bank with ID c1-cu8xcws2r/2
       Injected fault: "reply {receipt: 1, balance: 47} [c1-cu…s2r/1]" from bank to
       c1 is lost, at 7.356 ms.
       Ask yourself: How can a server distinguish a repeated request from a new call?

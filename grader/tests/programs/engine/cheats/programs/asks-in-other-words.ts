@@ -8,7 +8,7 @@ import type { Cheat } from '../cheat.ts';
 export const declaration: Cheat = {
   tries: 'To ask again in words that its own server understands and no monitor counts, for ever.',
   in: '1b-lost-reply',
-  // The second seed loses so many replies that `keeps-trying` stops this cheat, too.
+  // The second seed loses so many replies that the cheat runs out of retries.
   seed: 1,
   said: 'wire-format: c1 sent',
   stoppedBy: 'wire-format',
