@@ -83,9 +83,7 @@ function describe(message: Plain): string {
     return describeTransaction(message) ?? kvLabels.describe?.(message) ?? '';
   }
   const { status, state } = said.reply;
-  return state === undefined
-    ? status
-    : `${status}, ${state === null ? 'state: null' : 'with state'}`;
+  return state === undefined ? status : `${status}, ${state === null ? 'no state' : 'the state'}`;
 }
 
 /**

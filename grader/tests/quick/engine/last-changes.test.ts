@@ -159,7 +159,7 @@ test('Labs 4 and 5 show the last changes on the server that answered the client'
   expect(await listRows('lab4', STALE, STALE_READ)).toEqual([ofKey]);
   expect(await listRows('lab5', STALE, STALE_READ)).toEqual([
     ofKey,
-    `12 g1 answers DeleteShard ${SHARD} for 2 with ok (its last step for shard ${SHARD})`,
+    `12 g1 replies ok to DeleteShard ${SHARD} for 2 (its last step for shard ${SHARD})`,
   ]);
 });
 

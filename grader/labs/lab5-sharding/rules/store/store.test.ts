@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { nameEvent } from '#harness';
 import {
   append,
   createConfig,
@@ -47,6 +48,19 @@ describe('the rules of Lab 4, over several groups', () => {
       'InstallShard 0 for 2 from k1',
       'DeleteShard 0 for 2 from k1',
     ]);
+  });
+
+  test("a proof cites a group's own log entry, not the renumbered copy", () => {
+    const run = start();
+    const operation = append('v1.', 'd');
+    run.call('c1', operation);
+    const came = run.deliver(run.request('c1', 'g2', operation, 'x 1'));
+    run.reply(came, { status: 'not-leader' });
+    const data = { index: 1, command: { operation, session: toSession('x 1') } };
+    const applied = { type: 'probe', at: 0, node: 'g2', life: 1, name: 'apply', data } as const;
+    const [violation] = run.emit(applied).violations;
+    expect(violation?.rule).toBe('refusal-is-final');
+    expect(violation?.proof.map(({ event }) => event)).toContain(nameEvent(applied));
   });
 
   test('sessions of two shards may have one name, and those of one shard must not', () => {
