@@ -29,7 +29,8 @@ export default defineScenario({
       used.add(node);
       story.witness('applied', ++applied === 30);
     });
-    story.on('crash', ({ node }) => story.witness('crash', used.has(node)));
+    let hasCrashed = false;
+    story.on('crash', ({ node }) => story.witness('crash', (hasCrashed ||= used.has(node))));
     const nodes = story.startServers(drawClusterSize(dice));
     nemesis.setDials(drawBadNetwork(dice));
     nemesis.schedulePlan(generateSwarm(story.seed, { nodes, until: BUSY }));
@@ -39,6 +40,8 @@ export default defineScenario({
     nemesis.schedulePlan([{ ...crash, id: 'another life', at }]);
     startWideTraffic(story, { for: BUSY, gap: dice.between(40, 140) });
     await story.sleep(BUSY);
+    // A program with long election timeouts applies its first entry after that crash.
+    if (!hasCrashed) story.crash(...[...used].slice(0, 1));
     await agreeAfterCalm(story);
   },
 });

@@ -38,9 +38,9 @@ export default defineScenario({
     nemesis.makeUnreliable();
     // Under all kinds of faults few second leaders come to a change: at some seeds one just stops.
     const kinds = ['crash', 'pause', 'isolate', 'halves', 'bridge', 'one-way'] as const;
-    if (dice.chance(0.7))
-      nemesis.schedulePlan(generateSwarm(story.seed, { nodes: ids, until: BUSY, kinds }));
-    else void stopOne(story);
+    let isWaiting = !dice.chance(0.7);
+    if (isWaiting) void stopOne(story);
+    else nemesis.schedulePlan(generateSwarm(story.seed, { nodes: ids, until: BUSY, kinds }));
     const askOne = async (leader: NodeId): Promise<void> => {
       const [members, term] = [story.members(), story.leaderTerm()];
       const one = dice.pick(members.length > 3 ? ids : ids.filter((id) => !members.includes(id)));
@@ -48,9 +48,10 @@ export default defineScenario({
       const next = fewer.length < members.length ? fewer : [...members, one];
       const accepted = await story.appendTo(leader, 'changeServers', next);
       story.witness('again', accepted !== undefined && term > 1);
+      if (accepted && term > 1) isWaiting = false;
       story.witness('left', accepted !== undefined && !next.includes(leader));
     };
-    while (story.now() < BUSY) {
+    while (story.now() < (isWaiting ? 2 * BUSY : BUSY)) {
       const leader = story.leader();
       void story.propose(leader ?? dice.pick(ids));
       if (leader !== undefined && dice.chance(0.4)) void askOne(leader);

@@ -1,5 +1,5 @@
 /** Faults that follow a cluster: they come when it has elected, saved or sent something. */
-import type { FaultKind, Millis, NodeId } from '#harness';
+import type { Dice, FaultKind, Millis, NodeId } from '#harness';
 import {
   drawDuration,
   followRun,
@@ -100,13 +100,12 @@ async function disruptElection(story: RaftStory, crashes: boolean): Promise<void
   await story.sleep(20);
 }
 
-/**
- * Cuts off each new leader soon after its election, harms servers right after each kind of message
- * and save, and delivers late copies at new terms and snapshots. Each run draws how much of each,
- * and most runs then outlast every timeout of a call or of an election. Resolves with the number of
- * terms that had a leader. Some faults may still be in force.
- */
-export async function chaseCluster(story: RaftStory, options: ChaseOptions): Promise<number> {
+/** One round of a chase. Adds the terms that had a leader to `led`, and returns its dice. */
+async function chaseOnce(
+  story: RaftStory,
+  options: ChaseOptions,
+  led: Set<unknown>,
+): Promise<Dice> {
   const { crashes = true, commands = true, onCutOff } = options;
   const run = followRun(story, { for: options.for });
   const { dice } = run;
@@ -125,14 +124,13 @@ export async function chaseCluster(story: RaftStory, options: ChaseOptions): Pro
     propose(node, 5);
     onCutOff?.(node);
   };
-  let leaders = 0;
   const reign = options.reign ?? dice.pick([60, 400, 400, 900]);
   run.onRise('send', ({ message }) => messageTerm(message), release);
   run.onRise(
     'send',
     ({ message }) => (isFromLeader(message) ? messageTerm(message) : undefined),
-    ({ node }) => {
-      leaders++;
+    ({ node, message }) => {
+      led.add(messageTerm(message));
       release();
       run.soon(5, () => propose(node, 3));
       run.soon(reign, () => cutOff(node));
@@ -142,9 +140,25 @@ export async function chaseCluster(story: RaftStory, options: ChaseOptions): Pro
     if ('snapshot' in cells && dice.chance(0.2)) release();
   });
   await story.sleep(options.for);
+  return dice;
+}
+
+/**
+ * Cuts off each new leader soon after its election, harms servers right after each kind of message
+ * and save, and delivers late copies at new terms and snapshots. Each run draws how much of each,
+ * and most runs then outlast every timeout of a call or of an election. Resolves with the number of
+ * terms that had a leader. Some faults may still be in force.
+ */
+export async function chaseCluster(story: RaftStory, options: ChaseOptions): Promise<number> {
+  const { crashes = true } = options;
+  const isSeed = (...seeds: number[]): boolean => seeds.some((nth) => isNthSeed(story, nth));
+  const led = new Set<unknown>();
+  const dice = await chaseOnce(story, options, led);
+  // With long election timeouts, one round rarely has a second leader.
+  for (let more = isSeed(1, 7) ? 2 : 0; more > 0 && led.size < 2; more--)
+    await chaseOnce(story, options, led);
   if (dice.chance(0.5)) await outlastTimeouts(story);
   else if (dice.chance(0.6)) await isolateAll(story);
-  if (victims.length > 2 && [3, 6, 9].some((nth) => isNthSeed(story, nth)))
-    await disruptElection(story, crashes);
-  return leaders;
+  if (story.serverIds.length > 2 && isSeed(3, 6, 9)) await disruptElection(story, crashes);
+  return led.size;
 }
