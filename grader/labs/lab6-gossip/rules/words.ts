@@ -72,7 +72,7 @@ export function describeDuty(duty: Duty, { node, sessionName }: Call, what: stri
     case 'spread':
       return (
         `${other} had ${what} at ${formatMs(at)} and ` +
-        `has been connected to ${node} for at least 30 s`
+        `has had a working path to ${node} for at least 30 s`
       );
     case 'seen':
       return `${sessionName} has already seen ${what} on ${other}`;

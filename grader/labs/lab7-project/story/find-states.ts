@@ -3,7 +3,12 @@
  * data in any way, so a row says only what was found, never that a disk or message lacks something.
  */
 import type { Plain } from '#harness';
-import { containsText, type FindStates, type LinkedEvent } from '../../../kit/state-changes.ts';
+import {
+  containsText,
+  type FindStates,
+  type LinkedEvent,
+  type StateInQuestion,
+} from '../../../kit/state-changes.ts';
 import { findWritten, quote } from '../rules/calls.ts';
 
 /** What the key held when this answer was given, as far as the answer tells. */
@@ -21,13 +26,21 @@ function describeOverwrite({ event, cellsBefore }: LinkedEvent, value: string): 
   return `saves ${Object.keys(event.cells).join(', ')}`;
 }
 
+/** Any server may have held the state that was lost, not only those that answered. */
+const RESTART: StateInQuestion = {
+  caption: 'only its disk survives',
+  describeChange: ({ event }) =>
+    event.type === 'start' && event.life > 1 ? 'restarts' : undefined,
+};
+
 /** The last answer is the failing one. The value in question is that of the answer before it. */
 export const findStates: FindStates = ({ proving }) => {
   const [failing, ...earlier] = proving.filter(({ event }) => event.type === 'return');
   const answer = failing?.event.type === 'return' ? failing.event.value : undefined;
   const missed = earlier.map(findHeld).find((value) => value !== answer);
+  if (!failing) return [];
   // A program's data may have many empty strings that have nothing to do with a call.
-  if (typeof missed !== 'string' || missed === '') return [];
+  if (typeof missed !== 'string' || missed === '') return [RESTART];
   const caption = `this overwrites data that contained ${quote(missed)}`;
-  return [{ caption, describeChange: (one) => describeOverwrite(one, missed) }];
+  return [{ caption, describeChange: (one) => describeOverwrite(one, missed) }, RESTART];
 };
