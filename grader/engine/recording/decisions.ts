@@ -43,6 +43,8 @@ const WORTH = {
   elsewhere: -1,
   /** The function belongs to a lab that the graded one depends on. */
   below: -2,
+  /** It only persists state, which can't matter in a run without a restart. */
+  persists: -1.5,
   /** It computes or compares hashes, whose values tell a reader nothing. */
   hash: -3,
 } as const;
@@ -52,6 +54,7 @@ type Visited = readonly [ProbeSite, SiteVisit];
 /** A line can make a decision without a condition, and dispatching on a kind is hardly one. */
 const CHOOSES = /\b(max|min|sort|toSorted|reduce|find\w*|filter|slice)\(| [<>]=? /;
 const USES_DISK = /disk|load|save|restore|snapshot/i;
+const PERSISTS = /^#?(persist|save)/i;
 const COPIES_ARGUMENT = /^this\.#?(\w+) = \1;$/;
 const HASH = /^-?\d{8,}($| [<>])/;
 const DISPATCHES = /\btypeof |\b(kind|type|op) [!=]==/;
@@ -125,18 +128,23 @@ function rateCalls(code: RunCode, turn: Turn) {
 export function findDecisions(code: RunCode, violation: ProvenMoment): Decision[] {
   if (code.blamesGivenCode) return [];
   const distances = measureDistances(code, violation);
-  const calls = code.turns.flatMap((turn, index) =>
+  const hasRestart = code.turns.some(({ cause }) => cause?.isRestart);
+  const calls = code.turns.map((turn, index) =>
     rateCalls(code, turn).flatMap((call) => {
       const [written, distance = 0] = [code.functions[call.owner], distances[index]];
       if (!written || !call.lines.some(({ visited }) => visited.some(isMoreThanCall))) return [];
       const elsewhere = turn.node === violation.node ? 0 : WORTH.elsewhere;
-      const worth = call.worth - distance + elsewhere + (written.isBelow ? WORTH.below : 0);
+      const persists = !hasRestart && PERSISTS.test(written.name) ? WORTH.persists : 0;
+      const worth =
+        call.worth - distance + elsewhere + persists + (written.isBelow ? WORTH.below : 0);
       return [{ ...call, turn, index, written, worth }];
     }),
   );
   const seen = new Set<number>();
+  // Ties go to the later turn, and within a turn to the function that ran first.
   return calls
     .toReversed()
+    .flat()
     .toSorted(byWorth)
     .filter(({ owner }) => !seen.has(owner) && seen.add(owner))
     .slice(0, MAX_DECISIONS)

@@ -172,7 +172,7 @@ test.skipIf(isWindows)('Ctrl-C keeps what was graded, and says so', async () => 
   expect(about(out, 'Stopped')).toMatchInlineSnapshot(`
     [
       "Stopped after 29 of 30 scenarios; the rest weren't graded. The report is in",
-      "in .grades/lab1.json.",
+      ".grades/lab1.json.",
     ]
   `);
   expect(code).toBe(130);

@@ -110,15 +110,16 @@ test('a recording adds lines to a row, and nothing else; a run that differs has 
 
 test('a turn knows the one that sent its message, and the one that began its wait', async () => {
   const program = await writeRaft('count > servers / 2', 'count > 1 && servers > 0');
-  const { code, trace } = await fail(program, '3a-minority');
+  const { code, trace, text } = await fail(program, '3a-minority');
   const reply = code.turns.findLast(({ cause }) => cause?.text.includes('granted'));
   const voter = code.turns[reply?.sender ?? -1];
   expect(voter?.cause?.text).toContain(`← ${reply?.node}: RequestVote`);
   expect(reply?.resumes).toEqual([voter?.sender]);
   assert(trace.run.violation);
-  const decisions = findDecisions(code, trace.run.violation).slice(0, 4);
-  const lines = decisions.flatMap((one) => one.lines.map(({ text }) => text));
-  expect(lines.join()).toContain('count > 1');
+  const names = findDecisions(code, trace.run.violation).map(({ name }) => name);
+  expect(names.slice(0, 2)).toEqual(['requestVote', 'countVotes']);
+  expect(names).toContain('isMajority');
+  expect(text).toContain('count > 1');
 });
 
 test('a host that is stopped tells whether the program or the run was too large', async () => {

@@ -118,7 +118,7 @@ export const readSolution = (file: string): string =>
 const SIGN_OF_LIFE = /^… still grading.*\n/gm;
 
 /** Whether a grade uses kept results depends on the tests before it, and on the variable `CI`. */
-const KEPT_RESULTS = /^Results of an earlier grade.*\n/gm;
+const KEPT_RESULTS = /^Some results came from the cache.*\n/gm;
 
 /** The first line of a report names the Node that runs the tests. */
 export const withoutNodeVersion = (text: string): string =>
