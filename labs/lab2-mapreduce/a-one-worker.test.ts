@@ -1,10 +1,10 @@
-/** Part A: the functions as tables, and a story to run and to copy from. npm run open lab2 */
+/** Open tests for part A: two unit tests and an example scenario. Run: npm run open lab2 */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab2';
 import { expect, test } from 'vitest';
 import { groupByKey, partitionPairs } from './tasks.ts';
 
-test('A2: groupByKey puts the values of each key together, and sorts by key', () => {
+test('A2: groupByKey groups the values by key and sorts the keys', () => {
   const pairs = [
     ['cat', '1'],
     ['Zoo', '1'],
@@ -18,7 +18,7 @@ test('A2: groupByKey puts the values of each key together, and sorts by key', ()
   ]);
 });
 
-test('partitionPairs has a list for each reduce task, also for those without a key', () => {
+test('partitionPairs returns a list for every reduce task, even one with no keys', () => {
   const job = { reducers: 3, partition: (key: string) => key.length - 1 };
   const pairs = [
     ['a', '1'],

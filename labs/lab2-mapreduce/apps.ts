@@ -1,19 +1,17 @@
-/**
- * Given. What can be computed: each application has a `map` and a `reduce`, and knows no network.
- */
+/** Given. The MapReduce applications. Each defines `map`, `reduce` and `partition`. */
 import type { FileName, Key, Pair, Value } from './types.ts';
 
 export type App = {
   map(input: FileName, text: string): readonly Pair[];
   reduce(key: Key, values: readonly Value[]): Value;
-  /** The reduce task that a key belongs to. */
+  /** Returns the index of the reduce task that handles `key`. */
   partition(key: Key, reducers: number): number;
 };
 
 const wordsOf = (text: string): readonly string[] =>
   text.toLowerCase().match(/[\p{L}\p{N}']+/gu) ?? [];
 
-/** A number for a text: the same on every machine (FNV-1a, 32 bits). */
+/** Hashes a string with 32-bit FNV-1a. The result is the same on every machine. */
 export function hash(text: string): number {
   let result = 0x811c9dc5;
   for (let i = 0; i < text.length; i++)
@@ -26,28 +24,28 @@ const partitionByHash = (key: Key, reducers: number): number => hash(key) % redu
 const sum = (_key: Key, values: readonly Value[]): Value =>
   String(values.reduce((total, value) => total + Number(value), 0));
 
-/** How often each item occurs. */
+/** Counts the occurrences of each item. */
 function countEach(items: readonly string[]): readonly Pair[] {
   const counts = new Map<string, number>();
   for (const item of items) counts.set(item, (counts.get(item) ?? 0) + 1);
   return [...counts].map(([item, count]) => [item, String(count)]);
 }
 
-/** How often does each word occur? It counts within a file first: fewer pairs have to travel. */
+/** Counts words. `map` adds up the counts within a file, so fewer pairs cross the network. */
 const wordCount: App = {
   map: (_input, text) => countEach(wordsOf(text)),
   reduce: sum,
   partition: partitionByHash,
 };
 
-/** In which files does each word occur? */
+/** Lists the files that contain each word. */
 const invertedIndex: App = {
   map: (input, text) => [...new Set(wordsOf(text))].map((word) => [word, input]),
   reduce: (_key, inputs) => inputs.toSorted().join(' '),
   partition: partitionByHash,
 };
 
-/** Which lines contain this text? The key says where: `file:line`. */
+/** Finds the lines that contain `pattern`. Each key has the form `file:line`. */
 export const createGrep = (pattern: string): App => ({
   map: (input, text) =>
     text
@@ -60,8 +58,8 @@ export const createGrep = (pattern: string): App => ({
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /**
- * All lines in order, each with how often it occurs. Every reduce task gets a range of the
- * alphabet, so the output files are in order too: `out-0` comes before `out-1`.
+ * Sorts the lines and counts the occurrences of each. Every reduce task gets a range of the
+ * alphabet, so all keys in `out-0` come before those in `out-1`.
  */
 const sort: App = {
   map: (_input, text) => countEach(text.split('\n').filter((line) => line !== '')),

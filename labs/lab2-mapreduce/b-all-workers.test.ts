@@ -1,4 +1,4 @@
-/** Part B: one story to run, and to copy from. npm run open lab2 */
+/** Part B: an example scenario that you can copy and adapt. Run: npm run open lab2 */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab2';
 import { expect, test } from 'vitest';

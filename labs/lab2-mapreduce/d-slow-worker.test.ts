@@ -1,4 +1,4 @@
-/** Part D: one story to run, and to copy from. npm run open lab2 */
+/** Part D: an example scenario that you can copy and adapt. Run: npm run open lab2 */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab2';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const oneSlowWorker = defineScenario({
   steps: ['D1'],
   points: 0,
-  title: 'the job is done soon although one worker is slow.',
+  title: 'the job finishes on time even if one worker is slow.',
   note: '09-mapreduce#stragglers',
   shape: 'story',
   witnesses: {},
@@ -19,7 +19,7 @@ const oneSlowWorker = defineScenario({
   },
 });
 
-test('D1: the job is done soon although one worker is slow', async () => {
+test('D1: the job finishes on time even if one worker is slow', async () => {
   const { run, timeline } = await runScenario(oneSlowWorker, { lab: 'lab2' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,4 +1,4 @@
-/** Part E: one story to run, and to copy from. npm run open lab2 */
+/** Part E: an example scenario that you can copy and adapt. Run: npm run open lab2 */
 import { runScenario } from '#kit';
 import { COORDINATOR, defineScenario } from '#kit/lab2';
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ const restart = defineScenario({
   shape: 'story',
   witnesses: {},
   async run(story) {
-    // Unequal tasks: equal ones would go to the same workers again, which still have their output.
+    // Tasks of equal length would be reassigned to the same workers, which still have the output.
     story.startJob({ lengths: [500, 100, 300, 200, 600, 150, 400, 2600, 2800, 3000], workers: 3 });
     await story.untilOrDone(() => story.mappedInputs.size >= 7);
     // A task that was completed half a second before the crash must not run again.

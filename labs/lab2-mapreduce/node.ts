@@ -1,8 +1,8 @@
-/** Given. Puts together what runs on one node of this lab. */
+/** Given. Starts a node as either the coordinator or a worker. */
 import type { NodeId } from '#harness';
 import type { Files, Job, NodeEnv, Plan } from './types.ts';
 
-/** The files that you write. What your nodes say to each other is your own business. */
+/** The functions that you implement. They can use any RPC protocol you like. */
 // oxlint-disable typescript/no-explicit-any -- the protocol is the student's
 export type Parts = {
   createWorker(env: NodeEnv<any>, job: Job, files: Files, coordinator: NodeId): void;
@@ -20,9 +20,9 @@ export type NodeConfig =
       readonly coordinator: NodeId;
     };
 
-/** What can be asked of a node from outside. */
+/** The interface that a node exposes to the grader. */
 export type Application = {
-  /** Only on the coordinator: resolves when the job is done. */
+  /** Coordinator only. Resolves when the job is done. */
   finished?(): Promise<null>;
 };
 
@@ -35,7 +35,7 @@ export function startWith({ createWorker, runJob }: Parts): Start {
       createWorker(env, config.job, config.files, config.coordinator);
       return {};
     }
-    // Immediately, in every life: the handlers have to be there before the first request arrives.
+    // Call runJob on every start, so that its handlers are registered before any request arrives.
     const job = runJob(env, config.plan, config.workers);
     env.spawn('runJob', () => job);
     return { finished: () => job.then(() => null) };

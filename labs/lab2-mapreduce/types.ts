@@ -1,4 +1,4 @@
-/** Given. What a job is, and what its nodes can use. */
+/** Given. The types that describe a job, and the APIs available to its nodes. */
 import type { Env, Millis, Plain, Protocol } from '#harness';
 
 export type Key = string;
@@ -6,7 +6,7 @@ export type Value = string;
 export type Pair = readonly [key: Key, value: Value];
 export type FileName = string;
 
-/** What the coordinator knows of a job. */
+/** The coordinator's view of a job. */
 export interface Plan {
   /** There is one map task for each input file. */
   readonly inputs: readonly FileName[];
@@ -14,42 +14,42 @@ export interface Plan {
   readonly reducers: number;
 }
 
-/** What a worker knows of a job. It is the same on every worker. */
+/** A worker's view of a job. It is the same on every worker. */
 export interface Job extends Plan {
-  /** Takes processor time. Needs the whole text of the file; the same text gives the same pairs. */
+  /** Maps the entire contents of an input file. Deterministic, and takes CPU time. */
   map(input: FileName, text: string): Promise<readonly Pair[]>;
-  /** Takes processor time. Needs all values of the key, in any order. */
+  /** Reduces all the values for a key, which may be in any order. Takes CPU time. */
   reduce(key: Key, values: readonly Value[]): Promise<Value>;
-  /** The reduce task that a key belongs to, from 0 to `reducers` - 1. */
+  /** Returns the index of the reduce task that handles `key`, from 0 to `reducers` - 1. */
   partition(key: Key): number;
 }
 
-/** The file system that all workers share. It never fails, but it takes time. */
+/** The file system that all workers share. Its operations take time but never fail. */
 export interface Files {
   /** Reads an input file. No other file can be read. */
   read(input: FileName): Promise<string>;
   /**
-   * Replaces the text of a file. Until this resolves, readers find only a part of the text. If this
-   * worker crashes meanwhile, they may find only that part for ever.
+   * Replaces a file's contents. Not atomic: until the call resolves, readers see a partial file. If
+   * the worker crashes during the write, the file may stay incomplete forever.
    */
   write(name: FileName, text: string): Promise<void>;
-  /** Atomic. Replaces `to` if it exists. Resolves with false if there is no file `from`. */
+  /** Renames atomically, replacing `to` if it exists. Resolves to false if `from` doesn't exist. */
   rename(from: FileName, to: FileName): Promise<boolean>;
 }
 
-/** What survives a crash of a node. What is in it is up to you. */
+/** The cells (keys on `env.disk`) that survive a crash. You decide what to store in `memory`. */
 export interface Cells {
   memory: Plain;
 }
 
-/** What a node can use, with a protocol of your own. */
+/** A node's environment, parameterized by your RPC protocol. */
 export type NodeEnv<P extends Protocol<P>> = Env<P, Cells>;
 
 /**
- * The output file of a reduce task. It has one line `key value` for each key, sorted by key, as `<`
- * compares strings.
+ * Returns the name of a reduce task's output file. The file has one `key value` line per key,
+ * sorted by comparing the keys with `<`.
  */
 export const outputName = (partition: number): FileName => `out-${partition}`;
 
-/** ms: a worker that has not answered for so long may be treated as dead. */
+/** A worker that hasn't replied for this many milliseconds may be treated as dead. */
 export const SILENCE: Millis = 1000;

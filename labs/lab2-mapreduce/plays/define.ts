@@ -1,21 +1,21 @@
-/** What all plays of this lab share. */
+/** Helpers shared by this lab's plays. */
 import type { TraceEvent } from '#harness';
 import { createPlay, type Play, type PlayDefinition } from '#kit';
 import type { MapReduceStory } from '#kit/lab2';
 
-/** The journal is part E. Readers of earlier plays do not know it yet. */
+/** Matches journal writes, which the plays before part E hide. */
 const isOfJournal = ({ type }: TraceEvent): boolean => type === 'save' || type === 'durable';
 
 export const definePlay = (play: PlayDefinition<MapReduceStory>): Play =>
   createPlay(play.step.startsWith('E') ? play : { ...play, isOfLaterStep: isOfJournal });
 
-/** Given code tells how far a task is: `map`, `mapped`, `reduced` or `output`. */
+/** Matches a probe event that reports a task's progress: `map`, `mapped`, `reduced` or `output`. */
 export const isProbe =
   (name: string) =>
   (event: TraceEvent): boolean =>
     event.type === 'probe' && event.name === name;
 
-/** A worker begins its nth map task. */
+/** Matches the start of the nth run of a map task. */
 export const isMapRun =
   (nth: number) =>
   (event: TraceEvent): boolean =>
@@ -23,6 +23,6 @@ export const isMapRun =
     event.name === 'map' &&
     (event.data as { readonly run: number }).run === nth;
 
-/** Two short files: no more than a reader can count. */
+/** Two files that are short enough to count by hand. */
 export const TWO_FILES = { a: 'the cat the dog', b: 'the cat' };
 export const FOUR_FILES = { ...TWO_FILES, c: 'a dog', d: 'a cat' };

@@ -1,4 +1,4 @@
-/** Note 07: how much more can more machines do? */
+/** Experiments for note 07: how performance scales with the number of machines. */
 import type { Env, Millis, NodeId } from '#harness';
 import { defineExperiment, type Experiment } from '#kit';
 import type { MapReduceStory } from '#kit/lab2';
@@ -8,9 +8,8 @@ const WORDS =
   'sixteen';
 const FILES = 40;
 /**
- * 40 files of 160 characters take 4 s to map, with all messages. How long it takes to reduce them
- * depends on how many different words they have. So many make the reduce task, which nobody can
- * help with, so many percent of the work.
+ * Maps the reduce task's share of the work, in percent, to the number of distinct words that
+ * produces it. Mapping 40 files of 160 characters takes 4 s, including messages.
  */
 const DIFFERENT_WORDS: ReadonlyMap<number, number> = new Map([
   [4, 1],
@@ -74,9 +73,9 @@ interface Service {
   Ask(args: Request): Request;
 }
 
-/** ms of processor time for a request: one server can answer 100 in a second. */
+/** CPU time per request. One server can handle 100 requests per second. */
 const WORK: Millis = 10;
-/** ms after which a user has lost patience, and clicks again, unless they are others. */
+/** How long a user waits before retrying, by default. */
 const PATIENCE: Millis = 300;
 const MEASURED: Millis = 10_000;
 
@@ -88,7 +87,7 @@ function startNode(story: MapReduceStory, id: NodeId, program: (env: Env<Service
   story.world.startNode(id);
 }
 
-/** So many users a second come, each with one request, and ask up to three times. */
+/** Simulates `perSecond` new users per second. Each tries one request up to three times. */
 async function measureLoad(
   story: MapReduceStory,
   perSecond: number,
@@ -124,15 +123,15 @@ async function measureLoad(
 const capacity = defineExperiment<MapReduceStory>({
   id: 'capacity',
   opening:
-    'A server needs 10 ms for a request, so it can answer 100 in a second. Users who have no ' +
-    'answer after 300 ms click again. After three clicks, they give up.',
-  question: 'In every second, 150 new users come. How many of them get an answer?',
+    'A server takes 10 ms per request, so it can handle 100 requests per second. Users retry if ' +
+    'they get no reply within 300 ms, and give up after three attempts.',
+  question: '150 new users arrive every second. How many of them get a reply?',
   choices: ['150', '100', 'Far fewer than 100'],
   correct: 'Far fewer than 100',
   answer:
-    'Far fewer than 100. Requests are still in the queue when their users have lost patience. So ' +
-    'the server works on requests that nobody waits for. Throughput rises with the load until ' +
-    'the load comes close to the capacity. Then it falls.',
+    'Far fewer than 100. Requests time out while they are still queued, so the server spends ' +
+    'its time on requests that nobody is waiting for. Throughput rises with the load until the ' +
+    'server nears its capacity, and then collapses.',
   dial: { name: 'patience of the users in ms', values: [100, 300, 1000, 3000], value: PATIENCE },
   curves: ['answered/s'],
   async measure(runStory, patience = PATIENCE) {
@@ -146,11 +145,11 @@ const capacity = defineExperiment<MapReduceStory>({
   },
 });
 
-/** ms that a web server and the database need for a request. */
+/** CPU time per request on a web server and on the database. */
 const WEB_WORK: Millis = 10;
 const DATABASE_WORK: Millis = 2;
 
-/** As many users as there are answers for: each asks again as soon as it has been answered. */
+/** Measures throughput in a closed loop: each user sends a new request after every reply. */
 async function measureThroughput(
   story: MapReduceStory,
   servers: number,
@@ -169,7 +168,7 @@ async function measureThroughput(
       });
   for (let i = 0; i < databases; i++)
     startNode(story, nameOf('database', databases, i), serve(databaseWork));
-  // The data is split by id: each request needs one of the databases.
+  // The data is sharded by ID, so each request goes to one database.
   const askDatabase = (env: Env<Service>, id: number) =>
     env.rpc.call(nameOf('database', databases, id), 'Ask', { id });
   for (let i = 0; i < servers; i++)
@@ -184,7 +183,7 @@ async function measureThroughput(
   await story.sleep(MEASURED / 3);
   return (answered * 3000) / MEASURED;
 }
-/** Enough to keep every server busy, and odd, so that each user meets all databases. */
+/** Enough users to keep every server busy. The number is odd so that each uses every database. */
 const USERS = 81;
 
 const oneDatabase = defineExperiment<MapReduceStory>({
@@ -193,13 +192,14 @@ const oneDatabase = defineExperiment<MapReduceStory>({
     'A request takes 10 ms on a web server, and 2 ms in the database behind it. There are always ' +
     'enough users to keep all servers busy. Web servers keep no data, so you can add as many as ' +
     'you like.',
-  question: 'How many requests a second do 2, 4, 8 and 16 web servers answer, with one database?',
+  question:
+    'With one database, how many requests per second can 2, 4, 8 and 16 web servers handle?',
   choices: ['200, 400, 800 and 1,600', '200, 400, 500 and 500', '200, 400, 800 and 800'],
   correct: '200, 400, 500 and 500',
   answer:
-    'Each web server adds 100 requests a second, until the database is busy all the time: it can ' +
-    'answer 500. From then on, more web servers are of no use. Splitting the data over two ' +
-    'databases doubles the limit.',
+    'Each web server adds 100 requests per second until the database saturates at 500. Beyond ' +
+    "that point, more web servers don't help. Sharding the data across two databases doubles " +
+    'the limit.',
   dial: { name: 'ms of a request in the database', values: [1, 2, 5, 10], value: DATABASE_WORK },
   curves: ['one database', 'two databases'],
   async measure(runStory, databaseWork = DATABASE_WORK) {

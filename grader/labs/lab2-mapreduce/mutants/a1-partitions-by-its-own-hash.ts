@@ -5,7 +5,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker partitions keys by a hash of its own instead of `job.partition`.',
+  mistake: 'A worker partitions keys with its own hash function instead of `job.partition`.',
   killers: ['2a-first-job', '2a-sorted-output'],
   rule: 'key-in-its-partition',
 });

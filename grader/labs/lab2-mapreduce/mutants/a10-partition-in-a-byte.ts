@@ -4,7 +4,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker keeps the number of a reduce task in one byte when it fetches map output.',
+  mistake: "A worker truncates the reduce task's index to one byte when it fetches map output.",
   killers: ['2a-empty-files'],
   rule: 'key-in-its-partition',
 });

@@ -4,7 +4,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A reduce task replaces each pair by the first one that has the same text `key|value`.',
+  mistake: 'A reduce task treats two pairs as equal if they give the same `key|value` string.',
   killers: ['2a-any-text'],
   rule: 'same-as-sequential',
 });

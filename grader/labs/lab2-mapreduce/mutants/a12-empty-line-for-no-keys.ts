@@ -3,7 +3,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker ends each output file with a line break, even a file without lines.',
+  mistake: 'A worker ends every output file with a line break, even an empty file.',
   killers: ['2a-empty-files'],
   rule: 'same-as-sequential',
 });

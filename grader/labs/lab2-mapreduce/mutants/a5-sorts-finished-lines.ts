@@ -4,7 +4,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker sorts the finished lines instead of the keys.',
+  mistake: 'A worker sorts the formatted output lines instead of the keys.',
   killers: ['2a-any-text'],
   rule: 'sorted-by-key',
 });

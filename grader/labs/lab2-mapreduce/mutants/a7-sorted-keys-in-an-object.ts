@@ -5,7 +5,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker puts the sorted keys into an object, which lists whole numbers first.',
+  mistake: 'A worker stores the sorted keys in a plain object, which lists integer keys first.',
   killers: ['2a-any-text'],
   rule: 'sorted-by-key',
 });

@@ -4,7 +4,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker starts its task again for each copy of the request.',
+  mistake: 'A worker restarts its task whenever it receives a duplicate request.',
   killers: ['2b-long-task'],
   rule: 'few-reruns',
 });

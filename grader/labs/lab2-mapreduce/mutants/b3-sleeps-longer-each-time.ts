@@ -4,7 +4,7 @@ import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator waits twice as long each time that it finds no task for a worker.',
+  mistake: 'The coordinator doubles its sleep time whenever it has no task for a worker.',
   killers: ['2b-late-barrier'],
   rule: 'shares-reduce-tasks',
 });

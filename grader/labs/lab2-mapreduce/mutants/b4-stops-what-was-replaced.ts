@@ -3,7 +3,8 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker drops its reduce task if a request for another one arrives, even an old copy.',
+  mistake:
+    'A worker abandons its reduce task on any request for a different one, even a stale request.',
   killers: ['2b-old-messages'],
   rule: 'finishes',
 });

@@ -4,7 +4,7 @@ import { Coordinator, isCompleted } from '../../../../solutions/lab2-mapreduce/c
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator divides the map tasks beforehand, and gives them all out at once.',
+  mistake: 'The coordinator divides up the map tasks in advance and assigns them all at once.',
   killers: ['2b-parallel-maps'],
   rule: 'parallel-speed',
 });

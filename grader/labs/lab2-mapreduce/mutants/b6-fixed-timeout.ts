@@ -4,7 +4,7 @@ import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'The coordinator gives a task to one more worker every 25 seconds, although all are healthy.',
+    'The coordinator assigns a task to an extra worker every 25 seconds, even if none has failed.',
   killers: ['2b-long-task'],
   rule: 'few-reruns',
 });

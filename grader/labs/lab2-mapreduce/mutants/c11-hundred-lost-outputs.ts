@@ -4,7 +4,7 @@ import type { MissingOutput } from '../../../../solutions/lab2-mapreduce/protoco
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator repeats a map task whose output was lost, but at most 100 times.',
+  mistake: 'The coordinator stops rerunning a map task after its output is lost 100 times.',
   killers: ['2c-death-at-each-step'],
   rule: 'finishes',
 });

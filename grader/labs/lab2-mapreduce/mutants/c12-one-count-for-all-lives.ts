@@ -6,7 +6,8 @@ import type { Progress } from '../../../../solutions/lab2-mapreduce/protocol.ts'
 import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator drops messages with a low number, even after their worker restarted.',
+  mistake:
+    'The coordinator drops messages with a low sequence number, even from a restarted worker.',
   killers: ['2c-long-silence'],
   rule: 'finishes',
 });

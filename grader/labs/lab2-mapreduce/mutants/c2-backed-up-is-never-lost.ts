@@ -5,8 +5,7 @@ import type { MissingOutput } from '../../../../solutions/lab2-mapreduce/protoco
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A map task that was completed while two attempts ran is not repeated if its output is lost.',
+  mistake: 'The coordinator never reruns a map task that had a backup, even if its output is lost.',
   killers: ['2c-death-at-each-step'],
   rule: 'finishes',
 });

@@ -8,7 +8,7 @@ import {
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator gives no more tasks to a worker that has been silent once.',
+  mistake: 'The coordinator never assigns another task to a worker that was once unresponsive.',
   killers: ['2c-all-crash'],
   rule: 'finishes',
 });

@@ -3,7 +3,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a restart, a worker uses the same temporary name for a task again.',
+  mistake: "A worker reuses a task's temporary file name after a restart.",
   killers: ['2c-former-life'],
   rule: 'output-is-whole',
 });

@@ -3,7 +3,8 @@ import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator never notices a silent worker, and relies on backup tasks.',
+  mistake:
+    "The coordinator doesn't detect unresponsive workers, and relies on backup tasks instead.",
   killers: ['2c-both-crash'],
   rule: 'finishes',
 });

@@ -3,7 +3,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker fetches one map output after the other, and waits for each silent worker.',
+  mistake: 'A worker fetches map outputs sequentially, so the timeouts for a dead worker add up.',
   killers: ['2c-many-lost-outputs'],
   rule: 'finishes',
 });

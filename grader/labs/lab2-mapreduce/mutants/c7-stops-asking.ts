@@ -5,7 +5,7 @@ import type { Progress } from '../../../../solutions/lab2-mapreduce/protocol.ts'
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator never asks a worker again after 20 requests without a reply.',
+  mistake: 'The coordinator gives up on a worker after 20 unanswered requests.',
   killers: ['2c-long-silence'],
   rule: 'finishes',
 });

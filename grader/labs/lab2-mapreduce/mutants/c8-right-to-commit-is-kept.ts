@@ -5,7 +5,8 @@ import type { Files, NodeEnv } from '../../../../labs/lab2-mapreduce/types.ts';
 import { parts } from '../../../../solutions/lab2-mapreduce/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'Only the first worker that asks may rename an output file, even if it has died since.',
+  mistake:
+    'Only the first worker to ask for permission may rename an output file, even if it then dies.',
   killers: ['2c-death-at-each-step'],
   rule: 'finishes',
 });

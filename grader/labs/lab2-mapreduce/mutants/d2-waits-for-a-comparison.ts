@@ -3,7 +3,7 @@ import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coo
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator starts no backup until another task of the same kind has ended.',
+  mistake: 'The coordinator starts no backup until another task of the same kind has completed.',
   killers: ['2d-slow-reduce'],
   rule: 'backs-up-stragglers',
   curedByWaits: { message: 'A slow worker then seems silent, so its task is given to another.' },

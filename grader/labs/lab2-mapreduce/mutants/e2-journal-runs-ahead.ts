@@ -3,7 +3,7 @@ import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator notes a reduce task as completed as soon as it assigns the task.',
+  mistake: 'The coordinator records a reduce task as completed as soon as it assigns the task.',
   killers: ['2e-storm'],
   rule: 'done-means-done',
 });

@@ -4,7 +4,7 @@ import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coo
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A restarted coordinator does not end the job before it has assigned another task.',
+  mistake: 'A restarted coordinator never finishes the job if there is no task left to assign.',
   killers: ['2e-restart-at-the-end'],
   rule: 'finishes',
 });

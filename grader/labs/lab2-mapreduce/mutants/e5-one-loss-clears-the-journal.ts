@@ -4,7 +4,7 @@ import type { MissingOutput } from '../../../../solutions/lab2-mapreduce/protoco
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'If one map output is lost, the coordinator has all map tasks run again.',
+  mistake: 'The coordinator reruns all map tasks when a single map output is lost.',
   killers: ['2e-storm'],
   rule: 'keeps-completed-work',
 });

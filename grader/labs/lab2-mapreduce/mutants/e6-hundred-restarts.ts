@@ -3,7 +3,7 @@ import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator counts its restarts, and gives out no task after the hundredth.',
+  mistake: 'The coordinator stops assigning tasks after its 100th restart.',
   killers: ['2e-storm'],
   rule: 'finishes',
 });

@@ -4,7 +4,8 @@ import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coo
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator counts a late report of a map task for the reduce task of that number.',
+  mistake:
+    'The coordinator mistakes a late map result for that of the reduce task with the same index.',
   killers: ['2d-late-loser'],
   rule: 'done-means-done',
 });

@@ -3,7 +3,7 @@ import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator never gives the task of a silent worker to another one.',
+  mistake: 'The coordinator never reassigns the task of an unresponsive worker.',
   killers: ['2c-crash-during-map', '2c-crash-in-last-task'],
   rule: 'finishes',
 });

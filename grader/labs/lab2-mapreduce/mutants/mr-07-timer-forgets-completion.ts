@@ -4,7 +4,7 @@ import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coo
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator starts each map task again after a second, even if it is completed.',
+  mistake: 'The coordinator restarts each map task after one second, even if it has completed.',
   killers: ['2b-long-task'],
   rule: 'few-reruns',
 });

@@ -4,7 +4,7 @@ import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator gives no more tasks to a worker that has been idle once.',
+  mistake: 'The coordinator never assigns another task to a worker that was once idle.',
   killers: ['2c-crash-in-last-task'],
   rule: 'finishes',
 });

@@ -4,7 +4,7 @@ import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coo
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator ends the job when it has assigned the last reduce task.',
+  mistake: 'The coordinator ends the job as soon as it has assigned the last reduce task.',
   killers: ['2b-parallel-reduces'],
   rule: 'done-means-done',
 });

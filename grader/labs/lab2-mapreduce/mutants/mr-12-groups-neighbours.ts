@@ -4,7 +4,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker reduces each pair on its own, even if several pairs have the same key.',
+  mistake: 'A worker reduces each pair separately, even if several pairs have the same key.',
   killers: ['2a-key-in-every-file'],
   rule: 'one-line-per-key',
 });

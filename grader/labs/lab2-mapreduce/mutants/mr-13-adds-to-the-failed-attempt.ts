@@ -6,7 +6,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker keeps the pairs of a failed attempt, and fetches them again for the next one.',
+  mistake: 'A worker keeps the pairs from a failed attempt, and adds them again when it retries.',
   killers: ['2c-lost-map-output'],
   rule: 'no-pair-twice',
 });

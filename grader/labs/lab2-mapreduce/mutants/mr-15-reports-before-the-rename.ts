@@ -4,7 +4,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker reports a reduce task as completed before its rename has ended.',
+  mistake: 'A worker reports a reduce task as completed before the rename has finished.',
   killers: ['2a-atomic-output'],
   rule: 'done-means-done',
 });

@@ -3,7 +3,7 @@ import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The coordinator does not repeat a map task if its output is lost.',
+  mistake: "The coordinator doesn't rerun a map task whose output is lost.",
   killers: ['2c-lost-map-output', '2c-quick-restart'],
   rule: 'finishes',
 });

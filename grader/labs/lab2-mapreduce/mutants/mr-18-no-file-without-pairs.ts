@@ -3,7 +3,7 @@ import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 import { startWithWorker } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A worker writes no file for a reduce task without pairs.',
+  mistake: 'A worker writes no output file for a reduce task that has no pairs.',
   killers: ['2a-empty-files'],
   rule: 'done-means-done',
 });

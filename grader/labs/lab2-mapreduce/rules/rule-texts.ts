@@ -1,4 +1,4 @@
-/** The rules of Lab 2, in the order in which violations of one event are said: causes first. */
+/** Lab 2's rules. Violations at the same event are reported in this order, causes first. */
 import type { MonitorContext, Rule } from '../../../kit/monitor.ts';
 
 const NOTE = '09-mapreduce';
@@ -38,8 +38,8 @@ const table = [
     note: `${NOTE}#partitions`,
     cites: `${PAPER}, §4.2`,
     question:
-      'Several map tasks emit the same key. When does your code put all values of that key ' +
-      'together?',
+      'Several map tasks can emit the same key. Where does your code group all the values for ' +
+      'that key?',
   },
   {
     id: 'sorted-by-key',
@@ -48,12 +48,12 @@ const table = [
     note: `${NOTE}#partitions`,
     cites: `${PAPER}, §4.2`,
     question:
-      'When your code sorts, what does it compare, and does it use `<`? Does the order survive ' +
-      'afterwards? An object lists keys such as "9" and "10" first.',
+      'What does your code sort, and does it compare with `<`? Is the order preserved ' +
+      'afterward? A plain object lists keys such as "9" and "10" first.',
   },
   {
     id: 'no-pair-twice',
-    sentence: 'No pair that a map task emits is reduced twice.',
+    sentence: 'No pair emitted by a map task is reduced twice.',
     from: 'A',
     note: `${NOTE}#execute-again`,
     question:
@@ -62,7 +62,7 @@ const table = [
   },
   {
     id: 'no-pair-lost',
-    sentence: 'Every pair that a map task emits is reduced.',
+    sentence: 'Every pair emitted by a map task is reduced.',
     from: 'A',
     note: `${NOTE}#the-barrier`,
     question:
@@ -75,8 +75,8 @@ const table = [
     from: 'A',
     note: `${NOTE}#the-model`,
     question:
-      'Follow the line that the report names from the output file back to `map`. Keys and values ' +
-      'may be any text: where does your code join, split or trim them?',
+      'Trace the reported line from the output file back to `map`. Keys and values can be any ' +
+      'string. Does your code join, split or trim them anywhere?',
   },
   {
     id: 'runs-the-job',
@@ -92,7 +92,8 @@ const table = [
     from: 'A',
     note: `${NOTE}#the-barrier`,
     question:
-      'What makes your coordinator count a reduce task as completed? Does its file exist by then?',
+      'When does your coordinator mark a reduce task as completed? Does the output file exist ' +
+      'by then?',
   },
   {
     id: 'few-reruns',
@@ -127,8 +128,7 @@ const table = [
     onRequest: true,
     note: `${NOTE}#the-barrier`,
     question:
-      'After the last map task ends, how long does it take until each idle worker gets a ' +
-      'reduce task?',
+      'After the last map task ends, how long does each idle worker wait for a reduce task?',
   },
   {
     id: 'parallel-speed',
@@ -155,13 +155,13 @@ const table = [
   {
     id: 'finishes',
     sentence:
-      'After the last fault, a job ends within the time that its tasks need, plus 30 seconds.',
+      'After the last fault, the job finishes within the time its tasks need plus 30 seconds.',
     from: 'A',
     judgesSpeed: true,
     note: `${NOTE}#execute-again`,
     question:
-      'What is `runJob` still waiting for? Follow that task from the coordinator to a worker ' +
-      'and back: where does it stop?',
+      'Which task is `runJob` still waiting for? Trace it from the coordinator to a worker and ' +
+      'back. Where does it get stuck?',
   },
 ] as const satisfies readonly Rule[];
 
@@ -169,7 +169,7 @@ export const ruleTexts: readonly Rule[] = table;
 
 type RuleId = (typeof table)[number]['id'];
 
-/** What a group of rules knows, and tells: another rule than its own does not compile. */
+/** The monitor context for a group of rules. Reporting a rule outside the group is a type error. */
 export type RuleContext<Ids extends readonly RuleId[] = readonly RuleId[]> = MonitorContext<
   Ids[number]
 >;

@@ -13,7 +13,7 @@ const SPLIT_LINES = splitTexts()
 export default defineScenario({
   steps: ['A2'],
   points: 2,
-  title: 'keys and values of any text appear unchanged and in order in the output.',
+  title: 'arbitrary strings as keys and values appear unchanged and sorted in the output.',
   note: '09-mapreduce#partitions',
   shape: 'story',
   witnesses: { longer: 'a key that is a prefix of another key occurred several times' },

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a reader never sees an incomplete output file.',
   note: '09-mapreduce#atomic-commit',
   shape: 'story',
-  witnesses: { slow: 'a file was written so slowly that others could read half of it' },
+  witnesses: { slow: 'a write was slow enough for a reader to see a half-written file' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis, world } = story;

@@ -4,7 +4,7 @@ import { OVER_256, isNthSeed } from '#kit/wide';
 export default defineScenario({
   steps: ['A2'],
   points: 4,
-  title: 'each output file exists and has the exact form, even if it is empty.',
+  title: 'every output file exists and has the right format, even if it is empty.',
   note: '09-mapreduce#partitions',
   shape: 'story',
   witnesses: {

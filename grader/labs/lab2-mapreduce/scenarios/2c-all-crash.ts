@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'the job continues after all workers have crashed and restarted.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
-  witnesses: { none: 'no worker was up, and the job had not finished' },
+  witnesses: { none: 'all workers were down before the job had finished' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

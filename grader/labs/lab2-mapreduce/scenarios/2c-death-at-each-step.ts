@@ -17,7 +17,7 @@ async function failOneTask(story: MapReduceStory, nth: number): Promise<void> {
 export default defineScenario({
   steps: ['C2'],
   points: 2,
-  title: 'the job finishes, at whichever step and however often workers crash.',
+  title: 'the job finishes no matter when or how often workers crash.',
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
   seeds: SEEDS,

@@ -4,7 +4,7 @@ import { defineScenario } from '#kit/lab2';
 export default defineScenario({
   steps: ['C2'],
   points: 3,
-  title: 'map output that is lost in a crash is produced again.',
+  title: 'map output lost in a crash is recomputed.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
   witnesses: { lost: 'a worker that held map output crashed after the last map task' },

@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab2';
 export default defineScenario({
   steps: ['C2'],
   points: 2,
-  title: 'repeating many lost map tasks takes hardly longer than repeating one.',
+  title: 'the job recovers in time from a crash that loses dozens of map outputs.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
   witnesses: { many: 'a worker with at least forty map outputs crashed and stayed down' },

@@ -7,7 +7,7 @@ export default defineScenario({
   note: '09-mapreduce#stragglers',
   cites: 'Dean & Ghemawat, MapReduce (2004), §3.6',
   shape: 'story',
-  witnesses: { slow: 'the slow worker had begun a map task' },
+  witnesses: { slow: 'a worker became slow during a map task' },
   extraRules: ['backs-up-stragglers'],
   options: { forgivesForm: true },
   async run(story) {

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'a coordinator that restarts after the last task still ends the job.',
   note: '09-mapreduce#the-journal',
   shape: 'story',
-  witnesses: { restart: 'the coordinator restarted when all output files existed' },
+  witnesses: { restart: 'the coordinator restarted after all output files had been written' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

@@ -3,10 +3,10 @@ import { COORDINATOR, defineScenario } from '#kit/lab2';
 export default defineScenario({
   steps: ['E1'],
   points: 6,
-  title: 'after a restart during map tasks, the coordinator continues.',
+  title: 'a coordinator that restarts during the map phase resumes the job.',
   note: '09-mapreduce#the-journal',
   shape: 'story',
-  witnesses: { middle: 'some map tasks were completed, and others were not' },
+  witnesses: { middle: 'the coordinator crashed partway through the map phase' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

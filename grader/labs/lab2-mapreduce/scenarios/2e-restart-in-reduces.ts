@@ -3,10 +3,10 @@ import { COORDINATOR, defineScenario } from '#kit/lab2';
 export default defineScenario({
   steps: ['E1'],
   points: 3,
-  title: 'a coordinator that restarts during reduce tasks repeats no map task.',
+  title: 'a coordinator that restarts during the reduce phase reruns no map tasks.',
   note: '09-mapreduce#the-journal',
   shape: 'story',
-  witnesses: { reducing: 'keys were being reduced, and the job had not finished' },
+  witnesses: { reducing: 'the coordinator crashed partway through the reduce phase' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;

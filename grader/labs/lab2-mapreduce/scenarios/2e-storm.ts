@@ -42,7 +42,7 @@ async function restartCoordinatorOften(story: MapReduceStory): Promise<void> {
 export default defineScenario({
   steps: ['E2'],
   points: 6,
-  title: 'the output is correct even if coordinator and workers crash often.',
+  title: 'the output is correct even if the coordinator and workers crash repeatedly.',
   note: '09-mapreduce#the-journal',
   shape: 'swarm',
   seeds: SEEDS,
