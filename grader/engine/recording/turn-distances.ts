@@ -12,7 +12,7 @@ const listSources = ({ sender, resumes = [] }: Turn): number[] => [sender ?? [],
 
 /**
  * Each turn's causal distance from a violation. A turn leads back to the sender of its message, to
- * the turns whose `await` it ends, and more weakly to the earlier turns that built its node's state.
+ * the turns whose `await` it ends, and more weakly to earlier turns, which built its node's state.
  */
 export function measureDistances(code: RunCode, violation: ProvenMoment): number[] {
   const proving = new Set(findProofTurns(code, violation).proving);
