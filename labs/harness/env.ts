@@ -1,15 +1,15 @@
 /**
- * Everything that a program can learn from the outside world, and do to it. It has no other clock,
- * random numbers, network or files, so it runs in a simulator as it does on a real network.
+ * The API through which a program reaches the outside world. It is the only source of time,
+ * randomness, networking and storage, so the same code runs in the simulator and on a real network.
  */
 
-/** Servers are n1, n2, …, and clients c1, c2, …, unless a lab uses other names ("bank"). */
+/** Servers are n1, n2, … and clients are c1, c2, …, unless a lab uses other names ("bank"). */
 export type NodeId = string;
 
-/** Milliseconds, fractions allowed. Virtual in the simulator. */
+/** A time in milliseconds, possibly fractional. In the simulator, this is virtual time. */
 export type Millis = number;
 
-/** Plain data: only this can be sent or saved. */
+/** JSON-like data, the only kind that can be sent or saved. */
 export type Plain =
   | null
   | boolean
@@ -18,80 +18,79 @@ export type Plain =
   | readonly Plain[]
   | { readonly [key: string]: Plain };
 
-/** The largest datagram, in bytes of JSON: what UDP over IPv4 can carry (RFC 768). */
+/** The maximum size of a datagram, in bytes of JSON. This is UDP's limit over IPv4 (RFC 768). */
 export const MAX_DATAGRAM = 65_507;
 
-/** The largest arguments of a remote call, and the largest reply, in bytes of JSON: 16 MB. */
+/** The maximum size of an RPC's arguments, and of its reply, in bytes of JSON (16 MB). */
 export const MAX_RPC = 16_000_000;
 
-/** A protocol is an interface of functions: `interface Raft { RequestVote(args: A): R }`. */
-// oxlint-disable-next-line typescript/no-explicit-any -- a bound on all methods, whatever they take
+/** An interface with one method per RPC, such as `interface Raft { RequestVote(args: A): R }`. */
+// oxlint-disable-next-line typescript/no-explicit-any -- must accept any argument type
 export type Protocol<P> = { [M in keyof P]: (args: any) => unknown };
 export type Method<P> = keyof P & string;
 export type Args<P extends Protocol<P>, M extends keyof P> = Parameters<P[M]>[0];
 export type Reply<P extends Protocol<P>, M extends keyof P> = Awaited<ReturnType<P[M]>>;
 
 export interface Env<P extends Protocol<P> = {}, D extends object = {}> {
-  /** The name of this node. It stays the same after a restart. */
+  /** This node's ID. It stays the same after a restart. */
   readonly id: NodeId;
   /**
-   * The time on this node's own clock. It never goes back during one life of the node, and cannot
-   * be compared with the time on another node.
+   * Returns the time on this node's local clock. The clock never goes backward while the node is
+   * running, but it may reset on a restart, and can't be compared with a different node's clock.
    */
   now(): Millis;
   /**
-   * Resolves after so many milliseconds, by this node's clock. A sleep cannot be cancelled: after
-   * it, check again whether there is still something to do. If the node crashes, it never resolves.
-   * A negative time counts as 0.
+   * Resolves after `ms` milliseconds on this node's clock; a negative value counts as 0. A sleep
+   * can't be canceled, so recheck your state when it ends. If the node crashes, the promise never
+   * resolves.
    */
   sleep(ms: Millis): Promise<void>;
-  /** A random number from 0 up to, but not including, 1. The same seed gives the same numbers. */
+  /** Returns a random number in [0, 1). The same seed produces the same sequence. */
   random(): number;
-  /** Starts a task in the background. If the task throws, that is a bug, and the run fails. */
+  /** Starts a background task. If the task throws, the run fails. */
   spawn(name: string, task: () => Promise<void>): void;
-  /** Writes a line into the trace. It changes nothing else. */
+  /** Adds a line to the run's timeline, for debugging. It has no effect on the run. */
   trace(event: string, details?: object): void;
   /**
-   * Keeps this node's processor busy for so long, and longer if the node is slow. In the simulator,
-   * computing takes no time by itself. Other events of the node wait until the program has taken
-   * its next step; to let them run between two pieces of work, add `await env.sleep(0)`.
+   * Keeps this node's CPU busy for `ms` milliseconds, or longer on a slow node. (In the simulator,
+   * ordinary computation takes no time.) The node's other events wait until the code after the
+   * `await` has run. To let them run between two calls to `work`, add `await env.sleep(0)`.
    */
   work(ms: Millis): Promise<void>;
-  /** Datagrams. */
+  /** Sends and receives unreliable datagrams. */
   readonly net: Net;
-  /** Remote procedure calls, from Lab 2 on: in Lab 1 you write your own. */
+  /** Remote procedure calls, for Lab 2 and later. In Lab 1 you implement your own. */
   readonly rpc: Rpc<P>;
-  /** The only thing that survives a crash. */
+  /** Persistent storage: the only state that survives a crash. */
   readonly disk: Disk<D>;
 }
 
 export interface Net {
   /**
-   * Hands one datagram to the network, and returns immediately. The datagram may arrive once, more
-   * than once or never, and after others that were sent later. The sender is not told which, not
-   * even if no node has the name `to`. A message that is not plain data, or is larger than
-   * MAX_DATAGRAM, is a bug: `send` throws.
+   * Sends one datagram and returns immediately. The datagram may be lost, duplicated or reordered,
+   * and the sender isn't notified, even if the node `to` doesn't exist. Throws if the message isn't
+   * plain data or is larger than MAX_DATAGRAM.
    */
   send(to: NodeId, message: Plain): void;
   /**
-   * Adds a receiver, which stays until the node crashes. Every receiver is given every datagram
-   * that arrives, except those of `env.rpc`, in the order in which the receivers were added;
-   * without a receiver, datagrams are lost. The message is frozen: to change it, build a new value.
-   * `from` is the sender that the datagram names, which may be forged. If a receiver throws, that
-   * is a bug, and the run fails.
+   * Registers a receiver, which stays registered until the node crashes. Every incoming datagram,
+   * except `env.rpc` traffic, is passed to all receivers in the order they were registered. If
+   * there is no receiver, the datagram is dropped. The message is read-only, so copy it before you
+   * change it. `from` is the claimed sender, which may be forged. If a receiver throws, the run
+   * fails.
    */
   receive(receiver: (message: unknown, from: NodeId) => void): void;
 }
 
 export interface Rpc<P extends Protocol<P>> {
   /**
-   * Sends one request, once. Resolves with the reply, or with `undefined` if none has come within
-   * `timeout` (7,000 ms unless you set it): the request may then have been executed once, more than
-   * once or never. Arguments that are larger than MAX_RPC are a bug: `call` throws.
+   * Sends one request, without retrying. Resolves with the reply, or with `undefined` if no reply
+   * arrives within `timeout` (7,000 ms by default). After a timeout, the request may have been
+   * executed once, several times or not at all. Throws if the arguments are larger than MAX_RPC.
    *
-   * A request or reply that is larger than a datagram takes time to send (125 MB a second, unless
-   * the world says otherwise), and delays what is sent after it on the same link. If one of the two
-   * nodes crashes meanwhile, it is lost.
+   * A request or reply that is larger than a datagram takes time to transmit (125 MB per second,
+   * unless the scenario sets a different rate) and delays later messages on the same link. It is
+   * lost if either node crashes during the transfer.
    */
   call<M extends Method<P>>(
     to: NodeId,
@@ -100,10 +99,10 @@ export interface Rpc<P extends Protocol<P>> {
     options?: { timeout?: Millis },
   ): Promise<Reply<P, M> | undefined>;
   /**
-   * Sets the handler of a method. A request for a method without a handler is lost. If a handler
-   * throws, or its reply is larger than MAX_RPC, that is a bug, and the run fails. If it returns
-   * nothing, `call` resolves with `undefined`, as it does after a timeout: return `true` if the
-   * caller must know that the request has arrived.
+   * Sets the handler for a method. Requests for a method with no handler are dropped. The run fails
+   * if a handler throws or its reply is larger than MAX_RPC. If a handler returns nothing, `call`
+   * resolves with `undefined`, just as it does after a timeout, so return `true` if the caller
+   * needs to know that the request arrived.
    */
   handle<M extends Method<P>>(
     method: M,
@@ -113,17 +112,17 @@ export interface Rpc<P extends Protocol<P>> {
 
 export interface Disk<D extends object> {
   /**
-   * Returns a cell as this life of the node last saved it, or as it was on the disk when this life
-   * began. The value is frozen: to change it, build a new one. Its parts cost next to nothing to
-   * save again, so continue with what `load` returns when you have saved a log that grows.
+   * Returns the latest value saved in a cell (a key on the disk), or `undefined` if there is none.
+   * The value is read-only, so build a new one to change it. Saving parts of a loaded value again
+   * costs almost nothing, so after you save a growing log, keep working with what `load` returns.
    */
   load<K extends keyof D & string>(cell: K): D[K] | undefined;
   /**
-   * Saves all the cells that it is given; if the node crashes meanwhile, all of them or none.
-   * `undefined` deletes a cell. `save` returns immediately, but nothing that the node does
-   * afterwards can be seen before the cells are durable. That takes 1 ms, and longer if much has
-   * changed (200 MB a second, unless the world says otherwise). A simulated node is busy until
-   * then; with a real disk it goes on, and only its effects wait.
+   * Saves the given cells atomically: after a crash, either all of them were written or none. A
+   * value of `undefined` deletes a cell. `save` returns immediately, but nothing the node does
+   * afterward is visible until the cells are durable. That takes 1 ms, or longer for large changes
+   * (200 MB per second, unless the scenario sets a different rate). A simulated node is blocked
+   * during that time; with a real disk, the node keeps running and only its output is held back.
    */
   save(cells: { [K in keyof D]?: D[K] | undefined }): void;
 }

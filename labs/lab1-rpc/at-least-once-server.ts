@@ -1,6 +1,6 @@
 /**
- * Given: a worked example. Executes every request that arrives, so a request that arrives twice is
- * executed twice.
+ * Given. An example server that executes every request it receives, so a duplicate request is
+ * executed a second time.
  */
 import type { NodeId } from '#harness';
 import {
@@ -12,10 +12,10 @@ import {
 } from './types.ts';
 
 export function createAtLeastOnceServer(env: ServerEnv, service: Service): void {
-  // When you have copied this function into server.ts, these steps are left:
-  // TODO B2: keep the result of each call.
-  // TODO B3: recognize a copy that arrives while the call is in progress.
-  // TODO B4: allow many open calls at the same time.
+  // After you copy this function into server.ts, these steps remain:
+  // TODO B2: cache the result of each call.
+  // TODO B3: recognize a duplicate that arrives while the call is in progress.
+  // TODO B4: support many pending calls per client.
   // TODO C1: save books and results together.
   // TODO C2: forget old results.
   env.net.receive((message, from) => {
@@ -27,10 +27,10 @@ export function createAtLeastOnceServer(env: ServerEnv, service: Service): void 
     const reply = (result: Result) => env.net.send(from, { kind: 'reply', id, result });
     if (!service.offers(method)) return reply({ status: 'refused', reason: 'no-such-method' });
     const step = await service.begin(method, args); // other requests may arrive meanwhile
-    // No await from here …
+    // Don't await between the load and the save,
     const { books, value } = step(env.disk.load('books') ?? service.initial);
     env.disk.save({ books });
-    // … to here.
+    // or this save could overwrite the changes made by a different call.
     reply({ status: 'ok', value });
   }
 }

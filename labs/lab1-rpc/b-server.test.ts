@@ -1,4 +1,4 @@
-/** Part B: one story to run, and to copy from. npm run open lab1 */
+/** Part B: an example scenario to run or copy. Run it with `npm run open lab1b`. */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab1';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const lostReply = defineScenario({
   steps: ['B2'],
   points: 0,
-  title: 'a deposit whose reply was lost is made once.',
+  title: 'a deposit whose reply was lost is executed only once.',
   note: '05-exactly-once#name-the-call',
   shape: 'story',
   witnesses: {},
@@ -20,7 +20,7 @@ const lostReply = defineScenario({
   },
 });
 
-test('B2: a deposit whose reply was lost is made once', async () => {
+test('B2: a deposit whose reply was lost is executed only once', async () => {
   const { run, timeline } = await runScenario(lostReply, { lab: 'lab1' });
   expect(run.verdict, timeline()).toBe('pass');
 });

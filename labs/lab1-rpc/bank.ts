@@ -1,8 +1,8 @@
-/** Given. The service that all calls of this lab are about. */
+/** Given. The bank: the service that clients call in this lab. */
 import type { Millis, Plain } from '#harness';
 import type { Account, Args, Books, Method, Payment, PutReply, Service, Step } from './types.ts';
 
-/** How many entries the last page of the books holds. */
+/** The number of recent ledger entries kept in `lastPage`. */
 const PAGE = 32;
 
 export const emptyBooks: Books = {
@@ -13,21 +13,21 @@ export const emptyBooks: Books = {
   lastPage: [],
 };
 
-/** A record's own value for a name, never an inherited one such as `constructor`. */
+/** Looks up a key in a record, ignoring inherited properties such as `constructor`. */
 export const findOwn = <T>(record: { readonly [name: string]: T }, name: string): T | undefined =>
   Object.hasOwn(record, name) ? record[name] : undefined;
 
 export const balanceOf = ({ balances }: Books, account: Account): number =>
   findOwn(balances, account) ?? 0;
 
-/** The books after a transfer; undefined if the account does not have enough money. */
+/** Returns the ledger after a transfer, or undefined if `from` has insufficient funds. */
 export function move(books: Books, from: Account, to: Account, amount: number): Books | undefined {
   if (balanceOf(books, from) < amount) return undefined;
   const less = { ...books.balances, [from]: balanceOf(books, from) - amount };
   return { ...books, balances: { ...less, [to]: (findOwn(less, to) ?? 0) + amount } };
 }
 
-/** The books with one more entry, whose receipt is the new `receipts`. */
+/** Returns the ledger with a new entry. The updated `receipts` is that entry's receipt number. */
 export function enter(books: Books, method: string, memo: string): Books {
   const receipt = books.receipts + 1;
   return {
@@ -43,7 +43,7 @@ export type PutPayment = (
   memo: string,
 ) => { books: Books; reply: PutReply };
 
-/** How each method changes the books. */
+/** Returns the function that applies a call to the ledger. */
 function createStep(method: Method, args: Plain, putPayment: PutPayment): Step {
   switch (method) {
     case 'balance': {
@@ -104,13 +104,13 @@ const METHODS: readonly string[] = [
 export type BankOptions = {
   readonly sleep: (ms: Millis) => Promise<void>;
   readonly putPayment: PutPayment;
-  /** ms that `begin` takes. */
+  /** How long `begin` takes, in ms. */
   readonly think: Millis;
   /** Called after each step, with the call, the returned value and the new number of entries. */
   readonly stepped?: (memo: string, value: Plain, receipts: number) => void;
 };
 
-/** A bank without a state of its own: everything that it knows is in the books. */
+/** Creates the bank service. It is stateless: all of the bank's data is in the ledger. */
 export function createBank({ sleep, putPayment, think, stepped }: BankOptions): Service {
   return {
     initial: emptyBooks,

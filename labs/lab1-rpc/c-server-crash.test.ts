@@ -1,4 +1,4 @@
-/** Part C: one story to run, and to copy from. npm run open lab1 */
+/** Part C: an example scenario to run or copy. Run it with `npm run open lab1c`. */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab1';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const crashAfterSave = defineScenario({
   steps: ['C1'],
   points: 0,
-  title: 'a deposit that was made before a crash is not made again after it.',
+  title: 'a deposit executed before a crash is not repeated after the restart.',
   note: '05-exactly-once#one-save',
   shape: 'story',
   witnesses: {},
@@ -15,13 +15,13 @@ const crashAfterSave = defineScenario({
     story.addClients(['c1']);
     story.nemesis.drop({ from: 'bank', kind: 'reply', times: 1 });
     const deposit = story.deposit('c1');
-    await story.until(() => story.books()?.receipts === 1); // The entry is on the disk of the bank.
+    await story.until(() => story.books()?.receipts === 1); // The bank has saved the deposit.
     story.nemesis.crash('bank', { for: 100 });
     await deposit;
   },
 });
 
-test('C1: a deposit that was made before a crash is not made again after it', async () => {
+test('C1: a deposit executed before a crash is not repeated after the restart', async () => {
   const { run, timeline } = await runScenario(crashAfterSave, { lab: 'lab1' });
   expect(run.verdict, timeline()).toBe('pass');
 });

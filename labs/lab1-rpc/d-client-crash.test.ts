@@ -1,4 +1,4 @@
-/** Part D: one story to run, and to copy from. npm run open lab1 */
+/** Part D: an example scenario to run or copy. Run it with `npm run open lab1d`. */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab1';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const crashAfterPromise = defineScenario({
   steps: ['D2'],
   points: 0,
-  title: 'what was promised is done, though the client crashes the moment after.',
+  title: 'an intent is carried out even if the client crashes right after `intend`.',
   note: '05-exactly-once#intents',
   shape: 'story',
   witnesses: {},
@@ -20,7 +20,7 @@ const crashAfterPromise = defineScenario({
   },
 });
 
-test('D2: what was promised is done, though the client crashes the moment after', async () => {
+test('D2: an intent is carried out even if the client crashes right after `intend`', async () => {
   const { run, timeline } = await runScenario(crashAfterPromise, { lab: 'lab1' });
   expect(run.verdict, timeline()).toBe('pass');
 });

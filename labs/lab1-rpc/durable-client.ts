@@ -1,12 +1,12 @@
-/** Part D. A client whose intents survive a crash. */
+/** Part D. A client that saves its calls (intents) to disk and finishes them after a crash. */
 import { todo } from '#harness';
 import type { ClientEnv, DurableClient } from './types.ts';
 
 export function createDurableClient(env: ClientEnv): DurableClient {
   // D1: save an intent before its first request.
-  // TODO D2: use names that survive a crash.
-  // TODO D3: keep outcomes that survive a crash.
-  // TODO D4: forget, in the right order.
+  // TODO D2: resume unfinished intents after a restart, with their original IDs.
+  // TODO D3: save each outcome before you report it.
+  // TODO D4: discard intents that the application has forgotten.
   void env;
   return todo('D1');
 }

@@ -1,4 +1,4 @@
-/** Part E: one story to run, and to copy from. npm run open lab1 */
+/** Part E: an example scenario to run or copy. Run it with `npm run open lab1e`. */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab1';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const alteredAmount = defineScenario({
   steps: ['E1'],
   points: 0,
-  title: 'an amount that was altered on the way moves no money.',
+  title: 'a request whose amount was altered in transit is not executed.',
   note: '05-exactly-once#middleman',
   shape: 'story',
   witnesses: {},
@@ -22,7 +22,7 @@ const alteredAmount = defineScenario({
   },
 });
 
-test('E1: an amount that was altered on the way moves no money', async () => {
+test('E1: a request whose amount was altered in transit is not executed', async () => {
   const { run, timeline } = await runScenario(alteredAmount, { lab: 'lab1' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,11 +1,11 @@
-/** Part C, step C3. If a client puts the same payment twice, the money moves only once. */
+/** Step C3. An idempotent PUT: if a payment is submitted twice, the money moves only once. */
 import { todo } from '#harness';
 import type { Books, Payment, PutReply } from './types.ts';
 
 /**
- * A pure function. In every case, it makes one entry in the books (`enter` of bank.ts). It moves
- * money (`move`) only if the payment is new, and the account has enough money. `memo` names this
- * call; `payment.payment` names the payment.
+ * A pure function that always adds exactly one ledger entry (`enter` in bank.ts). It moves money
+ * (`move`) only if the payment is new and the account has sufficient funds. `memo` identifies this
+ * call, and `payment.payment` identifies the payment.
  */
 export function putPayment(
   books: Books,

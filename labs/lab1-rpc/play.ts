@@ -1,6 +1,6 @@
 /**
- * Short runs. Predict what happens before you watch: npm run play lab1 -- --story ID. They are in
- * plays/. Edit them: lose another message, and predict again.
+ * Plays are short runs whose result you predict: `npm run play lab1 -- --story ID`. They are
+ * defined in plays/. Try editing one, for example to drop a different message, and predict again.
  */
 import type { Play } from '#kit';
 import { clientCrash } from './plays/client-crash.ts';
@@ -14,7 +14,7 @@ import { order } from './plays/order.ts';
 import { serverCrash } from './plays/server-crash.ts';
 import { splitting } from './plays/splitting.ts';
 
-/** In the order in which `next:` leads through them. */
+/** Listed in the order that the `next:` line of each play follows. */
 export const plays: readonly Play[] = [
   ...network,
   ...duplicates,

@@ -1,12 +1,12 @@
-/** Part E, challenge. A net that delivers only messages that the other side has sent. */
+/** Part E (challenge). A network wrapper that drops forged and altered messages. */
 import { todo, type Net, type NodeId } from '#harness';
 import type { Keys } from './types.ts';
 
 /**
- * Returns a net that seals each message before `net` sends it, and checks the seal of each message
- * from `net`. The client and the server of parts A to D run on the new net unchanged.
- * `mac(key, text)` and `canonical(plain)` are given in #harness. `keys[peer]` is the secret that
- * this node shares with that peer, and with nobody else.
+ * Returns a `Net` that adds a seal (a message authentication code) to each outgoing message and
+ * verifies the seal on each incoming one. The client and server from parts A to D must run on it
+ * unchanged. #harness provides `mac(key, text)` and `canonical(plain)`. `keys[peer]` is a secret
+ * known only to this node and that peer.
  */
 export function sealedNet(net: Net, self: NodeId, keys: Keys): Net {
   void [net, self, keys];

@@ -1,6 +1,6 @@
 /**
- * Parts B and C. A server that executes each call at most once, even if requests are repeated and
- * it crashes.
+ * Parts B and C. A server that executes each call at most once, despite duplicate requests and its
+ * own crashes.
  */
 import { todo } from '#harness';
 import type { ServerEnv, Service } from './types.ts';

@@ -1,7 +1,7 @@
-/** Given. The messages, the disk, and the exports of the lab. */
+/** Given. The lab's message formats, interfaces, disk layout and constants. */
 import type { Env, Millis, NodeId, Plain } from '#harness';
 
-// ---- The wire. The grader reads kind, id, method, args and result. ----
+// ---- Messages. The grader reads kind, id, method, args and result. ----
 // ---- `id` and `extra` are yours to design. ----
 
 /** Up to 128 characters. */
@@ -14,11 +14,11 @@ export type RequestMessage = {
   extra?: Plain;
 };
 export type ReplyMessage = { kind: 'reply'; id: CallId; result: Result; extra?: Plain };
-/** Anything else that the two sides want to tell each other. */
+/** For anything else that your client and server need to tell each other. */
 export type NoteMessage = { kind: 'note'; extra: Plain };
 export type Message = RequestMessage | ReplyMessage | NoteMessage;
 
-/** Types do not travel: the type of a received value is unknown until you check it. */
+/** Checks that a received value is a well-formed message. The network can deliver anything. */
 export function isMessage(message: unknown): message is Message {
   if (typeof message !== 'object' || message === null) return false;
   const { kind, id, method, args, result, extra } = message as Record<string, unknown>;
@@ -37,21 +37,21 @@ function isResult(result: unknown): result is Result {
   );
 }
 
-// ---- What comes of a call. ----
+// ---- Call outcomes. ----
 
-/** Definite: we know. */
+/** A definite outcome, reported by the server. */
 export type Result<V = Plain> =
-  /** Executed, and this is what the execution returned. */
+  /** The call was executed and returned `value`. */
   | { status: 'ok'; value: V }
-  /** Not executed, and it never will be. */
+  /** The call was not executed and never will be. */
   | { status: 'refused'; reason: 'no-such-method' };
-/** … or unknown: the call was executed, or not, or may still be executed. */
+/** A result, or `unknown`: the call may or may not have been executed, and may still be. */
 export type Outcome<V = Plain> = Result<V> | { status: 'unknown' };
 
 export interface Client {
   /**
-   * Settles within `within` ms. The default is DEADLINE; with 0, it settles immediately. Never
-   * rejects. `args` belongs to the application, which may change it as soon as this has returned.
+   * Resolves within `within` ms (DEADLINE by default; immediately if 0) and never rejects. The
+   * application may modify `args` as soon as `call` returns.
    */
   call<M extends Method>(
     to: NodeId,
@@ -63,41 +63,41 @@ export interface Client {
 
 export interface DurableClient {
   /**
-   * After this has returned, the client makes the call even if it crashes, with the `args` that it
-   * got here. If the intent is already known, nothing happens.
+   * Records an intent. Once `intend` returns, the client makes the call with these `args`, even if
+   * it crashes. Does nothing if the intent already exists.
    */
   intend<M extends Method>(intent: string, to: NodeId, method: M, args: Args<M>): void;
   /**
-   * Settles when the outcome is known, with the same outcome after every restart. It has no
-   * deadline, and never returns 'unknown'. If the intent is unknown or was forgotten, anything may
-   * happen.
+   * Resolves with the intent's outcome once it is known, and with the same outcome after every
+   * restart. There is no deadline, so the outcome is never 'unknown'. The behavior is unspecified
+   * if the intent doesn't exist or has been forgotten.
    */
   outcome(intent: string): Promise<Result>;
   /**
-   * The application does not need the outcome any more. If it is known, neither the client nor the
-   * server has to remember this intent. An unfinished intent is still carried out, even after a
-   * crash, and is dropped when its outcome arrives.
+   * Declares that the application no longer needs the outcome. If the intent has finished, the
+   * client and the server may both discard it. An unfinished intent is still carried out, even
+   * after a crash, and is discarded when its outcome arrives.
    */
   forget(intent: string): void;
 }
 
-// ---- The bank. `memo` is the application's note on each call: no two of its calls share one. ----
+// ---- The bank. `memo` is a label that the application gives each call. Memos are unique. ----
 
 export type Bank = {
-  /** Reads. */
+  /** Returns an account's balance, without changing the ledger. */
   balance(args: { memo: string; account: Account }): { balance: number };
   deposit(args: { memo: string; account: Account; amount: number }): {
     receipt: number;
     balance: number;
   };
-  /** Moves money if the account covers it. */
+  /** Moves money if `from` has sufficient funds. */
   transfer(args: {
     memo: string;
     from: Account;
     to: Account;
     amount: number;
   }): { status: 'done'; receipt: number } | { status: 'declined'; balance: number };
-  /** Overwrites. */
+  /** Replaces the account's owner and returns the previous one. */
   setOwner(args: { memo: string; account: Account; owner: string }): { previous: string | null };
   /** Part C. */
   putPayment(args: { memo: string } & Payment): PutReply;
@@ -105,25 +105,25 @@ export type Bank = {
 export type Method = keyof Bank;
 export type Args<M extends Method> = Parameters<Bank[M]>[0];
 export type Value<M extends Method> = ReturnType<Bank[M]>;
-/** Accounts, payments and intents have names of any text but `__proto__`: `constructor` is one. */
+/** Account, payment and intent names can be any string but `__proto__`, even `constructor`. */
 export type Account = string;
 export type PaymentId = string;
 export type Payment = { payment: PaymentId; from: Account; to: Account; amount: number };
 export type PutReply =
-  /** Paid now, or earlier by an equal payment. The receipt is the same. */
+  /** Paid, by this call or by an identical earlier payment. The receipt is the same either way. */
   | { status: 'paid'; receipt: number }
-  /** Not enough money. The payment is not kept, so it may be put again. */
+  /** Insufficient funds. The payment isn't stored, so it may be submitted again. */
   | { status: 'declined'; balance: number }
-  /** This id belongs to a different payment, with this receipt. No money moves. */
+  /** The ID belongs to a different payment, whose receipt is returned. No money moves. */
   | { status: 'conflict'; receipt: number };
 
 export type Books = {
   balances: { [account: Account]: number };
   owners: { [account: Account]: string };
   payments: { [payment: PaymentId]: Payment & { receipt: number } };
-  /** How many entries were ever made. */
+  /** The total number of ledger entries ever made. */
   receipts: number;
-  /** The last 32 of them, the newest last. */
+  /** The 32 most recent entries, oldest first. */
   lastPage: readonly Entry[];
 };
 export type Entry = { receipt: number; method: string; memo: string };
@@ -132,19 +132,19 @@ export interface Service {
   readonly initial: Books;
   offers(method: string): boolean;
   /**
-   * The slow part: reads the request, checks it, waits for others. Changes nothing, so it may be
-   * repeated.
+   * The slow phase of a call, which stands for parsing, validation and waiting on other services.
+   * It has no side effects, so it is safe to repeat.
    */
   begin(method: string, args: Plain): Promise<Step>;
 }
 /**
- * The quick part, pure, like a reducer: from the books, the next books and the value to return. A
- * read returns the same books. Every other call makes one entry, even if it is declined or
- * conflicts: its result must never change.
+ * The fast phase of a call: a pure function from the ledger to the updated ledger and the call's
+ * return value. A read returns the same ledger. Every other call adds one entry, even if it is
+ * declined or conflicts, because its result must never change.
  */
 export type Step = (books: Books) => { books: Books; value: Plain };
 
-// ---- The disk. `books` has a fixed form; `memory` is yours. ----
+// ---- The disk. `books` (the ledger) has a fixed format; you design `memory`. ----
 
 export interface ServerCells {
   books: Books;
@@ -158,13 +158,14 @@ export type ClientEnv = Env<{}, ClientCells>;
 /** Part E: one secret for each peer. */
 export type Keys = { readonly [peer: NodeId]: string };
 
-/** ms: the default for `within`. */
+/** The default for `within`, in ms. */
 export const DEADLINE = 10_000;
-/** ms: while a call is open, its client sends something at least this often. */
+/** The longest a client may go without sending to the server of a pending call, in ms. */
 export const MAX_SILENCE = 2_000;
-/** The most calls that an application has open at the same time on one client. */
+/** The maximum number of calls that are pending on one client at a time. */
 export const MAX_OPEN = 16;
 /**
- * Where memory is measured, no call stays open while its client makes more than this many others.
+ * In scenarios that measure memory, a client makes at most this many other calls while one call is
+ * pending.
  */
 export const MAX_SPAN = 64;

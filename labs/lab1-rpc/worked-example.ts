@@ -1,7 +1,7 @@
 /**
- * A first exercise of ten minutes, before you write your own client. This one assumes that the
- * first reply to arrive is its own. Watch it, fix it, watch it again: npm run play lab1 -- --story
- * hasty
+ * A ten-minute warm-up before you write your own client. This client wrongly assumes that the first
+ * reply to arrive belongs to its call. Watch it fail, fix it, and run it again with
+ * `npm run play lab1 -- --story hasty`.
  */
 import { deferred, type NodeId, type Plain } from '#harness';
 import { isMessage, type ClientEnv, type Result } from './types.ts';

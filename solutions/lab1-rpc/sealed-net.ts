@@ -1,15 +1,14 @@
-/** Part E, challenge. A net that delivers only messages that the other side has sent. */
+/** Part E (challenge). A network wrapper that drops forged and altered messages. */
 import { canonical, mac, type Net, type NodeId, type Plain } from '#harness';
 import { isMessage, type Keys, type Message } from '../../labs/lab1-rpc/types.ts';
 
-/** Replaces `extra` in a message: the seal, and the `extra` that the message had. */
+/** The `extra` field of a sealed message: the seal and the original `extra`. */
 type SealedExtra = { readonly seal: string; readonly extra?: Plain };
 
 /**
- * A seal proves who sent a message and to whom, and that nobody has changed it. It hides nothing:
- * an eavesdropper learns every method, account, amount and balance. It also does not prove that a
- * message is new: an attacker can send an old one again to the same receiver. There, the ids and
- * the memory of parts B and C make it harmless.
+ * A seal proves who sent a message, who it was for, and that it wasn't altered. It doesn't encrypt:
+ * an eavesdropper learns every method, account, amount and balance. It doesn't prevent replays
+ * either, but the duplicate detection from parts B and C makes those harmless.
  */
 export class SealedNet implements Net {
   readonly #net: Net;
@@ -25,18 +24,16 @@ export class SealedNet implements Net {
   // ---- Decisions ----
 
   /**
-   * One secret for each pair of nodes. With a common secret, any node could forge messages of
-   * another.
+   * Each pair of nodes has its own key. With one shared key, any node could impersonate any other.
    */
   protected keyFor(peer: NodeId): string | undefined {
     return Object.hasOwn(this.keys, peer) ? this.keys[peer] : undefined;
   }
 
   /**
-   * The whole message, and its direction. Both sides of a pair have the same key, so without the
-   * names an attacker could send a request back to its author. Two different messages must never
-   * have the same text, as they could if fields were joined without quotes. `canonical` makes sure
-   * of that.
+   * Covers the whole message and its direction. Both nodes have the same key, so without `from` and
+   * `to` an attacker could reflect a request back to its sender. `canonical` ensures that different
+   * messages produce different strings, which plain concatenation wouldn't.
    */
   protected sealedText(from: NodeId, to: NodeId, message: Message): string {
     return canonical({ from, to, message });
@@ -61,8 +58,8 @@ export class SealedNet implements Net {
   }
 
   /**
-   * If this node seals the message again, the result must be equal to what arrived. So nobody can
-   * add anything that the seal does not cover.
+   * Reseals the message and compares the result with what arrived, so that an attacker can't add a
+   * field that the seal doesn't cover.
    */
   protected isGenuine(received: Message, message: Message, from: NodeId): boolean {
     const key = this.keyFor(from);
@@ -80,7 +77,7 @@ export class SealedNet implements Net {
 
   // ---- Acting ----
 
-  /** A message to a peer without a key is dropped, like a message to a name that no node has. */
+  /** Drops a message to a peer that has no key, as if that node didn't exist. */
   send(to: NodeId, message: Plain): void {
     if (!isMessage(message)) throw new TypeError('only a message can be sealed');
     const key = this.keyFor(to);

@@ -6,21 +6,21 @@ const forgotten = definePlay({
   id: 'client-crash',
   step: 'B2',
   opening:
-    'c1 has asked for a deposit of 10 for alice, and crashes before the reply comes. It ' +
-    'restarts, and remembers nothing. Its user still wants the deposit, and asks for it again.',
+    'c1 requests a deposit of 10 for alice and crashes before the reply arrives. It restarts ' +
+    'with no record of the call. Its user still wants the deposit and requests it again.',
   question:
-    'c1 can ask the bank anything. How can it find out whether the first 10 were deposited?',
+    'c1 can send the bank any request. How can it find out whether the first deposit happened?',
   choices: [
     'It cannot find out',
     'It asks for the balance',
-    'It sends the request again, with the same id',
+    'It resends the request with the same ID',
   ],
   correct: 'It cannot find out',
   isDecisive: (event) => event.type === 'invoke' && event.call === 1,
   answer:
-    'It cannot. Somebody else may have changed the balance, and c1 has forgotten the id of its ' +
-    'request. The bank treats the second deposit as a new call, so alice now has 20. Before a ' +
-    'client sends a request, it must write down what it has promised to its user.',
+    'It cannot. A different client may have changed the balance, and c1 has lost the ID of its ' +
+    'request. The bank treats the second deposit as a new call, so alice now has 20. To avoid ' +
+    'this, a client must save each call to disk before sending it.',
   async run(story) {
     story.addBank();
     story.addClients(['c1']);
@@ -36,19 +36,19 @@ const intent = definePlay({
   id: 'intent',
   step: 'D2',
   opening:
-    'c1 writes a deposit to its disk as an intent (■), before it sends the request. The reply is ' +
-    'lost, and c1 crashes. Both sides run your code (or the reference).',
-  question: 'What does c1 do after its restart, and under which id?',
+    'c1 saves a deposit to disk as an intent (■) and then sends the request. The reply is lost, ' +
+    'and c1 crashes. Both nodes run your code (or the reference solution).',
+  question: 'What does c1 do after its restart, and which ID does it use?',
   choices: [
     'Nothing, until its user asks again',
-    'It asks again, under the old id',
-    'It asks again, under a new id',
+    'It retries with the old ID',
+    'It retries with a new ID',
   ],
-  correct: 'It asks again, under the old id',
+  correct: 'It retries with the old ID',
   isDecisive: (event) => event.type === 'send' && event.node === 'c1' && event.life === 2,
   answer:
-    'It asks again by itself, under the old id. So the bank recognizes the call, and sends the ' +
-    'answer that it has kept.',
+    'It retries on its own, with the old ID. The bank recognizes the call and returns the ' +
+    'cached result.',
   async run(story) {
     story.addBank();
     story.addNode('c1', { durable: true });

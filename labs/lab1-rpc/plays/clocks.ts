@@ -1,11 +1,11 @@
-/** Note 03: each node has a clock of its own, and there is no common one. */
+/** Note 03: each node has its own clock, and there is no global one. */
 import type { Env, Millis } from '#harness';
 import type { Play } from '#kit';
 import { startProgram, definePlay, quietNetwork, traceStartsWith } from './define.ts';
 
 const program = 'the program of plays/clocks.ts';
 
-/** Replies to every request with what its clock shows. */
+/** Replies to every request with its local time. */
 function clock(env: Env): { now(): Millis } {
   env.net.receive((_question, from) => env.net.send(from, { now: env.now() }));
   return { now: () => env.now() };
@@ -16,22 +16,22 @@ const threeClocks = definePlay({
   step: 'A1',
   program,
   opening:
-    'Three nodes, three clocks. The clock of n1 is exact. The clock of n2 gains 100 µs in every ' +
-    'second. n3 starts 400 ms after the others. All three are asked for the time twice: at 1,000 ' +
-    'ms, and after an hour. Shortly before the second time, n1 crashes and restarts.',
-  question: 'What will each clock show at 1,000 ms, and what after an hour?',
+    "Three nodes each have their own clock. n1's clock is exact, n2's gains 100 µs per second, " +
+    'and n3 starts 400 ms after the others. All three are asked for the time at 1,000 ms and ' +
+    'again after an hour. Shortly before the second reading, n1 crashes and restarts.',
+  question: 'How do the three clocks compare at 1,000 ms, and after an hour?',
   choices: [
-    'All show the same, both times',
-    'They differ by the same amount, both times',
+    'They agree both times',
+    'They differ by the same amount both times',
     'They differ, and an hour later they differ more',
   ],
   correct: 'They differ, and an hour later they differ more',
   isDecisive: (event) => event.type === 'return',
   answer:
-    'Offset: n3 is 400 ms behind, because it counts from its own start. Drift: n2 was 0.1 ms ' +
-    'ahead after a second, and is 360 ms ahead after an hour. Restart: the clock of n1 has ' +
-    'started at 0 again. No program in this run can see these errors. You can, because the ' +
-    'column on the left shows you the true time.',
+    'Offset: n3 is 400 ms behind, because it counts from its own start. Drift: n2 is 0.1 ms ' +
+    "ahead after a second, and 360 ms ahead after an hour. Restart: n1's clock has reset to 0. " +
+    "The nodes can't see these errors, but you can, because the left column shows the true " +
+    'time.',
   async run(story) {
     const ask = () => Promise.all(['n1', 'n2', 'n3'].map((id) => story.world.invoke(id, 'now')));
     startProgram(story, 'n1', clock);
@@ -68,9 +68,10 @@ const askTheTime = definePlay({
   step: 'A1',
   program,
   opening:
-    'c1 asks n1 for the time, to learn how far apart their clocks are. It assumes that the ' +
-    'answer took half of the round trip. A datagram takes 5 ms to n1, and 35 ms back.',
-  question: 'Both clocks started at 0 and run at the same rate, so they agree. What will c1 find?',
+    'c1 asks n1 for the time to estimate the offset between their clocks. It assumes that the ' +
+    'reply took half of the round trip. A datagram takes 5 ms to reach n1 and 35 ms to return.',
+  question:
+    'Both clocks started at 0 and run at the same rate, so they agree. What will c1 conclude?',
   choices: [
     'That the clocks agree',
     'That its own clock is 15 ms ahead',
@@ -79,8 +80,9 @@ const askTheTime = definePlay({
   correct: 'That its own clock is 15 ms ahead',
   isDecisive: traceStartsWith('my clock'),
   answer:
-    'That its own clock is 15 ms ahead, which is wrong. Half of the round trip is 20 ms, but the ' +
-    'answer took 35 ms. c1 can be sure of only one thing: its result is wrong by at most 20 ms.',
+    'c1 wrongly concludes that its clock is 15 ms ahead. Half of the round trip is 20 ms, but ' +
+    'the reply took 35 ms. All that c1 knows for sure is that its estimate is off by at most 20 ' +
+    'ms.',
   async run(story) {
     startProgram(story, 'n1', clock);
     startProgram(story, 'c1', asker);

@@ -1,4 +1,4 @@
-/** Part B: clients repeat themselves, and so does the network. */
+/** Part B: duplicate requests, caused by retries and by the network. */
 import type { Play } from '#kit';
 import { definePlay, savesBooksWith } from './define.ts';
 
@@ -7,16 +7,15 @@ const secondAnswer = definePlay({
   step: 'A3',
   extraRules: ['correct-result'],
   opening:
-    'alice has 10, and c1 transfers all of it to bob. The bank runs the given server, not yours. ' +
-    'It moves the money, but its reply is lost. c1 asks again.',
+    'alice has 10, and c1 transfers all of it to bob. The bank runs the given server, not ' +
+    'yours. It moves the money, but its reply is lost, so c1 retries.',
   question: 'The money has been transferred. Will c1 be told "done" or "declined"?',
   choices: ['Done', 'Declined'],
   correct: 'Declined',
   isDecisive: savesBooksWith(3),
   answer:
-    'Declined: the second execution found an empty account. The money was moved only once, but ' +
-    'the answer is still wrong. A client that asks again must get the answer of the first ' +
-    'execution.',
+    'Declined, because the second execution found an empty account. The money moved only once, ' +
+    'but the reply is wrong. A retry must get the result of the first execution.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1']);
@@ -31,22 +30,20 @@ const inProgress = definePlay({
   step: 'A3',
   extraRules: ['at-most-once'],
   opening:
-    'The bank thinks for 700 ms before it executes a request. Nothing is lost. c1 loses ' +
-    'patience, and asks again while the bank is still working on the first request. The bank ' +
-    'runs the given server, not yours.',
+    'The bank takes 700 ms to process a request. Nothing is lost, but c1 times out and retries ' +
+    'while the bank is still working on the first request. The bank runs the given server, not ' +
+    'yours.',
   question:
-    'When the second request arrives, the books are still empty. How many deposits will there ' +
-    'be?',
+    'When the retry arrives, the ledger is still empty. How many deposits will the bank make?',
   choices: ['None', 'One', 'Two'],
   correct: 'Two',
   isDecisive: savesBooksWith(1),
   answer:
-    'Two. The bank can look into its books, or into a list of the calls that it has executed. ' +
-    'But a call that is still being executed is in neither of them. No message was lost in this ' +
-    'run.',
+    "Two. Checking the ledger or a list of executed calls wouldn't help, because a call that is " +
+    'still in progress appears in neither. No message was lost in this run.',
   answerIfFixed:
-    'One: your client was patient, and asked only once. But the next server may be slower. Add ' +
-    '--solution to the command to watch a client that asks twice.',
+    "One: your client waited long enough and didn't retry. A slower server would still cause a " +
+    'retry. Add --solution to the command to watch a client that retries.',
   async run(story) {
     story.addGivenBank({ think: 700 });
     story.addClients(['c1']);
@@ -60,16 +57,15 @@ const ghost = definePlay({
   step: 'A3',
   extraRules: ['at-most-once'],
   opening:
-    'c1 gives the account "shop" to alice, and later to bob. The network has kept a copy of the ' +
-    'first request, and delivers this copy an hour later. The bank runs the given server, not ' +
-    'yours.',
+    'c1 sets the owner of the account "shop" to alice, and later to bob. The network delivers a ' +
+    'duplicate of the first request an hour later. The bank runs the given server, not yours.',
   question: 'Who owns the shop in the end?',
   choices: ['alice', 'bob', 'Nobody'],
   correct: 'alice',
   isDecisive: savesBooksWith(3),
   answer:
-    'alice. Nobody wanted that: an old message did it. A copy can arrive after everybody has ' +
-    'forgotten its call. Even then, the bank must not execute the copy.',
+    'alice, because the stale duplicate overwrote the newer change. A duplicate can arrive long ' +
+    'after its call has ended, and the bank still must not execute it.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1']);
@@ -86,18 +82,18 @@ const overtaken = definePlay({
   id: 'overtaken',
   step: 'B4',
   opening:
-    'Two calls of one client are open: 10 for alice, then 20 for bob. The first request is late, ' +
-    'and the second overtakes it. The bank runs your server (or the reference).',
+    'A client has two pending deposits: 10 for alice, then 20 for bob. The first request is ' +
+    'delayed, so the second arrives first. The bank runs your server (or the reference ' +
+    'solution).',
   question:
-    'The bank has answered the second call. Now the first request arrives. Is it an old ' +
-    'duplicate?',
-  choices: ['Yes: its number is the lower one', 'No: it has never been executed'],
+    'The bank has answered the second call. Now the first request arrives. Is it a duplicate?',
+  choices: ['Yes: its sequence number is lower', 'No: it has never been executed'],
   correct: 'No: it has never been executed',
   isDecisive: savesBooksWith(2),
   answer:
-    'No. It has never been executed, and it must be. Its number is lower than the last one, but ' +
-    'that does not prove that the server has seen this call. So the server has to remember more ' +
-    'than one number.',
+    'No. The call has never been executed, so the server must execute it now. A lower sequence ' +
+    "number doesn't prove that the server has seen a call, so remembering only the highest " +
+    'number is not enough.',
   async run(story) {
     story.addBank();
     story.addClients(['c1']);
@@ -112,17 +108,13 @@ const once = definePlay({
   id: 'once',
   step: 'B2',
   opening:
-    'The same story as in lost-reply, but the bank runs your server (or the reference). The ' +
-    'first reply is lost, and c1 asks again.',
+    'This is the same run as lost-reply, but the bank runs your server (or the reference ' +
+    'solution). The first reply is lost, and c1 retries.',
   question: 'The server has executed the first request. What does it do with the second one?',
-  choices: [
-    'It makes the deposit once more',
-    'It sends its first answer again',
-    'It ignores the request',
-  ],
-  correct: 'It sends its first answer again',
+  choices: ['It makes the deposit again', 'It resends its first reply', 'It ignores the request'],
+  correct: 'It resends its first reply',
   isDecisive: (event) => event.type === 'send' && event.node === 'bank' && event.number === 1,
-  answer: 'It executes nothing (there is no second ■), and sends its first answer again.',
+  answer: 'It resends its first reply without executing the call again (there is no second ■).',
   async run(story) {
     story.addBank();
     story.addClients(['c1']);

@@ -1,14 +1,14 @@
-/** Note 02: one dial for each fallacy, turned off and then on, in one run. */
+/** Note 02: one play per fallacy. Each runs first without the fault and then with it. */
 import type { LinkDials, TraceEvent } from '#harness';
 import type { Play } from '#kit';
 import type { BankStory } from '#kit/lab1';
 import { changeAmount, definePlay, MISSING_METHOD, quietNetwork } from './define.ts';
 
-/** The dial is turned on at this moment of virtual time. */
+/** The virtual time at which the fault is turned on. */
 const SWITCH_AT = 1000;
 const BEFORE_THE_ANSWER = ['note', 'fault', 'invoke', 'send'];
 
-/** The second client of c1: it has not yet learned how fast this network is. */
+/** c1's second client, which hasn't measured the network's round-trip time yet. */
 const SECOND_CLIENT = { client: 1 };
 
 const createLink = (ms: number): LinkDials => ({
@@ -16,7 +16,7 @@ const createLink = (ms: number): LinkDials => ({
   latency: { kind: 'constant', value: ms },
 });
 
-/** Readers predict what happens to the first request after the dial was turned. */
+/** Readers predict what happens to the first request after the fault is turned on. */
 const isAfterSwitch = ({ at, type }: TraceEvent): boolean =>
   at >= SWITCH_AT && !BEFORE_THE_ANSWER.includes(type);
 
@@ -39,9 +39,9 @@ const loss = definePlay({
   id: 'fallacy-loss',
   step: 'A3',
   opening:
-    'Fallacy 1: the network is reliable. At first, that is true: the network loses nothing. Then ' +
-    'it loses half of all datagrams.',
-  question: 'The second deposit is on its way. Which datagrams can be lost, and who will notice?',
+    'Fallacy 1: the network is reliable. At first the network loses nothing. Then it starts ' +
+    'losing half of all datagrams.',
+  question: 'The second deposit is in flight. Which datagrams can be lost, and who will notice?',
   choices: [
     'Any of them, and nobody is told',
     'Only the request; the bank notices',
@@ -50,8 +50,8 @@ const loss = definePlay({
   correct: 'Any of them, and nobody is told',
   isDecisive: isAfterSwitch,
   answer:
-    'Any of them, and nobody is told. A client notices only silence, and silence has many ' +
-    'causes.',
+    'Any of them, and nobody is told. The client sees only that no reply arrives, which can ' +
+    'have many causes.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1'], 2);
@@ -68,8 +68,8 @@ const latency = definePlay({
   id: 'fallacy-latency',
   step: 'A3',
   opening:
-    'Fallacy 2: latency is zero. At first, that is true. Then a datagram takes 400 ms. Nothing ' +
-    'is lost.',
+    'Fallacy 2: latency is zero. At first datagrams arrive instantly. Then each one takes 400 ' +
+    'ms. Nothing is lost.',
   question:
     'How many requests will c1 send for its second deposit, and how many deposits will the bank ' +
     'make?',
@@ -81,9 +81,9 @@ const latency = definePlay({
   correct: 'Several requests, several deposits',
   isDecisive: isAfterSwitch,
   answer:
-    'The reply arrives 800 ms after the request was sent. A client that loses patience earlier ' +
-    'asks again, and the given bank executes the deposit again. Nothing was lost: a slow network ' +
-    'is enough.',
+    'The reply arrives 800 ms after the request was sent. A client with a shorter timeout ' +
+    'retries, and the given server executes the deposit again. A slow network is enough to ' +
+    'cause duplicates, even if nothing is lost.',
   async run(story) {
     story.world.network.dials = createLink(0);
     story.addGivenBank();
@@ -102,28 +102,28 @@ const bandwidth = definePlay({
   id: 'fallacy-bandwidth',
   step: 'A3',
   opening:
-    'Fallacy 3: bandwidth is infinite. c1 sends a request of 20,000 bytes, first over a line ' +
-    'without a limit, then over a line that carries 20,000 bytes a second.',
-  question: 'If c1 loses patience, and sends its request again, what does that do to the line?',
+    'Fallacy 3: bandwidth is infinite. c1 sends a 20,000-byte request, first over an unlimited ' +
+    'link and then over a link that carries 20,000 bytes per second.',
+  question: 'If c1 times out and resends its request, how does that affect the link?',
   choices: [
-    'It makes the line even slower',
-    'Nothing: the line is full anyway',
-    'It makes the answer come sooner',
+    'It makes the link even slower',
+    'Nothing: the link is saturated anyway',
+    'It makes the reply arrive sooner',
   ],
-  correct: 'It makes the line even slower',
+  correct: 'It makes the link even slower',
   isDecisive: isAfterSwitch,
   answer:
-    'Each new request waits behind the earlier ones, and delays everything after it. If a client ' +
-    'sends more messages because the line is slow, it makes the line even slower. That is why a ' +
-    'client should wait longer before each new attempt.',
+    'Each retry queues behind the earlier requests and delays everything after it, so retrying ' +
+    'on a congested link makes the congestion worse. That is why a client should wait longer ' +
+    'before each retry.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1'], 2);
     const owner = 'x'.repeat(20_000);
-    story.note('Off: any number of bytes a second.');
+    story.note('Off: unlimited bandwidth.');
     await story.call('c1', 'setOwner', { account: 'shop', owner });
     await story.sleep(SWITCH_AT - story.now());
-    story.note('On: 20,000 bytes a second.');
+    story.note('On: 20,000 bytes per second.');
     story.world.network.dials = { ...quietNetwork, bandwidth: 20_000 };
     await story.call('c1', 'setOwner', { account: 'mill', owner }, SECOND_CLIENT);
     await story.sleep(1000);
@@ -134,22 +134,22 @@ const secure = definePlay({
   id: 'fallacy-secure',
   step: 'A3',
   opening:
-    'Fallacy 4: the network is secure. At first, nobody is between c1 and the bank. Then ' +
-    'somebody is, and changes the 10 in the request of c1 into 1000.',
-  question: 'The second deposit of 10 is on its way. How could the bank notice the change?',
+    'Fallacy 4: the network is secure. At first messages arrive unchanged. Then an attacker ' +
+    "changes the amount in c1's request from 10 to 1000.",
+  question: 'The second deposit of 10 is in flight. How could the bank notice the change?',
   choices: ['The sender of the message is wrong', 'It cannot notice', 'The amount is too large'],
   correct: 'It cannot notice',
   isDecisive: isAfterSwitch,
   answer:
-    'It cannot: a datagram does not prove who wrote it. Parts A to D of Lab 1 trust the network. ' +
-    'Part E puts a seal on every message.',
+    'It cannot, because nothing in a datagram proves who wrote it. Parts A to D of Lab 1 trust ' +
+    'the network. Part E adds a message authentication code to every message.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1'], 2);
-    story.note('Off: nobody is in the middle.');
+    story.note('Off: there is no attacker.');
     await story.deposit('c1');
     await story.sleep(SWITCH_AT - story.now());
-    story.note('On: somebody alters what c1 sends.');
+    story.note('On: an attacker alters what c1 sends.');
     story.nemesis.tamper({ from: 'c1', kind: 'request' }, (message) => changeAmount(message, 1000));
     await story.deposit('c1', 10, SECOND_CLIENT);
   },
@@ -159,10 +159,11 @@ const topology = definePlay({
   id: 'fallacy-topology',
   step: 'A3',
   opening:
-    'Fallacy 5: the topology does not change. At first, messages pass in both directions. Then ' +
-    'nothing passes from the bank to c1 for 700 ms. Messages from c1 to the bank still pass.',
+    'Fallacy 5: the topology does not change. At first messages get through in both directions. ' +
+    'Then, for 700 ms, messages from the bank to c1 are dropped, while those from c1 still ' +
+    'arrive.',
   question: 'c1 receives nothing. Does that mean that the bank receives nothing?',
-  choices: ['Yes: the line is cut', 'No: the requests arrive'],
+  choices: ['Yes: the link is down', 'No: the requests arrive'],
   correct: 'No: the requests arrive',
   isDecisive: isAfterSwitch,
   answer:
@@ -187,16 +188,17 @@ const administrator = definePlay({
   id: 'fallacy-administrator',
   step: 'A3',
   opening:
-    'Fallacy 6: there is one administrator. At first, c1 and the bank have the same version. ' +
-    'Then c1 gets a new one, which calls a new method, `audit`. But the bank has an ' +
-    'administrator of its own, who installs new versions on Thursdays.',
-  question: 'The call of `audit` is on its way. What will the old bank do?',
-  choices: ['Refuse it', 'Say nothing, because it does not know the method', 'Guess what is meant'],
+    'Fallacy 6: there is one administrator. At first c1 and the bank run the same version. Then ' +
+    'c1 is upgraded and calls a new method, `audit`. The bank has a different administrator, ' +
+    'who installs upgrades only on Thursdays.',
+  question: "The `audit` call is in flight. What will the bank's old version do?",
+  choices: ['Refuse it', 'Ignore it, because it does not know the method', 'Guess what is meant'],
   correct: 'Refuse it',
   isDecisive: isAfterSwitch,
   answer:
-    'It refuses the call: it has no such method. Both programs are correct, but they do not fit ' +
-    'together until Thursday. So a new client must know what to do when an old server refuses.',
+    'It refuses the call, because it has no such method. Both programs are correct, but they ' +
+    'are incompatible until Thursday. A new client must be prepared for an old server to refuse ' +
+    'a call.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1'], 2);
@@ -219,8 +221,8 @@ const cost = definePlay({
   correct: 'Six messages',
   isDecisive: isAfterSwitch,
   answer:
-    'Three requests and three replies, if c1 asks until it gets an answer. Somebody pays for ' +
-    'each repetition: the owner of the line, and the bank, which has worked three times.',
+    'Six: three requests and three replies, if c1 retries until it gets a reply. Every retry ' +
+    'uses bandwidth and server time. Here the bank does the work three times.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1'], 2);
@@ -240,20 +242,20 @@ const homogeneous = definePlay({
   id: 'fallacy-homogeneous',
   step: 'A3',
   opening:
-    'Fallacy 8: the network is homogeneous. At first, that is true. Then the bank gets a disk ' +
-    'that is 800 times slower. The network and the client are the same as before.',
-  question: 'A save takes 800 ms now. What will c1 think of the bank?',
+    'Fallacy 8: the network is homogeneous. At first all nodes are equally fast. Then the ' +
+    "bank's disk becomes 800 times slower, while the network and the client stay the same.",
+  question: 'A save now takes 800 ms. What will c1 assume about the bank?',
   choices: [
     'That it is slow',
-    'That it is dead, or out of reach',
-    'That it is busy with somebody else',
+    'That it is down or unreachable',
+    'That it is busy with a different client',
   ],
-  correct: 'That it is dead, or out of reach',
+  correct: 'That it is down or unreachable',
   isDecisive: isAfterSwitch,
   answer:
-    'That the bank is dead, or that its messages are lost. So c1 asks again. From outside, ' +
-    'nobody can tell a slow node from a dead one. An answer proves only that the node was alive ' +
-    'when it sent the answer.',
+    'c1 assumes that the bank is down or that messages are being lost, so it retries. From the ' +
+    'outside, a slow node is indistinguishable from a dead one. A reply proves only that the ' +
+    'node was alive when it sent the reply.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1'], 2);

@@ -1,4 +1,4 @@
-/** Note 06: two generals, and you are the network. */
+/** Note 06: the two generals problem, with you in the role of the network. */
 import type { Env, NodeId } from '#harness';
 import type { Play } from '#kit';
 import type { BankStory } from '#kit/lab1';
@@ -13,7 +13,7 @@ const NEEDS = { g1: 2, g2: 3 };
 const ARRIVE = 2;
 // #endregion numbers
 
-/** The last message that a general needs. It receives every second one, from `first` on. */
+/** The last message that a general needs. It receives every other message, starting at `first`. */
 const lastNeededMessage = (needs: number, first: number): number =>
   needs === 0 ? 0 : needs + ((needs + first) % 2);
 
@@ -21,17 +21,17 @@ const lastNeededMessage = (needs: number, first: number): number =>
 const LAST = Math.max(lastNeededMessage(NEEDS.g1, 2), lastNeededMessage(NEEDS.g2, 1));
 
 /**
- * ms after which each sends its last message again. Every message of the night has arrived by then:
- * otherwise a repetition would count as one of them.
+ * The time, in ms, after which a general resends its last message. All original messages must have
+ * arrived by then, or a resent message would be counted as one of them.
  */
 const PATIENCE = 45 + Math.max(LAST, ARRIVE) * ONE_WAY_LATENCY;
-/** ms from the evening, when they start, until dawn. No message is still on its way then. */
+/** The time from the start of the night until dawn, in ms. No message is in flight at dawn. */
 const DAWN = PATIENCE + 40;
 
 type Message = { readonly n: number; readonly attack?: 'dawn'; readonly ack?: number };
 
 // #region general
-/** A general's night. Its decision at dawn depends only on the messages that it has received. */
+/** Runs one general until dawn. Its decision depends only on the messages that it received. */
 async function night(env: Env, general: General, needs: number): Promise<'attack' | 'stay'> {
   general.received = 0;
   general.last = general.proposes ? { n: 1, attack: 'dawn' } : undefined;
@@ -101,9 +101,9 @@ const twoGenerals = definePlay({
   correct: 'g1 attacks, and g2 stays',
   isDecisive: (event) => event.type === 'return',
   answer:
-    'With the given numbers, g1 has its acknowledgment, and attacks. g2 still waits for message ' +
-    '3, and stays. Change ARRIVE in plays/generals.ts to 0, 1 or 3. Then try other numbers for ' +
-    'NEEDS.',
+    'With the default numbers, g1 has its acknowledgment and attacks, while g2 is still waiting ' +
+    'for message 3 and stays. Change ARRIVE in plays/generals.ts to 0, 1 or 3. Then try other ' +
+    'values for NEEDS.',
   async run(story) {
     startGenerals(story);
     await runNight(story, ARRIVE);
@@ -111,21 +111,22 @@ const twoGenerals = definePlay({
 });
 
 const WHY_BAD =
-  'A night on which one general attacks alone. Each night, one more message arrives, and only ' +
-  'one general receives it. So the two never change their minds on the same night.';
+  'There is a night on which one general attacks alone. Each night one more message arrives, ' +
+  "and only one general receives it, so the two can't switch to attacking on the same night.";
 
 const everyNight = definePlay({
   id: 'every-night',
   step: 'A1',
   program,
   opening:
-    'The same generals, night after night. The network delivers no message on the first night, ' +
-    'one message on the second, and so on, until both have received all that they need.',
+    'The same generals try again every night. The network delivers no messages on the first ' +
+    'night, one on the second, and so on, until both generals have received all the messages ' +
+    'they need.',
   question:
     'On the first night, neither general receives anything. On the last night, both attack. What ' +
     'happens in between?',
-  choices: ['Only nights on which they agree', 'A night on which one general attacks alone'],
-  correct: 'A night on which one general attacks alone',
+  choices: ['They agree on every night', 'On some night, one general attacks alone'],
+  correct: 'On some night, one general attacks alone',
   isDecisive: (event) => event.type === 'note',
   focus: { hide: ['invoke', 'return'] },
   answer:

@@ -1,15 +1,15 @@
-/** What stamps the writes of plays/order.ts. */
+/** The clocks that timestamp the writes in plays/order.ts. */
 import type { Env } from '#harness';
 
 // #region stamps
 export type StampClock = {
-  /** The stamp of what I do next. */
+  /** Returns the timestamp for this node's next event. */
   tick(): number;
-  /** I have received a message that carries this stamp. */
+  /** Records that a message with this timestamp has arrived. */
   receive(stamp: number): void;
 };
 
-/** The time of day, or what this node takes for it. */
+/** A physical clock: this node's local time. */
 export const createWallClock = (env: Env): StampClock => ({
   tick: () => env.now(),
   receive: () => {},
@@ -17,7 +17,7 @@ export const createWallClock = (env: Env): StampClock => ({
 // #endregion stamps
 
 // #region lamport
-/** A Lamport clock: it counts events, and knows nothing of time. */
+/** A Lamport clock, which counts events instead of measuring time. */
 export function createLamportClock(): StampClock {
   let last = 0;
   return {

@@ -1,4 +1,4 @@
-/** Part A: the network loses and delays. */
+/** Part A: the network loses and delays messages. */
 import type { NodeId, Plain } from '#harness';
 import type { Play } from '#kit';
 import type { ClientEnv } from '../types.ts';
@@ -9,17 +9,18 @@ const firstDeposit = definePlay({
   id: 'first-deposit',
   step: 'A1',
   opening: 'c1 asks the bank to deposit 10 for alice. Nothing is lost, and a message takes 5 ms.',
-  question: 'One arrow is still missing. From where to where does it go, and what does it carry?',
+  question: 'One message is still missing from the timeline. What is it, and who sends it to whom?',
   choices: [
     'The reply, from the bank to c1',
-    'The request once more, from c1 to the bank',
+    'A second request, from c1 to the bank',
     'A message that the entry is saved, from c1 to the bank',
   ],
   correct: 'The reply, from the bank to c1',
   isDecisive: (event) => event.type === 'send' && event.node === 'bank',
   answer:
-    'The reply, from the bank to c1. The bank sent it only when the entry was on the disk (■). ' +
-    'The reply carries the id of the request, in brackets, so c1 knows which request it answers.',
+    'The reply, from the bank to c1. The bank sent it only after the deposit was saved to disk ' +
+    "(■). The reply carries the request's ID (in brackets), so c1 knows which request it " +
+    'answers.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1']);
@@ -32,20 +33,21 @@ const hasty = definePlay({
   step: 'A1',
   program: 'worked-example.ts',
   opening:
-    'In the client of worked-example.ts, each call assumes that the first reply to arrive is its ' +
-    'own. c1 deposits 10 for alice. While the reply is late, c1 asks for the balance of bob.',
+    'In the client in worked-example.ts, each call assumes that the first reply to arrive is ' +
+    "its own. c1 deposits 10 for alice. That reply is delayed, and meanwhile c1 asks for bob's " +
+    'balance.',
   question:
-    'Two calls are open (▽). A reply arrives. Which of the calls ends, and with which result?',
+    'Two calls are pending (▽) when a reply arrives. Which call ends, and with what result?',
   choices: [
-    'Both end, with the balance of bob',
+    'Both end with the balance of bob',
     'Only the deposit ends, with 10',
-    'Only the call for the balance ends, with 0',
+    'Only the balance query ends, with 0',
   ],
-  correct: 'Both end, with the balance of bob',
+  correct: 'Both end with the balance of bob',
   isDecisive: isReplyToC1,
   answer:
-    'In the given code, both calls end with the first reply that arrives. So the deposit for ' +
-    'alice returns the balance of bob. Open worked-example.ts, fix it, and play this again.',
+    "In the given code, both calls end with the first reply that arrives, so alice's deposit " +
+    "returns bob's balance. Fix worked-example.ts and run this play again.",
   answerIfFixed: '10 and 0: now that you have fixed the client, each call gets its own reply.',
   async run(story) {
     story.addGivenBank();
@@ -67,21 +69,20 @@ const crossedReplies = definePlay({
   id: 'crossed-replies',
   step: 'A1',
   opening:
-    'The same two calls as in the story hasty, but this client checks each reply. The reply to ' +
-    'the first call is late.',
+    'c1 makes the same two calls as in the play "hasty", but this client checks each reply. The ' +
+    'reply to the first call is delayed.',
   question:
-    'The reply to the second call arrives first. How can the client know to which call it ' +
-    'belongs?',
+    'The reply to the second call arrives first. How can the client tell which call it is for?',
   choices: [
     'By the order in which replies arrive',
-    'By the id in the reply',
+    'By the ID in the reply',
     'By the time at which the reply was sent',
   ],
-  correct: 'By the id in the reply',
+  correct: 'By the ID in the reply',
   isDecisive: isReplyToC1,
   answer:
-    'By the id in the reply. The order and the time tell the client nothing: only the id says ' +
-    'which call a reply belongs to.',
+    'By the ID in the reply. Replies can be delayed and reordered, so neither their order nor ' +
+    'their timing identifies the call.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1']);
@@ -95,20 +96,20 @@ const crossedReplies = definePlay({
 const lostRequest = definePlay({
   id: 'lost-request',
   step: 'A3',
-  opening: 'c1 asks for a deposit, and the request is lost (✗). Nobody tells c1.',
+  opening: 'c1 requests a deposit, and the request is lost (✗). c1 is not notified.',
   question:
     'c1 has received nothing for a while. What does it know about its deposit, and what can it ' +
     'do?',
   choices: [
-    'Nothing, but it can ask again',
-    'The request was lost, so c1 can ask again',
+    'Nothing, but it can retry',
+    'The request was lost, so c1 can retry',
     'The bank is down, so c1 has to wait',
   ],
-  correct: 'Nothing, but it can ask again',
+  correct: 'Nothing, but it can retry',
   isDecisive: (event) => event.type === 'send' && event.node === 'c1' && event.number === 1,
   answer:
-    'It knows nothing: a lost request, a lost reply, a slow bank and a dead bank all look the ' +
-    'same. But it can ask again, and here that was correct. Compare it with lost-reply.',
+    'It knows nothing: a lost request, a lost reply, a slow bank and a crashed bank all look ' +
+    'the same. It can retry, and here that works. Compare this run with lost-reply.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1']);
@@ -122,17 +123,15 @@ const lostReply = definePlay({
   step: 'A3',
   extraRules: ['at-most-once'],
   opening:
-    'c1 asks for a deposit of 10 for alice, whose account is empty. The bank makes the deposit, ' +
-    'but its reply is lost. c1 receives nothing, and asks again. The bank runs the given server, ' +
-    'not yours.',
-  question: 'What will the balance be when c1 gets its answer?',
+    "c1 requests a deposit of 10 into alice's empty account. The bank makes the deposit, but " +
+    'its reply is lost, so c1 retries. The bank runs the given server, not yours.',
+  question: 'What will the balance be when c1 gets a reply?',
   choices: ['0', '10', '20'],
   correct: '20',
   isDecisive: savesBooksWith(2),
   answer:
-    '20. c1 was right to ask again, and the bank did what c1 asked, twice. The books have two ' +
-    'entries for one call, and the second should not be there. In part B, you write a bank that ' +
-    'makes only one.',
+    '20. c1 was right to retry, but the bank executed both requests, so the ledger has two ' +
+    'entries for one call. In part B, you write a server that executes each call only once.',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1']);
@@ -145,8 +144,8 @@ const nobodyThere = definePlay({
   id: 'nobody-there',
   step: 'A5',
   opening:
-    'c1 makes two calls, and waits at most 1,200 ms for each. One goes to "bnak", a name that no ' +
-    'node has. The other goes to the bank, and asks for a method that the bank does not offer.',
+    'c1 makes two calls, each with a deadline of 1,200 ms. One goes to "bnak", a node that ' +
+    "doesn't exist. The other goes to the bank, but names a method that the bank doesn't offer.",
   question: 'Which of the two ends first, and what does each of them return?',
   choices: [
     'The call to "bnak" ends first: no such node',
@@ -156,9 +155,8 @@ const nobodyThere = definePlay({
   correct: 'The call to the bank ends first: it refuses',
   isDecisive: isReturnOnC1,
   answer:
-    'The bank refuses immediately: it has not executed that call and never will, so c1 does not ' +
-    'have to ask again. For "bnak", nobody replies. Only the deadline ends that call, and it ' +
-    'returns "unknown".',
+    "The bank refuses immediately. It has not executed that call and never will, so c1 doesn't " +
+    'retry. The call to "bnak" gets no reply, so it ends at its deadline and returns "unknown".',
   async run(story) {
     story.addGivenBank();
     story.addClients(['c1']);

@@ -1,4 +1,4 @@
-/** Note 03: what came first? */
+/** Note 03: ordering events without a global clock. */
 import type { Env, Millis, NodeId } from '#harness';
 import type { Play } from '#kit';
 import type { BankStory } from '#kit/lab1';
@@ -18,7 +18,7 @@ function exchange(env: Env): void {
   });
 }
 
-/** Orders the share after this many ms of its own clock. */
+/** Places an order after the given delay on its local clock. */
 function trader(env: Env, after: Millis): void {
   env.spawn('buy', async () => {
     await env.sleep(after);
@@ -31,10 +31,9 @@ const nearerTrader = definePlay({
   step: 'A1',
   program,
   opening:
-    'A stock exchange has one share to sell. The trader "far" is 40 ms away from it. The trader ' +
-    '"near" is 1 ms away, and was started 50 ms after the others. far orders the share, and near ' +
-    'orders it 20 ms later. Each order carries a stamp: the time that the clock of its trader ' +
-    'shows.',
+    'A stock exchange has one share to sell. The trader "far" is 40 ms away. The trader "near" ' +
+    'is 1 ms away and started 50 ms after the other nodes. "far" orders the share, and "near" ' +
+    "orders it 20 ms later. Each order carries a timestamp from its trader's clock.",
   question: 'Who ordered first, and who gets the share?',
   choices: [
     'far was first, and gets the share',
@@ -44,9 +43,9 @@ const nearerTrader = definePlay({
   correct: 'far was first, but near gets the share',
   isDecisive: traceStartsWith('sold'),
   answer:
-    'near gets it: the exchange sells to the trader whose order arrives first. far ordered 20 ms ' +
-    'earlier, but nobody in this run can know that. The stamps do not help: they are 70 for near ' +
-    'and 100 for far, because each trader counts from its own start.',
+    '"near" gets the share, because its order arrives first. "far" ordered 20 ms earlier, but ' +
+    'no node can know that. The timestamps don\'t help: they are 70 for "near" and 100 for ' +
+    '"far", because each trader\'s clock counts from its own start.',
   async run(story) {
     const away = (ms: number) => ({
       ...quietNetwork,
@@ -62,12 +61,12 @@ const nearerTrader = definePlay({
   },
 });
 
-// ---- A store that keeps the youngest value, by its stamp. ----
+// ---- A last-writer-wins store. ----
 
 // #region store
 type Write = { readonly value: string; readonly stamp: number };
 
-/** Keeps the value with the greatest stamp. If two stamps are equal, the greater name wins. */
+/** Keeps the value with the highest timestamp. Ties go to the higher node ID. */
 function store(env: Env): void {
   let kept: Write & { readonly from: NodeId } = { value: 'nothing', stamp: -1, from: '' };
   env.net.receive((message, from) => {
@@ -79,7 +78,7 @@ function store(env: Env): void {
 }
 // #endregion store
 
-/** Writes grey, then black, and tells c2 of the black: in a message, or by phone. */
+/** Writes grey, then black, and then tells c2 about black, by message or by phone. */
 function painter(env: Env, stamps: StampClock, by: 'message' | 'phone'): void {
   env.spawn('paint', async () => {
     await env.sleep(60);
@@ -91,7 +90,7 @@ function painter(env: Env, stamps: StampClock, by: 'message' | 'phone'): void {
   });
 }
 
-/** Learns of black, does not like it, and writes white over it. A phone call carries no stamp. */
+/** Overwrites black with white on hearing about it. A phone call carries no timestamp. */
 function critic(env: Env, stamps: StampClock): void {
   env.net.receive((message) => {
     if (typeof message !== 'string') stamps.receive((message as { stamp: number }).stamp);
@@ -116,17 +115,17 @@ const stampedByClocks = definePlay({
   step: 'A1',
   program,
   opening:
-    'A store keeps the value with the greatest stamp. c1 writes grey, then black, and tells c2 ' +
-    'about black. After that, c2 writes white. Each client stamps its writes with its own clock, ' +
-    'and c2 was started 40 ms later than c1.',
-  question: 'c2 learns of black, and writes white. Which of the three does the store keep?',
+    'A store keeps the value with the highest timestamp. c1 writes grey, then black, and tells ' +
+    'c2 about black. c2 then writes white. Each client timestamps its writes with its own ' +
+    'clock, and c2 started 40 ms after c1.',
+  question: 'c2 hears about black and writes white. Which of the three values does the store keep?',
   choices: ['Grey', 'Black', 'White'],
   correct: 'Black',
   isDecisive: (event) => event.type === 'deliver' && event.node === 'c2',
   answer:
-    'Black. Its stamp is 70, but the stamp of white is 35, because the clock of c2 is behind. So ' +
-    'the store drops white as the older value, although c2 wrote it last, and knew of black. ' +
-    'Nobody tells c2 that white was dropped. Each program did what it should.',
+    "Black. Its timestamp is 70, while white's is 35 because c2's clock is behind. The store " +
+    'discards white as the older value, although c2 wrote it last and knew about black. c2 is ' +
+    'never told that its write was lost, even though every program worked as designed.',
   run: (story) => paint(story, createWallClock),
 });
 
@@ -135,17 +134,17 @@ const stampedByLamport = definePlay({
   step: 'A1',
   program,
   opening:
-    'The store, c1 and c2 again, with the same message delays. But now the stamps come from ' +
-    'Lamport clocks. A Lamport clock counts events, and each message carries the count of its ' +
-    'sender.',
+    'This run has the same nodes and message delays, but the timestamps come from Lamport ' +
+    "clocks. A Lamport clock counts events, and each message carries its sender's count.",
   question:
-    'grey has stamp 1, black has 2, and the message to c2 has 3. What stamp does white get?',
+    "The timestamps are 1 for grey, 2 for black and 3 for the message to c2. What is white's?",
   choices: ['2', '4', '5'],
   correct: '5',
   isDecisive: (event) => event.type === 'deliver' && event.node === 'c2',
   answer:
-    '5. When c2 receives 3, it sets its clock to 4, and the write is its next event. So the ' +
-    'store keeps white. c2 still does not know what time it is. But it has listened.',
+    "5. Receiving timestamp 3 sets c2's clock to 4, and the write is its next event, so the " +
+    "store keeps white. c2 still doesn't know the real time, but its timestamp is higher than " +
+    'any it has seen.',
   run: (story) => paint(story, createLamportClock),
 });
 
@@ -154,19 +153,20 @@ const byPhone = definePlay({
   step: 'A1',
   program,
   opening:
-    'Lamport clocks again. But now c1 does not send a message to c2. c1 phones c2, and a phone ' +
-    'call carries no stamp.',
-  question: 'What stamp does white get, and what does the store keep?',
+    'The nodes use Lamport clocks again, but this time c1 tells c2 by phone, outside the ' +
+    'system. A phone call carries no timestamp.',
+  question: 'What timestamp does white get, and which value does the store keep?',
   choices: [
-    'Stamp 1, and the store keeps black',
-    'Stamp 3, and the store keeps white',
-    'Stamp 5, and the store keeps white',
+    'Timestamp 1, and the store keeps black',
+    'Timestamp 3, and the store keeps white',
+    'Timestamp 5, and the store keeps white',
   ],
-  correct: 'Stamp 1, and the store keeps black',
+  correct: 'Timestamp 1, and the store keeps black',
   isDecisive: (event) => event.type === 'deliver' && event.node === 'c2',
   answer:
-    'Stamp 1: c2 has received no stamp, so white is the first event that its clock counts. The ' +
-    'store keeps black. A Lamport clock knows only the causes that reach it in a message.',
+    'Timestamp 1: c2 has received no timestamp, so white is the first event that its clock ' +
+    'counts. The store keeps black. A Lamport clock captures causality only through timestamped ' +
+    'messages.',
   run: (story) => paint(story, createLamportClock, 'phone'),
 });
 

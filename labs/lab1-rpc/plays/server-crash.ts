@@ -7,16 +7,16 @@ const nextLife = definePlay({
   step: 'B2',
   extraRules: ['at-most-once'],
   opening:
-    'The bank runs your server (or the reference). It makes a deposit, and its reply is lost. ' +
-    'Then it crashes (╳), and restarts (●). c1 asks again.',
+    'The bank runs your server (or the reference solution). It makes a deposit, but the reply ' +
+    'is lost. Then it crashes (╳) and restarts (●), and c1 retries.',
   question:
     'The bank has not received this call since its restart. How many deposits will there be?',
   choices: ['None', 'One', 'Two'],
   correct: 'One',
   isDecisive: (event) => event.type === 'deliver' && event.node === 'bank' && event.life === 2,
   answer:
-    'One, if the server has saved on its disk which calls it has executed. A variable is enough ' +
-    'for part B, but a crash erases it: then the server makes a second deposit.',
+    'One, if the server saved to disk which calls it has executed. A variable is enough for ' +
+    'part B, but a crash erases it, and the server then makes a second deposit.',
   async run(story) {
     story.addBank();
     story.addClients(['c1']);
@@ -32,21 +32,21 @@ const tornMoment = definePlay({
   id: 'torn-moment',
   step: 'C1',
   opening:
-    'The bank runs your server (or the reference). Its disk is slow today: a save takes 40 ms. ' +
-    'In the middle of a save, the bank crashes.',
-  question: 'Is the deposit in the books when the bank restarts?',
+    'The bank runs your server (or the reference solution). Its disk is slow, so a save takes ' +
+    '40 ms. The bank crashes in the middle of a save.',
+  question: 'Is the deposit in the ledger when the bank restarts?',
   choices: [
     'Yes, all of it',
-    'No, nothing of it',
+    'No, none of it',
     'Half of it',
-    'All of it or nothing: nobody can know',
+    'All of it or none of it, unpredictably',
   ],
-  correct: 'All of it or nothing: nobody can know',
+  correct: 'All of it or none of it, unpredictably',
   isDecisive: (event) => event.type === 'torn',
   answer:
-    'All of it or nothing. The trace shows which of the two it was this time, but the bank ' +
-    'cannot know it in advance. If the bank saves the books and its memory of the calls ' +
-    'together, both are there or both are missing. Both cases are correct.',
+    "All of it or none of it. The timeline shows which happened in this run, but the bank can't " +
+    'know in advance. If the bank saves the ledger and its cached results together, either both ' +
+    'survive or neither does, and both cases are correct.',
   async run(story) {
     story.addBank();
     story.addClients(['c1']);
@@ -62,16 +62,15 @@ const unknownOutcome = definePlay({
   id: 'told-unknown',
   step: 'C3',
   opening:
-    'alice pays 10 to bob, names the payment p1, and waits for 200 ms. The reply is lost, so she ' +
-    'is told "unknown". She puts the same payment again. That is a new call, with a new id.',
+    'alice pays bob 10, with the payment ID p1 and a deadline of 200 ms. The reply is lost, so ' +
+    'she gets "unknown". She submits the same payment again, as a new call with a new call ID.',
   question: 'alice had 30. What is left: 30, 20 or 10?',
   choices: ['30', '20', '10'],
   correct: '20',
   isDecisive: savesBooksWith(3),
   answer:
-    '20. Her two calls have different ids, but both name the payment p1. So the bank knows that ' +
-    'it is the same payment: the second call moves no money, and returns the receipt of the ' +
-    'first.',
+    '20. The two calls have different call IDs but the same payment ID, p1. The bank recognizes ' +
+    "the payment, so the second call moves no money and returns the first call's receipt.",
   async run(story) {
     story.addBank();
     story.addClients(['c1'], 2);

@@ -7,14 +7,14 @@ import { startProgram, definePlay } from './define.ts';
 const program = 'the program of plays/splitting.ts';
 
 const WORKERS = ['w1', 'w2', 'w3', 'w4'];
-/** ms of work that each answer costs c1. */
+/** How long c1 takes to process each reply, in ms. */
 const PER_ANSWER = 0;
-/** ms after which c1 checks how many parts are done. */
+/** How long c1 waits before it checks how many parts are done, in ms. */
 const PATIENCE = 1000;
 
 type Part = { readonly work: Millis };
 
-/** Works for every client that asks, on one part after the other, and reports each as done. */
+/** Processes the parts that it receives one at a time, and reports when each is done. */
 function worker(env: Env): void {
   env.net.receive((message, from) =>
     env.spawn('work', async () => {
@@ -59,14 +59,14 @@ const split = definePlay({
     'c1 has two jobs: one of 400 ms of work, and one of 8 ms. It does each job twice: first ' +
     'alone, then split over four workers, which are 5 ms away. A split job is done when all four ' +
     'have answered.',
-  question: 'Alone, c1 needs 400 ms and 8 ms. How long does each job take on four machines?',
+  question: 'On its own, c1 takes 400 ms and 8 ms. How long does each job take on four machines?',
   choices: ['100 ms and 2 ms', '110 ms and 12 ms', '400 ms and 8 ms'],
   correct: '110 ms and 12 ms',
   isDecisive: (event) => event.type === 'send',
   answer:
-    '110 ms instead of 400, and 12 ms instead of 8. The way there and back costs 10 ms, however ' +
-    'small the job is. For the first job, four machines are 3.6 times as fast as one. For the ' +
-    'second, they are slower than one.',
+    '110 ms instead of 400, and 12 ms instead of 8. The round trip costs 10 ms, however small ' +
+    'the job is. Four machines are 3.6 times as fast as one for the first job, but slower for ' +
+    'the second.',
   async run(story) {
     start(story, [400, 8]);
     await story.sleep(2600);
@@ -78,20 +78,20 @@ const splitCrash = definePlay({
   step: 'A1',
   program,
   opening:
-    'The job of 400 ms again, split over four workers. Each reports "done" when it has finished. ' +
-    'But the network loses the message of w3, and at 506 ms w3 crashes.',
-  question: 'How much of the job has been done, and what does c1 know of it?',
+    'The 400 ms job is split over four workers again, and each reports "done" when it finishes. ' +
+    "This time the network loses w3's message, and w3 crashes at 506 ms.",
+  question: 'How much of the job is done, and how much does c1 know about?',
   choices: [
     'Three parts are done, and c1 knows it',
-    'All four are done, and c1 knows of three',
+    'All four are done, and c1 knows about three',
     'Three parts are done, and c1 thinks that all four are',
   ],
-  correct: 'All four are done, and c1 knows of three',
+  correct: 'All four are done, and c1 knows about three',
   isDecisive: (event) => event.type === 'deliver' && event.node === 'c1',
   answer:
-    'All four parts are done: w3 had finished at 505 ms, but its "done" was lost. c1 has three ' +
-    'answers, and cannot know whether the fourth part is done or was never started. This program ' +
-    'waits for ever. A single machine would have finished, or crashed.',
+    'All four parts are done: w3 finished at 505 ms, but its "done" was lost. c1 has three ' +
+    "replies and can't tell whether the fourth part is done or was never started, so it waits " +
+    'forever. A single machine would have either finished or crashed.',
   async run(story) {
     start(story, [400]);
     story.nemesis.drop({ from: 'w3' });
@@ -106,15 +106,15 @@ const splitShared = definePlay({
   step: 'A1',
   program,
   opening:
-    'The job of 400 ms, split over four workers. Each worker should have a core of its own. But ' +
-    'w4 shares its core with somebody else, and gets only half of it.',
+    'The 400 ms job is split over four workers. Each should have its own CPU core, but w4 ' +
+    'shares its core with a different program and runs at half speed.',
   question: 'Three of four workers are as fast as before. How long does the whole job take?',
   choices: ['About 110 ms', 'About 125 ms', 'About 210 ms'],
   correct: 'About 210 ms',
   isDecisive: (event) => event.type === 'send' && event.node === 'w4',
   answer:
-    '210 ms instead of 110: if you wait for all, you wait for the slowest. Only half a core of ' +
-    'four is missing, which is an eighth. But the job takes nearly twice as long.',
+    '210 ms instead of 110, because the job is only as fast as its slowest worker. The workers ' +
+    'lost only an eighth of their total capacity, but the job takes nearly twice as long.',
   async run(story) {
     start(story, [400]);
     story.nemesis.beginFault({ kind: 'slow-node', node: 'w4', factor: 2 });

@@ -4,7 +4,7 @@ import { RpcClient } from '../../../../solutions/lab1-rpc/client.ts';
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client draws every pause from the same range, so its pauses never grow.',
+  mistake: 'A client picks every retry pause from the same range, so its pauses never grow.',
   killers: ['1a-herd'],
   rule: 'backs-off',
 });

@@ -4,7 +4,7 @@ import { RpcClient } from '../../../../solutions/lab1-rpc/client.ts';
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client adds no random part to its pauses.',
+  mistake: 'A client adds no jitter to its retry pauses.',
   killers: ['1a-herd'],
   rule: 'adds-jitter',
 });

@@ -4,7 +4,7 @@ import { RpcClient } from '../../../../solutions/lab1-rpc/client.ts';
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client doubles its pauses without a limit.',
+  mistake: 'A client doubles its retry pause with no upper limit.',
   killers: ['1a-lost-datagrams', '1a-herd'],
   rule: 'keeps-trying',
 });

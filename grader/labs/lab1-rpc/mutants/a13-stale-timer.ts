@@ -5,7 +5,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The timer of a call ends the call that has its slot now, even if that is another call.',
+  mistake: "A finished call's timer ends the newer call that has reused its table slot.",
   killers: ['1a-swarm'],
   rule: 'honest-outcome',
 });

@@ -4,7 +4,7 @@ import { RpcClient } from '../../../../solutions/lab1-rpc/client.ts';
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client keeps the `args` object of the application instead of a copy.',
+  mistake: "A client keeps a reference to the application's `args` object instead of a copy.",
   killers: ['1a-reused-arguments'],
   rule: 'nothing-invented',
 });

@@ -4,7 +4,7 @@ import { RpcClient } from '../../../../solutions/lab1-rpc/client.ts';
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client doubles its pause with `<<`, which overflows after about 24 tries.',
+  mistake: 'A client doubles its retry pause with `<<`, which overflows after about 24 attempts.',
   killers: ['1a-herd'],
   rule: 'backs-off',
 });

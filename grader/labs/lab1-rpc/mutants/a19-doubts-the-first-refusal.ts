@@ -4,7 +4,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client returns `refused` only when a second try is refused, too.',
+  mistake: 'A client returns `refused` only after a retry is also refused.',
   killers: ['1a-nobody-there'],
   rule: 'quiet-after-end',
   curedByWaits: {

@@ -3,7 +3,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client stops asking after 1,000 tries, however late the deadline is.',
+  mistake: "A client stops retrying after 1,000 attempts, even if the deadline hasn't passed.",
   killers: ['1a-lost-datagrams'],
   rule: 'keeps-trying',
 });

@@ -5,7 +5,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client accepts a late reply to an earlier call for the call that is open now.',
+  mistake: 'A client accepts a late reply to an earlier call as the reply to the current call.',
   killers: ['1a-crossed-replies', '1a-swarm'],
   rule: 'own-reply',
 });

@@ -3,7 +3,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client stops asking after three tries.',
+  mistake: 'A client stops retrying after three attempts.',
   killers: ['1a-lost-datagrams'],
   rule: 'keeps-trying',
 });

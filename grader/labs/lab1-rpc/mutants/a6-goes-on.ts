@@ -3,7 +3,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client checks before each pause whether the call is still open, but not after it.',
+  mistake: 'A client checks that a call is still pending before each pause, but not after it.',
   killers: ['1a-nobody-there'],
   rule: 'quiet-after-end',
 });

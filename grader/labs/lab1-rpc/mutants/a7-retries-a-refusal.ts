@@ -5,7 +5,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client ignores a refusal, and asks again.',
+  mistake: 'A client ignores a refusal and retries.',
   killers: ['1a-nobody-there'],
   rule: 'quiet-after-end',
 });

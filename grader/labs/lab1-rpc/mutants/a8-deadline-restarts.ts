@@ -4,7 +4,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client starts the deadline of a call again with each try.',
+  mistake: "A client resets a call's deadline on every retry.",
   killers: ['1a-nobody-there', '1a-swarm'],
   rule: 'ends-by-deadline',
 });

@@ -4,7 +4,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client checks the deadline only when a pause has ended.',
+  mistake: 'A client checks the deadline only at the end of each retry pause.',
   killers: ['1a-nobody-there', '1a-no-reply'],
   rule: 'ends-by-deadline',
 });

@@ -3,7 +3,8 @@ import { AtMostOnceServer, type Call } from '../../../../solutions/lab1-rpc/serv
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server answers a repeated call with what it would return now.',
+  mistake:
+    'The server answers a duplicate request by recomputing the result from the current ledger.',
   killers: ['1b-lost-reply', '1b-first-answer', '1b-swarm'],
   rule: 'correct-result',
 });

@@ -3,7 +3,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'While one call gets no reply, a client sends no requests for its other calls.',
+  mistake: 'While one call goes unanswered, a client sends no requests for its other calls.',
   killers: ['1b-two-banks'],
   rule: 'answers-eventually',
 });

@@ -4,7 +4,7 @@ import { parts } from '../../../../solutions/lab1-rpc/index.ts';
 import { AtMostOnceServer } from '../../../../solutions/lab1-rpc/server.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A result is forgotten when its client has it, and a copy of its request is a new call.',
+  mistake: 'The server treats a late duplicate as a new call once it has discarded the result.',
   killers: ['1b-ghost'],
   rule: 'at-most-once',
 });

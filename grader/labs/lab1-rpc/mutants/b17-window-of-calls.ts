@@ -4,7 +4,7 @@ import { AtMostOnceServer, type Call, type Memory } from '../../../../solutions/
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server takes a call for ended when its client has made 128 later ones.',
+  mistake: 'The server assumes that a call has ended once its client has made 128 later calls.',
   killers: ['1b-overtaken'],
   rule: 'answers-eventually',
 });

@@ -3,8 +3,7 @@ import { AtMostOnceServer } from '../../../../solutions/lab1-rpc/server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'The server does not recognize a repeated request while it still works on the first one.',
+  mistake: "The server doesn't recognize a duplicate request while the original is in progress.",
   killers: ['1b-in-progress', '1b-swarm'],
   rule: 'at-most-once',
 });

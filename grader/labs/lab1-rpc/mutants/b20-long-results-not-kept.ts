@@ -4,7 +4,7 @@ import { AtMostOnceServer, type ClientRecord } from '../../../../solutions/lab1-
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server does not keep a result that is longer than 16 KB.',
+  mistake: "The server doesn't cache results that are larger than 16 KB.",
   killers: ['1b-lost-reply'],
   rule: 'at-most-once',
 });

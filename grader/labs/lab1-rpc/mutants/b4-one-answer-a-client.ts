@@ -4,7 +4,7 @@ import { AtMostOnceServer, type ClientRecord } from '../../../../solutions/lab1-
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server keeps only the result of the latest call of each client.',
+  mistake: "The server caches only the result of each client's latest call.",
   killers: ['1b-overtaken', '1b-swarm'],
   rule: 'at-most-once',
 });

@@ -4,8 +4,7 @@ import { AtMostOnceServer, type Call, type Memory } from '../../../../solutions/
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'The server saves the watermark of the call that it has executed last, even a lower one.',
+  mistake: "The server saves the last executed call's watermark, even if it is lower than before.",
   killers: ['1b-ghost'],
   rule: 'at-most-once',
 });

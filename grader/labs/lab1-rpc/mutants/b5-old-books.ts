@@ -3,7 +3,7 @@ import { AtMostOnceServer, type Call } from '../../../../solutions/lab1-rpc/serv
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server loads the books before an `await`, and saves the old ones after it.',
+  mistake: 'The server loads the ledger before an `await` and updates that stale copy afterward.',
   killers: ['1b-overtaken', '1b-swarm'],
   rule: 'books-only-grow',
 });

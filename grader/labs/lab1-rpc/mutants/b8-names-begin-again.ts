@@ -3,7 +3,7 @@ import { RpcClient } from '../../../../solutions/lab1-rpc/client.ts';
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a restart, a node gives its clients the same names again.',
+  mistake: 'After a restart, a node reuses its earlier client IDs.',
   killers: ['1b-swarm'],
   rule: 'one-id-one-call',
 });

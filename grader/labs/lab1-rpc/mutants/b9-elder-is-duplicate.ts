@@ -3,7 +3,7 @@ import { AtMostOnceServer, type ClientRecord } from '../../../../solutions/lab1-
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server ignores a call if it has executed one with a higher number.',
+  mistake: 'The server ignores a call if it has executed one with a higher sequence number.',
   killers: ['1b-overtaken', '1b-swarm'],
   rule: 'answers-eventually',
 });

@@ -3,7 +3,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A call that has returned `unknown` stays in the table, so the watermark stops there.',
+  mistake: 'A call that returned `unknown` stays in the table, so the watermark never passes it.',
   killers: ['1c-forgetting'],
   rule: 'bounds-server-memory',
 });

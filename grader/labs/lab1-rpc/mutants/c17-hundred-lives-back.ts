@@ -3,7 +3,7 @@ import { AtMostOnceServer, type Memory } from '../../../../solutions/lab1-rpc/se
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server counts its restarts, and clears its memory at every hundredth.',
+  mistake: 'The server counts its restarts and clears its memory on every hundredth restart.',
   killers: ['1c-next-life'],
   rule: 'at-most-once',
 });

@@ -4,7 +4,7 @@ import { Payments, type PaidPayment } from '../../../../solutions/lab1-rpc/payme
 import { startWithPayments } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server forgets the id of a payment when 256 newer entries are in the books.',
+  mistake: 'The server forgets a payment ID once the ledger has 256 newer entries.',
   killers: ['1c-put-payment'],
   rule: 'paid-once',
 });

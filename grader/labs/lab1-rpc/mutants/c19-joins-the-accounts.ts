@@ -4,7 +4,7 @@ import { Payments, type PaidPayment } from '../../../../solutions/lab1-rpc/payme
 import { startWithPayments } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server compares two payments by the text `to#from`, and by their amounts.',
+  mistake: 'The server compares payments by their amounts and the joined string `to#from`.',
   killers: ['1c-put-payment'],
   rule: 'put-is-idempotent',
 });

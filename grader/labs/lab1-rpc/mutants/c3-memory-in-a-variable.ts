@@ -4,7 +4,7 @@ import { AtMostOnceServer, type Memory } from '../../../../solutions/lab1-rpc/se
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server saves the books, but keeps its results in a variable.',
+  mistake: 'The server saves the ledger but keeps its results only in a variable.',
   killers: ['1c-torn-moment', '1c-next-life', '1c-storm'],
   rule: 'at-most-once',
 });

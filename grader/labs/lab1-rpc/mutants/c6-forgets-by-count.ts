@@ -3,8 +3,7 @@ import { AtMostOnceServer, type ClientRecord } from '../../../../solutions/lab1-
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'The server keeps only the last 50 results of each client, even if others are not settled.',
+  mistake: "The server keeps only each client's last 50 results, even if older calls are pending.",
   killers: ['1c-forgetting'],
   rule: 'at-most-once',
 });

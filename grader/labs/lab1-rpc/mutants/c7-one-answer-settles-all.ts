@@ -4,7 +4,8 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'When a call ends, the client reports all earlier calls as settled, even open ones.',
+  mistake:
+    'When a call ends, the client reports that all earlier calls have ended, even pending ones.',
   killers: ['1c-forgetting'],
   rule: 'answers-eventually',
 });

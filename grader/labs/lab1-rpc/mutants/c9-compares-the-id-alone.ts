@@ -3,7 +3,7 @@ import { Payments } from '../../../../solutions/lab1-rpc/payments.ts';
 import { startWithPayments } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server reports a different payment under the same id as paid.',
+  mistake: 'The server returns `paid` for a different payment that reuses an ID.',
   killers: ['1c-put-payment', '1c-storm'],
   rule: 'put-is-idempotent',
 });

@@ -3,7 +3,8 @@ import { DurableRpcClient, type Memory } from '../../../../solutions/lab1-rpc/du
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client saves its name and its next number, but keeps its intents in a variable.',
+  mistake:
+    'A client saves its ID and next sequence number but keeps its intents only in a variable.',
   killers: ['1d-intent', '1d-same-name', '1d-told-for-ever', '1d-storm'],
   rule: 'intent-is-kept',
 });

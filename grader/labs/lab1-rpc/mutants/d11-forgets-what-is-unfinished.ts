@@ -4,7 +4,7 @@ import { DurableRpcClient, type Memory } from '../../../../solutions/lab1-rpc/du
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client stops asking when the application forgets an unfinished intent.',
+  mistake: 'A client stops retrying when the application forgets an unfinished intent.',
   killers: ['1d-told-for-ever'],
   rule: 'intent-is-kept',
 });

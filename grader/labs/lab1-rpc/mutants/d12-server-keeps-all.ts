@@ -3,7 +3,7 @@ import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client never tells the server which calls are settled.',
+  mistake: 'A client never tells the server which calls have ended.',
   killers: ['1d-told-for-ever'],
   rule: 'bounds-server-memory',
 });

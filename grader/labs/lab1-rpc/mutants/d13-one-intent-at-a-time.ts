@@ -3,7 +3,7 @@ import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a restart, a client continues its intents one after the other.',
+  mistake: 'After a restart, a client resumes its intents one at a time.',
   killers: ['1d-two-banks'],
   rule: 'intent-is-kept',
 });

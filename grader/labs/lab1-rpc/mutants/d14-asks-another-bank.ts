@@ -4,7 +4,7 @@ import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'If a bank does not reply, a client also asks another bank.',
+  mistake: "If a bank doesn't reply, a client also sends the request to a different bank.",
   killers: ['1d-two-banks'],
   rule: 'nothing-invented',
 });

@@ -4,8 +4,7 @@ import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A client keeps the `args` object of an intent, so it saves later changes of the object.',
+  mistake: "A client doesn't copy an intent's `args`, so it saves the application's later changes.",
   killers: ['1d-two-banks'],
   rule: 'nothing-invented',
 });

@@ -6,7 +6,7 @@ import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client ignores the reply to a forgotten intent, and asks for ever.',
+  mistake: 'A client ignores the reply to a forgotten intent and retries forever.',
   killers: ['1d-told-for-ever'],
   rule: 'quiet-after-end',
 });

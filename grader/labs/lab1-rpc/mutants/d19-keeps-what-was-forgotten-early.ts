@@ -4,7 +4,7 @@ import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'An intent that is forgotten before its outcome arrives stays on the disk for ever.',
+  mistake: 'An intent that is forgotten before its outcome arrives stays on disk forever.',
   killers: ['1d-told-for-ever'],
   rule: 'bounds-client-memory',
 });

@@ -4,7 +4,8 @@ import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The client takes the first intent in its table for the oldest, but "9" comes first.',
+  mistake:
+    'A client assumes that its table lists the oldest intent first, but numeric keys come first.',
   killers: ['1d-storm'],
   rule: 'answers-eventually',
 });

@@ -6,7 +6,7 @@ import {
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client no longer continues an intent that has outlived 100 restarts.',
+  mistake: 'A client stops resuming an intent after 100 restarts.',
   killers: ['1d-intent'],
   rule: 'intent-is-kept',
 });

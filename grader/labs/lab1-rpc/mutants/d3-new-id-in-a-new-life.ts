@@ -3,7 +3,7 @@ import { DurableRpcClient, type Memory } from '../../../../solutions/lab1-rpc/du
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a restart, a client asks for its old intents under a new name.',
+  mistake: 'After a restart, a client retries its old intents under a new client ID.',
   killers: ['1d-same-name', '1d-intent', '1d-storm'],
   rule: 'one-call-one-id',
 });

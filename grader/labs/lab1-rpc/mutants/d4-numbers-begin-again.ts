@@ -3,7 +3,7 @@ import { DurableRpcClient, type Memory } from '../../../../solutions/lab1-rpc/du
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a restart, a client keeps its name, but numbers its calls from 1 again.',
+  mistake: 'After a restart, a client keeps its ID but numbers its calls from 1 again.',
   killers: ['1d-same-name', '1d-told-for-ever', '1d-storm'],
   rule: 'one-id-one-call',
 });

@@ -4,7 +4,8 @@ import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a restart, a client reports its old intents as settled before it continues them.',
+  mistake:
+    'After a restart, a client reports that its old intents have ended before it resumes them.',
   killers: ['1d-same-name'],
   rule: 'answers-eventually',
   curedByWaits: { start: 'The old intents are then continued before a new one is made.' },

@@ -7,7 +7,7 @@ import {
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client reports a call as settled before it saves the outcome.',
+  mistake: 'A client tells the server that a call has ended before it saves the outcome.',
   killers: ['1d-told-for-ever'],
   rule: 'answers-eventually',
 });

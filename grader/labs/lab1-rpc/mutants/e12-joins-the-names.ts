@@ -5,7 +5,7 @@ import { SealedNet } from '../../../../solutions/lab1-rpc/sealed-net.ts';
 import { startWithSealedNet } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The seal covers the names of sender and receiver, joined with nothing between them.',
+  mistake: 'The seal covers the sender and receiver IDs, concatenated without a separator.',
   killers: ['1e-replayer'],
   rule: 'ignores-forgeries',
 });

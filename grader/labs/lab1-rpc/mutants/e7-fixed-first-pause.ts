@@ -4,7 +4,7 @@ import { RpcClient } from '../../../../solutions/lab1-rpc/client.ts';
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client always begins with the same pause, however fast the network is.',
+  mistake: 'A client always uses the same initial retry pause, regardless of the round-trip time.',
   killers: ['1e-thrift'],
   rule: 'few-messages-and-bytes',
 });

@@ -3,7 +3,8 @@ import { RpcClient } from '../../../../solutions/lab1-rpc/client.ts';
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client measures a round trip from its last try, even if it has asked twice.',
+  mistake:
+    'A client measures the round trip from its latest request, even if the call was retried.',
   killers: ['1e-thrift'],
   rule: 'few-messages-and-bytes',
 });

@@ -5,7 +5,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client puts the current time into the id, so each try has another id.',
+  mistake: 'A client puts the current time in the ID, so each retry has a different ID.',
   killers: ['1b-lost-reply', '1b-swarm'],
   rule: 'one-call-one-id',
 });

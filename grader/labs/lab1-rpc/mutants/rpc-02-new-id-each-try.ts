@@ -5,7 +5,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client takes a new number for each try.',
+  mistake: 'A client uses a new sequence number for each retry.',
   killers: ['1b-one-name', '1b-lost-reply', '1b-swarm'],
   rule: 'one-call-one-id',
 });

@@ -3,7 +3,7 @@ import { AtMostOnceServer, type Call } from '../../../../solutions/lab1-rpc/serv
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server saves an empty `ok` when a call begins, and returns it to the next request.',
+  mistake: 'The server saves an empty `ok` when a call begins, and returns it to a duplicate.',
   killers: ['1b-in-progress', '1b-swarm'],
   rule: 'correct-result',
 });

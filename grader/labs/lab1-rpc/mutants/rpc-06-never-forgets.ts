@@ -3,7 +3,7 @@ import { AtMostOnceServer } from '../../../../solutions/lab1-rpc/server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server keeps every result for ever.',
+  mistake: 'The server keeps every result forever.',
   killers: ['1c-forgetting'],
   rule: 'bounds-server-memory',
 });

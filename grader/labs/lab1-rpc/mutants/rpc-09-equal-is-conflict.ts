@@ -3,7 +3,7 @@ import { Payments } from '../../../../solutions/lab1-rpc/payments.ts';
 import { startWithPayments } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server reports a conflict if a client puts the same payment twice.',
+  mistake: 'The server reports a conflict if a client submits the same payment twice.',
   killers: ['1c-put-payment', '1c-storm'],
   rule: 'put-is-idempotent',
 });

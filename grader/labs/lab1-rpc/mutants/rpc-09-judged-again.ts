@@ -5,7 +5,7 @@ import { AtMostOnceServer, type Call } from '../../../../solutions/lab1-rpc/serv
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server declines a repeated transfer if the account no longer covers it.',
+  mistake: 'The server declines a retried transfer if the account no longer has enough money.',
   killers: ['1b-first-answer'],
   rule: 'correct-result',
 });

@@ -1,4 +1,4 @@
-/** The rules of Lab 1, in the order in which violations of one event are said: causes first. */
+/** The rules of Lab 1, in the order in which one event's violations are reported: causes first. */
 import type { MonitorContext, Rule } from '../../../kit/monitor.ts';
 
 const RPC = '04-messages-and-rpc';
@@ -26,9 +26,9 @@ const table = [
       'guarantees that?',
   },
   {
-    // Of one event it is said first: what a forgery brings about breaks other rules besides.
+    // Reported first, because an accepted forgery also violates other rules.
     id: 'ignores-forgeries',
-    sentence: "A forged message neither ends a call nor adds an entry to a server's books.",
+    sentence: "A forged message neither ends a call nor adds an entry to a server's ledger.",
     from: 'E1',
     note: `${ONCE}#middleman`,
     cites: 'Needham & Schroeder, Using Encryption for Authentication (1978); RFC 2104',
@@ -48,7 +48,7 @@ const table = [
   },
   {
     id: 'ends-by-deadline',
-    sentence: 'A call ends at its deadline at the latest.',
+    sentence: 'A call ends no later than its deadline.',
     from: 'A2',
     judgesSpeed: true,
     isPacing: true,
@@ -67,7 +67,7 @@ const table = [
   },
   {
     id: 'keeps-trying',
-    sentence: 'While a call is open, its client sends a request at least every two seconds.',
+    sentence: 'While a call is pending, its client sends a request at least every two seconds.',
     from: 'A3',
     judgesSpeed: true,
     isPacing: true,
@@ -77,7 +77,7 @@ const table = [
   },
   {
     id: 'backs-off',
-    sentence: 'While nobody replies, a client waits longer and longer between tries.',
+    sentence: 'While a call goes unanswered, its client waits longer and longer between retries.',
     from: 'A4',
     judgesSpeed: true,
     onRequest: true,
@@ -96,7 +96,7 @@ const table = [
     cites: 'Brooker, Exponential Backoff and Jitter (2015)',
     question:
       'Twenty clients lose contact with a server in the same millisecond. When does each ' +
-      'client try for the fifth time?',
+      'client send its fifth request?',
   },
   {
     id: 'quiet-after-end',
@@ -109,7 +109,7 @@ const table = [
   },
   {
     id: 'one-call-one-id',
-    sentence: 'A client uses one id for all requests of a call, even after a restart.',
+    sentence: 'A client uses the same ID in every request for a call, even after a restart.',
     from: 'B1',
     note: `${ONCE}#name-the-call`,
     cites: BIRRELL,
@@ -117,7 +117,7 @@ const table = [
   },
   {
     id: 'one-id-one-call',
-    sentence: 'A client never uses one id for two calls, even after a restart.',
+    sentence: 'A client never uses the same ID for two calls, even after a restart.',
     from: 'B1',
     note: `${ONCE}#name-the-call`,
     question:
@@ -158,7 +158,7 @@ const table = [
   },
   {
     id: 'saves-before-replying',
-    sentence: 'A server saves a call in its books before it replies `ok`.',
+    sentence: 'A server saves a call in its ledger before it replies `ok`.',
     from: 'A',
     note: `${ONCE}#one-save`,
     cites: GRAY,
@@ -167,13 +167,13 @@ const table = [
       ' the restart?',
     withoutCrash: {
       question:
-        'Which line saves the books, and has it finished before the reply leaves? Do the ' +
-        'saved books have an entry for every call?',
+        'Which line saves the ledger, and does it run before the reply is sent? Does the ' +
+        'saved ledger have an entry for every call?',
     },
   },
   {
     id: 'books-only-grow',
-    sentence: 'A server never removes or changes an entry in its books.',
+    sentence: 'A server never removes or changes an entry in its ledger.',
     from: 'B',
     note: `${ONCE}#in-progress`,
     question: 'Which copy of the ledger did this save start from, and was that copy still current?',
@@ -181,7 +181,7 @@ const table = [
   {
     id: 'nothing-invented',
     sentence:
-      "A server's books contain only calls that clients made, with their original arguments.",
+      "A server's ledger contains only calls that clients made, with their original arguments.",
     from: 'A',
     note: `${RPC}#timeouts`,
     question:
@@ -199,7 +199,7 @@ const table = [
   },
   {
     id: 'answers-eventually',
-    sentence: 'When network and server work again, a call gets a reply within four seconds.',
+    sentence: 'Once the network and the server recover, a call gets a reply within four seconds.',
     from: 'A',
     judgesSpeed: true,
     note: `${RPC}#timeouts`,
@@ -230,7 +230,7 @@ const table = [
   },
   {
     id: 'paid-once',
-    sentence: 'A server moves money at most once for each payment id.',
+    sentence: 'A server moves money at most once for each payment ID.',
     from: 'C3',
     note: `${ONCE}#put-with-an-id`,
     cites: HELLAND,
@@ -295,7 +295,7 @@ const table = [
   },
   {
     id: 'bounds-client-memory',
-    sentence: 'When a client is told to forget intents, it frees their memory.',
+    sentence: 'A client frees the storage of intents that the application has forgotten.',
     from: 'D4',
     judgesSpeed: true,
     onRequest: true,
@@ -311,13 +311,13 @@ const table = [
     onRequest: true,
     note: `${RPC}#backoff`,
     cites: 'Karn & Partridge, Improving Round-Trip Time Estimates (1987); RFC 6298',
-    question: 'Which of your messages tell their receiver nothing new?',
+    question: 'Which of your messages, or which fields in them, could you do without?',
   },
 ] as const satisfies readonly Rule[];
 
 export const ruleTexts: readonly Rule[] = table;
 
-/** What a group of rules knows, and reports: an id that it does not list does not compile. */
+/** The context for a group of rules. Reporting a rule that isn't listed is a compile error. */
 export type RuleContext<Reported extends readonly (typeof table)[number]['id'][]> = MonitorContext<
   Reported[number]
 >;

@@ -16,7 +16,7 @@ async function loseThousandRequests(story: BankStory): Promise<void> {
 export default defineScenario({
   steps: ['A3', 'A4'],
   points: 4,
-  title: 'a client repeats its request when the request or the reply is lost.',
+  title: 'a client retries when the request or the reply is lost.',
   note: '04-messages-and-rpc#timeouts',
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',

@@ -13,7 +13,7 @@ const BUSY = 3000;
 export default defineScenario({
   steps: ['A5'],
   points: 4,
-  title: 'on a bad network, a call ends with its reply or at its deadline.',
+  title: 'on an unreliable network, a call ends with its reply or at its deadline.',
   note: '04-messages-and-rpc#every-call-ends',
   shape: 'swarm',
   extraRules: ['ends-by-deadline'],

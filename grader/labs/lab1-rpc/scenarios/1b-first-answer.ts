@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab1';
 export default defineScenario({
   steps: ['B2'],
   points: 5,
-  title: 'a repeated request gets the result of the first execution.',
+  title: 'a duplicate request gets the result of the first execution.',
   note: '05-exactly-once#keep-the-answer',
   cites: 'Helland 2012',
   shape: 'story',

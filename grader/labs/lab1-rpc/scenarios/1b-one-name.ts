@@ -5,7 +5,7 @@ const CLIENTS = 2;
 export default defineScenario({
   steps: ['B1'],
   points: 2,
-  title: 'all requests of a call carry one id, which no other call has.',
+  title: 'all requests for a call carry the same ID, and no other call uses it.',
   note: '05-exactly-once#name-the-call',
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',

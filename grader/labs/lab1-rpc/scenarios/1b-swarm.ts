@@ -45,7 +45,7 @@ function watchWitnesses(story: BankStory): void {
 export default defineScenario({
   steps: ['B4'],
   points: 4,
-  title: 'on a bad network, the server executes each call at most once.',
+  title: 'on an unreliable network, the server executes each call at most once.',
   note: '05-exactly-once#keep-the-answer',
   shape: 'swarm',
   witnesses: {

@@ -3,7 +3,7 @@ import { defineScenario, drawWrite } from '#kit/lab1';
 export default defineScenario({
   steps: ['B4'],
   points: 3,
-  title: 'a call to one bank neither cancels nor delays a call to another bank.',
+  title: 'a call to one bank neither cancels nor delays a call to a different bank.',
   note: '05-exactly-once#many-open-calls',
   shape: 'story',
   witnesses: {

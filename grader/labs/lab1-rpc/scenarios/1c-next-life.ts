@@ -29,7 +29,7 @@ const makeThreeCalls = (
 export default defineScenario({
   steps: ['C1'],
   points: 5,
-  title: 'a restarted server repeats the result from before the crash.',
+  title: 'a restarted server returns the same result as before the crash.',
   note: '05-exactly-once#one-save',
   shape: 'story',
   witnesses: {

@@ -58,13 +58,13 @@ async function payHundredsOfTimes(story: BankStory): Promise<void> {
 export default defineScenario({
   steps: ['C3'],
   points: 5,
-  title: 'two calls with the same payment id move the money only once.',
+  title: 'two calls with the same payment ID move the money only once.',
   note: '05-exactly-once#put-with-an-id',
   cites: 'Helland 2012; RFC 9110 §9.2.2',
   shape: 'story',
   witnesses: {
     twice: 'two calls with the same payment ID were executed',
-    unknown: 'the first of them returned unknown',
+    unknown: 'the first call for a payment returned unknown',
   },
   async run(story) {
     const { nemesis, dice } = story;

@@ -7,7 +7,7 @@ const TOGETHER = 8;
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: 'after thousands of calls, a server keeps not even their ids.',
+  title: 'after thousands of calls, a server no longer stores their IDs.',
   note: '05-exactly-once#forgetting',
   shape: 'story',
   seeds: 1,

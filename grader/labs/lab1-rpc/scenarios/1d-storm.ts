@@ -72,7 +72,7 @@ function drawWishes(story: BankStory): Wish[] {
 export default defineScenario({
   steps: ['D4'],
   points: 5,
-  title: 'each intent is carried out exactly once, whatever fails.',
+  title: 'each intent is carried out exactly once, despite crashes and network faults.',
   note: '05-exactly-once#intents',
   shape: 'swarm',
   witnesses: { both: 'a client and the bank both crashed while an intent was pending' },

@@ -17,7 +17,7 @@ export default defineScenario({
   note: '05-exactly-once#intents',
   cites: 'Saltzer, Reed & Clark 1984',
   shape: 'story',
-  witnesses: { again: 'the client repeated its outcomes while the bank was down' },
+  witnesses: { again: 'the client reported its outcomes again while the bank was down' },
   async run(story) {
     const { nemesis, dice } = story;
     story.addBank({ think: dice.integer(0, 20) });

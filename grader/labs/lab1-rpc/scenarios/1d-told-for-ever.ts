@@ -104,7 +104,7 @@ async function batch(story: BankStory, { late = 0, length = 0 }: Batch): Promise
 export default defineScenario({
   steps: ['D4'],
   points: 2,
-  title: 'a client repeats an outcome after each restart, until it is told to forget.',
+  title: 'a client reports the same outcome after each restart, until the intent is forgotten.',
   note: '05-exactly-once#forgetting',
   cites: 'Saltzer, Reed & Clark 1984',
   shape: 'story',
@@ -113,7 +113,7 @@ export default defineScenario({
     lives: 'an outcome was reported before and after a restart',
     between: 'a client crashed soon after a reply, and its next call was executed',
     unfinished: 'an intent was forgotten before the bank had executed it',
-    long: `the long results of ${LONG * TOGETHER} calls were forgotten`,
+    long: `the large results of ${LONG * TOGETHER} calls were forgotten`,
   },
   async run(story) {
     const { nemesis, dice } = story;

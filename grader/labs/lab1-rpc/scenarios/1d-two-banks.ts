@@ -12,7 +12,7 @@ async function askedTwiceInOneLife(story: BankStory, bank: NodeId): Promise<void
 export default defineScenario({
   steps: ['D2'],
   points: 3,
-  title: 'a bank that is down does not delay intents for another bank.',
+  title: 'a bank that is down does not delay intents for a different bank.',
   note: '05-exactly-once#intents',
   shape: 'story',
   witnesses: {

@@ -47,7 +47,7 @@ async function callSomeone(story: BankStory, asked: Map<string, Asked>): Promise
 export default defineScenario({
   steps: ['E2'],
   points: 6,
-  title: 'an old message that an attacker sends again has no effect.',
+  title: 'a message that an attacker replays has no effect.',
   note: '05-exactly-once#middleman',
   cites: 'Needham & Schroeder 1978',
   shape: 'story',

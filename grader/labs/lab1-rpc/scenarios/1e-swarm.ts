@@ -14,7 +14,7 @@ const NODES = ['c1', 'c2'];
 export default defineScenario({
   steps: ['E2'],
   points: 2,
-  title: 'behind a seal, calls survive a bad network, restarts and junk.',
+  title: 'sealed calls survive network faults, restarts and malformed messages.',
   note: '05-exactly-once#middleman',
   shape: 'swarm',
   seeds: 8,

@@ -32,8 +32,8 @@ test('what there is not is answered with what there is', () => {
     `"lab1 has no part Z. It has: lab1a, lab1b, lab1c, lab1d, lab1e."`,
   );
   expect(said(() => parseTarget('lab1b9'))).toBe(
-    'Part B of lab1 has no step 9. It has: B1 (name calls), B2 (keep results), ' +
-      'B3 (calls in progress), B4 (many open calls).',
+    'Part B of lab1 has no step 9. It has: B1 (call IDs), B2 (cache results), ' +
+      'B3 (calls in progress), B4 (many pending calls).',
   );
   expect(said(() => readArgs('grade', ['lab1', '--sed', '7']))).toBe(
     'There is no flag --sed. Did you mean --seed?',

@@ -90,12 +90,12 @@ test('a part that is complete for the first time says what comes next', () => {
   expect(nextStepLines(gradeWith(['pass', 'fail'], 'A'), style)).toEqual([
     'Part A is complete.',
     'Try its main idea in the game: break-it.html#level=pays-twice (npm run notes)',
-    'Next: step B1 (name calls).',
+    'Next: step B1 (call IDs).',
     'Open labs/lab1-rpc/server.ts.',
     'The assignment: labs/lab1-rpc/README.md, "Part B"',
   ]);
   expect(nextStepLines(gradeWith(['pass', 'fail']), style)).toEqual([
-    'A1 ✓  A2 ✓  A3 ✓  A4 ✓  A5 ✓  B1 name calls ← you are here',
+    'A1 ✓  A2 ✓  A3 ✓  A4 ✓  A5 ✓  B1 call IDs ← you are here',
   ]);
 });
 
@@ -269,6 +269,6 @@ test('the line of steps ticks no pass of earlier code', () => {
   const grade = { ...whole, result: { ...whole.result, rows } };
   const record = new Map(['A1', 'A2', 'A3', 'A4', 'A5'].map((id) => [id, 'complete' as const]));
   expect(nextStepLines({ ...grade, record, unproven: ['A2', 'A4'] }, style)).toEqual([
-    'A1 ✓  A2 old  A3 ✓  A4 old  A5 ✓  B1 name calls ← you are here',
+    'A1 ✓  A2 old  A3 ✓  A4 old  A5 ✓  B1 call IDs ← you are here',
   ]);
 });

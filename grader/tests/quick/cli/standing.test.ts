@@ -76,7 +76,7 @@ function keepInMemory(): void {
   );
 }
 
-/** "Next: step B1", "B1 (name calls) was complete", or "A5 ✓  B1 name calls ← you are here". */
+/** "Next: step B1", "B1 (call IDs) was complete", or "A5 ✓  B1 name calls ← you are here". */
 const readStep = (lines: readonly string[]): string | undefined =>
   /\b([A-E]\d) (?!✓|old)/.exec(lines.join())?.[1];
 
