@@ -46,8 +46,8 @@ test('what explains a failure stands in its first 20 lines, above the timeline',
     .slice(1, 21)
     .filter((line) => !isCommand(line));
   expect(lines.slice(0, lines.indexOf('')).join('\n')).toMatchInlineSnapshot(`
-    "✗ one-call-one-id (B2): a client uses one id for all requests of a call, even
-      after a restart.
+    "✗ one-call-one-id (B2): a client uses the same ID in every request for a call,
+      even after a restart.
       c1, at 406.347 ms in 1b-lost-reply
       Two requests for deposit m1 of c1 have different IDs: c1-cu8xcws2r/1 and
       c1-cu8xcws2r/2.
