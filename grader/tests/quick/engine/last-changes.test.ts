@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Plain, TraceEvent } from '#harness';
+import { isEventOfRow, nameEvent, type Plain, type TraceEvent } from '#harness';
 import { shardOf } from '../../../../labs/lab5-sharding/types.ts';
 import { addLastChanges } from '../../../engine/run/last-changes.ts';
 import { RecentHistory } from '../../../engine/run/recent-history.ts';
@@ -41,7 +41,12 @@ const violate = (rule: string, node: string, at: number, text: string): Violatio
 });
 
 async function listRows(lab: string, violation: Violation, events: readonly TraceEvent[]) {
-  const { proof } = addLastChanges(violation, events, await loadKit(lab));
+  // Like the built-in rules, each row cites its event.
+  const cited = violation.proof.map((row) => {
+    const found = events.findLast((one) => isEventOfRow(row, one));
+    return found ? { ...row, event: nameEvent(found) } : row;
+  });
+  const { proof } = addLastChanges({ ...violation, proof: cited }, events, await loadKit(lab));
   return proof.map(({ at, node, text }) => `${at} ${node} ${text}`).slice(0, -1);
 }
 
