@@ -64,7 +64,7 @@ export const writeAnnotations: ReportWriter = (report) => {
   const left = all.length - MAX_ANNOTATIONS;
   const notices = [
     formatTotal(report),
-    ...(left > 0 ? [`GitHub has no room for ${left} more: see the summary of the job.`] : []),
+    ...(left > 0 ? [`${left} more not shown because of GitHub's limit: see the job summary.`] : []),
     ...(report.seedsCut ? [SEEDS_CUT] : []),
   ];
   return [

@@ -38,11 +38,11 @@ type Scenario = GradeReport['scenarios'][number];
 
 const VERDICTS: Readonly<Record<Scenario['verdict'], string>> = {
   pass: '',
-  fail: 'This does not hold.',
+  fail: 'The scenario failed.',
   'not-started': 'Not started: this step has no code yet.',
-  vacuous: 'The situation that it tests did not happen.',
+  vacuous: 'The situation that this scenario tests never occurred.',
   nondeterministic: 'The same seed gave two different runs.',
-  hung: 'The program did not end.',
+  hung: 'The program did not terminate.',
   broken: 'This scenario could not be run. That is not your fault.',
 };
 
@@ -80,7 +80,7 @@ export function listTests({ parts, scenarios, notGraded }: GradeReport): TestRes
 }
 
 /** For formats that have no place for the remarks of a report. */
-export const SEEDS_CUT = 'The budget cut the seeds of some scenarios.';
+export const SEEDS_CUT = 'Some scenarios ran with fewer seeds to fit the time budget.';
 
 /** What is wrong with a report as a whole, each once: first, that it is no grade. */
 export const listProblems = ({ notGraded, errors = [] }: GradeReport): string[] =>

@@ -98,18 +98,18 @@ function listWarnings(counting: Attempt, earlier: readonly Attempt[], lab: Lab):
   const present = differing.find((one) => !isAbsent(one));
   if (isAbsent(counting) && present)
     return [
-      `${showSource(counting, lab)} of an earlier run counts for ${lab.id}, because it is later ` +
-        `than ${showSource(present, lab)}.`,
+      `${showSource(counting, lab)} from an earlier run counts for ${lab.id}, because it is ` +
+        `newer than ${showSource(present, lab)}.`,
     ];
   if (!counting.sender.platform && isAbsent(first) && !isAbsent(counting))
-    return [`${counts}, in the place of ${showSource(first, lab)} of an earlier run.`];
+    return [`${counts}, replacing ${showSource(first, lab)} from an earlier run.`];
   if (!counting.sender.platform)
     return [`${counts}, only because its file is newer than ${showAttempt(first)}.`];
   if (first.sender.key !== counting.sender.key)
-    return [`${counts}, because it is later than ${showAttempt(first)}.`];
+    return [`${counts}, because it is newer than ${showAttempt(first)}.`];
   const before = differing.flatMap(({ read }) => read.labs[lab.id] ?? []);
   if (own.isUntouched && before.some(({ isUntouched }) => !isUntouched))
-    return [`${counts}, but it has only skeletons, and an earlier attempt has more.`];
+    return [`${counts}, but it contains only skeleton code, unlike an earlier attempt.`];
   const lost = listLabFiles(lab).written.filter(
     (name) => own.files?.[name] === undefined && before.some(({ files }) => files?.[name]),
   );
@@ -142,7 +142,7 @@ export function chooseAttempt(
   const show = (one: Attempt): string =>
     isAbsent(latest) || isAbsent(rival) ? showSource(one, lab) : showAttempt(one);
   const doubt =
-    `${show(latest)} and ${show(rival)} have different programs, and no ` +
-    `date says which one is later.`;
+    `${show(latest)} and ${show(rival)} contain different code, and it's unclear ` +
+    'which was submitted last.';
   return { doubt, superseded: [], warnings: [] };
 }

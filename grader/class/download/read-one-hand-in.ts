@@ -21,6 +21,6 @@ export async function readOneHandIn(
   const example = quote(attempts[0]?.paths[0] ?? '');
   return (
     found?.read ??
-    new RefusedError(`The download has no ${quote(inner)}. It has names such as ${example}.`)
+    new RefusedError(`${quote(inner)} isn't in the download, which has names such as ${example}.`)
   );
 }

@@ -50,8 +50,8 @@ export class Journal {
       const line = parseLine(one.trim());
       if (line === 'newer')
         throw new UsageError(
-          `Line ${i + 1} of ${file} is in a newer format. A newer course has written it: ` +
-            'update the course.',
+          `Line ${i + 1} of ${file} was written in a newer format by a later version of the ` +
+            'course. Update the course.',
         );
       if (line === 'damaged') this.damaged.push(i + 1);
       else this.#keep(line);
@@ -93,10 +93,10 @@ export class Journal {
   describeDamage(): string[] {
     const [first, ...others] = this.damaged;
     if (first === undefined) return [];
-    const more = others.length > 0 ? `, and ${others.length} more,` : '';
+    const more = others.length > 0 ? ` (and ${others.length} more)` : '';
     return [
-      `Line ${first} of ${this.#file}${more} cannot be read: it is damaged, or a kill has cut it ` +
-        'off. It stays in the file, but its grade is not used.',
+      `Line ${first} of ${this.#file}${more} cannot be read: it is damaged, or the write was ` +
+        'interrupted. The line stays in the file, but its grade is ignored.',
     ];
   }
 

@@ -40,12 +40,12 @@ export function readKillTestTable(text: string): (number | undefined)[] | string
   const names = rows.map(([student]) => student);
   const expected = Array.from({ length: STUDENTS }, (_, index) => killTestStudent(index));
   const missing = expected.find((name) => !names.includes(name));
-  if (missing !== undefined) return `the row of ${missing} is lost`;
+  if (missing !== undefined) return `the row for ${missing} was lost`;
   const double = names.find((name, i) => names.indexOf(name) !== i);
   if (double !== undefined) return `${double} has two rows`;
   const scores = expected.map((name) => rows[names.indexOf(name)]?.[1] ?? '');
   const wrong = scores.findIndex((one, i) => one !== '' && Number(one) !== killTestScore(i));
-  if (wrong >= 0) return `${expected[wrong]} has the score ${scores[wrong]} of another student`;
+  if (wrong >= 0) return `${expected[wrong]} has a different student's score, ${scores[wrong]}`;
   return scores.map((one) => (one === '' ? undefined : Number(one)));
 }
 
@@ -69,7 +69,7 @@ function findProblem(folder: string, before: readonly (number | undefined)[]) {
   const scores = readKillTestTable(fs.readFileSync(table, 'utf8'));
   if (typeof scores === 'string') return { problem: scores, scores: before };
   const lost = before.findIndex((score, i) => score !== undefined && scores[i] === undefined);
-  if (lost >= 0) return { problem: `the grade of ${killTestStudent(lost)} is lost`, scores };
+  if (lost >= 0) return { problem: `the grade for ${killTestStudent(lost)} was lost`, scores };
   const lines = fs.readFileSync(path.join(folder, 'grades.jsonl'), 'utf8').split('\n');
   const whole = lines.filter((line) => line.endsWith('}'));
   if (new Set(whole).size < whole.length) return { problem: 'a grade was saved twice', scores };

@@ -32,21 +32,21 @@ export function parseChange(line: Decision, cells: ChangeCells): Change | undefi
   if (due + points + handedIn === '')
     return lab === ''
       ? undefined
-      : fail(`it has the lab ${quote(lab)}, but no deadline, time or points.`);
+      : fail(`the row has the lab ${quote(lab)}, but no deadline, submission time or points.`);
   const students = line.students || line.submission;
-  if (students === '' || students === '-') fail('it names no student.');
+  if (students === '' || students === '-') fail('the row has no student.');
   const readTime = (text: string, parse: typeof parseMoment): Moment =>
     parse(text) ??
     fail(
-      `${quote(text)} is not a time such as 2026-03-09 23:59, or has two meanings. ` +
-        'If your spreadsheet rewrites dates, save the file as xlsx, and name it after --decisions.',
+      `${quote(text)} is invalid or ambiguous. Use a time such as 2026-03-09 23:59. If your ` +
+        'spreadsheet program reformats dates, save the file as xlsx and pass it to --decisions.',
     );
   const [, to, sign = '', amount] =
     POINTS.exec(points.normalize('NFKC').replace(/^[−–]/, '-')) ?? [];
   if (points !== '' && amount === undefined)
-    fail(`${quote(points)} is not a change of points, such as +5, -2.5 or "to 68".`);
+    fail(`${quote(points)} is not a score adjustment such as +5, -2.5 or "to 68".`);
   if (points !== '' && (line.note === '' || OWN_NOTE.test(line.note)))
-    fail('a change of points needs its reason under "note". The student will read it.');
+    fail('a score adjustment needs a reason under "note", which the student will see.');
   return {
     ...line,
     students,

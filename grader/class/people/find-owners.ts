@@ -111,9 +111,9 @@ function describeQuestion(people: People | undefined, match: Match): string {
   if (match.kind !== 'doubt')
     return `Not on the roster.${names.length > 0 ? ` Does it belong to ${candidates}?` : ''}`;
   const count = names.length === 2 ? 'two' : 'several';
-  const why = match.why ?? (names.length > 1 ? `It fits ${count} students.` : '');
+  const why = match.why ?? (names.length > 1 ? `The name matches ${count} students.` : '');
   const ask = names.length > 0 ? `Does it belong to ${candidates}?` : '';
-  return ['No grade, because it is ambiguous.', why, ask].filter(Boolean).join(' ');
+  return ['No grade, because the student is ambiguous.', why, ask].filter(Boolean).join(' ');
 }
 
 /** Stops before the grading if the list cannot be that of the class. @throws UsageError */
@@ -123,15 +123,13 @@ function assertRosterFits(roster: Roster, attempts: readonly Attempt[], placed: 
   const senders = new Set(attempts.map(({ sender }) => normalizeId(sender.text)));
   const isStudent = (cell: string): boolean => senders.has(normalizeId(cell)) || /\w@\w/.test(cell);
   if (countKnownHeaders(header) === 0 && header.some(isStudent))
-    throw new UsageError(
-      `${file} needs a line with the names of the columns. Its first line is ${columns}.`,
-    );
+    throw new UsageError(`${file} needs a header row. Its first line is ${columns}.`);
   if (placed.some(({ places, question }) => onRoster(question?.rows ?? places).length > 0)) return;
   const [
-    why = `I read these columns: ${columns}. They must have the login, the number or the whole ` +
-      `name that a submission has, such as ${quote(attempts[0]?.name ?? '')}.`,
+    why = `Its columns are ${columns}. They must include the login, ID or full name used in ` +
+      `submission names such as ${quote(attempts[0]?.name ?? '')}.`,
   ] = explainRounding(roster);
-  throw new UsageError(`None of the submissions is of a student in ${file}. ${why}`);
+  throw new UsageError(`No submission matches a student in ${file}. ${why}`);
 }
 
 type Sources = {
@@ -159,7 +157,7 @@ function placeByEvidence(attempt: Attempt, match: Match | undefined, memory: Mem
   if (places.length === 0 || match.rows.some((row) => places.includes(row)))
     return { attempt, places: match.rows, warning: match.warning };
   const names = earlier.map(({ label }) => label).join(' + ');
-  return doubt(attempt, [...match.rows, ...places], `With an earlier roster, it was of ${names}.`);
+  return doubt(attempt, [...match.rows, ...places], `An earlier roster matched it to ${names}.`);
 }
 
 /** A decision names a submission, or the student who has handed in for a team. */
@@ -229,13 +227,13 @@ function shareInTeams(all: readonly Placed[], sources: Sources): Placed[] {
     const { attempt, places } = placed;
     if (placed.question || placed.isDecided) return placed;
     const [team = places, other] = findTeams(places);
-    if (other) return doubt(attempt, [...team, ...other], 'Its student is in two teams.');
+    if (other) return doubt(attempt, [...team, ...other], 'The submitter is on two teams.');
     const label = findGroupLabel(attempt);
     const isOpen =
       label !== undefined && !people?.findExactGroup(label).length && findNamed(team).length === 0;
     const open =
-      `${quote(label ?? '')} is a group, but only those who have uploaded are ` +
-      `known. Name its members in the decisions.`;
+      `${quote(label ?? '')} is a group, but only the members who uploaded are ` +
+      'known. List all its members in the decisions file.';
     return { ...placed, places: team, ...(isOpen && { warning: open }) };
   });
 }

@@ -35,7 +35,8 @@ export class LinePins {
         this.#pins = Pins.parse(JSON.parse(fs.readFileSync(this.file, 'utf8')));
     } catch {
       throw new UsageError(
-        `${this.file} is damaged. Check each "line" in ${decisions}, and delete it.`,
+        `${this.file} is damaged. Check the roster line numbers in ${decisions}, then delete ` +
+          'the damaged file.',
       );
     }
   }
@@ -57,10 +58,10 @@ export class LinePins {
       const then = (this.#pins[key] ??= people[row] ?? now);
       if (isSame(then, now)) continue;
       const moved = places[this.#people.findIndex((one) => isSame(then, one))];
-      const where = moved === undefined ? '' : ` That student is in line ${moved + 1} now.`;
+      const where = moved === undefined ? '' : ` That student is now on line ${moved + 1}.`;
       return (
-        `${place} names line ${line} of the roster, which has changed since.${where} ` +
-        'Correct the number, or change the note to confirm it.'
+        `${place} refers to line ${line} of the roster, which has since changed.${where} ` +
+        'Correct the line number, or edit the note to confirm it.'
       );
     }
     return undefined;

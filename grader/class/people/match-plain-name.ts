@@ -28,7 +28,7 @@ export function judgeRows(people: People, rows: readonly number[], isByName = fa
   return people.areSame(rows) ? { kind: 'found', rows, isByName } : { kind: 'doubt', rows };
 }
 
-export const DISAGREEMENT = 'Its id and its name are of two students.';
+export const DISAGREEMENT = 'The ID and the name belong to different students.';
 
 /** The members of the group with this name; undefined if the roster has no such group. */
 export function matchGroup(people: People, name: string, hasLostSigns = false): Match | undefined {
@@ -38,7 +38,7 @@ export function matchGroup(people: People, name: string, hasLostSigns = false): 
   const spell = (some: readonly number[]) => [...new Set(some.map((row) => people.readGroup(row)))];
   if (spell(rows).length === 1) return { kind: 'found', rows };
   const groups = spell(alike).map(quote).join(' and ');
-  return { kind: 'doubt', rows: alike, why: `Its name is nearly that of the group ${groups}.` };
+  return { kind: 'doubt', rows: alike, why: `The name is similar to the group ${groups}.` };
 }
 
 export type NameContext = {
@@ -176,7 +176,7 @@ export function checkBeside(people: People, words: readonly string[], match: Mat
     telling.filter((word) => !isOwn(word) && canCompare(word)),
   ];
   if (agreeing.length > 1 || others.length <= agreeing.length) return match;
-  const why = `The roster does not have ${quote(others.join(' '))} beside its id.`;
+  const why = `The roster doesn't list ${quote(others.join(' '))} for this ID.`;
   return { kind: 'doubt', rows: match.rows, why, foreign: others };
 }
 

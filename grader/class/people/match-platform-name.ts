@@ -78,7 +78,7 @@ function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
       : listRows(people.findId(number).filter(({ column }) => column === Canvas));
   if (rows.length === 0 && label.kind === 'unknown') return label;
   if (rows.length === 0) {
-    const why = `The roster has this name, but with another number than ${number}.`;
+    const why = `The roster has this name, but its ID there isn't ${number}.`;
     return { kind: 'doubt', rows: label.rows, why };
   }
   const isOfOther = label.kind !== 'unknown' && !label.rows.some((row) => rows.includes(row));
@@ -87,8 +87,8 @@ function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
   const isNamed = label.kind === 'unknown' && (platform === 'Canvas' || words.length > 1);
   if (!isOfOther) return checkBeside(people, isNamed ? words : [], judgeRows(people, rows));
   // Moodle gives new numbers for each assignment, so the worksheet may be that of another one.
-  const ask = platform === 'Moodle' ? ' Is the worksheet of this assignment?' : '';
-  const why = `Its number and its name are of two students.${ask}`;
+  const ask = platform === 'Moodle' ? ' Is the worksheet from a different assignment?' : '';
+  const why = `${DISAGREEMENT}${ask}`;
   return { kind: 'doubt', rows: [...rows, ...label.rows], why };
 }
 
@@ -122,7 +122,7 @@ function matchSubmitters(people: People, submitters: readonly Submitter[]): Matc
   return {
     kind: 'found',
     rows,
-    ...(names && { warning: `The team also has ${names}, not on the roster.` }),
+    ...(names && { warning: `The team also includes ${names} (not on the roster).` }),
   };
 }
 

@@ -141,7 +141,7 @@ function separateUsers(claims: readonly Claim[], matches: readonly Match[]): Mat
     const rival =
       match.kind === 'found' && match.isByName && match.rows.map(findRival).find(Boolean);
     if (!rival) return match;
-    const why = `"${rival.key}" fits the same row, and is of another user of ${platform}.`;
+    const why = `A different ${platform} user, "${rival.key}", matches the same roster row.`;
     return { kind: 'doubt', rows: match.rows, why };
   });
 }

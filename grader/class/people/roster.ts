@@ -55,7 +55,9 @@ export function isSummaryRow({ rows, columns }: Roster, row: number): boolean {
 export function explainRounding({ file, rows, columns }: Roster): string[] {
   const ids = rows.flatMap((row) => columns.ids.map((column) => row[column]?.trim() ?? ''));
   const id = ids.find((one) => /^\d([.,]\d+)?E\+\d+$/i.test(one));
-  return id ? [`A spreadsheet has rewritten ids in ${file}, as in ${id}. Export it again.`] : [];
+  return id
+    ? [`A spreadsheet program has rounded IDs in ${file}, such as ${id}. Export it again.`]
+    : [];
 }
 
 /** @throws UsageError */
@@ -65,8 +67,7 @@ export function parseRoster(sheet: Sheet, file: string): Roster {
   const places = sheet.lines.flatMap((line, i) => (i > begin && countFilled(line) > 0 ? [i] : []));
   if (!top || places.length === 0)
     throw new UsageError(
-      `${file} lists no students. It needs a line with the names of the columns, then a line for ` +
-        'each student.',
+      `${file} lists no students. It needs a header row, followed by one row per student.`,
     );
   const lines = places.map((place) => sheet.lines[place]?.cells ?? []);
   const width = Math.max(top.cells.length, ...lines.map((row) => row.findLastIndex(isFilled) + 1));

@@ -147,7 +147,7 @@ export function openQueue(url: string, course: string): QueueConnection {
 export const describeQueueError = (error: unknown): string => {
   const { message, code } = error as NodeJS.ErrnoException;
   if (message?.includes('client password must be'))
-    return 'the database asks for a password. Put it into the variable PGPASSWORD';
+    return 'the database requires a password. Set the PGPASSWORD environment variable';
   return escapeControlChars(message || code || String(error)).replace(/\.$/, '');
 };
 

@@ -47,11 +47,11 @@ export class PatientQueue {
       for (;;) {
         const { answer, why } = await this.#askOnce(question);
         if (why === undefined) {
-          if (lost) this.say('The queue is back.');
+          if (lost) this.say('Reconnected to the queue.');
           return answer;
         }
         if (isTooLate) throw new QueueLost(`the queue cannot be reached: ${why}`);
-        if (!lost) this.say(`The queue cannot be reached: ${why}. Trying again …`);
+        if (!lost) this.say(`Can't reach the queue: ${why}. Retrying …`);
         lost ??= startAwakeTimer(this.#maxLostMs, () => (isTooLate = true));
         await sleep(RETRY_MS);
       }
@@ -69,7 +69,9 @@ export class PatientQueue {
     try {
       const { queue } = (this.#connection ??= this.#open());
       const late = new Promise<never>((_, reject) => {
-        timer = startAwakeTimer(this.#maxAnswerMs, () => reject(new Error('it does not answer')));
+        timer = startAwakeTimer(this.#maxAnswerMs, () =>
+          reject(new Error('the request timed out')),
+        );
       });
       const asked = queue.waitUntilReady().then(() => question(queue));
       return { answer: await Promise.race([asked, late]) };

@@ -72,7 +72,7 @@ function formatRules(results: readonly JobResult[], rules: readonly Rule[]): str
   for (const { scenarios } of results)
     for (const id of new Set(scenarios.flatMap(({ rule }) => rule ?? [])))
       counts.set(id, (counts.get(id) ?? 0) + 1);
-  if (counts.size === 0) return '<p>No program breaks a rule.</p>';
+  if (counts.size === 0) return '<p>No submission violates a rule.</p>';
   const rows = [...counts]
     .toSorted(([a, ofA], [b, ofB]) => ofB - ofA || (a < b ? -1 : 1))
     .slice(0, MAX_RULES)
@@ -102,14 +102,14 @@ function formatRemarks({ student, grade }: ReportRow): string {
   const { error, isKept, notes, problems } = grade;
   const remarks = [
     ...(error === undefined ? [] : [`Not graded: ${error}`]),
-    ...(isKept ? ['The grade is that of an earlier submission.'] : []),
+    ...(isKept ? ['The grade is from an earlier submission.'] : []),
     ...describeStudent(student),
     ...notes,
     ...problems,
     ...describeMark(grade),
   ];
   const isMissing = remarks.length === 0 && student.attempts.length === 0;
-  const text = isMissing ? 'Nothing was handed in.' : remarks.join(' ');
+  const text = isMissing ? 'No submission.' : remarks.join(' ');
   return text && `<small>${escapeHtml(text)}</small>`;
 }
 
@@ -124,7 +124,7 @@ function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly 
   const students = formatTable('students', rows, [
     ['Student', ({ student }) => escapeHtml(student.label)],
     ['Points', ({ grade }) => escapeHtml(`${grade.mark ?? grade.score ?? '–'}`)],
-    ['Handed in', ({ time }) => escapeHtml(time?.at ?? '')],
+    ['Submitted', ({ time }) => escapeHtml(time?.at ?? '')],
     ['Late', ({ time }) => formatLateness(time)],
     [
       'Files',
@@ -132,19 +132,19 @@ function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly 
     ],
     ['Remarks', formatRemarks],
   ]);
-  if (!results[0] || scores.length === 0) return `${heading}<p>Nobody has a grade.</p>${students}`;
+  if (!results[0] || scores.length === 0) return `${heading}<p>No grades yet.</p>${students}`;
   const middle = (scores[(scores.length - 1) >> 1] ?? 0) + (scores[scores.length >> 1] ?? 0);
   const median = roundPoints(middle / 2);
   const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;
   const late = rows.filter(({ time }) => time?.isLate).length;
-  const andLate = late > 0 ? `, and ${late} handed in late` : '';
+  const andLate = late > 0 ? `, and ${late} submitted late` : '';
   const have = scores.length === 1 ? 'has' : 'have';
   return `${heading}
 <p>${scores.length} of ${formatCount(rows.length, 'student')} ${have} a grade${andLate}.
 The median is ${median} of ${results[0].of} points, and the mean is ${mean.toFixed(1)}.</p>
 <div class="charts">
 <div><h3>Distribution of scores</h3>${formatDistribution(scores, results[0].of)}</div>
-<div><h3>Rules that most students break</h3>${formatRules(results, rules)}</div></div>
+<div><h3>Most commonly violated rules</h3>${formatRules(results, rules)}</div></div>
 <h3>Students</h3>${students}`;
 }
 
@@ -173,7 +173,7 @@ export function createInstructorPage(
     ([, of = table, name = '']) => of !== table || !names.includes(name),
   );
   const all = new Set([...names, ...others.map(([, , name]) => name)]);
-  const title = `The class: ${[...all].join(', ')}`;
+  const title = `Class overview: ${[...all].join(', ')}`;
   const questions = [...listQuestions(list)].map(
     ([name, text]) => `<li><b>${escapeHtml(name)}</b>: ${escapeHtml(text)}</li>`,
   );
@@ -190,10 +190,10 @@ export function createInstructorPage(
 <title>${title}</title>
 <style>${STYLES.map(readStyle).join('\n')}</style>
 <main>
-<h1>The class</h1>
-<p>This page is for you: give each student only their own folder. Scores and times are also in
-<a href="hand-ins.csv">hand-ins.csv</a>. Times are those of the platform's clock.</p>
-${questions.length > 0 ? `<h2>For you to decide</h2><ul>${questions.join('\n')}</ul>` : ''}
+<h1>Class overview</h1>
+<p>This page is for instructors. Give each student only their own folder. Scores and times are also
+in <a href="hand-ins.csv">hand-ins.csv</a>. Times are in the platform's time zone.</p>
+${questions.length > 0 ? `<h2>Needs review</h2><ul>${questions.join('\n')}</ul>` : ''}
 ${[...parts, ...others.map(([whole]) => whole)].join('\n')}
 </main>
 </html>

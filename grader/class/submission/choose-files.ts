@@ -161,7 +161,7 @@ function describeCopies(lab: Lab, top: readonly Item[], used: ReadonlySet<Item>)
     .filter((item) => written.includes(findOriginalName(item.name)) && !used.has(item))
     .slice(0, MAX_FILES)
     .map(
-      ({ name, path: shown }) => `${quote(shown)} was not graded, only ${findOriginalName(name)}.`,
+      ({ name, path: shown }) => `Graded ${findOriginalName(name)} and ignored ${quote(shown)}.`,
     );
 }
 

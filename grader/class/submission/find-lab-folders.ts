@@ -75,7 +75,8 @@ function guessLab(items: readonly Item[], wanted: readonly Lab[]): Lab | undefin
     .slice(0, 10)
     .map(({ name }) => quote(name));
   throw new RefusedError(
-    `Which lab is it? It has ${names.join(', ')}, and no folder like labs/${best[0].folder}.`,
+    `Can't tell which lab this is: it has ${names.join(', ')}, but no folder like ` +
+      `labs/${best[0].folder}.`,
   );
 }
 
@@ -211,6 +212,7 @@ export async function findLabFolders(
   );
   const { folders, problems, solutions } = search;
   if (solutions === undefined || folders.length > 0) return { folders, problems };
-  const text = `It has only the course's own solutions, in ${quote(solutions)}.`;
+  const text =
+    `The submission contains only the course's reference solutions, in ` + `${quote(solutions)}.`;
   return { folders, problems: [...problems, { path: solutions, text }] };
 }

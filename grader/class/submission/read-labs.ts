@@ -53,7 +53,7 @@ const isUntouched = ({ lab, files, refused }: Program): boolean =>
 
 /** It is graded all the same: an instructor tries a platform with the solution. */
 const describeDebrief = ({ path }: Item): string =>
-  `The program lies beside ${quote(path)}, so it may be the course's own solution.`;
+  `The code is next to ${quote(path)}, so it may be the course's reference solution.`;
 
 async function readProgram(folder: LabFolder, budget: UploadBudget): Promise<Program> {
   try {
@@ -124,7 +124,7 @@ function chooseProgram(programs: readonly Program[]): HandedInLab[] {
   const passedOver =
     others.length === 0
       ? []
-      : [`The program of ${showProgram(chosen)} was graded, not that of ${others.join(' or ')}.`];
+      : [`Graded the code in ${showProgram(chosen)}, not in ${others.join(' or ')}.`];
   const { files, items, remarks } = chosen;
   const paths = items.map(({ path }) => path);
   return [{ files, paths, remarks: [...passedOver, ...remarks], isUntouched: isUntouched(chosen) }];
@@ -189,6 +189,6 @@ export function explainAbsence({ problems }: SubmittedLabs, wanted: readonly Lab
       .slice(0, 3)
       .join(' ');
   const [lab, other] = wanted;
-  if (!lab || other) return `It has no files of a lab, such as labs/${LABS[0]?.folder}/client.ts.`;
-  return `It has no files of ${lab.id}: none of ${listLabFiles(lab).written.join(', ')}.`;
+  if (!lab || other) return `No lab files found, such as labs/${LABS[0]?.folder}/client.ts.`;
+  return `No ${lab.id} files found. Expected any of ${listLabFiles(lab).written.join(', ')}.`;
 }

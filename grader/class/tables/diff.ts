@@ -33,7 +33,7 @@ function explainScenario(
   after: ScenarioResult | undefined,
 ): string[] {
   if (!before && after) return [`${id} is new: ${describeScenario(after)}, ${after.score} points`];
-  if (before && !after) return [`${id} is gone: ${before.score} points`];
+  if (before && !after) return [`${id} was removed: ${before.score} points`];
   if (!before || !after || before.score === after.score) return [];
   const was = describeScenario(before);
   const is = describeScenario(after);
@@ -45,8 +45,8 @@ function explainChange(
   before: ComparedGrade | undefined,
   after: ComparedGrade | undefined,
 ): string[] {
-  if (!before) return ['it has no older grade'];
-  if (!after) return ['it has no newer grade'];
+  if (!before) return ['no grade in the old table'];
+  if (!after) return ['no grade in the new table'];
   const [old = [], now = []] = [before, after].map(({ result }) => result?.scenarios ?? []);
   const find = (all: readonly ScenarioResult[], id: string) => all.find((one) => one.id === id);
   const ids = new Set([...old, ...now].map(({ id }) => id));
@@ -55,7 +55,7 @@ function explainChange(
   );
   return [
     ...[...ids].flatMap((id) => explainScenario(id, find(old, id), find(now, id))),
-    ...(was === is ? [] : [`late penalty and decisions: ${was} → ${is} points`]),
+    ...(was === is ? [] : [`late penalty and adjustments: ${was} → ${is} points`]),
   ];
 }
 

@@ -27,16 +27,16 @@ function judgeFile(
     problems.find((one) => one.path === '' || isWithin(one.path, path))?.text ??
     counted.find((one) => one.refused !== undefined)?.refused;
   if (refused !== undefined) return ['refused', refused];
-  if (counted.length > 0) return ['not used', 'No file of the graded program is in it.'];
+  if (counted.length > 0) return ['not used', 'Contains none of the graded files.'];
   const [id = ''] = wanted.map((lab) => lab.id).filter((one) => labs[one]);
   const doubt = owners.map(({ doubts }) => doubts.get(id)).find(Boolean);
   if (doubt) return ['in doubt', doubt];
   if (owners.some(({ tooLate }) => tooLate.get(id)?.includes(attempt)))
-    return ['not used', 'It is late, and an attempt before the deadline counts.'];
+    return ['not used', 'Submitted late; an on-time attempt counts instead.'];
   const later = owners.map(({ counting }) => counting.get(id)).find(Boolean);
   if (later) return ['superseded', `${showAttempt(later)} counts.`];
-  if (owners.length === 0) return ['not used', 'You have decided to leave it out.'];
-  if (labs[id]?.isUntouched) return ['not used', `It has only the skeletons of ${id}.`];
+  if (owners.length === 0) return ['not used', 'Excluded by the decisions file.'];
+  if (labs[id]?.isUntouched) return ['not used', `Contains only skeleton code for ${id}.`];
   return ['not used', explainAbsence(attempt.read, wanted)];
 }
 

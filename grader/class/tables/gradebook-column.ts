@@ -40,21 +40,20 @@ export function findGradebookColumn(roster: Roster, typed: string): number {
   const [column, other] = found;
   if (column === undefined) {
     const near = find((name) => name.includes(wanted));
-    const has = near.length > 0 ? `Did you mean ${list(near)}?` : `It has ${list(find(Boolean))}.`;
-    throw new UsageError(`No column of ${file} begins with the words ${quote(typed)}. ${has}`);
+    const has =
+      near.length > 0 ? `Did you mean ${list(near)}?` : `Its columns are ${list(find(Boolean))}.`;
+    throw new UsageError(`No column in ${file} begins with ${quote(typed)}. ${has}`);
   }
   if (other !== undefined)
     throw new UsageError(
-      `Several columns of ${file} begin with ${quote(typed)}: ${list(found)}. ` +
-        (exact.length > 0 ? 'Rename one of them.' : 'Type more of the name after --column.'),
+      `Several columns in ${file} begin with ${quote(typed)}: ${list(found)}. ` +
+        (exact.length > 0 ? 'Rename one of them.' : 'Pass more of the name to --column.'),
     );
   const isOfPerson = [...columns.ids, ...columns.names.flat()].includes(column);
   if (isOfPerson && rows.every((row) => isPointsPossible(row) || row[column]?.trim() || !row[0]))
-    throw new UsageError(`${list(found)} says who a student is. Name a column for grades.`);
+    throw new UsageError(`${list(found)} identifies students. Choose a grade column.`);
   if (/read only/.test(rows.find(isPointsPossible)?.[column] ?? ''))
-    throw new UsageError(
-      `Canvas computes ${list(found)} itself. Name the column of an assignment.`,
-    );
+    throw new UsageError(`Canvas computes ${list(found)} itself. Choose an assignment's column.`);
   return column;
 }
 

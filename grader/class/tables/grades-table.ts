@@ -3,12 +3,12 @@ import { describeStudent, type ClassList, type Student } from '../people/class-l
 import type { StudentRecord } from '../term/ledger.ts';
 import type { ClassGrades, StudentGrade } from '../term/settle-grades.ts';
 
-export const KEPT_GRADE = 'The grade is that of an earlier submission.';
+export const KEPT_GRADE = 'The grade is from an earlier submission.';
 
 export const describeMark = ({ mark, score }: StudentGrade): string[] =>
   mark === undefined || score === undefined
     ? []
-    : [`The cell keeps "${mark}"; the score would be ${score}.`];
+    : [`Kept the manual grade "${mark}"; the computed score is ${score}.`];
 
 /** @param student undefined for somebody of whom only the ledger knows */
 export function composeRemarks(

@@ -52,7 +52,7 @@ function findPlaces(change: Change, { people, owners }: Owners, memory: Memory):
     );
     if (owner && !other) return owner.place;
     throw new UsageError(
-      `${change.place}: ${quote(name)} is not exactly one student of the table.`,
+      `${change.place}: ${quote(name)} doesn't match exactly one student in the table.`,
     );
   });
 }
@@ -74,8 +74,8 @@ export function findChanges(
   for (const change of decisions.changes) {
     if (change.lab === '' && !isOnlyColumn)
       throw new UsageError(
-        `${change.place} could be for several labs. Under "lab", write one, ` +
-          `such as ${columns[0]?.name}.`,
+        `${change.place} could apply to several labs. Under "lab", enter a column such as ` +
+          `${columns[0]?.name}.`,
       );
     const part = columns.find((column) => isFor(change, column, false));
     if (columns.some((column) => isFor(change, column)))
@@ -83,14 +83,14 @@ export function findChanges(
     else if (!part) others.add(quote(change.lab));
     else
       decisions.remarks.push(
-        `${change.place} is not used: points are for one column. If they are for this one, ` +
-          `write ${part.name} under "lab".`,
+        `${change.place} was ignored: a score adjustment must name a single column. To apply ` +
+          `it to this run, enter ${part.name} under "lab".`,
       );
   }
   const names = columns.map(({ name }) => name).join(', ');
   if (others.size > 0)
     decisions.remarks.push(
-      `This run grades ${names}, so it does not use the decisions for ${[...others].join(', ')}.`,
+      `This run grades ${names}, so it ignores the decisions for ${[...others].join(', ')}.`,
     );
   return changes;
 }
@@ -114,7 +114,7 @@ export function explainExtension(
   const passed = grades
     .flatMap((one) => (one.lab === column.lab && one.column !== column.name && one.rule.due) || [])
     .filter((other) => other.time !== due.time && isBefore(other, own) && isBefore(due, own));
-  const text = `${change.place} could be for several deadlines. Under "lab", name a column.`;
+  const text = `${change.place} could apply to several deadlines. Under "lab", enter a column.`;
   if (passed.some((other) => isBefore(due, other))) throw new UsageError(text);
   return passed.length > 0 ? [text] : [];
 }
@@ -160,10 +160,10 @@ export function findDecidedTime(
   const rival = others.find((one) => toInstant(one[field] ?? time) !== toInstant(time));
   if (rival)
     throw new UsageError(
-      `${rival.place} names another time for this student than ${first.place.replace('L', 'l')}.`,
+      `${rival.place} and ${first.place.replace('L', 'l')} give different times for one student.`,
     );
   if (columns.every((column) => [first, ...others].some((one) => isFor(one, column)))) return time;
   throw new UsageError(
-    `${first.place} is for only one of these parts. Grade each in a run of its own.`,
+    `${first.place} applies to only one of these parts. Grade each part in a separate run.`,
   );
 }

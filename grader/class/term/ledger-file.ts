@@ -19,7 +19,7 @@ function parseLedger(file: string): Ledger | undefined {
   const { format } = Object(value) as { format?: unknown };
   if (typeof format === 'number' && format > FORMAT)
     throw new UsageError(
-      `${file} is in a newer format. A newer course has written it: update the course.`,
+      `${file} was written in a newer format by a later version of the course. Update the course.`,
     );
   return Ledger.safeParse(value).data;
 }
@@ -38,8 +38,8 @@ export function readLedger(files: LedgerFiles): Ledger | undefined {
   // A loss of power can leave a file that was just written empty, or full of zero bytes.
   if (ledger || /^\0*$/.test(String(readBytes(files.ledger) ?? ''))) return ledger;
   throw new UsageError(
-    `${files.ledger} is damaged. Move it away, and type the same command again: the grades are ` +
-      'then taken from the table and its .jsonl.',
+    `${files.ledger} is damaged. Move it elsewhere and rerun the command to recover the grades ` +
+      'from the table and its .jsonl file.',
   );
 }
 

@@ -99,11 +99,11 @@ function pickStudent({ student, download, roster, decisions }: TermRequest) {
   );
   if (own.length === 0)
     throw new UsageError(
-      `${quote(student)} is not exactly one student. Write a login or a number after --student.`,
+      `${quote(student)} doesn't match exactly one student. Pass a login or ID to --student.`,
     );
   const attempts = new Set(own.flatMap((one) => one.attempts));
   if (attempts.size > 0) return { own: [...attempts], picked: own.map(({ place }) => place) };
-  throw new UsageError(`The download has no submission that is certainly of ${own[0]?.label}.`);
+  throw new UsageError(`No submission in the download could be matched to ${own[0]?.label}.`);
 }
 
 /** A table of 1.1.0 or before, or no table at all. */
@@ -174,8 +174,8 @@ function readTable(request: TermRequest) {
   if (request.ledger && bytes?.some(Boolean) && !readEdits(ledger, bytes, roster?.sheet.encoding)) {
     const names = [...ledger.layout.ids, ...ledger.layout.name].map((key) => quote(showKey(key)));
     throw new UsageError(
-      `${files.table} no longer has a column that says who a student is: ${names.join(', ')}. ` +
-        'Put one back, or move the table away to have it written again.',
+      `${files.table} no longer has any column that identifies students: ${names.join(', ')}. ` +
+        'Restore one of them, or move the table elsewhere to regenerate it.',
     );
   }
   return { layout, people, columns, bytes, pins, ledger };
@@ -229,7 +229,8 @@ export function openTerm(request: TermRequest): Term {
   const rounding = roster ? explainRounding(roster) : [];
   const unplaced = new Set(people.flatMap(({ name }, row) => (records.has(row) ? [] : name)));
   const lost = ledger.students.find((one) => one.stranger && unplaced.has(one.person.name));
-  if (rounding[0] && lost) throw new UsageError(`${lost.label} has lost their row. ${rounding[0]}`);
+  if (rounding[0] && lost)
+    throw new UsageError(`${lost.label} no longer matches a roster row. ${rounding[0]}`);
   const { memory, attempts, found, picked } = placeAttempts(request, table, records);
   const replaced = takeRows(records, roster, layout);
 
@@ -270,7 +271,9 @@ function explainDeadlines(
   const present = list.students.filter(({ attempts }) => !attempts.every(isAbsent));
   const hasDue = present.some(({ place }) => changes.get(place)?.some(({ due }) => due));
   if (rule.late === undefined)
-    return hasDue ? ['The decisions have a deadline, but without --late it changes no score.'] : [];
+    return hasDue
+      ? ['The decisions file has an extension, but it has no effect on scores without --late.']
+      : [];
   return present.flatMap(({ place, times }) =>
     (changes.get(place) ?? []).flatMap((line) =>
       columns.flatMap((one) => explainExtension(line, one, rule.due, grades, times.get(one.lab))),

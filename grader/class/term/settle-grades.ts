@@ -46,20 +46,22 @@ function applyChanges(
     if (!change) continue;
     if (score === undefined && !change.isTotal) {
       problems.push(
-        `${place} changes a score, but there is none. To give one, write "to ` +
+        `${place} adjusts a score, but the student has none. To set a score, enter "to ` +
           `${Math.abs(change.amount)}".`,
       );
       continue;
     }
     const next = roundPoints(change.amount + (change.isTotal ? 0 : (score ?? 0)));
     notes.push(
-      `Changed by the instructor, ${score ?? 'no score'} → ${next}: ` +
+      `Adjusted by the instructor, ${score ?? 'no score'} → ${next}: ` +
         `${note.replace(/(?<![.!?])$/, '.')}`,
     );
     score = next;
   }
   if (notes.length > 0 && score !== undefined && score > (of ?? Infinity))
-    problems.push(`The decisions make ${score} points of ${of}. A number without "to" is added.`);
+    problems.push(
+      `The adjusted score is ${score} out of ${of}. A number without "to" is added to the score.`,
+    );
   return { score, notes, problems };
 }
 
@@ -67,13 +69,13 @@ function describeDeadline({ times, tooLate }: Student, lab: string): string[] {
   const { due, isOwnDue } = times.get(lab) ?? {};
   const late = (tooLate.get(lab) ?? []).map(showAttempt).join(', ');
   return [
-    ...(isOwnDue && due ? [`Own deadline: ${formatMoment(due)}.`] : []),
-    ...(late ? [`The last attempt before the deadline counts, not the late ${late}.`] : []),
+    ...(isOwnDue && due ? [`Individual deadline: ${formatMoment(due)}.`] : []),
+    ...(late ? [`The last on-time attempt counts, not ${late} (late).`] : []),
   ];
 }
 
 const describeMissing = (attempt: Attempt): string =>
-  `${showAttempt(attempt)} counts, but has no grade: grade the download that has it.`;
+  `${showAttempt(attempt)} counts but hasn't been graded. Grade the download that contains it.`;
 
 type Settling = {
   readonly term: Term;

@@ -78,7 +78,10 @@ function readEvent(map: EdnMap, position: number): HistoryEvent[] {
   if (!TYPES.includes(type)) throw refuse(map, `needs one of :${TYPES.join(', :')} as its :type`);
   if (!Object.hasOwn(OPS, f)) {
     const known = `:${Object.keys(OPS).join(', :')}`;
-    throw refuse(map, `has :f ${formatEdn(readField(map, 'f'))}. The checker knows only ${known}`);
+    throw refuse(
+      map,
+      `has :f ${formatEdn(readField(map, 'f'))}. The checker supports only ${known}`,
+    );
   }
   return [{ ...map, position, client: `process ${formatEdn(process)}`, type, f }];
 }
@@ -90,12 +93,15 @@ function pairEvents(events: readonly HistoryEvent[]): Call[] {
     const call = open.get(event.client);
     if (event.type === 'invoke') {
       if (call)
-        throw refuse(event, `invokes ${event.client}, which is still in line ${call.invoke.line}`);
+        throw refuse(
+          event,
+          `invokes ${event.client}, whose call on line ${call.invoke.line} is still pending`,
+        );
       calls.push({ invoke: event });
       open.set(event.client, calls.at(-1) as Call);
     } else {
       if (call?.invoke.f !== event.f)
-        throw refuse(event, `ends a :${event.f} that ${event.client} has not invoked`);
+        throw refuse(event, `completes a :${event.f} that ${event.client} has not invoked`);
       call.end = event;
       open.delete(event.client);
     }
@@ -128,7 +134,7 @@ function readAnswer({ invoke, end }: Required<Call>, keys: KeyPlace): Edn {
   if (!isRead && (end.fields.get('value') ?? null) === null) return null;
   const [asked, told] = [readKeyAndValue(invoke, keys), readKeyAndValue(end, keys)];
   if (formatEdn(isRead ? asked[0] : asked) !== formatEdn(isRead ? told[0] : told))
-    throw refuse(end, `has another key or value than its :invoke in line ${invoke.line}`);
+    throw refuse(end, `has a different key or value from its :invoke on line ${invoke.line}`);
   return told[1];
 }
 
@@ -150,10 +156,10 @@ function readCall({ invoke, end }: Call, keys: KeyPlace): RecordedOperation {
   if (op === 'get' || op === 'put')
     return { op, value: readValue(op === 'get' ? answer : input), ...facts };
   if (op === 'append') {
-    if (typeof input !== 'string') throw refuse(invoke, 'appends something that is not a text');
+    if (typeof input !== 'string') throw refuse(invoke, 'appends a value that is not a string');
     return { op, value: { text: input, kind: 'text' }, ...facts };
   }
-  if (!isPair(input)) throw refuse(invoke, 'is a :cas, and needs [expected new]');
+  if (!isPair(input)) throw refuse(invoke, 'is a :cas, which needs [expected new]');
   const [expected, value] = [readValue(input[0]), readValue(input[1])];
   return { op: 'cas', expected, value, succeeded: ok && true, ...facts };
 }
@@ -173,8 +179,8 @@ function assertFields(calls: readonly Call[], keys: KeyPlace): void {
   if (first)
     throw refuse(
       first.invoke,
-      `has :${unread.field}, which is not read. If it tells keys apart, write it into :key; ` +
-        'if not, leave it out',
+      `has the unsupported field :${unread.field}. If it distinguishes keys, move it into ` +
+        ':key; otherwise remove it',
     );
   for (const { end } of calls) {
     if (end?.type !== 'ok') continue;
@@ -188,7 +194,10 @@ function assertFields(calls: readonly Call[], keys: KeyPlace): void {
         return value !== false && !(isEmptyRead && /not.?(found|exist)/i.test(formatEdn(value)));
       }) ?? [];
     if (name !== undefined)
-      throw refuse(end, `is :ok, but has :${name}, which is not read. Let :type say the outcome`);
+      throw refuse(
+        end,
+        `is :ok, but has the unsupported field :${name}. Use :type for the outcome`,
+      );
   }
 }
 
@@ -219,7 +228,7 @@ function readLog(text: string): EdnMap[] {
     const [, process, type, f, rest = ''] = LOG_LINE.exec(line) ?? [];
     const place = { line: i + 1, fields: new Map() };
     if (process === undefined && LIKE_EVENT.test(line) && !line.includes('nemesis'))
-      throw refuse(place, 'looks like an event, but not like "3 :invoke :write 1"');
+      throw refuse(place, `looks like an event, but isn't in the form "3 :invoke :write 1"`);
     if (process === undefined) return [];
     if (type === ':invoke' && rest.trim().includes('\t'))
       throw refuse(place, 'has more than one value');
@@ -234,9 +243,11 @@ export function readJepsenHistory(text: string): RecordedHistory {
   const isEdn = /^[;#{[(]/.test(text.trimStart());
   const events = (isEdn ? readEdnMaps(text) : readLog(text)).flatMap(readEvent);
   if (events.length === 0)
-    throw new HistoryError("it has no operations, in our JSON, or in Jepsen's EDN or log");
+    throw new HistoryError(
+      "no operations found. Expected the course's JSON format, Jepsen EDN or a Jepsen log",
+    );
   const early = findStepBack(events, 'index');
-  if (early) throw refuse(early, 'is not in the order of :index');
+  if (early) throw refuse(early, 'is out of :index order');
   const calls = pairEvents(events);
   const hasKeyField = events.some(({ fields }) => fields.has('key'));
   const keys = hasKeyField ? 'field' : calls.some(hasKeyInValue) ? 'value' : 'none';

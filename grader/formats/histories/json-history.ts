@@ -14,22 +14,22 @@ import { findUnreadKey, isNamedLikeKey, OTHER_OUTCOME } from './unread-fields.ts
 /** Says "is missing" if it is, and else what must stand there. */
 const expecting = (what: string) => ({
   error: ({ input }: { readonly input?: unknown }) =>
-    input === undefined ? `${what} is missing` : `${what} must stand here`,
+    input === undefined ? `${what} is missing` : `expected ${what}`,
 });
 
 const number = z.instanceof(LosslessNumber, expecting('a number'));
-const name = z.union([z.string(), number], expecting('a text or a number'));
-const value = z.union([name, z.null()], expecting('a text, a number or null'));
+const name = z.union([z.string(), number], expecting('a string or a number'));
+const value = z.union([name, z.null()], expecting('a string, a number or null'));
 const common = {
   client: name,
   key: name.optional(),
   call: number,
-  return: z.union([number, z.null()], expecting('a number, or null for an unknown outcome,')),
+  return: z.union([number, z.null()], expecting('a number (or null for an unknown outcome)')),
 };
 const operation = z.discriminatedUnion('op', [
   z.looseObject({ ...common, op: z.literal('get'), output: value.optional() }),
   z.looseObject({ ...common, op: z.literal('put'), input: value }),
-  z.looseObject({ ...common, op: z.literal('append'), input: z.string(expecting('a text')) }),
+  z.looseObject({ ...common, op: z.literal('append'), input: z.string(expecting('a string')) }),
   z.looseObject({
     ...common,
     op: z.literal('cas'),
@@ -61,18 +61,18 @@ const listUnread = (one: Operation): Map<string, string> =>
 function findProblem(one: Operation, hasKeys: boolean): string | undefined {
   const fields = Object.keys(one);
   const otherKey = one.key === undefined && fields.find(isNamedLikeKey);
-  if (otherKey) return `has "${otherKey}", but no "key": name its key "key"`;
+  if (otherKey) return `has "${otherKey}", but no "key": rename the field to "key"`;
   if (hasKeys && one.key === undefined) return 'has no "key", but other operations have one';
   if (one.return === null) return undefined;
-  if (compareNumber(one.return.value, one.call.value) < 0) return 'returned before its call';
+  if (compareNumber(one.return.value, one.call.value) < 0) return 'returned before it was called';
   const isRead = one.op === 'get' || one.op === 'cas';
   if (isRead && one.output === undefined)
     return `is a ${one.op} that has returned, but has no "output"`;
   const outcome = fields.find((field) => OTHER_OUTCOME.test(field));
   if (outcome === undefined && (isRead || one.output !== false)) return undefined;
   return (
-    `has "${outcome ?? 'output'}", which is not read. Leave out an operation that has failed, ` +
-    'and write "return": null if nobody knows its outcome'
+    `has the unsupported field "${outcome ?? 'output'}". Omit failed operations, and use ` +
+    '"return": null for an unknown outcome'
   );
 }
 
@@ -109,7 +109,7 @@ function parseJson(text: string): unknown {
   } catch (error) {
     const { message } = error as Error;
     const findLine = (_: string, position: string): string =>
-      `in line ${text.slice(0, Number(position)).split('\n').length}`;
+      `on line ${text.slice(0, Number(position)).split('\n').length}`;
     throw new HistoryError(`it is not JSON: ${message.replace(/at position (\d+)/, findLine)}`);
   }
 }
@@ -119,10 +119,10 @@ export function readJsonHistory(text: string): RecordedHistory {
   const { success, data, error } = historyFile.safeParse(parseJson(text));
   if (!success) {
     const [issue] = error.issues;
-    throw new HistoryError(`at ${issue?.path.join('.') || 'its top'}, ${issue?.message}`);
+    throw new HistoryError(`at ${issue?.path.join('.') || 'the top level'}, ${issue?.message}`);
   }
   const initial = Object.keys(data).find((field) => /^init/i.test(field));
-  if (initial) throw new HistoryError(`"${initial}" is not read. Type --initial VALUE instead`);
+  if (initial) throw new HistoryError(`"${initial}" is not supported. Use --initial VALUE instead`);
   const hasKeys = data.ops.some(({ key }) => key !== undefined);
   for (const [index, one] of data.ops.entries()) {
     const problem = findProblem(one, hasKeys);
@@ -131,8 +131,8 @@ export function readJsonHistory(text: string): RecordedHistory {
   const unread = findUnreadKey(data.ops.map(listUnread), hasKeys);
   if (unread)
     throw new HistoryError(
-      `operation ${unread.index} has "${unread.field}", which is not read. If it tells keys ` +
-        'apart, write it into "key"; if not, leave it out',
+      `operation ${unread.index} has the unsupported field "${unread.field}". If it ` +
+        'distinguishes keys, move it into "key"; otherwise remove it',
     );
   return {
     format: 'json',

@@ -34,25 +34,26 @@ function* listDoubts(
   if ((model ?? history.model) === undefined && texts.has(''))
     yield {
       model: 'kv',
-      question: 'whether "" means nothing. If so, type --model kv, and else --model register',
+      question:
+        'whether "" means a missing value. If so, use --model kv; otherwise use --model register',
     };
   const twin = values.find(({ kind, text }) => kind !== 'text' && texts.has(text))?.text;
   if (twin !== undefined)
     yield {
       keepsKinds: true,
-      question: `whether ${twin} and "${twin}" are the same. Write equal values in one way`,
+      question: `whether ${twin} and "${twin}" are equal. Write equal values the same way`,
     };
   if (history.hasOtherTimeOrder)
     yield {
       usesTimes: true,
-      question: 'whether the order of the lines counts, or that of :time. Sort the lines by :time',
+      question: 'whether events are ordered by line or by :time. Sort the lines by :time',
     };
   // Many tests of Jepsen begin with 0, and their histories do not say so.
   const mayBeginWithZero = history.format === 'jepsen' && initial === undefined;
   if (mayBeginWithZero && status === 'no' && values.some(({ text }) => text === '0'))
     yield {
       initial: { text: '0', kind: 'number' },
-      question: 'whether a key begins with 0. If so, type --initial 0, and else --initial nil',
+      question: 'whether keys start at 0. If so, use --initial 0; otherwise use --initial nil',
     };
 }
 

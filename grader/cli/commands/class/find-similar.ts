@@ -54,10 +54,10 @@ export function describeGroup(group: readonly SimilarPair[]): string[] {
     return [`${who}: the same messages in ${pair.same.length} of ${pair.compared} scenarios`];
   const shares = group.map((one) => Math.floor(100 * shareOf(one)));
   const [least, most] = [Math.min(...shares), Math.max(...shares)];
-  const range = least === most ? `${most} %` : `${least} to ${most} %`;
+  const range = least === most ? `${most}%` : `${least} to ${most}%`;
   const pairs = group.toSorted((a, b) => shareOf(b) - shareOf(a));
   return [
-    `${who}: pair by pair, the same messages in ${range} of the scenarios`,
+    `${who}: each pair below sends the same messages in ${range} of the scenarios`,
     ...pairs.flatMap((one) => describeGroup([one])).map((line) => `    ${line}`),
   ];
 }
@@ -74,9 +74,9 @@ export async function similarCommand(
     flags,
   );
   if (!target || (rest.length === 0 && flags.only === undefined))
-    throw new UsageError('Name a lab: npm run class similar SUBMISSIONS/ lab1');
+    throw new UsageError('Specify a lab: npm run class similar SUBMISSIONS/ lab1');
   const { lab } = target;
-  if (target.pieces) throw new UsageError('Name a lab or one part of it, such as lab3a.');
+  if (target.pieces) throw new UsageError('Specify a lab or a single part, such as lab3a.');
   const { found } = await readClass(download, [target]);
   const { handIns } = listClass(
     found,
@@ -98,13 +98,14 @@ export async function similarCommand(
       showProgress(i + 1, chosen.length, handIn.student);
     }
     const unread = all.filter(([, behaviours]) => behaviours.size === 0).map(([name]) => name);
-    if (unread.length > 0) print(`Not compared, because they cannot be read: ${unread.join(', ')}`);
+    if (unread.length > 0) print(`Skipped these unreadable submissions: ${unread.join(', ')}`);
     const pairs = findSimilarPairs(all);
     print(...groupPairs(pairs).flatMap(describeGroup));
     print(
       pairs.length > 0
-        ? 'Read the programs before you conclude anything: correct programs can behave alike.'
-        : `No two of ${chosen.length} submissions behave alike in half of the scenarios.`,
+        ? 'Read the code before drawing conclusions: correct programs can behave alike.'
+        : `No two of the ${chosen.length} submissions behave alike in at least half of the ` +
+            'scenarios.',
     );
     return 0;
   } finally {

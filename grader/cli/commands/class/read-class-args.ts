@@ -39,11 +39,11 @@ export type ClassSources = {
 /** The folder or archive with the submissions. @throws UsageError */
 export function findDownload(typed: string | undefined): string {
   if (typed === undefined)
-    throw new UsageError('Name the folder of submissions: npm run class -- SUBMISSIONS/');
+    throw new UsageError('Specify the submissions folder: npm run class -- SUBMISSIONS/');
   const file = resolveTypedPath(typed);
   if (!fs.existsSync(file)) throw new UsageError(`There is no folder or archive ${typed}.`);
   if (fs.statSync(file).isDirectory() || withoutArchiveEnd(file) !== file) return file;
-  throw new UsageError(`${typed} is not a folder, a zip or a tar.gz with submissions.`);
+  throw new UsageError(`${typed} is not a folder, zip or tar.gz of submissions.`);
 }
 
 /** Reads a download, and says which of the labs get a column. @throws UsageError */
@@ -67,8 +67,8 @@ export async function readClass(
   if (found.attempts.length > 0) return { found, wanted: taken };
   const odd = found.others.filter(({ isOdd }) => isOdd).map((one) => quote(one.path));
   throw new UsageError(
-    `${download} has no submissions: it needs a folder or a zip for each student.` +
-      (odd.length > 0 ? ` It has files such as ${odd.slice(0, 3).join(', ')}.` : ''),
+    `No submissions found in ${download}. Expected a folder or zip for each student.` +
+      (odd.length > 0 ? ` It contains files such as ${odd.slice(0, 3).join(', ')}.` : ''),
   );
 }
 
@@ -81,7 +81,7 @@ function joinTargets(targets: readonly GradeTarget[]): ClassTarget {
   const [first, other] = targets;
   if (!first || targets.some(({ lab }) => lab !== first.lab))
     throw new UsageError(
-      'A column takes the scores of one lab: npm run class -- SUBMISSIONS/ lab3',
+      'A column can hold scores for only one lab: npm run class -- SUBMISSIONS/ lab3',
     );
   if (!other && first.step === undefined) return first;
   const { lab } = first;
@@ -132,7 +132,7 @@ export function readTargets(
 export function readSettings({ only, salt, seeds, base = 'mine' }: Flags<'class'>): GradeSettings {
   if (base !== 'solution' && base !== 'mine')
     throw new UsageError(
-      `In a class, --base is solution, or mine for each student's own labs, not "${base}".`,
+      `For a class, --base must be solution or mine (each student's own labs), not "${base}".`,
     );
   return {
     ...(only !== undefined && !namesTarget(only) && { only }),
@@ -156,7 +156,7 @@ export function readLateRule({ due: typed, late, reports }: Flags<'class'>): Lat
     );
   if ((late ?? reports) !== undefined) return { due, late };
   throw new UsageError(
-    '--due needs --reports, which shows lateness, or --late, which changes scores.',
+    '--due requires --reports (to show who was late) or --late (to apply a penalty).',
   );
 }
 
@@ -171,23 +171,21 @@ export function findDecisions(
   const isMissing = !fs.existsSync(file);
   if (isMissing && earlier)
     throw new UsageError(
-      `There is no file ${file}, but the table was made with the decisions of ${earlier}. Name ` +
-        'them after --decisions. To drop all decisions, empty that file.',
+      `Can't find ${file}, and this table was last graded with the decisions in ${earlier}. ` +
+        `Pass the file's location with --decisions, or use an empty file to discard all decisions.`,
     );
   if (isMissing)
     return {
       file,
       remarks:
-        typed === undefined
-          ? []
-          : [`There is no file ${typed}, so nothing is decided, and no team is known.`],
+        typed === undefined ? [] : [`Can't find ${typed}, so no decisions or teams were loaded.`],
     };
   const isOther = Boolean(earlier) && earlier !== file;
   const remarks = [
     ...(file === files.decisions
       ? []
-      : [`The decisions are those of ${file}, as in the run before.`]),
-    ...(isOther ? [`The decisions of ${earlier} no longer apply to this table.`] : []),
+      : [`Using the decisions in ${file}, as in the previous run.`]),
+    ...(isOther ? [`The decisions in ${earlier} no longer apply to this table.`] : []),
   ];
   return { file, remarks };
 }
@@ -200,9 +198,7 @@ export function readColumn(
 ) {
   if (column === undefined || !roster) return undefined;
   if (targets > 1)
-    throw new UsageError(
-      '--column takes the scores of one lab: npm run class -- SUBMISSIONS/ lab3',
-    );
+    throw new UsageError('--column requires a single lab: npm run class -- SUBMISSIONS/ lab3');
   return findGradebookColumn(roster, column);
 }
 
@@ -210,7 +206,5 @@ export function readColumn(
 export function openTable(typed: string): { files: ClassFiles; journal: Journal } {
   const files = nameClassFiles(resolveTypedPath(typed));
   if (fs.existsSync(files.journal)) return { files, journal: new Journal(files.journal) };
-  throw new UsageError(
-    `There is no file ${files.journal}: npm run class writes it beside ${typed}.`,
-  );
+  throw new UsageError(`Can't find ${files.journal}, which npm run class writes next to ${typed}.`);
 }

@@ -16,7 +16,7 @@ export function describeFlags(flags: Flags<'class'>, { due, late }: LateRule): C
 const show = (flag: string, { [flag]: value }: Cells): string =>
   value ? `--${flag} ${value.includes(' ') ? `"${value}"` : value}` : `no --${flag}`;
 
-const NO_SALT = 'This run has no --salt. If the earlier ones had one, type it once more.';
+const NO_SALT = 'This run has no --salt. If earlier runs used a salt, pass it again.';
 
 /** @param names the columns of this run, if no `--column` joins them */
 export function recallFlags(
@@ -45,8 +45,10 @@ export function recallFlags(
   const kept = (['salt', 'column'] as const).filter((flag) => flags[flag] !== typed[flag]);
   const others = Object.keys({ ...old, ...now }).filter((flag) => old[flag] !== now[flag]);
   const remarks = [
-    ...kept.map((flag) => `This run keeps the --${flag} of the run before.`),
-    ...others.map((one) => `The run before had ${show(one, old)}, but this has ${show(one, now)}.`),
+    ...kept.map((flag) => `Reusing --${flag} from the previous run.`),
+    ...others.map(
+      (one) => `The previous run used ${show(one, old)}; this run uses ${show(one, now)}.`,
+    ),
     ...(saved && !known && flags.salt === undefined ? [NO_SALT] : []),
   ];
   return { flags, remarks };

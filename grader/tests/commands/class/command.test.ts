@@ -35,7 +35,7 @@ test('a class is graded, and a second time only what has changed', async () => {
     parseCsv(fs.readFileSync(out, 'utf8')).map((row) => [row[1], row[2], row[3] !== '']);
 
   const first = await run(...args);
-  expect(first.lines.at(-1)).toContain('2 submissions, 2 new grades, 0 refused, 0 not graded');
+  expect(first.lines.at(-1)).toContain('2 submissions, 2 new grades, 0 rejected, 0 not graded');
   expect(readScores()).toEqual([
     ['Login', '1a-first-call', true],
     ['mary', '', false],
@@ -72,9 +72,9 @@ test('a file that the command did not write is not overwritten', async () => {
   const list = 'Name,Login,remarks\nAda,ada,\n';
   fs.writeFileSync(roster, list);
   const grading = run(path.join(top, 'submissions'), '--out', roster, ...SHORT);
-  await expect(grading).rejects.toThrow('exists, and npm run class did not write it, or');
+  await expect(grading).rejects.toThrow('exists, but npm run class did not write it, or');
   const both = run(path.join(top, 'submissions'), '--out', roster, '--roster', roster, ...SHORT);
-  await expect(both).rejects.toThrow('--out and --roster name the same file.');
+  await expect(both).rejects.toThrow('--out and --roster are the same file.');
   expect(fs.readFileSync(roster, 'utf8')).toBe(list);
   fs.rmSync(top, { recursive: true });
 });
@@ -105,7 +105,7 @@ test('a zero has a remark that says why', async () => {
   };
   expect(await gradeClient()).toEqual([
     0,
-    'No points: nothing is written that a scenario could run.',
+    'No points: none of the graded steps has been implemented.',
   ]);
   const thrower = "export const createClient = () => { throw new Error('no'); };";
   expect(await gradeClient('export const createClient = () => {}}')).toEqual([
@@ -114,7 +114,7 @@ test('a zero has a remark that says why', async () => {
   ]);
   expect(await gradeClient(thrower)).toEqual([
     0,
-    'No points: 1 of 1 scenarios fail, first 1a-first-call: breaks the rule no-throw.',
+    'No points: 1 of 1 scenarios fail, starting with 1a-first-call: breaks the rule no-throw.',
   ]);
 });
 
@@ -156,7 +156,7 @@ test('a file that was not handed in costs only what belongs in it', async () => 
   expect(await gradeScenario('1d-intent')).toMatchObject({
     score: 0,
     remarks: [
-      'No points: nothing is written that a scenario could run.',
+      'No points: none of the graded steps has been implemented.',
       "durable-client.ts was not handed in. The course's skeleton took the place of each missing " +
         'file, so what belongs there counts as not written.',
     ],
@@ -168,7 +168,7 @@ test('a renamed copy behaves like its original', async () => {
   const top = makeClass({ ada: unchanged, eve: renamed });
   const { lines } = await run('similar', path.join(top, 'submissions'), '--only', '1b-ghost');
   expect(lines).toContain(
-    'the solution, ada and eve: pair by pair, the same messages in 100 % of the scenarios',
+    'the solution, ada and eve: each pair below sends the same messages in 100% of the scenarios',
   );
   fs.rmSync(top, { recursive: true });
 });

@@ -150,7 +150,7 @@ describe.for(DATABASES)('on $name', (one) => {
       const patience = { maxAnswerMs: 500, maxLostMs: 500, say };
       const paused = pause(database.pid(), 6000);
       expect(await runTasks([createTask(503)], patience)).toEqual([
-        'the queue cannot be reached: it does not answer',
+        'the queue cannot be reached: the request timed out',
       ]);
       await paused;
       await database.crash();

@@ -54,7 +54,7 @@ test('pairs that have somebody in common are one group', () => {
   });
   const pairs = [pair('a', 'b', 20), pair('c', 'd', 19), pair('e', 'f', 18), pair('b', 'c', 11)];
   expect(groupPairs(pairs).flatMap(describeGroup)).toEqual([
-    'a, b, c and d: pair by pair, the same messages in 55 to 100 % of the scenarios',
+    'a, b, c and d: each pair below sends the same messages in 55 to 100% of the scenarios',
     '    a and b: the same messages in 20 of 20 scenarios',
     '    c and d: the same messages in 19 of 20 scenarios',
     '    b and c: the same messages in 11 of 20 scenarios',

@@ -55,13 +55,13 @@ test('a decision can leave out one of two programs, and one about nothing is nam
   });
   const { rows, said } = await runClass(top);
   expect(rows.map(String)).toEqual(['ada,7,', 'bo,7,']);
-  expect(said).toMatch(/not in the download:\n {2}Line 4 of .*: "adda"/);
+  expect(said).toMatch(/nothing in the download:\n {2}Line 4 of .*: "adda"/);
 });
 
 test.each([
-  ['submission,students\nteam,oquen + nobody\n', /Line 2 of .*"nobody" is not exactly one/],
-  ['submission,students\nteam,Ilka Brandvold\n', /"Ilka Brandvold" is not exactly one/],
-  ['submission,students\nteam,oquen\nteam,tmarsk\n', /Line 3 .* a second time/],
+  ['submission,students\nteam,oquen + nobody\n', /Line 2 of .*"nobody" doesn't match exactly one/],
+  ['submission,students\nteam,Ilka Brandvold\n', /"Ilka Brandvold" doesn't match exactly one/],
+  ['submission,students\nteam,oquen\nteam,tmarsk\n', /Line 3 .* an earlier decision/],
   ['team,oquen\n', /must begin with this line/],
 ])('a wrong file stops the grading, and stays as it is: %#', async (text, sentence) => {
   const top = start(text);

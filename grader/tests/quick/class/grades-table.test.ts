@@ -55,7 +55,7 @@ test('each student of the roster has one row, in its order, and others follow', 
     ['Bert', 'bert', '', '', 'lab1: not graded: no memory'],
     ['Ada, Countess', 'ada', '7', '', ''],
     ['Mary', 'mary', '', '', ''],
-    ['', 'zed', '', '', expect.stringMatching(/^It has no files of a lab.* Not on the roster.$/)],
+    ['', 'zed', '', '', expect.stringMatching(/^No lab files found.* Not on the roster.$/)],
   ]);
 });
 
@@ -65,8 +65,8 @@ test('a student whose newest submission is refused keeps the grade, with a remar
   writeFiles(top, { 'in/ada.zip': 'half' });
   const { rows, said } = await runClass(top);
   const why = 'The zip "ada.zip" is damaged, or is not a zip.';
-  expect(rows).toEqual([['ada', '7', `${why} The grade is that of an earlier submission.`]]);
-  expect(said).toContain('The grade is that of an earlier submission:\n  ! ada: lab1');
+  expect(rows).toEqual([['ada', '7', `${why} The grade is from an earlier submission.`]]);
+  expect(said).toContain('The grade is from an earlier submission:\n  ! ada: lab1');
 });
 
 test('a table and a journal of version 1.0.0 are continued under the same names', async () => {
@@ -100,10 +100,10 @@ test('a grade that the journal has lost stays in the table', async () => {
     const { scores, said, read } = await runClass(top);
     expect(scores).toEqual(['7', '8']);
     expect(read('grades.before.csv')[1]).toEqual(['ada', '7', '']);
-    expect(said).toContain('is kept as grades.before.csv');
+    expect(said).toContain('was saved as grades.before.csv');
     expect(/Line 2 of .* cannot be read/.test(said)).toBe(rest !== '');
     expect(fs.readFileSync(`${top}/grades.jsonl`, 'utf8')).toContain(`${first}\n${rest}`);
-    expect((await runClass(top)).said).not.toContain('is kept as');
+    expect((await runClass(top)).said).not.toContain('was saved as');
   }
 });
 
@@ -111,7 +111,7 @@ test('a journal of a newer format stops the command before it writes anything', 
   const line = { student: 'ada', column: 'lab1', key: '0', result: { ...result(3), bonus: 1 } };
   for (const newer of [JSON.stringify(line), '{"format":2}']) {
     const top = makeFolder({ 'in/ada.zip': work(7), 'grades.jsonl': newer });
-    await expect(runClass(top)).rejects.toThrow(/Line 1 of .* update the course/);
+    await expect(runClass(top)).rejects.toThrow(/Line 1 of .* Update the course/);
     expect(fs.readdirSync(top).toSorted()).toEqual(['grades.jsonl', 'in']);
     expect(fs.readFileSync(`${top}/grades.jsonl`, 'utf8')).toBe(newer);
   }
@@ -126,7 +126,9 @@ test('a table that is locked during the grading costs no grade, and gets a sente
     onTestFinished(() => locked.mockRestore());
     for (const task of tasks) onEnd(task, result(5));
   };
-  await expect(runClass(top, { runTasks })).rejects.toThrow('has it open, close the file.');
+  await expect(runClass(top, { runTasks })).rejects.toThrow(
+    'Close it if a spreadsheet program has it open.',
+  );
   vi.mocked(fs.renameSync).mockRestore();
   const { scores, said } = await runClass(top);
   expect([scores, said]).toEqual([['5', '5'], expect.stringContaining('0 new grades')]);
@@ -152,7 +154,7 @@ test('the kill test sees a lost row, a doubled row and a wrong score', () => {
   const table = (...lines: (string | number)[][]) =>
     readKillTestTable(formatCsv([['student', 'lab1', 'remarks'], ...lines]));
   expect(table(...rows)).toHaveLength(30);
-  expect(table(...rows.slice(1))).toBe('the row of student, "0" is lost');
+  expect(table(...rows.slice(1))).toBe('the row for student, "0" was lost');
   expect(table(...rows, rows[4] ?? [])).toBe('student, "4" has two rows');
-  expect(table(...rows.slice(1), ['student, "0"', 9, ''])).toMatch(/score 9 of another student/);
+  expect(table(...rows.slice(1), ['student, "0"', 9, ''])).toMatch(/different student's score, 9/);
 });

@@ -26,8 +26,8 @@ const roster = { 'roster.csv': ROSTERS.plain() };
 test.each([
   [{ [CLIENT]: findSkeleton(CLIENT) ?? '' }, '72', /80 → 72/],
   [{ 'server.ts': '5' }, '72', /80 → 72/],
-  [{ 'server.ts': '75' }, '75', /before the deadline counts/],
-  [{ [CLIENT]: '5' }, '5', /would get 72 after its penalty/],
+  [{ 'server.ts': '75' }, '75', /on-time attempt counts/],
+  [{ [CLIENT]: '5' }, '5', /would score 72 after its penalty/],
 ])('a punctual upload beside a late one: case %#', async (files, score, sentence) => {
   const { scores, said } = await tryClass(
     ROSTERS.plain(),
@@ -48,7 +48,10 @@ test('a ledger of 1.2.0 shows a punctual skeleton, and its column is no other on
   const old = ledger.replaceAll(/"(isUntouched|columns|flags)":/g, '"unknown":');
   writeFiles(top, { 'grades.ledger.json': old });
   const { rows, said } = await runClass(top, { ...LATE, column: 'Lab 1', download: 'two' });
-  expect([rows, said]).toEqual([[['ibrand', '72']], expect.not.stringContaining('before had')]);
+  expect([rows, said]).toEqual([
+    [['ibrand', '72']],
+    expect.not.stringContaining('previous run used'),
+  ]);
 });
 
 test('an attempt and an extension belong to one deadline', async () => {
@@ -70,7 +73,7 @@ test('an attempt and an extension belong to one deadline', async () => {
   writeFiles(top, decide(',ibrand,lab1,2026-03-14'));
   expect((await first()).code).toBe(0);
   writeFiles(top, { [`in/${at('13')}`]: work(40) });
-  await expect(first()).rejects.toThrow('could be for several deadlines');
+  await expect(first()).rejects.toThrow('could apply to several deadlines');
 });
 
 test('two electives share a column, and their skeletons are not handed in', async () => {
@@ -102,9 +105,9 @@ test('an earlier score that stands in the gradebook is not replaced in silence',
   const top = makeFolder({ 'roster.csv': 'Login,Lab\nada,\n', 'in/ada.zip': work(1) });
   await runClass(top, { column: 'Lab' });
   writeFiles(top, { 'in/ada.zip': work(20) });
-  expect((await runClass(top)).said).not.toContain('An import replaces');
+  expect((await runClass(top)).said).not.toContain('Importing will replace');
   writeFiles(top, { 'roster.csv': 'Login,Lab\nada,1\n' });
-  expect((await runClass(top)).said).toMatch(/An import replaces.*\s+! ada: 1 → 20/);
+  expect((await runClass(top)).said).toMatch(/Importing will replace.*\s+! ada: 1 → 20/);
 });
 
 test("the manual's recipes end with the right column of Canvas, and keep the salt", async () => {
@@ -145,7 +148,7 @@ test("the manual's recipes end with the right column of Canvas, and keep the sal
   expect(columns).toEqual(['0: 50,60,', '0: 40,48,', '0: 40,48,56', '0: 40,60,56', '0: 45,60,56']);
   expect(salts.size).toBe(1);
   const { said } = await runClass(top, { download: 'submissions/late', labs: ['lab3'] });
-  expect(said).toContain('The run before had --late 20%, but this has no --late.');
+  expect(said).toContain('The previous run used --late 20%; this run uses no --late.');
 });
 
 test('a table without its remarks goes on, but rounded numbers stop the run', async () => {
@@ -157,9 +160,11 @@ test('a table without its remarks goes on, but rounded numbers stop the run', as
   writeFiles(top, { 'grades.csv': 'Name,Number,lab1\nJo Li,202601000123,8\n' });
   expect((await runClass(top)).scores).toEqual(['8']);
   writeFiles(top, { 'grades.csv': 'Name,Number,lab1\nJo Li,2.02601E+11,9\n' });
-  await expect(runClass(top)).rejects.toThrow(/"Jo Li 202601000123", .* "Jo Li 2.02601E\+11"/);
+  await expect(runClass(top)).rejects.toThrow(
+    /"Jo Li 202601000123" is missing .* "Jo Li 2.02601E\+11"/,
+  );
   writeFiles(top, { 'grades.csv': '', 'roster.csv': 'Name,Number\nJo Li,2.02601E+11\n' });
-  await expect(runClass(top)).rejects.toThrow(/lost their row.* rewritten ids in .*roster.csv/);
+  await expect(runClass(top)).rejects.toThrow(/matches a roster row.* rounded IDs in .*roster.csv/);
 });
 
 test('a date of a spreadsheet is read if it has one meaning', () => {
@@ -194,7 +199,7 @@ test('a worksheet that is newer than the download names the missing work', async
     'in/Ilka Brandvold_5201_assignsubmission_file/a.zip': work(50),
   });
   const { said } = await runClass(top, { column: 'Grade' });
-  expect(said).toMatch(/download again:\n {2}! Osric.*4 March 2026/);
+  expect(said).toMatch(/out of date:\n {2}! Osric.*4 March 2026/);
   expect(said).not.toContain('! Ilka');
 });
 
@@ -202,7 +207,7 @@ test('a new maximum in Canvas is not a changed score', async () => {
   const top = makeFolder({ 'roster.csv': ROSTERS.canvas(), 'in/ibrand.zip': work(7) });
   await runClass(top, { column: 'Lab 1' });
   fs.writeFileSync(`${top}/roster.csv`, ROSTERS.canvas().replace('50.00', '100.00'));
-  expect((await runClass(top, { column: 'Lab 1' })).said).not.toContain('another score');
+  expect((await runClass(top, { column: 'Lab 1' })).said).not.toContain('changed for');
 });
 
 test('the statistics count a mark by hand, and leave out an excused student', async () => {

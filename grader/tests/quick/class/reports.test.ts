@@ -92,7 +92,7 @@ test.each([
   const { read } = await runClass(top, { ...flags, reports: path.join(top, 'reports') });
   const rows = read('reports/hand-ins.csv').slice(1);
   expect(rows.map((row) => row.slice(6, 9).join())).toEqual([...times, ',,']);
-  expect(fs.readFileSync(`${top}/reports/index.html`, 'utf8')).toContain('1 handed in late.');
+  expect(fs.readFileSync(`${top}/reports/index.html`, 'utf8')).toContain('1 submitted late.');
 });
 
 test('the page counts scores and rules by student, and shows names as text', async () => {
@@ -117,7 +117,7 @@ test('the page counts scores and rules by student, and shows names as text', asy
 
 test("a folder with the instructor's own files gets no reports", async () => {
   const top = makeFolder({ 'in/ada.zip': work(7), 'site/index.html': 'mine' });
-  await expect(runClass(top, { reports: `${top}/site` })).rejects.toThrow('Name a new folder');
+  await expect(runClass(top, { reports: `${top}/site` })).rejects.toThrow('Pass a new folder');
   await expect(runClass(top, { reports: `${top}/r`, due: 'Friday' })).rejects.toThrow(
     '--due needs',
   );

@@ -72,10 +72,10 @@ test.each([
 test('an encoding that was guessed is said, and another one can be named', async () => {
   const czech = iconv.encode('Name,Login\nJiří Dvořák,ada\n', 'windows-1250');
   expect((await tryClass(czech, ADA)).said).toContain(
-    'I read it as Windows-1252: is "Jiøí" correct?',
+    'read as Windows-1252. If "Jiøí" looks wrong',
   );
   const { rows, said } = await tryClass(czech, ADA, { encoding: 'windows-1250' });
-  expect([rows[0]?.[0], said]).toEqual(['Jiří Dvořák', expect.not.stringContaining('I read')]);
+  expect([rows[0]?.[0], said]).toEqual(['Jiří Dvořák', expect.not.stringContaining('not UTF-8')]);
   await expect(tryClass(czech, ADA, { encoding: 'czech' })).rejects.toThrow('no encoding "czech"');
 });
 
@@ -100,7 +100,7 @@ test('notes beside one student cost no row and no cell', async () => {
 });
 
 test.each([
-  ['another class', 'Name,Login\nZed,zed\n', 'I read these columns: "Name", "Login". They must'],
+  ['another class', 'Name,Login\nZed,zed\n', 'Its columns are "Name", "Login". They must'],
   ['no header', 'Lovelace,ada\nBert,bert\n', 'Its first line is "Lovelace", "ada".'],
   ['no students', 'Name,Login\n', 'lists no students'],
   ['half an xlsx', 'PK\u0003\u0004', 'save it as CSV or xlsx'],
@@ -134,7 +134,7 @@ describe('--column', () => {
       const encode = name === 'blackboard' ? utf16 : (text: string) => Buffer.from(text);
       const { bytes, said } = await fill(encode(ROSTERS[name]()), ILKA, column);
       expect(bytes).toEqual(encode(ROSTERS[name]().replace(old, score)));
-      expect(/maximum of .* is (\d+) points, but ours is 100/.exec(said)?.[1]).toBe(
+      expect(/is out of (\d+) points, but these scores are out of 100/.exec(said)?.[1]).toBe(
         most?.toString(),
       );
     },
@@ -158,7 +158,7 @@ describe('--column', () => {
       ['oquen', 'yes', '', 'The zip "oquen.zip" is damaged, or is not a zip.'],
       ['zed', 'no', '9', 'Not on the roster.'],
     ]);
-    expect(said).toContain('1 student had another score in "Lab":\n  ibrand: 5 → 7');
+    expect(said).toContain('The score in "Lab" changed for 1 student:\n  ibrand: 5 → 7');
   });
 
   test('an xlsx comes back as CSV', async () => {
@@ -171,9 +171,9 @@ describe('--column', () => {
   });
 
   test.each([
-    ['Lab', '"Lab 1 (8801)", "Lab 10 (8810)". Type more of the name'],
+    ['Lab', '"Lab 1 (8801)", "Lab 10 (8810)". Pass more of the name'],
     ['8810', 'Did you mean "Lab 10 (8810)"?'],
-    ['SIS Login', 'says who a student is'],
+    ['SIS Login', 'identifies students'],
     ['Current', 'Canvas computes "Current Score" itself'],
   ])('%s is refused', async (column, sentence) => {
     await expect(tryClass(ROSTERS.canvas(), ILKA, { column })).rejects.toThrow(sentence);
@@ -190,7 +190,9 @@ describe('--column', () => {
   test('it needs a roster and one lab, and overwrites no file of the instructor', async () => {
     const column = 'Lab 10';
     expect(() => readArgs('class', ['in', '--column', column])).toThrow('add --roster');
-    await expect(tryClass(ROSTERS.canvas(), ILKA, { column, labs: [] })).rejects.toThrow('one lab');
+    await expect(tryClass(ROSTERS.canvas(), ILKA, { column, labs: [] })).rejects.toThrow(
+      'a single lab',
+    );
     for (const name of ['grades.csv', 'grades.remarks.csv', 'grades.files.csv']) {
       const top = makeFolder({
         'roster.csv': ROSTERS.canvas(),

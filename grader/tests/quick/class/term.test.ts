@@ -56,7 +56,9 @@ test('a late folder, another lab and another table leave the rest as it was', as
   const before = readText(`${top}/grades.csv`);
   const { scores, said } = await runClass(top, { download: 'late', reports });
   expect(scores).toEqual(['8', '', '8']);
-  expect(said).toContain('Changed: 1 cell in "lab1". The old table is kept as grades.before.csv.');
+  expect(said).toContain(
+    'Changed: 1 cell in "lab1". The previous table was saved as grades.before.csv.',
+  );
   expect(readText(`${top}/grades.before.csv`)).toBe(before);
 
   const { rows } = await runClass(top, { download: 'two', labs: ['lab2'], reports });
@@ -81,7 +83,7 @@ test('a mark in the gradebook stays until it is overwritten', async () => {
   };
   const first = await fill();
   expect(first.cells).toEqual(['EX', '4', '3']);
-  expect(first.said).toContain('ibrand: The cell keeps "EX"; the score would be 1.');
+  expect(first.said).toContain('ibrand: Kept the manual grade "EX"; the computed score is 1.');
   writeFiles(top, {
     'roster.csv': 'Login,Lab\nibrand,EX\noquen,4\ntmarsk,3.00\n',
     'in/tmarsk.zip': work(9),
@@ -100,7 +102,7 @@ test('cells, remarks, columns and rows that a person adds to the table stay', as
   writeFiles(top, { 'grades.csv': table, 'in/ibrand.zip': work(1), 'in/oquen.zip': work(2) });
   await runClass(top);
   expect((await runClass(top)).rows.map(String)).toEqual([
-    'Ilka Brandvold,ibrand,EX,,The cell keeps "EX"; the score would be 1. ill',
+    'Ilka Brandvold,ibrand,EX,,Kept the manual grade "EX"; the computed score is 1. ill',
     'Osric Quennell,oquen,2,A,',
     'Tova Marsk,tmarsk,,,',
     'Jo Li,jli,5,,Not on this roster.',
@@ -108,7 +110,7 @@ test('cells, remarks, columns and rows that a person adds to the table stay', as
   edit(`${top}/grades.csv`, 'EX', '');
   expect((await runClass(top)).rows[0]?.[2]).toBe('1');
   edit(`${top}/grades.csv`, 'Name,Login', 'Who,Account');
-  await expect(runClass(top)).rejects.toThrow('no longer has a column');
+  await expect(runClass(top)).rejects.toThrow('no longer has any column');
 });
 
 test('an edit during the grading is kept, too', async () => {
@@ -147,7 +149,7 @@ test('a new roster moves no grade to a namesake, also by a line number', async (
   writeFiles(other, { 'roster.csv': `Name,Section\nAda Arnholt,Monday\n${rows}` });
   const { code, scores, said } = await runClass(other);
   expect([code, scores]).toEqual([1, ['', '', '7']]);
-  expect(said).toContain('That student is in line 4 now.');
+  expect(said).toContain('That student is now on line 4.');
 });
 
 test("a team's last upload counts for all its members", async () => {
@@ -193,9 +195,11 @@ test('with --late, a punctual attempt counts, and decisions last', async () => {
   const reports = `${top}/reports`;
   expect((await runClass(top, { ...LATE, reports })).scores).toEqual(['70', '42.5', '90']);
   expect(readText(`${reports}/oquen/lab1.txt`)).toMatch(
-    /34 h 1 min late, which costs 20 %: 50 → 40\.\n.*40 → 42.5: Our mistake\.\nYour grade is 42.5/,
+    /34 h 1 min late, with a penalty of 20%: 50 → 40\.\n.*40 → 42.5: Our mistake\.\nYour grade is 42.5/,
   );
-  expect(readText(`${reports}/tmarsk/lab1.txt`)).toContain('Own deadline: 2026-03-09 23:59.');
+  expect(readText(`${reports}/tmarsk/lab1.txt`)).toContain(
+    'Individual deadline: 2026-03-09 23:59.',
+  );
   const { rows } = await runClass(top, { download: 'late', column: 'Lab 1' });
   expect(rows.map((row) => row.join().split('\t').at(-1))).toEqual(['"70"', '"42.5"', '"60"']);
 });
@@ -236,12 +240,12 @@ test.each([
 });
 
 test.each([
-  ['submission,students,note\nibrand,ibrand,oquen,tmarsk', /Line 2 .* "oquen" in another column/],
+  ['submission,students,note\nibrand,ibrand,oquen,tmarsk', /Line 2 .* "oquen" outside the/],
   ['submission,students,note,points\n,ibrand,why,1,5', /Line 2 .* more cells/],
-  ['submission,students,note,points\n,ibrand,,5', /needs its reason/],
-  ['submission,students,note,points\n,ibrand,why,=68', /"=68" is not a change/],
-  ['submission,students,note,due\n,ibrand,,3/9/2026', /"3\/9\/2026" is not a time/],
-  ['submission,students,note,due\n,nobody,,2026-03-09', /"nobody" is not exactly one/],
+  ['submission,students,note,points\n,ibrand,,5', /needs a reason/],
+  ['submission,students,note,points\n,ibrand,why,=68', /"=68" is not a score adjustment/],
+  ['submission,students,note,due\n,ibrand,,3/9/2026', /"3\/9\/2026" is invalid or ambiguous/],
+  ['submission,students,note,due\n,nobody,,2026-03-09', /"nobody" doesn't match exactly one/],
 ])('decisions that are not understood stop the run: %#', async (text, sentence) => {
   const top = start(ROSTERS.plain(), { 'ibrand.zip': work(7) }, { 'grades.decisions.csv': text });
   await expect(runClass(top)).rejects.toThrow(sentence);
@@ -250,10 +254,10 @@ test.each([
 test('a file of decisions is remembered, and missed', async () => {
   const text = 'submission,students,note,lab,points\n,ibrand,why,lab1,to 68\n,ibrand,why,lab2,5\n';
   const top = start(ROSTERS.plain(), { 'ibrand.zip': work(7) }, { 'all.csv': text });
-  expect((await runClass(top, { decisions: `${top}/al.csv` })).said).toContain('There is no file');
+  expect((await runClass(top, { decisions: `${top}/al.csv` })).said).toContain("Can't find");
   await runClass(top, { decisions: `${top}/all.csv` });
   expect((await runClass(top)).scores[0]).toBe('68');
-  await expect(runClass(top, { decisions: `${top}/al.csv` })).rejects.toThrow('There is no file');
+  await expect(runClass(top, { decisions: `${top}/al.csv` })).rejects.toThrow("Can't find");
 });
 
 test('a table of 1.1.0 keeps its cells, and diff follows a student', async () => {
@@ -324,7 +328,7 @@ test('one submission is read straight from the download', async () => {
     labs: { lab1: { files: { 'client.ts': '8' } } },
   });
   expect(await read('cy.zip')).toMatchObject({
-    message: expect.stringContaining('has no "cy.zip"'),
+    message: expect.stringContaining('"cy.zip" isn\'t in the download'),
   });
 });
 
@@ -335,7 +339,7 @@ test('an old download undoes no later attempt, however often it is graded', asyn
   await runClass(top);
   await runClass(top, { download: 'old' });
   const { scores, said } = await runClass(top, { download: 'old' });
-  expect([scores[0], said]).toEqual(['7', expect.stringContaining('of an earlier run counts')]);
+  expect([scores[0], said]).toEqual(['7', expect.stringContaining('from an earlier run counts')]);
   writeFiles(
     top,
     decide('old/ibrand.zip,ibrand,,,,,2026-03-04 10:00', ',ibrand,,,,,2026-03-06 10:00'),
@@ -356,7 +360,7 @@ test('a lab that moves to another column leaves its imported scores', async () =
   writeFiles(top, { 'roster.csv': 'Login,First,Again\nibrand,7,\n', 'in/ibrand.zip': work(9) });
   const { rows, said } = await runClass(top, { column: 'Again' });
   expect(rows.map(String)).toEqual(['ibrand,7,9']);
-  expect(said).toContain('lab1 moves from "First" to "Again".');
+  expect(said).toContain('Moved lab1 from "First" to "Again".');
   expect((await runClass(top, { column: 'First' })).rows.map(String)).toEqual(['ibrand,9,']);
 });
 

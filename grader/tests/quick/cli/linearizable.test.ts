@@ -58,8 +58,10 @@ test('what is not a history is exit code 2, and a sentence says where it is wron
   expect(await main(['linearizable', folder])).toBe(2);
   expect(lines).toEqual([
     expect.stringMatching(/^There is no file or folder .*none\.$/),
-    expect.stringMatching(/^There is no history in /),
-    expect.stringMatching(/early\.json is not a history: operation 1 returned before its call\.$/),
+    expect.stringMatching(/^No history found in /),
+    expect.stringMatching(
+      /early\.json is not a history: operation 1 returned before it was called\.$/,
+    ),
     expect.stringMatching(/early\.json is not a history: at ops\.0\.op, /),
   ]);
 });

@@ -102,7 +102,7 @@ test('equal failures are one annotation, and those that GitHub would drop are co
   const texts = Array.from({ length: 24 }, (_, i) => `text ${i % 12}`);
   const lines = write('github', failingWith(texts)).split('\n');
   expect(lines.filter((line) => line.includes('(and 1 more)::text'))).toHaveLength(10);
-  expect(lines.at(-1)).toContain('no room for 2 more');
+  expect(lines.at(-1)).toContain('2 more not shown');
 });
 
 test('one rule that breaks at one line is one annotation', () => {

@@ -285,7 +285,7 @@ export function testRelease(release: string): void {
   test.each(since130)('a class reuses the salt in its ledger', async () => {
     const table = clone.read('released/salted.csv');
     const { code, stdout, stderr } = await clone.type(SALTED_CLASS);
-    expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('keeps the --salt')]);
+    expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('Reusing --salt')]);
     const { flags } = JSON.parse(clone.read('released/salted.ledger.json'));
     expect(Object.values(flags)).toMatchObject([{ salt: 'pepper' }]);
     expect(scores(clone.read('released/salted.csv'))).toEqual(scores(table));
