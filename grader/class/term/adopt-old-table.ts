@@ -1,4 +1,7 @@
-/** Begins the ledger of a table that has none: a score that the journal explains is ours. */
+/**
+ * Builds a ledger for a table that has none. A cell that matches a score in the journal is treated
+ * as computed, and any other cell as a manual grade.
+ */
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { parsePlainName, parsePlatformName, type ParsedName } from '../download/platform-names.ts';
@@ -13,7 +16,7 @@ import type { Records } from './link-records.ts';
 import { isPlaceholder } from './marks.ts';
 import { listEntries, recallAttempt } from './recall-attempts.ts';
 
-/** The journal has the name of a submission without its end. */
+/** Parses a submission name from the journal, which omits the file extension. */
 export function parseSavedName(saved: string): ParsedName {
   const name = path.posix.basename(saved.replace(/\/\d$/, ''));
   return parsePlatformName(`${name}.zip`) ?? parsePlainName(name, false);
@@ -37,9 +40,9 @@ function createEntry(ledger: Ledger, name: string, lab: string): Entry {
 
 export type OldTable = {
   readonly journal: Journal;
-  /** Without a table, the journal alone says who has which grade. */
+  /** Without a table, the journal alone determines each student's grade. */
   readonly hasTable: boolean;
-  /** The lab of a column of the journal, and the key of that column in the table. */
+  /** Maps a journal column to its lab and its column key in the table. */
   readonly findColumn: (name: string) => { lab: string; key: string } | undefined;
   readonly placeRecords: (
     attempts: readonly Attempt[],
@@ -50,11 +53,15 @@ export type OldTable = {
   };
 };
 
-const showsLine = ({ byHand }: StudentRecord, line: JournalLine, old: OldTable): boolean =>
+const cellMatchesLine = ({ byHand }: StudentRecord, line: JournalLine, old: OldTable): boolean =>
   readNumber(byHand[old.findColumn(line.column)?.key ?? '']) === line.result.score;
 
-/** Each student's lines of the journal, the last one first. */
-function placeLines(lines: ReadonlyMap<Entry, JournalLine[]>, old: OldTable, isDecided: boolean) {
+/** Matches journal lines to students, listing each student's newest line first. */
+function matchLinesToStudents(
+  lines: ReadonlyMap<Entry, JournalLine[]>,
+  old: OldTable,
+  isDecided: boolean,
+) {
   try {
     const { owners, records } = old.placeRecords([...lines.keys()].map(recallAttempt), isDecided);
     return owners.flatMap(({ place, attempts }) => {
@@ -66,19 +73,19 @@ function placeLines(lines: ReadonlyMap<Entry, JournalLine[]>, old: OldTable, isD
         .toReversed();
     });
   } catch (error) {
-    // Then all scores stay as they are, as if a person had written them.
+    // If matching fails, every existing score is preserved as a manual grade.
     if (error instanceof UsageError) return [];
     throw error;
   }
 }
 
-/** A cell with the score of this line is ours. */
+/** Records the student's cell as a computed grade if it shows this journal line's score. */
 function adoptLine(record: StudentRecord, entry: Entry, line: JournalLine, old: OldTable): void {
   const { column, key: job, result } = line;
   const key = old.findColumn(column)?.key ?? '';
   (record.written[key] ??= []).unshift(result.score);
   const isShown = old.hasTable
-    ? showsLine(record, line, old)
+    ? cellMatchesLine(record, line, old)
     : !record.grades.some((one) => one.column === column);
   if (!isShown) return;
   delete record.byHand[key];
@@ -96,7 +103,7 @@ function adoptLine(record: StudentRecord, entry: Entry, line: JournalLine, old: 
   entry.jobs[column] = job;
 }
 
-/** All filled cells of the table are in `byHand` so far. */
+/** Converts cells that match the journal into computed grades. All cells start out in `byHand`. */
 export function adoptOldTable(ledger: Ledger, old: OldTable): void {
   const entries = new Map<string, Entry>();
   const lines = new Map<Entry, JournalLine[]>();
@@ -111,17 +118,17 @@ export function adoptOldTable(ledger: Ledger, old: OldTable): void {
     [...entries.values()].map(({ attempt }) => [attempt.name, attempt.sender.key]),
   );
   for (const record of ledger.students) {
-    // Nobody can tell our old remarks from those of a person. The copy of the table has them.
+    // Generated and manual remarks can't be told apart, so drop both. The backup keeps them.
     for (const [key, text] of Object.entries(record.byHand))
       if (key === ledger.remarks || isPlaceholder(text)) delete record.byHand[key];
     record.id = keys.get(record.id) ?? record.id;
   }
   if (entries.size === 0) return;
-  for (const { record, entry, line } of placeLines(lines, old, true))
+  for (const { record, entry, line } of matchLinesToStudents(lines, old, true))
     adoptLine(record, entry, line, old);
-  // A decision may be newer than the table. Its grade is then in the row of the former owner.
-  for (const { record, entry, line } of old.hasTable ? placeLines(lines, old, false) : [])
-    if (entry.jobs[line.column] === undefined && showsLine(record, line, old))
+  // If a decision is newer than the table, the grade is still in the previous owner's row.
+  for (const { record, entry, line } of old.hasTable ? matchLinesToStudents(lines, old, false) : [])
+    if (entry.jobs[line.column] === undefined && cellMatchesLine(record, line, old))
       adoptLine(record, entry, line, old);
   ledger.entries.push(...[...entries.values()].filter(({ jobs }) => Object.keys(jobs).length > 0));
 }

@@ -1,4 +1,4 @@
-/** The grades of two tables, under names that are equal for the same student. */
+/** Matches the students in two grade tables, for `npm run class diff`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { parsePlainName, parsePlatformName } from '../download/platform-names.ts';
@@ -17,10 +17,10 @@ import { wasListed } from './link-records.ts';
 
 export type GradedStudent = {
   readonly id: string;
-  /** As far as a roster has said who it is. */
+  /** Undefined if the student was never matched to a roster. */
   readonly label: string | undefined;
   readonly person?: Person;
-  /** The names under which the student has handed in. */
+  /** The sender keys of the student's submissions. */
   readonly senders: readonly string[];
   readonly grades: readonly Omit<ComparedGrade, 'student'>[];
 };
@@ -42,7 +42,7 @@ function listFromLedger({ students, entries }: Ledger, journal: Journal): Graded
   });
 }
 
-/** A table without a ledger may have a list of its files, which says whose each was. */
+/** Reads `.files.csv` to find each submission's students, for a table without a ledger. */
 function readLabels(file: string): Map<string, string[]> {
   const rows = fs.existsSync(file) ? parseCsv(fs.readFileSync(file, 'utf8')).slice(1) : [];
   const labels = new Map<string, string[]>();
@@ -84,7 +84,8 @@ export function listGradedStudents(files: ClassFiles, journal: Journal): GradedS
   return ledger ? listFromLedger(ledger, journal) : listFromJournal(files, journal);
 }
 
-export function nameAlike(
+/** Returns the grades from both tables, with each student under the same name in both lists. */
+export function alignStudents(
   older: readonly GradedStudent[],
   newer: readonly GradedStudent[],
 ): [ComparedGrade[], ComparedGrade[]] {
@@ -97,7 +98,7 @@ export function nameAlike(
     ...new Set([label ?? id, id, ...senders]),
   ];
   for (const one of older) for (const key of listKeys(one)) addTo(byKey, key, one);
-  /** Only if a roster has not said who one of them is does the name of a submission decide. */
+  /** Matches by submission name only if at least one of the two students was never on a roster. */
   const findOlder = (one: GradedStudent): GradedStudent | undefined =>
     listKeys(one)
       .flatMap((key) => byKey.get(key) ?? [])

@@ -1,4 +1,4 @@
-/** Which deadlines and changes of points in the decisions are for which student and column. */
+/** Matches extensions and score adjustments in the decisions file to students and columns. */
 import { UsageError } from '../../engine/base/usage-error.ts';
 import type { Lab } from '../../labs/index.ts';
 import { parseMoment, toInstant, type Moment } from '../download/parse-time.ts';
@@ -16,27 +16,28 @@ import type { SavedGrade } from './ledger.ts';
 import { digestProgram } from './recall-attempts.ts';
 
 export type TableColumn = GradeColumn & {
-  /** Its key in the table. */
+  /** The column's key in the table (see `listKeys`). */
   readonly key: string;
-  /** What else a decision may call it, such as its title in the gradebook. */
+  /** Other names that a decision can use for the column, such as its gradebook title. */
   readonly otherNames: readonly string[];
 };
 
 /**
- * An extension for a lab holds for its parts. Points are for one column, or they would count twice.
+ * Whether a decision applies to a column. An extension for a lab covers all its parts, but a score
+ * adjustment must name the exact column so that it isn't applied twice.
  */
-export function isFor(
+export function appliesTo(
   change: Change,
   column: TableColumn,
   isExact = Boolean(change.points),
 ): boolean {
   const { lab, typedLab } = change;
-  // A class may number its labs in another way: `lab2` is ours, and "Lab 2" is the gradebook's.
-  const isOfOtherLab = /^lab\d/.test(typedLab) && !typedLab.startsWith(column.lab);
+  // A class may renumber the labs: `lab2` means this course's Lab 2, not the column "Lab 2".
+  const namesOtherLab = /^lab\d/.test(typedLab) && !typedLab.startsWith(column.lab);
   return [
     '',
     column.name,
-    ...column.otherNames.filter((name) => !isOfOtherLab || name === typedLab),
+    ...column.otherNames.filter((name) => !namesOtherLab || name === typedLab),
     ...(isExact ? [] : [column.lab, ...column.name.split('+')]),
   ].some((name) => simplifyColumn(name) === lab);
 }
@@ -58,8 +59,8 @@ function findPlaces(change: Change, { people, owners }: Owners, memory: Memory):
 }
 
 /**
- * @param isOnlyColumn whether a line without a lab can only mean the one column of this run
- * @returns the lines for this run's columns, by student
+ * Returns the decisions that apply to this run's columns, grouped by student.
+ * @param isOnlyColumn whether a row with an empty `lab` can only mean this run's column
  * @throws UsageError
  */
 export function findChanges(
@@ -77,8 +78,8 @@ export function findChanges(
         `${change.place} could apply to several labs. Under "lab", enter a column such as ` +
           `${columns[0]?.name}.`,
       );
-    const part = columns.find((column) => isFor(change, column, false));
-    if (columns.some((column) => isFor(change, column)))
+    const part = columns.find((column) => appliesTo(change, column, false));
+    if (columns.some((column) => appliesTo(change, column)))
       for (const place of findPlaces(change, found, memory)) addTo(changes, place, change);
     else if (!part) others.add(quote(change.lab));
     else
@@ -96,8 +97,8 @@ export function findChanges(
 }
 
 /**
- * An extension for a whole lab is unclear if it passes two deadlines of that lab in the table.
- * It probably belongs to the later one, so only a run for the earlier one stops, if it needs it.
+ * Warns if a lab-wide extension falls after two of the lab's deadlines. It was probably meant for
+ * the later deadline, so grading a late attempt for the earlier deadline is an error.
  * @throws UsageError
  */
 export function explainExtension(
@@ -110,7 +111,7 @@ export function explainExtension(
   const own = change.due;
   if (!own || !due || !moment || !isBefore(due, moment)) return [];
   if (change.lab !== column.lab || column.name === column.lab) return [];
-  if (change.typedLab !== column.lab && isFor(change, column, true)) return [];
+  if (change.typedLab !== column.lab && appliesTo(change, column, true)) return [];
   const passed = grades
     .flatMap((one) => (one.lab === column.lab && one.column !== column.name && one.rule.due) || [])
     .filter((other) => other.time !== due.time && isBefore(other, own) && isBefore(due, own));
@@ -120,8 +121,9 @@ export function explainExtension(
 }
 
 /**
- * A time that is written beside the name of a submission is that one's alone. One without a name
- * is that of the student's only program without a time, or a late one would become punctual.
+ * Returns a function that looks up an attempt's `handed in` time. A row that names a submission
+ * applies only to that submission. A row that doesn't is used only if the student has just one
+ * program without a timestamp; otherwise a late attempt could inherit an on-time timestamp.
  */
 export function createTimeFinder(
   attempts: readonly Attempt[],
@@ -139,21 +141,21 @@ export function createTimeFinder(
     !(one.moment ?? parseMoment(one.past?.entries[lab.id]?.listed?.time ?? '')) &&
     listOwn(one).length === 0;
   const open = unnamed.length > 0 ? attempts.filter(needsTime) : [];
-  const isClear = new Set(open.map((one) => digestProgram(one, lab))).size < 2;
+  const isUnambiguous = new Set(open.map((one) => digestProgram(one, lab))).size < 2;
   return (attempt) => {
     const own = listOwn(attempt);
-    return findDecidedTime(own.length === 0 && isClear ? unnamed : own, columns, 'handedIn');
+    return findDecidedTime(own.length === 0 && isUnambiguous ? unnamed : own, columns, 'handedIn');
   };
 }
 
-/** The one time that these lines name for all of these columns. @throws UsageError */
+/** Returns the time that `changes` set for all of `columns`. @throws UsageError on a conflict */
 export function findDecidedTime(
   changes: readonly Change[],
   columns: readonly TableColumn[],
   field: 'due' | 'handedIn',
 ): Moment | undefined {
   const [first, ...others] = changes.filter(
-    (one) => one[field] && columns.some((column) => isFor(one, column)),
+    (one) => one[field] && columns.some((column) => appliesTo(one, column)),
   );
   const time = first?.[field];
   if (!first || !time) return undefined;
@@ -162,7 +164,8 @@ export function findDecidedTime(
     throw new UsageError(
       `${rival.place} and ${first.place.replace('L', 'l')} give different times for one student.`,
     );
-  if (columns.every((column) => [first, ...others].some((one) => isFor(one, column)))) return time;
+  if (columns.every((column) => [first, ...others].some((one) => appliesTo(one, column))))
+    return time;
   throw new UsageError(
     `${first.place} applies to only one of these parts. Grade each part in a separate run.`,
   );

@@ -1,4 +1,4 @@
-/** Reads the ledger, and writes it together with its table. */
+/** Reads the ledger file, and updates it atomically with the grade table. */
 import fs from 'node:fs';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { renamePatiently } from '../../engine/install/rename-patiently.mjs';
@@ -8,7 +8,7 @@ import { digestOf, FORMAT, Ledger } from './ledger.ts';
 export const readBytes = (file: string): Buffer | undefined =>
   fs.existsSync(file) ? fs.readFileSync(file) : undefined;
 
-/** @returns undefined if it is damaged @throws UsageError if a newer course has written it */
+/** @returns undefined if the file is damaged @throws UsageError if its format is too new */
 function parseLedger(file: string): Ledger | undefined {
   let value: unknown;
   try {
@@ -26,16 +26,16 @@ function parseLedger(file: string): Ledger | undefined {
 
 type LedgerFiles = Pick<ClassFiles, 'table' | 'journal' | 'ledger'>;
 
-const nameNext = ({ ledger }: LedgerFiles): string => `${ledger}.next`;
+const nextLedgerPath = ({ ledger }: LedgerFiles): string => `${ledger}.next`;
 
-/** @returns undefined if there is none @throws UsageError */
+/** @returns undefined if there is no ledger @throws UsageError */
 export function readLedger(files: LedgerFiles): Ledger | undefined {
-  // An instructor who deletes the table and its journal wants to begin again.
+  // Deleting both the table and the journal starts over, even if the ledger remains.
   if (!fs.existsSync(files.table) && !fs.existsSync(files.journal)) return undefined;
-  const next = parseLedger(nameNext(files));
+  const next = parseLedger(nextLedgerPath(files));
   if (next?.table === digestOf(readBytes(files.table) ?? '')) return next;
   const ledger = parseLedger(files.ledger);
-  // A loss of power can leave a file that was just written empty, or full of zero bytes.
+  // A power failure can leave a recently written file empty or filled with zero bytes.
   if (ledger || /^\0*$/.test(String(readBytes(files.ledger) ?? ''))) return ledger;
   throw new UsageError(
     `${files.ledger} is damaged. Move it elsewhere and rerun the command to recover the grades ` +
@@ -43,9 +43,12 @@ export function readLedger(files: LedgerFiles): Ledger | undefined {
   );
 }
 
-/** Wherever a kill ends this, `readLedger` finds the ledger of the table that is there. */
+/**
+ * Writes the new ledger to `.next`, writes the table, then renames `.next`. After a crash at any
+ * point, `readLedger` uses the table's digest to pick the matching ledger.
+ */
 export function writeWithLedger(files: LedgerFiles, ledger: Ledger, table: Buffer): void {
-  const next = nameNext(files);
+  const next = nextLedgerPath(files);
   const commit = (): void =>
     explainFailedWrite(files.ledger, () => renamePatiently(next, files.ledger));
   const old = readBytes(files.table);

@@ -1,4 +1,4 @@
-/** Finds the record of each student in the ledger, whatever has happened to the roster. */
+/** Links students to their ledger records, even if the roster has changed since the last run. */
 import type { Attempt } from '../download/read-hand-ins.ts';
 import type { Memory, Owner, Owners } from '../people/find-owners.ts';
 import { pairPeople, type Person } from '../people/same-person.ts';
@@ -10,7 +10,7 @@ import { isAbsent, listEntries } from './recall-attempts.ts';
 
 export type Records = Map<Place, StudentRecord>;
 
-/** Each record gets a row of the roster, or else a key below it. */
+/** Indexes each record by its roster row, or by a string key if the student isn't on the roster. */
 export function placeRecords(ledger: Ledger, people: readonly Person[]): Records {
   const pairs = pairPeople(
     ledger.students.map(({ person }) => person),
@@ -59,8 +59,8 @@ export function createFormerFinder(records: Records): Memory['findFormer'] {
   };
 }
 
-/** A stranger who has come onto the roster brings their cells along. */
-function adoptStranger(records: Records, { attempts }: Owner, taken: ReadonlySet<Place>) {
+/** If a submitter has since been added to the roster, detaches and returns their old record. */
+function takeUnlistedRecord(records: Records, { attempts }: Owner, taken: ReadonlySet<Place>) {
   const key = attempts
     .map(({ sender }) => sender.key)
     .find((one) => records.has(one) && !taken.has(one));
@@ -71,8 +71,8 @@ function adoptStranger(records: Records, { attempts }: Owner, taken: ReadonlySet
 }
 
 /**
- * Gives a record to each owner who has none.
- * @returns the owners, former students by their names
+ * Finds or creates a ledger record for each owner.
+ * @returns the owners; students who have left the roster keep their previous ID and label
  */
 export function linkOwners(
   ledger: Ledger,
@@ -85,7 +85,7 @@ export function linkOwners(
     const { place, row, id, label } = owner;
     const record =
       records.get(place) ??
-      (row === undefined ? undefined : adoptStranger(records, owner, taken)) ??
+      (row === undefined ? undefined : takeUnlistedRecord(records, owner, taken)) ??
       addRecord(ledger, id, NOBODY);
     records.set(place, record);
     record.stranger = typeof place === 'string' ? place : undefined;
@@ -97,26 +97,27 @@ export function linkOwners(
   });
 }
 
-/** A roster has one time for each student: that of the last attempt on its platform. */
-export function noteTimes(attempts: readonly Attempt[], listed: Listed) {
-  const ofMoodle = attempts.filter(({ sender }) => sender.platform === 'Moodle');
+/** Stores the roster's timestamp, which belongs to the student's last attempt on the platform. */
+export function recordTimes(attempts: readonly Attempt[], listed: Listed) {
+  const moodleAttempts = attempts.filter(({ sender }) => sender.platform === 'Moodle');
   const all = attempts.flatMap(listEntries);
-  for (const attempt of ofMoodle.length > 0 ? ofMoodle : attempts)
+  for (const attempt of moodleAttempts.length > 0 ? moodleAttempts : attempts)
     for (const entry of listEntries(attempt)) {
-      const isOfOther = all.some(
+      const belongsToOtherAttempt = all.some(
         (one) =>
           one.lab === entry.lab && one.digest !== entry.digest && one.listed?.time === listed.time,
       );
-      const time = entry.listed?.time || (isAbsent(attempt) || isOfOther ? '' : listed.time);
-      // An extension is in the status, and holds for each attempt.
+      const time =
+        entry.listed?.time || (isAbsent(attempt) || belongsToOtherAttempt ? '' : listed.time);
+      // A status that mentions an extension applies to all of the student's attempts.
       const isOwnStatus = time === listed.time || findExtension(listed.status) !== undefined;
       const status = isOwnStatus ? listed.status : (entry.listed?.status ?? '');
       if (listed.time + listed.status !== '') entry.listed = { ...listed, time, status };
     }
 }
 
-/** Notes whose each attempt is, and takes a grade away whose attempt has become another's. */
-export function noteOwners(
+/** Records who owns each attempt, and removes grades whose attempt was reassigned or excluded. */
+export function recordOwners(
   ledger: Ledger,
   records: Records,
   found: Owners,

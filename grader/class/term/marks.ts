@@ -1,49 +1,50 @@
-/** What stands in one cell: a person's mark goes before our score. */
+/** Decides what goes in a grade cell. A manual grade takes priority over the computed score. */
 import { isSameCell, readNumber, type Cells } from '../tables/cells.ts';
 import type { StudentRecord } from './ledger.ts';
 
-/** What Moodle and Blackboard write into a cell that has no grade. */
+/** Whether a cell is empty, or has Moodle's or Blackboard's placeholder for "no grade". */
 export const isPlaceholder = (text: string): boolean =>
   /^([-–—]?|needs grading|in progress)$/i.test(text);
 
 const findWritten = ({ written }: StudentRecord, key: string, text: string | undefined): number =>
   written[key]?.indexOf(readNumber(text) ?? NaN) ?? -1;
 
-const isForeign = (record: StudentRecord, key: string, text = ''): boolean =>
+const isManualValue = (record: StudentRecord, key: string, text = ''): boolean =>
   !isPlaceholder(text) && findWritten(record, key, text) < 0 && record.overwritten?.[key] !== text;
 
-/** What somebody else has written there, in the table or in the gradebook. */
-export const findMark = (record: StudentRecord, key: string): string | undefined =>
-  record.byHand[key] ?? (isForeign(record, key, record.given[key]) ? record.given[key] : undefined);
+/** Returns the manual grade in this cell, from the table or else from the gradebook. */
+export const findManualGrade = (record: StudentRecord, key: string): string | undefined =>
+  record.byHand[key] ??
+  (isManualValue(record, key, record.given[key]) ? record.given[key] : undefined);
 
 export const findScore = ({ grades }: StudentRecord, key: string): number | undefined =>
   grades.findLast((one) => one.key === key && one.score !== undefined)?.score;
 
-/** An earlier score of ours in the gradebook may be an old export, or somebody's decision. */
+/** Whether the gradebook has an older computed score: either a stale export or a manual revert. */
 export function hasEarlierScore(record: StudentRecord, key: string): boolean {
   const [given, score] = [record.given[key], findScore(record, key)];
-  const isOurs = findWritten(record, key, given) >= 0 && findMark(record, key) === undefined;
+  const isOurs = findWritten(record, key, given) >= 0 && findManualGrade(record, key) === undefined;
   return isOurs && score !== undefined && readNumber(given) !== score;
 }
 
 export function composeCell(record: StudentRecord, key: string): string {
   const given = record.given[key] ?? '';
   const other = findWritten(record, key, given) < 0 || record.left?.includes(key) ? given : '';
-  return findMark(record, key) ?? findScore(record, key)?.toString() ?? other;
+  return findManualGrade(record, key) ?? findScore(record, key)?.toString() ?? other;
 }
 
 /**
- * Takes the student's row from a newer roster.
- * @returns the keys of the marks in the table that a newer mark in the roster has replaced
+ * Stores the student's row from a newer roster.
+ * @returns the keys of the table's manual grades that were replaced by new values in the roster
  */
-export function takeRow(record: StudentRecord, row: Cells): string[] {
+export function applyRosterRow(record: StudentRecord, row: Cells): string[] {
   const replaced = Object.keys(record.byHand).filter(
     (key) =>
-      isForeign(record, key, row[key]) &&
+      isManualValue(record, key, row[key]) &&
       ![record.given[key], record.byHand[key]].some((one) => isSameCell(one, row[key])),
   );
   for (const key of replaced) delete record.byHand[key];
-  // Once a score has been imported, an older one can only come back by hand.
+  // Once a score has been imported, forget older ones: they can only reappear by manual entry.
   for (const [key, scores] of Object.entries(record.written))
     scores.splice(0, Math.max(0, findWritten(record, key, row[key])));
   for (const [key, text] of Object.entries(record.overwritten ?? {}))
@@ -52,21 +53,27 @@ export function takeRow(record: StudentRecord, row: Cells): string[] {
   return replaced;
 }
 
-/** The instructor has asked for our score in this cell. Only `--student` replaces a word. */
-export function releaseMark(record: StudentRecord, key: string, isPicked = true): void {
-  const [given, mark] = [record.given[key], findMark(record, key)];
-  const isWord = (text: string | undefined): boolean => !isPicked && readNumber(text) === undefined;
-  if (isWord(mark)) return;
-  if (isForeign(record, key, given) && !isWord(given))
+/** Applies `--overwrite` to a cell. Text such as `EX` is replaced only with `--student`. */
+export function overwriteManualGrade(record: StudentRecord, key: string, isPicked = true): void {
+  const [given, manualGrade] = [record.given[key], findManualGrade(record, key)];
+  const isProtectedText = (text: string | undefined): boolean =>
+    !isPicked && readNumber(text) === undefined;
+  if (isProtectedText(manualGrade)) return;
+  if (isManualValue(record, key, given) && !isProtectedText(given))
     (record.overwritten ??= {})[key] = given ?? '';
   delete record.byHand[key];
 }
 
-/** Notes that a number of the gradebook keeps our score out. @returns whether that is news */
-export function noteKeptOut(record: StudentRecord, key: string): boolean {
-  const [mark, score] = [readNumber(findMark(record, key)), findScore(record, key)];
-  if (key in record.byHand || mark === undefined || score === undefined || mark === score)
+/** Records that a gradebook number blocks the computed score. @returns true the first time */
+export function recordBlockedScore(record: StudentRecord, key: string): boolean {
+  const [manualGrade, score] = [readNumber(findManualGrade(record, key)), findScore(record, key)];
+  if (
+    key in record.byHand ||
+    manualGrade === undefined ||
+    score === undefined ||
+    manualGrade === score
+  )
     return false;
   const before = record.reported?.[key];
-  return before !== ((record.reported ??= {})[key] = `${mark} ${score}`);
+  return before !== ((record.reported ??= {})[key] = `${manualGrade} ${score}`);
 }

@@ -1,5 +1,6 @@
 /**
- * Joins a download with what earlier runs and the instructor have put into a table. Writes nothing.
+ * Builds the `Term`, the in-memory state of a grading run, by merging the download with the ledger,
+ * the roster and the instructor's edits. Doesn't write any files.
  */
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -32,20 +33,20 @@ import { createLedger, type LateRule, type Ledger } from './ledger.ts';
 import {
   createFormerFinder,
   linkOwners,
-  noteOwners,
-  noteTimes,
+  recordOwners,
+  recordTimes,
   placeRecords,
   recallOwners,
   type Records,
 } from './link-records.ts';
-import { takeRow } from './marks.ts';
+import { applyRosterRow } from './marks.ts';
 import { moveGrades } from './move-grades.ts';
 import { readEdits } from './read-edits.ts';
 import { isAbsent, isForColumns, recallAttempts } from './recall-attempts.ts';
 
 export type TermRequest = {
   readonly files: ClassFiles;
-  /** Undefined if the table has none so far. */
+  /** Undefined if the table has no ledger yet. */
   readonly ledger: Ledger | undefined;
   readonly journal: Journal;
   readonly decisions: Decisions;
@@ -55,38 +56,38 @@ export type TermRequest = {
   readonly wanted: readonly Lab[];
   readonly columns: readonly (GradeColumn & Pick<TableColumn, 'otherNames'>)[];
   readonly roster?: Roster | undefined;
-  /** The column of the roster that gets the scores. Without one, columns are added. */
+  /** The index of the roster column that receives the scores. If unset, new columns are added. */
   readonly column?: number | undefined;
   readonly rule: LateRule;
-  /** Only this student's attempts are taken from the download. */
+  /** If set, only this student's attempts are taken from the download. */
   readonly student?: string | undefined;
 };
 
 export type Term = Pick<TermRequest, 'files' | 'journal' | 'column'> & {
   readonly ledger: Ledger;
   list: ClassList;
-  /** Which attempt counts can depend on scores: list the class again once they are known. */
+  /** Rebuilds `list` after grading, because scores can determine which attempt counts. */
   readonly relist: () => ClassList;
   readonly layout: Layout;
   readonly columns: readonly TableColumn[];
   readonly records: Records;
   readonly changes: ReadonlyMap<Place, readonly Change[]>;
   readonly pins: LinePins;
-  /** With `--student`, the one who is meant: a teammate is not. */
+  /** The student selected by `--student`, not including teammates. */
   readonly picked: readonly Place[] | undefined;
-  /** The table as it was found. */
+  /** The contents of the table file at the start of the run. */
   readonly bytes: Buffer | undefined;
   readonly findRule: (owner: Owner, column: TableColumn) => LateRule;
-  /** What the instructor should know before the grading. */
+  /** Warnings to print before grading starts. */
   readonly remarks: readonly string[];
 };
 
-/** The key that a column gets if it is added to the roster's. */
-export const nameAddedKey = (roster: Roster | undefined, name: string): string =>
+/** Returns the key for a new column appended after the roster's columns. */
+export const addedColumnKey = (roster: Roster | undefined, name: string): string =>
   listKeys([...(roster?.header ?? ['student']), name]).at(-1) ?? '';
 
-/** A path as the ledger has it, so that the folder of grades can be moved with its downloads. */
-export const fromTable = ({ table }: ClassFiles, file: string): string =>
+/** Makes a path relative to the table, so that grades and downloads can be moved together. */
+export const relativeToTable = ({ table }: ClassFiles, file: string): string =>
   path.relative(path.dirname(table), file).split(path.sep).join('/');
 
 /** @throws UsageError */
@@ -106,8 +107,8 @@ function pickStudent({ student, download, roster, decisions }: TermRequest) {
   throw new UsageError(`No submission in the download could be matched to ${own[0]?.label}.`);
 }
 
-/** A table of 1.1.0 or before, or no table at all. */
-function beginLedger(
+/** Creates a ledger for a new table, or for one that lacks a ledger (version 1.1.0 or earlier). */
+function initLedger(
   request: TermRequest,
   setup: Pick<Term, 'layout' | 'columns' | 'bytes' | 'pins'>,
   people: readonly Person[],
@@ -115,7 +116,7 @@ function beginLedger(
   const { roster, decisions, journal, column } = request;
   const { layout, columns, bytes, pins } = setup;
   const ledger = createLedger(layout);
-  if (column === undefined) ledger.remarks = nameAddedKey(roster, 'remarks');
+  if (column === undefined) ledger.remarks = addedColumnKey(roster, 'remarks');
   if (bytes) readEdits(ledger, bytes, roster?.sheet.encoding);
   const graded = ledger.students.map((one) =>
     columns.some(({ key }) => one.byHand[key]) ? one.person : undefined,
@@ -131,7 +132,7 @@ function beginLedger(
       const lab = LABS.find(({ id }) => id === `lab${/^(?:lab)?(\d)/.exec(name)?.[1]}`)?.id;
       const added =
         lab !== undefined && column === undefined
-          ? { lab, key: nameAddedKey(roster, name) }
+          ? { lab, key: addedColumnKey(roster, name) }
           : undefined;
       return columns.find((one) => one.name === name) ?? added;
     },
@@ -146,13 +147,13 @@ function beginLedger(
   return ledger;
 }
 
-/** @returns a sentence for each mark in the table that the roster has replaced */
-function takeRows(records: Records, roster: Roster | undefined, layout: Layout): string[] {
+/** Stores the roster's rows in the records. @returns a message per manual grade replaced */
+function applyRosterRows(records: Records, roster: Roster | undefined, layout: Layout): string[] {
   return (roster?.rows ?? []).flatMap((cells, row) => {
     const record = records.get(row);
     if (!record) return [];
     const marks = { ...record.byHand };
-    return takeRow(record, readCells(layout.roster, cells)).map(
+    return applyRosterRow(record, readCells(layout.roster, cells)).map(
       (key) =>
         `${record.label}: in ${quote(showKey(key))}, the roster's ` +
         `${quote(record.given[key] ?? '')} replaces ${quote(marks[key] ?? '')}.`,
@@ -160,17 +161,17 @@ function takeRows(records: Records, roster: Roster | undefined, layout: Layout):
   });
 }
 
-/** The ledger, with what a person has changed in the table. @throws UsageError */
+/** Loads or creates the ledger, and applies the instructor's edits to it. @throws UsageError */
 function readTable(request: TermRequest) {
   const { files, roster, column } = request;
   const layout = describeLayout(roster, column);
   const people = roster ? describeRoster(roster, column) : [];
   const columns = request.columns.map((one) => ({
     ...one,
-    key: layout.roster[column ?? -1] ?? nameAddedKey(roster, one.name),
+    key: layout.roster[column ?? -1] ?? addedColumnKey(roster, one.name),
   }));
   const [bytes, pins] = [readBytes(files.table), new LinePins(files.decisions, roster, people)];
-  const ledger = request.ledger ?? beginLedger(request, { layout, columns, bytes, pins }, people);
+  const ledger = request.ledger ?? initLedger(request, { layout, columns, bytes, pins }, people);
   if (request.ledger && bytes?.some(Boolean) && !readEdits(ledger, bytes, roster?.sheet.encoding)) {
     const names = [...ledger.layout.ids, ...ledger.layout.name].map((key) => quote(showKey(key)));
     throw new UsageError(
@@ -181,7 +182,7 @@ function readTable(request: TermRequest) {
   return { layout, people, columns, bytes, pins, ledger };
 }
 
-/** Finds the students of this download's attempts and the earlier ones. @throws UsageError */
+/** Matches current and earlier attempts to students. @throws UsageError */
 function placeAttempts(
   request: TermRequest,
   { ledger, people, pins }: ReturnType<typeof readTable>,
@@ -193,7 +194,7 @@ function placeAttempts(
     findFormer: createFormerFinder(records),
     explainMove: (one) => pins.explainMove(one),
   };
-  const source = fromTable(files, request.source);
+  const source = relativeToTable(files, request.source);
   const { own, picked } = pickStudent(request);
   const columns = request.columns.map(({ name }) => name);
   const attempts = recallAttempts(ledger, {
@@ -205,14 +206,14 @@ function placeAttempts(
   });
   const unlinked = findOwners(roster, attempts, decisions, memory);
   const found = { ...unlinked, owners: linkOwners(ledger, records, unlinked, people) };
-  noteOwners(ledger, records, found, attempts);
+  recordOwners(ledger, records, found, attempts);
   const owners = found.owners.map((owner) => ({
     ...owner,
     attempts: owner.attempts.filter((one) => isForColumns(one, columns)),
   }));
   const readRow = roster && createRowReader(roster);
   for (const { row, attempts: some } of owners)
-    if (readRow && row !== undefined) noteTimes(some, readRow(row));
+    if (readRow && row !== undefined) recordTimes(some, readRow(row));
   return { memory, attempts, found: { ...found, owners }, picked };
 }
 
@@ -232,13 +233,13 @@ export function openTerm(request: TermRequest): Term {
   if (rounding[0] && lost)
     throw new UsageError(`${lost.label} no longer matches a roster row. ${rounding[0]}`);
   const { memory, attempts, found, picked } = placeAttempts(request, table, records);
-  const replaced = takeRows(records, roster, layout);
+  const replaced = applyRosterRows(records, roster, layout);
 
   const grades = ledger.students.flatMap((one) => one.grades);
   const names = new Set([...columns.map(({ name }) => name), ...grades.map((one) => one.column)]);
   const isOwnFile = files.decisions === nameClassFiles(files.table).decisions;
   const changes = findChanges(decisions, columns, isOwnFile && names.size === 1, found, memory);
-  ledger.decisions = decisions.isEmpty ? undefined : fromTable(files, files.decisions);
+  ledger.decisions = decisions.isEmpty ? undefined : relativeToTable(files, files.decisions);
   const findRule: Term['findRule'] = ({ place, attempts: own }, { name }) => {
     const saved = records.get(place)?.grades.find((one) => one.column === name)?.rule;
     return saved && own.every(isAbsent) ? saved : { ...rule, due: rule.due ?? saved?.due };
@@ -262,7 +263,7 @@ export function openTerm(request: TermRequest): Term {
   return { ...term, journal, relist, records, findRule, picked, remarks };
 }
 
-/** Names the deadlines in the decisions that are unclear, or have no effect. @throws UsageError */
+/** Warns about extensions that are ambiguous or have no effect. @throws UsageError */
 function explainDeadlines(
   { rule }: TermRequest,
   { list, columns, changes, ledger }: Pick<Term, 'list' | 'columns' | 'changes' | 'ledger'>,

@@ -1,6 +1,4 @@
-/**
- * Adds the attempts of earlier runs to a download, so that a late folder is not the whole class.
- */
+/** Merges earlier runs' attempts into a download, so that a partial download loses no grades. */
 import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
 import { lowerLabs } from '../../engine/programs/lower-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
@@ -16,7 +14,7 @@ export const listEntries = ({ past }: Attempt): Entry[] => Object.values(past?.e
 const listColumns = (entry: Entry | undefined): readonly string[] =>
   entry?.columns ?? Object.keys(entry?.jobs ?? {});
 
-/** Whether it was downloaded for one of these columns. A ledger of 1.2.0 may not know. */
+/** Whether the attempt was downloaded for one of these columns, or its columns aren't recorded. */
 export const isForColumns = (attempt: Attempt, names: readonly string[]): boolean =>
   listEntries(attempt)
     .map(listColumns)
@@ -32,7 +30,7 @@ export function digestProgram({ read, past }: Attempt, lab: Lab): string {
   );
 }
 
-/** In a ledger of 1.2.0, only the digest shows that an attempt had nothing but skeletons. */
+/** Version 1.2.0 didn't store `isUntouched`, so compare the digest with the released skeletons. */
 function hasSkeletons({ lab, files, digest }: Entry): boolean {
   const { folder } = LABS.find(({ id }) => id === lab) ?? {};
   let programs: Record<string, string>[] = [{}];
@@ -43,6 +41,7 @@ function hasSkeletons({ lab, files, digest }: Entry): boolean {
   return programs.some((program) => digest === digestOf(JSON.stringify([program, undefined, []])));
 }
 
+/** Reconstructs an attempt that isn't in the current download, with placeholder file contents. */
 export function recallAttempt(entry: Entry): Attempt {
   const { lab, digest, refused, remarks, isUntouched = hasSkeletons(entry) } = entry;
   const files = Object.fromEntries(entry.files.map((name) => [name, '…']));
@@ -63,36 +62,36 @@ function describeAttempt(whole: Attempt, lab: Lab, wanted: readonly Lab[]) {
   return { lab: lab.id, attempt, files, refused, remarks, isUntouched: own?.isUntouched };
 }
 
-export type Arrival = {
+export type CurrentDownload = {
   readonly attempts: readonly Attempt[];
   readonly wanted: readonly Lab[];
   readonly columns: readonly string[];
   readonly source: string;
-  /** These are all attempts of that download. */
+  /** Whether `attempts` is the whole download, rather than one student's part of it. */
   readonly isWhole: boolean;
 };
 
-/** Enters the attempts of a download into the ledger, and returns them with the earlier ones. */
-export function recallAttempts(ledger: Ledger, arrival: Arrival): Attempt[] {
-  const { attempts, wanted, source, isWhole } = arrival;
+/** Records a download's attempts in the ledger, and returns them along with earlier attempts. */
+export function recallAttempts(ledger: Ledger, download: CurrentDownload): Attempt[] {
+  const { attempts, wanted, source, isWhole } = download;
   const run = ++ledger.runs;
   const byName = new Map<string, Entry[]>();
   for (const entry of ledger.entries) addTo(byName, `${entry.lab} ${entry.attempt.name}`, entry);
-  const enter = (attempt: Attempt, lab: Lab): Entry => {
+  const recordAttempt = (attempt: Attempt, lab: Lab): Entry => {
     const digest = digestProgram(attempt, lab);
-    const namesakes = byName.get(`${lab.id} ${attempt.name}`) ?? [];
-    const known = namesakes.find(
+    const sameName = byName.get(`${lab.id} ${attempt.name}`) ?? [];
+    const known = sameName.find(
       (one) => one.digest === digest && one.attempt.sender.key === attempt.sender.key,
     );
-    for (const one of namesakes)
+    for (const one of sameName)
       if (digest && one !== known && one.source === source) one.replacedIn = source;
-    const columns = [...new Set([...listColumns(known), ...arrival.columns])];
+    const columns = [...new Set([...listColumns(known), ...download.columns])];
     const now = { ...describeAttempt(attempt, lab, wanted), columns, source, last: run };
     const begin = { first: run, modified: attempt.modified, replacedIn: undefined };
-    // A student may go back to an earlier program. A copy of an old download shows no such thing.
+    // Old code counts as a new attempt only if it reappears in the download that replaced it.
     if (known) return Object.assign(known, now, known.replacedIn === source && begin);
-    // Of an attempt from before the ledger, only the name is known.
-    const old = digest ? namesakes.find(({ last }) => last === 0) : undefined;
+    // An attempt that predates the ledger can only be matched by name.
+    const old = digest ? sameName.find(({ last }) => last === 0) : undefined;
     if (old) return Object.assign(old, now, begin, { digest, jobs: {} });
     const entry = { number: ++ledger.count, digest, ...now, ...begin, owners: [], jobs: {} };
     ledger.entries.push(entry);
@@ -102,7 +101,7 @@ export function recallAttempts(ledger: Ledger, arrival: Arrival): Attempt[] {
     const labs = wanted.filter(({ id }) => attempt.read.labs[id]);
     const entered = (labs.length > 0 ? labs : wanted.slice(0, 1)).map((lab) => [
       lab.id,
-      enter(attempt, lab),
+      recordAttempt(attempt, lab),
     ]);
     return { ...attempt, past: { entries: Object.fromEntries(entered), isAbsent: false } };
   });
@@ -110,13 +109,13 @@ export function recallAttempts(ledger: Ledger, arrival: Arrival): Attempt[] {
     last < run && wanted.some(({ id }) => id === lab);
   const describeFile = ({ digest, modified }: Entry): string => `${digest} ${modified}`;
   const added = new Set(ledger.entries.filter(({ first }) => first === run).map(describeFile));
-  // What has left its download without a grade, or has got a student's name there, was a mistake.
-  const isTakenBack = (entry: Entry): boolean =>
+  // Forget attempts removed from their download before grading, or renamed to match a student.
+  const isWithdrawn = (entry: Entry): boolean =>
     isWhole &&
     isMissing(entry) &&
     entry.source === source &&
     (Object.keys(entry.jobs).length === 0 ||
       (entry.isStranger === true && added.has(describeFile(entry))));
-  ledger.entries = ledger.entries.filter((entry) => !isTakenBack(entry));
+  ledger.entries = ledger.entries.filter((entry) => !isWithdrawn(entry));
   return [...present, ...ledger.entries.filter(isMissing).map(recallAttempt)];
 }

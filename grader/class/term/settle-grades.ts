@@ -1,6 +1,4 @@
-/**
- * Each student's points: those of the attempt that counts, less a penalty, plus what was decided.
- */
+/** Computes final grades: the chosen attempt's score, minus any late penalty, plus adjustments. */
 import { showAttempt } from '../download/choose-attempt.ts';
 import { formatMoment } from '../download/parse-time.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
@@ -9,10 +7,10 @@ import type { JobResult } from '../grading/grade-job.ts';
 import type { Change } from '../people/changes.ts';
 import { isUnchosen, listGraded, type Student } from '../people/class-list.ts';
 import { isSameCell } from '../tables/cells.ts';
-import { isFor, type TableColumn } from './find-changes.ts';
+import { appliesTo, type TableColumn } from './find-changes.ts';
 import { applyPenalty, roundPoints } from './lateness.ts';
 import type { Entry, SavedGrade, StudentRecord } from './ledger.ts';
-import { findMark, releaseMark } from './marks.ts';
+import { findManualGrade, overwriteManualGrade } from './marks.ts';
 import type { Term } from './open-term.ts';
 import { isAbsent, listEntries } from './recall-attempts.ts';
 
@@ -20,16 +18,16 @@ import { isAbsent, listEntries } from './recall-attempts.ts';
 export type StudentGrade = {
   readonly column: TableColumn;
   readonly result: JobResult | undefined;
-  /** Our score, with the penalty and the instructor's changes. */
+  /** The computed score, including the late penalty and the instructor's adjustments. */
   readonly score: number | undefined;
-  /** For the student: how the score came from the result. */
+  /** For the student: how the score was derived from the grading result. */
   readonly notes: readonly string[];
-  /** For the instructor: what keeps a score or a change back. */
+  /** For the instructor: problems with the score or an adjustment. */
   readonly problems: readonly string[];
-  /** What a person has written into the cell. It stays there. */
+  /** The cell's manual grade, if it differs from `score`. A manual grade takes priority. */
   readonly mark: string | undefined;
   readonly error: string | undefined;
-  /** The result is from an earlier run, because what is there now could not be graded. */
+  /** The result is from an earlier run, because the current submission couldn't be graded. */
   readonly isKept: boolean;
 };
 
@@ -77,7 +75,7 @@ function describeDeadline({ times, tooLate }: Student, lab: string): string[] {
 const describeMissing = (attempt: Attempt): string =>
   `${showAttempt(attempt)} counts but hasn't been graded. Grade the download that contains it.`;
 
-type Settling = {
+type GradeContext = {
   readonly term: Term;
   readonly known: KnownGrades;
   readonly entries: ReadonlyMap<number, Entry>;
@@ -86,7 +84,7 @@ type Settling = {
 
 function saveGrade(record: StudentRecord, saved: SavedGrade, problem: string | undefined): void {
   const { column, key, score } = saved;
-  // A part of the lab gives way to what is graded into its column now.
+  // A new score also replaces the grade of any other lab part that used the same table column.
   const isOther = (one: SavedGrade): boolean =>
     one.column !== column && (one.key !== key || score === undefined);
   record.grades = record.grades.filter(isOther);
@@ -96,8 +94,8 @@ function saveGrade(record: StudentRecord, saved: SavedGrade, problem: string | u
 const hasEntry = (attempt: Attempt, entry: number | undefined): boolean =>
   listEntries(attempt).some(({ number }) => number === entry);
 
-/** Notes in the ledger where the journal has the results of this run's attempts. */
-function noteJobs({ list, columns, journal }: Term, known: KnownGrades): void {
+/** Stores the job key of each graded attempt, so that later runs can find it in the journal. */
+function recordJobs({ list, columns, journal }: Term, known: KnownGrades): void {
   for (const [id, { name, past }] of list.students.flatMap(listGraded))
     for (const column of columns.filter(({ lab }) => lab === id)) {
       const [entry, job] = [past?.entries[id], known.findJob(name, column.name) ?? ''];
@@ -109,14 +107,14 @@ function settleGrade(
   student: Student,
   record: StudentRecord,
   column: TableColumn,
-  { term, known, entries, overwrites }: Settling,
+  { term, known, entries, overwrites }: GradeContext,
 ): StudentGrade {
   const { name, lab, key } = column;
   const counting = student.counting.get(lab);
   const entry = counting?.past?.entries[lab];
-  const isHere = counting !== undefined && !isAbsent(counting);
-  const job = isHere ? known.findJob(counting.name, name) : entry?.jobs[name];
-  const error = isHere ? known.findError(counting.name, name) : undefined;
+  const isInDownload = counting !== undefined && !isAbsent(counting);
+  const job = isInDownload ? known.findJob(counting.name, name) : entry?.jobs[name];
+  const error = isInDownload ? known.findError(counting.name, name) : undefined;
   const fresh =
     entry && job !== undefined ? term.journal.findResult(entry.attempt.name, name, job) : undefined;
   const rule = term.findRule(student, column);
@@ -125,49 +123,50 @@ function settleGrade(
   if (own.some((one) => isUnchosen(one, lab))) basis = undefined;
   if (entry && job !== undefined && fresh) {
     const { points, notes } = applyPenalty(fresh.score, student.times.get(lab), rule.late);
-    const said = [...describeDeadline(student, lab), ...notes];
-    basis = { entry: entry.number, job, points, notes: said };
+    const messages = [...describeDeadline(student, lab), ...notes];
+    basis = { entry: entry.number, job, points, notes: messages };
     const isPicked = term.picked?.includes(student.place);
-    if (isHere && isPicked !== false && overwrites) releaseMark(record, key, isPicked === true);
+    if (isInDownload && isPicked !== false && overwrites)
+      overwriteManualGrade(record, key, isPicked === true);
   }
   const result =
     basis && term.journal.findResult(entries.get(basis.entry)?.attempt.name ?? '', name, basis.job);
-  const lines = (term.changes.get(student.place) ?? []).filter((one) => isFor(one, column));
+  const lines = (term.changes.get(student.place) ?? []).filter((one) => appliesTo(one, column));
   const { score, ...changed } = applyChanges(basis?.points, lines, result?.of);
   const notes = [...(basis?.notes ?? []), ...changed.notes];
   const isMissing =
-    counting && !isHere && entry?.refused === undefined && basis?.entry !== entry?.number;
+    counting && !isInDownload && entry?.refused === undefined && basis?.entry !== entry?.number;
   const problems = [...(isMissing ? [describeMissing(counting)] : []), ...changed.problems];
-  const said = error === undefined ? (result?.remarks ?? []) : [`not graded: ${error}`];
-  const remarks = [...said, ...notes, ...problems].map((text) => `${name}: ${text}`);
+  const messages = error === undefined ? (result?.remarks ?? []) : [`not graded: ${error}`];
+  const remarks = [...messages, ...notes, ...problems].map((text) => `${name}: ${text}`);
   saveGrade(record, { column: name, lab, key, rule, basis, score, remarks }, error ?? problems[0]);
-  const isWaiting = isHere && job !== undefined && error === undefined;
-  const isUnread = !isHere && student.refusals.length > 0;
+  const isWaiting = isInDownload && job !== undefined && error === undefined;
+  const isUnread = !isInDownload && student.refusals.length > 0;
   const isKept =
     basis !== undefined &&
     student.attempts.some((one) => !hasEntry(one, basis.entry)) &&
     (fresh
       ? error !== undefined || isUnread
-      : !isWaiting && (isHere || entry?.number !== basis.entry));
-  const found = findMark(record, key);
+      : !isWaiting && (isInDownload || entry?.number !== basis.entry));
+  const found = findManualGrade(record, key);
   const mark = isSameCell(found, score?.toString()) ? undefined : found;
   return { column, result, score, notes, problems, mark, error, isKept };
 }
 
 /**
- * Finds the grades as far as they are known, and notes them in the ledger.
- * @param overwrites whether a new grade replaces a person's mark
+ * Computes grades from the results available so far, and records them in the ledger.
+ * @param overwrites whether computed scores replace manual grades
  */
 export function settleGrades(term: Term, known: KnownGrades, overwrites: boolean): ClassGrades {
   const entries = new Map(term.ledger.entries.map((one) => [one.number, one]));
-  noteJobs(term, known);
-  const settling = { term, known, entries, overwrites };
+  recordJobs(term, known);
+  const context = { term, known, entries, overwrites };
   return new Map(
     term.list.students.map((student) => {
       const record = term.records.get(student.place);
       return [
         student,
-        record ? term.columns.map((one) => settleGrade(student, record, one, settling)) : [],
+        record ? term.columns.map((one) => settleGrade(student, record, one, context)) : [],
       ];
     }),
   );

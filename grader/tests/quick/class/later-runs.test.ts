@@ -1,4 +1,4 @@
-/** Rules that meet in the second and third run of a deadline. */
+/** How the grading rules interact when the same deadline is graded several times. */
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { formatMoment, parseDeadline } from '../../../class/download/parse-time.ts';
@@ -28,7 +28,7 @@ test.each([
   [{ 'server.ts': '5' }, '72', /80 → 72/],
   [{ 'server.ts': '75' }, '75', /on-time attempt counts/],
   [{ [CLIENT]: '5' }, '5', /would score 72 after its penalty/],
-])('a punctual upload beside a late one: case %#', async (files, score, sentence) => {
+])('choosing between an on-time and a late upload: case %#', async (files, score, sentence) => {
   const { scores, said } = await tryClass(
     ROSTERS.plain(),
     { [at('04')]: zip(files), [at('05')]: work(80) },
@@ -37,7 +37,7 @@ test.each([
   expect([scores[0], said]).toEqual([score, expect.stringMatching(sentence)]);
 });
 
-test('a ledger of 1.2.0 shows a punctual skeleton, and its column is no other one', async () => {
+test('a 1.2.0 ledger detects an on-time skeleton and reports no changed flags', async () => {
   const top = makeFolder({
     'roster.csv': 'Login,Lab 1\nibrand,\n',
     [`in/${at('04')}`]: zip({ [CLIENT]: findSkeleton(CLIENT) ?? '' }),
@@ -76,7 +76,7 @@ test('an attempt and an extension belong to one deadline', async () => {
   await expect(first()).rejects.toThrow('could apply to several deadlines');
 });
 
-test('two electives share a column, and their skeletons are not handed in', async () => {
+test('two electives share a column, and unmodified skeletons are not graded', async () => {
   const [six, seven] = ['labs/lab6-gossip/gossip.ts', 'labs/lab7-project/register.ts'];
   const top = makeFolder({
     'roster.csv': 'Login,Choice\nada,\nbo,\n',
@@ -88,7 +88,7 @@ test('two electives share a column, and their skeletons are not handed in', asyn
   expect([await fill('lab6'), await fill('lab7')]).toEqual(['ada,60 bo,', 'ada,60 bo,70']);
 });
 
-test("a gradebook's number is a doubt once, and --overwrite leaves words", async () => {
+test('a conflicting gradebook number is flagged once, and --overwrite keeps text', async () => {
   const top = makeFolder({
     'roster.csv': 'Login,Lab\nada,EX\nbo,0.00\n',
     'in/ada.zip': work(1),
@@ -101,7 +101,7 @@ test("a gradebook's number is a doubt once, and --overwrite leaves words", async
   expect([codes, rows.join(' ')]).toEqual([[1, 0], 'ada,EX bo,2']);
 });
 
-test('an earlier score that stands in the gradebook is not replaced in silence', async () => {
+test('replacing an earlier score in the gradebook prints a warning', async () => {
   const top = makeFolder({ 'roster.csv': 'Login,Lab\nada,\n', 'in/ada.zip': work(1) });
   await runClass(top, { column: 'Lab' });
   writeFiles(top, { 'in/ada.zip': work(20) });
@@ -110,7 +110,7 @@ test('an earlier score that stands in the gradebook is not replaced in silence',
   expect((await runClass(top)).said).toMatch(/Importing will replace.*\s+! ada: 1 → 20/);
 });
 
-test("the manual's recipes end with the right column of Canvas, and keep the salt", async () => {
+test("the manual's commands fill the Canvas column correctly and reuse the salt", async () => {
   const page = fs.readFileSync('docs/instructors/class.md', 'utf8');
   const recipes = page.slice(page.indexOf('## A recipe for each'), page.indexOf('## Reports for'));
   const people = ['ada', 'mary', 'bert'].map((login) => ({ first: login, last: 'Li', login }));
@@ -151,7 +151,7 @@ test("the manual's recipes end with the right column of Canvas, and keep the sal
   expect(said).toContain('The previous run used --late 20%; this run uses no --late.');
 });
 
-test('a table without its remarks goes on, but rounded numbers stop the run', async () => {
+test('a deleted remarks column is tolerated, but rounded IDs stop the run', async () => {
   const top = makeFolder({
     'roster.csv': 'Name,Number\nJo Li,202601000123\n',
     'in/202601000123.zip': work(7),
@@ -167,7 +167,7 @@ test('a table without its remarks goes on, but rounded numbers stop the run', as
   await expect(runClass(top)).rejects.toThrow(/matches a roster row.* rounded IDs in .*roster.csv/);
 });
 
-test('a date of a spreadsheet is read if it has one meaning', () => {
+test('a spreadsheet date is accepted only if it is unambiguous', () => {
   const read = (text: string) => formatMoment(parseDeadline(text) ?? { time: 0 });
   for (const text of ['3/19/2026', '19/03/26', '19.3.26', '19-Mar-26', '3/19/26 11:59:00 PM'])
     expect(read(text), text).toBe('2026-03-19 23:59');
@@ -175,7 +175,7 @@ test('a date of a spreadsheet is read if it has one meaning', () => {
     expect(parseDeadline(text), text).toBeUndefined();
 });
 
-test("edited titles and a line of sums in Moodle's worksheet hide no extension", async () => {
+test('Moodle extensions are found despite edited headers and a totals row', async () => {
   const sheet = `${ROSTERS.worksheet()}Sum,,,,0\r\n`
     .replace('Status', ' status ')
     .replace('(submission)', '(Submission) ')
@@ -185,7 +185,7 @@ test("edited titles and a line of sums in Moodle's worksheet hide no extension",
   expect([code, scores[0]]).toEqual([0, '50']);
 });
 
-test("a date in Moodle's worksheet under an unknown title is a doubt", async () => {
+test("a date in Moodle's worksheet under an unknown header needs review", async () => {
   const sheet =
     'ID,Name,Status,Fällig,Zuletzt (Abgabe),Zuletzt (Note)\n' +
     'Teilnehmer/in5201,Jo Li,Abgegeben,9.3.2026 23:59,7.3.2026 13:05,-\n';
@@ -193,7 +193,7 @@ test("a date in Moodle's worksheet under an unknown title is a doubt", async () 
   expect(await tryClass(sheet, files, LATE)).toMatchObject({ code: 1, scores: [''] });
 });
 
-test('a worksheet that is newer than the download names the missing work', async () => {
+test('a worksheet that is newer than the download triggers a missing-work warning', async () => {
   const top = makeFolder({
     'roster.csv': ROSTERS.worksheet(),
     'in/Ilka Brandvold_5201_assignsubmission_file/a.zip': work(50),
@@ -210,7 +210,7 @@ test('a new maximum in Canvas is not a changed score', async () => {
   expect((await runClass(top, { column: 'Lab 1' })).said).not.toContain('changed for');
 });
 
-test('the statistics count a mark by hand, and leave out an excused student', async () => {
+test('the statistics include manual grades and exclude an excused student', async () => {
   const top = makeFolder({
     'roster.csv': 'Login,Lab\nab,\ncd,EX\nef,3\nTotal,3\n',
     'in/ab.zip': work(8),

@@ -1,4 +1,4 @@
-/** Plays terms in any order, beside a model of what each student's cells must have. */
+/** Property test: runs random sequences of term events and checks the table against a model. */
 import assert from 'node:assert';
 import fs from 'node:fs';
 import fc from 'fast-check';
@@ -17,7 +17,7 @@ import {
 } from '../../support/class/try-class.ts';
 
 const NUMBER = '202601000123';
-/** Two are namesakes, one has the login that is another's first name, and one a long number. */
+/** Hard to match: two identical names, a login that is also a first name, and a long numeric ID. */
 const CLASS = [
   ['Wei Chen', 'wchen'],
   ['Wei Chen', 'wchen2'],
@@ -26,7 +26,7 @@ const CLASS = [
 ] as const;
 const ALL = [...CLASS.keys()];
 
-/** The gradebook's titles. All work for `lab1a` is a day late, and all for `lab1b` two days. */
+/** Gradebook column titles. All work for `lab1a` is a day late, and all for `lab1b` two days. */
 const TITLES = { lab1a: 'Part A', lab1b: 'Part B', lab6: 'Choice', lab7: 'Choice' } as const;
 const DEADLINES = { lab1a: { day: 1, late: 1 }, lab1b: { day: 12, late: 2 } } as const;
 type Part = keyof typeof DEADLINES;
@@ -77,7 +77,7 @@ class PlayedTerm {
   #count = 0;
   readonly #graded = new Set<string>();
   readonly #downloads = { lab1a: [] as string[], lab1b: [] as string[] };
-  /** By student: the last upload's score, and for `lab1a` a mark and the platform's cell. */
+  /** Per student: the latest score and, for `lab1a`, the manual grade and gradebook value. */
   readonly #scores = { lab1a: new Map<number, number>(), lab1b: new Map<number, number>() };
   readonly #marks = new Map<number, string>();
   readonly #gradebook = new Map<number, string>();
@@ -98,7 +98,7 @@ class PlayedTerm {
   #listLines = (who: number, part: Part) =>
     this.#lines.filter((one) => one.who === who && one.part === part);
 
-  /** A folder of its own, with the new uploads, or with the last one of each student. */
+  /** Creates a download with either the new uploads or every student's latest upload. */
   #download(part: Part, uploads: readonly number[], isWhole: boolean): void {
     const fresh = uploads.filter((who) => this.#listed.includes(who));
     for (const who of fresh.length > 0 ? fresh : this.#listed)
@@ -116,7 +116,7 @@ class PlayedTerm {
     const table = parseCsv(this.#read('grades.csv'));
     const row = this.#findRow(table, who);
     if (!row || !this.#listed.includes(who)) return;
-    // The same mark once more is no news to anybody.
+    // Make each manual grade unique, because repeating a value wouldn't count as an edit.
     const text = mark + String(++this.#count).replace(/0$/, '01');
     this.#marks.set(who, text);
     if (isOnPlatform && this.#hasColumn) return void this.#gradebook.set(who, text);
@@ -124,7 +124,7 @@ class PlayedTerm {
     writeFiles(this.top, { 'grades.csv': formatCsv(table) });
   }
 
-  /** Only the first run has the salt, and only the first one of a lab has its column. */
+  /** Passes `--salt` only on the first run, and `--column` only on each lab's first run. */
   async #run(lab: keyof typeof TITLES, flags: ClassRun): Promise<void> {
     const salt = this.#graded.size === 0 && { salt: 'pepper' };
     const column = this.#hasColumn && !this.#graded.has(lab) && { column: TITLES[lab] };
@@ -132,7 +132,7 @@ class PlayedTerm {
     await runClass(this.top, { labs: [lab], runTasks, ...flags, ...salt, ...column });
   }
 
-  /** All have the skeletons of both electives, and two of them have begun one. */
+  /** Everyone submits both electives' skeletons, and two students have each started one. */
   async #gradeElectives(): Promise<void> {
     const download = `electives${++this.#count}`;
     for (const who of this.#listed) {
@@ -170,7 +170,7 @@ class PlayedTerm {
       Object.assign(first ?? {}, { month: step.month });
       if (!first) this.#lines.push({ who: step.extended, part, month: step.month });
     }
-    // Neither a punctual upload without work, nor one with a stranger's name, changes a score.
+    // An incomplete on-time upload must not change a score, nor must one under the wrong name.
     if ('hollow' in step && isListed(step.hollow) && this.#scores[part].has(step.hollow)) {
       const files = step.isSkeleton
         ? { [CLIENT]: findSkeleton(CLIENT) ?? '' }
@@ -204,10 +204,10 @@ class PlayedTerm {
     return score ? `${score - penalty + lines.filter(({ month }) => !month).length}` : '';
   }
 
-  /** What the table has, and what it must have. */
+  /** Returns the table's actual and expected cells. */
   compare(): { found: string[]; wanted: string[] } {
     const [header = [], ...table] = parseCsv(this.#read('grades.csv'));
-    // A gradebook has no room for a student who has left, but their cell must come back with them.
+    // A gradebook omits students who have left, but their grades must reappear if they return.
     const students = this.#hasColumn ? this.#listed : ALL;
     const columns = this.#hasColumn
       ? ['Part A', 'Part B', 'Choice']
@@ -230,7 +230,7 @@ const START: readonly Step[] = [
 ];
 
 test.each([false, true])(
-  'no grade is lost or moved, and no mark overwritten; with --column: %s',
+  'no grade is lost or moved, and no manual grade is overwritten; with --column: %s',
   async (hasColumn) => {
     const check = fc.asyncProperty(
       fc.array(Step, { minLength: 10, maxLength: 14 }),
@@ -245,6 +245,6 @@ test.each([false, true])(
     );
     await fc.assert(check, { seed: 47 + Number(hasColumn), numRuns: 4, endOnFailure: true });
   },
-  // It runs the command 60 times, which takes long on a busy machine.
+  // The test runs the command 60 times, which is slow on a busy machine.
   600_000,
 );

@@ -1,4 +1,4 @@
-/** Each decision about a score in `class/term`, at its edges. */
+/** Edge cases for late penalties and manual grades in `class/term`. */
 import { expect, test } from 'vitest';
 import { parseMoment } from '../../../class/download/parse-time.ts';
 import {
@@ -6,7 +6,7 @@ import {
   explainUnknownPenalty,
   judgeLateness,
 } from '../../../class/term/lateness.ts';
-import { composeCell, releaseMark, takeRow } from '../../../class/term/marks.ts';
+import { composeCell, overwriteManualGrade, applyRosterRow } from '../../../class/term/marks.ts';
 
 const DUE = '2026-03-04 23:59';
 
@@ -43,7 +43,7 @@ test.each([
   [{ isLate: true }, 'doubt'],
   [{ isLate: true, late: '20%' }, 64],
   [{ isLate: true, late: '20%', ownDue: '2026-03-06 12:00' }, 'doubt'],
-])('of 80 points, %j leaves %s', (attempt, left) => expect(judge(attempt)).toBe(left));
+])('an 80-point attempt with %j scores %s', (attempt, left) => expect(judge(attempt)).toBe(left));
 
 const createRecord = (given: string, more = {}) => ({
   given: { lab1: given },
@@ -62,30 +62,31 @@ test.each([
   ['7', { byHand: { lab1: '3' } }, '3'],
   ['7', { grades: [] }, ''],
   ['7', { grades: [], left: ['lab1'] }, '7'],
-])('a cell that the gradebook has as "%s", with %j, gets "%s"', (given, more, cell) =>
+])('gradebook value "%s" with %j produces the cell "%s"', (given, more, cell) =>
   expect(composeCell(createRecord(given, more), 'lab1')).toBe(cell),
 );
 
-test('an older score of ours is a mark once a newer one has been imported', () => {
+test('an old computed score counts as manual once a newer score has been imported', () => {
   const record = createRecord('');
   const cells = ['5', '7', '5'].map((lab1) => {
-    takeRow(record, { lab1 });
+    applyRosterRow(record, { lab1 });
     return composeCell(record, 'lab1');
   });
   expect(cells).toEqual(['9', '9', '5']);
 });
 
-test('a released mark stays released until the gradebook has another', () => {
+test('an overwritten manual grade stays overwritten until the gradebook changes', () => {
   const record = createRecord('0', { byHand: { lab1: '3' } });
-  releaseMark(record, 'lab1');
+  overwriteManualGrade(record, 'lab1');
   const cells = ['0', '1', '0'].map((lab1) => {
-    takeRow(record, { lab1 });
+    applyRosterRow(record, { lab1 });
     return composeCell(record, 'lab1');
   });
   expect(cells).toEqual(['9', '1', '0']);
 });
 
-test('only a new mark in the gradebook replaces a mark in the table', () => {
-  const take = (lab1: string) => takeRow(createRecord('2', { byHand: { lab1: '3' } }), { lab1 });
+test('only a new manual grade in the gradebook replaces a manual grade in the table', () => {
+  const take = (lab1: string) =>
+    applyRosterRow(createRecord('2', { byHand: { lab1: '3' } }), { lab1 });
   expect(['2', '3', '7', '', '4'].map(take)).toEqual([[], [], [], [], ['lab1']]);
 });

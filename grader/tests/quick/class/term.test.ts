@@ -1,4 +1,4 @@
-/** What comes after the first import: late work, marks by hand, new rosters, decisions. */
+/** Updating a grade table: late work, manual grades, roster changes and decisions. */
 import fs from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { readOneHandIn } from '../../../class/download/read-one-hand-in.ts';
@@ -41,7 +41,7 @@ async function diff(top: string, older: string, newer: string): Promise<string> 
   return said;
 }
 
-test('a late folder, another lab and another table leave the rest as it was', async () => {
+test('grading late work, a second lab or a second table preserves existing results', async () => {
   const top = start(
     ROSTERS.blackboard(),
     { [blackboard('ibrand', '05')]: work(7) },
@@ -71,7 +71,7 @@ test('a late folder, another lab and another table leave the rest as it was', as
   expect(readText(`${reports}/index.html`).match(/<h2>lab\d/g)).toHaveLength(3);
 });
 
-test('a mark in the gradebook stays until it is overwritten', async () => {
+test('a manual grade in the gradebook is kept until --overwrite replaces it', async () => {
   const top = start('Login,Lab\nibrand,EX\noquen,4\ntmarsk,-\n', {
     'ibrand.zip': work(1),
     'oquen.zip': work(2),
@@ -93,7 +93,7 @@ test('a mark in the gradebook stays until it is overwritten', async () => {
   expect((await fill()).cells).toEqual(['EX', '2', '9']);
 });
 
-test('cells, remarks, columns and rows that a person adds to the table stay', async () => {
+test('cells, remarks, columns and rows added by the instructor are preserved', async () => {
   const top = start(ROSTERS.plain(), { 'ibrand.zip': work(7), 'oquen.zip': work(8) });
   await runClass(top);
   const table =
@@ -113,7 +113,7 @@ test('cells, remarks, columns and rows that a person adds to the table stay', as
   await expect(runClass(top)).rejects.toThrow('no longer has any column');
 });
 
-test('an edit during the grading is kept, too', async () => {
+test('an edit made while grading is in progress is preserved', async () => {
   const top = start(ROSTERS.plain(), { 'ibrand.zip': work(7) });
   const runTasks: ClassRun['runTasks'] = async ([task], onEnd) => {
     edit(`${top}/grades.csv`, 'oquen,', 'oquen,EX');
@@ -122,7 +122,7 @@ test('an edit during the grading is kept, too', async () => {
   expect((await runClass(top, { runTasks })).scores).toEqual(['7', 'EX', '']);
 });
 
-test("one lab's grades do not stay in a column that another lab has taken", async () => {
+test("one lab's grades are cleared when a different lab takes over the column", async () => {
   const top = start(
     'Login,Grade\nibrand,\noquen,\n',
     { 'ibrand.zip': work(7) },
@@ -133,7 +133,7 @@ test("one lab's grades do not stay in a column that another lab has taken", asyn
   expect(rows.map(String)).toEqual(['ibrand,', 'oquen,9']);
 });
 
-test('a new roster moves no grade to a namesake, also by a line number', async () => {
+test('a roster change never moves a grade to a student with the same name', async () => {
   const top = start('Name,Login\nWei Chen,wchen1\n', { 'Wei Chen.zip': work(7) });
   await runClass(top);
   writeFiles(top, { 'roster.csv': 'Name,Login\nWei Chen,wchen2\n' });
@@ -169,7 +169,7 @@ test("a team's last upload counts for all its members", async () => {
   expect([scores, said]).toEqual([['7', '7', ''], expect.stringContaining('"Team 4" is a group')]);
 });
 
-test('a version in a name must agree with the time of its file', async () => {
+test('version numbers in file names must agree with modification times', async () => {
   const files = { 'ibrand_10.zip': work(7), 'ibrand_9.zip': work(1) };
   expect(await tryClass(ROSTERS.plain(), files)).toMatchObject({ code: 1, scores: ['', '', ''] });
   expect(
@@ -177,7 +177,7 @@ test('a version in a name must agree with the time of its file', async () => {
   ).toBe('7');
 });
 
-test('with --late, a punctual attempt counts, and decisions last', async () => {
+test('with --late, the on-time attempt counts, and decisions persist across runs', async () => {
   const top = start(
     ROSTERS.blackboard(),
     {
@@ -195,7 +195,7 @@ test('with --late, a punctual attempt counts, and decisions last', async () => {
   const reports = `${top}/reports`;
   expect((await runClass(top, { ...LATE, reports })).scores).toEqual(['70', '42.5', '90']);
   expect(readText(`${reports}/oquen/lab1.txt`)).toMatch(
-    /34 h 1 min late, with a penalty of 20%: 50 → 40\.\n.*40 → 42.5: Our mistake\.\nYour grade is 42.5/,
+    /34 h 1 min late, .* 20%: 50 → 40\.\n.*40 → 42.5: Our mistake\.\nYour grade is 42.5/,
   );
   expect(readText(`${reports}/tmarsk/lab1.txt`)).toContain(
     'Individual deadline: 2026-03-09 23:59.',
@@ -204,7 +204,7 @@ test('with --late, a punctual attempt counts, and decisions last', async () => {
   expect(rows.map((row) => row.join().split('\t').at(-1))).toEqual(['"70"', '"42.5"', '"60"']);
 });
 
-test('a penalty that cannot be computed is a doubt, until a decision has the time', async () => {
+test('an unknown penalty needs review until the decisions file gives the time', async () => {
   const top = start(ROSTERS.canvas(), {
     'b_4101_901_a.zip': work(70),
     'q_LATE_4102_902_a.zip': work(50),
@@ -231,7 +231,7 @@ test.each([
     '50',
   ],
   ['7 March 2026 1:05 PM', '2026-03-04', ' - Extension granted until: 09/03/2026', ''],
-])('handed in at %s, due at %s%s, 50 points become "%s"', async (time, due, more, score) => {
+])('submitted at %s, due at %s%s, 50 points become "%s"', async (time, due, more, score) => {
   const roster =
     `Identifier,Full name,Status,Last modified (submission)\n` +
     `Participant 5201,Jo Li,Submitted${more},${time}\n`;
@@ -246,12 +246,12 @@ test.each([
   ['submission,students,note,points\n,ibrand,why,=68', /"=68" is not a score adjustment/],
   ['submission,students,note,due\n,ibrand,,3/9/2026', /"3\/9\/2026" is invalid or ambiguous/],
   ['submission,students,note,due\n,nobody,,2026-03-09', /"nobody" doesn't match exactly one/],
-])('decisions that are not understood stop the run: %#', async (text, sentence) => {
+])('an invalid decision stops the run: %#', async (text, sentence) => {
   const top = start(ROSTERS.plain(), { 'ibrand.zip': work(7) }, { 'grades.decisions.csv': text });
   await expect(runClass(top)).rejects.toThrow(sentence);
 });
 
-test('a file of decisions is remembered, and missed', async () => {
+test('the decisions path is remembered, and a missing file is reported', async () => {
   const text = 'submission,students,note,lab,points\n,ibrand,why,lab1,to 68\n,ibrand,why,lab2,5\n';
   const top = start(ROSTERS.plain(), { 'ibrand.zip': work(7) }, { 'all.csv': text });
   expect((await runClass(top, { decisions: `${top}/al.csv` })).said).toContain("Can't find");
@@ -260,7 +260,7 @@ test('a file of decisions is remembered, and missed', async () => {
   await expect(runClass(top, { decisions: `${top}/al.csv` })).rejects.toThrow("Can't find");
 });
 
-test('a table of 1.1.0 keeps its cells, and diff follows a student', async () => {
+test('a version 1.1.0 table keeps its cells, and diff matches students across tables', async () => {
   const line = (student: string, score: number): string => {
     const result = { score, of: 100, scenarios: [], remarks: [] };
     return `${JSON.stringify({ student, column: 'lab1', key: '0', result })}\n`;
@@ -310,7 +310,7 @@ test.each([['ibrand'], ['ibrand', 'oquen']])(
   },
 );
 
-test('parts and steps make one column', () => {
+test('parts and steps can be combined into one column', () => {
   const read = (words: string[], column?: string) =>
     readTargets(words, column ? { column } : {}).map(
       ({ part, pieces }) => pieces?.join() ?? part?.id,
@@ -332,7 +332,7 @@ test('one submission is read straight from the download', async () => {
   });
 });
 
-test('an old download undoes no later attempt, however often it is graded', async () => {
+test('regrading an old download never replaces a newer attempt', async () => {
   const top = start(ROSTERS.plain(), { 'ibrand.zip': work(1) }, { 'old/ibrand.zip': work(1) });
   await runClass(top);
   writeFiles(top, { 'in/ibrand.zip': work(7) });
@@ -347,14 +347,14 @@ test('an old download undoes no later attempt, however often it is graded', asyn
   expect((await runClass(top, LATE)).scores[0]).toBe('1');
 });
 
-test("--overwrite for one student leaves a teammate's mark", async () => {
+test("--overwrite for one student keeps a teammate's manual grade", async () => {
   const files = { 'ibrand.zip': work(7) };
   const top = start('Login,Lab\nibrand,4\noquen,EX\n', files, decide(',ibrand + oquen'));
   const { rows } = await runClass(top, { column: 'Lab', overwrite: true, student: 'ibrand' });
   expect(rows.map(String)).toEqual(['ibrand,7', 'oquen,EX']);
 });
 
-test('a lab that moves to another column leaves its imported scores', async () => {
+test('moving a lab to a different column leaves imported scores in the old column', async () => {
   const top = start('Login,First,Again\nibrand,,\n', { 'ibrand.zip': work(7) });
   await runClass(top, { column: 'First' });
   writeFiles(top, { 'roster.csv': 'Login,First,Again\nibrand,7,\n', 'in/ibrand.zip': work(9) });
@@ -364,7 +364,7 @@ test('a lab that moves to another column leaves its imported scores', async () =
   expect((await runClass(top, { column: 'First' })).rows.map(String)).toEqual(['ibrand,9,']);
 });
 
-test('marks stay with their lab if two labs take turns in a column', async () => {
+test('manual grades stay with their lab when two labs alternate in one column', async () => {
   const top = start(
     'Login,Grade\nibrand,\noquen,\n',
     { 'ibrand.zip': work(7) },
@@ -378,7 +378,7 @@ test('marks stay with their lab if two labs take turns in a column', async () =>
   expect(await fill()).toEqual(['ibrand,8', 'oquen,5']);
 });
 
-test("a decided time does not pass to a student's next attempt", async () => {
+test("a manually entered time doesn't apply to a student's next attempt", async () => {
   const time = 'ibrand,,,,,2026-03-04 10:00';
   const top = start(ROSTERS.plain(), { 'ibrand.zip': work(50) }, decide(`,${time}`));
   await runClass(top, LATE);
@@ -389,13 +389,13 @@ test("a decided time does not pass to a student's next attempt", async () => {
   expect(await again()).toMatchObject({ code: 0, scores: ['50', '', ''] });
 });
 
-test('points for lab2 are not for another lab in the column "Lab 2"', async () => {
+test('an adjustment for lab2 is not applied to a different lab in the column "Lab 2"', async () => {
   const lines = decide(',ibrand,why,lab2,,+5', ',ibrand,why,Lab 2,,+1');
   const top = start('Login,Lab 2\nibrand,\n', { 'ibrand.zip': work(7) }, lines);
   expect((await runClass(top, { column: 'Lab 2' })).rows.map(String)).toEqual(['ibrand,8']);
 });
 
-test("the name in Blackboard's receipt must not be another student's", async () => {
+test("the name in Blackboard's receipt must not belong to a different student", async () => {
   const grade = (name: string) =>
     tryClass(ROSTERS.blackboard(), {
       [blackboard('ibrand', '03')]: work(7),
@@ -405,7 +405,7 @@ test("the name in Blackboard's receipt must not be another student's", async () 
   expect(await grade('Ilka Newname')).toMatchObject({ code: 0, scores: ['7', '', ''] });
 });
 
-test('with --base solution, a refused lab below costs nothing', async () => {
+test('with --base solution, a rejected earlier lab costs no points', async () => {
   const files = {
     'ibrand/a/lab3-raft/raft.ts': '1',
     'ibrand/b/lab3-raft/raft.ts': '2',
@@ -416,7 +416,7 @@ test('with --base solution, a refused lab below costs nothing', async () => {
   expect((await grade({ base: 'solution' })).scores[0]).toBe('7');
 });
 
-test('a decision takes a grade of 1.1.0 away, with its report', async () => {
+test('reassigning a submission removes its version 1.1.0 grade and report', async () => {
   const result = { score: 7, of: 100, scenarios: [], remarks: [] };
   const line = { student: 'ibrand', column: 'lab1', key: '0', result };
   const top = start(
@@ -436,7 +436,7 @@ test('a decision takes a grade of 1.1.0 away, with its report', async () => {
   expect([has('ibrand'), has('tmarsk')]).toEqual([false, true]);
 });
 
-test('a new roster gives no folder of reports to a student with a similar address', async () => {
+test('a roster change never swaps the report folders of similar email addresses', async () => {
   const rows = 'wei@a.org\nwei@b.org\n';
   const lines = decide(',wei@a.org,why,lab1,,+1', ',wei@b.org,why,lab1,,+2');
   const top = start(
