@@ -212,7 +212,6 @@ export async function findLabFolders(
   );
   const { folders, problems, solutions } = search;
   if (solutions === undefined || folders.length > 0) return { folders, problems };
-  const text =
-    `The submission contains only the course's reference solutions, in ` + `${quote(solutions)}.`;
+  const text = `Found only the course's reference solutions, in ${quote(solutions)}.`;
   return { folders, problems: [...problems, { path: solutions, text }] };
 }
