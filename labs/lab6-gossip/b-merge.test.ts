@@ -1,11 +1,11 @@
-/** Part B: one story to run, and to copy from. npm run open lab6b */
+/** Part B: an example scenario that you can copy and adapt. Run: npm run open lab6b */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab6';
 import { expect, test } from 'vitest';
 
 const bothSides = defineScenario({
   steps: ['B3'],
-  title: 'both sides of a cut change a cart, a register and a counter.',
+  title: 'both sides of a partition update a cart, register and counter.',
   async run(story) {
     story.startReplicas(2);
     await story.add('n1', 'cart', 'tea');
@@ -21,7 +21,7 @@ const bothSides = defineScenario({
   },
 });
 
-test('B3: both sides of a cut change a cart, a register and a counter', async () => {
+test('B3: both sides of a partition update a cart, register and counter', async () => {
   const { run, timeline } = await runScenario(bothSides, { lab: 'lab6' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,11 +1,11 @@
-/** Part D: one story to run, and to copy from. npm run open lab6d */
+/** Part D: an example scenario that you can copy and adapt. Run: npm run open lab6d */
 import { runScenario } from '#kit';
 import { defineScenario, measureCosts } from '#kit/lab6';
 import { expect, test } from 'vitest';
 
 const oneMoreItem = defineScenario({
   steps: ['D1'],
-  title: 'one more item in a full store costs few bytes.',
+  title: 'adding one item to a large store sends few bytes.',
   options: { limits: { bytes: 10_000 } },
   async run(story) {
     const count = measureCosts(story);
@@ -19,7 +19,7 @@ const oneMoreItem = defineScenario({
   },
 });
 
-test('D1: one more item in a full store costs few bytes', async () => {
+test('D1: adding one item to a large store sends few bytes', async () => {
   const { run, timeline } = await runScenario(oneMoreItem, { lab: 'lab6' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,11 +1,11 @@
-/** Part E: one story to run, and to copy from. npm run open lab6e */
+/** Part E: an example scenario that you can copy and adapt. Run: npm run open lab6e */
 import { runScenario } from '#kit';
 import { defineScenario, DISTANT_LINK, runLoad } from '#kit/lab6';
 import { expect, test } from 'vitest';
 
 const tenReplicas = defineScenario({
   steps: ['E1'],
-  title: 'with 10 replicas, every add is everywhere in 600 ms.',
+  title: 'every add reaches all 10 replicas within 600 ms.',
   network: DISTANT_LINK,
   options: { limits: { longest: 600 } },
   async run(story) {
@@ -13,7 +13,7 @@ const tenReplicas = defineScenario({
   },
 });
 
-test('E1: with 10 replicas, every add is everywhere in 600 ms', async () => {
+test('E1: every add reaches all 10 replicas within 600 ms', async () => {
   const { run, timeline } = await runScenario(tenReplicas, { lab: 'lab6' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,9 +1,9 @@
-/** Parts A, C, D and E. One replica. The design is yours: change anything, and add files. */
+/** Parts A, C, D and E. Implements a replica. You may change anything here and add files. */
 import { todo, type Env, type NodeId, type Plain } from '#harness';
 import { Copy } from './merge.ts';
 import type { Replica } from './types.ts';
 
-/** What survives a crash. Choose your own cells. */
+/** The cells (keys on `env.disk`) that survive a crash. Define whichever cells you need. */
 type Cells = { state: Plain };
 
 export function createReplica(env: Env<{}, Cells>, replicas: readonly NodeId[]): Replica {
@@ -14,13 +14,13 @@ export function createReplica(env: Env<{}, Cells>, replicas: readonly NodeId[]):
     todo('A1');
   }
 
-  // TODO A2: messages get lost, and links are cut. Compare with other replicas again and again.
-  // TODO A3: continue from the disk, and save each write before you confirm or show it.
-  // TODO C1: return tokens, and return 'not-yet' if this replica lacks what a token stands for.
-  // TODO C2: let no read show a write before this replica has its causes.
-  // TODO D1: send a replica only what it lacks.
-  // TODO D2: send many writes in one message, and let other replicas pass them on.
-  // TODO E1: bring each write to all replicas over few links, and still in few messages.
+  // TODO A2: periodically compare state with the other replicas to recover from lost messages.
+  // TODO A3: restore the state from disk, and save each write before you confirm or show it.
+  // TODO C1: return tokens, and return 'not-yet' if this replica is behind the client's token.
+  // TODO C2: don't show a write until this replica has the writes that it depends on.
+  // TODO D1: send a replica only the writes that it is missing.
+  // TODO D2: batch writes into fewer messages, and have other replicas forward them.
+  // TODO E1: deliver each write to all replicas in few hops and with few messages.
   return {
     read: (query) => ({ found: copy.find(query), token: null }),
     write(change) {

@@ -1,4 +1,4 @@
-/** Given. The entry of the lab: what runs on a node, made of the files that you write. */
+/** Given. The lab's entry point, which calls your `createReplica` whenever a node starts. */
 import { createReplica } from './gossip.ts';
 import type { Start } from './types.ts';
 

@@ -1,4 +1,4 @@
-/** Parts A and B. What one replica holds. Only your gossip.ts uses it, so change it as you need. */
+/** Parts A and B. A replica's copy of the data. Only gossip.ts uses it, so change it freely. */
 import { todo } from '#harness';
 import type { Change, Found, Query } from './types.ts';
 
@@ -9,7 +9,7 @@ export class Copy {
     return todo('B2');
   }
 
-  /** A write of a client. You also need a way to merge what other replicas send. */
+  /** Applies a client's write. You also need a way to merge writes from other replicas. */
   make({ kind }: Change): void {
     if (kind === 'add') return todo('A1');
     if (kind === 'increment') return todo('B1');

@@ -1,6 +1,6 @@
 /**
- * Short runs. Predict what happens before you watch: npm run play lab6 -- --story ID. They are in
- * plays/. Edit them: lose another message, and predict again.
+ * Short demo runs, defined in plays/. Run one with `npm run play lab6 -- --story ID` and predict
+ * its outcome. You can edit them, for example to drop a different message.
  */
 import type { Experiment, Play } from '#kit';
 import { costs } from './plays/costs.ts';
@@ -9,8 +9,8 @@ import { rounds } from './plays/rounds.ts';
 import { sessions } from './plays/sessions.ts';
 import { spreading } from './plays/spreading.ts';
 
-/** In the order in which `next:` leads through them. */
+/** The plays, in the order that the `next:` line suggests them. */
 export const plays: readonly Play[] = [...spreading, ...merging, ...sessions];
 
-/** Many runs each, and a table. */
+/** Each experiment does many runs and prints a table of measurements. */
 export const experiments: readonly Experiment[] = [rounds, ...costs];

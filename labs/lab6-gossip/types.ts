@@ -1,48 +1,49 @@
-/** Given. The contract of a replica. Its messages, its disk and its tokens are up to you. */
+/** Given. The interface of a replica. You design its messages, disk format and tokens. */
 import type { Env, Millis, NodeId, Plain } from '#harness';
 
-/** Any text of at most MAX_TEXT characters: also '' and '__proto__'. */
+/** Any string of at most MAX_TEXT characters, including '' and '__proto__'. */
 export type Text = string;
 /** A key has the same type for the whole run. */
 export type Key = Text;
 
 /**
- * One write. Two writes may be equal, and are still two writes.
+ * A single write. Two writes with identical fields are still separate writes.
  *
- * A replica *has* a write from the moment that its reads take the write into account. A write that
- * it only holds back for later does not count.
+ * A replica *has* a write once its reads reflect that write. A write that the replica has only
+ * buffered for later does not count.
  */
 export type Change =
-  /** A cart. A remove ends the adds of this value that its replica has, and no others. */
+  /** For a cart. A remove supersedes exactly those adds of `value` that its replica has. */
   | { readonly kind: 'add' | 'remove'; readonly key: Key; readonly value: Text }
-  /** A register. A put ends the puts on this key that its replica has, and no others. */
+  /** For a register. A put supersedes exactly those puts on `key` that its replica has. */
   | { readonly kind: 'put'; readonly key: Key; readonly value: Text }
-  /** A counter. `by` is a whole number, and may be 0 or negative. */
+  /** For a counter. `by` is an integer, and may be 0 or negative. */
   | { readonly kind: 'increment'; readonly key: Key; readonly by: number };
 
 export type Query = { readonly type: 'cart' | 'register' | 'counter'; readonly key: Key };
 
 /**
- * Of a cart or a register: the values of the adds or puts that are not ended, each text once, in
- * any order. Of a counter: the sum of its increments. Before the first write, that is [] or 0.
+ * The result of a read. For a cart or register: the values of the adds or puts that aren't
+ * superseded, without duplicates, in any order (initially []). For a counter: the sum of its
+ * increments (initially 0).
  */
 export type Found = readonly Text[] | number;
 
 /**
- * What a client carries from each answer to its next call, which may go to another replica: any
- * plain data of at most MAX_TOKEN bytes. Its calls are a *session*. A new session brings null, and
- * so does every call in parts A, B and D.
+ * Plain data of at most MAX_TOKEN bytes that a client gets with each answer and passes to its next
+ * call, possibly at a different replica. One client's calls form a *session*. A new session passes
+ * null, as does every call in parts A, B and D.
  *
- * A session has *seen* its own writes, and the writes on a key that a replica had when the session
- * read this key there. The *causes* of a write are the writes that its session had seen, and their
- * causes. A replica answers a session only if it has all that the session has seen, and the causes.
+ * A session has *seen* its own writes, and for each key it has read, the writes to that key that
+ * the replica had then. A write's *causes* are the writes that its session had seen, plus their
+ * causes. A replica answers a session only if it has all the seen writes and all of their causes.
  */
 export type Token = Plain;
 
 /**
- * The replica lacks something that the session needs. The call has no effect, and the client keeps
- * its token. This is never the answer to a new session, to a session that only this replica has
- * answered, or to a token that all replicas have had SPREAD_TIME to catch up with.
+ * The replica is missing a write that the session needs. The call has no effect, and the client
+ * keeps its token. Never return this to a new session, to a session that only this replica has
+ * answered, or for a token that all replicas have had SPREAD_TIME to catch up with.
  */
 export type NotYet = 'not-yet';
 
@@ -53,17 +54,19 @@ export type WriteAnswer = { readonly token: Token } | NotYet;
  * Both functions answer from the replica's own copy, and neither returns a promise. They may be
  * called as soon as the replica has started.
  *
- * A replica keeps what it has confirmed or shown, even through a crash. If a crash comes before the
- * answer to a write, the write takes effect on all replicas or on none.
+ * A replica never loses a write that it has confirmed or shown, even in a crash. If it crashes
+ * before answering a write, the write takes effect on all replicas or on none.
  */
 export interface Replica {
-  /** The grader also reads a key just before each put and remove, to learn what they may end. */
+  /** The grader also reads a key just before each put or remove, to see what it may supersede. */
   read(query: Query, token: Token): ReadAnswer;
   write(change: Change, token: Token): WriteAnswer;
 }
 
 export type ReplicaConfig = {
-  /** All replicas, this one too: from 2 to 25, in the same order on each, and in each life. */
+  /**
+   * All 2 to 25 replicas, including this one. The order is the same everywhere and never changes.
+   */
   readonly replicas: readonly NodeId[];
 };
 
@@ -71,14 +74,14 @@ export type ReplicaConfig = {
 export type Start = (env: Env<any, any>, config: ReplicaConfig) => Replica;
 
 /**
- * ms. Replicas are *connected* if they are up, and a path of links that work in both directions
- * joins them, even through other replicas. If they stay connected for so long, and nothing else
- * goes wrong, each has the writes that any of them had at the beginning of this time.
+ * The time limit for writes to spread, in ms. Replicas are *connected* if they are up and joined by
+ * a path of two-way links, possibly through other replicas. After staying connected this long with
+ * no other faults, each must have every write that any of them had at the start.
  */
 export const SPREAD_TIME: Millis = 30_000;
 
-/** The longest token, in bytes of JSON. */
+/** The maximum size of a token, in bytes of JSON. */
 export const MAX_TOKEN = 1000;
 
-/** The longest key or value. In parts A to C, a run has at most 200 writes, and few long texts. */
+/** The maximum key or value length. Runs in parts A to C have up to 200 writes, mostly short. */
 export const MAX_TEXT = 200;

@@ -1,4 +1,4 @@
-/** Note 25: what batches and routes save, and what they cost. Nothing is lost or repaired here. */
+/** Experiments for note 25: the trade-offs of batching and routing, on a lossless network. */
 import type { Millis } from '#harness';
 import { defineExperiment, type Experiment } from '#kit';
 import type { GossipStory } from '#kit/lab6';
@@ -9,20 +9,20 @@ const LATENCY: Millis = 100;
 const WRITES = 200;
 const WRITE_EVERY: Millis = 20;
 
-/** The replicas to which this one passes on a write that has come from there. All are numbers. */
+/** Returns the indexes of the replicas to which `me` forwards a write received from `from`. */
 type Route = (me: number, from: number) => readonly number[];
 
 const ALL = Array.from({ length: REPLICAS }, (_, i) => i);
 
 const direct: Route = (me, from) => (from === me ? ALL.filter((i) => i !== me) : []);
 
-/** Each replica has so many children. With 24, the tree is a hub. */
+/** Routes along a tree with `children` children per replica. With 24, the root is a hub. */
 function createTree(children: number): Route {
   const parentOf = (i: number): number => Math.floor((i - 1) / children);
   return (me, from) => ALL.filter((i) => i !== from && (i === parentOf(me) || parentOf(i) === me));
 }
 
-/** The first write for a replica waits for `period` ms, and takes along all that come meanwhile. */
+/** Batches writes per destination, and sends each batch `period` ms after its first write. */
 const createBatcher =
   (route: Route, period: Millis, onArrival: (item: string) => void): Program =>
   (env, replicas) => {
@@ -71,21 +71,21 @@ async function measureCosts(story: GossipStory, route: Route, period: Millis) {
 }
 
 const LOAD =
-  `${REPLICAS} replicas get ${1000 / WRITE_EVERY} writes a second in all, and a message takes ` +
-  `${LATENCY} ms. The delay of a write is the time until the last replica has it.`;
+  `${REPLICAS} replicas get a total of ${1000 / WRITE_EVERY} writes per second. ` +
+  `A message takes ${LATENCY} ms. A write's delay is the time until the last replica has it.`;
 const [MESSAGES, DELAY] = ['messages per write', 'median delay (ms)'];
 
 const batches = defineExperiment<GossipStory>({
   id: 'batches',
   opening:
-    `${LOAD} A replica lets a new write wait, and then sends it to all others, together with ` +
-    'the writes that it has got meanwhile.',
-  question: 'Without waiting, a write costs 24 messages. How long must it wait to cost about 12?',
+    `${LOAD} A replica holds each new write for a while, then sends it to all others along with ` +
+    'any writes that arrived in the meantime.',
+  question: 'Without batching, a write costs 24 messages. What wait cuts that to about 12?',
   choices: ['50 ms', '500 ms', '5 seconds'],
   correct: '500 ms',
   answer:
-    'About 500 ms. A batch must hold two writes to halve the messages, and a single replica gets ' +
-    'only two writes a second.',
+    'About 500 ms. To halve the number of messages, a batch must hold two writes, and each ' +
+    'replica gets only two writes per second.',
   curves: [MESSAGES],
   async measure(runStory) {
     const rows = [[DELAY, MESSAGES, 'waits (ms)']];
@@ -108,9 +108,9 @@ const PERIOD: Millis = 100;
 
 const routes = defineExperiment<GossipStory>({
   id: 'routes',
-  opening: `${LOAD} Each replica on a route lets a write wait for ${PERIOD} ms.`,
+  opening: `${LOAD} Each replica on a route batches writes for ${PERIOD} ms.`,
   question: 'Which route needs far fewer messages than sending directly, and is still fast?',
-  choices: ['None: a detour needs more messages', 'The hub', 'The tree with 2 children'],
+  choices: ['None: extra hops need more messages', 'The hub', 'The tree with 2 children'],
   correct: 'The hub',
   answer:
     'The hub. All writes pass through it, so its batches are full, and no write needs more than ' +

@@ -1,4 +1,4 @@
-/** Note 26: writes that did not know of each other. */
+/** Plays for note 26: merging concurrent writes. */
 import type { Play } from '#kit';
 import { SPREAD_TIME } from '../types.ts';
 import { definePlay, isNote, letArrive } from './define.ts';
@@ -9,16 +9,16 @@ const returningItem = definePlay({
   step: 'B3',
   program,
   opening:
-    'After each write, a replica sends its whole cart to the other one, which keeps every item ' +
-    'that is in either cart. Both have tea. A client removes it at n1, and that message is lost. ' +
-    'Then a client adds jam at n2.',
-  question: 'n1 has removed the tea, and has received the cart of n2. What does a read at n1 find?',
+    'After each write, a replica sends its whole cart to its peer, which takes the union of the ' +
+    "two carts. Both carts contain tea. A client removes the tea at n1, but n1's message is " +
+    'lost. Then a client adds jam at n2.',
+  question: "n1 removed the tea and then received n2's cart. What does a read at n1 return?",
   choices: ['Only jam', 'Tea and jam', 'An empty cart'],
   correct: 'Tea and jam',
   isDecisive: isNote('a client reads'),
   answer:
-    'Tea and jam. n1 has kept nothing that says that it has removed the tea, so the old tea of ' +
-    'n2 looks like news.',
+    "Tea and jam. n1 kept no record of the remove, so the old tea in n2's cart looks like a new " +
+    'item.',
   async run(story) {
     story.startReplicas(2, { program: mergeByUnion });
     await story.add('n1', 'cart', 'tea');
@@ -41,7 +41,7 @@ const largerTotal = definePlay({
   opening:
     'After each increment, a replica sends its total to the other one, which keeps the larger ' +
     'total. n1 counts 3 visitors, and at the same time n2 counts 5.',
-  question: 'Both messages have arrived. What does a read at n1 find?',
+  question: 'Both messages have arrived. What does a read at n1 return?',
   choices: ['3', '5', '8'],
   correct: '5',
   isDecisive: isNote('a client reads'),
@@ -63,16 +63,16 @@ const slowClock = definePlay({
   step: 'B2',
   program,
   opening:
-    "Each put gets the time of its replica's clock, and a merge keeps the put with the later " +
-    'time. The clock of n2 has been slow. A client puts "old" at n1. Another client reads ' +
-    'that at n2, and replaces it with "new".',
-  question: 'n1 has received the put of n2. What does a read at n1 find?',
+    "Each put is timestamped with its replica's clock, and a merge keeps the put with the later " +
+    'timestamp. n2\'s clock is behind. A client puts "old" at n1. A second client reads that ' +
+    'value at n2 and replaces it with "new".',
+  question: "n1 has received n2's put. What does a read at n1 return?",
   choices: ['old', 'new', 'Both values'],
   correct: 'old',
   isDecisive: isNote('a client reads'),
   answer:
-    '"old". The client has read "old" before it put "new", so there is no doubt about the order. ' +
-    'But "new" has the smaller time, so n1 throws it away.',
+    '"old". The client read "old" before it put "new", so the order is unambiguous. But "new" ' +
+    'has the earlier timestamp, so n1 discards it.',
   async run(story) {
     story.startReplicas(2, { program: keepLastWrite });
     story.nemesis.beginFault({ kind: 'skew', node: 'n2', rate: 0.5 }, { for: 800 });
@@ -91,15 +91,15 @@ const siblings = definePlay({
   id: 'siblings',
   step: 'B2',
   opening:
-    'The link between n1 and n2 is cut. A client puts red at n1, and a second later, another ' +
-    'client puts blue at n2. Then the link works again. The timeline shows no messages.',
-  question: 'Both replicas have both puts. What does a read find?',
+    'n1 and n2 are partitioned. A client puts red at n1, and a second later, a different client ' +
+    'puts blue at n2. Then the partition heals. Messages are hidden in this timeline.',
+  question: 'Both replicas have both puts. What does a read return?',
   choices: ['red', 'blue', 'Both values'],
   correct: 'Both values',
   isDecisive: isNote('a client reads'),
   answer:
-    'Both values: blue was later, but its replica did not have red. The put of violet is made ' +
-    'at a replica that has both, so it supersedes both.',
+    'Both values. Blue was written later, but n2 did not have red at the time, so the puts are ' +
+    'concurrent. Violet is then put at a replica that has both, so it supersedes both.',
   async run(story) {
     story.startReplicas(2);
     const cut = story.partition(['n1'], ['n2']);
@@ -119,10 +119,10 @@ const addWins = definePlay({
   id: 'add-wins',
   step: 'B3',
   opening:
-    'Both replicas have tea in the cart, and then their link is cut. A client adds tea again at ' +
-    'n1. A second later, another client removes the tea at n2. Then the link works again. The ' +
-    'timeline shows no messages.',
-  question: 'Both replicas have all three writes. What does a read find?',
+    'Both replicas have tea in the cart when a partition separates them. A client adds tea ' +
+    'again at n1. A second later, a different client removes the tea at n2. Then the partition ' +
+    'heals. Messages are hidden in this timeline.',
+  question: 'Both replicas have all three writes. What does a read return?',
   choices: ['Tea', 'An empty cart', 'Tea at n1, and an empty cart at n2'],
   correct: 'Tea',
   isDecisive: isNote('a client reads'),

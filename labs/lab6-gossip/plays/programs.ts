@@ -1,4 +1,4 @@
-/** Small replicas for the plays. Each of them has a mistake. */
+/** Minimal replicas for the plays. Each has a deliberate bug. */
 import type { Env, NodeId, Plain } from '#harness';
 import type { Change, Found, Replica } from '../types.ts';
 import { repeat, tellOthers, type Program } from './define.ts';
@@ -26,7 +26,7 @@ export function tellOnce(env: Env, replicas: readonly NodeId[]): Replica {
 }
 // #endregion tell-once
 
-/** Sends its own writes again and again, but not those of others. */
+/** Periodically resends its own writes, but never forwards those of other replicas. */
 export const repeatOwn: Program = (env, replicas) => {
   const replica = tellOnce(env, replicas);
   const own: Change[] = [];
@@ -56,7 +56,7 @@ export const saveOwn: Program = (env, replicas) => {
 
 type Numbered = { readonly number: number; readonly item: string };
 
-/** For two replicas and one cart. Asks for the writes after the highest number that it has seen. */
+/** Requests only writes above the highest sequence number seen. For two replicas and one cart. */
 export const trustHighest: Program = (env, replicas) => {
   const own: Numbered[] = [];
   const items = new Set<string>();
@@ -80,7 +80,7 @@ export const trustHighest: Program = (env, replicas) => {
   };
 };
 
-/** What a replica keeps of its only key, and how it merges that. */
+/** The state of a replica's single key, and the operations on that state. */
 type StateType<S> = {
   readonly empty: S;
   readonly change: (state: S, change: Change, env: Env) => S;
@@ -88,7 +88,7 @@ type StateType<S> = {
   readonly find: (state: S) => Found;
 };
 
-/** After each write, it sends its whole state to the others. */
+/** Creates a replica that sends its whole state to the others after each write. */
 const sendStates =
   <S extends Plain>({ empty, change, merge, find }: StateType<S>): Program =>
   (env, replicas) => {

@@ -9,8 +9,8 @@ const WRITES = 10;
 type Direction = 'push' | 'pull';
 
 /**
- * The writes come one after the other, so a replica needs only their number.
- * @param counts by replica
+ * Writes are made one at a time, so a replica only needs to count them.
+ * @param counts the number of writes that each replica has
  */
 const createGossip =
   (direction: Direction, counts: Map<string, number>): Program =>
@@ -52,13 +52,13 @@ export const rounds = defineExperiment<GossipStory>({
   opening:
     'One replica has a new write. In each round, every replica chooses one partner at random. ' +
     'It either sends this partner what it has (push), or asks what the partner has (pull). The ' +
-    `table shows the rounds until all have the write, as the mean of ${WRITES} writes.`,
+    `table shows how many rounds a write takes to reach all replicas (mean of ${WRITES} writes).`,
   question: 'With 3 replicas, it takes about 2 rounds. How many does it take with 24?',
   choices: ['About 8', 'About 16', 'About 50'],
   correct: 'About 8',
   answer:
-    'About 8. Twice as many replicas need only about two rounds more, and no replica has more ' +
-    'to do in a round than before.',
+    'About 8. Doubling the number of replicas adds only about two rounds, and the work per ' +
+    'replica in each round stays the same.',
   curves: ['push', 'pull'],
   async measure(runStory) {
     const rows = [['replicas', 'push', 'pull']];

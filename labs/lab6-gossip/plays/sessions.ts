@@ -1,4 +1,4 @@
-/** Note 26: what one client can rely on, and what it cannot. */
+/** Plays for note 26: session guarantees and their limits. */
 import type { Play } from '#kit';
 import { SPREAD_TIME } from '../types.ts';
 import { definePlay, isNote, letArrive } from './define.ts';
@@ -8,8 +8,8 @@ const ownWrite = definePlay({
   id: 'own-write',
   step: 'C1',
   opening:
-    'The link between n1 and n2 is cut. The client c1 adds tea at n1, and gets a token. Then c1 ' +
-    'moves to n2, and so does c2, which has made no call before. The timeline shows no messages.',
+    'n1 and n2 are partitioned. Client c1 adds tea at n1 and gets a token. Then c1 switches to ' +
+    'n2, and a new client, c2, also connects to n2. Messages are hidden in this timeline.',
   question: 'Both clients read the cart at n2. What do they get?',
   choices: [
     'Both get an empty cart',
@@ -20,8 +20,8 @@ const ownWrite = definePlay({
   correct: 'c1 gets not-yet, and c2 an empty cart',
   isDecisive: isNote('both clients'),
   answer:
-    'The token of c1 includes a write that n2 lacks, so c1 gets not-yet. c2 has seen nothing, so ' +
-    'the empty cart is good enough. After the repair, n2 answers c1, too.',
+    "c1's token covers a write that n2 is missing, so c1 gets not-yet. c2 hasn't seen any " +
+    'writes, so an empty cart is a valid answer. Once n2 catches up, it answers c1 too.',
   async run(story) {
     story.startReplicas(2);
     const cut = story.partition(['n1'], ['n2']);
@@ -43,13 +43,13 @@ const replyFirst = definePlay({
   opening:
     'Each replica sends a new write to the others, which show it as soon as it arrives. The link ' +
     'from n1 to n3 is slow. c1 posts "lunch?" at n1. c2 reads that at n2, and replies "yes".',
-  question: 'c3 has found the reply at n3. Now it reads the posts there. What does it find?',
+  question: 'c3 has read the reply at n3, and now reads the posts there. What does it get?',
   choices: ['The post "lunch?"', 'No post'],
   correct: 'No post',
   isDecisive: isNote('c3 looks'),
   answer:
-    'No post: the reply has taken a faster path than its cause. c3 sees that somebody has said ' +
-    'yes, but not to what.',
+    'No post. The reply took a faster path than the post that caused it, so c3 sees the answer ' +
+    '"yes" without the question.',
   async run(story) {
     story.startReplicas(3, { program: tellOnce });
     story.nemesis.delay({ from: 'n1', to: 'n3' }, 100);
@@ -69,16 +69,16 @@ const lastSeat = definePlay({
   id: 'last-seat',
   step: 'B1',
   opening:
-    'A counter says that one seat is free. Then the link between n1 and n2 is cut. At each ' +
-    'replica, a client reads the counter, and takes a seat if it finds one. The timeline shows ' +
-    'no messages.',
-  question: 'The link works again, and both replicas have all writes. How many seats are free?',
+    'A counter shows that one seat is free. Then n1 and n2 are partitioned. At each replica, a ' +
+    'client reads the counter and books a seat if one is free. Messages are hidden in this ' +
+    'timeline.',
+  question: 'The partition heals, and both replicas have all writes. How many seats are free?',
   choices: ['1', '0', '-1'],
   correct: '-1',
   isDecisive: isNote('a client reads'),
   answer:
-    '-1. Each increment is counted exactly once, and no rule is broken. But both clients have ' +
-    'the same seat.',
+    '-1. Each increment is counted exactly once, and no rule is violated, but both clients have ' +
+    'booked the same seat.',
   async run(story) {
     story.startReplicas(2);
     await story.increment('n1', 'seats', 1);

@@ -1,4 +1,4 @@
-/** Note 25: how a write reaches the other replicas, and how it fails to. */
+/** Plays for note 25: how a write reaches the other replicas, and what can go wrong. */
 import type { Play } from '#kit';
 import { SPREAD_TIME } from '../types.ts';
 import { definePlay, isNote, letArrive } from './define.ts';
@@ -13,7 +13,7 @@ const oneAdd = definePlay({
   opening:
     'n1 and n2 each keep a copy of a cart. A client adds tea at n1. As soon as n1 has confirmed ' +
     'that, another client reads the cart at n2. A message takes 5 ms.',
-  question: 'n1 has confirmed the tea. What does the second client get from n2?',
+  question: 'n1 has confirmed the add. What does the second client get from n2?',
   choices: ['A cart with tea', 'An empty cart', 'No answer until the message has arrived'],
   correct: 'An empty cart',
   isDecisive: isNote('another client'),
@@ -38,13 +38,13 @@ const lostRumour = definePlay({
   opening:
     'Each of three replicas sends a new write to the others, once. A client adds tea at n1, and ' +
     'the message to n3 is lost. After that, the network works perfectly.',
-  question: 'What does a read at n3 find after 30 seconds?',
+  question: 'What does a read at n3 return after 30 seconds?',
   choices: ['Tea, from n1', 'Tea, from n2', 'An empty cart'],
   correct: 'An empty cart',
   isDecisive: isNote('30 seconds'),
   answer:
-    'An empty cart. n1 does not know that its message was lost, n2 does not know that n3 lacks ' +
-    'something, and n3 does not know that there is anything to ask for.',
+    "An empty cart. n1 doesn't know that its message was lost, n2 doesn't know that n3 is " +
+    "missing a write, and n3 doesn't know that the write exists.",
   async run(story) {
     story.startReplicas(3, { program: tellOnce });
     const loss = story.nemesis.drop({ from: 'n1', to: 'n3' });
@@ -62,15 +62,15 @@ const chain = definePlay({
   step: 'A2',
   program,
   opening:
-    'Now each replica sends its own writes to the others again and again. The link between n1 ' +
-    'and n3 is cut, but both can talk to n2. A client adds tea at n1.',
-  question: 'n2 has received the tea three times. What does a read at n3 find?',
+    'Each replica periodically resends its own writes to the others. The link between n1 and n3 ' +
+    'is down, but both can reach n2. A client adds tea at n1.',
+  question: 'n2 has received the tea three times. What does a read at n3 return?',
   choices: ['Tea', 'An empty cart'],
   correct: 'An empty cart',
   isDecisive: isNote('30 seconds'),
   answer:
-    'An empty cart. There is a path from n1 to n3, but n2 sends only its own writes. It has to ' +
-    'pass on those of n1, too.',
+    'An empty cart. There is a path from n1 to n3, but n2 sends only its own writes. It needs ' +
+    "to forward n1's writes too.",
   async run(story) {
     story.startReplicas(3, { program: repeatOwn });
     story.partition(['n1'], ['n3']);
@@ -86,10 +86,10 @@ const gap = definePlay({
   step: 'A2',
   program,
   opening:
-    'Two replicas number their writes. Now and then, each tells the other the highest number ' +
-    'that it has received, and gets all later writes. n1 adds tea and then jam. The first ' +
-    'message is lost.',
-  question: 'The replicas have compared twice. What does a read at n2 find?',
+    'Two replicas give their writes sequence numbers. Each periodically tells the other the ' +
+    'highest number that it has received, and gets back all later writes. n1 adds tea and then ' +
+    'jam, and the first message is lost.',
+  question: 'The replicas have synchronized twice. What does a read at n2 return?',
   choices: ['Tea and jam', 'Only jam', 'An empty cart'],
   correct: 'Only jam',
   isDecisive: isNote('30 seconds'),
@@ -116,13 +116,13 @@ const shownAndLost = definePlay({
   opening:
     'Each replica saves its own writes before it confirms them. A client adds tea at n1, and ' +
     'reads the cart at n2. Then n2 crashes, and restarts.',
-  question: 'The tea is on the disk of n1. What does the next read at n2 find?',
+  question: "The add is saved on n1's disk. What does the next read at n2 return?",
   choices: ['Tea', 'An empty cart'],
   correct: 'An empty cart',
   isDecisive: isNote('the client reads again'),
   answer:
-    'An empty cart. n2 has shown the tea, but has kept it only in its memory. To the client, it ' +
-    'looks as if somebody had removed the tea.',
+    'An empty cart. n2 showed the tea but stored it only in memory. To the client, it looks as ' +
+    'if someone removed the tea.',
   async run(story) {
     story.startReplicas(2, { program: saveOwn });
     await story.add('n1', 'cart', 'tea');

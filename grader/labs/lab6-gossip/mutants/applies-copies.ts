@@ -4,7 +4,7 @@ import type { Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica applies its newest write from a peer again if it arrives again.',
+  mistake: 'A replica reapplies the latest write from a peer if it receives a duplicate.',
   killers: ['6b-count-down'],
   rule: 'counts-once',
 });

@@ -5,7 +5,7 @@ import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'After 64 pages, a replica deletes them in one save, and writes them as one page in another.',
+    'A replica compacts its log by deleting 64 pages in one save and rewriting them in a second.',
   killers: ['6a-between-saves'],
   rule: 'keeps-writes',
 });

@@ -4,7 +4,7 @@ import { Copy } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A read leaves out an item that is the empty text.',
+  mistake: 'A read omits an item that is the empty string.',
   killers: ['6a-any-text'],
   rule: 'keeps-writes',
 });

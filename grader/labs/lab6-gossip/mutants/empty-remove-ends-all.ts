@@ -4,7 +4,7 @@ import { Copy, type Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A remove of the empty text ends all adds of its cart.',
+  mistake: 'Removing the empty string removes every item from the cart.',
   killers: ['6b-similar-items'],
   rule: 'keeps-writes',
 });

@@ -4,7 +4,7 @@ import { Copy, type WriteId } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A remove ends at most 128 adds of its item.',
+  mistake: 'A remove supersedes at most 128 adds of its item.',
   killers: ['6b-stays-removed'],
   rule: 'removed-stays-removed',
 });

@@ -4,7 +4,7 @@ import { Copy } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A counter mistakes two equal amounts for copies of one increment.',
+  mistake: 'A counter mistakes two increments of the same amount for duplicates.',
   killers: ['6b-count-apart'],
   rule: 'counts-once',
 });

@@ -6,7 +6,7 @@ import type { Vector } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The check of a token skips a replica that has been silent for 30 s.',
+  mistake: 'The token check skips the entry of any replica that has been silent for 30 s.',
   killers: ['6c-own-write'],
   rule: 'session-goes-forward',
 });

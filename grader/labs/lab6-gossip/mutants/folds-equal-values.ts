@@ -3,7 +3,7 @@ import { Copy, type Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica drops a write from elsewhere if it lists its text already.',
+  mistake: 'A replica drops a write from a peer if it already shows the same value.',
   killers: ['6b-siblings', '6b-add-wins'],
   rule: 'spreads',
 });

@@ -6,7 +6,7 @@ import { TombstoneCopy } from './shared/per-writer-order.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A write that has waited 5 s for its causes is shown without them.',
+  mistake: 'A replica shows a write without its causes after waiting 5 s for them.',
   killers: ['6c-reply-first'],
   rule: 'causes-first',
 });

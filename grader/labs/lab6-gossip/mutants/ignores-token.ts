@@ -4,7 +4,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica serves every session, whatever its token says.',
+  mistake: 'A replica serves every session without checking its token.',
   killers: ['6c-own-write', '6c-no-way-back', '6c-stays-home'],
   rule: 'session-goes-forward',
 });

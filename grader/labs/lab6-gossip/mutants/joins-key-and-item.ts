@@ -4,7 +4,7 @@ import { Copy, type Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica mistakes an add for one that it has if `key#item` is the same text.',
+  mistake: 'A replica treats two adds as duplicates if they give the same `key#item` string.',
   killers: ['6a-any-text'],
   rule: 'spreads',
 });

@@ -4,7 +4,7 @@ import { Copy, type Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica mistakes a put for one that it has if `key#value` is the same text.',
+  mistake: 'A replica treats two puts as duplicates if they give the same `key#value` string.',
   killers: ['6b-siblings'],
   rule: 'keeps-writes',
 });

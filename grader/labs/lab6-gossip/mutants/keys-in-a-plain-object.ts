@@ -4,8 +4,7 @@ import { Copy, type Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A replica finds the writes of a key in a plain object, which seems to have `constructor`.',
+  mistake: 'A replica indexes writes by key in a plain object, which inherits `constructor`.',
   killers: ['6a-any-text'],
   rule: 'no-throw',
 });

@@ -4,7 +4,7 @@ import { Copy } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'Of two sums that one replica has had, the larger one counts as the newer one.',
+  mistake: 'A replica assumes that the larger of two subtotals from a peer is the newer one.',
   killers: ['6b-count-down'],
   rule: 'counts-once',
 });

@@ -6,7 +6,7 @@ import { Copy, type Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A register keeps only the put with the latest time.',
+  mistake: 'A register keeps only the put with the latest timestamp.',
   killers: ['6b-slow-clock', '6b-siblings'],
   rule: 'keeps-writes',
 });

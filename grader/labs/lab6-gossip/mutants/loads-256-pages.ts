@@ -3,7 +3,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica begins a new page of its log at each start, and loads at most 256 pages.',
+  mistake: 'A replica starts a new log page on every restart, but loads at most 256 pages.',
   killers: ['6a-restart'],
   rule: 'keeps-writes',
 });

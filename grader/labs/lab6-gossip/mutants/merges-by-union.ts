@@ -4,7 +4,7 @@ import type { Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A remove takes effect only on its own replica: the others keep what they have.',
+  mistake: 'A remove takes effect only on its own replica, and the other replicas keep the item.',
   killers: ['6b-stays-removed'],
   rule: 'removed-stays-removed',
 });

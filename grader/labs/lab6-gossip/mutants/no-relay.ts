@@ -4,7 +4,7 @@ import type { Vector, Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica sends only its own writes to a peer that asks.',
+  mistake: 'A replica sends peers only its own writes, and never forwards those of other replicas.',
   killers: ['6a-chain', '6a-restart'],
   rule: 'spreads',
 });

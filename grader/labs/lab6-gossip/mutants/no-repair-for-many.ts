@@ -4,8 +4,7 @@ import { DirectReplica } from './shared/direct-replica.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'With more than 10 replicas, writes go to all others in batches, and nothing is repaired.',
+  mistake: 'With more than 10 replicas, a replica broadcasts batches and skips anti-entropy.',
   killers: ['6d-busiest-dies'],
   rule: 'spreads',
 });

@@ -5,7 +5,7 @@ import type { Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica puts all that a peer lacks into one datagram.',
+  mistake: 'A replica puts all the writes that a peer is missing into a single datagram.',
   killers: ['6d-catch-up'],
   rule: 'no-throw',
 });

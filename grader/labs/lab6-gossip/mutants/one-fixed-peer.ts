@@ -4,7 +4,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica always compares with the same peer.',
+  mistake: 'A replica always runs anti-entropy with the same peer.',
   killers: ['6a-both-sides', '6a-chain'],
   rule: 'spreads',
 });

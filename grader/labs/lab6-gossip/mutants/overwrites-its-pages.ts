@@ -3,7 +3,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a restart, a replica writes its first page again.',
+  mistake: 'After a restart, a replica overwrites the first page of its log.',
   killers: ['6a-restart', '6a-swarm'],
   rule: 'keeps-writes',
 });

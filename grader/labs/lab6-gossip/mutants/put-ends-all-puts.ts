@@ -3,8 +3,7 @@ import { Copy, idOf, type Write } from '../../../../solutions/lab6-gossip/merge.
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A put ends all values that it meets on another replica, even those that it has not seen.',
+  mistake: 'A put replaces all values on the receiving replica, even those from concurrent puts.',
   killers: ['6b-siblings'],
   rule: 'keeps-writes',
 });

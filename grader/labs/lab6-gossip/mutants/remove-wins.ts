@@ -3,7 +3,8 @@ import { Copy, idOf, type Write } from '../../../../solutions/lab6-gossip/merge.
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A remove ends all adds of its item that it meets, even those that it has not seen.',
+  mistake:
+    'A remove supersedes all adds of its item on the receiving replica, even concurrent ones.',
   killers: ['6b-add-wins'],
   rule: 'keeps-writes',
 });

@@ -4,7 +4,7 @@ import { Copy, type Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A remove ends the adds in every cart for which `key:item` is the same text.',
+  mistake: 'A remove also affects other carts if key and item give the same `key:item` string.',
   killers: ['6b-similar-items'],
   rule: 'keeps-writes',
 });

@@ -3,7 +3,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The pause between two comparisons grows without a limit.',
+  mistake: 'The interval between anti-entropy rounds grows without bound.',
   killers: ['6a-long-silence'],
   rule: 'spreads',
 });

@@ -3,7 +3,7 @@ import { Copy, idOf, type Write } from '../../../../solutions/lab6-gossip/merge.
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A put ends only the earlier puts of its own replica.',
+  mistake: 'A put supersedes only earlier puts from the same replica.',
   killers: ['6b-slow-clock', '6b-siblings'],
   rule: 'removed-stays-removed',
 });

@@ -4,7 +4,7 @@ import type { Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica saves the writes of others only with its next own write.',
+  mistake: "A replica doesn't save writes from peers until its own next write.",
   killers: ['6a-restart', '6a-swarm'],
   rule: 'keeps-writes',
 });

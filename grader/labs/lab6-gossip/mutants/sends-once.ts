@@ -3,7 +3,7 @@ import { DirectReplica } from './shared/direct-replica.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica sends each write once, and never compares with the others.',
+  mistake: 'A replica sends each write once and never runs anti-entropy.',
   killers: ['6a-lost-messages', '6a-both-sides'],
   rule: 'spreads',
 });

@@ -4,7 +4,7 @@ import type { Vector, Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica sends all its writes to a peer that asks.',
+  mistake: 'A replica sends its entire log instead of only the writes that a peer is missing.',
   killers: ['6d-few-bytes'],
   rule: 'within-budget',
 });

@@ -4,8 +4,7 @@ import { DirectReplica } from './shared/direct-replica.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A replica takes a write that has overtaken a lost one, and never asks for the lost one.',
+  mistake: 'A replica accepts writes out of sequence, and never requests the ones that it skipped.',
   killers: ['6a-lost-messages'],
   rule: 'spreads',
 });

@@ -4,7 +4,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica ignores the add of an item that it lists already.',
+  mistake: 'A replica ignores an add if the item is already in the cart.',
   killers: ['6b-add-wins'],
   rule: 'keeps-writes',
 });

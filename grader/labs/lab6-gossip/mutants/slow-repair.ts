@@ -4,7 +4,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'If the hub is down, writes spread only by a comparison every 3 s.',
+  mistake: 'If the hub is down, writes spread only through an anti-entropy round every 3 s.',
   killers: ['6d-busiest-dies'],
   rule: 'visible-soon',
 });

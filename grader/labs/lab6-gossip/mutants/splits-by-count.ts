@@ -5,7 +5,7 @@ import type { Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica puts 100 writes into a datagram, however many bytes their texts take.',
+  mistake: 'A replica puts 100 writes in each datagram, regardless of their size.',
   killers: ['6d-catch-up'],
   rule: 'no-throw',
 });

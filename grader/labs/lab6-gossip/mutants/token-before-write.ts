@@ -4,7 +4,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: '`write` returns the token of the moment before the write.',
+  mistake: "`write` returns a token that doesn't include the new write.",
   killers: ['6c-own-write'],
   rule: 'session-goes-forward',
 });

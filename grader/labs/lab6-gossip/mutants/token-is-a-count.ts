@@ -5,7 +5,7 @@ import type { Vector } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica compares only how many writes it has with how many the session has seen.',
+  mistake: 'The token check compares only the total number of writes.',
   killers: ['6c-own-write'],
   rule: 'session-goes-forward',
 });

@@ -11,7 +11,7 @@ import { idOf, type WriteId } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A token names each write that the replica has.',
+  mistake: 'A token lists every write that the replica has.',
   killers: ['6c-stays-home'],
   rule: 'within-budget',
 });

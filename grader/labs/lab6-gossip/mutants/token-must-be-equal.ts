@@ -5,7 +5,7 @@ import type { Vector } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica refuses a session if it has more than the token says.',
+  mistake: 'A replica returns `not-yet` even when it is ahead of the token.',
   killers: ['6c-stays-home'],
   rule: 'always-answers',
 });

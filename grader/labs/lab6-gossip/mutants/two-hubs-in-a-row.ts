@@ -5,7 +5,7 @@ import type { Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The hub passes writes on through a second hub.',
+  mistake: 'The hub forwards writes through a second hub.',
   killers: ['6e-fast'],
   rule: 'visible-soon',
 });

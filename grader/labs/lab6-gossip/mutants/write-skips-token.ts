@@ -4,7 +4,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: '`write` does not check the token, and returns one that forgets what it said.',
+  mistake: '`write` ignores the token, and returns a new one that omits what the session has seen.',
   killers: ['6c-own-write'],
   rule: 'session-goes-forward',
 });

@@ -1,4 +1,4 @@
-/** The rules of Lab 6, in the order in which violations of one event are said: causes first. */
+/** Lab 6's rules. Violations at the same event are reported in this order, causes first. */
 import type { MonitorContext, Rule } from '../../../kit/monitor.ts';
 
 const GOSSIP = '25-gossip';
@@ -17,7 +17,7 @@ const table = [
   },
   {
     id: 'always-answers',
-    sentence: 'A replica answers immediately, and refuses only a session that may be ahead of it.',
+    sentence: 'A replica answers immediately, and rejects only sessions that may be ahead of it.',
     from: 'A',
     note: `${GOSSIP}#always-answer`,
     question:
@@ -26,7 +26,7 @@ const table = [
   },
   {
     id: 'nothing-invented',
-    sentence: 'A read lists only texts that were written to its key, each text once.',
+    sentence: 'A read returns only values that were written to its key, with no duplicates.',
     from: 'A',
     note: `${GOSSIP}#name-each-write`,
     question:
@@ -35,7 +35,7 @@ const table = [
   },
   {
     id: 'keeps-writes',
-    sentence: 'A replica keeps a text until a remove or a put that had this write ends it.',
+    sentence: 'A replica keeps a value until a remove or a put supersedes it.',
     from: 'A',
     note: `${GOSSIP}#save-before-you-show`,
     question:
@@ -50,7 +50,7 @@ const table = [
   },
   {
     id: 'counts-once',
-    sentence: 'A counter counts each increment that its replica has exactly once.',
+    sentence: 'A counter includes every increment known to its replica exactly once.',
     from: 'B',
     note: `${MERGING}#counters`,
     question:
@@ -59,7 +59,7 @@ const table = [
   },
   {
     id: 'removed-stays-removed',
-    sentence: 'A text that a remove or a put has ended returns only with another write.',
+    sentence: 'A removed or overwritten value reappears only if it is written again.',
     from: 'B',
     note: `${MERGING}#carts`,
     question:
@@ -68,8 +68,7 @@ const table = [
   },
   {
     id: 'spreads',
-    sentence:
-      "Replicas that are connected for 30 s, even through others, have each other's writes.",
+    sentence: "Replicas that stay connected for 30 s, even indirectly, have each other's writes.",
     from: 'A',
     judgesSpeed: true,
     note: `${GOSSIP}#compare-and-repair`,
@@ -80,7 +79,7 @@ const table = [
   },
   {
     id: 'session-goes-forward',
-    sentence: 'An answer to a session includes all that this session has written or read.',
+    sentence: 'Every answer to a session reflects everything that the session has written or read.',
     from: 'C',
     note: `${MERGING}#tokens`,
     cites: `${SESSIONS}, §3.1 and §3.2`,
@@ -90,7 +89,7 @@ const table = [
   },
   {
     id: 'causes-first',
-    sentence: 'A session that has seen a write also finds the causes of this write.',
+    sentence: 'A session that has seen a write also sees the writes that it causally depends on.',
     from: 'C2',
     note: `${MERGING}#causes-first`,
     cites: `${SESSIONS}, §3.3 and §3.4`,

@@ -4,7 +4,7 @@ import { AWKWARD_KEYS, drawKeys, isNthSeed, splitTexts } from '#kit/wide';
 export default defineScenario({
   steps: ['A1'],
   points: 2,
-  title: 'any text can be a key or an item, and an item that is added twice is listed once.',
+  title: 'any string can be a key or an item, and an item added twice is listed once.',
   note: '25-gossip#name-each-write',
   shape: 'story',
   witnesses: { added: 'all adds were confirmed' },

@@ -3,10 +3,10 @@ import { defineScenario } from '#kit/lab6';
 export default defineScenario({
   steps: ['A2'],
   points: 3,
-  title: 'an add crosses five replicas in a line, each of which reaches only its neighbours.',
+  title: 'an add crosses a chain of five replicas that can reach only their neighbors.',
   note: '25-gossip#compare-and-repair',
   shape: 'story',
-  witnesses: { crossed: 'an add reached the other end of the line' },
+  witnesses: { crossed: 'an add reached the other end of the chain' },
   async run(story) {
     const [a, b, c, d, e] = story.startReplicas(5);
     story.partition([a], [c, d, e]);

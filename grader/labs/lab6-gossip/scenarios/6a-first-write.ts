@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab6';
 export default defineScenario({
   steps: ['A1'],
   points: 2,
-  title: 'on a quiet network, every replica shows an add that one of them has confirmed.',
+  title: 'on a reliable network, every replica shows an add that any of them confirmed.',
   note: '25-gossip#tell-the-others',
   shape: 'story',
   witnesses: { shown: 'all replicas showed the items' },

@@ -4,7 +4,7 @@ import { drawDuration, seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['A2'],
   points: 2,
-  title: 'a replica catches up after it was cut off for minutes.',
+  title: 'a replica catches up after being partitioned for minutes.',
   note: '25-gossip#compare-and-repair',
   shape: 'story',
   witnesses: { back: 'the reconnected replica showed the writes that it had missed' },

@@ -4,7 +4,7 @@ import { OVER_256, isNthSeed, restartAgainAndAgain } from '#kit/wide';
 export default defineScenario({
   steps: ['A3'],
   points: 3,
-  title: 'after a restart, a replica still has what it confirmed or showed, and passes it on.',
+  title: 'a restarted replica still has the writes it confirmed or showed, and forwards them.',
   note: '25-gossip#save-before-you-show',
   shape: 'story',
   witnesses: { passedOn: 'an add reached a replica while its origin was down' },

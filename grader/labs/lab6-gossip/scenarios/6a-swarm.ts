@@ -3,7 +3,7 @@ import { defineScenario, runSwarm } from '#kit/lab6';
 export default defineScenario({
   steps: ['A3'],
   points: 5,
-  title: 'random crashes, cuts and late messages lose no add.',
+  title: 'no add is lost under random crashes, partitions and message delays.',
   note: '25-gossip#save-before-you-show',
   shape: 'swarm',
   witnesses: { cutOff: 'a crash interrupted an add, and at least 20 other adds were confirmed' },

@@ -4,7 +4,7 @@ import { defineScenario } from '#kit/lab6';
 export default defineScenario({
   steps: ['B1'],
   points: 4,
-  title: 'a counter that also goes down counts each increment once, whenever messages arrive.',
+  title: 'each increment or decrement counts once, even if messages are late or duplicated.',
   note: '26-merging#counters',
   shape: 'story',
   witnesses: { again: 'a message arrived twice' },

@@ -3,7 +3,7 @@ import { defineScenario, endBeforeArrival } from '#kit/lab6';
 export default defineScenario({
   steps: ['B2'],
   points: 1,
-  title: 'a put replaces a value even on a replica that hears of this value later.',
+  title: 'a put replaces a value even on a replica that receives the old value later.',
   note: '26-merging#siblings',
   shape: 'story',
   witnesses: { ended: 'a replica replaced a value that a third replica had not received yet' },

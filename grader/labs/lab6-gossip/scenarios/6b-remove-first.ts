@@ -3,7 +3,7 @@ import { defineScenario, endBeforeArrival } from '#kit/lab6';
 export default defineScenario({
   steps: ['B3'],
   points: 2,
-  title: 'a remove ends an add even on a replica that hears of this add later.',
+  title: 'a remove supersedes an add even on a replica that receives the add later.',
   note: '26-merging#carts',
   shape: 'story',
   witnesses: { ended: 'a replica removed an item that a third replica had not received yet' },

@@ -13,7 +13,7 @@ async function removeSplitTexts(story: GossipStory, node: string): Promise<void>
 export default defineScenario({
   steps: ['B3'],
   points: 2,
-  title: 'a remove ends the adds of its own text, and of no text that looks like it.',
+  title: 'a remove affects only the exact item, not items with similar strings.',
   note: '26-merging#carts',
   shape: 'story',
   witnesses: { empty: 'the cart was empty after the last remove' },

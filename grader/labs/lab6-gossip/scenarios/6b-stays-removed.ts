@@ -2,7 +2,7 @@ import { defineScenario, type GossipStory } from '#kit/lab6';
 import { drawDuration, seedNumber, OVER_128, isNthSeed } from '#kit/wide';
 
 async function removeManyAdds(story: GossipStory, node: string): Promise<void> {
-  story.note(`One remove ends ${OVER_128} adds of the same item.`);
+  story.note(`One remove supersedes ${OVER_128} adds of the same item.`);
   for (let i = 0; i < OVER_128; i++) await story.add(node, 'basket', 'gum');
   await story.remove(node, 'basket', 'gum');
 }
@@ -10,7 +10,7 @@ async function removeManyAdds(story: GossipStory, node: string): Promise<void> {
 export default defineScenario({
   steps: ['B3'],
   points: 3,
-  title: 'a removed item stays removed when a replica or a message returns that still has it.',
+  title: 'a stale replica or a delayed message does not bring back a removed item.',
   note: '26-merging#carts',
   shape: 'story',
   witnesses: { stale: 'a replica still showed the item after the remove' },

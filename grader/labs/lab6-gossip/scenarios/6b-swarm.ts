@@ -3,7 +3,7 @@ import { defineScenario, runSwarm } from '#kit/lab6';
 export default defineScenario({
   steps: ['B3'],
   points: 5,
-  title: 'all three types merge correctly under random crashes, cuts and late messages.',
+  title: 'all three data types merge correctly under random crashes, partitions and delays.',
   note: '26-merging#carts',
   shape: 'swarm',
   witnesses: { cutOff: 'a crash interrupted a write, and at least 20 other writes were confirmed' },

@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab6';
 export default defineScenario({
   steps: ['C1'],
   points: 5,
-  title: 'a session does not find an older value than before when it moves to a stale replica.',
+  title: 'a session that moves to a stale replica never reads an older value than before.',
   note: '26-merging#tokens',
   shape: 'story',
   witnesses: { stale: 'a session moved to a replica that still showed a removed item' },

@@ -5,7 +5,7 @@ const WRITES = 200;
 export default defineScenario({
   steps: ['C1'],
   points: 4,
-  title: 'an isolated replica serves its own sessions 200 times, with small tokens.',
+  title: 'an isolated replica keeps serving its own sessions, and their tokens stay small.',
   note: '26-merging#tokens',
   shape: 'story',
   witnesses: { served: 'the isolated replica confirmed all writes' },

@@ -3,7 +3,7 @@ import { defineScenario, runSwarm } from '#kit/lab6';
 export default defineScenario({
   steps: ['C2'],
   points: 6,
-  title: 'sessions that move keep their guarantees under random crashes, cuts and late messages.',
+  title: 'session guarantees hold under random crashes, partitions and message delays.',
   note: '26-merging#causes-first',
   shape: 'swarm',
   witnesses: {

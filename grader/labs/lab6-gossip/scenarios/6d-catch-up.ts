@@ -4,7 +4,7 @@ import { seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['D1'],
   points: 3,
-  title: 'a replica catches up with more writes than one datagram holds.',
+  title: 'a replica catches up on more writes than fit in one datagram.',
   note: '25-gossip#send-only-news',
   shape: 'story',
   witnesses: { back: 'the replica showed the last add that it had missed' },

@@ -3,7 +3,7 @@ import { defineScenario, limitCosts, measureCosts } from '#kit/lab6';
 export default defineScenario({
   steps: ['D1'],
   points: 5,
-  title: 'a few writes to a full store cost few bytes.',
+  title: 'new writes to a large store cost few bytes to replicate.',
   note: '25-gossip#send-only-news',
   shape: 'story',
   witnesses: { counted: 'the bytes of 100 writes were counted' },

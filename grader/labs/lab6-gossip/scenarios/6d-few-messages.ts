@@ -3,7 +3,7 @@ import { defineScenario, DISTANT_LINK, limitCosts, runLoad } from '#kit/lab6';
 export default defineScenario({
   steps: ['D2'],
   points: 7,
-  title: 'with 25 replicas, an add costs few messages, and is soon visible everywhere.',
+  title: 'an add reaches all 25 replicas quickly and with few messages.',
   note: '25-gossip#batch-and-route',
   shape: 'story',
   witnesses: { timed: 'the delays of adds were measured' },
