@@ -1,33 +1,33 @@
-/** Which group gets which shard, and how a change alters the map: decisions only. */
+/** Pure functions that assign shards to groups and compute the next configuration. */
 import { todo, type NodeId } from '#harness';
 import type { Balanced, Config, NextConfig, Shard } from './types.ts';
 
-/** A1. Few shards may move, and a group may have at most one shard more than another. */
+/** A1. Keeps the groups' shard counts within one of each other, with as few moves as possible. */
 export const balanced: Balanced = (shards, groups) => {
   void [shards, groups];
   return todo('A1');
 };
 
 /**
- * A2. Received data are frozen, so make a new configuration. If the change changes nothing, return
- * `config` itself.
+ * A2. Returns a new configuration, because received objects are read-only. If the change has no
+ * effect, returns `config` itself.
  */
 export const nextConfig: NextConfig = (config, change) => {
   void [config, change];
   return todo('A2');
 };
 
-/** A shard that changes its owner, and where the two owners are. */
+/** A shard that changes owner, with the servers of its old and new owners. */
 export type Move = {
   readonly shard: Shard;
-  /** The number of the configuration that moves it. */
+  /** The number of the configuration that moves the shard. */
   readonly num: number;
   /** The servers of the old owner; null for a new shard. */
   readonly from: readonly NodeId[] | null;
   readonly to: readonly NodeId[];
 };
 
-/** B3. The shards that change their owner. An old owner may be missing in the new configuration. */
+/** B3. Lists the shards that change owner. An old owner may be missing from `after`. */
 export function movesOf(before: Config, after: Config): readonly Move[] {
   void [before, after];
   return todo('B3');

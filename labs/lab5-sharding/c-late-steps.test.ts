@@ -1,4 +1,4 @@
-/** Part C: the table of steps, and a story. First fill in the table of the README yourself. */
+/** Part C: the answers to the C1 table, and a scenario. Fill in the README's table first. */
 import { runScenario } from '#kit';
 import { defineScenario, matchSteps } from '#kit/lab5';
 import { describe, expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import { freeze, install, remove, type Holding } from './holdings.ts';
 const STATE = 'the state';
 type Held = Holding | undefined;
 
-/** What a group holds after the steps that have led there: `frozen for 5`. */
+/** Builds a holding from a description such as `frozen for 5`. */
 function parseHeld(text: string): Held {
   const [what] = text.split(' ');
   const num = Number(text.at(-1));
@@ -23,7 +23,7 @@ function formatHeld(held: Held): string {
   return held.isFrozen ? `frozen for ${held.num}` : `serving since ${held.num}`;
 }
 
-describe('C1: a freeze for 5: what the group holds then, and what it hands over', () => {
+describe('C1: the holding and the returned state after a freeze for configuration 5', () => {
   test.each([
     ['serving since 3', 'frozen for 5', STATE],
     ['frozen for 5', 'frozen for 5', STATE],
@@ -39,7 +39,7 @@ describe('C1: a freeze for 5: what the group holds then, and what it hands over'
   });
 });
 
-describe('C1: an install for 5: what the group holds then', () => {
+describe('C1: the holding after an install for configuration 5', () => {
   test.each([
     ['frozen for 5', 'frozen for 5'],
     ['deleted for 5', 'deleted for 5'],
@@ -51,12 +51,12 @@ describe('C1: an install for 5: what the group holds then', () => {
     expect(formatHeld(install(parseHeld(before), 5, 'another state'))).toBe(after);
   });
 
-  test('a shard that is served since 5 keeps what was written to it', () => {
+  test('a duplicate install does not overwrite the shard', () => {
     expect(install(parseHeld('serving since 5'), 5, 'another state')?.state).toBe(STATE);
   });
 });
 
-describe('C1: a delete for 5: what the group holds then', () => {
+describe('C1: the holding after a delete for configuration 5', () => {
   test.each([
     ['frozen for 5', 'deleted for 5'],
     ['serving since 3', 'serving since 3'],
@@ -72,7 +72,7 @@ describe('C1: a delete for 5: what the group holds then', () => {
 const halfMove = defineScenario({
   steps: ['C2'],
   points: 0,
-  title: 'a controller crashes after a freeze, and another one finishes its move.',
+  title: 'a second controller finishes a migration after the first crashes.',
   note: '19-sharding#finish-what-others-began',
   shape: 'story',
   witnesses: {},
@@ -93,7 +93,7 @@ const halfMove = defineScenario({
   },
 });
 
-test('C2: a controller crashes after a freeze, and another one finishes its move', async () => {
+test('C2: a second controller finishes a migration after the first crashes', async () => {
   const { run, timeline } = await runScenario(halfMove, { lab: 'lab5' });
   expect(run.verdict, timeline()).toBe('pass');
 });

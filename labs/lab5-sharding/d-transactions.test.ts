@@ -1,4 +1,4 @@
-/** Part D: one story to run, and to copy from. npm run open lab5 */
+/** Part D: a scenario to run and to use as a template. Run `npm run open lab5d`. */
 import { runScenario } from '#kit';
 import { defineScenario, readKeys, replaceKeys } from '#kit/lab5';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const twoKeys = defineScenario({
   steps: ['D1'],
   points: 0,
-  title: 'two clients replace what two keys hold, and a third one looks.',
+  title: 'two clients update the same two keys while a third reads them.',
   note: '20-transactions#all-or-nothing',
   shape: 'story',
   witnesses: {},
@@ -24,7 +24,7 @@ const twoKeys = defineScenario({
   },
 });
 
-test('D1: two clients replace what two keys hold, and a third one looks', async () => {
+test('D1: two clients update the same two keys while a third reads them', async () => {
   const { run, timeline } = await runScenario(twoKeys, { lab: 'lab5' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,11 +1,11 @@
-/** A server of a group: each shard that it holds is a store of Lab 4, with its sessions. */
+/** A server in a replica group. Each shard that it holds is a Lab 4 store with its own sessions. */
 import { todo, type NodeId, type Plain } from '#harness';
 import type { CreateRaft, Index } from '#lab3';
 import { start as kvNode, type Key, type Machine, type Replica, type Value } from '#lab4';
 import type { Holdings } from './holdings.ts';
 import { shardOf, type CreateGroup, type Group, type GroupEnv, type GroupId } from './types.ts';
 
-/** The two halves of your Lab 4 server. */
+/** The key/value state machine and the replication layer from your Lab 4 server. */
 const { kv, createReplica } = kvNode;
 
 class ShardGroup implements Group, Machine {
@@ -34,26 +34,26 @@ class ShardGroup implements Group, Machine {
     return submitted.status === 'applied' ? (submitted.result as Reply) : submitted;
   }
 
-  /** Given: what this server's own copy holds. */
+  /** Given: reads a key from this server's local copy. */
   peek(key: Key): Value | undefined {
     const held = this.holdings[shardOf(key)];
     return held?.state ? kv.read(held.state, key) : undefined;
   }
 
-  // ---- The machine: only the log changes what the group holds ----
+  // ---- The state machine: only committed log entries change the group's state ----
 
-  /** B1: requests, registrations, and new shards. B3: freeze, and install a state. B5: delete. */
+  /** B1: requests, registrations and new shards. B3: freeze, install with state. B5: delete. */
   apply(index: Index, command: Plain): Plain {
     void [index, command];
     return todo('B1');
   }
 
-  /** B1, as in Lab 4. */
+  /** B1. Returns everything that the group holds, as in Lab 4. */
   snapshot(): Plain {
     return todo('B1');
   }
 
-  /** B1. */
+  /** B1. Replaces the group's state with a snapshot. */
   restore(data: Plain): void {
     void data;
     todo('B1');

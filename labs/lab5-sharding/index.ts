@@ -1,4 +1,4 @@
-/** Given. The entry of the lab: what runs on a node, made of the files that you write. */
+/** Given. The lab's entry point, which assembles a node from the files that you write. */
 import { balanced, nextConfig } from './balance.ts';
 import { createClerk } from './clerk.ts';
 import { createController } from './controller.ts';

@@ -1,4 +1,4 @@
-/** Given. Puts together what runs on one node of this lab. */
+/** Given. Assembles the code that runs on each node in this lab. */
 import { todo, type Env, type Millis, type NodeId } from '#harness';
 import { start as raftNode } from '#lab3';
 import { start as kvNode, type CallOptions, type Key, type Operation, type Outcome } from '#lab4';
@@ -21,60 +21,60 @@ import type {
   TransactionOutcome,
 } from './types.ts';
 
-/** The files that you write export them. */
+/** The functions that your files export. */
 export type Parts = {
   readonly balanced: Balanced;
   readonly nextConfig: NextConfig;
   readonly createGroup: CreateGroup;
   readonly createClerk: CreateClerk;
   readonly createController: CreateController;
-  /** Part D, which a program may leave out. */
+  /** Optional: needed only for Part D. */
   readonly createTransactionGroup?: CreateGroup;
   readonly createTransactionClerk?: CreateTransactionClerk;
 };
 
-/** Called for everything that passes between a server and its log. */
+/** Callbacks that observe all calls between a server and its log. */
 export type RaftWatcher = Parameters<(typeof kvNode)['watchRaft']>[1];
 
-/** What a scenario sets for one node. */
+/** The settings that a scenario gives to a node. */
 export type NodeConfig =
-  /** One of the servers that hold the map: your Lab 4. */
+  /** A directory server, which runs your Lab 4 store and holds the shard map. */
   | ({ readonly role: 'directory'; readonly servers: readonly NodeId[] } & RaftWatcher)
   | ({
       readonly role: 'server';
       readonly group: GroupId;
       readonly servers: readonly NodeId[];
       readonly directory: readonly NodeId[];
-      /** Part D: the server is made by `createTransactionGroup`. */
+      /** Part D: create the server with `createTransactionGroup`. */
       readonly transactions?: boolean;
     } & RaftWatcher)
-  /** A1, A2: your functions of balance.ts, and no network. */
+  /** A1, A2: runs your functions in balance.ts, without a network. */
   | { readonly role: 'planner' }
-  /** A3: a group that holds nothing, and answers each step of a move with `ok`. */
+  /** A3: a stub group that stores nothing and replies `ok` to every migration request. */
   | { readonly role: 'stand-in' }
   | { readonly role: 'controller'; readonly directory: readonly NodeId[] }
   | {
       readonly role: 'client';
       readonly directory: readonly NodeId[];
       readonly clerks: number;
-      /** Part D: the clerks are made by `createTransactionClerk`. */
+      /** Part D: create the clerks with `createTransactionClerk`. */
       readonly transactions?: boolean;
     };
 
-/** What a scenario may call on a node. */
+/** The methods that a scenario can call on a node. */
 export type Application = {
-  /** On a server; null also if it does not hold the shard. */
+  /** On a server: reads the local copy. Returns null if the key or its shard is absent. */
   peek?(key: Key): string | null;
   /** On a planner. */
   balanced?: Balanced;
   nextConfig?: NextConfig;
   /** On a controller. */
   change?(change: Change): Promise<Changed>;
-  /** On a client: its clerks are numbered from 0. */
+  /** On a client: makes a call through one of its clerks, which are numbered from 0. */
   call?(clerk: number, operation: Operation, options: CallOptions): Promise<Outcome>;
-  /** On a client: one request to one server, without a clerk and without a session. */
+  /** On a client: sends one request directly to a server, without a clerk or a session. */
   ask?(to: NodeId, operation: Operation, within: number): Promise<unknown>;
-  /** On a client of part D. */
+  /** On a client in Part D. */
   transact?(
     clerk: number,
     operations: readonly TransactionOperation[],
@@ -136,7 +136,7 @@ function startStandIn(env: GroupEnv): Application {
 
 type ClientConfig = Extract<NodeConfig, { role: 'client' }>;
 
-/** Lab 4's client, with your clerks. */
+/** Starts the Lab 4 client with your Lab 5 clerks. */
 function startClient(
   env: ClientEnv,
   { directory, clerks }: ClientConfig,

@@ -1,6 +1,6 @@
 /**
- * Short runs. Predict what happens before you watch: npm run play lab5 -- --story ID. They are in
- * plays/. Edit them: lose another message, and predict again.
+ * Short demo runs, defined in plays/. Run `npm run play lab5 -- --story ID` and predict the
+ * outcome. You can also edit a play, for example to drop a different message, and predict again.
  */
 import type { Experiment, Play } from '#kit';
 import { firstMoves } from './plays/first-move.ts';
@@ -9,8 +9,8 @@ import { interrupted } from './plays/interrupted.ts';
 import { transactions } from './plays/transactions.ts';
 import { upgradeExperiments, upgrades } from './plays/upgrades.ts';
 
-/** In the order in which `next:` leads through them. */
+/** The plays, in the order in which the `next:` line suggests them. */
 export const plays: readonly Play[] = [...firstMoves, ...interrupted, ...transactions, ...upgrades];
 
-/** Many runs, and a table of what was measured. */
+/** Each experiment measures many runs and prints a table of the results. */
 export const experiments: readonly Experiment[] = [...upgradeExperiments, ...healthChecks];

@@ -1,6 +1,6 @@
 /**
- * Given. The log of a group that has one server. It has the interface of Raft, so your program
- * cannot tell the difference; but it sends no messages, and a run of it is soon over.
+ * Given. The log for a single-server group. It has the same interface as Raft, so your code works
+ * with either, but it sends no messages, which makes simulations faster.
  */
 import type { Millis } from '#harness';
 import type {
@@ -14,14 +14,14 @@ import type {
   StateMachine,
 } from '#lab3';
 
-/** How long an entry waits until it is committed: about a round trip to a follower. */
+/** The time that it takes to commit an entry: about one round trip to a follower. */
 const COMMIT_TIME: Millis = 3;
 const EMPTY_LOG: LogCell = { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: [] };
 
 class SoloLog implements Raft {
   readonly #env: RaftEnv;
   readonly #machine: StateMachine;
-  /** Each start begins a new term, which this server leads. */
+  /** The server begins a new term as leader each time it starts. */
   readonly #term: number;
   #lastApplied: Index = 0;
 
@@ -50,7 +50,7 @@ class SoloLog implements Raft {
     return this.#log.entries[index - this.#log.lastIncludedIndex - 1];
   }
 
-  /** Applies all that is in the log now, a little later. */
+  /** Applies the log's current entries after a short delay. */
   #commit(): void {
     const last = this.#lastIndex;
     this.#env.spawn('commit', async () => {

@@ -1,23 +1,23 @@
-/** Part D, a challenge: keys of several shards change together, or not at all. */
+/** Part D (challenge): atomic transactions across shards. */
 import { todo } from '#harness';
 import type { CreateGroup, CreateTransactionClerk } from './types.ts';
 
 /**
- * Part D runs these servers. Parts B and C run the servers of group.ts. Export your class from
- * group.ts, and extend it here. The new server can do more:
+ * Creates the servers for Part D; Parts B and C use the servers in group.ts. Export your class from
+ * group.ts, and extend it here to handle these cases:
  *
- * - D1: it locks the keys of a transaction, and replies with their values. Later, a clerk tells it
- *   whether to write. Meanwhile, what does it reply to other clerks that ask for a locked key?
- * - D3: a request to lock keys may arrive when its transaction has long been decided.
- * - D4: a shard moves while some of its keys are locked.
+ * - D1: lock a transaction's keys and reply with their values. A clerk later sends the decision to
+ *   commit or abort. Until then, what should the server reply to requests for a locked key?
+ * - D3: a request to lock keys may arrive long after its transaction was decided.
+ * - D4: a shard may migrate while some of its keys are locked.
  */
 export const createTransactionGroup: CreateGroup = () => todo('D1');
 
 /**
- * A clerk as in clerk.ts, which also has `transact`:
+ * Creates a clerk that extends the one in clerk.ts with `transact`:
  *
- * - D1: lock the keys, shard by shard; decide; then tell each shard.
- * - D2: the decision is in the directory before any group is told.
- * - D3: another client has locked a key that you need, and may be dead. Who decides now?
+ * - D1: lock the keys one shard at a time, decide, and then send the decision to each shard.
+ * - D2: write the decision to the directory before you send it to any group.
+ * - D3: a client that holds a lock that you need may have crashed. Who decides its transaction?
  */
 export const createTransactionClerk: CreateTransactionClerk = () => todo('D1');

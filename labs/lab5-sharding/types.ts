@@ -1,4 +1,4 @@
-/** Given. The map of the shards, the messages, and the exports of the lab. */
+/** Given. The types for the shard map, the messages and the lab's exports. */
 import type { Env, Millis, NodeId, Plain } from '#harness';
 import type { CreateRaft, RaftCells, RaftProtocol } from '#lab3';
 import type {
@@ -12,17 +12,17 @@ import type {
   Value,
 } from '#lab4';
 
-// ---- The map: which group holds which shard. ----
+// ---- The shard map ----
 
-/** A part of the keys: 0 to 7. */
+/** The number of a shard (a subset of the keys), from 0 to 7. */
 export type Shard = number;
 export const SHARDS = 8;
-/** Keys that begin with a, b, … h are in shards 0, 1, … 7; i is in shard 0 again. */
+/** Keys that start with a, b, … h are in shards 0, 1, … 7; i wraps around to shard 0. */
 export const shardOf = (key: Key): Shard => (key.charCodeAt(0) + 7) % SHARDS;
 
-/** A group of servers, which replicate the same shards. */
+/** The ID of a replica group: a set of servers that replicate the same shards. */
 export type GroupId = string;
-/** One edition of the map. It has a number, and is never changed. */
+/** A numbered, immutable version of the shard map. */
 export type Config = {
   readonly num: number;
   /** The owner of each shard; null only in configuration 0. */
@@ -37,64 +37,64 @@ export const FIRST_CONFIG: Config = {
   groups: {},
 };
 /**
- * The directory is a store of Lab 4. Under this key it holds configuration `num`, as JSON.
+ * The key under which the directory, a Lab 4 store, holds configuration `num` as JSON.
  * Configuration 0 is never written.
  */
 export const configKey = (num: number): Key => `config/${num}`;
 
 export type Change =
-  /** Groups that are in the map already stay as they are. */
+  /** Adds groups. A group that is already in the map keeps its current servers. */
   | { readonly join: { readonly [group: GroupId]: readonly NodeId[] } }
-  /** If no group would be left, nothing changes. */
+  /** Removes groups. Has no effect if it would remove all of them. */
   | { readonly leave: readonly GroupId[] }
   /**
-   * Moves this one shard, whatever the balance; the next join or leave balances again. If `to` is
-   * not in the map, nothing changes.
+   * Moves one shard without rebalancing; the next join or leave rebalances. Has no effect if `to`
+   * isn't in the map.
    */
   | { readonly move: Shard; readonly to: GroupId };
 
 // ---- The messages. You may add fields. ----
 
-/** As in Lab 4: the request was not executed, or nobody knows. */
+/** As in Lab 4: the request wasn't executed (`not-leader`), or its outcome is unknown. */
 export type NotDone = { status: 'not-leader' } | { status: 'unknown' };
 /**
- * This group does not serve the shard. It has not executed this request now, and never will; an
- * earlier copy of it may have been executed.
+ * The group doesn't serve the shard. It has not executed this request and never will, although it
+ * may have executed an earlier copy.
  */
 export type WrongGroup = { status: 'wrong-group' };
-/** A shard as it travels: its data and its sessions. The form is yours. */
+/** A shard's data and sessions, as sent during a migration. You choose the format. */
 export type ShardState = Plain;
-/** Which shard moves, and the number of the configuration that says so. */
+/** The shard to migrate, and the number of the configuration that moves it. */
 export type MoveArgs = { shard: Shard; num: number };
 
-/** D. The name of a transaction: 1 to 50 characters, and no other transaction has the same. */
+/** D. A unique transaction ID of 1 to 50 characters. */
 export type TransactionId = string;
-/** D. A transaction reads keys, and replaces what they hold. */
+/** D. An operation in a transaction: a read or a compare-and-swap. */
 export type TransactionOperation = Extract<Operation, { op: 'get' | 'cas' }>;
 /**
- * D. Under this key, the directory says how a transaction has ended: `commit` or `abort`. Once
- * written, it never changes.
+ * D. The directory key that holds a transaction's decision, `commit` or `abort`. A decision never
+ * changes once it is written.
  */
 export const decisionKey = (id: TransactionId): Key => `decision/${id}`;
 
-/** A shard moves by three steps, which anybody may take, and repeat: freeze, install, delete. */
+/** A migration is a freeze, an install and a delete. Any node may send or repeat them. */
 export interface ShardProtocol {
   ClientRequest(args: ClientRequestArgs): ClientRequestReply | WrongGroup;
   /** A session belongs to one shard. */
   RegisterClient(args: { shard: Shard }): RegisterClientReply | WrongGroup;
   /**
-   * B3, to the old owner: stop serving the shard, and hand it over. `state: null` means that there
-   * is nothing left to hand over for this configuration.
+   * B3. Tells the old owner to stop serving the shard and return its state. `state: null` means
+   * that the shard has already moved on for this configuration.
    */
   FreezeShard(args: MoveArgs): { status: 'ok'; state: ShardState | null } | NotDone;
-  /** To the new owner: serve this shard. B1: `state: null` is a new, empty shard. B3: a state. */
+  /** Tells the new owner to serve the shard. B1: `state: null` (a new shard). B3: any state. */
   InstallShard(args: MoveArgs & { state: ShardState | null }): { status: 'ok' } | NotDone;
-  /** B5, to the old owner, when the new owner has answered `InstallShard` with `ok`. */
+  /** B5. Sent to the old owner after the new owner has replied `ok` to `InstallShard`. */
   DeleteShard(args: MoveArgs): { status: 'ok' } | NotDone;
   /**
-   * D1. Locks the keys of these operations, which are all in this shard, and returns what they
-   * hold. If one of them is locked, nothing happens: `by` has locked it. `over` means that this
-   * transaction has been decided.
+   * D1. Locks the operations' keys, which are all in this shard, and returns their values. If a key
+   * is already locked, locks nothing and returns the lock's holder in `by`. `over` means that this
+   * transaction has already been decided.
    */
   PrepareTransaction(args: {
     id: TransactionId;
@@ -106,7 +106,7 @@ export interface ShardProtocol {
     | { status: 'over' }
     | NotDone
     | WrongGroup;
-  /** D1. Writes what the transaction writes to this shard, if it commits, and unlocks its keys. */
+  /** D1. Applies the transaction's writes to this shard if it commits, and unlocks its keys. */
   DecideTransaction(args: {
     id: TransactionId;
     shard: Shard;
@@ -114,26 +114,26 @@ export interface ShardProtocol {
   }): { status: 'ok' } | NotDone | WrongGroup;
 }
 
-/** Where both protocols have a method, that of the shards is meant. */
+/** If both protocols define a method, the ShardProtocol version applies. */
 export type GroupEnv = Env<KvProtocol & ShardProtocol & RaftProtocol, RaftCells>;
-/** Of clerks and controllers. They have no disk. */
+/** The environment of clerks and controllers, which have no disk. */
 export type ClientEnv = Env<KvProtocol & ShardProtocol>;
 
-// ---- What the lab exports. `directory` names the servers of the directory. ----
+// ---- The lab's exports. `directory` lists the directory's servers. ----
 
-/** A1. Who owns each shard when these are the groups: balanced, and with the fewest moves. */
+/** A1. Assigns the shards evenly to `groups`, moving as few shards as possible. */
 export type Balanced = (shards: Config['shards'], groups: readonly GroupId[]) => Config['shards'];
-/** A2. The configuration after a change; the same one if the change changes nothing. */
+/** A2. Returns the configuration after a change, or `config` if the change has no effect. */
 export type NextConfig = (config: Config, change: Change) => Config;
 
 export interface Group {
-  /** What this server's own copy holds now, frozen or not; undefined if it has no copy. */
+  /** Reads this server's local copy, even if frozen. Returns undefined if it has no copy. */
   peek(key: Key): Value | undefined;
 }
 export type CreateGroup = (
   env: GroupEnv,
   group: { readonly id: GroupId; readonly servers: readonly NodeId[] },
-  /** Only a group that fetches its shards itself needs it. */
+  /** Needed only if the group fetches its own shards. */
   directory: readonly NodeId[],
   createRaft: CreateRaft,
 ) => Group;
@@ -143,22 +143,22 @@ export type CreateClerk = (env: ClientEnv, directory: readonly NodeId[]) => Cler
 export type Changed = { status: 'ok'; num: number };
 export interface Controller {
   /**
-   * Changes the map. Resolves with the number of a configuration that includes the change, and is
-   * not older than the call, when that stands in the directory, or later, when its shards have
-   * arrived. It has no deadline. The next change begins only when this one has ended.
+   * Changes the shard map. Resolves with the number of a configuration that includes the change and
+   * wasn't already outdated when the call began. It may resolve as soon as that configuration is in
+   * the directory, or after its shards have migrated. It has no deadline. Calls never overlap.
    */
   change(change: Change): Promise<Changed>;
 }
 export type CreateController = (env: ClientEnv, directory: readonly NodeId[]) => Controller;
 
 export type TransactionOutcome =
-  /** What each key held, in the order of the operations. */
+  /** `answers` lists the value that each key held, in the order of the operations. */
   { status: 'ok'; answers: readonly Value[] } | { status: 'unknown' };
-/** D. A clerk that also changes several keys at one instant. */
+/** D. A clerk that can also update several keys atomically. */
 export interface TransactionClerk extends Clerk {
   /**
-   * If every `cas` finds what it expects, all of them write; otherwise none does. Each operation
-   * has another key. As with `call`, its caller waits for the end, and it never rejects.
+   * If every `cas` finds its expected value, all of them write; otherwise none does. The keys are
+   * distinct. As with `call`, calls never overlap and the promise never rejects.
    */
   transact(
     operations: readonly TransactionOperation[],

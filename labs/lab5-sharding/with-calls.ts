@@ -1,14 +1,14 @@
-/** Given. Lets you decide where the requests of a Lab 4 clerk go. */
+/** Given. Lets you route the requests of a Lab 4 clerk. */
 import type { Args, Millis, NodeId, Reply } from '#harness';
 import type { ClerkEnv, KvProtocol } from '#lab4';
 import type { ClientEnv } from './types.ts';
 
-/** What a clerk asks for. */
+/** The RPC methods that a Lab 4 clerk calls. */
 export type RoutedMethod = 'ClientRequest' | 'RegisterClient';
 export type RoutedArgs = Args<KvProtocol, RoutedMethod>;
 export type RoutedReply = Reply<KvProtocol, RoutedMethod>;
 
-/** Stands in the place of `env.rpc.call`. */
+/** A replacement for `env.rpc.call`. */
 export type SendRequest = (
   to: NodeId,
   method: RoutedMethod,
@@ -16,7 +16,7 @@ export type SendRequest = (
   options: { readonly timeout?: Millis },
 ) => Promise<RoutedReply | undefined>;
 
-/** The same Env, but its remote calls are made by `send`. */
+/** Returns a copy of `env` that sends its RPCs through `send`. */
 export function withCalls(env: ClientEnv, send: SendRequest): ClerkEnv {
   const call = (to: NodeId, method: RoutedMethod, args: RoutedArgs, options = {}) =>
     send(to, method, args, options);

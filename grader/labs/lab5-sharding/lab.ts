@@ -1,7 +1,7 @@
 import { createSteps } from '../../kit/create-steps.ts';
 import type { LabManifest } from '../../kit/manifest.ts';
 
-/** What is graded, in which order, for how much. */
+/** Lab 5's parts, steps, scenarios and points. */
 export const lab5: LabManifest = {
   id: 'lab5',
   folder: 'lab5-sharding',
@@ -12,12 +12,17 @@ export const lab5: LabManifest = {
   parts: [
     {
       id: 'A',
-      title: 'one map',
+      title: 'the shard map',
       points: 25,
       hours: '4–6',
       files: ['balance.ts', 'configs.ts', 'controller.ts'],
       needs: { lab4: ['A', 'B'] },
-      steps: createSteps('A', 'balance', 'the next configuration', 'written once'),
+      steps: createSteps(
+        'A',
+        'shard balancing',
+        'the next configuration',
+        'write-once configurations',
+      ),
       scenarios: [
         '5a-balanced',
         '5a-few-moves',
@@ -31,18 +36,18 @@ export const lab5: LabManifest = {
     },
     {
       id: 'B',
-      title: 'moving house',
+      title: 'shard migration',
       points: 45,
       hours: '8–11',
       files: ['holdings.ts', 'group.ts', 'clerk.ts', 'controller.ts'],
       needs: { lab3: ['A', 'B', 'C', 'D'], lab4: ['A', 'B', 'C'] },
       steps: createSteps(
         'B',
-        'a group serves what it holds',
-        'find the group',
-        'hand over',
-        'sessions move along',
-        'delete',
+        'serving shards',
+        'request routing',
+        'freeze and install',
+        'session migration',
+        'shard deletion',
       ),
       scenarios: [
         '5b-static',
@@ -63,12 +68,12 @@ export const lab5: LabManifest = {
     },
     {
       id: 'C',
-      title: 'under fire',
+      title: 'interrupted migrations',
       points: 30,
       hours: '5–7',
       files: ['holdings.ts', 'controller.ts'],
       needs: { lab3: ['A', 'B', 'C', 'D'], lab4: ['A', 'B', 'C'] },
-      steps: createSteps('C', 'late steps', 'finish what others began'),
+      steps: createSteps('C', 'stale and duplicate requests', 'controller recovery'),
       scenarios: [
         '5c-two-controllers',
         '5c-crash-install',
@@ -98,10 +103,10 @@ export const lab5: LabManifest = {
       needs: { lab3: ['A', 'B', 'C', 'D'], lab4: ['A', 'B', 'C'] },
       steps: createSteps(
         'D',
-        'all or nothing',
-        'decide once',
-        'the client dies',
-        'locks move along',
+        'two-phase commit',
+        'recording the decision',
+        'client crashes',
+        'lock migration',
       ),
       scenarios: [
         '5d-transfers',

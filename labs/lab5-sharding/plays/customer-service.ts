@@ -1,20 +1,20 @@
-/** Note 22: web servers that run different versions of one program, and the store behind them. */
+/** Note 22: web servers that run different versions of a program and share one store. */
 import type { Env, NodeId } from '#harness';
 import type { ShardStory } from '#kit/lab5';
 import { startProgram } from './define.ts';
 
-/** What the store can hold of a customer. No version writes all of these fields. */
+/** A customer record in the store. No single version writes all of these fields. */
 export type StoredCustomer = {
   readonly phone?: string | undefined;
   readonly phones?: readonly string[];
   readonly email?: string | null;
 };
-/** What a program works with, once it has read that. */
+/** A customer record after a web server has parsed it. */
 export type Customer = { readonly phone: string; readonly email?: string | null };
 
 export type Version = {
   readonly number: number;
-  /** Returns undefined if this version cannot make anything of what is stored. */
+  /** Returns undefined if this version can't parse the stored record. */
   readonly read: (stored: StoredCustomer) => Customer | undefined;
   readonly write: (customer: Customer) => StoredCustomer;
 };
@@ -24,7 +24,7 @@ interface Store {
   Write(args: StoredCustomer & { readonly name: string }): 'written';
 }
 
-/** Every customer has been written by version 1, long ago. */
+/** Every customer starts with a record that version 1 wrote. */
 const FIRST: StoredCustomer = { phone: '555' };
 
 function runStore({ rpc }: Env<Store>): void {
@@ -38,7 +38,7 @@ function runStore({ rpc }: Env<Store>): void {
 
 export type WebReply = Customer | 'cannot read' | 'no answer';
 
-/** Reads a customer, and writes it back if something changes. Web servers keep no data. */
+/** Reads a customer's record, and writes it back if there is a change. Servers are stateless. */
 async function serveCustomer(
   { rpc }: Env<Store>,
   { read, write }: Version,
@@ -55,7 +55,7 @@ async function serveCustomer(
   return reply ? changed : 'no answer';
 }
 
-/** The store, and web servers that begin with the same version. */
+/** A store and a set of web servers, which all start on the same version. */
 export class CustomerService {
   readonly #story: ShardStory;
   readonly #installed = new Map<NodeId, Version>();
@@ -75,7 +75,7 @@ export class CustomerService {
       });
   }
 
-  /** Stops a web server, and starts it with another version. */
+  /** Restarts a web server with a different version. */
   async install(server: NodeId, version: Version): Promise<void> {
     const stop = this.#story.nemesis.crash(server);
     this.#installed.set(server, version);

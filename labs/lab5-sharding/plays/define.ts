@@ -1,4 +1,4 @@
-/** What all plays of this lab share. */
+/** Helpers that this lab's plays share. */
 import { deferred, type Env, type NodeApi, type NodeId, type TraceEvent } from '#harness';
 import { ONE_WAY_LATENCY, createPlay, isNote, type Play, type PlayDefinition } from '#kit';
 import { parseStep, type ShardStory } from '#kit/lab5';
@@ -6,11 +6,11 @@ import type { ClientEnv, MoveArgs, ShardState } from '../types.ts';
 
 export { ONE_WAY_LATENCY, isNote };
 
-/** No play has a map: its controllers are told which shard to move. */
+/** Plays don't use a shard map: their controllers are told directly which shard to move. */
 export const definePlay = ({ ignoredRules = [], ...play }: PlayDefinition<ShardStory>): Play =>
   createPlay({ ...play, ignoredRules: ['moves-by-the-map', ...ignoredRules] });
 
-/** The play stops before a group receives such a step from this controller. */
+/** Matches the delivery of a migration request from `controller`, where a play pauses. */
 export const isStepReceived =
   (method: string, controller: NodeId) =>
   (event: TraceEvent): boolean =>
@@ -18,7 +18,7 @@ export const isStepReceived =
     event.from === controller &&
     parseStep(event.message)?.method === method;
 
-/** The groups g1 and g2, with one server each. g1 has shard 0, which is new. */
+/** Starts the single-server groups g1 and g2, and installs an empty shard 0 on g1. */
 export async function startGroups(story: ShardStory): Promise<void> {
   story.startCluster({ groups: 2, controllers: 0 });
   await story.sleep(ONE_WAY_LATENCY);
@@ -26,7 +26,7 @@ export async function startGroups(story: ShardStory): Promise<void> {
   story.startClients(['c1']);
 }
 
-/** Groups that know transactions: the key a is in g1, and b in g2. */
+/** Starts two groups that support transactions, with key a in g1 and key b in g2. */
 export async function startTransactionGroups(
   story: ShardStory,
   options: { readonly directory?: boolean } = {},
@@ -36,7 +36,7 @@ export async function startTransactionGroups(
   await Promise.all([story.install(0, 'g1'), story.install(1, 'g2')]);
 }
 
-/** Starts a node that runs a program of the play's own; what it returns can be asked of it. */
+/** Starts a node that runs `program`. The play can invoke the methods that `program` returns. */
 export function startProgram<E extends Env<never>>(
   story: ShardStory,
   id: NodeId,
@@ -46,7 +46,7 @@ export function startProgram<E extends Env<never>>(
   story.world.startNode(id);
 }
 
-/** A node that does this, and nothing else. */
+/** Starts a node that only runs `work`, and waits for it to finish. */
 export async function runNode(
   story: ShardStory,
   id: NodeId,
@@ -62,7 +62,7 @@ export async function runNode(
   await done.promise;
 }
 
-/** The first step: what the group hands over. */
+/** Freezes a shard and returns its state. */
 export async function freezeShard(
   { rpc }: ClientEnv,
   from: NodeId,
@@ -72,7 +72,7 @@ export async function freezeShard(
   return reply?.status === 'ok' ? reply.state : null;
 }
 
-/** All three steps, one after the other. */
+/** Migrates a shard: freeze, install, then delete. */
 export async function moveShard(
   env: ClientEnv,
   from: NodeId,

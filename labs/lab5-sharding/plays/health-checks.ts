@@ -1,4 +1,4 @@
-/** Note 22: a load balancer that takes slow servers away. */
+/** Note 22: a load balancer that takes slow servers out of service. */
 import type { Env, Millis, NodeId } from '#harness';
 import { defineExperiment, type Experiment } from '#kit';
 import type { ShardStory } from '#kit/lab5';
@@ -10,19 +10,19 @@ interface WebServer {
 }
 
 const SERVERS: readonly NodeId[] = ['web1', 'web2', 'web3', 'web4'];
-/** ms of processor time for a request: one server can answer 100 in a second. */
+/** The CPU time per request, which limits a server to 100 requests a second. */
 const WORK: Millis = 10;
-/** ms after which a user goes away. */
+/** How long a user waits before giving up. */
 const PATIENCE: Millis = 1000;
-/** ms between two checks of a server. */
+/** The time between two health checks of a server. */
 const INTERVAL: Millis = 500;
-/** ms in which a healthy server has answered a check, unless a reader says another number. */
+/** The default timeout for a health check. */
 const DEADLINE: Millis = 100;
-/** ms for which a server that was late is out of service. */
+/** How long a server stays out of service after a failed health check. */
 const REST: Millis = 5000;
 const MEASURED: Millis = 10_000;
 
-/** A check waits its turn, as every request does. */
+/** Health checks wait in the same queue as ordinary requests. */
 function runServer(env: Env<WebServer>): void {
   env.rpc.handle('Ping', () => 'healthy');
   env.rpc.handle('Ask', async () => {
@@ -33,11 +33,11 @@ function runServer(env: Env<WebServer>): void {
 
 type CheckPolicy = {
   readonly deadline: Millis;
-  /** So many servers can be out of service at a time. */
+  /** The maximum number of servers that can be out of service at once. */
   readonly maxOut: number;
 };
 
-/** Takes a server out of service for a while if it is late with a check. */
+/** Takes a server out of service for a while if its health check times out. */
 async function checkServer(
   { rpc, sleep }: Env<WebServer>,
   server: NodeId,
@@ -54,7 +54,7 @@ async function checkServer(
   }
 }
 
-/** So many requests come in a second. Returns how many of them are answered. */
+/** Sends `perSecond` requests a second, and returns how many are answered per second. */
 async function measureAnswers(
   story: ShardStory,
   perSecond: number,
@@ -94,9 +94,9 @@ const healthCheck = defineExperiment<ShardStory>({
   choices: ['About 340, and about 340', 'About 200, and about 340', 'About 340, and about 200'],
   correct: 'About 340, and about 200',
   answer:
-    'No server was broken. One of them had a short queue, so it answered a check too late. Then ' +
-    'the other three got more requests than they could answer, so they were late, too. A second ' +
-    'later, no server was left.',
+    'No server had failed. One had a short queue, so it answered a health check late and was ' +
+    'taken out of service. That overloaded the other three, so they were late too. A second ' +
+    'later, no server was left in service.',
   dial: { name: 'deadline of a check in ms', values: [50, 100, 200, 500], value: DEADLINE },
   curves: ['no checks', 'checks', 'at most one out'],
   async measure(runStory, deadline = DEADLINE) {

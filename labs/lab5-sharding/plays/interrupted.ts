@@ -1,4 +1,4 @@
-/** Note 19: a move that stops half-way, and a step that arrives long after it was taken. */
+/** Note 19: a migration that stops halfway, and a duplicate request that arrives much later. */
 import type { Play } from '#kit';
 import { matchSteps } from '#kit/lab5';
 import {
@@ -11,7 +11,7 @@ import {
   startGroups,
 } from './define.ts';
 
-/** From the first client on: only the messages. */
+/** Shows only messages, starting when the first client starts. */
 const MESSAGES = {
   from: (event) => event.type === 'start' && event.node === 'c1',
   hide: ['start', 'save', 'durable', 'fault', 'invoke', 'return', 'probe'],
@@ -21,20 +21,18 @@ const halfWay = definePlay({
   id: 'half-way',
   step: 'C1',
   opening:
-    'g1 has shard 0, and the key a holds v1. k1 begins to move the shard to g2, but crashes ' +
-    'after the first step. Now both groups refuse the requests of c1.',
+    'g1 owns shard 0, where key a holds v1. k1 starts moving the shard to g2, but crashes after ' +
+    "the freeze. Both groups now reject c1's requests.",
   question:
-    'k1 had the shard only in its memory, and has lost it in the crash. Another controller, k2, ' +
-    'begins the same move from the start. What should g1 reply to a step that it has already ' +
-    'taken?',
-  choices: ['The shard once more', '"wrong-group"', 'That it has done so already'],
-  correct: 'The shard once more',
+    "k1's copy of the shard was only in memory, and was lost in the crash. A second controller, " +
+    'k2, restarts the migration. What should g1 reply to the repeated freeze?',
+  choices: ['The same state again', '"wrong-group"', 'An error: already frozen'],
+  correct: 'The same state again',
   isDecisive: isStepReceived('FreezeShard', 'k2'),
   focus: MESSAGES,
   answer:
-    'g1 hands the shard over once more. A frozen shard stays in its group until the new owner ' +
-    'has it, so any controller can finish the move. k2 does not need to know how far k1 had ' +
-    'come.',
+    "g1 returns the shard's state again. A group keeps a frozen shard until the new owner has " +
+    'installed it, so any controller can finish the migration without knowing how far k1 got.',
   async run(story) {
     const move = { shard: 0, num: 2 };
     await startGroups(story);
@@ -51,17 +49,17 @@ const oldFriend = definePlay({
   id: 'old-friend',
   step: 'C1',
   opening:
-    'Configuration 2 moves shard 0 from g1 to g2, and configuration 3 moves it back. In ' +
-    'between, c1 replaces v1 by v2. But the network has kept a copy of the first install.',
+    'Configuration 2 moves shard 0 from g1 to g2, and configuration 3 moves it back. In between, ' +
+    'c1 replaces v1 with v2. A copy of the first install is still delayed in the network.',
   question:
-    'The copy arrives: it tells g2 to serve shard 0, with v1 under the key a. g2 has deleted ' +
-    'all data of this shard. How can g2 know that it must not obey?',
+    'The delayed install tells g2 to serve shard 0, with v1 in key a. g2 has deleted all of that ' +
+    "shard's data. How can g2 tell that it must ignore the request?",
   choices: [
-    'It has kept the number of the last configuration',
-    'It compares the copy with its own data',
+    'It remembers the last configuration number',
+    'It compares the request with its own data',
     'It asks g1',
   ],
-  correct: 'It has kept the number of the last configuration',
+  correct: 'It remembers the last configuration number',
   isDecisive: isNote('A copy'),
   focus: {
     ...MESSAGES,
@@ -69,9 +67,9 @@ const oldFriend = definePlay({
     keep: [isStepReceived('InstallShard', 'k1')],
   },
   answer:
-    'g2 has kept one thing: the number of the configuration that moved the shard last. That is ' +
-    '3, and the copy belongs to 2. So g2 changes nothing, and replies "ok", because this step ' +
-    'was taken long ago.',
+    'g2 still remembers that configuration 3 was the last to move the shard. The delayed install ' +
+    'is for configuration 2, so g2 changes nothing. It replies "ok", because that install was ' +
+    'completed long ago.',
   async run(story) {
     await startGroups(story);
     await story.askPut('c1', 'g1');

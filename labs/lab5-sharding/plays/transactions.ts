@@ -1,4 +1,4 @@
-/** Note 20: two keys in two groups, and clients that want both at one moment. */
+/** Note 20: clients that need atomic access to two keys in different groups. */
 import type { Play, TraceEvent } from '#kit';
 import type { ShardStory } from '#kit/lab5';
 import { decisionKey, type ClientEnv, type TransactionOperation } from '../types.ts';
@@ -11,20 +11,20 @@ const lostFork = definePlay({
   id: 'lost-fork',
   step: 'B3',
   opening:
-    'Two people, c1 and c2, look at two accounts, a and b. Nobody has written to the accounts ' +
-    'yet. First c1 looks at b, and c2 looks at a. Then c3 writes v1 to a and v2 to b, at the ' +
-    'same time. Now c1 looks at a, and c2 looks at b.',
+    'Two clients, c1 and c2, read two accounts, a and b, which start out empty. First c1 reads ' +
+    'b, and c2 reads a. Then c3 writes v1 to a and v2 to b at the same time. Finally c1 reads a, ' +
+    'and c2 reads b.',
   question:
-    'Every single answer will be correct. But will c1 or c2 see both accounts as they were at ' +
-    'one moment?',
+    'Each individual read will be correct. But will c1 or c2 see a consistent snapshot of both ' +
+    'accounts?',
   choices: ['Neither: each sees one write without the other', 'Both of them', 'Only c1'],
   correct: 'Neither: each sees one write without the other',
-  isDecisive: isNote('Each of them'),
+  isDecisive: isNote('Each client'),
   focus: { nodes: ['c1', 'c2', 'c3'], hide: ['send'] },
   answer:
-    'Neither. c1 has the new a and the old b, and c2 has the old a and the new b. Each of them ' +
-    'has combined an answer from before the writes with one from after them. The history is ' +
-    'linearizable, but two reads are two moments. This is called read skew.',
+    'Neither. c1 sees the new a and the old b, and c2 sees the old a and the new b. Each client ' +
+    'combined a read from before the writes with a read from after them. The history is ' +
+    'linearizable, but the two reads happen at different times. This anomaly is called read skew.',
   async run(story) {
     await startTransactionGroups(story);
     story.startClients(['c1', 'c2', 'c3']);
@@ -33,7 +33,7 @@ const lostFork = definePlay({
       story.ask('c3', 'g1', { op: 'put', key: 'a', value: 'v1.' }),
       story.ask('c3', 'g2', { op: 'put', key: 'b', value: 'v2.' }),
     ]);
-    story.note('Each of them looks at the other account.');
+    story.note('Each client reads the other account.');
     await Promise.all([read(story, 'c1', 'a'), read(story, 'c2', 'b')]);
   },
 });
@@ -45,7 +45,7 @@ const write = (key: string, value: string): TransactionOperation => ({
   value,
 });
 
-/** The first phase: both keys are locked. */
+/** The first phase of two-phase commit: locks both keys. */
 async function prepare({ rpc }: ClientEnv, id: string): Promise<void> {
   for (const [shard, group, operation] of [
     [0, 'g1', write('a', 'v1.')],
@@ -59,7 +59,7 @@ const isAskedForKey =
   (event: TraceEvent): boolean =>
     event.type === 'deliver' && event.from === client;
 
-/** From the first client on: the messages, and what the groups apply. */
+/** Shows messages and applied commands, starting when the first client starts. */
 const MESSAGES = {
   from: (event) => event.type === 'start' && event.node === 'c1',
   hide: ['start', 'save', 'durable', 'fault', 'invoke', 'return'],
@@ -71,18 +71,18 @@ const twoPhases = definePlay({
   // c1 has no clerk, so the rules do not know what it writes.
   ignoredRules: ['nothing-invented'],
   opening:
-    'c1 writes v1 to a and v2 to b, in one transaction. First it locks both keys, and each ' +
-    'group tells it what the key holds. Then it tells both groups to commit. Between the two ' +
-    'phases, c2 wants to read a.',
-  question: 'The key a holds nothing now, and will hold v1 soon. Which of the two is c2 told?',
-  choices: ['Nothing', 'v1', 'Neither'],
+    'c1 writes v1 to a and v2 to b in one transaction. First it locks both keys, and each group ' +
+    "returns its key's value. Then it tells both groups to commit. Between the two phases, c2 " +
+    'tries to read a.',
+  question: 'Key a is empty now, and will soon hold v1. Which of the two values does c2 get?',
+  choices: ['The empty value', 'v1', 'Neither'],
   correct: 'Neither',
   isDecisive: isAskedForKey('c2'),
   focus: MESSAGES,
   answer:
-    'Neither. c2 is told "unknown", and has to ask again. If c2 were told "nothing", it could ' +
-    'read b after the commit, and find v2: half a transaction. If c2 were told "v1", and c1 ' +
-    'then aborted, c2 would have read a value that was never written.',
+    'Neither. c2 gets "unknown" and has to retry. If c2 saw a as empty, it could then read v2 ' +
+    'from b after the commit, and so see half of a transaction. If c2 saw v1 and c1 then ' +
+    'aborted, c2 would have read a value that was never written.',
   async run(story) {
     await startTransactionGroups(story);
     story.startClients(['c2']);
@@ -104,12 +104,12 @@ const oldLock = definePlay({
   id: 'old-lock',
   step: 'D3',
   opening:
-    'c1 has locked a and b. It writes its decision to the directory, s1, and tells g1 to ' +
-    'commit. Then it crashes, and g2 is never told. c2 wants to lock b, but g2 refuses, because ' +
-    'c1 has locked it. After a while, c2 thinks that c1 is dead.',
+    'c1 has locked a and b. It writes its decision to the directory, s1, tells g1 to commit, and ' +
+    'crashes before telling g2. c2 tries to lock b, but g2 refuses because c1 holds the lock. ' +
+    'After a while, c2 assumes that c1 has crashed.',
   question:
-    'c2 knows only the name of the transaction that has locked b. It wants to abort this ' +
-    'transaction, and to unlock b. What must c2 do before it tells g2 anything?',
+    'c2 knows only the ID of the transaction that locked b. It wants to abort that transaction ' +
+    'and unlock b. What must c2 do before it sends g2 a decision?',
   choices: [
     'Write "abort" to the directory, if there is no decision yet',
     'Ask g1 what it was told',
@@ -119,9 +119,9 @@ const oldLock = definePlay({
   isDecisive: isNote('c2 asks'),
   focus: { ...MESSAGES, hide: [...MESSAGES.hide, 'probe'] },
   answer:
-    'c2 tries to write "abort" to the directory, under the key for the decision of c1. It finds ' +
-    '"commit" there, so it is too late to abort, and c2 tells g2 to commit, in the place of c1. ' +
-    'If the key had held nothing, it would hold "abort" now, and c1 would be too late.',
+    'c2 tries to write "abort" to the directory as the decision for c1\'s transaction. It finds ' +
+    '"commit" already there, so it tells g2 to commit on c1\'s behalf. If there had been no ' +
+    'decision yet, "abort" would have won, and c1 could no longer have committed.',
   async run(story) {
     const id = 'c1#1';
     const operation = (value: string) =>

@@ -1,4 +1,4 @@
-/** Note 22: two versions of one program, side by side, and one after the other. */
+/** Note 22: rolling upgrades and rollbacks between versions of a program. */
 import { defineExperiment, type Experiment, type Play } from '#kit';
 import type { ShardStory } from '#kit/lab5';
 import { CustomerService, type Version } from './customer-service.ts';
@@ -44,19 +44,19 @@ const mixedVersions = definePlay({
   step: 'A1',
   program,
   opening:
-    'web1 and web2 run version 1 of a program, which knows the phone numbers of customers. web1 ' +
-    'gets version 2, which also knows their email addresses. Before web2 gets version 2, Ann ' +
-    'tells web1 her email address, and tells web2 her new phone number.',
+    "web1 and web2 run version 1 of a program that stores customers' phone numbers. web1 is " +
+    'upgraded to version 2, which also stores email addresses. Before web2 is upgraded, Ann adds ' +
+    'her email address through web1, and changes her phone number through web2.',
   question:
-    'web2 has read what is stored of Ann, and writes it back with her new phone number. What ' +
-    'will Ann see on her page?',
+    "web2 has read Ann's record, and writes it back with her new phone number. What will Ann see " +
+    'on her page?',
   choices: ['Both changes', 'Only the new email address', 'Only the new phone number'],
   correct: 'Only the new phone number',
   isDecisive: (event) => event.type === 'send' && event.node === 'web2' && isWrite(event.message),
   answer:
-    'As given, only the new phone number. web2 received all fields, but wrote back only those ' +
-    'that its version knows. Both changes were confirmed, no message was lost, and no server ' +
-    'reported an error.',
+    'With the unedited play, she sees only the new phone number. web2 read all fields, but wrote ' +
+    'back only those that its version knows. Both changes were confirmed, no message was lost, ' +
+    'and no server reported an error.',
   async run(story) {
     const service = new CustomerService(story, ['web1', 'web2'], version1);
     await story.sleep(1);
@@ -73,17 +73,16 @@ const rollback = definePlay({
   step: 'A1',
   program,
   opening:
-    'Version 2 stores one phone number for each customer, and version 4 stores a list of ' +
-    'numbers. Version 4 can read both formats. web1 gets version 4, and Ann changes her number. ' +
-    'Then somebody finds a bug in version 4, and web1 goes back to version 2, which has worked ' +
-    'for a year.',
+    'Version 2 stores one phone number per customer. Version 4 stores a list of numbers, and can ' +
+    'read both formats. web1 is upgraded to version 4, and Ann changes her number. Then a bug is ' +
+    'found in version 4, and web1 is rolled back to version 2, which has worked for a year.',
   question: 'What does version 2 tell Ann?',
   choices: ['Her new number', 'Her old number', 'That it cannot read her data'],
   correct: 'That it cannot read her data',
   isDecisive: isNote('Ann looks'),
   answer:
-    'That it cannot read her data. The program went back, but the data did not. Version 2 does ' +
-    'not know what a list of phone numbers is.',
+    "Version 2 cannot read her data. The program was rolled back but the data wasn't, and " +
+    "version 2 doesn't understand a list of phone numbers.",
   async run(story) {
     const service = new CustomerService(story, ['web1'], version2);
     await story.sleep(1);
@@ -97,10 +96,10 @@ const rollback = definePlay({
 
 const SERVERS = ['web1', 'web2', 'web3'];
 const CUSTOMERS = 100;
-/** Requests after each change of a server. */
+/** The number of requests to send after each server changes version. */
 const REQUESTS = 100;
 
-/** Half of the requests change a customer. Returns how many found one that cannot be read. */
+/** Sends requests, about half of them updates. Returns how many hit an unreadable record. */
 async function countFailures(story: ShardStory, service: CustomerService): Promise<number> {
   let failures = 0;
   for (let i = 0; i < REQUESTS; i++) {
@@ -114,7 +113,7 @@ async function countFailures(story: ShardStory, service: CustomerService): Promi
   return failures;
 }
 
-/** Gives one server after the other this version, and users go on. */
+/** Installs a version on one server at a time while users keep sending requests. */
 async function installEverywhere(
   story: ShardStory,
   service: CustomerService,
@@ -131,16 +130,16 @@ async function installEverywhere(
 const twoSteps = defineExperiment<ShardStory>({
   id: 'two-steps',
   opening:
-    'Three web servers get a new version, one after another. Then they go back to the old ' +
-    'version, one after another. After each change of a server, users send 100 requests. ' +
-    'Version 2 knows only the old format of the data. Versions 3 and 4 can read both formats, ' +
-    'but version 3 writes the old one, and version 4 writes the new one.',
-  question: 'Which of these releases can you make, and undo, without a failed request?',
+    'Three web servers are upgraded one at a time, and then rolled back one at a time. After ' +
+    'each server changes version, users send 100 requests. Version 2 knows only the old data ' +
+    'format. Versions 3 and 4 can read both formats, but version 3 writes the old one, and ' +
+    'version 4 writes the new one.',
+  question: 'Which of these upgrades can you roll out and roll back without a failed request?',
   choices: ['2 → 4', '2 → 3 and 3 → 4', 'All three'],
   correct: '2 → 3 and 3 → 4',
   answer:
-    '2 → 3 and 3 → 4: in each of them, both versions can read everything that the other one ' +
-    'writes. In 2 → 4, version 2 cannot read what version 4 writes.',
+    '2 → 3 and 3 → 4. In both upgrades, each version can read everything that the other writes. ' +
+    'In 2 → 4, version 2 cannot read what version 4 writes.',
   async measure(runStory) {
     const rows = [['release', 'requests', 'failed on the way there', 'failed on the way back']];
     for (const [before, after] of [

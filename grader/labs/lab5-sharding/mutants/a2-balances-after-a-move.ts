@@ -5,7 +5,7 @@ import { balanced, nextConfig as rightly } from '../../../../solutions/lab5-shar
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller balances the shards again after a `move`.',
+  mistake: 'A controller rebalances the shards after a `move`.',
   killers: ['5a-move'],
   rule: 'only-the-change',
 });

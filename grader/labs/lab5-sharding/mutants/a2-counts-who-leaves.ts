@@ -5,7 +5,7 @@ import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A controller refuses a `leave` that names as many groups as there are, even unknown ones.',
+    'A controller ignores a `leave` that lists as many groups as the map has, even unknown ones.',
   killers: ['5a-first-group'],
   rule: 'only-the-change',
 });

@@ -5,7 +5,7 @@ import { nextConfig as rightly } from '../../../../solutions/lab5-sharding/balan
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller makes a new configuration even if a change changes nothing.',
+  mistake: 'A controller creates a new configuration even if a change has no effect.',
   killers: ['5a-first-group'],
   rule: 'only-the-change',
 });

@@ -4,7 +4,7 @@ import type { NextConfig } from '../../../../labs/lab5-sharding/types.ts';
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'If a `join` names a new group, a controller also replaces the servers of known groups.',
+  mistake: 'A `join` that includes a new group also replaces the servers of existing groups.',
   killers: ['5a-first-group'],
   rule: 'only-the-change',
 });

@@ -4,7 +4,7 @@ import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
 import { startWithConfigs } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller reports success even if another one has written the configuration.',
+  mistake: 'A controller reports success even if a different controller wrote the configuration.',
   killers: ['5a-two-controllers'],
   rule: 'changes-count',
 });

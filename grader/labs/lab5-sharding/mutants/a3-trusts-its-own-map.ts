@@ -4,7 +4,7 @@ import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
 import { startWithConfigs } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller reads the map again only if it could not write a configuration.',
+  mistake: 'A controller rereads the shard map only after it fails to write a configuration.',
   killers: ['5a-old-map'],
   rule: 'changes-count',
 });

@@ -4,7 +4,7 @@ import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
 import { startWithConfigs } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A read that ends with unknown counts as: there is no newer configuration.',
+  mistake: 'A controller assumes that no newer configuration exists when a read returns `unknown`.',
   killers: ['5a-old-map'],
   rule: 'changes-count',
 });

@@ -4,8 +4,7 @@ import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
 import { startWithConfigs } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A controller assumes that its configuration is written if the directory does not answer.',
+  mistake: "A controller assumes that its write succeeded if the directory doesn't reply.",
   killers: ['5a-lost-write'],
   rule: 'changes-count',
 });

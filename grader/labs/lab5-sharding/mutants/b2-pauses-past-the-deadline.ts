@@ -4,7 +4,7 @@ import { RoutedClerk } from '../../../../solutions/lab5-sharding/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk pauses before it asks again, even if its deadline comes earlier.',
+  mistake: "A clerk's pause before a retry can run past its deadline.",
   killers: ['5b-old-map'],
   rule: 'ends-by-deadline',
 });

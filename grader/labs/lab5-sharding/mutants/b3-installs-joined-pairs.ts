@@ -4,7 +4,7 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller installs only one of two pairs for which `key:value` is the same text.',
+  mistake: 'A controller drops one of two entries whose `key:value` strings are equal.',
   killers: ['5b-comes-back'],
   rule: 'fresh-answers',
 });

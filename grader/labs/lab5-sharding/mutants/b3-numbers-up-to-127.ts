@@ -3,7 +3,7 @@ import { holdingDecisions } from '../../../../solutions/lab5-sharding/holdings.t
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group keeps the number of a configuration in a signed byte.',
+  mistake: 'A group stores configuration numbers in a signed byte.',
   killers: ['5b-comes-back'],
   rule: 'changes-succeed',
 });

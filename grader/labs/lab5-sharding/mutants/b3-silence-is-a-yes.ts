@@ -4,7 +4,7 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller assumes that a step is done if it gets no reply.',
+  mistake: 'A controller treats a migration request that times out as successful.',
   killers: ['5b-one-group-is-down'],
   rule: 'installed-before-deleted',
 });

@@ -4,8 +4,7 @@ import { RoutedClerk } from '../../../../solutions/lab5-sharding/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A clerk registers again when its shard has moved, and repeats the call under a new name.',
+  mistake: 'A clerk registers again after its shard moves, and retries with a new client ID.',
   killers: ['5b-lost-reply'],
   rule: 'one-number-per-call',
 });

@@ -3,7 +3,7 @@ import { ShardGroup } from '../../../../solutions/lab5-sharding/group.ts';
 import { startWithGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group numbers its clients, but does not store the last number in a snapshot.',
+  mistake: "A group assigns client IDs from a counter that isn't included in its snapshots.",
   killers: ['5c-old-snapshot'],
   rule: 'gives-name-once',
 });

@@ -3,7 +3,7 @@ import { ShardGroup } from '../../../../solutions/lab5-sharding/group.ts';
 import { startWithGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server names a client after itself instead of its group.',
+  mistake: "A server builds client IDs from its own ID instead of its group's ID.",
   killers: ['5b-groups-of-three'],
   rule: 'replicas-agree',
 });

@@ -3,7 +3,7 @@ import { ShardGroup } from '../../../../solutions/lab5-sharding/group.ts';
 import { startWithGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group names a client only by the index of its registration.',
+  mistake: 'A group uses only the log index of a registration as the client ID.',
   killers: ['5b-names'],
   rule: 'gives-name-once',
 });

@@ -4,7 +4,7 @@ import type { Move } from '../../../../solutions/lab5-sharding/balance.ts';
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller deletes a shard at its old group before the new group has installed it.',
+  mistake: 'A controller deletes a shard from the old owner before the new owner has installed it.',
   killers: ['5b-deletes'],
   rule: 'installed-before-deleted',
 });

@@ -6,7 +6,7 @@ import { holdingDecisions } from '../../../../solutions/lab5-sharding/holdings.t
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group keeps its old copy of a shard, and adds it to the shard when that comes back.',
+  mistake: 'A group keeps its old copy of a shard, and merges it in when the shard returns.',
   killers: ['5b-comes-back'],
   rule: 'no-lost-update',
 });

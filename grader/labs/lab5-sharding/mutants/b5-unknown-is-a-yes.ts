@@ -4,7 +4,7 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller assumes that a step is done if the reply is `unknown`.',
+  mistake: 'A controller treats an `unknown` reply to a migration request as success.',
   killers: ['5b-deposed'],
   rule: 'installed-before-deleted',
 });

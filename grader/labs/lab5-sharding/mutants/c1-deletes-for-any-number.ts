@@ -3,7 +3,7 @@ import { holdingDecisions } from '../../../../solutions/lab5-sharding/holdings.t
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group deletes a shard without checking the number of the configuration.',
+  mistake: 'A group deletes a shard without checking the configuration number.',
   killers: ['5c-crash-delete'],
   rule: 'serves-its-shards',
 });

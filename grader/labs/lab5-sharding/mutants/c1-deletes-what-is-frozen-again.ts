@@ -3,7 +3,7 @@ import { holdingDecisions } from '../../../../solutions/lab5-sharding/holdings.t
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group obeys a late delete, even if a later configuration has frozen the shard again.',
+  mistake: 'A group applies a stale delete to a shard that a later configuration has frozen again.',
   killers: ['5c-crash-freeze'],
   rule: 'handed-over-until-installed',
 });

@@ -3,7 +3,7 @@ import { holdingDecisions } from '../../../../solutions/lab5-sharding/holdings.t
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group that deletes a shard forgets the number of its last configuration, too.',
+  mistake: "A group discards a shard's configuration number when it deletes the shard.",
   killers: ['5c-crash-delete'],
   rule: 'changes-succeed',
 });

@@ -3,7 +3,7 @@ import { holdingDecisions } from '../../../../solutions/lab5-sharding/holdings.t
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group refuses a repeated freeze.',
+  mistake: 'A group rejects a repeated freeze.',
   killers: ['5c-crash-freeze'],
   rule: 'handed-over-until-installed',
 });

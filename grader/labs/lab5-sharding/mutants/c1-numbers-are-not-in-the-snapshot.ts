@@ -4,7 +4,7 @@ import { ShardGroup } from '../../../../solutions/lab5-sharding/group.ts';
 import { startWithGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group does not store the numbers of deleted shards in a snapshot.',
+  mistake: "A group's snapshot omits the configuration numbers of deleted shards.",
   killers: ['5c-old-snapshot'],
   rule: 'no-lost-update',
 });

@@ -5,7 +5,7 @@ import type { Holdings } from '../../../../solutions/lab5-sharding/holdings.ts';
 import { startWithGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server that restores a snapshot keeps the shards that have left since.',
+  mistake: "A server that restores a snapshot also keeps shards that aren't in the snapshot.",
   killers: ['5b-deposed'],
   rule: 'replicas-agree',
 });

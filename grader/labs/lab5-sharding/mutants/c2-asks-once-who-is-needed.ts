@@ -3,7 +3,8 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller checks only before its first step whether the shards have moved.',
+  mistake:
+    'A controller checks whether the migrations are complete only once, before it starts them.',
   killers: ['5c-switched-off'],
   rule: 'changes-succeed',
 });

@@ -3,7 +3,7 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller changes the map before it has finished the old moves.',
+  mistake: 'A controller changes the shard map before it has finished earlier migrations.',
   killers: ['5c-hurry'],
   rule: 'shards-arrive',
 });

@@ -3,7 +3,7 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller notes that the shards have moved before it moves them.',
+  mistake: 'A controller records that the migrations are complete before it runs them.',
   killers: ['5b-one-group-is-down'],
   rule: 'shards-arrive',
 });

@@ -5,7 +5,7 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller finishes one configuration, but makes the next one from a newer map.',
+  mistake: "A controller finishes one configuration's migrations, but then builds on a newer one.",
   killers: ['5c-newer-map'],
   rule: 'shards-arrive',
 });

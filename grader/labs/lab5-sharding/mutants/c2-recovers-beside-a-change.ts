@@ -3,7 +3,8 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A change does not wait for the recovery, which uses the same clerk.',
+  mistake:
+    'A controller runs `change` concurrently with its recovery, and both use the same clerk.',
   killers: ['5a-old-map'],
   rule: 'one-call-at-a-time',
   curedByWaits: { call: 'The recovery then ends before the change begins.' },

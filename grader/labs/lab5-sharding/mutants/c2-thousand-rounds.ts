@@ -3,8 +3,7 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A controller gives up the moves of a configuration after 1,000 requests without a reply.',
+  mistake: "A controller abandons a configuration's migrations after 1,000 unanswered requests.",
   killers: ['5c-long-outage'],
   rule: 'shards-arrive',
 });

@@ -3,7 +3,7 @@ import { RoutedClerk } from '../../../../solutions/lab5-sharding/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk reads the map again after a refusal, but not after silence.',
+  mistake: 'A clerk rereads the shard map after `wrong-group`, but not after a timeout.',
   killers: ['5c-switched-off'],
   rule: 'calls-succeed',
 });

@@ -3,7 +3,8 @@ import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
 import { startWithConfigs } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'If the directory does not say whether all shards have moved, they count as moved.',
+  mistake:
+    'A controller assumes that the migrations are complete if the directory returns `unknown`.',
   killers: ['5c-long-outage'],
   rule: 'shards-arrive',
 });

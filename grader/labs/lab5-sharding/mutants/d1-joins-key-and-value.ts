@@ -5,7 +5,7 @@ import { LockingStore } from '../../../../solutions/lab5-sharding/locks.ts';
 import { startWithStore } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group makes only one of two writes for which `key/value` is the same text.',
+  mistake: 'A group drops one of two writes whose `key/value` strings are equal.',
   killers: ['5d-any-values'],
   rule: 'tx/fresh-answers',
 });

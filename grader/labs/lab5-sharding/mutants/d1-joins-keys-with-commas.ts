@@ -5,7 +5,7 @@ import { LockingStore, type LockingState } from '../../../../solutions/lab5-shar
 import { startWithStore } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group compares keys with its locks after it has joined the locked keys with commas.',
+  mistake: 'A group checks for lock conflicts against a comma-joined string of the locked keys.',
   killers: ['5d-swarm'],
   rule: 'tx/no-lost-update',
 });

@@ -8,7 +8,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk counts its transactions in one byte.',
+  mistake: 'A clerk stores its transaction counter in a single byte.',
   killers: ['5d-any-values'],
   rule: 'transactions-succeed',
 });

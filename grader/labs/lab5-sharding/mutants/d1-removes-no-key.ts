@@ -5,7 +5,7 @@ import { LockingStore } from '../../../../solutions/lab5-sharding/locks.ts';
 import { startWithStore } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A transaction leaves out a write of nothing or of an empty text.',
+  mistake: 'A transaction skips writes of null or the empty string.',
   killers: ['5d-any-values'],
   rule: 'tx/fresh-answers',
 });

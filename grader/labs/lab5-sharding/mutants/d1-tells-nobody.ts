@@ -5,7 +5,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk leaves it to the next client to remove its locks.',
+  mistake: 'A clerk never releases its locks, and relies on the next client to clear them.',
   killers: ['5d-crossed'],
   rule: 'tx/unlocks-its-keys',
 });

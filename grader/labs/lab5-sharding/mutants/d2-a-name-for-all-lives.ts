@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A restarted client uses the names of earlier transactions again.',
+  mistake: 'A client reuses transaction IDs after a restart.',
   killers: ['5d-half-told'],
   rule: 'tx/aborted-writes-nothing',
 });

@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk follows its own decision even if the directory has another one.',
+  mistake: 'A clerk follows its own decision even if the directory holds a different one.',
   killers: ['5d-lost-decision'],
   rule: 'tx/decided-before-told',
 });

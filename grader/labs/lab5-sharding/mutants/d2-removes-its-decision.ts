@@ -4,7 +4,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk removes its decision from the directory when it has told a group.',
+  mistake: 'A clerk deletes its decision from the directory after it has notified a group.',
   killers: ['5d-lost-decision'],
   rule: 'tx/decided-once',
 });

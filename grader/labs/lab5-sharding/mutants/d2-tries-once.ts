@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk gives up if another client has aborted its transaction.',
+  mistake: 'A clerk gives up instead of retrying when a different client aborts its transaction.',
   killers: ['5d-late-prepare'],
   rule: 'tx/honest-outcome',
 });

@@ -6,7 +6,7 @@ import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A clerk that removes an old lock tells the group to abort, whatever the directory says.',
+    'A clerk that clears an abandoned lock always sends abort, even if the decision was commit.',
   killers: ['5d-half-told'],
   rule: 'tx/decided-before-told',
 });

@@ -8,7 +8,8 @@ import {
 import { startWithStore } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'An old decision replaces the number of a newer transaction of its clerk.',
+  mistake:
+    'A late decision lowers the last decided sequence number that a shard stores for a clerk.',
   killers: ['5d-echoes'],
   rule: 'tx/keeps-writes',
 });

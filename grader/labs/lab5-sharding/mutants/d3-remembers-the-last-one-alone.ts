@@ -7,7 +7,8 @@ import {
 import { startWithStore } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group recognizes the last transaction of a clerk, but not the earlier ones.',
+  mistake:
+    "A group rejects a late prepare for a clerk's last transaction, but not for earlier ones.",
   killers: ['5d-late-prepare'],
   rule: 'tx/keeps-writes',
 });

@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk removes old locks for its transactions, but not for its calls on single keys.',
+  mistake: 'A clerk clears abandoned locks for transactions, but not for single-key calls.',
   killers: ['5d-dead-client'],
   rule: 'calls-succeed',
 });

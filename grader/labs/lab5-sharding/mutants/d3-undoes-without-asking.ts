@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk aborts the transaction of an old lock without asking the directory.',
+  mistake: 'A clerk aborts the holder of an abandoned lock without checking the directory.',
   killers: ['5d-half-told'],
   rule: 'tx/decided-before-told',
 });

@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk never removes an old lock, and waits until it is released.',
+  mistake: 'A clerk waits forever for an abandoned lock instead of clearing it.',
   killers: ['5d-dead-client'],
   rule: 'calls-succeed',
 });

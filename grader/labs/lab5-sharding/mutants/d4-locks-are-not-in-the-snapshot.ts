@@ -5,7 +5,7 @@ import { TransactionGroup } from '../../../../solutions/lab5-sharding/transactio
 import { startWithTransactionGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A snapshot leaves out the locks.',
+  mistake: "A group's snapshot omits its locks.",
   killers: ['5d-stalled'],
   rule: 'tx/no-lost-update',
 });

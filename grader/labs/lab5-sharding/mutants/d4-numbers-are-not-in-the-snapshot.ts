@@ -5,7 +5,7 @@ import { TransactionGroup } from '../../../../solutions/lab5-sharding/transactio
 import { startWithTransactionGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A snapshot leaves out which transactions were decided.',
+  mistake: "A group's snapshot omits which transactions have been decided.",
   killers: ['5d-echoes'],
   rule: 'tx/keeps-writes',
 });

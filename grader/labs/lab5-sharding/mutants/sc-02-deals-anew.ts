@@ -5,7 +5,7 @@ import { nextConfig } from '../../../../solutions/lab5-sharding/balance.ts';
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller distributes all shards again after each change.',
+  mistake: 'A controller reassigns all shards from scratch after each change.',
   killers: ['5a-few-moves'],
   rule: 'few-moves',
 });

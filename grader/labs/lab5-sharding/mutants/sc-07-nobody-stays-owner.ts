@@ -5,7 +5,7 @@ import { balanced as rightly } from '../../../../solutions/lab5-sharding/balance
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller gives no owner to a shard that has none.',
+  mistake: 'A controller leaves unowned shards unassigned.',
   killers: ['5a-balanced'],
   rule: 'shards-have-owners',
 });

@@ -4,7 +4,7 @@ import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
 import { startWithConfigs } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A shard that was moved by hand stays where it is at the next join or leave.',
+  mistake: 'A shard that was reassigned by a `move` is left out of the next rebalancing.',
   killers: ['5a-swarm'],
   rule: 'balanced',
 });

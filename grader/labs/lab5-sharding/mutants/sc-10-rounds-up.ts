@@ -4,7 +4,7 @@ import type { Balanced } from '../../../../labs/lab5-sharding/types.ts';
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller rounds up the share of each group, so the last groups get too little.',
+  mistake: "A controller rounds each group's share up, so the last groups get too few shards.",
   killers: ['5a-balanced'],
   rule: 'balanced',
 });

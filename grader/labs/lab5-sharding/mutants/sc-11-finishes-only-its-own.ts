@@ -8,7 +8,7 @@ import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A controller writes the next configuration without checking that the last one is finished.',
+    "A controller writes a new configuration without finishing the previous one's migrations.",
   killers: ['5c-crash-created'],
   rule: 'changes-succeed',
 });

@@ -3,7 +3,7 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller that starts does not finish the moves that another one has begun.',
+  mistake: "On startup, a controller doesn't finish the migrations that other controllers began.",
   killers: ['5c-all-restart'],
   rule: 'shards-arrive',
 });

@@ -4,7 +4,7 @@ import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
 import { startWithConfigs } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller overwrites a configuration that another one has written.',
+  mistake: 'A controller overwrites a configuration that a different controller has written.',
   killers: ['5a-two-controllers'],
   rule: 'written-once',
 });

@@ -5,7 +5,7 @@ import { movesOf, nextConfig } from '../../../../solutions/lab5-sharding/balance
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller moves shards for its configuration even if that was not written.',
+  mistake: 'A controller migrates shards for a configuration that it failed to write.',
   killers: ['5c-two-controllers'],
   rule: 'moves-by-the-map',
 });

@@ -7,7 +7,8 @@ import { holdingDecisions } from '../../../../solutions/lab5-sharding/holdings.t
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group checks its shards when a request arrives, but not when it applies the request.',
+  mistake:
+    'A group checks shard ownership when a request arrives, but not when it applies the request.',
   killers: ['5b-under-way'],
   rule: 'no-lost-update',
 });

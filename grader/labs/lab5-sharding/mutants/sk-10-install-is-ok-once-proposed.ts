@@ -5,7 +5,7 @@ import { ShardGroup, type StepCommand } from '../../../../solutions/lab5-shardin
 import { startWithGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group answers an install with ok as soon as it has proposed it.',
+  mistake: 'A group replies `ok` to an install as soon as it is proposed, before it is committed.',
   killers: ['5b-first-move'],
   rule: 'steps-after-commit',
 });

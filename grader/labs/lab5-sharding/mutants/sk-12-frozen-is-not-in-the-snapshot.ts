@@ -4,7 +4,7 @@ import { ShardGroup } from '../../../../solutions/lab5-sharding/group.ts';
 import { startWithGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group does not store in a snapshot which shards are frozen.',
+  mistake: "A group's snapshot doesn't record which shards are frozen.",
   killers: ['5b-from-a-snapshot'],
   rule: 'no-lost-update',
 });

@@ -4,7 +4,7 @@ import { RoutedClerk } from '../../../../solutions/lab5-sharding/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk asks again without a pause while its shard is on the way.',
+  mistake: 'A clerk retries without pausing while its shard is migrating.',
   killers: ['5b-one-group-is-down'],
   rule: 'asks-seldom',
 });

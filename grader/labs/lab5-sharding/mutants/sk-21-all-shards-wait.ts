@@ -4,7 +4,7 @@ import { ShardGroup } from '../../../../solutions/lab5-sharding/group.ts';
 import { startWithGroup } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A group serves none of its shards while one of them is on the way.',
+  mistake: 'A group stops serving all of its shards while one of them is migrating.',
   killers: ['5b-one-group-is-down'],
   rule: 'serves-meanwhile',
 });

@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk commits a transaction that only writes, even if a group has refused a lock.',
+  mistake: 'A clerk commits a write-only transaction even if it failed to get one of the locks.',
   killers: ['5d-crossed', '5d-transfers'],
   rule: 'tx/no-lost-update',
 });

@@ -4,7 +4,8 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk locks keys in the order of its operations, and waits for each lock.',
+  mistake:
+    'A clerk locks keys in operation order rather than shard order, and waits for each lock.',
   killers: ['5d-crossed'],
   rule: 'transactions-succeed',
 });

@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk that only reads asks for one key after the other, without locks.',
+  mistake: 'A clerk runs a read-only transaction as separate reads, without locks.',
   killers: ['5d-transfers'],
   rule: 'tx/all-or-nothing',
 });

@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'If the directory is silent, a clerk repeats its transaction under a new name.',
+  mistake: "A clerk retries its transaction with a new ID if the directory doesn't reply.",
   killers: ['5d-lost-decision'],
   rule: 'tx/decided-before-told',
 });

@@ -3,7 +3,7 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk commits without comparing what it has found with what it expects.',
+  mistake: 'A clerk commits without comparing the values that it read with the expected values.',
   killers: ['5d-transfers'],
   rule: 'tx/aborted-writes-nothing',
 });

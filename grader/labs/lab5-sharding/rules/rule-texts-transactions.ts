@@ -1,4 +1,4 @@
-/** The rules of part D, in the order in which violations of one event are said. */
+/** The rules of Part D. If one event breaks several, they are reported in this order. */
 import type { Rule } from '../../../kit/monitor.ts';
 
 const TRANSACTIONS = '20-transactions';
@@ -6,85 +6,87 @@ const TRANSACTIONS = '20-transactions';
 export const transactionRuleTexts = [
   {
     id: 'tx/decided-once',
-    sentence: 'A decision in the directory never changes.',
+    sentence: "A transaction's decision never changes once it is in the directory.",
     from: 'D2',
     note: `${TRANSACTIONS}#decide-once`,
-    question: 'Which operation does your clerk send to the directory, and what does it expect?',
+    question:
+      'Which operation does your clerk use to write a decision, and what value does it expect?',
   },
   {
     id: 'tx/decided-before-told',
     sentence:
-      'A client tells a group to commit or abort only after the directory has this decision.',
+      'A client tells a group to commit or abort only after that decision is in the directory.',
     from: 'D2',
     note: `${TRANSACTIONS}#decide-once`,
-    question: 'Who else could have decided this transaction before you told the group?',
+    question: 'What does your clerk wait for before it sends a decision to a group?',
   },
   {
     id: 'tx/nothing-invented',
     sentence: 'A transaction reads only values that a client has written.',
     from: 'D1',
     note: `${TRANSACTIONS}#all-or-nothing`,
-    question: 'Which line of your code could have built this value?',
+    question: 'Which line of your code could have produced this value?',
   },
   {
     id: 'tx/aborted-writes-nothing',
-    sentence: 'If one `cas` of a transaction fails, the transaction writes nothing.',
+    sentence: 'If any `cas` in a transaction fails, the transaction writes nothing.',
     from: 'D1',
     note: `${TRANSACTIONS}#all-or-nothing`,
-    question: 'Who knows whether every `cas` has found what it expects, and when?',
+    question: 'Where does your code check that every `cas` found its expected value?',
   },
   {
     id: 'tx/no-lost-update',
     sentence: 'No two writes replace the same value.',
     from: 'D1',
     note: `${TRANSACTIONS}#locks`,
-    question: 'What can another client do after you have read a key, and before you write to it?',
+    question: "What can other clients do to a key between your transaction's read and its write?",
   },
   {
     id: 'tx/all-or-nothing',
-    sentence: 'Other clients see all of a transaction, or nothing of it.',
+    sentence: "Other clients see either all of a transaction's writes or none of them.",
     from: 'D1',
     note: `${TRANSACTIONS}#all-or-nothing`,
-    question: 'Was there one moment at which this client had locked all its keys?',
+    question: 'Was there a moment when this client held the locks on all of its keys?',
   },
   {
     id: 'tx/keeps-writes',
-    sentence: 'A written value stays until another write replaces it.',
+    sentence: 'A key keeps its value until a later write replaces it.',
     from: 'D1',
     note: `${TRANSACTIONS}#late-messages`,
     question: 'An old value reappeared. Which code could have stored or returned it?',
   },
   {
     id: 'tx/fresh-answers',
-    sentence: 'A transaction finds every write that was confirmed before it began.',
+    sentence: 'A transaction sees every write that was acknowledged before it began.',
     from: 'D1',
     note: `${TRANSACTIONS}#locks`,
-    question: 'Where was the confirmed value when this transaction looked?',
+    question: 'Where was the acknowledged value stored when this transaction read the key?',
   },
   {
     id: 'tx/honest-outcome',
     sentence:
-      'A transaction returns `unknown` only at its deadline, or if a group forgot its client.',
+      'A transaction returns `unknown` only at its deadline, or if its session has expired.',
     from: 'D1',
     note: `${TRANSACTIONS}#it-blocks`,
-    question: 'What could your clerk still have tried?',
+    question: 'What made your clerk return unknown before the deadline, and could it have retried?',
   },
   {
     id: 'tx/ends-by-deadline',
-    sentence: 'A transaction ends at its deadline at the latest.',
+    sentence: 'A transaction returns no later than its deadline.',
     from: 'D1',
     judgesSpeed: true,
     note: `${TRANSACTIONS}#it-blocks`,
-    question: 'Which of your waits does not know how much time is left?',
+    question: 'What was your clerk waiting for when the deadline passed?',
   },
   {
     id: 'tx/unlocks-its-keys',
-    sentence: 'On a calm network, a client that has locked keys tells their shard the decision.',
+    sentence:
+      'On a calm network, a client sends its decision to every shard in which it locked keys.',
     from: 'D1',
     isPacing: true,
     judgesSpeed: true,
     note: `${TRANSACTIONS}#locks`,
-    question: 'Your transaction has ended. Who has to wait now, if nobody removes its locks?',
+    question: 'Where does your clerk release its locks after a transaction ends?',
   },
   {
     id: 'transactions-succeed',
@@ -93,6 +95,6 @@ export const transactionRuleTexts = [
     judgesSpeed: true,
     note: `${TRANSACTIONS}#it-blocks`,
     question:
-      'What does this transaction wait for? If it is a lock, can its holder still release it?',
+      'What is this transaction waiting for? If it is a lock, can the holder still release it?',
   },
 ] as const satisfies readonly Rule[];

@@ -3,7 +3,7 @@ import { defineScenario, FIRST_CONFIG } from '#kit/lab5';
 export default defineScenario({
   steps: ['A1'],
   points: 5,
-  title: 'the shards are balanced after any joins and leaves.',
+  title: 'the shards stay balanced through any sequence of joins and leaves.',
   note: '19-sharding#balance',
   shape: 'story',
   witnesses: { many: 'there were more groups than shards' },

@@ -3,7 +3,7 @@ import { defineScenario, FIRST_CONFIG } from '#kit/lab5';
 export default defineScenario({
   steps: ['A2'],
   points: 2,
-  title: 'if there is only one group, it has every shard and cannot leave.',
+  title: 'the only group in the map owns every shard and cannot leave.',
   note: '19-sharding#the-map',
   shape: 'story',
   witnesses: { last: 'the last group was told to leave' },

@@ -15,7 +15,7 @@ async function missHundreds(story: ShardStory): Promise<void> {
 export default defineScenario({
   steps: ['A3'],
   points: 2,
-  title: 'if a controller has missed some maps, it continues from the newest one.',
+  title: 'a controller that has missed configurations continues from the newest one.',
   note: '19-sharding#written-once',
   shape: 'story',
   witnesses: { missed: 'a different controller wrote three configurations' },

@@ -8,7 +8,7 @@ const CONTROLLERS = ['k1', 'k2'];
 export default defineScenario({
   steps: ['A3'],
   points: 2,
-  title: 'in a long history of the map, each configuration makes one requested change.',
+  title: 'over many changes, each configuration makes exactly one requested change.',
   note: '19-sharding#written-once',
   shape: 'swarm',
   seeds: 6,

@@ -6,7 +6,7 @@ export default defineScenario({
   title: 'two controllers can change the map at the same time.',
   note: '19-sharding#written-once',
   shape: 'story',
-  witnesses: { rivals: 'two controllers were asked at the same time, and both changed the map' },
+  witnesses: { rivals: 'two controllers got concurrent requests, and both changed the map' },
   async run(story) {
     story.startCluster({ groups: 6, controllers: 2, areStandIns: true });
     await Promise.all([story.join(['g1', 'g2'], 'k1'), story.join(['g3'], 'k2')]);

@@ -27,7 +27,7 @@ const createManyPuts = (): Operation[] =>
 export default defineScenario({
   steps: ['B3'],
   points: 3,
-  title: 'when a shard comes back to a group, it has all writes made in between.',
+  title: 'a shard that returns to a group includes the writes made while it was away.',
   note: '19-sharding#delete',
   shape: 'story',
   witnesses: { back: 'a shard came back to its first owner' },

@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab5';
 export default defineScenario({
   steps: ['B5'],
   points: 4,
-  title: 'a group keeps nothing of a shard that it gave away.',
+  title: 'a group discards the data of a shard that has migrated away.',
   note: '19-sharding#delete',
   shape: 'story',
   extraRules: ['keeps-nothing'],

@@ -7,7 +7,7 @@ export default defineScenario({
   title: 'after a move, every server of the new group has the shard.',
   note: '19-sharding#the-three-steps',
   shape: 'story',
-  witnesses: { another: 'the leader of the new group crashed, and another server answered' },
+  witnesses: { another: 'the leader of the new group crashed, and a different server answered' },
   async run(story) {
     story.startCluster({ groups: 2, servers: 3 });
     story.startClients(['c1', 'c2']);

@@ -8,7 +8,7 @@ export default defineScenario({
   title: 'a retried write takes effect once, even if its shard has moved.',
   note: '19-sharding#sessions-move-along',
   shape: 'story',
-  witnesses: { retried: 'a shard moved while the reply to an executed request was lost' },
+  witnesses: { retried: 'a shard moved after the reply to an executed request was lost' },
   async run(story) {
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2']);

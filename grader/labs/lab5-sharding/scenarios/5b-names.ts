@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab5';
 export default defineScenario({
   steps: ['B4'],
   points: 3,
-  title: 'two clerks never get the same name, even if shards move.',
+  title: 'two clerks never get the same client ID, even if shards move.',
   note: '19-sharding#sessions-move-along',
   shape: 'story',
   witnesses: { same: 'clerks registered with the same shard before and after it moved' },

@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab5';
 export default defineScenario({
   steps: ['B2'],
   points: 4,
-  title: 'a clerk with an old map finds the shard.',
+  title: "a clerk with a stale shard map finds the shard's new owner.",
   note: '19-sharding#find-the-group',
   shape: 'story',
   // If the program already moves shards, a wrong move is what leaves the clerk waiting.

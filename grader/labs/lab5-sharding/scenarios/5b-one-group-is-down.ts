@@ -15,7 +15,7 @@ export default defineScenario({
   note: '19-sharding#the-three-steps',
   shape: 'story',
   extraRules: ['serves-meanwhile', 'asks-seldom'],
-  witnesses: { down: 'a receiver, and then a source, was down while others were served' },
+  witnesses: { down: 'other shards were served while a new owner, then an old one, was down' },
   async run(story) {
     story.startCluster({ groups: 4 });
     story.startClients(['c1'], KEYS.length);

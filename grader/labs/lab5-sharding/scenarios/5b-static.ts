@@ -4,10 +4,10 @@ import { seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['B1'],
   points: 4,
-  title: 'a group answers for its own shards and refuses the others.',
+  title: 'a group serves its own shards and rejects requests for the others.',
   note: '19-sharding#who-answers',
   shape: 'story',
-  witnesses: { refused: 'a group refused a write, and got its shard afterwards' },
+  witnesses: { refused: 'a group rejected a write, and later received that shard' },
   async run(story) {
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2']);

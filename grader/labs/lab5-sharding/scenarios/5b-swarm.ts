@@ -20,7 +20,7 @@ const MAX_VALUE_LENGTH = 64;
 export default defineScenario({
   steps: ['B4', 'B5'],
   points: 2,
-  title: 'any data survives many moves, even if clients fail and groups restart.',
+  title: 'arbitrary data survives many migrations, even if clients fail and groups restart.',
   note: '19-sharding#when-a-write-is-lost',
   shape: 'swarm',
   seeds: 6,

@@ -18,7 +18,7 @@ export default defineScenario({
   title: 'only one group executes a write that arrives while its shard moves.',
   note: '19-sharding#who-answers',
   shape: 'story',
-  witnesses: { met: 'a request came in while its shard was being frozen' },
+  witnesses: { met: 'a request arrived while its shard was being frozen' },
   async run(story) {
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2', 'c3'], 3);

@@ -4,10 +4,10 @@ import { seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['C2'],
   points: 2,
-  title: 'if all nodes restart during a move, a controller finishes it.',
+  title: 'a controller finishes a migration after all nodes restart in the middle of it.',
   note: '19-sharding#finish-what-others-began',
   shape: 'story',
-  witnesses: { frozen: 'everything restarted in the middle of a move' },
+  witnesses: { frozen: 'all nodes restarted in the middle of a migration' },
   async run(story) {
     story.startCluster({ groups: 2, controllers: 2 });
     story.startClients(['c1', 'c2']);

@@ -3,7 +3,7 @@ import { defineScenario, matchSteps } from '#kit/lab5';
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: 'a restarted controller finishes the old move first.',
+  title: 'a restarted controller finishes the interrupted migration before a new change.',
   note: '19-sharding#finish-what-others-began',
   shape: 'story',
   witnesses: { both: 'one controller crashed in a move, and the next one after its own change' },

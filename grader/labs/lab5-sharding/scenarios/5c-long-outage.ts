@@ -18,11 +18,11 @@ const isTotal = (story: ShardStory): boolean => seedNumber(story) % SEEDS === 1;
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: 'a move is finished, however long a group or the directory is away.',
+  title: 'a migration finishes even after a long outage of a group or the directory.',
   note: '19-sharding#finish-what-others-began',
   shape: 'swarm',
   seeds: SEEDS,
-  witnesses: { stopped: 'a move was held up at one of its steps' },
+  witnesses: { stopped: 'a migration was blocked at one of its steps' },
   async run(story) {
     const { dice, nemesis } = story;
     story.startCluster({ groups: GROUPS.length, controllers: 2 });

@@ -5,7 +5,7 @@ import { configKey, defineScenario, matchSteps, parseStep } from '#kit/lab5';
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: "a controller finishes other controllers' moves before it changes the map.",
+  title: "a controller finishes other controllers' migrations before it changes the map.",
   note: '19-sharding#finish-what-others-began',
   shape: 'story',
   witnesses: { both: 'one controller crashed after its change, and another changed the map later' },

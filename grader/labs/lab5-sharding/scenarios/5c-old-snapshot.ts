@@ -3,10 +3,10 @@ import { copySteps, defineScenario, fillLog } from '#kit/lab5';
 export default defineScenario({
   steps: ['C1'],
   points: 1,
-  title: 'a group that restarts from a snapshot still ignores requests for old moves.',
+  title: 'a group that restarts from a snapshot still ignores stale migration requests.',
   note: '19-sharding#late-steps',
   shape: 'story',
-  witnesses: { late: 'copies of all three steps arrived after a restart from a snapshot' },
+  witnesses: { late: 'a duplicate of each migration step arrived after a snapshot restore' },
   async run(story) {
     story.startCluster({ groups: 2, controllers: 2 });
     story.startClients(['c1', 'c2', 'c3'], 4);

@@ -16,7 +16,7 @@ const GROUPS = ['g1', 'g2'];
 export default defineScenario({
   steps: ['C2'],
   points: 2,
-  title: 'a leader that crashes with a frozen shard loses nothing.',
+  title: 'no data is lost if a leader crashes while a shard is frozen.',
   note: '19-sharding#finish-what-others-began',
   shape: 'swarm',
   witnesses: { frozen: 'a leader crashed right after its group froze a shard' },

@@ -23,7 +23,7 @@ const CONTROLLERS = ['k1', 'k2'];
 export default defineScenario({
   steps: ['C2'],
   points: 2,
-  title: 'while shards move and nodes fail, operations seem to run one after another.',
+  title: 'operations stay linearizable while shards move and nodes fail.',
   note: '19-sharding#finish-what-others-began',
   shape: 'swarm',
   witnesses: {

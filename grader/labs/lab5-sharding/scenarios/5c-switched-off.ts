@@ -36,10 +36,10 @@ function pauseAtStep(story: ShardStory, controller: string): { isPaused(): boole
 export default defineScenario({
   steps: ['C2'],
   points: 2,
-  title: 'clients keep working after a group has left and is switched off.',
+  title: 'clients keep working after a group has left and been shut down.',
   note: '19-sharding#who-is-still-needed',
   shape: 'story',
-  witnesses: { left: 'a group was switched off after its shards had moved' },
+  witnesses: { left: 'a group was shut down after its shards had moved' },
   async run(story) {
     story.startCluster({ groups: 4, controllers: 3 });
     story.startClients(['c1', 'c2']);

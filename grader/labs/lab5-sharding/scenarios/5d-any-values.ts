@@ -50,7 +50,7 @@ async function transactHundreds(story: ShardStory): Promise<void> {
 export default defineScenario({
   steps: ['D1'],
   points: 2,
-  title: 'a transaction writes any values to any keys, even nothing or an empty text.',
+  title: 'a transaction can write any value to any key, including null and the empty string.',
   note: '20-transactions#all-or-nothing',
   shape: 'swarm',
   seeds: 6,

@@ -19,11 +19,11 @@ const FOREVER = 1e8;
 export default defineScenario({
   steps: ['D3', 'D4'],
   points: 1,
-  title: 'copies of all earlier requests change nothing, in whichever order they arrive.',
+  title: 'duplicates of earlier requests have no effect, in whatever order they arrive.',
   note: '20-transactions#late-messages',
   shape: 'swarm',
   seeds: 10,
-  witnesses: { late: 'ten copies arrived after their transactions had ended' },
+  witnesses: { late: 'ten duplicate requests arrived after their transactions had ended' },
   async run(story) {
     const { dice } = story;
     story.startCluster({ groups: 2, transactions: true });

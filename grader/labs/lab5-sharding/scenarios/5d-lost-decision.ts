@@ -11,8 +11,8 @@ export default defineScenario({
   note: '20-transactions#decide-once',
   shape: 'story',
   witnesses: {
-    asked: 'the request for a decision was lost',
-    answered: 'the reply to a request for a decision was lost',
+    asked: 'a request to record a decision was lost',
+    answered: 'the reply to a request to record a decision was lost',
   },
   async run(story) {
     const { nemesis } = story;

@@ -24,11 +24,11 @@ const HARMS: readonly FaultKind[] = [
 export default defineScenario({
   steps: ['D4'],
   points: 2,
-  title: 'a transaction stays whole, wherever its client stops and whatever happens meanwhile.',
+  title: 'a transaction stays atomic no matter where its client stalls.',
   note: '20-transactions#the-client-dies',
   shape: 'swarm',
   seeds: 24,
-  witnesses: { stopped: 'a client was stopped in the middle of a transaction' },
+  witnesses: { stopped: 'a client stalled in the middle of a transaction' },
   async run(story) {
     const { dice } = story;
     story.startCluster({ groups: 2, transactions: true });

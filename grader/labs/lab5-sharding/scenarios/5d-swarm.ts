@@ -20,7 +20,7 @@ const GROUPS = ['g1', 'g2', 'g3'];
 export default defineScenario({
   steps: ['D4'],
   points: 2,
-  title: 'while shards move and nodes fail, transactions seem to run one after another.',
+  title: 'transactions stay serializable while shards move and nodes fail.',
   note: '20-transactions#locks-move-along',
   shape: 'swarm',
   seeds: 20,

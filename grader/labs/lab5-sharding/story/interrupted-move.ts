@@ -117,7 +117,7 @@ export const interruptedMove = (
     ? '19-sharding#finish-what-others-began'
     : '19-sharding#late-steps',
   shape: 'story',
-  witnesses: { late: 'copies of all three steps arrived after a move was interrupted' },
+  witnesses: { late: 'a duplicate of each step arrived after a migration was interrupted' },
   async run(story) {
     story.startCluster({ groups: 2, controllers: 2 });
     story.startClients(['c1', 'c2', 'c3']);
