@@ -1,12 +1,12 @@
-/** Part A: the decisions as tables, and a story to run and to copy from. npm run open lab3 */
+/** Part A: table-driven tests and a sample scenario. Run with `npm run open lab3`. */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab3';
 import { describe, expect, test } from 'vitest';
 import { isMajority, isUpToDate, mayGrantVote } from './votes.ts';
 
-describe('isUpToDate: index/term of the candidate, of the voter', () => {
+describe('isUpToDate: candidate’s index/term vs. voter’s', () => {
   test.each([
-    ['an equal log will do', '3/2', '3/2', true],
+    ['equal logs', '3/2', '3/2', true],
     ['both empty', '0/0', '0/0', true],
     ['a longer log of the same term', '4/2', '3/2', true],
     ['a shorter log of the same term', '2/2', '3/2', false],
@@ -22,12 +22,12 @@ describe('isUpToDate: index/term of the candidate, of the voter', () => {
   }
 });
 
-describe('mayGrantVote: the voter’s term, and for whom it voted; n2 asks in term 5', () => {
+describe('mayGrantVote: n2 requests a vote in term 5', () => {
   test.each([
-    ['nobody yet', 5, null, true],
-    ['the same candidate again, for its request came twice', 5, 'n2', true],
-    ['another', 5, 'n3', false],
-    ['nobody, but the voter is in a later term', 6, null, false],
+    ['has not voted', 5, null, true],
+    ['already voted for n2, whose request arrives again', 5, 'n2', true],
+    ['voted for a different candidate', 5, 'n3', false],
+    ['has not voted, but is in a later term', 6, null, false],
   ])('%s', (_why, currentTerm, votedFor, expected) => {
     const args = { term: 5, candidateId: 'n2', lastLogIndex: 0, lastLogTerm: 0 };
     expect(mayGrantVote({ currentTerm, votedFor }, args)).toBe(expected);
@@ -50,19 +50,19 @@ describe('isMajority', () => {
 const quiet = defineScenario({
   steps: ['A2'],
   points: 0,
-  title: 'three servers on a quiet network agree on a leader.',
+  title: 'three servers elect a leader when there are no faults.',
   note: '11-raft-elections#timers',
   shape: 'story',
   witnesses: {},
   async run(story) {
     story.startServers(3);
-    // From here on nothing goes wrong, and a leader that does not come breaks a rule.
+    // There are no faults from here on, so failing to elect a leader violates a rule.
     story.nemesis.endAllFaults();
     await story.sleep(4000);
   },
 });
 
-test('A2: three servers on a quiet network agree on a leader', async () => {
+test('A2: three servers elect a leader when there are no faults', async () => {
   const { run, timeline } = await runScenario(quiet, { lab: 'lab3' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,4 +1,4 @@
-/** Part C: a story to run, and to copy from. npm run open lab3 */
+/** Part C: a sample scenario to run and copy. Run with `npm run open lab3`. */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab3';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const everyone = defineScenario({
   steps: ['C1'],
   points: 0,
-  title: 'what was committed is there when all servers have crashed and come back.',
+  title: 'committed commands survive when all servers crash and restart.',
   note: '14-raft-persistence#a-new-life',
   shape: 'story',
   witnesses: {},
@@ -23,7 +23,7 @@ const everyone = defineScenario({
   },
 });
 
-test('C1: what was committed is there when all servers have crashed and come back', async () => {
+test('C1: committed commands survive when all servers crash and restart', async () => {
   const { run, timeline } = await runScenario(everyone, { lab: 'lab3' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,4 +1,4 @@
-/** Part D: a log behind a snapshot, as tables, and a story. npm run open lab3 */
+/** Part D: tests for a compacted log, and a sample scenario. Run with `npm run open lab3`. */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab3';
 import { describe, expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import { matches, merged } from './replication.ts';
 import { besideSnapshot } from './snapshots.ts';
 
 const entries = (terms: string) => [...terms].map((term) => ({ term: +term, command: `t${term}` }));
-/** The entries 5, 6, … by their terms, behind a snapshot whose last entry is 4, of term 2. */
+/** Builds entries 5, 6, … from their terms, after a snapshot that ends at index 4, term 2. */
 const trimmed = (terms: string): Log => ({
   lastIncludedIndex: 4,
   lastIncludedTerm: 2,
@@ -16,7 +16,7 @@ const trimmed = (terms: string): Log => ({
 const terms = (log: Log): string => log.entries.map(({ term }) => term).join('');
 
 describe('D1: a trimmed log', () => {
-  test('knows its terms by absolute indexes', () => {
+  test('looks up terms by absolute index', () => {
     const log = trimmed('233');
     expect([3, 4, 5, 7, 8].map((index) => termAt(log, index))).toEqual([
       undefined,
@@ -30,7 +30,7 @@ describe('D1: a trimmed log', () => {
     expect(entriesFrom(log, 6, 9).map(({ term }) => term)).toEqual([3, 3]);
   });
 
-  test('is trimmed further, and from the beginning', () => {
+  test('can be compacted whether or not it already has a snapshot', () => {
     expect(compact(trimmed('233'), 6)).toEqual({
       lastIncludedIndex: 6,
       lastIncludedTerm: 3,
@@ -43,19 +43,19 @@ describe('D1: a trimmed log', () => {
     });
   });
 
-  test('accepts what follows the snapshot, and what begins before it', () => {
+  test('accepts entries that start after the snapshot or overlap it', () => {
     expect(matches(trimmed('23'), { prevLogIndex: 4, prevLogTerm: 2 })).toBe(true);
     expect(terms(merged(trimmed('2'), 4, entries('23')))).toBe('23');
     expect(terms(merged(trimmed('2'), 2, entries('2223')))).toBe('23');
   });
 });
 
-describe('besideSnapshot: a snapshot of index/term, beside the entries 5, 6, …', () => {
+describe('besideSnapshot: a snapshot at index/term, and a log with entries 5, 6, …', () => {
   test.each([
-    ['the log holds its last entry: what follows stays', '233', 6, 3, '3'],
-    ['the log has another entry there: nothing stays', '233', 6, 4, ''],
-    ['the log ends before it', '2', 9, 4, ''],
-    ['an older one changes nothing', '233', 3, 2, '233'],
+    ['the last entry matches: keep the later entries', '233', 6, 3, '3'],
+    ['the last entry conflicts: discard the log', '233', 6, 4, ''],
+    ['the log ends before the snapshot', '2', 9, 4, ''],
+    ['an older snapshot changes nothing', '233', 3, 2, '233'],
   ])('%s', (_why, own, lastIncludedIndex, lastIncludedTerm, expected) => {
     const log = besideSnapshot(trimmed(own), { lastIncludedIndex, lastIncludedTerm });
     expect(terms(log)).toBe(expected);
@@ -66,7 +66,7 @@ describe('besideSnapshot: a snapshot of index/term, beside the entries 5, 6, …
 const lagging = defineScenario({
   steps: ['D2'],
   points: 0,
-  title: 'a server that missed what has been trimmed catches up by a snapshot.',
+  title: 'a server that missed compacted entries catches up from a snapshot.',
   note: '15-raft-snapshots#install',
   shape: 'story',
   witnesses: {},
@@ -84,7 +84,7 @@ const lagging = defineScenario({
   },
 });
 
-test('D2: a server that missed what has been trimmed catches up by a snapshot', async () => {
+test('D2: a server that missed compacted entries catches up from a snapshot', async () => {
   const { run, timeline } = await runScenario(lagging, { lab: 'lab3' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,4 +1,4 @@
-/** Part E: a story to run, and to copy from. npm run open lab3 */
+/** Part E: a sample scenario to run and copy. Run with `npm run open lab3`. */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab3';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const loose = defineScenario({
   steps: ['E1'],
   points: 0,
-  title: 'a server whose cable was loose for two seconds stands for no election.',
+  title: 'a server that is partitioned for two seconds starts no election.',
   note: '23-raft-challenges#pre-vote',
   shape: 'story',
   extraRules: ['pre-vote-first', 'refuses-while-led', 'pre-vote-changes-nothing'],
@@ -24,7 +24,7 @@ const loose = defineScenario({
   },
 });
 
-test('E1: a server whose cable was loose for two seconds stands for no election', async () => {
+test('E1: a server that is partitioned for two seconds starts no election', async () => {
   const { run, timeline } = await runScenario(loose, { lab: 'lab3' });
   expect(run.verdict, timeline()).toBe('pass');
 });

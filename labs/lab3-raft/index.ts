@@ -1,4 +1,4 @@
-/** Given. The entry of the lab: what runs on a server, made of the files that you write. */
+/** Given. The lab's entry point, which starts a server with your Raft. */
 import { startWith } from './node.ts';
 import { createRaft } from './raft.ts';
 

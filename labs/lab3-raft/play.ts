@@ -1,6 +1,6 @@
 /**
- * Short runs. Predict what happens before you watch: npm run play lab3 -- --story ID. They are in
- * plays/. Edit them: lose another message, and predict again.
+ * Short demo runs, defined in plays/. Run `npm run play lab3 -- --story ID` and predict the
+ * outcome. You can edit a play, for example to drop a different message, and predict again.
  */
 import type { Play } from '#kit';
 import { candidates } from './plays/candidates.ts';
@@ -15,7 +15,7 @@ import { liars } from './plays/liar.ts';
 import { lives } from './plays/lives.ts';
 import { logs } from './plays/logs.ts';
 
-/** In the order in which `next:` leads through them. */
+/** The plays, in the order that the `next:` line suggests them. */
 export const plays: readonly Play[] = [
   ...elections,
   ...voters,

@@ -1,12 +1,12 @@
-/** Part D. Which entries a log keeps next to a snapshot. */
+/** Part D. Decides which log entries to keep when a snapshot is installed. */
 import { todo } from '#harness';
 import type { Log } from './log.ts';
 import type { Snapshot } from './types.ts';
 
 /**
- * D2. The log of a server that has this snapshot (Figure 13, InstallSnapshot 6 and 7). If the log
- * contains the last included entry, with the same index and term, the entries after it stay. A log
- * that already begins after the snapshot does not change.
+ * D2. Returns the log to keep alongside `snapshot` (Figure 13, InstallSnapshot 6 and 7). If the log
+ * contains the snapshot's last entry, with the same index and term, keep the entries after it. A
+ * log that already starts after the snapshot is unchanged.
  */
 export function besideSnapshot(log: Log, snapshot: Omit<Snapshot, 'data'>): Log {
   void [log, snapshot];

@@ -1,18 +1,18 @@
-/** Given. The messages, the disk, and the exports of the lab, with the names of Figure 2. */
+/** Given. The lab's messages, persistent state and interfaces, named as in Figure 2. */
 import type { Env, Millis, NodeId, Plain } from '#harness';
 
-/** Grows with every election; 0 before the first. */
+/** Increases with every election; 0 before the first election. */
 export type Term = number;
-/** A place in the log. The first entry has index 1; 0 is before it. */
+/** A position in the log. The first entry has index 1; 0 means "before the first entry". */
 export type Index = number;
-/** Anything that a client wants done. Raft does not look into it. Up to 4 KB. */
+/** A client's command, up to 4 KB. Raft treats it as opaque. */
 export type Command = Plain;
-/** An entry's index is its place. */
+/** A log entry. Its index isn't stored, but follows from its position in the log. */
 export type Entry = { term: Term; command: Command };
-/** E4. The command of an entry that changes which servers vote; only if `membership` is on. */
+/** E4. The command of an entry that changes the membership. Used only if `membership` is set. */
 export type Configuration = { servers: readonly NodeId[] };
 
-// ---- The wire: Figure 2 (Raft, extended version) and Figure 13. The grader reads all of it. ----
+// ---- RPCs, from Figures 2 and 13 of the extended Raft paper. The grader inspects them all. ----
 
 export type RequestVoteArgs = {
   term: Term;
@@ -27,30 +27,30 @@ export type AppendEntriesArgs = {
   leaderId: NodeId;
   prevLogIndex: Index;
   prevLogTerm: Term;
-  /** At most MAX_ENTRIES. A heartbeat need not carry any. */
+  /** At most MAX_ENTRIES entries. May be empty in a heartbeat. */
   entries: readonly Entry[];
   leaderCommit: Index;
 };
 export type AppendEntriesReply = {
   term: Term;
   success: boolean;
-  /** B4. A hint, if you like (§5.3, last paragraphs): the term of the entry that conflicts … */
+  /** B4. Optional hint for fast backtracking (end of §5.3): the term of the conflicting entry. */
   conflictTerm?: Term;
   /**
-   * … and an index to go on from. Your leader and your follower agree on what the two mean: any
-   * whole number, even -1 for "none".
+   * B4. Optional hint: the index to retry from. You decide exactly what the two hints mean. Each
+   * may be any integer, such as -1 for "none".
    */
   conflictIndex?: Index;
 };
 
-/** Part D. A snapshot travels in one piece: no offset, no done. */
+/** Part D. A snapshot is sent in one message, so there are no `offset` and `done` fields. */
 export type InstallSnapshotArgs = {
   term: Term;
   leaderId: NodeId;
   lastIncludedIndex: Index;
   lastIncludedTerm: Term;
   data: Plain;
-  /** E4. As in a snapshot. */
+  /** E4. See `Snapshot.servers`. */
   servers?: readonly NodeId[];
 };
 export type InstallSnapshotReply = { term: Term };
@@ -64,13 +64,13 @@ export interface RaftProtocol {
   AppendEntries(args: AppendEntriesArgs): AppendEntriesReply;
   /** Part D. */
   InstallSnapshot(args: InstallSnapshotArgs): InstallSnapshotReply;
-  /** E1. Would you vote for me in this term? It changes nothing (dissertation §9.6). */
+  /** E1. Asks whether the receiver would grant a vote. Changes no state (dissertation §9.6). */
   PreVote(args: RequestVoteArgs): RequestVoteReply;
-  /** E2. Start an election now: your leader asks for it (dissertation §3.10). */
+  /** E2. Tells the leader's successor to start an election immediately (dissertation §3.10). */
   TimeoutNow(args: TimeoutNowArgs): TimeoutNowReply;
 }
 
-// ---- The disk. ----
+// ---- Persistent state ----
 
 /** The entries after the snapshot: entries[0] has the index lastIncludedIndex + 1. */
 export type LogCell = {
@@ -83,7 +83,7 @@ export type Snapshot = {
   lastIncludedIndex: Index;
   lastIncludedTerm: Term;
   data: Plain;
-  /** E4. The servers that vote, by the newest configuration up to lastIncludedIndex. */
+  /** E4. The cluster's members as of lastIncludedIndex. */
   servers?: readonly NodeId[];
 };
 
@@ -97,67 +97,66 @@ export interface RaftCells {
 
 export type RaftEnv = Env<RaftProtocol, RaftCells>;
 
-// ---- What the lab exports. ----
+// ---- The interface that you implement ----
 
 export type Proposed = { index: Index; term: Term };
 
 export interface Raft {
   /**
-   * B2. If this server leads, it appends a command to its log, and immediately returns its index
-   * and term. The command is not yet committed, and may never be. If it does not lead, returns
-   * undefined.
+   * B2. On a leader, appends the command to the log and immediately returns its index and term. The
+   * command isn't committed yet, and may never be. On any other server, returns undefined.
    */
   propose(command: Command): Proposed | undefined;
-  /** A2. What this server knows now. It may believe that it leads when it no longer does. */
+  /** A2. This server's own view: a deposed leader may still report `isLeader: true`. */
   status(): { term: Term; isLeader: boolean };
   /**
-   * Part D. The service's state after the entry at `index` is `data`: the entries up to it are no
-   * longer needed. May be called from within `apply`. An index that is not above that of the last
-   * snapshot changes nothing.
+   * Part D. Tells Raft that `data` is the service's state after the entry at `index`, so the
+   * entries up to that index can be discarded. May be called from within `apply`. Does nothing
+   * unless `index` is greater than that of the last snapshot.
    */
   snapshot(index: Index, data: Plain): void;
   /**
-   * E2. Hands the leadership to another server; returns immediately. Until that is done, or has
-   * failed (give up after ELECTION_TIMEOUT_MAX), no proposal is accepted.
+   * E2. Starts transferring leadership to `to`, and returns immediately. The leader accepts no
+   * proposals until the transfer succeeds or times out after ELECTION_TIMEOUT_MAX.
    */
   transferLeadership?(to: NodeId): void;
   /**
-   * E3. An index: a service that has applied up to it has seen everything that was committed
-   * anywhere before this call. Undefined, after ELECTION_TIMEOUT_MAX at the latest, if this server
-   * cannot tell: it does not lead, or has committed nothing in its term. Writes nothing.
+   * E3. Returns an index that covers everything committed anywhere before this call, so the service
+   * can serve a read once it has applied that index. Returns undefined within ELECTION_TIMEOUT_MAX
+   * if this server isn't the leader or has committed nothing in its term. Writes nothing.
    */
   readIndex?(): Promise<Index | undefined>;
   /**
-   * E4. If this server leads and may change to the configuration `{ servers }` now, appends it, and
-   * immediately returns where. Otherwise appends nothing, and returns undefined. A change is
-   * permitted if the leader has committed an entry of its own term, its newest configuration is
-   * committed, and a single server is added to that or removed. It may refuse a little longer, e.g.
-   * until a newcomer has caught up, but not for ever.
+   * E4. Appends the configuration `{ servers }` and immediately returns its index and term, or
+   * appends nothing and returns undefined. A change is permitted if this server is the leader, it
+   * has committed an entry in its own term, its newest configuration is committed, and the change
+   * adds or removes exactly one server. The leader may refuse a permitted change temporarily, for
+   * example until a new server has caught up.
    */
   changeServers?(servers: readonly NodeId[]): Proposed | undefined;
 }
 
-/** B3. The service above, as Raft sees it. It is empty after every start, with nothing applied. */
+/** B3. The service that runs on top of Raft. It is empty after every start or restart. */
 export interface StateMachine {
-  /** Executes the next committed entry: every index once between two crashes, in order. */
+  /** Executes the next committed entry. Call it once per index, in order, after each (re)start. */
   apply(index: Index, command: Command): void;
-  /** Part D. Replaces the state of the service by that of a snapshot. Only forwards. */
+  /** Part D. Replaces the service's state with a snapshot. Never restore an earlier state. */
   restore(snapshot: Snapshot): void;
 }
 
 /** Part E. */
 export type RaftOptions = {
-  /** E1. Ask whether you would win before you start an election. */
+  /** E1. Run a pre-vote before each election. */
   readonly preVote?: boolean;
-  /** E4. Entries may be configurations. Without it, do not look into commands. */
+  /** E4. Entries may be configurations. If this isn't set, don't inspect commands. */
   readonly membership?: boolean;
 };
 
 export type CreateRaft = (
   env: RaftEnv,
   /**
-   * All servers of the cluster, this one included. With `membership`: the first configuration, the
-   * same on every server, and this server may join later.
+   * All servers in the cluster, including this one. With `membership`, this is the initial
+   * configuration, which is the same on every server and may not include this server.
    */
   servers: readonly NodeId[],
   machine: StateMachine,
@@ -166,8 +165,8 @@ export type CreateRaft = (
 
 /** A leader sends a heartbeat at least this often, in ms. */
 export const HEARTBEAT_INTERVAL: Millis = 50;
-/** After this time without a leader, a new draw each time, a follower becomes a candidate. */
+/** A follower that hears from no leader for a random time in this range starts an election. */
 export const ELECTION_TIMEOUT_MIN: Millis = 250;
 export const ELECTION_TIMEOUT_MAX: Millis = 500;
-/** B2. The most entries that one AppendEntries carries. */
+/** B2. The maximum number of entries in one AppendEntries. */
 export const MAX_ENTRIES = 100;

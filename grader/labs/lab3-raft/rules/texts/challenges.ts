@@ -31,14 +31,14 @@ export const challengeRuleTexts = [
   },
   {
     id: 'refuses-while-led',
-    sentence: 'A server that leads, or has just received a heartbeat, refuses pre-votes.',
+    sentence: 'A server refuses pre-votes if it is the leader or has just heard from the leader.',
     from: 'E1',
     onRequest: true,
     note: `${CHALLENGES}#pre-vote`,
     cites: PREVOTE,
     question:
-      'Before your server grants a pre-vote, does it check when the last heartbeat arrived, ' +
-      'and whether it leads itself?',
+      'Before your server grants a pre-vote, does it check when it last heard from a leader, ' +
+      'and whether it is the leader itself?',
   },
   {
     id: 'pre-vote-changes-nothing',
@@ -54,19 +54,20 @@ export const challengeRuleTexts = [
   {
     id: 'hands-over',
     sentence:
-      'On a calm network, a leadership transfer finishes before any election timeout expires.',
+      'When there are no faults, a leadership transfer finishes before any election timeout ' +
+      'expires.',
     from: 'E2',
     judgesSpeed: true,
     onRequest: true,
     note: `${CHALLENGES}#leadership-transfer`,
     cites: TRANSFER,
     question:
-      'A leader hands over to a follower. Which entries must the follower have first, and ' +
-      'which message starts its election?',
+      'Which entries does the successor need before it can take over, and which message ' +
+      'starts its election?',
   },
   {
     id: 'pauses-during-transfer',
-    sentence: 'A leader accepts no proposals while it hands over its leadership.',
+    sentence: 'A leader accepts no proposals during a leadership transfer.',
     from: 'E2',
     onRequest: true,
     note: `${CHALLENGES}#leadership-transfer`,
@@ -83,7 +84,7 @@ export const challengeRuleTexts = [
     onRequest: true,
     note: `${CHALLENGES}#leadership-transfer`,
     cites: TRANSFER,
-    question: 'What ends a leadership transfer if the chosen follower is dead?',
+    question: 'What ends a leadership transfer if the successor is down?',
   },
   {
     id: 'read-is-fresh',
@@ -98,7 +99,8 @@ export const challengeRuleTexts = [
   },
   {
     id: 'read-is-confirmed',
-    sentence: 'A leader answers a read only after new replies show that it still leads.',
+    sentence:
+      'A leader answers a read only after fresh replies confirm that it is still the leader.',
     from: 'E3',
     onRequest: true,
     note: `${CHALLENGES}#reads`,
@@ -109,7 +111,7 @@ export const challengeRuleTexts = [
   },
   {
     id: 'read-ends',
-    sentence: 'Every read ends and returns a value or `undefined`.',
+    sentence: 'Every read finishes, returning either an index or `undefined`.',
     from: 'E3',
     judgesSpeed: true,
     onRequest: true,
@@ -121,7 +123,8 @@ export const challengeRuleTexts = [
   {
     id: 'read-is-answered',
     sentence:
-      'On a calm network, once a leader has committed an entry of its term, it answers every read.',
+      'When there are no faults, a leader that has committed an entry in its term answers ' +
+      'every read.',
     from: 'E3',
     judgesSpeed: true,
     onRequest: true,
@@ -146,7 +149,7 @@ export const challengeRuleTexts = [
   },
   {
     id: 'own-term-first',
-    sentence: 'A leader changes the configuration only after committing an entry of its own term.',
+    sentence: 'A leader changes the configuration only after committing an entry in its own term.',
     from: 'E4',
     onRequest: true,
     note: `${CHANGES}#one-at-a-time`,
@@ -157,7 +160,7 @@ export const challengeRuleTexts = [
   },
   {
     id: 'counts-by-newest',
-    sentence: 'To count a majority, a server uses the newest configuration in its log.',
+    sentence: 'A server counts majorities using the newest configuration in its log.',
     from: 'E4',
     onRequest: true,
     note: `${CHANGES}#who-is-in`,
@@ -177,7 +180,7 @@ export const challengeRuleTexts = [
   },
   {
     id: 'leads-until-removed',
-    sentence: 'A leader that removes itself leads until that change is committed.',
+    sentence: 'A leader that removes itself remains leader until that change is committed.',
     from: 'E4',
     explainsVacuous: true,
     note: `${CHANGES}#newcomers-and-those-who-leave`,
@@ -197,7 +200,7 @@ export const challengeRuleTexts = [
   },
   {
     id: 'accepts-permitted-change',
-    sentence: 'On a calm network, a leader accepts every permitted membership change.',
+    sentence: 'When there are no faults, a leader accepts every permitted membership change.',
     from: 'E4',
     judgesSpeed: true,
     onRequest: true,
@@ -209,7 +212,8 @@ export const challengeRuleTexts = [
   {
     id: 'members-keep-up',
     sentence:
-      'On a calm network, every running member soon applies each command that the leader accepts.',
+      'When there are no faults, every running member promptly applies each command that the ' +
+      'leader accepts.',
     from: 'E4',
     judgesSpeed: true,
     onRequest: true,

@@ -1,4 +1,4 @@
-/** Rules about the log: how it grows, on followers and on leaders. */
+/** Rules about how followers and leaders append to the log. */
 import type { Rule } from '../../../../kit/monitor.ts';
 
 const NOTE = '12-raft-log';
@@ -20,13 +20,15 @@ export const logRuleTexts = [
   },
   {
     id: 'accepts-matching-entries',
-    sentence: 'A follower accepts AppendEntries of its own term if the logs match at prevLogIndex.',
+    sentence:
+      'A follower accepts an AppendEntries from the current term if the logs match at ' +
+      'prevLogIndex.',
     from: 'B1',
     note: `${NOTE}#consistency-check`,
     cites: 'Raft §5.3',
     question:
-      'Which conditions can make your follower refuse AppendEntries? Which one holds for this ' +
-      'request?',
+      'Which conditions make your follower reject an AppendEntries? Which one applies to ' +
+      'this request?',
   },
   {
     id: 'truncate-on-conflict',
@@ -49,12 +51,12 @@ export const logRuleTexts = [
     withoutCrash: {
       question:
         'Which line saves new entries, and when does your code skip it? Has that save ' +
-        'finished before the reply leaves?',
+        'finished before the reply is sent?',
     },
   },
   {
     id: 'log-matching',
-    sentence: 'If two logs have the same term at an index, they are equal up to that index.',
+    sentence: 'If two logs have the same term at an index, they are identical up to that index.',
     from: 'B1',
     note: `${SAFETY}#log-matching`,
     cites: 'Raft §5.3, Figure 3',
@@ -80,7 +82,7 @@ export const logRuleTexts = [
   },
   {
     id: 'names-own-entry',
-    sentence: "A leader's prevLogIndex and prevLogTerm name an entry in its own log.",
+    sentence: "A leader's prevLogIndex and prevLogTerm refer to an entry in its own log.",
     from: 'B2',
     note: `${NOTE}#next-index`,
     cites: 'Raft, Figure 2: AppendEntries',
@@ -90,13 +92,13 @@ export const logRuleTexts = [
   },
   {
     id: 'next-index-backs-off',
-    sentence: 'If a follower refuses entries, the leader sends earlier entries or a snapshot.',
+    sentence: 'If a follower rejects entries, the leader sends earlier entries or a snapshot.',
     from: 'B2',
     note: `${NOTE}#next-index`,
     cites: 'Raft §5.3',
     question:
-      'How does nextIndex change when a follower refuses entries? Could a late reply raise it ' +
-      'again?',
+      'How does nextIndex change when a follower rejects entries? Could a late reply raise ' +
+      'it again?',
   },
   {
     id: 'propose-index',
@@ -110,7 +112,7 @@ export const logRuleTexts = [
   },
   {
     id: 'accepts-proposals',
-    sentence: 'A leader accepts every proposal, unless it is handing over its leadership.',
+    sentence: 'A leader accepts every proposal, except during a leadership transfer.',
     from: 'B2',
     judgesSpeed: true,
     note: `${NOTE}#propose`,
@@ -145,12 +147,12 @@ export const logRuleTexts = [
     note: `${NOTE}#back-up-fast`,
     cites: 'Raft §5.3, last paragraphs',
     question:
-      'When a follower refuses entries, what does its reply tell the leader about the ' +
+      'When a follower rejects entries, what does its reply tell the leader about the ' +
       "follower's log?",
   },
   {
     id: 'retries-immediately',
-    sentence: 'When a refusal lowers nextIndex, the leader sends its next request immediately.',
+    sentence: 'When a rejection lowers nextIndex, the leader sends its next request immediately.',
     from: 'B4',
     judgesSpeed: true,
     onRequest: true,
