@@ -2,7 +2,6 @@
 import type { Lab, Step } from '../../../kit/manifest.ts';
 import type { SitePage } from '../../course.ts';
 import { FIRST_MINUTES } from '../../first-minutes.ts';
-import { addAnchorRedirects } from '../../former-addresses.ts';
 import { linkGlossary } from '../../glossary-links.ts';
 import { html, Html } from '../../html.ts';
 import type { SiteLinks } from '../../links.ts';
@@ -31,8 +30,7 @@ function renderSections(assignment: SitePage, links: SiteLinks): Section[] {
     const hints = all.findIndex(({ content }) => content.startsWith('**Hints.**'));
     const shown = hints < 0 ? all : all.toSpliced(hints - 1, 3);
     const linked = linkGlossary(leaveOutAbsentFiles(shown), links.pages);
-    const { text } = renderMarkdown({ tokens: linked, headings }, links.elsewhere(assignment));
-    const content = new Html(addAnchorRedirects(text, assignment.source));
+    const content = renderMarkdown({ tokens: linked, headings }, links.elsewhere(assignment));
     return { title: tokens[start + 1]?.content ?? '', content };
   });
 }

@@ -16,7 +16,7 @@ const mutant = (name: string): Promise<NodeProgram> =>
   loadProgram(path.join(mutantFolder(lab), `${name}.ts`), lab);
 
 test('the same failure shrinks to the same story', async () => {
-  const program = await mutant('d6-outcome-not-saved');
+  const program = await mutant('d3-new-id-in-a-new-life');
   const [one, other] = [await shorten('1d-storm', program), await shorten('1d-storm', program)];
   expect(other.short).toEqual(one.short);
 });
