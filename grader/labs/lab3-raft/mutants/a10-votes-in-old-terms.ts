@@ -3,7 +3,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A voter also votes for a candidate of an older term.',
+  mistake: 'A server votes for a candidate from an older term.',
   killers: ['3a-new-life'],
   rule: 'refuses-old-terms',
 });

@@ -4,7 +4,9 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A voter refuses a candidate with an old log without adopting its newer term.',
+  mistake:
+    "A server refuses a candidate with an outdated log, and doesn't adopt the candidate's " +
+    'newer term.',
   killers: ['3b-shorter-history'],
   rule: 'adopts-newer-term',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader refuses every candidate, even one of a newer term.',
+  mistake: 'A leader refuses every candidate, even one from a newer term.',
   killers: ['3a-newer-term'],
   rule: 'adopts-newer-term',
 });

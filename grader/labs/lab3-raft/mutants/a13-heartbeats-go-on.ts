@@ -3,7 +3,7 @@ import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A deposed leader goes on sending heartbeats.',
+  mistake: 'A deposed leader keeps sending heartbeats.',
   killers: ['3a-old-leader'],
   rule: 'step-down',
 });

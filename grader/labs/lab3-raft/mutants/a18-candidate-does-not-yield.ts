@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A candidate refuses the leader of its own term.',
+  mistake: 'A candidate rejects the leader of its own term.',
   killers: ['3b-swarm'],
   rule: 'accepts-matching-entries',
 });

@@ -3,7 +3,8 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A candidate forgets its vote for itself, and can vote for another one as well.',
+  mistake:
+    'A candidate forgets that it voted for itself, and also votes for a different candidate.',
   killers: ['3a-partitions'],
   rule: 'one-vote',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A voter decides, waits, and only then notes its vote, so it can vote twice.',
+  mistake: 'A server awaits between deciding on a vote and recording it, so it can vote twice.',
   killers: ['3a-one-vote'],
   rule: 'one-vote',
 });

@@ -5,7 +5,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A candidate asks the next server for its vote only when the one before has replied.',
+  mistake: 'A candidate requests votes one server at a time, waiting for each reply.',
   killers: ['3c-last-command'],
   rule: 'elects-a-leader',
 });

@@ -5,7 +5,7 @@ import type { LogEnd } from '../../../../solutions/lab3-raft/votes.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A candidate sends the end of its committed entries instead of the end of its log.',
+  mistake: 'A candidate reports its last committed entry instead of the last entry in its log.',
   killers: ['3b-no-majority'],
   rule: 'candidate-log',
 });

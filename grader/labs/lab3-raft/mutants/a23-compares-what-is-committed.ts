@@ -5,7 +5,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A voter compares the log of a candidate only with its own committed entries.',
+  mistake: "A voter compares the candidate's log with only the committed part of its own log.",
   killers: ['3b-shorter-history'],
   rule: 'up-to-date',
 });

@@ -3,7 +3,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A candidate also sends itself a request for a vote.',
+  mistake: 'A candidate sends RequestVote to itself.',
   killers: ['3a-first-leader'],
   rule: 'wire-format',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server draws its election timeout only once, when it starts.',
+  mistake: 'A server picks its election timeout only once, at startup.',
   killers: ['3a-lost-votes'],
   rule: 'election-timeout',
 });

@@ -3,7 +3,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server starts an election as soon as it is up.',
+  mistake: 'A server starts an election immediately at startup.',
   killers: ['3a-lost-votes'],
   rule: 'election-timeout',
   curedByWaits: { start: 'The wait then takes the place of the first timeout.' },

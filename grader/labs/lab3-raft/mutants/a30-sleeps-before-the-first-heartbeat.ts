@@ -4,7 +4,7 @@ import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A new leader waits for a whole interval before it sends its first heartbeats.',
+  mistake: 'A new leader waits a full heartbeat interval before sending its first heartbeats.',
   killers: ['3a-quiet-leader'],
   rule: 'sends-heartbeats',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader starts another loop of heartbeats with each further vote.',
+  mistake: 'A leader starts an additional heartbeat loop for each extra vote that arrives.',
   killers: ['3a-quiet-leader'],
   rule: 'few-messages',
 });

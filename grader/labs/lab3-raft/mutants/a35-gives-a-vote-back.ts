@@ -5,7 +5,9 @@ import { startWithServer } from './shared/start-with.ts';
 
 /** Told without faults, `3a-one-vote` passes: only a copy of a request shows the mistake there. */
 export const declaration = defineMutant({
-  mistake: 'A vote that is asked for again is taken for lost, and the next candidate gets it too.',
+  mistake:
+    'After a repeated vote request, a server clears its vote and also votes for the next ' +
+    'candidate.',
   killers: ['3a-one-vote'],
   rule: 'one-vote',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: '`status` says that a candidate leads.',
+  mistake: '`status` reports a candidate as the leader.',
   killers: ['3a-chase'],
   rule: 'reports-status',
 });

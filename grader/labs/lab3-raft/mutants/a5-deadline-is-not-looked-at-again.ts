@@ -3,7 +3,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server does not check its election deadline again when it wakes.',
+  mistake: "A server doesn't recheck its election deadline after sleeping.",
   killers: ['3a-one-heartbeat', '3a-quiet-leader'],
   rule: 'election-timeout',
 });

@@ -3,7 +3,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader starts an election when its own election timer ends.',
+  mistake: 'A leader starts an election when its own election timer expires.',
   killers: ['3a-quiet-leader'],
   rule: 'steady-leader',
 });

@@ -4,7 +4,8 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A leader starts another leadership with each further vote, and does not end the earlier ones.',
+    'A leader reruns its become-leader code for each extra vote, without stopping the ' +
+    'earlier tasks.',
   killers: ['3a-old-leader'],
   rule: 'step-down',
 });

@@ -3,7 +3,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A candidate that has not won asks again in the same term.',
+  mistake: "A candidate that hasn't won retries the election without incrementing its term.",
   killers: ['3a-lost-votes'],
   rule: 'elects-a-leader',
 });

@@ -4,7 +4,9 @@ import { lastIndex } from '../../../../solutions/lab3-raft/log.ts';
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower always names the end of its log in a refusal, even if that end conflicts.',
+  mistake:
+    "A follower's conflict hint always points to the end of its log, even if those entries " +
+    'conflict.',
   killers: ['3b-back-up'],
   rule: 'next-index-backs-off',
 });

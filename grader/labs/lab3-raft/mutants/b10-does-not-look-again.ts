@@ -4,7 +4,7 @@ import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader does not check whether it still leads when a reply arrives.',
+  mistake: "A leader doesn't check that it is still the leader when a reply arrives.",
   killers: ['3b-delay-bounded'],
   rule: 'step-down',
 });

@@ -3,7 +3,7 @@ import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader checks what is committed only when the next command is proposed.',
+  mistake: 'A leader advances `commitIndex` only when the next command is proposed.',
   killers: ['3b-agreement'],
   rule: 'makes-progress',
 });

@@ -3,7 +3,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader lowers `nextIndex` below `matchIndex` when an old refusal arrives.',
+  mistake: 'A leader lowers `nextIndex` below `matchIndex` when a stale rejection arrives.',
   killers: ['3b-late-refusals'],
   rule: 'few-bytes',
 });

@@ -3,7 +3,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader commits nothing while its log has an entry of an earlier term.',
+  mistake: 'A leader commits nothing if its log contains an entry from an earlier term.',
   killers: ['3b-old-entry-waits'],
   rule: 'makes-progress',
 });

@@ -3,7 +3,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a success, a leader sets `matchIndex` one too high.',
+  mistake: 'After a successful reply, a leader sets `matchIndex` one too high.',
   killers: ['3b-agreement'],
   rule: 'commit-majority',
 });

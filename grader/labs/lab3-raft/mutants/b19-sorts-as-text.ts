@@ -3,7 +3,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader sorts the match indexes as text, so 10 comes before 9.',
+  mistake: 'A leader sorts the match indexes as strings, so 10 comes before 9.',
   killers: ['3b-swarm'],
   rule: 'commit-majority',
 });

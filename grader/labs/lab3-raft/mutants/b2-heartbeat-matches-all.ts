@@ -6,7 +6,7 @@ import { lastIndex } from '../../../../solutions/lab3-raft/log.ts';
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After the success of a heartbeat, a leader sets `matchIndex` to the end of its log.',
+  mistake: 'After a successful heartbeat, a leader sets `matchIndex` to the end of its log.',
   killers: ['3b-late-refusals'],
   rule: 'next-index-backs-off',
 });

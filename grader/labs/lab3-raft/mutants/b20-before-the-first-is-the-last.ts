@@ -3,7 +3,8 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'For the place before its first entry, a follower looks up the term of its last entry.',
+  mistake:
+    'Asked for the term before its first entry, a follower returns the term of its last entry.',
   killers: ['3b-overtaken'],
   rule: 'accepts-matching-entries',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower reads its log before an `await`, and appends to that old log after it.',
+  mistake: 'A follower reads its log before an `await`, and appends to that stale copy afterward.',
   killers: ['3b-any-history'],
   rule: 'truncate-on-conflict',
 });

@@ -4,7 +4,7 @@ import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader sends to the next follower only when the one before has replied.',
+  mistake: 'A leader sends to one follower at a time, waiting for each reply.',
   killers: ['3a-follower-gone'],
   rule: 'sends-heartbeats',
 });

@@ -4,7 +4,7 @@ import { lastIndex } from '../../../../solutions/lab3-raft/log.ts';
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower whose log is too short refuses without a hint.',
+  mistake: 'A follower whose log is too short rejects entries without a conflict hint.',
   killers: ['3b-back-up'],
   rule: 'few-round-trips',
 });

@@ -7,7 +7,7 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A leader counts late replies for an earlier leadership, and commits entries by that count.',
+    'A leader commits entries based on late replies from an earlier term in which it was leader.',
   killers: ['3b-late-majority'],
   rule: 'commit-majority',
 });

@@ -9,7 +9,8 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader steps down after any refusal of AppendEntries, whatever its term is.',
+  mistake:
+    "A leader steps down whenever an AppendEntries is rejected, regardless of the reply's term.",
   killers: ['3b-nobody-answers'],
   rule: 'sends-heartbeats',
 });

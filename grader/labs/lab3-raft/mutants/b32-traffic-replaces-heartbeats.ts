@@ -4,7 +4,7 @@ import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader skips its heartbeats after an interval with a proposal.',
+  mistake: 'A leader skips its heartbeats if a command was proposed in the last interval.',
   killers: ['3b-nobody-answers'],
   rule: 'sends-heartbeats',
 });

@@ -4,7 +4,7 @@ import { Leadership, type Follower } from '../../../../solutions/lab3-raft/leade
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader starts another loop of heartbeats after each refusal.',
+  mistake: 'A leader starts an additional heartbeat loop after each rejection.',
   killers: ['3b-late-refusals'],
   rule: 'few-messages',
 });

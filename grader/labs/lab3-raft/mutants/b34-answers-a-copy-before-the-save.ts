@@ -3,7 +3,7 @@ import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server replies to a repeated request before the save for the first one is done.',
+  mistake: 'A server replies to a duplicate request before the save for the original has finished.',
   killers: ['3a-new-life', '3b-first-entries'],
   rule: 'term-durable',
 });

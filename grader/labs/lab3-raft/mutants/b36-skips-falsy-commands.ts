@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: '`propose` mistakes a falsy command for no command.',
+  mistake: '`propose` treats a falsy command as missing.',
   killers: ['3b-swarm'],
   rule: 'accepts-proposals',
 });

@@ -4,7 +4,7 @@ import { Leadership, type Follower } from '../../../../solutions/lab3-raft/leade
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a refusal, a leader waits for its next heartbeat.',
+  mistake: 'After a rejection, a leader waits for its next heartbeat before retrying.',
   killers: ['3b-back-up'],
   rule: 'retries-immediately',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server that has refused a candidate refuses all others of that term.',
+  mistake: 'A server that has refused one candidate refuses all other candidates in that term.',
   killers: ['3b-shorter-history'],
   rule: 'grants-vote',
 });

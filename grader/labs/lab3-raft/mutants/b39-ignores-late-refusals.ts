@@ -11,7 +11,7 @@ import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A leader ignores a refusal that arrives more than a heartbeat interval after its request.',
+    'A leader ignores a rejection that arrives more than a heartbeat interval after its request.',
   killers: ['3b-slow-network'],
   rule: 'next-index-backs-off',
 });

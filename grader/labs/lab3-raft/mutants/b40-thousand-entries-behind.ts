@@ -5,7 +5,7 @@ import { lastIndex } from '../../../../solutions/lab3-raft/log.ts';
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader sends no entries to a follower that lacks more than 1,000.',
+  mistake: 'A leader sends no entries to a follower that is more than 1,000 entries behind.',
   killers: ['3b-away'],
   rule: 'makes-progress',
 });

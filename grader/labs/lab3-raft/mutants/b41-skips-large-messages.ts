@@ -4,7 +4,7 @@ import { TransferableLeadership } from '../../../../solutions/lab3-raft/challeng
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader leaves the entries out of a message that would be larger than 256 KB.',
+  mistake: 'A leader omits the entries from a message that would be larger than 256 KB.',
   killers: ['3b-away'],
   rule: 'makes-progress',
 });

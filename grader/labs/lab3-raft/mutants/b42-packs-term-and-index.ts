@@ -5,7 +5,8 @@ import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A voter compares logs by one number: a million times the last term, plus the last index.',
+    'A voter compares logs by a single number: the last term times a million, plus the last ' +
+    'index.',
   killers: ['3b-shorter-history'],
   rule: 'up-to-date',
 });

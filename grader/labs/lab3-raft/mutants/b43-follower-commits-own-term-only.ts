@@ -5,7 +5,8 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower, like a leader, commits only entries of the current term.',
+  mistake:
+    'A follower commits only entries from the current term, a restriction meant for leaders.',
   killers: ['3b-back-up'],
   rule: 'makes-progress',
 });

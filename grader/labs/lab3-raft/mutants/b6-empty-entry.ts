@@ -5,7 +5,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A new leader appends an empty entry that nobody has proposed.',
+  mistake: 'A new leader appends a no-op entry that was never proposed.',
   killers: ['3b-agreement'],
   rule: 'log-holds-proposals',
 });

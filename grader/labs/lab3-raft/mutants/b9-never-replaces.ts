@@ -5,7 +5,8 @@ import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A follower never replaces a conflicting entry, and appends only what is beyond its log.',
+    'A follower never replaces a conflicting entry, and only appends entries beyond the end ' +
+    'of its log.',
   killers: ['3b-conflict'],
   rule: 'ack-durable',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A snapshot that the service hands over late replaces a newer one.',
+  mistake: 'A snapshot that arrives late from the service replaces a newer one.',
   killers: ['3d-late-hand-over'],
   rule: 'snapshot-forward',
 });

@@ -5,7 +5,7 @@ import { entryAt } from '../../../../solutions/lab3-raft/log.ts';
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader sends `prevLogTerm` 0 if a snapshot has replaced the predecessor.',
+  mistake: 'A leader sends `prevLogTerm` 0 if its snapshot covers the entry at `prevLogIndex`.',
   killers: ['3d-edge'],
   rule: 'names-own-entry',
 });

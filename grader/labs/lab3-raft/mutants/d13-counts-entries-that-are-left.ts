@@ -4,7 +4,7 @@ import type { LogEnd } from '../../../../solutions/lab3-raft/votes.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server uses the number of its remaining entries as the index of the last one.',
+  mistake: 'A server uses the number of entries left in its trimmed log as its last index.',
   killers: ['3d-edge'],
   rule: 'candidate-log',
 });

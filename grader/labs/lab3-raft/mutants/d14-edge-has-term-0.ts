@@ -4,7 +4,7 @@ import { startWithLeader } from './shared/start-with.ts';
 import { UncheckedLeadership } from './shared/unchecked-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader takes 0 for the term of the entry before the last one of its snapshot.',
+  mistake: "A leader uses term 0 for the entry just before its snapshot's last entry.",
   killers: ['3d-install'],
   rule: 'names-own-entry',
 });

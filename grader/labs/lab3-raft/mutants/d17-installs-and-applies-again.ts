@@ -5,7 +5,7 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'After installing a snapshot, a follower continues to apply entries where it was before.',
+    'After installing a snapshot, a follower keeps applying entries from its old `lastApplied`.',
   killers: ['3d-install'],
   rule: 'no-throw',
 });

@@ -4,7 +4,9 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: "A follower keeps its log if it has any entry at the index of its leader's snapshot.",
+  mistake:
+    "A follower keeps its log if it has an entry at the snapshot's last index, whatever its " +
+    'term.',
   killers: ['3d-install'],
   rule: 'snapshot-term',
 });

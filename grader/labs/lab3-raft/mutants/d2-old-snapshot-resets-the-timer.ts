@@ -7,7 +7,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'An InstallSnapshot of an older term resets the election timer.',
+  mistake: 'An InstallSnapshot from an older term resets the election timer.',
   killers: ['3d-suffix-stays'],
   rule: 'starts-election',
 });

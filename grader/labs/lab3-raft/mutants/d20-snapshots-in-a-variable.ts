@@ -3,7 +3,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A restarted server forgets at which index its shorter log begins.',
+  mistake: 'A restarted server forgets the index at which its trimmed log starts.',
   killers: ['3d-restart-twice'],
   rule: 'restores-from-disk',
 });

@@ -4,7 +4,7 @@ import { termAt } from '../../../../solutions/lab3-raft/log.ts';
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower refuses entries if its snapshot has replaced their predecessor.',
+  mistake: 'A follower rejects entries if its snapshot covers the entry at `prevLogIndex`.',
   killers: ['3d-unheard-trim'],
   rule: 'accepts-matching-entries',
 });

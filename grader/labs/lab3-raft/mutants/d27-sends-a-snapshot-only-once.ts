@@ -5,7 +5,9 @@ import { Leadership, type Follower } from '../../../../solutions/lab3-raft/leade
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader sends only heartbeats until its snapshot is answered, even if it was lost.',
+  mistake:
+    'A leader never resends a lost snapshot, and sends only heartbeats while it waits for ' +
+    'the reply.',
   killers: ['3d-long-outage'],
   rule: 'makes-progress',
 });

@@ -4,7 +4,7 @@ import { TransferableLeadership } from '../../../../solutions/lab3-raft/challeng
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader sends nothing more to a follower after 1,000 snapshots without a reply.',
+  mistake: 'A leader stops sending to a follower after 1,000 unanswered snapshots.',
   killers: ['3d-long-outage'],
   rule: 'sends-heartbeats',
 });

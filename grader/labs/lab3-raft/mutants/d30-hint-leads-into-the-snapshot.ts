@@ -4,7 +4,9 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: "A follower's search for the start of a conflicting term runs into its snapshot.",
+  mistake:
+    'A follower searches for the start of a conflicting term among entries that its snapshot ' +
+    'has replaced.',
   killers: ['3d-swarm'],
   rule: 'next-index-backs-off',
 });

@@ -5,7 +5,8 @@ import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A follower keeps the last entry of an installed snapshot in its log, one index too high.',
+    "A follower keeps an installed snapshot's last entry in its log, at an index that is one " +
+    'too high.',
   killers: ['3d-suffix-stays'],
   rule: 'keeps-later-entries',
 });

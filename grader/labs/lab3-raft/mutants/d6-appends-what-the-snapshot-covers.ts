@@ -4,7 +4,7 @@ import { append, cutFrom, termAt } from '../../../../solutions/lab3-raft/log.ts'
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower appends old entries again, although its snapshot covers them.',
+  mistake: 'A follower appends entries that its snapshot already covers.',
   killers: ['3d-edge'],
   rule: 'log-matching',
 });

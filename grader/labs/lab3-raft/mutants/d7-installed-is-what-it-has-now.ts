@@ -4,7 +4,7 @@ import { Leadership, type Follower } from '../../../../solutions/lab3-raft/leade
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader counts its newest snapshot as installed, even if it has sent an older one.',
+  mistake: 'A leader treats the reply to an older snapshot as confirming its newest snapshot.',
   killers: ['3d-late-answer'],
   rule: 'next-index-backs-off',
 });

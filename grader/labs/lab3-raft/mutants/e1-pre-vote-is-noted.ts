@@ -4,7 +4,7 @@ import type { RequestVoteArgs, RequestVoteReply } from '../../../../labs/lab3-ra
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server that has not voted notes a pre-vote that it grants as its vote.',
+  mistake: "A server that hasn't voted records a granted pre-vote as its real vote.",
   killers: ['3e-only-a-question'],
   rule: 'pre-vote-changes-nothing',
 });

@@ -4,7 +4,9 @@ import type { AppendEntriesArgs, AppendEntriesReply } from '../../../../labs/lab
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 export const declaration = defineMutant({
-  mistake: 'For pre-votes, an AppendEntries counts as a heartbeat only if it is accepted.',
+  mistake:
+    "When deciding on a pre-vote, a server doesn't count a rejected AppendEntries as a " +
+    'heartbeat.',
   killers: ['3e-only-a-question'],
   rule: 'refuses-while-led',
 });

@@ -7,7 +7,7 @@ import type {
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 export const declaration = defineMutant({
-  mistake: 'For pre-votes, an InstallSnapshot does not count as a heartbeat.',
+  mistake: "When deciding on a pre-vote, a server doesn't count an InstallSnapshot as a heartbeat.",
   killers: ['3e-only-a-question'],
   rule: 'refuses-while-led',
 });

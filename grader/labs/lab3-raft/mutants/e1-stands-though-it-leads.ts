@@ -5,7 +5,7 @@ import type { Term } from '../../../../labs/lab3-raft/types.ts';
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader starts another election when a late answer to its pre-vote arrives.',
+  mistake: 'A leader starts a new election when a late reply to its pre-vote arrives.',
   killers: ['3e-late-yes'],
   rule: 'leader-votes',
 });

@@ -3,7 +3,7 @@ import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server says yes to a pre-vote although it has just heard from its leader.',
+  mistake: 'A server grants a pre-vote even though it has just heard from its leader.',
   killers: ['3e-half-deaf'],
   rule: 'refuses-while-led',
 });

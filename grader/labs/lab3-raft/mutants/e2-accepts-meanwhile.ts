@@ -3,7 +3,7 @@ import { TransferableLeadership } from '../../../../solutions/lab3-raft/challeng
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader still accepts proposals while it hands over.',
+  mistake: 'A leader still accepts proposals during a leadership transfer.',
   killers: ['3e-no-successor'],
   rule: 'pauses-during-transfer',
 });

@@ -4,7 +4,7 @@ import type { TimeoutNowArgs, TimeoutNowReply } from '../../../../labs/lab3-raft
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A successor begins with a pre-vote, and is refused because there still is a leader.',
+  mistake: 'A successor runs a pre-vote first, which fails because there is still a leader.',
   killers: ['3e-hand-over'],
   rule: 'hands-over',
 });

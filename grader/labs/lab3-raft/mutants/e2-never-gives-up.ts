@@ -4,7 +4,7 @@ import { TransferableLeadership } from '../../../../solutions/lab3-raft/challeng
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader waits for ever for a successor that does not take over.',
+  mistake: "A leader waits forever for a successor that doesn't take over.",
   killers: ['3e-no-successor'],
   rule: 'leads-on-after-failed-transfer',
 });

@@ -4,7 +4,7 @@ import type { TimeoutNowArgs, TimeoutNowReply } from '../../../../labs/lab3-raft
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server starts an election on any TimeoutNow, even one of an older term.',
+  mistake: 'A server starts an election on any TimeoutNow, even one from an older term.',
   killers: ['3e-hand-over'],
   rule: 'election-timeout',
 });

@@ -4,7 +4,8 @@ import type { Command, Proposed } from '../../../../labs/lab3-raft/types.ts';
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server that has handed over still refuses proposals when it leads again.',
+  mistake:
+    'A server that has transferred leadership still refuses proposals after it is reelected.',
   killers: ['3e-hand-over'],
   rule: 'accepts-proposals',
 });

@@ -3,7 +3,7 @@ import { TransferableLeadership } from '../../../../solutions/lab3-raft/challeng
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader refuses a read while 256 others wait for their confirmation.',
+  mistake: 'A leader refuses a read if 256 other reads are awaiting confirmation.',
   killers: ['3e-new-reader'],
   rule: 'read-is-answered',
 });

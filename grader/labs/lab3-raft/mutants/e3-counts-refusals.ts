@@ -4,7 +4,7 @@ import { TransferableLeadership } from '../../../../solutions/lab3-raft/challeng
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader counts a refusal as proof that it still leads.',
+  mistake: 'A leader counts a rejection as proof that it is still the leader.',
   killers: ['3e-deposed-reader'],
   rule: 'read-is-fresh',
 });

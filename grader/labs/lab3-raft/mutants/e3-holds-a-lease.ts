@@ -7,7 +7,8 @@ import {
 import type { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader answers reads without asking for 100 ms after a confirmation.',
+  mistake:
+    'For 100 ms after a confirmed read, a leader answers reads without contacting its followers.',
   killers: ['3e-read-chase'],
   rule: 'read-is-confirmed',
 });

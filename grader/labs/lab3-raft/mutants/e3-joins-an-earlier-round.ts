@@ -7,7 +7,7 @@ import {
 import type { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A read shares the round of heartbeats that an earlier read has begun.',
+  mistake: 'A read reuses a round of heartbeats that an earlier read started.',
   killers: ['3e-shared-round'],
   rule: 'read-is-fresh',
 });

@@ -3,7 +3,7 @@ import { TransferableLeadership } from '../../../../solutions/lab3-raft/challeng
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader answers a read without checking whether it still leads.',
+  mistake: 'A leader answers a read without checking that it is still the leader.',
   killers: ['3e-deposed-reader'],
   rule: 'read-is-fresh',
 });

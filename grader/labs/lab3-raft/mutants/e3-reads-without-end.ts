@@ -3,7 +3,7 @@ import { TransferableLeadership } from '../../../../solutions/lab3-raft/challeng
 import { startWithLeadership } from './shared/start-with-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader waits for ever for the majority that confirms a read.',
+  mistake: 'A leader waits forever for a majority to confirm a read.',
   killers: ['3e-deposed-reader'],
   rule: 'read-ends',
 });

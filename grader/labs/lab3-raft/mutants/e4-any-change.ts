@@ -3,7 +3,7 @@ import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { MembershipServer } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader accepts every change, even of several servers at once.',
+  mistake: 'A leader accepts any membership change, even one that affects several servers.',
   killers: ['3e-grows'],
   rule: 'one-change-at-a-time',
 });

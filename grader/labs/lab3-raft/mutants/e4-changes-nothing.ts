@@ -4,7 +4,7 @@ import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { differByOneServer, MembershipServer } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader accepts a change to the configuration that is already in use.',
+  mistake: 'A leader accepts a membership change that is identical to the current configuration.',
   killers: ['3e-grows'],
   rule: 'one-change-at-a-time',
 });

@@ -5,7 +5,8 @@ import { MembershipServer } from '../../../../solutions/lab3-raft/membership.ts'
 
 export const declaration = defineMutant({
   mistake:
-    'A leader compares how many servers there are before and after a change, but not which ones.',
+    'A leader validates a membership change by the number of servers, ignoring which servers ' +
+    'they are.',
   killers: ['3e-grows'],
   rule: 'one-change-at-a-time',
 });

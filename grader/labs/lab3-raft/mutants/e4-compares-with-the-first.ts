@@ -5,7 +5,8 @@ import { differByOneServer, MembershipServer } from '../../../../solutions/lab3-
 
 export const declaration = defineMutant({
   mistake:
-    'A leader refuses a change if it differs from the first configuration by several servers.',
+    'A leader refuses a change that differs from the initial configuration by more than one ' +
+    'server.',
   killers: ['3e-grows'],
   rule: 'accepts-permitted-change',
 });

@@ -4,7 +4,7 @@ import type { NodeId } from '#harness';
 import { differByOneServer, MembershipServer } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader begins a change before the last one is committed.',
+  mistake: 'A leader starts a membership change before the previous one is committed.',
   killers: ['3e-grows'],
   rule: 'one-change-at-a-time',
 });

@@ -4,7 +4,7 @@ import type { NodeId } from '#harness';
 import { MembershipServer } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server counts majorities by the size of the first configuration.',
+  mistake: 'A server counts majorities using the size of the initial configuration.',
   killers: ['3e-remembers'],
   rule: 'counts-by-newest',
 });

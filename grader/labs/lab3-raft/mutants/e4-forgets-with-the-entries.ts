@@ -7,7 +7,7 @@ import {
 } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a snapshot, a server goes back to the first configuration.',
+  mistake: 'After a snapshot, a server reverts to the initial configuration.',
   killers: ['3e-remembers'],
   rule: 'counts-by-newest',
 });

@@ -4,7 +4,7 @@ import type { Snapshot } from '../../../../labs/lab3-raft/types.ts';
 import { MembershipServer } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower that installs a snapshot goes on with the configuration that it had.',
+  mistake: 'A follower that installs a snapshot keeps using its previous configuration.',
   killers: ['3e-remembers'],
   rule: 'counts-by-newest',
 });

@@ -4,7 +4,9 @@ import type { Index } from '../../../../labs/lab3-raft/types.ts';
 import { MembershipServer } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server stores the newest configuration in a snapshot, even if its entry comes later.',
+  mistake:
+    'A server stores its newest configuration in a snapshot, even if that entry comes after ' +
+    'the snapshot.',
   killers: ['3e-members-swarm'],
   rule: 'snapshot-servers',
 });

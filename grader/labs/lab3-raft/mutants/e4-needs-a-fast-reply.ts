@@ -15,7 +15,8 @@ import {
 
 export const declaration = defineMutant({
   mistake:
-    'A leader accepts a change only if its last call was answered within a heartbeat interval.',
+    'A leader accepts a membership change only if its last call was answered within a ' +
+    'heartbeat interval.',
   killers: ['3e-grows'],
   rule: 'accepts-permitted-change',
 });

@@ -5,7 +5,7 @@ import type { Index } from '../../../../labs/lab3-raft/types.ts';
 import { MembershipServer } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader confirms a read with a majority of the first configuration.',
+  mistake: 'A leader confirms a read with a majority of the initial configuration.',
   killers: ['3e-old-majority'],
   rule: 'read-is-fresh',
 });

@@ -3,7 +3,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A voter votes for every candidate of its term.',
+  mistake: 'A server votes for every candidate in its current term.',
   killers: ['3a-one-vote', '3a-swarm'],
   rule: 'one-vote',
 });

@@ -4,7 +4,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A candidate leads with the votes of half of the servers, rounded down.',
+  mistake: 'A candidate becomes leader with votes from half of the servers, rounded down.',
   killers: ['3a-minority'],
   rule: 'leader-votes',
 });

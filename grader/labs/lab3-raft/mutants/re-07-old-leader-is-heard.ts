@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server refuses a message of an old leader, but resets its election timer.',
+  mistake: 'A server rejects a message from an old leader, but still resets its election timer.',
   killers: ['3a-deaf-leader'],
   rule: 'starts-election',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower accepts AppendEntries of an old term.',
+  mistake: 'A follower accepts AppendEntries from an older term.',
   killers: ['3a-old-leader'],
   rule: 'refuses-old-terms',
 });

@@ -11,7 +11,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader that is elected again still uses the `matchIndex` of its last leadership.',
+  mistake: 'A reelected leader keeps the `matchIndex` values from its previous term as leader.',
   killers: ['3b-phantom-replicas'],
   rule: 'commit-majority',
 });

@@ -5,7 +5,7 @@ import { entriesFrom } from '../../../../solutions/lab3-raft/log.ts';
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a success, a leader sets `matchIndex` to the end of its own log.',
+  mistake: 'After a successful reply, a leader sets `matchIndex` to the end of its own log.',
   killers: ['3b-swarm'],
   rule: 'commit-majority',
 });

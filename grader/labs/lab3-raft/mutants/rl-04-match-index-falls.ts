@@ -3,7 +3,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader lowers `matchIndex` when the success of an older request arrives late.',
+  mistake: 'A leader lowers `matchIndex` when a successful reply to an older request arrives late.',
   killers: ['3b-late-answers'],
   rule: 'few-bytes',
 });

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower answers every heartbeat with success, whatever is in its log.',
+  mistake: 'A follower accepts every heartbeat without checking its log.',
   killers: ['3b-divergent-heartbeat'],
   rule: 'consistency-check',
 });

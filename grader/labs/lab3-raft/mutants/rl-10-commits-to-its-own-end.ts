@@ -6,7 +6,8 @@ import { lastIndex } from '../../../../solutions/lab3-raft/log.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower limits `leaderCommit` by the end of its own log instead of the new entries.',
+  mistake:
+    'A follower caps `leaderCommit` at the end of its own log instead of at the last new entry.',
   killers: ['3b-commit-what-agrees'],
   rule: 'commit-min',
 });

@@ -4,7 +4,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader commits an entry when one server fewer than a majority has it.',
+  mistake: 'A leader commits an entry when it is one replica short of a majority.',
   killers: ['3b-no-majority'],
   rule: 'commit-majority',
 });

@@ -5,7 +5,8 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A server raises `lastApplied` only after `apply`, too late for a snapshot within `apply`.',
+    'A server increments `lastApplied` after `apply`, which is too late if `apply` takes a ' +
+    'snapshot.',
   killers: ['3d-trim'],
   rule: 'log-is-trimmed',
 });

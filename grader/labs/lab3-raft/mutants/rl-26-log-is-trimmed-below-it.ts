@@ -4,7 +4,8 @@ import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A server notes where its log begins before it applies entries, although `apply` may trim it.',
+    "A server caches its log's start index before applying entries, but `apply` may trim the " +
+    'log.',
   killers: ['3d-trim'],
   rule: 'state-machine-safety',
 });

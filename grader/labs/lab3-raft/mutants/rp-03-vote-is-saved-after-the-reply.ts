@@ -8,7 +8,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A voter saves its vote only after its reply has left.',
+  mistake: 'A voter saves its vote only after sending its reply.',
   killers: ['3a-torn-vote'],
   rule: 'vote-durable',
 });

@@ -3,7 +3,7 @@ import { Leadership } from '../../../../solutions/lab3-raft/leadership.ts';
 import { startWithLeader } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader sends a snapshot again to a follower that has installed it.',
+  mistake: 'A leader resends a snapshot to a follower that has already installed it.',
   killers: ['3d-sent-once'],
   rule: 'snapshot-once',
 });

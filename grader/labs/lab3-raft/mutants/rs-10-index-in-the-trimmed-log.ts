@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'After a snapshot, a leader returns an index that does not count the dropped entries.',
+  mistake: 'After a snapshot, `propose` returns an index that ignores the discarded entries.',
   killers: ['3d-trim'],
   rule: 'propose-index',
 });

@@ -5,15 +5,15 @@ const BUSY = 2500;
 export default defineScenario({
   steps: ['A4'],
   points: 1,
-  title: 'each term has at most one leader, although faults follow every vote.',
+  title: 'each term has at most one leader, even if a fault follows every vote.',
   note: '13-raft-safety#election-safety',
   cites: 'Raft §5.2, Figure 2',
   shape: 'swarm',
   seeds: 12,
   extraRules: ['reports-status'],
   witnesses: {
-    leaders: 'two terms had a leader',
-    calm: 'when the world was calm again, a server led',
+    leaders: 'leaders were elected in two different terms',
+    calm: 'a server was leader after the faults ended',
   },
   async run(story) {
     story.startServers(drawClusterSize(story.dice));

@@ -9,8 +9,8 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['starts-election'],
   witnesses: {
-    heard: 'servers heard the leader of an old term as often as one that leads',
-    led: 'one of them led a newer term',
+    heard: 'servers kept receiving heartbeats from the leader of an old term',
+    led: 'one of those servers became leader in a newer term',
   },
   async run(story) {
     const { dice, world } = story;
@@ -19,11 +19,11 @@ export default defineScenario({
     if (!deaf || !candidate) return;
     const all = <T>(act: (id: string) => Promise<T>): Promise<T[]> => Promise.all(ids.map(act));
 
-    story.note(`${deaf.id} is elected, and then hears nothing more.`);
+    story.note(`${deaf.id} is elected, and then stops receiving messages.`);
     const term = 1;
     await all((id) => deaf.requestVote(id, { term }));
     await all((id) => deaf.appendEntries(id, { term }));
-    story.note(`${candidate.id} asks for votes in a newer term, gets them, and is gone.`);
+    story.note(`${candidate.id} wins votes in a newer term, and then disappears.`);
     await all((id) => candidate.requestVote(id, { term: term + 1 }));
 
     world.declareCalm();

@@ -7,7 +7,7 @@ export default defineScenario({
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2',
   shape: 'story',
-  witnesses: { led: 'a server led' },
+  witnesses: { led: 'a leader was elected' },
   async run(story) {
     story.startServers(story.dice.pick([3, 4, 5]));
     story.world.declareCalm();

@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Raft §5.1, §5.2',
   shape: 'story',
   witnesses: {
-    late: 'votes of a majority came to a candidate when it had begun a newer campaign',
-    led: 'later it led, with votes of that term',
+    late: "a majority's votes reached a candidate after it had started a newer election",
+    led: 'the candidate later won an election with votes from the correct term',
   },
   async run(story) {
     const { dice } = story;
@@ -24,21 +24,21 @@ export default defineScenario({
     const asked = () =>
       first?.receivedRequests.filter(({ method }) => method === 'RequestVote') ?? [];
 
-    story.note('n1 asks for votes, and the answers take long.');
+    story.note('n1 requests votes, and the replies are delayed.');
     await story.until(() => asked().length > 0, 2000);
     const term = asked()[0]?.args.term ?? 0;
     const newer = () => asked().some(({ args }) => args.term > term);
     story.witness('late', await story.until(newer, 2000));
     await story.sleep(dice.between(5, 100));
 
-    story.note('It has begun another campaign. Now the votes of the first come.');
+    story.note('n1 has started a new election. Now the votes from the first election arrive.');
     for (const puppet of puppets)
       for (const { method, args, call } of puppet.receivedRequests)
         if (method === 'RequestVote' && args.term === term)
           puppet.reply('n1', 'RequestVote', call, { term, voteGranted: true });
     await story.sleep(100);
 
-    story.note('From now on the others are there.');
+    story.note('From now on, the other servers reply normally.');
     for (const puppet of puppets) new PuppetVoter(puppet).observeTerm(story.highestTerm());
     story.witness('led', (await story.waitForLeader({ within: 3000 })) !== undefined);
     await story.sleep(100);

@@ -22,8 +22,8 @@ export default defineScenario({
   seeds: 2,
   extraRules: ['starts-election'],
   witnesses: {
-    terms: 'a server went through more than ten terms alone',
-    led: 'later a server led',
+    terms: 'an isolated server went through more than ten terms',
+    led: 'a leader was elected after the outage',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -31,10 +31,10 @@ export default defineScenario({
     const leader = await story.waitForLeader();
     if (leader === undefined) return;
     const node = dice.pick(story.otherServers(leader));
-    story.note(`${node} is down for longer than a call waits for its reply.`);
+    story.note(`${node} is down for longer than the RPC timeout.`);
     await keepAway(story, { kind: 'crash', node }, 12_000);
     await story.sleep(1200);
-    story.note('Each server is alone, and goes through many terms.');
+    story.note('Each server is isolated and goes through many terms.');
     const term = story.highestTerm();
     for (const id of ids) nemesis.isolate(id);
     story.crash(story.leader() ?? leader);

@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Raft §5.2',
   shape: 'story',
   witnesses: {
-    two: 'two servers asked for votes in one term',
-    led: 'one of them led that term',
+    two: 'two servers requested votes in the same term',
+    led: 'one of the two candidates won that term',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -22,7 +22,7 @@ export default defineScenario({
     });
     const inOneTerm = () => campaigns.has(first) && campaigns.get(first) === campaigns.get(second);
 
-    story.note(`${first} and ${second} become candidates of one term: their requests take long.`);
+    story.note(`${first} and ${second} become candidates in the same term. Requests are slow.`);
     const slow = nemesis.beginFault({ kind: 'skew', node: voter, rate: 0.1 });
     const held = nemesis.hold(matchRequests('RequestVote'));
     story.witness('two', await story.until(inOneTerm, 3000));

@@ -12,8 +12,8 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['election-timeout'],
   witnesses: {
-    candidates: 'every server asked for votes in thirteen terms, and no request arrived',
-    led: 'later one of them led',
+    candidates: 'every server requested votes in thirteen terms while all requests were lost',
+    led: 'a leader was elected once requests were delivered again',
   },
   async run(story) {
     const { nemesis } = story;

@@ -8,8 +8,10 @@ export default defineScenario({
   cites: 'Raft §5.2',
   shape: 'story',
   witnesses: {
-    elections: 'four times a leader and two others were cut off, and the others elected another',
-    together: 'when all seven could talk again, one led',
+    elections:
+      'a new leader was elected four times after the leader and two followers were ' +
+      'partitioned away',
+    together: 'there was a leader after all seven servers were reconnected',
   },
   async run(story) {
     const { nemesis, dice } = story;

@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Raft §5.2',
   shape: 'story',
   witnesses: {
-    granted: 'of two servers that were cut off from the others, one voted for the other',
-    healed: 'later all of them had a leader',
+    granted: 'two servers were partitioned from the rest, and one voted for the other',
+    healed: 'the cluster had a leader after the partition healed',
   },
   async run(story) {
     const { nemesis, dice } = story;

@@ -9,7 +9,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: {
     voted: 'a server voted in six terms',
-    old: 'a server that had voted answered a candidate of an older term',
+    old: 'a server that had voted replied to a candidate from an older term',
   },
   async run(story) {
     const { dice } = story;
@@ -17,7 +17,7 @@ export default defineScenario({
     story.startServers(5, { puppets });
     let term = 0;
     let votes = 0;
-    story.note('One candidate after another asks n1, each in a newer term than the last.');
+    story.note('A series of candidates ask n1 for its vote, each in a newer term.');
     for (let round = 0; round < 6; round++) {
       const over = term;
       term += dice.integer(1, 3);

@@ -45,8 +45,8 @@ export default defineScenario({
   cites: 'Raft §5.1',
   shape: 'story',
   witnesses: {
-    ways: 'a leader heard of a newer term from a candidate, from a leader and in answers',
-    refused: 'a server asked for votes in a term that was over, and was told so',
+    ways: 'a leader learned of a newer term from a candidate, from a leader and from replies',
+    refused: 'a server requested votes in an outdated term and was told the newer term',
   },
   async run(story) {
     const { dice, world } = story;
@@ -61,7 +61,7 @@ export default defineScenario({
     for (const [name, way] of dice.shuffled(WAYS)) {
       if ((await story.waitForLeader({ within: 3000 })) === undefined) break;
       await story.sleep(dice.between(0, 120));
-      story.note(`n1 leads. It hears of a newer term ${name}.`);
+      story.note(`n1 is the leader. It learns of a newer term ${name}.`);
       for (const voter of voters) voter.observeTerm(story.highestTerm());
       await way(story, voters);
       const newer = Math.max(...voters.map(({ term }) => term));

@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Raft §5.1',
   shape: 'story',
   witnesses: {
-    wakes: 'a leader that had stood still while another was elected sent as if it led',
-    returns: 'a leader that had been cut off while another was elected was heard again',
+    wakes: 'a leader that was paused during an election resumed and kept acting as leader',
+    returns: 'a leader that was partitioned during an election was reconnected and sent a message',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -19,7 +19,7 @@ export default defineScenario({
       const old = await story.waitForLeader();
       if (old === undefined) break;
       const above = story.leaderTerm();
-      story.note(`${old} leads, and ${way === 'pause' ? 'stands still' : 'is cut off'}.`);
+      story.note(`${old} leads, and ${way === 'pause' ? 'is paused' : 'is partitioned away'}.`);
       const gone = way === 'pause' ? nemesis.pause(old) : nemesis.isolate(old);
       await story.waitForLeader({ above, among: story.otherServers(old), within: 3000 });
       let stale = false;

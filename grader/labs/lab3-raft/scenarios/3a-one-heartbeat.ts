@@ -11,8 +11,8 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['election-timeout'],
   witnesses: {
-    followed: 'four times a candidate accepted one heartbeat of a leader of its term',
-    again: 'each time it heard nothing more, and started the next election',
+    followed: 'a candidate accepted a single heartbeat from the leader of its term, four times',
+    again: 'the candidate started a new election each time the heartbeats stopped',
   },
   async run(story) {
     const { dice } = story;
@@ -27,7 +27,7 @@ export default defineScenario({
       await story.sleep(dice.between(100, 240));
       if (story.highestTerm() > term) break;
       const [winner] = dice.shuffled(puppets);
-      story.note(`n1 has no votes. ${winner?.id} leads term ${term}, and is heard once.`);
+      story.note(`n1 has no votes. ${winner?.id} wins term ${term} and sends one heartbeat.`);
       if ((await winner?.appendEntries('n1', { term }))?.success) followed++;
     }
     story.witness(

@@ -9,9 +9,9 @@ export default defineScenario({
   shape: 'story',
   explores: ['lost', 'again', 'late'],
   witnesses: {
-    others: 'a server that had voted answered three other candidates of that term',
-    again: 'and then its own candidate once more',
-    together: 'four candidates of a later term asked at once, and all were answered',
+    others: 'a server that had voted replied to three other candidates in that term',
+    again: 'the server replied to a repeated request from the candidate that it had voted for',
+    together: 'four candidates in a later term requested votes at once, and all got replies',
   },
   async run(story) {
     const { dice } = story;
@@ -19,17 +19,17 @@ export default defineScenario({
     story.startServers(5, { puppets: candidates.map(({ id }) => id) });
     const term = dice.integer(1, 4);
 
-    story.note(`Four candidates of term ${term} ask n1 for its vote, one after another.`);
+    story.note(`Four candidates in term ${term} ask n1 for its vote, one after another.`);
     const answers = [];
     for (const one of candidates) answers.push(await one.requestVote('n1', { term }));
     const answered = answers.every((reply) => reply !== undefined);
     story.witness('others', answered && answers[0]?.voteGranted === true);
 
-    story.note('The first did not hear the answer, and asks again.');
+    story.note('The first candidate missed the reply and retries.');
     const again = await candidates[0]?.requestVote('n1', { term });
     story.witness('again', again !== undefined);
 
-    story.note('In a later term all four ask at once.');
+    story.note('In a later term, all four candidates request votes at once.');
     const later = term + dice.integer(1, 3);
     const all = await Promise.all(candidates.map((one) => one.requestVote('n1', { term: later })));
     story.witness(

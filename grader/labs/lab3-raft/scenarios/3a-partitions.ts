@@ -13,14 +13,14 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['A3'],
   points: 1,
-  title: 'no term has two leaders, even if the network is split.',
+  title: 'no term has two leaders, even if the network is partitioned.',
   note: '13-raft-safety#election-safety',
   cites: 'Raft §5.2, Figure 3',
   shape: 'swarm',
   extraRules: ['election-timeout'],
   witnesses: {
-    elections: 'there were leaders of two terms',
-    calm: 'when the world was calm again, a server led',
+    elections: 'leaders were elected in two different terms',
+    calm: 'a server was leader after the faults ended',
   },
   async run(story) {
     const { nemesis, dice } = story;

@@ -10,7 +10,7 @@ export default defineScenario({
   extraRules: ['sends-heartbeats', 'few-messages'],
   // Of three servers one leads: 200 heartbeats, and as many more for whoever sends some twice.
   options: { messages: 450, twins: 20 },
-  witnesses: { quiet: 'one server led for five seconds' },
+  witnesses: { quiet: 'one server stayed leader for five seconds' },
   async run(story) {
     story.startServers(3);
     story.world.declareCalm();

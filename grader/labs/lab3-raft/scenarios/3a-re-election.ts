@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Raft §5.2',
   shape: 'story',
   witnesses: {
-    again: 'four leaders in a row were cut off, and another was elected each time',
-    back: 'a leader that had been cut off came back, and somebody led',
+    again: 'four leaders in a row were partitioned away, and each was replaced',
+    back: 'the cluster had a leader after a partitioned leader was reconnected',
   },
   async run(story) {
     const { nemesis, dice } = story;

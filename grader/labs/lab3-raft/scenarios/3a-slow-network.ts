@@ -5,7 +5,7 @@ const PATIENCE = 6000;
 export default defineScenario({
   steps: ['A2'],
   points: 1,
-  title: 'servers elect and keep a leader although a round trip takes 100 ms.',
+  title: 'servers elect and keep a leader even if a round trip takes 100 ms.',
   note: '11-raft-elections#timers',
   cites: 'Raft §5.6',
   shape: 'story',
@@ -13,8 +13,8 @@ export default defineScenario({
   // Split votes are frequent here: chance may need many elections.
   options: { leaderWithin: PATIENCE },
   witnesses: {
-    kept: 'a server led, and still did so a second later',
-    next: 'it was cut off, and another was elected',
+    kept: 'a leader was elected and was still leader a second later',
+    next: 'the leader was partitioned away and a new one was elected',
   },
   async run(story) {
     story.startServers(3);

@@ -12,8 +12,8 @@ export default defineScenario({
   shape: 'story',
   network: { latency: LATENCY, loss: 0, duplication: 0 },
   witnesses: {
-    first: 'servers that were started at one instant elected a leader',
-    second: 'servers that had heard its last heartbeat at one instant elected another',
+    first: 'servers that started at the same instant elected a leader',
+    second: 'servers that received the last heartbeat at the same instant elected a new leader',
   },
   async run(story) {
     const { nemesis, dice } = story;

@@ -15,14 +15,14 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['A4'],
   points: 1,
-  title: 'once all faults have ended, one server leads.',
+  title: 'the cluster has one leader after all faults have ended.',
   note: '13-raft-safety#election-safety',
   cites: 'Raft §5, Figure 3',
   shape: 'swarm',
   witnesses: {
-    crashes: 'a server crashed, and came back',
-    elections: 'there were leaders of two terms',
-    calm: 'when the world was calm again, a server led',
+    crashes: 'a server crashed and restarted',
+    elections: 'leaders were elected in two different terms',
+    calm: 'a server was leader after the faults ended',
   },
   async run(story) {
     const { nemesis, dice } = story;

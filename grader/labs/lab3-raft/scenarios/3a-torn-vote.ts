@@ -24,7 +24,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: {
     torn: 'a server crashed while its vote was being saved',
-    told: 'a server crashed when its vote had left, and then answered another candidate',
+    told: 'a server crashed after sending its vote, and then replied to a different candidate',
   },
   async run(story) {
     const { dice } = story;

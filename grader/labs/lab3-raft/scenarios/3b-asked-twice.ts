@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Raft §5.3, Figure 2: AppendEntries 3',
   shape: 'story',
   witnesses: {
-    same: 'a leader that was cut off and its successor had the same commands at the same places',
-    twice: 'a leader accepted a command that was in its log already',
+    same: 'a partitioned leader and its successor had the same commands at the same indexes',
+    twice: 'a leader accepted a command that was already in its log',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -17,7 +17,7 @@ export default defineScenario({
     await reachAgreement(story);
     const old = (await story.waitForLeader()) ?? '';
     const above = story.leaderTerm();
-    story.note(`${old} is cut off. What it is asked for is proposed to its successor, too.`);
+    story.note(`${old} is cut off. It and its successor get the same proposals.`);
     const cut = nemesis.isolate(old);
     const lost: AcceptedCommand[] = [];
     for (let n = dice.integer(2, 5); n > 0; n--) lost.push(...some(await story.propose(old)));

@@ -9,7 +9,7 @@ const LARGEST_COMMAND = 3990;
 export default defineScenario({
   steps: ['B3'],
   points: 1,
-  title: 'a follower that was cut off applies all missed commands in order.',
+  title: 'a follower that was partitioned applies all missed commands in order.',
   note: '12-raft-log#apply',
   cites: 'Raft §5.3',
   shape: 'story',

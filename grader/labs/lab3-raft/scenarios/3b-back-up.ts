@@ -24,9 +24,10 @@ export default defineScenario({
   // Halving the interval finds the place in seven; one by one it takes sixty.
   options: { roundTrips: 12 },
   witnesses: {
-    parted: 'two servers had 60 entries that the others did not have, and the other way round',
-    behind: 'two servers lacked 60 entries, and had none of their own',
-    joined: 'they applied what the others had agreed on',
+    parted:
+      'two servers and the rest of the cluster each had 60 entries that the other side lacked',
+    behind: 'two servers were missing 60 entries and had no conflicting ones',
+    joined: 'the lagging servers applied the commands that the others had committed',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -35,7 +36,9 @@ export default defineScenario({
     const old = (await story.waitForLeader()) ?? '';
     const [friend = '', ...others] = dice.shuffled(story.otherServers(old));
     const own = dice.chance(0.5) ? MANY : 0;
-    story.note(`${old} and ${friend} are cut off, and ${old}, which leads, takes ${own} commands.`);
+    story.note(
+      `${old} and ${friend} are cut off, and ${old}, the leader, accepts ${own} commands.`,
+    );
     const term = story.leaderTerm();
     nemesis.beginFault({ kind: 'halves', groups: [[old, friend], others] });
     await proposals(story, old, own);
@@ -43,7 +46,7 @@ export default defineScenario({
     const theirs = lastIndexOnDisk(story, friend);
 
     const leader = await story.waitForLeader({ above: term, among: others });
-    story.note(`${leader} leads the others, and takes as many.`);
+    story.note(`${leader} leads the others, and accepts the same number of commands.`);
     if (leader !== undefined) await proposals(story, leader, MANY);
     await reachAgreement(story, 3);
     const apart = story.isAppliedBy(MANY, 3) && !story.isAppliedBy(MANY, 4);

@@ -11,12 +11,12 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['B3', 'B4'],
   points: 1,
-  title: 'all servers apply the same commands, although each leader is soon cut off.',
+  title: 'all servers apply the same commands, even if each leader is soon partitioned away.',
   note: '13-raft-safety#leader-completeness',
   shape: 'swarm',
   seeds: 10,
   witnesses: {
-    leaders: 'two terms had a leader',
+    leaders: 'leaders were elected in two different terms',
     applied: 'all servers applied ten commands',
   },
   async run(story) {

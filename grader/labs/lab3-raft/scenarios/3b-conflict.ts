@@ -8,20 +8,20 @@ export default defineScenario({
   cites: 'Raft §5.3, Figure 2: AppendEntries 3',
   shape: 'story',
   witnesses: {
-    refused: 'n1 refused a prevLogIndex at which its log has an entry of another term',
-    cut: 'n1 let go of more entries than it received',
-    replaced: 'n1 put as many entries in the place of others',
+    refused: 'n1 rejected a request because its entry at prevLogIndex had a different term',
+    cut: 'n1 truncated more entries than it received',
+    replaced: 'n1 replaced entries with the same number of new ones',
   },
   async run(story) {
     const { dice } = story;
     startWithPuppets(story);
     const agreed = dice.integer(0, 3);
     const tail = dice.integer(4, 8);
-    story.note('n2 leads term 1. Nobody but n1 gets the last entries.');
+    story.note('n2 is the leader of term 1. Only n1 receives its last entries.');
     const lost = new PuppetLeader(story, 'n2', 1, repeatTerm(agreed + tail, 1));
     await lost.append(0, lost.log.length);
 
-    story.note('n3 leads term 2 without them.');
+    story.note('n3 is the leader of term 2, and lacks those entries.');
     const second = new PuppetLeader(story, 'n3', 2, [
       ...repeatTerm(agreed, 1),
       ...repeatTerm(3, 2),
@@ -35,7 +35,7 @@ export default defineScenario({
     await second.append(agreed, 3);
     story.witness('cut', second.isFollowed());
 
-    story.note('n4 leads term 3, with one of these entries and two of its own.');
+    story.note('n4 is the leader of term 3. It has one of those entries and two of its own.');
     const third = new PuppetLeader(story, 'n4', 3, [...repeatTerm(agreed, 1), 2, 3, 3]);
     const other = await third.append(agreed + 2, 1);
     story.witness('refused', other === false);

@@ -16,7 +16,7 @@ export default defineScenario({
   note: '13-raft-safety#stale-messages',
   shape: 'swarm',
   witnesses: {
-    stale: 'a message was delivered after one of a newer term',
+    stale: 'a message from an older term arrived after one from a newer term',
     applied: 'all servers applied ten commands',
   },
   async run(story) {

@@ -3,13 +3,13 @@ import { startWithPuppets, PuppetLeader, defineScenario, repeatTerm } from '#kit
 export default defineScenario({
   steps: ['B1'],
   points: 1,
-  title: 'a follower refuses a heartbeat if the logs do not match.',
+  title: 'a follower rejects a heartbeat if the logs do not match.',
   note: '12-raft-log#consistency-check',
   cites: 'Raft §5.3, Figure 2: AppendEntries 2',
   shape: 'story',
   witnesses: {
-    shorter: 'n1 refused a heartbeat that asked about an entry it does not have',
-    other: 'n1 refused a heartbeat that asked about an entry of another term',
+    shorter: 'n1 rejected a heartbeat because it had no entry at prevLogIndex',
+    other: 'n1 rejected a heartbeat because its entry at prevLogIndex had a different term',
   },
   async run(story) {
     const { dice } = story;

@@ -12,7 +12,7 @@ export default defineScenario({
   extraRules: ['few-bytes'],
   // A command for each of two followers, as much again for whatever comes twice, and heartbeats.
   options: { bytes: 2 * 2 * COMMANDS * BYTES + 12_000 },
-  witnesses: { agreed: 'twelve commands of 900 bytes were applied by all' },
+  witnesses: { agreed: 'all servers applied twelve commands of 900 bytes each' },
   async run(story) {
     story.startServers(3);
     story.world.declareCalm();

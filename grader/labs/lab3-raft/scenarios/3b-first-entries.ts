@@ -8,16 +8,18 @@ export default defineScenario({
   cites: 'Raft §5.3, Figure 2: AppendEntries 4',
   shape: 'story',
   witnesses: {
-    many: 'n1 said yes to AppendEntries with none, one, several and a hundred entries',
-    again: 'n1 said yes to entries that it had already',
-    older: 'n1 said yes to entries of an older term than its leader',
+    many: 'n1 accepted AppendEntries requests with zero, one, several and a hundred entries',
+    again: 'n1 accepted entries that it already had',
+    older: "n1 accepted entries from a term older than its leader's",
   },
   async run(story) {
     const { dice } = story;
     startWithPuppets(story);
     const few = dice.integer(2, 5);
     const leader = new PuppetLeader(story, 'n2', 1, repeatTerm(1 + few + 100, 1));
-    story.note('The first entry comes twice at one instant, and then with others.');
+    story.note(
+      'The first entry arrives twice at the same instant, and then again with more entries.',
+    );
     const empty = await leader.append(0, 0);
     for (let copy = 0; copy < 2; copy++) leader.appendLate(1, 0, 1);
     const replies = [
@@ -28,11 +30,13 @@ export default defineScenario({
     ];
     story.witness('many', leader.isFollowed() && replies.every((reply) => reply === true));
 
-    story.note('What it has already comes again, from the beginning.');
+    story.note('The entries that n1 already has arrive again, starting from the first.');
     const again = await leader.append(0, dice.integer(1, few));
     story.witness('again', again === true);
 
-    story.note('n3 leads term 2. Its log has entries of term 1 that n1 has never seen.');
+    story.note(
+      'n3 is the leader of term 2. Its log has entries from term 1 that n1 has never seen.',
+    );
     const next = new PuppetLeader(story, 'n3', 2, [...leader.log, 1, 1, 2]);
     await next.append(leader.log.length, 0);
     const older = await next.append(leader.log.length, 3);

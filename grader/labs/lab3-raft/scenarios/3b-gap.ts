@@ -3,14 +3,14 @@ import { startWithPuppets, PuppetLeader, defineScenario, repeatTerm } from '#kit
 export default defineScenario({
   steps: ['B1'],
   points: 1,
-  title: 'a follower refuses entries that would leave a gap in its log.',
+  title: 'a follower rejects entries that would leave a gap in its log.',
   note: '12-raft-log#consistency-check',
   cites: 'Raft §5.3, Figure 2: AppendEntries 2',
   shape: 'story',
   explores: ['lost', 'again', 'late'],
   witnesses: {
-    gap: 'n1 refused what began after the end of its log',
-    filled: 'n1 said yes when the gap was filled',
+    gap: 'n1 rejected entries that started beyond the end of its log',
+    filled: 'n1 accepted the entries once the gap was filled',
   },
   async run(story) {
     const { dice } = story;

@@ -15,7 +15,9 @@ export default defineScenario({
   // The commands for each of two followers, as much again for what comes twice, and heartbeats.
   options: { bytes: 2 * 2 * COMMANDS * (BYTES + 40) + 30_000 },
   witnesses: {
-    late: 'a server still led when eight answers about one entry came after one about 25 more',
+    late:
+      'a leader stayed leader when eight replies about one entry arrived after a reply ' +
+      'about 25 later entries',
     agreed: 'all servers applied all commands',
   },
   async run(story) {
@@ -25,7 +27,7 @@ export default defineScenario({
     await story.until(() => story.isApplied(1), 1000);
     const leader = (await story.waitForLeader()) ?? '';
     const follower = dice.pick(story.otherServers(leader));
-    story.note(`The next answers of ${follower} stay out.`);
+    story.note(`The next replies from ${follower} are delayed.`);
     const yes = matchReplies('AppendEntries', {
       from: follower,
       times: 1,
@@ -39,7 +41,7 @@ export default defineScenario({
       await story.sleep(10);
     }
     const all = await story.until(() => story.isApplied(1 + COMMANDS), 2000);
-    story.note('They come, one after another.');
+    story.note('The delayed replies arrive one by one.');
     for (const one of dice.shuffled(held)) {
       one.release();
       await story.sleep(dice.between(20, 40));

@@ -46,8 +46,8 @@ export default defineScenario({
   cites: 'Raft, Figure 2: nextIndex and matchIndex, reinitialized after election',
   shape: 'story',
   witnesses: {
-    held: 'a leader heard what its follower had acknowledged to it two terms ago',
-    alone: 'it had by then a command at that place that no other server had',
+    held: 'a leader received an acknowledgment that a follower had sent two terms earlier',
+    alone: 'that leader had a different command at that index by then, which no other server had',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -55,25 +55,25 @@ export default defineScenario({
     const [s1, s2, s3] = three;
     await story.makeLeader(s1);
     await reachAgreement(story);
-    story.note(`${s1} takes commands that reach nobody; then ${s3} takes one, in a later term.`);
+    story.note(`${s1} accepts commands that reach nobody. ${s3} accepts one in a later term.`);
     const black = await alone(story, s1, dice.integer(4, 6));
     let cut = nemesis.isolate(s1);
     await alone(story, s3, 1);
     cut.end();
 
-    story.note(`${s1} leads again, and ${s2} takes what ${s1} has. The last answers stay out.`);
+    story.note(`${s1} leads again and replicates to ${s2}. The last replies are delayed.`);
     cut = nemesis.isolate(s3);
     const held = await brings(story, three, black);
     cut.end();
 
-    story.note(`${s3} leads, and all have its log, which is shorter.`);
+    story.note(`${s3} leads, and all servers adopt its shorter log.`);
     cut = nemesis.isolate(s1);
     await story.makeLeader(s3);
     await reachAgreement(story, 2);
     cut.end();
     await reachAgreement(story);
 
-    story.note(`${s1} leads once more. What it takes reaches nobody, and the late answers come.`);
+    story.note(`${s1} leads again. Its new entries reach nobody, and the late replies arrive.`);
     await story.makeLeader(s1);
     const lost = nemesis.drop(carrying(s1));
     const commands = Array.from({ length: 8 }, () => story.nextCommand());

@@ -8,7 +8,7 @@ const BYTES = 800;
 export default defineScenario({
   steps: ['B2'],
   points: 1,
-  title: 'six copies of one refusal move nextIndex back only once.',
+  title: 'six copies of one rejection move nextIndex back only once.',
   note: '12-raft-log#next-index',
   cites: 'Raft §5.3, Figure 2: nextIndex',
   shape: 'story',
@@ -16,8 +16,10 @@ export default defineScenario({
   // The commands for each of two followers, as much again for what comes twice, and heartbeats.
   options: { bytes: 2 * 2 * COMMANDS * (BYTES + 40) + 30_000, twins: 20 },
   witnesses: {
-    together: 'a server still led after six refusals of one follower had come at once',
-    late: 'it still led when the follower had what it had missed, and twenty entries more',
+    together: 'a leader stayed leader after six rejections from one follower arrived at once',
+    late:
+      'that server was still leader when the follower had caught up and received twenty ' +
+      'more entries',
   },
   async run(story) {
     const { dice, nemesis } = story;

@@ -12,7 +12,7 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 10,
   witnesses: {
-    late: 'an answer came after the answer to a call that was made long after its own',
+    late: 'a reply arrived after the reply to a much later call',
     applied: 'all servers applied ten commands',
   },
   async run(story) {

@@ -7,7 +7,7 @@ export default defineScenario({
   note: '12-raft-log#commit',
   cites: 'Raft §5.3',
   shape: 'story',
-  witnesses: { agreed: 'a command was applied by both servers that are there' },
+  witnesses: { agreed: 'both running servers applied a command' },
   async run(story) {
     const { dice } = story;
     story.startServers(3);

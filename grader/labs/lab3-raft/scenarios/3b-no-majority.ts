@@ -8,7 +8,7 @@ export default defineScenario({
   cites: 'Raft §5.3',
   shape: 'story',
   witnesses: {
-    two: 'a leader and one follower had a command on their disks for a while, and no other had it',
+    two: 'only the leader and one follower had a command on disk for some time',
     healed: 'all servers applied a command after the network had healed',
   },
   async run(story) {
@@ -19,7 +19,7 @@ export default defineScenario({
     const [friend = '', ...rest] = dice.shuffled(story.otherServers(leader));
     if (dice.chance(0.5)) await story.proposeToLeader();
     await story.sleep(dice.between(0, 100));
-    story.note(`${leader} leads, and sees ${friend} alone. It is asked for more.`);
+    story.note(`${leader} leads, but can reach only ${friend}. More commands are proposed.`);
     nemesis.beginFault({ kind: 'halves', groups: [[leader, friend], rest] });
     const alone = [];
     for (let n = dice.integer(1, 4); n > 0; n--) alone.push(await story.propose(leader));

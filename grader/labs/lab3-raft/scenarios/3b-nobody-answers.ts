@@ -12,7 +12,7 @@ export default defineScenario({
   // Twice what two followers need for 80 commands and 45 heartbeats; 20 may be in flight.
   options: { messages: 500, unanswered: 20 },
   witnesses: {
-    away: 'a leader applied forty commands, and still led, while a follower did not answer',
+    away: 'a leader applied forty commands and stayed leader while one follower did not reply',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -23,14 +23,14 @@ export default defineScenario({
     if (!(await proposeSequentially(story, 1))) return;
     const leader = (await story.waitForLeader()) ?? '';
     const away = dice.pick(story.otherServers(leader));
-    story.note(`${away}, a follower, is cut off, and ${leader} is asked for forty commands.`);
+    story.note(`${away}, a follower, is cut off, and ${leader} receives forty commands.`);
     nemesis.isolate(away);
     const missed = story.lastApplied(away);
     for (let n = 0; n < COMMANDS; n++) {
       await story.propose(leader);
       await story.sleep(dice.between(0, 4));
     }
-    story.note('Then they come one by one, and no pause between two heartbeats is without any.');
+    story.note('Now commands arrive one at a time, at least one in every heartbeat interval.');
     for (const end = story.now() + 800; story.now() < end; await story.sleep(dice.between(10, 30)))
       await story.propose(leader);
     story.witness('away', story.isLeader(leader) && story.lastApplied(leader) >= missed + COMMANDS);

@@ -8,9 +8,9 @@ export default defineScenario({
   cites: 'Raft §5.3',
   shape: 'story',
   witnesses: {
-    follower: 'a command was applied on two servers while a follower was away',
-    leader: 'a command was applied on two servers while the old leader was away',
-    both: 'a command was applied on all servers when they were back',
+    follower: 'two servers applied a command while a follower was unavailable',
+    leader: 'two servers applied a command while the old leader was unavailable',
+    both: 'all servers applied a command after the missing servers returned',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -19,7 +19,7 @@ export default defineScenario({
 
     const leader = (await story.waitForLeader()) ?? '';
     const follower = dice.pick(story.otherServers(leader));
-    story.note(`${follower}, a follower, goes away.`);
+    story.note(`${follower}, a follower, becomes unavailable.`);
     const away = nemesis.isolate(follower);
     for (let n = dice.integer(1, 3); n > 0; n--) {
       const accepted = await reachAgreement(story, 2);
@@ -30,7 +30,7 @@ export default defineScenario({
     story.witness('both', all !== undefined);
 
     const old = (await story.waitForLeader()) ?? '';
-    story.note(`${old}, the leader, goes away.`);
+    story.note(`${old}, the leader, becomes unavailable.`);
     nemesis.isolate(old);
     const others = story.otherServers(old);
     await story.waitForLeader({ above: story.leaderTerm(), among: others });

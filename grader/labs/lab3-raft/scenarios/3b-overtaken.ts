@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Raft, Figure 2: AppendEntries 3 and 4',
   shape: 'story',
   witnesses: {
-    short: 'entries came after younger ones, which n1 had acknowledged',
-    heartbeat: 'a heartbeat came after entries that were sent later, and that n1 had acknowledged',
+    short: 'n1 received a delayed request after acknowledging later entries',
+    heartbeat: 'n1 received a delayed heartbeat after acknowledging entries that were sent later',
   },
   async run(story) {
     const { dice } = story;
@@ -21,7 +21,7 @@ export default defineScenario({
     for (const kind of dice.shuffled(['short', 'heartbeat'] as const)) {
       const [prev, count] = [dice.integer(0, begun), kind === 'short' ? dice.integer(1, 4) : 0];
       const late = dice.between(60, 120);
-      story.note(`A ${kind} message is ${Math.round(late)} ms on its way. The rest overtakes it.`);
+      story.note(`A ${kind} message is delayed by ${Math.round(late)} ms. Later ones overtake it.`);
       leader.appendLate(late, prev, count);
       const rest = await leader.append(begun, end - begun);
       story.witness(kind, rest === true && leader.isFollowed());

@@ -54,8 +54,9 @@ export default defineScenario({
   shape: 'story',
   witnesses: {
     again:
-      'the leader of entries that were replaced led again, and was told that a follower has them',
-    two: 'a later command of that leader stood on two disks of five for a while',
+      'a server whose entries had been replaced became leader again and received an old ' +
+      'acknowledgment of them',
+    two: 'a later command from that leader was on only two of five disks for some time',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -63,10 +64,13 @@ export default defineScenario({
     const [s1, s2, s3, s4, s5] = five;
     await story.makeLeader(s1);
     await reachAgreement(story);
-    story.note(`${s1} leads, and ${s2} alone has a tail of its log. The last answers stay out.`);
+    story.note(`${s1} leads, and only ${s2} has its last entries. The last replies are delayed.`);
     const { learn, there } = await tail(story, five);
 
-    story.note('Both are cut off, and the others put other commands there.');
+    story.note(
+      'Both servers are partitioned away, and the others put different commands at those ' +
+        'indexes.',
+    );
     const cut = nemesis.beginFault({
       kind: 'halves',
       groups: [
@@ -80,7 +84,7 @@ export default defineScenario({
     await reachAgreement(story);
 
     await story.makeLeader(s1);
-    story.note(`${s1} leads again. Its next command reaches ${s3} alone.`);
+    story.note(`${s1} leads again. Its next command reaches only ${s3}.`);
     learn();
     story.witness('again', there && story.isLeader(s1));
     const lost = nemesis.drop(carrying(s1, [s2, s4, s5]));

@@ -14,7 +14,7 @@ async function goesAway(story: RaftStory, how: 'cut' | 'paused'): Promise<Accept
   const old = await story.waitForLeader();
   if (old === undefined) return [];
   const term = story.leaderTerm();
-  story.note(`${old} leads, and is ${how === 'cut' ? 'cut off' : 'about to stand still'}.`);
+  story.note(`${old} leads, and is ${how === 'cut' ? 'cut off' : 'about to be paused'}.`);
   const cut = how === 'cut' ? nemesis.isolate(old) : undefined;
   const asked = Array.from({ length: dice.integer(2, 5) }, () => story.propose(old));
   const accepted = (await Promise.all(asked)).flatMap((one) => one ?? []);
@@ -48,9 +48,11 @@ export default defineScenario({
   cites: 'Raft §5.3',
   shape: 'story',
   witnesses: {
-    cut: 'a leader that was cut off accepted commands, and another was elected',
-    paused: 'a leader stood still while another was elected, and went on',
-    replaced: 'all servers applied other commands at places at which a leader had accepted its own',
+    cut: 'a partitioned leader accepted commands, and a new leader was elected',
+    paused: 'a leader was paused while a new one was elected, and then resumed',
+    replaced:
+      'all servers applied different commands at indexes where an old leader had accepted ' +
+      'its own',
   },
   async run(story) {
     story.startServers(3);

@@ -16,8 +16,10 @@ export default defineScenario({
   cites: 'Raft §5.3, Figure 2: matchIndex',
   shape: 'story',
   witnesses: {
-    answered: 'both followers had an entry, and their answers came after the leader had made more',
-    alone: 'for a while nobody but the leader had what it had made then',
+    answered:
+      'both followers had an entry, and their replies arrived after the leader had appended ' +
+      'more',
+    alone: 'only the leader had those newer entries for some time',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -25,13 +27,16 @@ export default defineScenario({
     await reachAgreement(story);
     const leader = (await story.waitForLeader()) ?? '';
     const followers = story.otherServers(leader);
-    story.note(`${leader} leads. The followers' answers to its next command stay out.`);
+    story.note(`${leader} leads. The followers' replies to its next command are delayed.`);
     const held = nemesis.hold(matchReplies('AppendEntries', { to: leader }));
     const first = await story.propose(leader);
     const there = (id: string): boolean => hasCommandOnDisk(story, id, first?.command ?? '');
     const both = await story.until(() => followers.every(there), 500);
 
-    story.note('Nothing that it sends arrives any more. It makes more entries; the answers come.');
+    story.note(
+      "The leader's requests are now lost. It appends more entries, and then the replies " +
+        'arrive.',
+    );
     nemesis.drop(matchRequests('AppendEntries', { from: leader }));
     const made: (AcceptedCommand | undefined)[] = [];
     for (let n = dice.integer(1, 4); n > 0; n--) made.push(await story.propose(leader));

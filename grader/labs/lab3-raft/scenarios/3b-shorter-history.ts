@@ -12,10 +12,10 @@ export default defineScenario({
   cites: 'Raft §5.4.1',
   shape: 'story',
   witnesses: {
-    longer: 'n1 refused a log that was longer, and ended with an older term',
-    shorter: 'n1 refused a log that ended with the same term, and was shorter',
-    later: 'n1 granted a log that was shorter, and ended with a later term',
-    equal: 'n1 granted a log that ended as its own',
+    longer: 'n1 refused a candidate whose log was longer but ended in an older term',
+    shorter: 'n1 refused a candidate whose log ended in the same term but was shorter',
+    later: 'n1 voted for a candidate whose log was shorter but ended in a later term',
+    equal: 'n1 voted for a candidate whose log ended with the same entry as its own',
   },
   async run(story) {
     const { dice } = story;
@@ -23,7 +23,10 @@ export default defineScenario({
     startWithPuppets(story, 7);
     const first = dice.integer(1, 2);
     const second = dice.integer(2, 4);
-    story.note('n2 leads term 1: n1 gets a part of its log. n4 leads term 2, with that part.');
+    story.note(
+      'n2 is the leader of term 1, and n1 gets part of its log. n4, the leader of term 2, ' +
+        'has that part.',
+    );
     await new PuppetLeader(story, 'n2', 1, repeatTerm(first + 9, 1)).append(0, first);
     const log = [...repeatTerm(first, 1), ...repeatTerm(second, 2)];
     await new PuppetLeader(story, 'n4', 2, log).append(first, second);
@@ -45,7 +48,10 @@ export default defineScenario({
       later: () => ask('n3', { lastLogTerm: 3, lastLogIndex: 1 }),
       equal: () => ask('n4', { lastLogTerm: 2, lastLogIndex: end }),
     } as const;
-    story.note('n3 leads term 3, of which n1 hears nothing. Then one candidate follows another.');
+    story.note(
+      'n3 becomes the leader of term 3 without n1 noticing. Then a series of candidates ask ' +
+        'n1 for its vote.',
+    );
     await story.puppet('n3').requestVote('n1', { term: 3 });
     for (const name of dice.shuffled(['longer', 'shorter', 'later', 'equal'] as const))
       story.witness(name, (await stories[name]()) === true);

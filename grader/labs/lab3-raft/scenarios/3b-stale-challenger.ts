@@ -12,8 +12,8 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['starts-election'],
   witnesses: {
-    asked: 'a server without the last entries asked for votes, with no leader to be heard',
-    won: 'a server that had them was elected all the same',
+    asked: 'a server that lacked the latest entries requested votes while there was no leader',
+    won: 'a server that had those entries was still elected',
   },
   async run(story) {
     const { dice, nemesis, world } = story;

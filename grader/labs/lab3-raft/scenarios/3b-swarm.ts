@@ -21,7 +21,7 @@ export default defineScenario({
   cites: 'Raft, Figure 3',
   shape: 'swarm',
   witnesses: {
-    terms: 'servers spoke in two terms',
+    terms: 'servers sent messages in two different terms',
     applied: 'all servers applied ten commands',
   },
   async run(story) {

@@ -8,8 +8,9 @@ export default defineScenario({
   cites: 'Raft §5, Figure 2 (persistent state)',
   shape: 'story',
   witnesses: {
-    all: 'no server was up, three times, and each time something had been agreed on',
-    relived: 'each server applied the first command in four lives',
+    all: 'all servers were down at once three times, each time after committing a command',
+    relived:
+      'each server applied the first command, and applied it again after each of three restarts',
   },
   async run(story) {
     const { dice, nemesis, world } = story;
@@ -29,7 +30,7 @@ export default defineScenario({
       const last = await reachAgreement(story);
       agreed += last ? 1 : 0;
 
-      story.note('All crash, and come back one after another.');
+      story.note('All servers crash, and then restart one at a time.');
       story.crash(...dice.shuffled(ids));
       story.witness('all', story.serversUp().length === 0 && agreed === 3);
       await story.sleep(dice.between(20, 200));

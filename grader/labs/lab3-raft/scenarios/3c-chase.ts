@@ -12,13 +12,13 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: 'no committed command is lost, although crashes follow every kind of message and save.',
+  title: 'no committed command is lost, even if crashes follow every kind of message and save.',
   note: '14-raft-persistence#before-the-answer',
   shape: 'swarm',
   seeds: 10,
   extraRules: ['reports-status'],
   witnesses: {
-    leaders: 'two terms had a leader',
+    leaders: 'leaders were elected in two different terms',
     relived: 'a restarted server applied a command',
   },
   async run(story) {

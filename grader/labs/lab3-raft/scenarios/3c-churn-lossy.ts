@@ -11,8 +11,8 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 10,
   witnesses: {
-    both: 'a server crashed while another was cut off',
-    applied: 'a command was applied by a server that had crashed before',
+    both: 'one server crashed while another was partitioned',
+    applied: 'a restarted server applied a command',
   },
   async run(story) {
     const { dice, nemesis } = story;

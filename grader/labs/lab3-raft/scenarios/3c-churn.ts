@@ -9,9 +9,9 @@ export default defineScenario({
   note: '14-raft-persistence#a-new-life',
   shape: 'story',
   witnesses: {
-    lives: 'the servers led twelve lives',
+    lives: 'the servers started twelve times in total',
     leaders: 'three leaders crashed',
-    agreed: 'something was agreed on in between',
+    agreed: 'a command was committed between crashes',
   },
   async run(story) {
     const { dice } = story;

@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Raft §5.4.1',
   shape: 'story',
   witnesses: {
-    alone: 'three of five servers agreed on a command before they crashed',
-    taught: 'the other two have applied it',
+    alone: 'three of five servers committed a command before they crashed',
+    taught: 'the other two servers applied that command',
   },
   async run(story) {
     const { dice } = story;
@@ -19,13 +19,13 @@ export default defineScenario({
       const leader = (await story.waitForLeader()) ?? 'n1';
       const [a = '', b = '', c = '', d = ''] = dice.shuffled(story.otherServers(leader));
 
-      story.note('Two servers crash; the others agree on a command, and crash too.');
+      story.note('Two servers crash. The others commit a command, and then crash too.');
       story.crash(a, b);
       const last = await reachAgreement(story, 3);
       story.crash(leader, c, d);
       await story.sleep(dice.between(20, 100));
 
-      story.note('The two come back, who do not know it; then one that does.');
+      story.note('The two servers that lack the command restart, followed by one that has it.');
       story.restart(a, b);
       await story.sleep(dice.between(0, 700));
       const knows = dice.pick([leader, c, d]);

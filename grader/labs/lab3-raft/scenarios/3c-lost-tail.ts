@@ -14,8 +14,8 @@ export default defineScenario({
   cites: 'Raft §5.3, Figure 7',
   shape: 'story',
   witnesses: {
-    tail: 'a server crashed with commands on its disk that no other had',
-    gone: 'what stood there was replaced by what the others had agreed on meanwhile',
+    tail: 'a server crashed with commands on its disk that no other server had',
+    gone: 'those commands were replaced by the ones that the other servers had committed',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -24,7 +24,7 @@ export default defineScenario({
     const old = (await story.waitForLeader()) ?? 'n1';
     const [a = '', b = ''] = dice.shuffled(story.otherServers(old));
 
-    story.note('A leader takes commands that reach nobody, and crashes.');
+    story.note('A leader accepts commands that reach no other server, and crashes.');
     const lost = nemesis.drop(matchRequests('AppendEntries', { from: old }));
     let tail = 0;
     for (let n = dice.integer(1, 4); n > 0; n--) {
@@ -36,7 +36,9 @@ export default defineScenario({
     story.crash(old);
     lost.lift();
 
-    story.note('The others agree on something; one of them crashes; the old leader comes back.');
+    story.note(
+      'The others commit a command, and one of them crashes. Then the old leader restarts.',
+    );
     await reachAgreement(story, 2);
     const other = await reachAgreement(story, 2);
     story.crash(a);
@@ -47,7 +49,7 @@ export default defineScenario({
     const agreed = other !== undefined && story.isApplied(other.command, [old, b]);
     story.witness('gone', agreed && lastIndexOnDisk(story, old) >= tail);
 
-    story.note('All crash, and come back.');
+    story.note('All servers crash and restart.');
     story.crash(...story.serversUp());
     await agreeAfterCalm(story);
   },

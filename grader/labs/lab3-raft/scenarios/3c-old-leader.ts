@@ -11,8 +11,10 @@ export default defineScenario({
   cites: 'Raft §5.1; §5.6',
   shape: 'story',
   witnesses: {
-    slept: 'while a leader slept, the others elected another, crashed, and elected again',
-    woke: 'it woke with a command that it had been asked to take, and followed',
+    slept:
+      'the other servers elected a leader, crashed, and elected one again while the old ' +
+      'leader was paused',
+    woke: 'the old leader resumed with a pending proposal and followed the new leader',
   },
   async run(story) {
     const { dice, nemesis, world } = story;
@@ -24,13 +26,13 @@ export default defineScenario({
       const old = (await story.waitForLeader()) ?? 'n1';
       const others = dice.shuffled(story.otherServers(old));
 
-      story.note('The leader falls asleep with commands that it has just been asked to take.');
+      story.note('The leader is paused just as commands are proposed to it.');
       const asleep = nemesis.pause(old);
       const asked = Array.from({ length: dice.integer(1, 3) }, () => story.propose(old));
       const first = await story.waitForLeader({ above: story.leaderTerm(), among: others });
       await reachAgreement(story, 2);
 
-      story.note('The others crash, come back, and go on.');
+      story.note('The other servers crash, restart and continue.');
       story.crash(...others);
       await story.sleep(dice.between(20, 100));
       story.restart(...others);

@@ -12,8 +12,8 @@ export default defineScenario({
   seeds: 10,
   witnesses: {
     majority: 'a majority was down at once',
-    torn: 'a server crashed within a save',
-    applied: 'a server in its third life applied a command',
+    torn: 'a server crashed during a save',
+    applied: 'a server applied a command after its second restart',
   },
   async run(story) {
     const { dice, nemesis } = story;

@@ -12,13 +12,13 @@ const BUSY = 1500;
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: 'all servers apply the same commands in one order, whatever fails.',
+  title: 'all servers apply the same commands in the same order, under any mix of faults.',
   note: '13-raft-safety#leader-completeness',
   shape: 'swarm',
   seeds: 10,
   witnesses: {
-    crash: 'a server that had applied something crashed',
-    applied: 'the servers together applied thirty entries',
+    crash: 'a server crashed after applying a command',
+    applied: 'the servers applied thirty entries in total',
   },
   async run(story) {
     const { dice, nemesis } = story;

@@ -7,9 +7,9 @@ export default defineScenario({
   note: '14-raft-persistence#before-the-answer',
   shape: 'story',
   witnesses: {
-    old: 'a crash cut a save short, and the disk kept nothing of it',
-    new: 'a crash cut a save short, and the disk kept all of it',
-    leader: 'a leader crashed within a save',
+    old: 'a crash interrupted a save, and none of its data reached the disk',
+    new: 'a crash interrupted a save, but all of its data reached the disk',
+    leader: 'a leader crashed during a save',
   },
   async run(story) {
     const { dice, nemesis } = story;

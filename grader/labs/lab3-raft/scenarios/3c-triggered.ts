@@ -11,7 +11,7 @@ const BUSY = 1500;
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: 'a crash never undoes a vote or an entry that a server has confirmed.',
+  title: 'a crash never undoes a vote or an entry that a server has acknowledged.',
   note: '14-raft-persistence#before-the-answer',
   shape: 'swarm',
   witnesses: {

@@ -3,12 +3,12 @@ import { agreeAfterCalm, defineScenario, walkCluster } from '#kit/lab3';
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: 'logs become equal after any sequence of elections, partitions and restarts.',
+  title: 'logs converge after any sequence of elections, partitions and restarts.',
   note: '14-raft-persistence#the-log',
   shape: 'swarm',
   seeds: 20,
   witnesses: {
-    leaders: 'three chosen servers won their elections in one run',
+    leaders: 'three servers chosen by the scenario each won an election',
     relived: 'a restarted server applied a command',
   },
   async run(story) {

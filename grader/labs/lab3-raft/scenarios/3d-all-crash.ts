@@ -10,8 +10,8 @@ export default defineScenario({
   extraRules: ['log-is-trimmed'],
   options: { logEntries: 22 },
   witnesses: {
-    restored: 'the services of all three began a life with a snapshot, twice',
-    behind: 'a log had entries behind its snapshot when its server crashed',
+    restored: 'all three services were restored from snapshots after a restart, twice',
+    behind: 'a server crashed with log entries after its snapshot',
   },
   async run(story) {
     const { dice, world } = story;
@@ -27,7 +27,7 @@ export default defineScenario({
     const ids = story.startServers(3, { snapshotEvery: dice.integer(3, 8) });
     for (let round = 1; round <= 3; round++) {
       for (let n = dice.integer(8, 12); n > 0; n--) await reachAgreement(story);
-      story.note('All crash, and come back one after another.');
+      story.note('All servers crash, and then restart one at a time.');
       const logs = ids.map(
         (id) => world.cellsOnDisk(id)['log'] as { entries?: unknown[] } | undefined,
       );

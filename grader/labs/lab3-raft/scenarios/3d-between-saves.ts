@@ -50,9 +50,9 @@ export default defineScenario({
   cites: 'Raft §7',
   shape: 'story',
   witnesses: {
-    trimming: 'a server crashed at the first save for a snapshot of its own',
-    installing: 'a server crashed at the first save for a snapshot that it was given',
-    torn: 'such a save was cut short',
+    trimming: 'a server crashed at the first save for a snapshot that it had taken',
+    installing: 'a server crashed at the first save for a snapshot that it had received',
+    torn: 'a crash interrupted one of those saves',
   },
   async run(story) {
     const { dice, nemesis, world } = story;

@@ -12,13 +12,13 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['D3'],
   points: 1,
-  title: 'services reach the same state, although faults follow each snapshot.',
+  title: 'services reach the same state, even if a fault follows each snapshot.',
   note: '15-raft-snapshots#install',
   shape: 'swarm',
   seeds: 14,
   extraRules: ['thrifty-saves'],
   witnesses: {
-    leaders: 'two terms had a leader',
+    leaders: 'leaders were elected in two different terms',
     restored: 'a restarted service was restored from a snapshot',
   },
   async run(story) {

@@ -15,9 +15,10 @@ export default defineScenario({
   cites: 'Raft §7, Figure 12 (lastIncludedIndex, lastIncludedTerm)',
   shape: 'story',
   witnesses: {
-    edge: 'AppendEntries went on right behind the snapshots of its sender and its receiver',
-    vote: 'a vote was asked for by a server whose log was a snapshot and nothing else',
-    overlap: 'a copy of AppendEntries arrived whose entries the snapshot covered in part or whole',
+    edge: 'an AppendEntries started right after the snapshots of both its sender and its receiver',
+    vote: 'a server whose entire log was covered by its snapshot requested votes',
+    overlap:
+      'a duplicate AppendEntries arrived with entries that the snapshot partly or fully covered',
   },
   async run(story) {
     const { dice, nemesis, world } = story;
@@ -40,13 +41,13 @@ export default defineScenario({
       );
       for (let n = dice.integer(5, 7); n > 0; n--) await reachAgreement(story);
 
-      story.note('All take snapshots of all that there is, and go on behind them.');
+      story.note('All servers snapshot their entire logs, and then receive more commands.');
       await trim(ids);
       await reachAgreement(story);
       copies.release();
       await story.sleep(20);
 
-      story.note('All but the leader take snapshots, and another must lead.');
+      story.note('The followers take snapshots, and a different server has to become leader.');
       const leader = (await story.waitForLeader()) ?? 'n1';
       const others = story.otherServers(leader);
       await trim(others);
@@ -62,7 +63,9 @@ export default defineScenario({
       gone.end();
       world.declareCalm();
 
-      story.note('The leader of before takes one in a term in which nothing has been proposed.');
+      story.note(
+        'The previous leader takes a snapshot in a term in which nothing has been proposed.',
+      );
       await trim([leader]);
       await reachAgreement(story);
     }

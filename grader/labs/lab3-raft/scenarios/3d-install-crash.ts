@@ -8,8 +8,8 @@ export default defineScenario({
   cites: 'Raft §7',
   shape: 'story',
   witnesses: {
-    acknowledged: 'a server crashed in the instant in which it acknowledged a snapshot',
-    carried: 'its next life carried a majority on',
+    acknowledged: 'a server crashed just as it acknowledged a snapshot',
+    carried: 'the restarted server was part of a majority that committed more commands',
   },
   async run(story) {
     const { dice, world } = story;
@@ -25,7 +25,7 @@ export default defineScenario({
       await reachAgreement(story);
       const leader = (await story.waitForLeader()) ?? 'n1';
       const [away = '', other = ''] = dice.shuffled(story.otherServers(leader));
-      story.note(`${away} is down while the others go on; it crashes as it is given a snapshot.`);
+      story.note(`${away} misses commands while it is down, then crashes as a snapshot arrives.`);
       story.crash(away);
       for (let n = dice.integer(10, 16); n > 0; n--) await reachAgreement(story, 2);
       waiting = away;
@@ -36,7 +36,7 @@ export default defineScenario({
       world.declareCalm();
       if (dice.chance(0.5)) await reachAgreement(story);
 
-      story.note('With another it must go on alone.');
+      story.note('The restarted server and one other server must now make progress alone.');
       const gone = dice.pick([leader, other]);
       story.crash(gone);
       await story.sleep(dice.between(0, 100));

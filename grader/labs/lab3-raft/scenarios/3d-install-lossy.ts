@@ -16,8 +16,8 @@ export default defineScenario({
   note: '15-raft-snapshots#install',
   shape: 'swarm',
   witnesses: {
-    lost: 'an InstallSnapshot or the answer to one was lost',
-    installed: 'a server was restored from a snapshot that it was given, and applied more',
+    lost: 'an InstallSnapshot request or its reply was lost',
+    installed: 'a server restored a snapshot from its leader and then applied more entries',
   },
   async run(story) {
     const { dice, nemesis } = story;

@@ -18,8 +18,8 @@ export default defineScenario({
   extraRules: ['log-is-trimmed'],
   options: { logEntries: 38 },
   witnesses: {
-    installed: 'a server was given a snapshot, and applied what follows it, three times',
-    tail: 'a leader of before was given one, and its log reached beyond it',
+    installed: 'a server received a snapshot and applied the entries after it, three times',
+    tail: 'a former leader received a snapshot while its log extended beyond that snapshot',
   },
   async run(story) {
     const { dice, nemesis, world } = story;
@@ -37,7 +37,7 @@ export default defineScenario({
       await reachAgreement(story);
       const leader = (await story.waitForLeader()) ?? 'n1';
       const away = round === 2 ? leader : dice.pick(story.otherServers(leader));
-      story.note(`${away} is cut off; the others go on, and trim their logs.`);
+      story.note(`${away} is cut off; the others continue and trim their logs.`);
       const cut = nemesis.isolate(away);
       // A long tail, which nobody else has: it reaches beyond the snapshot that is to come.
       if (away === leader) for (let n = dice.integer(16, 18); n > 0; n--) void story.propose(away);

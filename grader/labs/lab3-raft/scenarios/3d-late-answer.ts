@@ -16,8 +16,8 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['snapshot-once'],
   witnesses: {
-    late: 'a leader heard that its snapshot had arrived when it had a later one, and still led',
-    caughtUp: 'the server that was given it caught up',
+    late: 'a leader got the reply for one snapshot after taking a newer one, and stayed leader',
+    caughtUp: 'the follower that received the snapshot caught up',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -31,7 +31,7 @@ export default defineScenario({
     const cut = nemesis.isolate(away);
     for (let n = dice.integer(8, 10); n > 0; n--) await reachAgreement(story, 2);
 
-    story.note(`${away} is given a snapshot. Its answer is held, and nothing more reaches it.`);
+    story.note(`${away} receives a snapshot. Its reply is delayed, and nothing more reaches it.`);
     const answer = nemesis.hold(matchReplies('InstallSnapshot', { from: away }));
     const more = nemesis.drop(matchRequests('InstallSnapshot', { to: away, skip: 1 }));
     cut.end();
@@ -40,7 +40,7 @@ export default defineScenario({
     const later = (): boolean => snapshotIndexOnDisk(story, leader) > given;
     for (let n = 0; n < 12 && !later(); n++) await reachAgreement(story, 2);
 
-    story.note('The leader has trimmed its log once more. Now the answer comes.');
+    story.note('The leader has trimmed its log again. Now the delayed reply arrives.');
     const stillLeads = story.isLeader(leader) && story.leaderTerm() === term;
     story.witness('late', answer.count > 0 && later() && stillLeads);
     answer.lift();

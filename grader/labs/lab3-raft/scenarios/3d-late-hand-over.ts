@@ -3,14 +3,14 @@ import { reachAgreement, agreeAfterCalm, defineScenario, snapshotIndexOnDisk } f
 export default defineScenario({
   steps: ['D1'],
   points: 1,
-  title: 'no harm is done if a service takes a snapshot late, or takes it twice.',
+  title: 'a late or repeated call to snapshot does no harm.',
   note: '15-raft-snapshots#trim',
   shape: 'story',
   extraRules: ['log-is-trimmed', 'thrifty-saves'],
   options: { logEntries: 50 },
   witnesses: {
-    behind: 'a snapshot reached a disk whose log had gone on behind it',
-    twice: 'a service took a snapshot when nothing had happened since its last',
+    behind: 'a server saved a snapshot when its log already had later entries',
+    twice: 'a service took a snapshot without having applied anything since its previous one',
   },
   async run(story) {
     const { dice } = story;

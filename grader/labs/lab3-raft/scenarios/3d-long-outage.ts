@@ -7,13 +7,13 @@ const HEARTBEAT_INTERVAL = 50;
 export default defineScenario({
   steps: ['D2'],
   points: 1,
-  title: 'a follower catches up after an outage that outlasts every call.',
+  title: 'a follower catches up after an outage longer than the RPC timeout.',
   note: '15-raft-snapshots#install',
   cites: 'Raft §7',
   shape: 'story',
   seeds: 2,
   extraRules: ['sends-heartbeats'],
-  witnesses: { caught: 'a follower that had been away for eight seconds applied all commands' },
+  witnesses: { caught: 'a follower that had been down for eight seconds applied all commands' },
   async run(story) {
     const { dice } = story;
     story.startServers(3, { snapshotEvery: dice.integer(5, 10) });
@@ -21,7 +21,7 @@ export default defineScenario({
     const leader = await story.waitForLeader();
     if (leader === undefined) return;
     const node = dice.pick(story.otherServers(leader));
-    story.note(`${node} is down, so calls with entries and with snapshots end without a reply.`);
+    story.note(`${node} is down, so AppendEntries and InstallSnapshot calls to it time out.`);
     await keepAway(story, { kind: 'crash', node }, 20_000, async () => {
       for (const count of [2, 12]) {
         proposeMany(story, leader, count);

@@ -9,8 +9,8 @@ export default defineScenario({
   cites: 'Raft §7',
   shape: 'story',
   witnesses: {
-    running: 'a copy of a snapshot reached a server that had applied more than it holds',
-    restarted: 'a copy of a snapshot reached the next life of the server that had been given it',
+    running: 'a duplicate snapshot reached a server that had already applied later entries',
+    restarted: 'a duplicate snapshot reached its original receiver after a restart',
   },
   async run(story) {
     const { dice, nemesis, world } = story;
@@ -19,7 +19,7 @@ export default defineScenario({
       await reachAgreement(story);
       const leader = (await story.waitForLeader()) ?? 'n1';
       const away = dice.pick(story.otherServers(leader));
-      story.note(`${away} is cut off, and given a snapshot when it is back.`);
+      story.note(`${away} is cut off, and receives a snapshot when it reconnects.`);
       const cut = nemesis.isolate(away);
       for (let n = dice.integer(9, 14); n > 0; n--) await reachAgreement(story, 2);
       // The first of each term: after a long absence, the server refuses the very first as stale.
@@ -39,7 +39,7 @@ export default defineScenario({
         story.restart(away);
         await story.sleep(dice.between(1, 5));
       }
-      story.note('A copy of the snapshot arrives.');
+      story.note('A duplicate of the snapshot arrives.');
       copy.release();
       const after = world.nodes.get(away)?.lifeCount;
       story.witness(name, copy.count > 0 && (before === after) === (name === 'running'));

@@ -9,21 +9,21 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['snapshot-when-needed'],
   witnesses: {
-    parted: 'behind the same snapshot, two servers had entries of different terms',
-    replaced: 'one of them came to lead, and the other took its entries',
+    parted: 'two servers had the same snapshot, followed by entries from different terms',
+    replaced: 'one of those servers became leader, and the other accepted its entries',
   },
   async run(story) {
     const { dice, nemesis, world } = story;
     const ids = story.startServers(3, { ballast: 20_000 });
     for (let n = dice.integer(5, 9); n > 0; n--) await reachAgreement(story);
     await story.sleep(120);
-    story.note('All take a snapshot of all that there is, and somebody else leads.');
+    story.note('All servers snapshot their entire logs, and a different server becomes leader.');
     for (const id of ids) await story.takeSnapshot(id);
     const covered = lastIndexOnDisk(story, 'n1');
     const old = dice.pick(story.otherServers((await story.waitForLeader()) ?? 'n1'));
     await story.makeLeader(old);
 
-    story.note(`${old} is cut off, and takes commands that nobody else hears of.`);
+    story.note(`${old} is cut off, and accepts commands that reach no other server.`);
     const term = story.leaderTerm();
     const cut = nemesis.isolate(old);
     for (let n = dice.integer(1, 4); n > 0; n--) await story.propose(old);

@@ -8,8 +8,9 @@ export default defineScenario({
   cites: 'Raft §7',
   shape: 'story',
   witnesses: {
-    found: 'a server crashed in a life in which it had saved no snapshot, with one on its disk',
-    short: 'a server crashed before anybody had been elected',
+    found:
+      'a server with a snapshot on disk crashed without having saved one since its last restart',
+    short: 'a server crashed before a leader had been elected',
   },
   async run(story) {
     const { dice, world } = story;
@@ -24,14 +25,14 @@ export default defineScenario({
     const ids = story.startServers(3);
     for (let n = dice.integer(6, 12); n > 0; n--) await reachAgreement(story);
     await story.sleep(100);
-    story.note('All take a snapshot. From now on nobody does.');
+    story.note('All servers take a snapshot. No more snapshots are taken after this.');
     for (const id of ids) await story.takeSnapshot(id);
     for (let round = 1; round <= 3; round++) {
       for (let n = dice.integer(0, 2); n > 0; n--) await reachAgreement(story);
       story.crash(...ids);
       await story.sleep(dice.between(10, 50));
       story.restart(...dice.shuffled(ids));
-      story.note('They crash again at once, and come back.');
+      story.note('The servers immediately crash and restart again.');
       await story.sleep(dice.between(1, 100));
       story.witness('short', story.leader() === undefined);
       story.crash(...ids);

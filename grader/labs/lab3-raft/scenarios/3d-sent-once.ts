@@ -8,8 +8,8 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['snapshot-once'],
   witnesses: {
-    sent: 'a snapshot of twenty kilobytes was sent to a server that had been away',
-    went: 'the server applied ten more commands behind it',
+    sent: 'a 20 KB snapshot was sent to a server that had fallen behind',
+    went: 'that server applied ten more commands after the snapshot',
   },
   async run(story) {
     const { dice, nemesis, world } = story;
@@ -26,7 +26,7 @@ export default defineScenario({
     world.declareCalm();
     await reachAgreement(story);
 
-    story.note('All is well: there is little to say for a while.');
+    story.note('There are no faults for a while, and little needs to be sent.');
     for (let n = 0; n < 10; n++) {
       const last = await reachAgreement(story);
       story.witness('went', n === 9 && last !== undefined);

@@ -11,8 +11,8 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 10,
   witnesses: {
-    torn: 'a server crashed within a save of a snapshot',
-    restored: 'a third life began with a snapshot',
+    torn: 'a server crashed while saving a snapshot',
+    restored: 'a server started from a snapshot after its second restart',
   },
   async run(story) {
     const { dice, nemesis } = story;

@@ -37,9 +37,9 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 100,
   witnesses: {
-    restored: 'a service was restored from a snapshot, and went on',
+    restored: 'a service was restored from a snapshot and then applied more entries',
     crash: 'a server crashed',
-    leaders: 'three chosen servers won their elections in one run',
+    leaders: 'three servers chosen by the scenario each won an election',
   },
   async run(story) {
     const restored = new Set<string>();

@@ -13,8 +13,8 @@ export default defineScenario({
   // What is overtaken is refused, and who backs off behind a trimmed log needs step D2.
   network: { ...reliableLink, latency: { kind: 'constant', value: 1 } },
   witnesses: {
-    trimmed: 'the disk of each server had a snapshot of the first thirty commands',
-    burst: 'a leader accepted twenty commands in one instant',
+    trimmed: 'every server saved a snapshot that covered the first thirty commands',
+    burst: 'a leader accepted twenty commands at the same instant',
   },
   async run(story) {
     const { dice } = story;

@@ -21,8 +21,10 @@ export default defineScenario({
     'pre-vote-changes-nothing',
   ],
   witnesses: {
-    asked: 'a server asked another that had an entry more, and nobody led',
-    next: 'the other came to lead',
+    asked:
+      'a server requested a pre-vote from a server with one more entry, while there was no ' +
+      'leader',
+    next: 'the server with the longer log became leader',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -32,7 +34,7 @@ export default defineScenario({
     const [behind = '', other = ''] = dice.shuffled(story.otherServers(leader));
     const cut = nemesis.isolate(behind);
     const last = await reachAgreement(story, 2);
-    story.note(`${leader} crashes. ${behind} lacks its last entry, and is the first to ask.`);
+    story.note(`${leader} crashes. ${behind} lacks its last entry, and requests pre-votes first.`);
     // With a fast clock it asks so often that the other never stands, if asking resets its timer.
     const clock = dice.chance(0.5) ? { node: other, rate: 0.3 } : { node: behind, rate: 4 };
     const skew = nemesis.beginFault({ kind: 'skew', ...clock });

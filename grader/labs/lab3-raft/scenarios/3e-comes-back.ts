@@ -23,14 +23,14 @@ async function electSlowly(story: RaftStory): Promise<void> {
 export default defineScenario({
   steps: ['E1'],
   points: 1,
-  title: 'a server that was cut off does not depose the leader.',
+  title: 'a server that returns from a partition does not depose the leader.',
   note: '23-raft-challenges#pre-vote',
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',
   extraRules: ['pre-vote-first', 'refuses-while-led', 'pre-vote-changes-nothing'],
   witnesses: {
-    away: 'a leader still led after a follower had been cut off for over a second',
-    next: 'another leader was elected after the first had crashed',
+    away: 'a leader stayed leader after a follower had been partitioned for over a second',
+    next: 'a new leader was elected after the first one crashed',
   },
   async run(story) {
     const { dice, nemesis } = story;
@@ -45,7 +45,7 @@ export default defineScenario({
     await story.sleep(dice.between(500, 1000));
     story.witness('away', story.isLeader(leader));
     story.note(
-      `${other} is cut off again, but misses no entry. It asks before a heartbeat arrives.`,
+      `${other} is cut off again, but misses no entry. Its pre-vote precedes the next heartbeat.`,
     );
     const unheard = nemesis.drop({ from: leader, to: other, kind: 'rpc' });
     const again = nemesis.isolate(other);

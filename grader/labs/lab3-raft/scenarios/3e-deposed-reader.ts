@@ -3,14 +3,14 @@ import { readFrom, defineScenario } from '#kit/lab3';
 export default defineScenario({
   steps: ['E3'],
   points: 2,
-  title: 'a deposed leader answers no reads, even if it believes that it leads.',
+  title: 'a deposed leader answers no reads, even if it believes that it is still the leader.',
   note: '23-raft-challenges#reads',
   cites: 'Ongaro, dissertation §6.4',
   shape: 'story',
   extraRules: ['read-is-fresh', 'read-ends', 'read-is-answered'],
   witnesses: {
-    behind: 'it was asked when others had committed without it',
-    answered: 'the leader of the majority answered',
+    behind: 'a deposed leader received a read after the other servers had committed without it',
+    answered: 'the leader of the majority answered a read',
   },
   async run(story) {
     const { dice, nemesis } = story;

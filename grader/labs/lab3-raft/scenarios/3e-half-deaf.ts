@@ -10,7 +10,9 @@ export default defineScenario({
   extraRules: ['pre-vote-first', 'refuses-while-led', 'pre-vote-changes-nothing', 'few-messages'],
   // Five times what the heartbeats need: a server asks once in a timeout, not without a pause.
   options: { messages: 2500 },
-  witnesses: { deaf: 'a leader still led after a follower had heard nothing for over a second' },
+  witnesses: {
+    deaf: 'a leader stayed leader after a follower had received nothing for over a second',
+  },
   async run(story) {
     const { dice, nemesis } = story;
     story.startServers(5, { preVote: true });

@@ -17,7 +17,7 @@ const BUSY = 2500;
 export default defineScenario({
   steps: ['E4'],
   points: 1,
-  title: 'any two majorities share a server, although faults follow each membership change.',
+  title: 'any two majorities overlap, even if a fault follows each membership change.',
   note: '16-membership#one-at-a-time',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'swarm',
@@ -32,8 +32,8 @@ export default defineScenario({
   // Leaders leave, and those who have left are not heard.
   ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
   witnesses: {
-    leaders: 'two terms had a leader',
-    changed: 'after all faults, the configuration was changed to servers that were drawn',
+    leaders: 'leaders were elected in two different terms',
+    changed: 'the configuration was changed to a random set of servers after the faults ended',
   },
   async run(story) {
     const { dice } = story;

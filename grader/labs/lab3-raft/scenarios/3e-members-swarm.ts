@@ -20,7 +20,7 @@ async function stopOne(story: RaftStory): Promise<void> {
 export default defineScenario({
   steps: ['E4'],
   points: 1,
-  title: 'membership changes lose no committed command, whatever fails.',
+  title: 'membership changes lose no committed command, under any mix of faults.',
   note: '16-membership#one-at-a-time',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'swarm',
@@ -29,8 +29,8 @@ export default defineScenario({
   ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
   witnesses: {
     again: 'a change was accepted after a second leader had been elected',
-    left: 'a leader was taken away',
-    settled: 'after all that, the configuration was changed to four servers that were drawn',
+    left: 'a leader was removed from the configuration',
+    settled: 'the configuration was finally changed to four randomly chosen servers',
   },
   async run(story) {
     const { dice, nemesis } = story;

@@ -23,7 +23,9 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §6.4',
   shape: 'story',
   extraRules: ['read-is-fresh', 'read-ends', 'read-is-answered'],
-  witnesses: { unaware: 'a new leader was asked when it had not applied what was committed' },
+  witnesses: {
+    unaware: 'a new leader received a read before it had applied all committed entries',
+  },
   async run(story) {
     const { dice, nemesis } = story;
     story.startServers(3);

@@ -10,7 +10,9 @@ export default defineScenario({
   extraRules: ['read-is-fresh', 'read-is-confirmed', 'read-ends'],
   ignoredRules: RULES_OF_FIXED_CLUSTERS,
   witnesses: {
-    moved: 'a leader that heard one of four others was read, when they had committed without it',
+    moved:
+      'a leader that could reach only one of four followers received a read after the ' +
+      'others had committed without it',
   },
   async run(story) {
     const { dice, nemesis } = story;

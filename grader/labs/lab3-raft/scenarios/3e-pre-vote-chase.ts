@@ -13,13 +13,13 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['E1'],
   points: 1,
-  title: 'servers that ask for pre-votes elect a leader, although faults follow each request.',
+  title: 'servers that use pre-vote elect a leader, even if a fault follows each request.',
   note: '23-raft-challenges#pre-vote',
   shape: 'swarm',
   seeds: 10,
   extraRules: RULES_OF_PRE_VOTES,
   witnesses: {
-    leaders: 'two terms had a leader',
+    leaders: 'leaders were elected in two different terms',
   },
   async run(story) {
     const { dice } = story;

@@ -14,13 +14,13 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['E3'],
   points: 1,
-  title: 'no read is stale, although each leader is read when it is cut off.',
+  title: 'no read is stale, even if each leader receives a read while it is partitioned.',
   note: '23-raft-challenges#reads',
   shape: 'swarm',
   seeds: 10,
   extraRules: ['read-is-fresh', 'read-is-confirmed', 'read-ends', 'read-is-answered'],
   witnesses: {
-    leaders: 'two terms had a leader',
+    leaders: 'leaders were elected in two different terms',
     read: 'a read was answered after a second leader had been elected',
   },
   async run(story) {

@@ -18,7 +18,7 @@ export default defineScenario({
     if (old === undefined) return;
     const others = story.otherServers(old);
     const term = story.leaderTerm();
-    story.note(`${old} asks for confirmations, and is cut off. The replies are very late.`);
+    story.note(`${old} starts to confirm a read, and is cut off. The replies are very late.`);
     // The first read must still be open later, so the others time out early.
     const fast = others.map((node) => nemesis.beginFault({ kind: 'skew', node, rate: 4 }));
     const replies = nemesis.hold({ to: old, kind: 'rpc-reply' });

@@ -8,14 +8,16 @@ import {
 export default defineScenario({
   steps: ['E4'],
   points: 1,
-  title: 'a server votes for a new member of which it has never heard.',
+  title: "a server votes for a new member that it doesn't know about yet.",
   note: '16-membership#newcomers-and-those-who-leave',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'story',
   seeds: 4,
   extraRules: RULES_OF_MEMBERSHIP,
   ignoredRules: RULES_OF_FIXED_CLUSTERS,
-  witnesses: { led: 'a newcomer led, with the vote of a server that had missed both changes' },
+  witnesses: {
+    led: 'a new member was elected with the vote of a server that had missed both changes',
+  },
   async run(story) {
     const { dice, nemesis } = story;
     const all = story.startServers(5, { members: 3, preVote: true });
@@ -27,7 +29,9 @@ export default defineScenario({
     const last = await story.proposeToLeader();
     const newcomers = all.slice(3);
     await story.until(() => last !== undefined && story.isApplied(last.index, newcomers), 1000);
-    story.note(`${leader} and ${other} stay down. Only a newcomer can win, and it needs ${away}.`);
+    story.note(
+      `${leader} and ${other} stay down. Only a new member can win, and it needs ${away}.`,
+    );
     for (const node of [leader, other]) story.world.beginFault({ kind: 'crash', node });
     nemesis.endAllFaults();
     story.witness('led', (await story.waitForLeader({ among: newcomers })) !== undefined);

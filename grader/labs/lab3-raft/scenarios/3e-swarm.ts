@@ -12,7 +12,7 @@ const BUSY = 1500;
 export default defineScenario({
   steps: ['E3'],
   points: 3,
-  title: 'reads, pre-votes and leadership transfers stay correct, whatever fails.',
+  title: 'reads, pre-votes and leadership transfers stay correct under any mix of faults.',
   note: '23-raft-challenges#reads',
   shape: 'swarm',
   seeds: 10,
@@ -28,7 +28,7 @@ export default defineScenario({
   ignoredRules: ['steady-leader'],
   witnesses: {
     read: 'a read was answered after a second leader had been elected',
-    handed: 'a hand-over was asked of a leader',
+    handed: 'a leader was asked to transfer leadership',
   },
   async run(story) {
     const { dice, nemesis } = story;

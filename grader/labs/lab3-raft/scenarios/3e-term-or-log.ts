@@ -3,7 +3,7 @@ import { defineScenario, hasCommandOnDisk, RULES_OF_PRE_VOTES } from '#kit/lab3'
 export default defineScenario({
   steps: ['E1'],
   points: 1,
-  title: 'a server with the newer term and one with the longer log elect a leader.',
+  title: 'two servers elect a leader even if one has the newer term and the other the longer log.',
   note: '23-raft-challenges#pre-vote',
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',

@@ -13,7 +13,7 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['E2'],
   points: 1,
-  title: 'a cluster keeps accepting commands, although faults follow each leadership transfer.',
+  title: 'a cluster keeps accepting commands, even if a fault follows each leadership transfer.',
   note: '23-raft-challenges#leadership-transfer',
   shape: 'swarm',
   seeds: 10,
@@ -21,7 +21,7 @@ export default defineScenario({
   // Leaders leave when they are asked to.
   ignoredRules: ['steady-leader'],
   witnesses: {
-    leaders: 'two terms had a leader',
+    leaders: 'leaders were elected in two different terms',
   },
   async run(story) {
     const { dice } = story;

@@ -10,8 +10,10 @@ export default defineScenario({
   extraRules: ['one-change-at-a-time', 'own-term-first', 'counts-by-newest'],
   ignoredRules: RULES_OF_FIXED_CLUSTERS,
   witnesses: {
-    asked: 'two leaders were asked for different changes of the same configuration',
-    back: 'the first of them, or the server that it had added, led by votes of its configuration',
+    asked: 'two leaders were asked to make different changes to the same configuration',
+    back:
+      'the first leader, or the server that it had added, was elected under the first ' +
+      "leader's configuration",
   },
   async run(story) {
     const { dice, nemesis } = story;

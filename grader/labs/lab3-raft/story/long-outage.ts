@@ -9,7 +9,7 @@ const LONGER_THAN_A_CALL: Millis = 7500;
 /** All servers stand still, so every call without a reply ends. This costs almost no events. */
 export async function outlastTimeouts(story: RaftStory): Promise<void> {
   const lasting = drawDuration(story.dice, LONGER_THAN_A_CALL, 180_000);
-  story.note(`All servers stand still for ${Math.round(lasting / 1000)} s.`);
+  story.note(`All servers are paused for ${Math.round(lasting / 1000)} s.`);
   for (const node of story.serverIds)
     story.nemesis.beginFault({ kind: 'pause', node }, { for: lasting });
   await story.sleep(lasting + story.dice.between(1, 300));
