@@ -1,6 +1,6 @@
 /**
- * The decisions of Figures 2 and 13, in one table. The server looks them up here, so you can
- * replace one by a wrong one, and see what it breaks.
+ * The decision functions of Figures 2 and 13, in one table. The server calls them through this
+ * table, so you can swap in a wrong version and see what breaks.
  */
 import { besideSnapshot, isNewSnapshot } from './snapshots.ts';
 import {

@@ -1,8 +1,8 @@
-/** Which candidate gets a vote, and how many votes make a leader: decisions only. */
+/** Pure functions that decide when to grant a vote and when an election is won. */
 import type { NodeId } from '#harness';
 import type { Index, RequestVoteArgs, Term } from '../../labs/lab3-raft/types.ts';
 
-/** The last entry of a log. Voters compare nothing else. */
+/** The index and term of a log's last entry. Voters compare logs by these two values. */
 export type LogEnd = { lastLogIndex: Index; lastLogTerm: Term };
 
 /** A voter's term and vote, after it has adopted the candidate's term. */
