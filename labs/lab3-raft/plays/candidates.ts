@@ -39,7 +39,7 @@ function lateCandidate(env: RaftEnv): void {
 }
 // #endregion late
 
-/** Starts one election, in term 2, and votes only for itself. */
+/** Starts one election in term 2, and votes only for itself. */
 function rival(env: RaftEnv, after: Millis): void {
   const no: RequestVoteReply = { term: 2, voteGranted: false };
   env.spawn('campaign', async () => {
@@ -56,10 +56,12 @@ const lateVote = definePlay({
   step: 'A1',
   program,
   opening:
-    'n1 starts an election in term 1. Its request to n3 is lost, and the yes of n2 is late. Then ' +
-    'n3 starts an election in term 2, and wins it with the vote of n2. Then n1 starts an ' +
-    'election in term 2, too.',
-  question: 'n2 refuses n1 in term 2. Now the late yes of n2 for term 1 arrives. What does n1 do?',
+    'n1 starts an election in term 1. Its request to n3 is lost, and n2’s vote is ' +
+    'delayed. Then n3 starts an election in term 2 and wins it with n2’s vote. Finally, ' +
+    'n1 also starts an election in term 2.',
+  question:
+    'n2 refuses to vote for n1 in term 2. Now n2’s delayed vote from term 1 arrives. What ' +
+    'does n1 do?',
   choices: [
     'It becomes a second leader of term 2',
     'It ignores the vote',
@@ -71,9 +73,9 @@ const lateVote = definePlay({
     ({ voteGranted }, node) => voteGranted && node === 'n1',
   ),
   answer:
-    'It becomes a second leader of term 2. While n1 was waiting for the reply, it became a ' +
-    'candidate in another term, and the line after its await does not check that. n2 has voted ' +
-    'once in each term, as it should.',
+    'n1 becomes a second leader of term 2. While it was waiting for the reply, it became ' +
+    'a candidate in a new term, and the code after its await doesn’t check for that. n2 ' +
+    'behaved correctly: it voted once in each term.',
   async run(story) {
     startProgram(story, 'n1', lateCandidate);
     startProgram(story, 'n2', forgetfulVoter);

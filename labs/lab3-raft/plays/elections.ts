@@ -7,8 +7,9 @@ const election = definePlay({
   id: 'election',
   step: 'A2',
   opening:
-    'Three servers start. None of them leads yet, and nobody tells them which server should lead.',
-  question: 'One server has asked for votes. Which of the next arrows makes it the leader?',
+    'Three servers start. None of them is the leader yet, and none has been chosen in ' +
+    'advance.',
+  question: 'One server has requested votes. Which of the next messages makes it the leader?',
   choices: [
     'The first vote that comes back',
     'The second vote that comes back',
@@ -31,8 +32,9 @@ const election = definePlay({
 const leaderCrash = definePlay({
   id: 'leader-crash',
   step: 'A2',
-  opening: 'One of three servers leads. Then it crashes, and stays down.',
-  question: 'How long will there be no leader? And will the others notice the crash?',
+  opening: 'One of three servers is the leader. It crashes and stays down.',
+  question:
+    'How long will the cluster be without a leader? Will the other servers notice the crash?',
   choices: [
     'Not at all: the others notice the crash',
     'About 300 to 500 ms, until a timer expires',
@@ -42,9 +44,9 @@ const leaderCrash = definePlay({
   isDecisive: isNote('The leader has crashed'),
   focus: { hide: ['save', 'deliver'] },
   answer:
-    'Each of the two followers has drawn an election timeout of 250 to 500 ms. The follower ' +
-    'whose timeout ends first asks for a vote, and gets it after a round trip and a save. ' +
-    'Neither of the two has noticed a crash. They have noticed silence.',
+    'Each follower has picked a random election timeout of 250 to 500 ms. The one whose ' +
+    'timeout expires first requests a vote, and gets it after a round trip and a save. ' +
+    'Neither follower detects the crash itself, only the missing heartbeats.',
   async run(story) {
     story.startServers(3);
     const leader = (await story.waitForLeader()) ?? 'n1';
@@ -63,17 +65,17 @@ const splitVote = definePlay({
   id: 'split-vote',
   step: 'A2',
   opening:
-    'n3 is down, so n1 and n2 need each other’s vote. The network holds back their first ' +
-    'requests until both have asked.',
+    'n3 is down, so n1 and n2 need each other’s vote. The network delays their first ' +
+    'requests until both have become candidates.',
   question: 'Each has asked the other for its vote in term 1. Who will lead term 1?',
   choices: ['n1', 'n2', 'Nobody'],
   correct: 'Nobody',
   isDecisive: (event) => event.type === 'deliver',
   focus: { hide: ['save', (event) => event.type === 'send' && event.to === 'n3'] },
   answer:
-    'Nobody. Each has voted for itself, and a server has only one vote in a term. Term 1 ends ' +
-    'without a leader, which does no harm. Both draw a new timeout. The server with the shorter ' +
-    'timeout asks first, in term 2.',
+    'Nobody. Each server has voted for itself, and has only one vote per term. Term 1 ' +
+    'ends without a leader, which is harmless. Both servers pick a new random timeout, ' +
+    'and the one with the shorter timeout requests votes first in term 2.',
   async run(story) {
     story.startServers(3);
     story.crash('n3');
@@ -108,9 +110,9 @@ const oneTimeout = definePlay({
   isDecisive: isReplyReceived('RequestVote'),
   focus: { hide: ['save', 'deliver'] },
   answer:
-    'Nobody leads either term. All three started at the same moment, and equal timeouts keep ' +
-    'them together. On a real network, the delays vary, and would separate them at some point. ' +
-    'Nothing in this program does.',
+    'Nobody leads either term. All three servers started at the same moment, and equal ' +
+    'timeouts keep them in lockstep. On a real network, varying delays would eventually ' +
+    'break the tie, but nothing in this program does.',
   async run(story) {
     story.startServers(3);
     await story.sleep(520);
@@ -121,9 +123,11 @@ const oldLeader = definePlay({
   id: 'old-leader',
   step: 'A3',
   opening:
-    'One of three servers leads term 1. Then it stands still for a while, and all messages to it ' +
-    'are lost. That is not a crash: when it wakes up, it continues where it was.',
-  question: 'It wakes up, and believes that it leads. What will its first heartbeat do?',
+    'One of three servers is the leader of term 1. It is paused for a while, and all ' +
+    'messages to it are lost. Unlike after a crash, it then resumes where it left off.',
+  question:
+    'The old leader resumes, believing that it is still the leader. What happens to its ' +
+    'first heartbeat?',
   choices: [
     'The others follow it again',
     'They refuse it, and it learns that it no longer leads',
@@ -133,9 +137,9 @@ const oldLeader = definePlay({
   isDecisive: (event) => event.type === 'resume',
   focus: { from: ({ type }) => type === 'pause', hide: ['save'] },
   answer:
-    'The others refuse it, and their replies contain the newer term. So the old leader learns ' +
-    'that it has been deposed, and becomes a follower. It does not need to know how long it was ' +
-    'away: the number of the term is enough.',
+    'The other servers reject the heartbeat, and their replies carry the newer term. The ' +
+    'old leader learns that it has been deposed, and becomes a follower. It doesn’t need ' +
+    'to know how long it was paused: the term number is enough.',
   async run(story) {
     story.startServers(3);
     const leader = (await story.waitForLeader()) ?? 'n1';

@@ -1,4 +1,4 @@
-/** Note 13: Figure 8 of the paper. You are the network, and try to lose a committed entry. */
+/** Note 13: Figure 8 of the paper. Control the network and try to lose a committed entry. */
 import type { NodeId } from '#harness';
 import type { Play } from '#kit';
 import { matchRequests, type RaftStory } from '#kit/lab3';
@@ -25,12 +25,12 @@ const SCENES: readonly Scene[] = [
 ];
 // #endregion scenes
 
-/** ms in which a leader sends all that it has, and receives the replies. */
+/** Time in ms for a leader to send all its entries and receive the replies. */
 const REPLICATION = 60 + 4 * ONE_WAY_LATENCY;
-/** ms in which a server has to become leader. */
+/** Time in ms that a server has to become leader. */
 const PATIENCE = 4000;
 
-/** The clocks of its rivals are slow, and their requests for votes are lost. */
+/** Favors one candidate: its rivals' clocks run slow, and their vote requests are lost. */
 async function makeLeader(story: RaftStory, { leads, awake }: Scene): Promise<boolean> {
   const rivals = awake.filter((id) => id !== leads);
   const slow = rivals.map((node) => story.nemesis.beginFault({ kind: 'skew', node, rate: 0.2 }));
@@ -76,7 +76,7 @@ async function playScenes(story: RaftStory): Promise<void> {
   await story.sleep(REPLICATION);
 }
 
-/** Figure 8 is about what is on the disks, and what is applied. */
+/** Shows only what matters for Figure 8: saved logs and applied commands. */
 const DISKS: Play['focus'] = {
   hide: ['send', 'save', 'fault', 'pause', 'resume', 'invoke', 'return'],
 };
@@ -85,12 +85,12 @@ const figure8 = definePlay({
   id: 'figure-8',
   step: 'B3',
   opening:
-    'Four scenes. In each, one of the three servers stands still. (a) n1 leads, and takes black. ' +
-    '(b) n3 leads, and takes white. (c) n1 leads again, and black reaches n2. (d) n3 leads ' +
-    'again.',
+    'This play has four scenes, and one of the three servers is paused in each. (a) n1 ' +
+    'leads and accepts the command black. (b) n3 leads and accepts white. (c) n1 leads ' +
+    'again, and black reaches n2. (d) n3 leads again.',
   question:
-    'Black is on two of three disks, and the leader knows it. Is black committed? And what can ' +
-    'n3 do to black in (d)?',
+    'The entry black is on two of three disks, and the leader knows it. Is black ' +
+    'committed? What can n3 do to it in (d)?',
   choices: [
     'It is committed, and n3 has to keep it',
     'It is not committed, and n3 can replace it',
@@ -100,10 +100,10 @@ const figure8 = definePlay({
   isDecisive: (event) => event.type === 'note' && event.text.startsWith('(c)'),
   focus: DISKS,
   answer:
-    'It is not committed, so n1 must not apply it: black is of an earlier term, and n1 may ' +
-    'count copies only for entries of its current term. In (d), n2 votes for n3, because white ' +
-    'has a later term than black. So n3 wins, and replaces black. Now change SCENES in ' +
-    'plays/figure-8.ts, and try to lose an entry that was applied.',
+    'The entry is not committed, so n1 must not apply it: black is from an earlier term, ' +
+    'and n1 may count replicas only for entries from its current term. In (d), n2 votes ' +
+    'for n3 because white has a later term than black, so n3 wins and overwrites black. ' +
+    'Now edit SCENES in plays/figure-8.ts and try to lose an entry that was applied.',
   run: (story) => playScenes(story),
 });
 
@@ -111,19 +111,22 @@ const figure8Misread = definePlay({
   id: 'figure-8-misread',
   step: 'B3',
   misreading: 'rl-01-counts-replicas-of-old-terms',
-  // They would end the run in (c), where the mistake is made. Its consequence comes in (d).
+  // These rules would stop the run at the mistake in (c), before its consequence in (d).
   ignoredRules: ['commit-own-term', 'leader-completeness', 'apply-committed', 'commit-majority'],
   opening:
-    'The four scenes once more. But in this program, a leader commits every entry that a ' +
-    'majority has, even one of an earlier term.',
-  question: 'Black is on two of three disks, and n1 has applied it. What will n3 apply at index 1?',
+    'These are the same four scenes as in figure-8, but here a leader commits every entry ' +
+    'that a majority has, even one from an earlier term.',
+  question:
+    'The entry black is on two of three disks, and n1 has applied it. What will n3 apply ' +
+    'at index 1?',
   choices: ['Black', 'White', 'Nothing'],
   correct: 'White',
   isDecisive: (event) => event.type === 'note' && event.text.startsWith('(c)'),
   focus: DISKS,
   answer:
-    'White. Now two services differ for ever, and each has applied an entry that was on a ' +
-    'majority of the servers. The client that proposed black was told that it had succeeded.',
+    'White. Two services have now diverged permanently, although each applied an entry ' +
+    'that was on a majority of the servers. The client that proposed black was told that ' +
+    'it had succeeded.',
   run: (story) => playScenes(story),
 });
 

@@ -1,6 +1,6 @@
 /**
- * Followers with one mistake each, and a leader that only sends a list of messages. None of them is
- * a complete Raft, so only the rules that a play names are checked.
+ * Followers with one mistake each, and a leader that sends a fixed list of messages. None is a
+ * complete Raft, so only the rules that a play lists are checked.
  */
 import type { Millis } from '#harness';
 import type { Play } from '#kit';
@@ -90,9 +90,9 @@ const lateAppend = definePlay({
   extraRules: ['truncate-on-conflict'],
   program,
   opening:
-    'n1 leads. It sends x1, and then x1 and x2 together. The first message arrives after the ' +
-    'second. n2 keeps its log up to prevLogIndex, and replaces everything after it with the new ' +
-    'entries.',
+    'The leader, n1, sends x1, and then x1 and x2 together. The first message arrives ' +
+    'after the second. n2 keeps its log up to prevLogIndex, and replaces everything after ' +
+    'that with the new entries.',
   question: 'n2 has acknowledged two entries. What will its log contain after the late message?',
   choices: ['One entry is left', 'Two entries are left', 'It becomes empty'],
   correct: 'One entry is left',
@@ -100,9 +100,9 @@ const lateAppend = definePlay({
     event.type === 'deliver' &&
     matchAppendOf(1).where?.(event.message, event.from, event.node) === true,
   answer:
-    'One entry is left. But n2 had acknowledged x2, so n1 may have committed it, and told a ' +
-    'client. The late message does not say that there is no x2. It says that x1 is the first ' +
-    'entry, which is true, and n2 knew it already.',
+    'One entry is left. But n2 had acknowledged x2, so n1 may have committed it and told ' +
+    'a client. The late message only says that x1 is the first entry, which n2 already ' +
+    'knew. It doesn’t say that x2 should be removed.',
   async run(story) {
     startPair(story, cuttingFollower, ['x1', 'x2']);
     story.nemesis.delay(matchAppendOf(1), 4 * ONE_WAY_LATENCY);
@@ -115,9 +115,9 @@ const tooEarly = definePlay({
   step: 'A1',
   program,
   opening:
-    'n1 leads, and sends x1. n2 replies immediately, and wants to save 3 ms later. But after 2 ' +
-    'ms it crashes.',
-  question: 'n2 restarts. Does n1 count n2 as a server that has x1? And is x1 in the log of n2?',
+    'The leader, n1, sends x1. n2 replies immediately and plans to save 3 ms later, but ' +
+    'crashes after 2 ms.',
+  question: 'n2 restarts. Does n1 count n2 as a server that has x1? Is x1 in n2’s log?',
   choices: [
     'n1 counts n2, and x1 is there',
     'n1 counts n2, but x1 is not there',
@@ -126,8 +126,8 @@ const tooEarly = definePlay({
   correct: 'n1 counts n2, but x1 is not there',
   isDecisive: (event) => event.type === 'start' && event.life === 2,
   answer:
-    'n1 counts n2: that makes two of three, so n1 believes that x1 is committed. But the disk of ' +
-    'n2 is empty. If n1 is lost now, n2 and n3 elect a leader that does not have x1.',
+    'n1 counts n2, which makes two of three, so n1 believes that x1 is committed. But ' +
+    'n2’s disk is empty. If n1 fails now, n2 and n3 elect a leader that doesn’t have x1.',
   async run(story) {
     startPair(story, earlyFollower, ['x1']);
     story.nemesis.beginFaultWhen(

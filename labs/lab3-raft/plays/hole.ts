@@ -27,16 +27,16 @@ const hole = definePlay({
   step: 'A1',
   program: 'the program of plays/hole.ts',
   opening:
-    'n1 has x1, x2 and x3 in its log, and a snapshot of the state after x2. It saves the shorter ' +
-    'log first, and then the snapshot. It crashes between the two saves.',
+    'n1 has x1, x2 and x3 in its log, and a snapshot of the state after x2. It saves the ' +
+    'trimmed log first and the snapshot second, and crashes between the two saves.',
   question: 'What will n1 find on its disk when it restarts?',
   choices: ['x3, and no snapshot', 'All three entries', 'The snapshot, and x3'],
   correct: 'x3, and no snapshot',
   isDecisive: (event) => event.type === 'start' && event.life === 2,
   answer:
-    'A log that begins with x3, and no snapshot. x1 and x2 are lost, and so is everything that ' +
-    'they did. If n1 had saved the snapshot first, it would find a snapshot and a log that is ' +
-    'too long. It could fix that by itself.',
+    'n1 finds a log that starts with x3, and no snapshot. x1 and x2 are lost, along with ' +
+    'their effects. If n1 had saved the snapshot first, it would find a snapshot and an ' +
+    'untrimmed log, which it could repair by itself.',
   async run(story) {
     startProgram(story, 'n1', trimmer);
     story.nemesis.crashAtEndOfSave('n1', 10);

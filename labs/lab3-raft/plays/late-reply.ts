@@ -1,10 +1,10 @@
-/** Note 13: a reply that is older than two elections. */
+/** Note 13: a reply that is delayed across two elections. */
 import type { NodeId } from '#harness';
 import type { Play } from '#kit';
 import { matchReplies, matchRequests, type RaftStory } from '#kit/lab3';
 import { definePlay } from './define.ts';
 
-/** The leader takes commands, and only one other server receives them. */
+/** The leader accepts commands, and only one other server receives them. */
 async function replicateToOne(
   story: RaftStory,
   leader: NodeId,
@@ -25,21 +25,21 @@ const lateReply = definePlay({
   id: 'late-reply',
   step: 'B3',
   misreading: 'rl-14-success-of-an-old-term',
-  // They would end the run where the mistake is made. Its consequence comes later.
+  // These rules would stop the run at the mistake, before its consequence shows.
   ignoredRules: ['names-own-entry', 'commit-majority', 'apply-committed', 'leader-completeness'],
   opening:
-    'n1 leads, and takes x1 and x2. Only n2 receives them, and its reply is slow. n3 leads next, ' +
-    'and its entry y replaces x1 and x2. Then n1 leads again, and takes z, entry 2. Only n4 ' +
-    'receives it. Now the slow reply arrives.',
-  question: 'The reply says that n2 has two entries. On how many of the five servers is z?',
+    'n1 leads and accepts x1 and x2. Only n2 receives them, and its reply is delayed. n3 ' +
+    'leads next, and its entry y replaces x1 and x2. Then n1 leads again and appends z at ' +
+    'index 2. Only n4 receives z. Now the delayed reply arrives.',
+  question: 'The reply says that n2 has two entries. How many of the five servers have z?',
   choices: ['One', 'Two', 'Three'],
   correct: 'Two',
   isDecisive: (event) => event.type === 'note' && event.text.startsWith('The slow reply'),
   answer:
-    'On two, but n1 counts three, and applies z. n1 compares the term of the reply with the term ' +
-    'of its request, and both are 1. But n1 leads a later term now, and the entries that n2 ' +
-    'acknowledged are gone. The next leader has never received z: its entry 2 is w, and two ' +
-    'services differ for ever.',
+    'Two servers have z, but n1 counts three and applies it. n1 only compares the reply’s ' +
+    'term with its request’s term, and both are 1. But n1 is now the leader of a later ' +
+    'term, and the entries that n2 acknowledged are gone. The next leader never received ' +
+    'z and puts w at index 2, so two services diverge permanently.',
   async run(story) {
     const { nemesis } = story;
     story.startServers(5);

@@ -1,4 +1,4 @@
-/** Note 21: Raft trusts its members. One of these does not deserve it. */
+/** Note 21: Raft trusts its members, so one malicious server can break it. */
 import type { NodeId } from '#harness';
 import type { Play } from '#kit';
 import type { RaftStory } from '#kit/lab3';
@@ -13,7 +13,7 @@ function liar(env: RaftEnv): void {
 }
 // #endregion liar
 
-/** Waits until a server sends a heartbeat. That another one leads, too, does not matter. */
+/** Waits until a server sends a heartbeat, even if there is a second leader. */
 async function waitUntilLeading(story: RaftStory, id: NodeId): Promise<void> {
   const isHeartbeat = isRequest('AppendEntries', (_args, node) => node === id);
   let leads = false;
@@ -24,7 +24,7 @@ async function waitUntilLeading(story: RaftStory, id: NodeId): Promise<void> {
 const lyingMember = definePlay({
   id: 'liar',
   step: 'B3',
-  // n3 breaks all of these. The question is what becomes of the others.
+  // n3 violates all of these rules. The play shows the effect on the other servers.
   ignoredRules: [
     'one-vote',
     'term-durable',
@@ -35,8 +35,8 @@ const lyingMember = definePlay({
     'consistency-check',
   ],
   opening:
-    'n1 and n2 run a correct Raft, but a partition separates them. Both can reach n3. ' +
-    'Somebody has broken into n3, and now it says yes to everybody.',
+    'n1 and n2 run a correct Raft, but a partition separates them. Both can reach n3, ' +
+    'which has been compromised and now grants every request.',
   question:
     'One of the two correct servers leads, and has applied x1 at index 1. Now the other one ' +
     'leads, too, and has received y1. What does it do with y1?',
@@ -45,9 +45,9 @@ const lyingMember = definePlay({
   isDecisive: isApplied('y1'),
   focus: { hide: ['save', 'durable', 'deliver', 'return', 'fault'] },
   answer:
-    'It applies y1 at index 1, because n3 has said that y1 is on its disk. Two correct servers ' +
-    'now have different commands in the same place. The rule blames the second server, although ' +
-    'it has done everything that Raft asks of it.',
+    'It applies y1 at index 1, because n3 claims to have saved y1. Two correct servers ' +
+    'now have different commands at the same index. The grader blames the second server, ' +
+    'although that server followed the protocol exactly.',
   async run(story) {
     story.startServers(3, { puppets: ['n3'] });
     startProgram(story, 'n3', liar);

@@ -1,4 +1,4 @@
-/** Parts C and D: what survives a crash, and what replaces a long log. */
+/** Parts C and D: crash recovery and snapshots. */
 import type { Play, TraceEvent } from '#kit';
 import type { RaftStory } from '#kit/lab3';
 import {
@@ -16,14 +16,14 @@ const isOfLog = (event: TraceEvent): boolean => event.type === 'durable' && 'log
 const isOfSnapshot = (event: TraceEvent): boolean =>
   event.type === 'durable' && 'snapshot' in event.cells;
 
-/** The calls, the saved logs, and what the services get. */
+/** Shows client calls, saved logs and applied commands. */
 const LOGS: Play['focus'] = {
   from: isProposal,
   hide: ['send', 'save', 'durable', 'fault'],
   keep: [isOfLog],
 };
 
-/** The snapshots on the disks and on the way, and what the services get. */
+/** Shows saved and sent snapshots, and what the services receive. */
 const SNAPSHOTS: Play['focus'] = {
   from: isProposal,
   hide: ['send', 'save', 'durable', 'fault', 'invoke', 'return'],
@@ -55,9 +55,9 @@ const secondLife = definePlay({
   isDecisive: (event) => event.type === 'start' && event.life === 2,
   focus: LOGS,
   answer:
-    'Your program has lost x1. But the client that proposed x1 was told that it had succeeded. ' +
-    'The servers had saved x1 before they crashed, but they did not load their logs when they ' +
-    'restarted. You write that in step C1.',
+    'Your program has lost x1, although the client that proposed it was told that it had ' +
+    'succeeded. The servers saved x1 before they crashed, but didn’t load their logs when ' +
+    'they restarted. You fix that in step C1.',
   answerIfFixed:
     'Index 2, because x1 is on three disks. x1 is applied again, because each service restarts ' +
     'empty. But that happens only when x2 is committed: a new leader can commit an entry of an ' +
@@ -69,7 +69,7 @@ const forgottenLog = definePlay({
   id: 'forgotten-log',
   step: 'C1',
   misreading: 'c1-log-is-not-loaded',
-  // They would end the run at the first save. That two services differ is seen only later.
+  // These rules would stop the run at the first save, before the services diverge.
   ignoredRules: [
     'restores-from-disk',
     'truncate-on-conflict',
@@ -86,8 +86,9 @@ const forgottenLog = definePlay({
   isDecisive: (event) => event.type === 'start' && event.life === 2,
   focus: LOGS,
   answer:
-    'Index 1, where x1 was. But every service had applied x1, and its client was told that it ' +
-    'had succeeded. A server that does not load its log has saved it in vain.',
+    'x2 gets index 1, where x1 was. But every service had applied x1, and its client was ' +
+    'told that it had succeeded. Saving the log is useless unless the server also loads ' +
+    'it.',
   run: (story) => powerFailure(story),
 });
 
@@ -97,8 +98,8 @@ const trim = definePlay({
   opening:
     'A client proposes x1, x2 and x3. The service takes a snapshot after every second entry.',
   question:
-    'The leader has applied x2, and its service hands over a snapshot. What is in the log cell ' +
-    'of the leader afterwards? And what will it send as the predecessor of x3?',
+    'The leader has applied x2, and its service takes a snapshot. What is in the leader’s ' +
+    'saved log afterward? What will it send as prevLogIndex and prevLogTerm with x3?',
   choices: [
     'All three entries; it sends x2',
     'Neither x1 nor x2; it sends index 2 and term 1',
@@ -112,9 +113,10 @@ const trim = definePlay({
     keep: [isRequest('AppendEntries')],
   },
   answer:
-    'The snapshot covers entries 1 and 2. The log now contains the index and the term of the ' +
-    'last covered entry, and then x3. So the predecessor of x3 is 2/t1, as before: the entry is ' +
-    'gone, but its index and term are kept. Each server compacts its own log, and asks nobody.',
+    'The snapshot covers entries 1 and 2. The log now contains the index and term of the ' +
+    'last covered entry, followed by x3. So the leader still sends index 2 and term 1 ' +
+    'with x3, even though that entry is gone. Each server compacts its own log ' +
+    'independently.',
   async run(story) {
     const leader = await startWithLeader(story, { snapshotEvery: 2 });
     for (const command of ['x1', 'x2', 'x3']) await story.propose(leader, command);
@@ -138,19 +140,19 @@ const leftBehind = definePlay({
   id: 'left-behind',
   step: 'D2',
   opening:
-    'One follower stands still and receives nothing, while the others apply x1, x2 and x3. Their ' +
-    'services take a snapshot after every second entry. Then the follower is back.',
+    'One follower is paused and receives nothing while the others apply x1, x2 and x3. ' +
+    'Their services take a snapshot after every second entry. Then the follower resumes.',
   question:
-    'It needs the entries from 1 on, and the leader has no entry before 3. What will the leader ' +
-    'send it?',
+    'The follower needs entries starting at index 1, but the leader’s log starts at index ' +
+    '3. What will the leader send?',
   choices: ['Its snapshot', 'All entries from 1 on', 'The entries from 3 on'],
   correct: 'Its snapshot',
   isDecisive: isRequest('InstallSnapshot'),
   focus: SNAPSHOTS,
   answer:
-    'Its snapshot, which covers entries 1 and 2: the state instead of the entries. The follower ' +
-    'saves it, and its service restores that state. From entry 3 on, the leader sends entries as ' +
-    'usual.',
+    'The leader sends its snapshot, which holds the state after entries 1 and 2. The ' +
+    'follower saves the snapshot, and its service restores that state. From entry 3 on, ' +
+    'the leader sends entries as usual.',
   run: (story) => leaveBehind(story),
 });
 
@@ -159,8 +161,8 @@ const againAndAgain = definePlay({
   step: 'D2',
   misreading: 'rs-09-snapshot-again-and-again',
   opening:
-    'The same story as in left-behind. But in this program, the leader does not change nextIndex ' +
-    'when a follower has accepted a snapshot.',
+    'This is the same run as left-behind, except that the leader doesn’t update nextIndex ' +
+    'when a follower accepts a snapshot.',
   question:
     'The follower has saved the snapshot, and has acknowledged it. What will the leader send it ' +
     'next?',
@@ -169,8 +171,8 @@ const againAndAgain = definePlay({
   isDecisive: isReplyReceived('InstallSnapshot'),
   focus: SNAPSHOTS,
   answer:
-    'The snapshot again, and again after that. Nothing is wrong on any disk, but the network is ' +
-    'full.',
+    'The leader keeps resending the snapshot. Every disk is still correct, but the leader ' +
+    'floods the network.',
   run: (story) => leaveBehind(story),
 });
 
@@ -186,8 +188,8 @@ const fromASnapshot = definePlay({
   isDecisive: (event) => event.type === 'start' && event.life === 2,
   focus: SNAPSHOTS,
   answer:
-    'x3 and x4. Before that, each service restores its snapshot. x1 and x2 no longer exist, but ' +
-    'the state in the snapshot contains what they did.',
+    'x3 and x4. Each service first restores its snapshot. The entries x1 and x2 no longer ' +
+    'exist, but the snapshot contains their effects.',
   async run(story) {
     const leader = await startWithLeader(story, { snapshotEvery: 2 });
     for (const command of ['x1', 'x2', 'x3']) await story.propose(leader, command);

@@ -1,4 +1,4 @@
-/** Part B: the log, and how all logs become equal. */
+/** Part B: log replication. */
 import type { Play } from '#kit';
 import { matchRequests } from '#kit/lab3';
 import {
@@ -13,7 +13,7 @@ import {
 const firstCommand = definePlay({
   id: 'first-command',
   step: 'B3',
-  opening: 'One of three servers leads. A client proposes x1 to it, and gets index 1.',
+  opening: 'One of three servers is the leader. A client proposes x1 to it and gets index 1.',
   question:
     'x1 is on three disks. Which server applies it first, and what do the other two have to wait ' +
     'for?',
@@ -40,9 +40,10 @@ const oldTail = definePlay({
   id: 'old-tail',
   step: 'B3',
   opening:
-    'A leader takes x1 and x2, and no other server receives them. Then it stands still, and all ' +
-    'messages to it are lost. The other two elect a new leader, which takes y1, also at index 1.',
-  question: 'The old leader wakes up, with x1 and x2 in its log. What will happen to them?',
+    'A leader accepts x1 and x2, but no other server receives them. Then it is paused, ' +
+    'and all messages to it are lost. The other two elect a new leader, which appends y1 ' +
+    'at index 1.',
+  question: 'The old leader resumes with x1 and x2 in its log. What will happen to those entries?',
   choices: ['Both are removed', 'Both stay: they were there first', 'x1 stays, and x2 is removed'],
   correct: 'Both are removed',
   isDecisive: (event) => event.type === 'resume',
@@ -52,9 +53,9 @@ const oldTail = definePlay({
     keep: [isRequest('AppendEntries', ({ term, entries }) => term > 1 && entries.length > 0)],
   },
   answer:
-    'They are removed, and y1 takes the place of x1. No server has applied x1 or x2, and no ' +
-    'client was told that they are committed. “Index 1 in term 1” says only where an entry is, ' +
-    'not that it will stay. One log has won, and it is not the longest.',
+    'Both are removed, and y1 replaces x1. No server has applied x1 or x2, and no client ' +
+    'was told that they were committed. The index and term that propose returns say where ' +
+    'an entry was appended, not that it will stay there. Note that the longer log lost.',
   async run(story) {
     const leader = await startWithLeader(story);
     const mute = story.nemesis.drop(matchRequests('AppendEntries', { from: leader }));
@@ -75,15 +76,15 @@ const longerWins = definePlay({
   id: 'longer-wins',
   step: 'B3',
   misreading: 're-04-longer-will-do',
-  // They would end the run when the vote is given. That two services differ is seen only later.
+  // These rules would stop the run at the vote, before the services diverge.
   ignoredRules: ['up-to-date', 'grants-vote', 'leader-completeness'],
   opening:
-    'As in old-tail, the first leader has x1 and x2, and no other server has received them. The ' +
-    'second leader takes y1, and applies it. So does the third server. Now the second leader ' +
-    'stands still, and the first one wakes up. In this program, a server votes for the longer log.',
+    'As in old-tail, only the first leader has x1 and x2. The second leader accepts y1, ' +
+    'and both it and the third server apply y1. Now the second leader is paused, and the ' +
+    'first one resumes. In this program, a server votes for the longer log.',
   question:
-    'Two servers are awake. One has x1 and x2, and the other has y1. Which of the two can become ' +
-    'leader?',
+    'Two servers are running. One has x1 and x2, and the other has y1. Which of them can ' +
+    'become leader?',
   choices: ['The server with x1 and x2', 'The server with y1', 'Neither'],
   correct: 'The server with x1 and x2',
   isDecisive: (event) => event.type === 'resume',
@@ -93,9 +94,10 @@ const longerWins = definePlay({
     keep: [isRequest('RequestVote', ({ lastLogIndex }) => lastLogIndex > 0)],
   },
   answer:
-    'The server with x1 and x2: its log is longer, so the other server votes for it. But this ' +
-    'new leader lacks a committed entry, and makes all other logs equal to its own. If the ' +
-    'servers first compared the terms of their last entries, only the server with y1 could win.',
+    'The server with x1 and x2: its log is longer, so the other server votes for it. But ' +
+    'this new leader lacks a committed entry, and overwrites that entry in the other ' +
+    'logs. If the servers first compared the terms of their last entries, only the server ' +
+    'with y1 could win.',
   async run(story) {
     const first = await startWithLeader(story);
     const mute = story.nemesis.drop(matchRequests('AppendEntries', { from: first }));
@@ -123,9 +125,9 @@ const longTail = definePlay({
   id: 'long-tail',
   step: 'B4',
   opening:
-    'The leader of term 1 takes x1 to x4, which no other server receives, and stands still. The ' +
-    'leader of term 2 takes y1 to y4, sends them to the third server, and crashes. The first ' +
-    'leader wakes up, and the third server becomes leader.',
+    'The leader of term 1 accepts x1 to x4, which no other server receives, and is ' +
+    'paused. The leader of term 2 accepts y1 to y4, sends them to the third server, and ' +
+    'crashes. The first leader resumes, and the third server becomes leader.',
   question:
     'The new leader has y1 to y4, and the old leader has x1 to x4. How many requests will the ' +
     'new leader need to find out where the two logs agree?',
@@ -141,10 +143,11 @@ const longTail = definePlay({
     ],
   },
   answer:
-    'The reference needs two. The refusal says: my entry at index 4 has term 1, and my first ' +
-    'entry of that term is at index 1. The leader has no entry of term 1, so it continues from ' +
-    'index 1. A leader that moves back by one entry for each refusal would need five requests. ' +
-    'With a thousand entries, it would need a thousand.',
+    'The reference solution needs two. The rejection says that the follower’s entry at ' +
+    'index 4 has term 1, and that this term starts at index 1. The leader has no entry ' +
+    'from term 1, so it continues from index 1. A leader that backs up one entry per ' +
+    'rejection would need five requests here, and a thousand for a thousand conflicting ' +
+    'entries.',
   async run(story) {
     const first = await startWithLeader(story);
     const mute = story.nemesis.drop(matchRequests('AppendEntries', { from: first }));

@@ -1,4 +1,4 @@
-/** Note 10: two copies, and nobody decides the order of the commands. */
+/** Note 10: two replicas that don't agree on the order of commands. */
 import type { Env, Millis, NodeId } from '#harness';
 import type { Play } from '#kit';
 import { ONE_WAY_LATENCY, definePlay, startProgram } from './define.ts';
@@ -17,7 +17,7 @@ function replica(env: Env): void {
 }
 // #endregion replica
 
-/** Sends the command to both copies. */
+/** Sends the command to both replicas. */
 function writer(env: Env, write: Write, after: Millis): void {
   env.spawn('write', async () => {
     await env.sleep(after);
@@ -31,15 +31,16 @@ const twoReplicas = definePlay({
   program: 'the program of plays/replicas.ts',
   ignoredRules: ['wire-format'],
   opening:
-    'n1 and n2 each have a balance of 100. c1 tells both to add 10. 2 ms later, c2 tells both to ' +
-    'double it. Nothing is lost. n1 is near c1, and n2 is near c2.',
-  question: 'Both copies execute both commands. What are their balances?',
+    'n1 and n2 each store a balance of 100. Client c1 tells both to add 10, and 2 ms ' +
+    'later client c2 tells both to double the balance. No messages are lost. n1 is close ' +
+    'to c1, and n2 is close to c2.',
+  question: 'Both replicas execute both commands. What are their balances?',
   choices: ['210 and 210', '220 and 210', '220 and 220'],
   correct: '220 and 210',
   isDecisive: (event) => event.type === 'say',
   answer:
-    '220 and 210. No message was lost, and no server failed. Both have executed the same ' +
-    'commands, but in a different order, and they will never be equal again.',
+    '220 and 210. No message was lost, and no server failed. The replicas executed the ' +
+    'same commands in a different order, so they have diverged.',
   async run(story) {
     const start = (id: NodeId, what: (env: Env) => void): void =>
       startProgram(story, id, (env) => what(env as unknown as Env));

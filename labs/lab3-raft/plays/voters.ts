@@ -1,6 +1,6 @@
 /**
- * Voters with one mistake each. They are not complete Rafts: they only vote. The rules of A1 find
- * their mistakes. The rules of later steps would end the run earlier.
+ * Voters with one mistake each. They only vote, so they aren't complete Rafts. The rules of A1
+ * catch their mistakes; the rules of later steps would stop the run too early.
  */
 import type { NodeId } from '#harness';
 import type { Play } from '#kit';
@@ -35,7 +35,7 @@ export function forgetfulVoter(env: RaftEnv): void {
 }
 // #endregion forgetful
 
-/** Asks n2 for its vote, once, after this many ms. With its own vote, it then has two of three. */
+/** Requests n2's vote once, after a delay in ms. With its own vote, that is two of three. */
 function candidate(env: RaftEnv, after: number): void {
   const args: RequestVoteArgs = {
     term: 1,
@@ -51,7 +51,7 @@ function candidate(env: RaftEnv, after: number): void {
   });
 }
 
-/** n1 and n3 want to lead term 1, and n2 decides. */
+/** n1 and n3 are both candidates in term 1, and n2 has the deciding vote. */
 function twoCandidates(story: RaftStory, voter: (env: RaftEnv) => void, second: number): void {
   startProgram(story, 'n1', (env) => candidate(env, 10));
   startProgram(story, 'n2', voter);
@@ -62,15 +62,15 @@ const twoVotes = definePlay({
   id: 'two-votes',
   step: 'A1',
   program,
-  opening: 'n1 and n3 want to lead term 1. n2 votes for every candidate that asks.',
-  question: 'n2 has voted for n1, and n3 asks. How many servers will lead term 1?',
+  opening: 'n1 and n3 are both candidates in term 1. n2 votes for every candidate that asks.',
+  question: 'n2 has voted for n1, and now n3 requests its vote. How many servers will lead term 1?',
   choices: ['None', 'One', 'Two'],
   correct: 'Two',
   isDecisive: isReplySent('RequestVote', (_reply, to) => to === 'n3'),
   answer:
-    'Two. n1 leads already, and this vote makes n3 a leader, too. Each has its own vote and that ' +
-    'of n2, which is a majority of three. Two majorities always have a server in common, so this ' +
-    'server must not vote twice.',
+    'Two. n1 is already a leader, and this vote makes n3 a leader too. Each has its own ' +
+    'vote and n2’s, which is a majority of three. Any two majorities share a server, so ' +
+    'elections are safe only if no server votes twice in a term.',
   async run(story) {
     twoCandidates(story, generousVoter, 15);
     await story.sleep(50);
@@ -82,15 +82,15 @@ const forgottenVote = definePlay({
   step: 'A1',
   program,
   opening:
-    'n1 and n3 want to lead term 1. n2 votes once in each term, and remembers its vote in a ' +
-    'variable. After the vote, it crashes and restarts.',
+    'n1 and n3 are both candidates in term 1. n2 votes once per term, but keeps its vote ' +
+    'only in memory. After voting, it crashes and restarts.',
   question: 'n3 asks n2 for its vote. What does n2 know about term 1?',
   choices: ['That it has voted for n1', 'That it has voted, but not for which server', 'Nothing'],
   correct: 'Nothing',
   isDecisive: isReplySent('RequestVote', (_reply, to) => to === 'n3'),
   answer:
-    'Nothing: its memory is gone. So it votes a second time in term 1. A vote is a promise for ' +
-    'the whole term, and a server may crash and restart in that time.',
+    'Nothing: the crash erased n2’s memory, so it votes a second time in term 1. A vote ' +
+    'must hold for the whole term, even if the server crashes and restarts.',
   async run(story) {
     twoCandidates(story, forgetfulVoter, 40);
     await story.sleep(25);
