@@ -9,12 +9,12 @@ export function describeEnd(
   end: NodeEnd,
   findPlaces: (stack: string) => readonly SourcePlace[],
 ): string {
-  if (end.type === 'killed') return `${node} was killed by somebody else (${end.signal}).`;
+  if (end.type === 'killed') return `${node} was killed by another process (${end.signal}).`;
   if (end.type === 'failed') return escapeControlChars(end.text);
   const { where, error } = end;
   const [place] = findPlaces(error.stack);
   const at = place ? `${place.file}:${place.line}` : where;
   if (error.step !== undefined)
-    return `${node} came to step ${error.step}, which is not written yet (${at}).`;
+    return `${node} reached step ${error.step}, which is not implemented yet (${at}).`;
   return escapeControlChars(`${node} threw ${error.name}: ${error.message} (${at})`);
 }

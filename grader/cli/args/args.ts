@@ -84,8 +84,8 @@ function describeUnknownFlag(command: string, typed: string): string {
   const others = Object.keys(COMMANDS).filter((one) => listFlags(one).includes(typed.slice(2)));
   const none =
     others.length > 0
-      ? `${typed} belongs to npm run ${others.join(' or ')}, not to npm run ${command}.`
-      : `There is no flag ${typed}.`;
+      ? `${typed} is a flag of npm run ${others.join(' or ')}, not of npm run ${command}.`
+      : `Unknown flag ${typed}.`;
   const has = names.length > 0 ? `has: ${names.join(' ')}` : 'takes no flags.';
   return none + (didYouMean(typed, names) || ` npm run ${command} ${has}`);
 }
@@ -100,6 +100,6 @@ export function readSingleName(
   // A name may have been typed with a space in it.
   const meantWord = findNearest(words.join(' '), known) ?? words[0];
   throw new UsageError(
-    `npm run ${command} takes one name at a time. Type: npm run ${command} ${meantWord}`,
+    `npm run ${command} takes only one argument. Try: npm run ${command} ${meantWord}`,
   );
 }

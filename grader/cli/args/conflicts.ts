@@ -24,6 +24,6 @@ export function findConflict(
   const taken = Object.entries(tasks).find(([task]) => task === first)?.[1];
   const wrong = taken && flags.find((flag) => !taken.includes(flag));
   if (taken && wrong)
-    return `--${wrong} is for grades: npm run ${name} ${first} ${describeTakenFlags(taken)}.`;
+    return `--${wrong} is only for grading: npm run ${name} ${first} ${describeTakenFlags(taken)}.`;
   return conflicts.map((one) => describeConflict(one, flags)).find(Boolean);
 }

@@ -8,12 +8,12 @@ export function parseDuration(typed: string, flag: string): number {
   const [, number, unit = 's'] = /^(\d+(?:\.\d+)?)\s*(ms|s|m|h)?$/.exec(typed) ?? [];
   const ms = Number(number) * (MS_OF_UNIT[unit] ?? 0);
   if (ms > 0) return ms;
-  throw new UsageError(`--${flag} needs a time, such as 60s or 5m, not "${typed}".`);
+  throw new UsageError(`--${flag} needs a duration, such as 60s or 5m, not "${typed}".`);
 }
 
 export function parseVirtualTime(typed: string, flag: string): number {
   if (/^\d+(\.\d+)?$/.test(typed)) return Number(typed);
-  throw new UsageError(`--${flag} needs virtual milliseconds, not "${typed}".`);
+  throw new UsageError(`--${flag} needs a virtual time in milliseconds, not "${typed}".`);
 }
 
 /** A flag that takes a whole number from 1. */

@@ -27,7 +27,7 @@ export function findTypedFiles(words: readonly string[]): TypedFile[] {
     const file = resolveTypedPath(word);
     if (!word.includes('*') || fs.existsSync(file)) return [{ name: word, file }];
     const found = expandPattern(word);
-    if (found.length === 0) throw new UsageError(`No file fits ${word}.`);
+    if (found.length === 0) throw new UsageError(`No files match ${word}.`);
     return found;
   });
   return [...new Map(files.map((one) => [one.file, one])).values()];

@@ -20,9 +20,9 @@ function ruleLines(rule: Rule, lab: Lab, style: TerminalStyle): string[] {
     ...prose(rule.sentence),
     '',
     ...(rule.question ? [...prose(`Ask yourself: ${rule.question}`), ''] : []),
-    ...(rule.cites ? prose(`argued in: ${rule.cites}`) : []),
+    ...(rule.cites ? prose(`source: ${rule.cites}`) : []),
     `  read:      notes/${rule.note.replace(/(#|$)/, '.md$1')}`,
-    ...(rule.lab === undefined ? [] : [`  rule of:   ${rule.lab}`]),
+    ...(rule.lab === undefined ? [] : [`  lab:       ${rule.lab}`]),
     `  checked:   ${describeWhereChecked(rule, lab)}`,
   ];
 }
@@ -58,7 +58,7 @@ export async function explainCommand({ words }: CommandLine<'explain'>): Promise
   const names = [...ids, ...renamed.keys()];
   const typed = readSingleName('explain', named ? words.slice(1) : words, names);
   const last = typed === undefined && !named && current ? findLastBroken(LABS) : undefined;
-  if (last) print(`In the last grade of ${current?.id}, ${last.scenario} broke this rule:`, '');
+  if (last) print(`When ${current?.id} was last graded, ${last.scenario} broke this rule:`, '');
   const word = last?.rule ?? (typed && (renamed.get(typed) ?? typed));
   if (word === undefined) {
     print(...listLines(current ? known.filter(({ lab }) => lab === current) : known, style));
@@ -84,7 +84,7 @@ function explanationLines(
   const verdict = VERDICT_EXPLANATIONS[word];
   if (verdict !== undefined) return [style.bold(word), ...wrapText(verdict, style.width, '  ')];
   throw new UsageError(
-    `There is no rule "${word}".${didYouMean(word, ids)} npm run explain lab1 lists all rules of ` +
-      'a lab.',
+    `There is no rule "${word}".${didYouMean(word, ids)} To list a lab's rules, run: npm run ` +
+      'explain lab1',
   );
 }

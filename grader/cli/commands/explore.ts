@@ -33,20 +33,20 @@ export function describeExploration(
 ): string {
   const { doesPass, faultCount, faultsPerPlan, planCount, shorter = [], failure } = found;
   const command = [`npm run grade ${id}`, ...(flags.length > 0 ? ['--', ...flags] : [])].join(' ');
-  if (!doesPass) return `${id} does not pass yet, so nothing was explored. Type: ${command}`;
-  if (faultCount === 0) return `No message is sent in ${id}, so nothing can go wrong.`;
-  const ways = `${formatCount(faultCount)} things can go wrong in this story`;
+  if (!doesPass) return `${id} does not pass yet, so nothing was explored. Run: ${command}`;
+  if (faultCount === 0) return `${id} sends no messages, so there are no faults to inject.`;
+  const ways = `This scenario has ${formatCount(faultCount)} possible faults`;
   if (faultsPerPlan === 0) {
     const some = shorter.slice(0, MAX_SHORTER).join(', ');
-    return `${ways}: too many to try. ${some ? `Shorter ones: ${some}.` : 'Choose a shorter one.'}`;
+    return `${ways}: too many to try. ${some ? `Try instead: ${some}.` : 'Try a shorter one.'}`;
   }
   const runs = `${formatCount(planCount)} runs`;
   const how =
     faultsPerPlan === 2
-      ? 'We tried each of them alone, and each pair.'
-      : 'We tried each of them alone: for pairs, the story is too long.';
-  if (!failure) return `None of ${runs} fails. ${ways}. ${how}`;
-  return `Of ${runs} at least one fails. This is the smallest at seed 1:`;
+      ? 'We tried each fault alone, and each pair.'
+      : 'We tried each fault alone; the scenario is too long to try pairs.';
+  if (!failure) return `All ${runs} passed. ${ways}. ${how}`;
+  return `At least one of ${runs} failed. This is the smallest failing run with seed 1:`;
 }
 
 /** A crash, say, may need what a later step asks for: then it is no mistake so far. Pure. */
@@ -55,8 +55,8 @@ export function describeOpenSteps({ parts }: Lab, record: StepRecord): string[] 
   const [next] = steps.filter(({ id }) => !record.has(id));
   if (!next) return [];
   return [
-    'Is this about a step that you have still to write? Then your program is correct so far. ' +
-      `Your next one is ${next.id}, ${next.title}.`,
+    "If this failure involves a step you haven't implemented yet, it's expected. Your next " +
+      `step is ${next.id}, ${next.title}.`,
   ];
 }
 
@@ -71,7 +71,8 @@ function failureSection(found: Exploration, kit: LabKit, style: TerminalStyle): 
 export async function exploreCommand({ words, flags }: CommandLine<'explore'>): Promise<number> {
   const ids = LABS.flatMap(scenarioIds);
   const id = readSingleName('explore', words, ids);
-  if (id === undefined) throw new UsageError('Which story? Type: npm run explore 3a-one-vote');
+  if (id === undefined)
+    throw new UsageError('Specify a scenario, for example: npm run explore 3a-one-vote');
   const lab = LABS.find((one) => scenarioIds(one).includes(id));
   if (!lab) throw new UsageError(`There is no scenario "${id}".${didYouMean(id, ids)}`);
   const style = detectStyle();

@@ -46,15 +46,15 @@ function describePartsToPass(target: GradeTarget, record: StepRecord): string {
   const { lab, part = lab.parts[0] } = target;
   if (!target.part && part?.independent)
     return (
-      `These programs would show you how to write the parts of Lab ${lab.id.slice(3)}. ` +
-      `Pass all steps of any part first: npm run grade ${lab.id} says how far you are.`
+      `These programs would give away the solution to Lab ${lab.id.slice(3)}. Pass all steps ` +
+      `of any part first. To see your progress, run: npm run grade ${lab.id}`
     );
   const missing = part ? findPartsToPass(lab, findPassedParts(target, record), part) : [];
   const names = new Intl.ListFormat('en').format(missing.map(({ id }) => id));
   const [parts, them] = missing.length === 1 ? ['part', 'it'] : ['parts', 'them'];
   return (
-    `These programs would show you how to write ${parts} ${names} of Lab ${lab.id.slice(3)}. ` +
-    `Pass ${them} first: npm run grade ${lab.id} says how far you are.`
+    `These programs would give away the solution to ${parts} ${names} of Lab ` +
+    `${lab.id.slice(3)}. Pass ${them} first. To see your progress, run: npm run grade ${lab.id}`
   );
 }
 
@@ -94,7 +94,7 @@ async function choosePuzzle(target: GradeTarget, typed?: string): Promise<Chosen
   const number = typed === undefined ? Math.max(open, 0) + 1 : Number(typed);
   const puzzle = puzzles[number - 1];
   if (!puzzle)
-    throw new UsageError(`The programs have the numbers 1 to ${puzzles.length}, not ${typed}.`);
+    throw new UsageError(`The programs are numbered 1 to ${puzzles.length}, not ${typed}.`);
   return { target, puzzle, number, of: puzzles.length };
 }
 
@@ -102,9 +102,7 @@ async function choosePuzzle(target: GradeTarget, typed?: string): Promise<Chosen
 export function isWrongLine(typed: string, { place }: Pick<NamedPuzzle, 'place'>): boolean {
   const [, file = '', line = ''] = /^(.*):(\d+)$/.exec(typed) ?? [];
   if (file === '')
-    throw new UsageError(
-      'After --line comes the name of a file, and a line in it, such as server.ts:160.',
-    );
+    throw new UsageError('--line needs a file name and a line number, such as server.ts:160.');
   const at = Number(line);
   return path.basename(file) === place.file && at >= place.first && at <= place.last;
 }
@@ -117,13 +115,10 @@ function celebrate(chosen: ChosenPuzzle, style: TerminalStyle): 0 {
   const lines = first === last ? `line ${first}` : `lines ${first} to ${last}`;
   const print = createPrinter(style);
   print(
-    style.green(`✓ You have found it: program ${number} of ${of}.`),
-    ...wrapText(
-      `The wrong decision, in ${file}, ${lines}: ${puzzle.declaration.mistake}`,
-      style.width,
-    ),
+    style.green(`✓ You found the bug in program ${number} of ${of}.`),
+    ...wrapText(`The bug is in ${file}, ${lines}: ${puzzle.declaration.mistake}`, style.width),
     '',
-    'The solution has there:',
+    'The reference solution has:',
     ...puzzle.original.split('\n').map(style.dim),
   );
   return 0;
@@ -135,13 +130,13 @@ export async function fixCommand({ words, flags }: CommandLine<'fix'>): Promise<
   const { lab } = target;
   const [, number, ...others] = words;
   if (others.length > 0 || (number !== undefined && !/^\d+$/.test(number)))
-    throw new UsageError(`Type one number after the lab: npm run fix ${words[0]} 3`);
+    throw new UsageError(`Put one number after the lab, for example: npm run fix ${words[0]} 3`);
   const chosen = await choosePuzzle(target, number);
   const style = detectStyle();
   const print = createPrinter(style);
   if (flags.line !== undefined) {
     if (isWrongLine(flags.line, chosen.puzzle)) return celebrate(chosen, style);
-    print(`No, ${flags.line} does what it should. Read the proof in the report once more.`);
+    print(`No, the bug isn't at ${flags.line}. Take another look at the proof in the report.`);
     return 1;
   }
   const { part } = chosen.target;
@@ -156,10 +151,10 @@ export async function fixCommand({ words, flags }: CommandLine<'fix'>): Promise<
     ...failureSections(result, kit, style, false),
     '',
     ...wrapText(
-      `One decision in ${displayPath(folder)} is wrong. Fix it there, and type: ${again}`,
+      `The program in ${displayPath(folder)} has one bug. Fix it there, then run: ${again}`,
       style.width,
     ),
-    `Or name the line: ${again} -- --line FILE:LINE`,
+    `Or identify the line: ${again} -- --line FILE:LINE`,
   );
   return 1;
 }

@@ -29,7 +29,7 @@ function chooseLabs(typed: readonly string[]): Lab[] {
   const unknown = names.find((name) => !ids.includes(name));
   if (unknown !== undefined)
     throw new UsageError(
-      `There is no lab "${unknown}".${didYouMean(unknown, ids)} After --labs come some of ` +
+      `There is no lab "${unknown}".${didYouMean(unknown, ids)} --labs takes one or more of ` +
         `${ids.join(',')}.`,
     );
   return LABS.filter(({ id }) => names.includes(id));
@@ -57,21 +57,21 @@ function assertFreeFolder(folder: string, typed: string): void {
   const [misread] = /[?#%]/.exec(folder) ?? [];
   if (misread)
     throw new UsageError(
-      `Open tests cannot run in a folder with "${misread}" in its path: ${folder}\n` +
-        'Name another folder.',
+      `Open tests cannot run in a folder with "${misread}" in its path: ${folder}\nChoose a ` +
+        'different folder.',
     );
   if (/^(grader|labs|solutions|notes|docs)([\\/]|$)/.test(path.relative(ROOT, folder)))
-    throw new UsageError(`${typed} is inside the course. Name a folder outside it.`);
+    throw new UsageError(`${typed} is inside the course. Choose a folder outside it.`);
   if (!fs.existsSync(folder)) return;
   if (!fs.statSync(folder).isDirectory())
-    throw new UsageError(`${typed} is a file. Name a folder.`);
+    throw new UsageError(`${typed} is a file. Specify a folder.`);
   if (fs.existsSync(path.join(folder, RECORD_FILE)))
     throw new UsageError(
-      `${typed} is a workspace already, and nothing was changed. To give it a newer course, ` +
-        'use the command update.',
+      `${typed} is already a workspace, so nothing was changed. To update it, use the update ` +
+        'command.',
     );
   if (!listWrittenNames(folder).every(isHarmless))
-    throw new UsageError(`${typed} has other files in it. Name an empty folder, or a new one.`);
+    throw new UsageError(`${typed} is not empty. Choose a new or empty folder.`);
 }
 
 /** @throws UsageError */
@@ -87,7 +87,9 @@ function describeProtection({ suites, hasSolutions }: WorkspaceChoices): string[
   if (hasSolutions && suites.length === 0) return [];
   return [
     '',
-    ...(hasSolutions ? [] : ['It has no source of a solution, and so no debriefs and no puzzles.']),
+    ...(hasSolutions
+      ? []
+      : ['The workspace has no solution source code, and therefore no debriefs or puzzles.']),
     ...suites.map((suite) => `Students run your suite with: ${formatSuiteCommand(suite)}`),
     'Packed code prevents spoilers, but a student can run it and study it.',
     'Only a suite that you do not hand out is secret.',
@@ -99,11 +101,14 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
   const [typed, ...others] = words;
   if (!typed || others.length > 0)
     throw new UsageError(
-      'Name one new folder: npm run init ../my-labs. To choose labs, add: -- --labs lab1,lab3',
+      'Specify one new folder: npm run init ../my-labs. To choose labs, add: -- --labs lab1,lab3',
     );
   const folder = path.resolve(process.env['INIT_CWD'] ?? '.', typed);
   if (tryWriting(typed, () => finishWorkspace(folder))) {
-    console.log(`An interrupted init is now finished. ${typed} is a workspace with its choices.`);
+    console.log(
+      `Finished an interrupted init. ${typed} is a workspace with the options of that earlier ` +
+        'command.',
+    );
     return 0;
   }
   assertFreeFolder(folder, typed);
@@ -118,7 +123,7 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
   tryWriting(typed, () => writeWorkspace(folder, files));
   const lines = [
     `${typed} is a workspace with ${labs.map(({ id }) => id).join(', ')}: ${files.size} files.`,
-    'It has its own copy of the course. To begin, type:',
+    'It has its own copy of the course. To get started, run:',
     '',
     `  cd ${quoteForShell(typed)}`,
     `  npm run grade ${labs[0]?.id}`,

@@ -35,7 +35,7 @@ function readInitial(typed: string): Value {
 function readOptions(flags: Flags<'linearizable'>): ReadingOptions {
   const model = MODELS.find((one) => one === flags.model);
   if (model !== flags.model)
-    throw new UsageError(`There is no model "${flags.model}". There is: ${MODELS.join(', ')}.`);
+    throw new UsageError(`There is no model "${flags.model}". Available: ${MODELS.join(', ')}.`);
   return { model, initial: flags.initial === undefined ? undefined : readInitial(flags.initial) };
 }
 
@@ -52,7 +52,7 @@ function explainVerdict(verdict: Verdict, { operations, format }: RecordedHistor
   const more = core.length > MAX_PLACES ? `, and ${core.length - MAX_PLACES} more` : '';
   const readsNil = format === 'jepsen' && core.some(({ op, value }) => op === 'get' && !value);
   const remark = readsNil
-    ? ' A read of nil has found nothing; Knossos would accept it anywhere.'
+    ? ' A read of nil means the key was unset here; Knossos would accept it anywhere.'
     : '';
   return `  ${verdict.reason} See ${unit} ${places.join(', ')}${more}.${remark}`;
 }
@@ -67,7 +67,7 @@ function checkFile(file: string, options: ReadingOptions): FileResult {
   const verdict = judgeHistory(history, options);
   const ms = (performance.now() - started).toFixed(1);
   if (typeof verdict === 'string')
-    throw new UsageError(`${file} gets no verdict, because that depends on ${verdict}.`);
+    throw new UsageError(`${file} is ambiguous: the verdict depends on ${verdict}.`);
   const hasExpectation = isLinearizable !== undefined;
   const expected = isLinearizable === false ? 'no' : 'yes';
   const isRight = verdict.status === expected;
@@ -141,7 +141,9 @@ export function linearizableCommand({
 }: CommandLine<'linearizable'>): Promise<number> {
   const histories = flags.fuzz;
   if (words.length === 0 && histories === undefined)
-    throw new UsageError('Name a history, or a folder of them: npm run linearizable FILE');
+    throw new UsageError(
+      'Specify a history file or a folder of histories: npm run linearizable FILE',
+    );
   const files = words.flatMap((word) => listHistoryFiles(resolveTypedPath(word)));
   const codes = checkFiles(files, readOptions(flags));
   if (histories !== undefined)

@@ -64,7 +64,7 @@ export function formatMatrix(lab: Lab, all: readonly MutantResult[], salt: strin
     `- ${all.length} mutants, ${all.length - survivors.length} killed` +
       `${alive === '' ? '' : `; alive: ${alive}`}.`,
     `- ${named.length} of ${all.length} first killers named the declared rule.`,
-    '- Second nets (they kill nothing that a scenario before them lets live): ' +
+    '- Backup scenarios (they kill only mutants that earlier scenarios also kill): ' +
       `${nets.join(', ') || 'none'}.`,
     '',
     '| scenario | kills | of these first |',

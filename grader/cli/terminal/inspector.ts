@@ -9,11 +9,10 @@ const DEBUG_ADDRESS = `${HOST}:${DEBUG_PORT}`;
 
 /** How to attach, said once the port is known to be free. */
 export const ATTACH_HELP = [
-  `A debugger can attach now, at ${DEBUG_ADDRESS}. In VS Code start "Attach to a replay"; in ` +
-    `Chrome`,
-  'open chrome://inspect. Set breakpoints in your files, and go on: it waits at its first line.',
-  `In a terminal, "node inspect ${DEBUG_ADDRESS}" stops at a line of yours that says debugger;`,
-  'The time of the run stands still meanwhile.',
+  `Waiting for a debugger at ${DEBUG_ADDRESS}. In VS Code, start "Attach to a replay"; in Chrome,`,
+  'open chrome://inspect. The run is paused on its first line: set breakpoints, then continue.',
+  `In a terminal, "node inspect ${DEBUG_ADDRESS}" stops at any debugger; statement in your code.`,
+  "Virtual time doesn't advance while the run is paused.",
   '',
 ];
 
@@ -24,7 +23,7 @@ export function assertPortFree(port: number): Promise<void> {
     server.once('error', ({ code, message }: NodeJS.ErrnoException) => {
       const why =
         code === 'EADDRINUSE'
-          ? 'is in use: end the other replay first'
+          ? 'is in use: stop the other replay first'
           : `cannot be opened: ${message}`;
       reject(new UsageError(`Port ${port} ${why}.`));
     });

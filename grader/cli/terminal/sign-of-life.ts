@@ -37,7 +37,7 @@ export class SignOfLife {
       this.#detail = '';
     }
     if (event.type === 'shrunk')
-      this.#detail = `, ${event.done} of ${event.of} failing runs shortened`;
+      this.#detail = `, ${event.done} of ${event.of} failing runs shrunk`;
   }
 
   /** The report comes only at the end, but this much is known now. */

@@ -23,7 +23,7 @@ export function isOffered(name: CommandName): boolean {
 export function assertPlace(name: CommandName, flags: object): void {
   const { needs } = COMMANDS[name];
   if (needs === 'clone' && !isOffered(name))
-    throw new UsageError(`${name} is for those who change the course, and needs a clone of it.`);
+    throw new UsageError(`${name} is for course maintainers, and needs a clone of the course.`);
   if (needs === 'sources' && !isOffered(name))
     throw new UsageError(
       `A workspace has only a packed course. Run ${name} in a clone of the course, or with its ` +
@@ -32,6 +32,7 @@ export function assertPlace(name: CommandName, flags: object): void {
   const needsProgram = needs === 'program' && !('entry' in flags || 'solution' in flags);
   if ((needsProgram || needs === 'labs') && isOutsideWorkspace())
     throw new UsageError(
-      `${WORKSPACE} is not a workspace. Go into yours, or make one: partial-failure init DIR`,
+      `${WORKSPACE} is not a workspace. Change to your workspace, or create one: ` +
+        'partial-failure init DIR',
     );
 }

@@ -36,9 +36,9 @@ export function revealIfPassed(lab: Lab): void {
   if (!HANDOUT?.hasSolutions || fs.existsSync(folder) || !isPassed(lab)) return;
   try {
     revealSolution(lab);
-    addNotice(folder, 'has appeared, with our solution. Begin with its DEBRIEF.md.');
+    addNotice(folder, 'now contains the reference solution. Start with its DEBRIEF.md.');
   } catch (error) {
     const why = describeWriteError(error);
-    addNotice(folder, `cannot be written: ${why}. Then type: npm run solution ${lab.id}`);
+    addNotice(folder, `cannot be written: ${why}. Fix that, then run: npm run solution ${lab.id}`);
   }
 }

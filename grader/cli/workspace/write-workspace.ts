@@ -22,7 +22,7 @@ export function finishWorkspace(folder: string): boolean {
   const rank = (name: string): number => Number(name === '.course');
   for (const name of fs.readdirSync(whole).toSorted((a, b) => rank(a) - rank(b))) {
     const place = path.join(folder, name);
-    if (fs.existsSync(place)) throw new Error(`${name} is in the way; move it away`);
+    if (fs.existsSync(place)) throw new Error(`${name} already exists; move it elsewhere`);
     renamePatiently(path.join(whole, name), place);
   }
   fs.rmdirSync(whole);

@@ -22,6 +22,6 @@ export const crashTest: CrashTest = {
   servers: SERVERS,
   workers: CLERKS,
   createClient: (cluster) => new StoreClient(cluster, CLIENT, KEYS),
-  promise: 'one order explains all answers, so the history is linearizable',
+  promise: 'the history is linearizable',
   promiseRules: HISTORY_RULES,
 };

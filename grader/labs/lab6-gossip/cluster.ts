@@ -83,7 +83,7 @@ const keys: ClusterKeys = {
     const node = isFirst ? 'n1' : `n${size}`;
     const found = await Promise.all(QUERIES.map((query) => read(user, node, query)));
     const [items = [], colours = []] = found.map((one) => (typeof one === 'object' ? one : []));
-    if (found.includes(undefined)) return `${node} does not answer.`;
+    if (found.includes(undefined)) return `${node} isn't responding.`;
     const choice = choose({ items, colours }, (list) => (isFirst ? list : list.toReversed()));
     if (typeof choice === 'string') return `${node} ${choice}.`;
     const answer = await user.invoke(node, 'write', choice[0], null);
@@ -109,8 +109,8 @@ export const cluster: ClusterLab = {
       const answers = await Promise.all([...roles.keys()].map(readAll));
       const copies = answers.filter((found) => !found.includes(undefined));
       const isAgreed = new Set(copies.map((found) => JSON.stringify(found))).size <= 1;
-      const state = isAgreed ? 'The replicas that are up agree.' : 'The replicas differ.';
-      user.show(`${state} Only your keys write.`);
+      const state = isAgreed ? 'All running replicas agree.' : 'The replicas differ.';
+      user.show(`${state} Press a key to write.`);
       await user.sleep(READ_EVERY_MS);
     }
   },

@@ -66,12 +66,7 @@ class WindowsTest {
   #expectDigests(cwd: string, target: string, report: string): void {
     const flags = ['--solution', '--verify', this.#wine.name(report)];
     const verified = this.#type(cwd, 'grade', target, '--', ...flags);
-    this.#expect(
-      `${target} has the digests of Linux`,
-      verified,
-      0,
-      /^The same as in the report.*/m,
-    );
+    this.#expect(`${target} has the digests of Linux`, verified, 0, /^Matches the report.*/m);
   }
 
   install(): void {

@@ -38,7 +38,7 @@ export function checkCommands(tree: FileTree, fixIn?: string): Problem[] {
   const page = formatCommandsPage();
   if (tree.files.includes(PAGE) && tree.read(PAGE) === page) return problems;
   if (fixIn === undefined) {
-    const text = 'differs from the declarations of the commands. Type: npm run check -- --fix';
+    const text = "doesn't match the command declarations. Run: npm run check -- --fix";
     return [...problems, { file: PAGE, text }];
   }
   writeFileWhole(path.join(fixIn, PAGE), page);

@@ -25,9 +25,9 @@ type CommandGroup = {
 };
 
 export const COMMAND_GROUPS: readonly CommandGroup[] = [
-  { title: 'To take the course', commands: STUDENT_COMMANDS },
-  { title: 'To teach it', commands: INSTRUCTOR_COMMANDS },
-  { title: 'To change the course itself', commands: MAINTAINER_COMMANDS },
+  { title: 'For students', commands: STUDENT_COMMANDS },
+  { title: 'For instructors', commands: INSTRUCTOR_COMMANDS },
+  { title: 'For maintainers', commands: MAINTAINER_COMMANDS },
 ];
 
 /** The names of the flags that a command takes; none, if there is no such command. */

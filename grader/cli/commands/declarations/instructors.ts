@@ -2,18 +2,18 @@ import { declareCommand } from '../../args/declare-command.ts';
 import { declareCount, parseDuration } from '../../args/flag-values.ts';
 import { jobs, only, salt, seeds, suites } from './shared-flags.ts';
 
-const queue = { value: 'URL', description: 'share the work through this PostgreSQL or Redis' };
+const queue = { value: 'URL', description: 'distribute the work via PostgreSQL or Redis' };
 
 /** For those who teach the course. */
 export const INSTRUCTOR_COMMANDS = {
   class: declareCommand({
-    purpose: 'Grades what a whole class has handed in, into one table.',
+    purpose: "Grade a whole class's submissions and write a table of grades.",
     examples: [
-      ['-- SUBMISSIONS/', "a folder, or your platform's zip"],
+      ['-- SUBMISSIONS/', 'a folder, or a zip from your LMS'],
       ['-- SUBMISSIONS/ lab3', 'one lab'],
       ['-- SUBMISSIONS/ lab3b1+lab3b2', 'two steps in one column'],
-      ['diff OLD.csv NEW.csv', 'whose score differs, and why'],
-      ['similar SUBMISSIONS/ lab3', 'programs that behave alike'],
+      ['diff OLD.csv NEW.csv', 'whose score changed, and why'],
+      ['similar SUBMISSIONS/ lab3', 'find programs that behave alike'],
     ],
     flags: {
       seeds,
@@ -21,24 +21,24 @@ export const INSTRUCTOR_COMMANDS = {
       only,
       suites,
       jobs,
-      kills: declareCount('in kill-test, kill N processes; the default is 10'),
-      out: { value: 'PATH', description: 'write the table here; the default is grades.csv' },
+      kills: declareCount('with kill-test: kill N processes (default: 10)'),
+      out: { value: 'PATH', description: 'write the table here (default: grades.csv)' },
       roster: {
         value: 'FILE',
         description: 'list these students, in this order (CSV, TSV or xlsx)',
       },
-      encoding: { value: 'NAME', description: 'the encoding of the roster, such as windows-1250' },
-      column: { value: 'NAME', description: 'write the scores into this column of the roster' },
-      decisions: { value: 'FILE', description: 'keep your decisions about doubts and teams here' },
-      reports: { value: 'DIR', description: 'write a report for each student, and a page for you' },
+      encoding: { value: 'NAME', description: "the roster's encoding, such as windows-1250" },
+      column: { value: 'NAME', description: 'write the scores to this roster column' },
+      decisions: { value: 'FILE', description: 'store your review decisions and teams in FILE' },
+      reports: { value: 'DIR', description: 'write a report per student and an overview page' },
       due: { value: 'TIME', description: 'the deadline, such as 2026-03-04T23:59' },
       late: {
         value: 'PENALTY',
-        description: 'punctual attempts count; a late one costs, say, 10%/day',
+        description: 'count on-time attempts; penalize late ones (10%/day)',
       },
-      student: { value: 'LOGIN', description: 'grade only this student, again' },
-      overwrite: { description: 'replace numbers that others have written, too' },
-      base: { value: 'WHICH', description: 'with solution, grade on the reference labs below' },
+      student: { value: 'LOGIN', description: 'regrade only this student' },
+      overwrite: { description: 'also overwrite scores that others entered' },
+      base: { value: 'WHICH', description: 'solution: use reference code for earlier labs' },
       queue,
     },
     // In `similar`, each scenario is run once, in the same world for all.
@@ -47,39 +47,39 @@ export const INSTRUCTOR_COMMANDS = {
       {
         flag: 'encoding',
         needs: 'roster',
-        sentence: '--encoding is that of the roster: add --roster FILE.',
+        sentence: '--encoding applies to the roster. Add --roster FILE.',
       },
       {
         flag: 'column',
         needs: 'roster',
-        sentence: '--column needs the gradebook that has it: add --roster FILE.',
+        sentence: '--column needs a gradebook that contains the column. Add --roster FILE.',
       },
-      { flag: 'late', needs: 'due', sentence: '--late needs the deadline: add --due TIME.' },
+      { flag: 'late', needs: 'due', sentence: '--late needs a deadline. Add --due TIME.' },
     ],
   }),
   suite: declareCommand({
-    purpose: 'Writes and checks scenarios and rules of your own.',
+    purpose: 'Create or validate a suite of custom scenarios and rules.',
     examples: [
-      ['new lab3 DIR', 'writes a suite that adds one test to the lab'],
-      ['new lab7 DIR', 'writes one with a rule that you make your own'],
-      ['check DIR', 'do correct programs pass, and wrong ones fail?'],
+      ['new lab3 DIR', 'create a suite that adds one test to Lab 3'],
+      ['new lab7 DIR', 'create a suite with a rule to customize'],
+      ['check DIR', 'check that solutions pass, mutants fail'],
     ],
-    details: ['In a workspace, new writes no mutant, and check does not work.'],
-    flags: { all: { description: 'also try the wrong programs of the course' } },
+    details: ['In a workspace, "new" creates no mutant and "check" is unavailable.'],
+    flags: { all: { description: "also run the course's mutants (buggy programs)" } },
   }),
   gradescope: declareCommand({
-    purpose: 'Makes the zip of which Gradescope builds an autograder.',
+    purpose: 'Build an autograder zip to upload to Gradescope.',
     needs: 'sources',
     examples: [
-      ['lab3 autograder.zip', 'to be uploaded there'],
-      ['lab3a autograder.zip', 'grades only Part A'],
+      ['lab3 autograder.zip', 'an autograder for Lab 3'],
+      ['lab3a autograder.zip', 'an autograder for Part A only'],
     ],
     flags: {
       salt,
       suites,
       budget: {
         value: '60s',
-        description: 'end each grade within this time; the default is 6m',
+        description: 'time limit for each grading run (default: 6m)',
         // The autograder gets the text, as one word.
         parse(typed: string, flag: string): string {
           parseDuration(typed, flag);
@@ -89,7 +89,7 @@ export const INSTRUCTOR_COMMANDS = {
     },
   }),
   'class-worker': declareCommand({
-    purpose: 'Lets this machine help to grade a class.',
+    purpose: 'Run a worker on this machine to help grade a class.',
     examples: [['-- --queue postgres://HOST/NAME', 'until you press Ctrl-C']],
     flags: { jobs, queue },
   }),

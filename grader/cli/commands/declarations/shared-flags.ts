@@ -4,38 +4,38 @@ import { declareCount } from '../../args/flag-values.ts';
 /** More seeds than this would not fit into the memory of one process. */
 const MAX_SEEDS = 100_000;
 
-export const seed = declareCount('run seed N alone');
+export const seed = declareCount('run only seed N');
 export const seeds = declareCount('run seeds 1 to N', MAX_SEEDS);
-export const salt = { value: 'TEXT', description: 'draw other seeds, which depend on TEXT' };
-export const only = { value: 'ID', description: 'run one scenario alone' };
-export const suites = { value: 'DIR', description: 'run the scenarios of your own suite' };
+export const salt = {
+  value: 'TEXT',
+  description: 'use a different set of seeds, derived from TEXT',
+};
+export const only = { value: 'ID', description: 'run only this scenario' };
+export const suites = { value: 'DIR', description: 'run the scenarios of a custom suite' };
 export const jobs = declareCount('use at most N processes');
 export const open = { description: 'show the failing run in a browser' };
 export const verbose = { description: 'show every scenario, timeline and digest' };
-export const slower = declareCount(
-  'slow the clocks of the nodes N times, for a busy machine',
-  1000,
-);
+export const slower = declareCount("slow the nodes' clocks N times, for a busy machine", 1000);
 
-export const solution = { description: 'run the solution instead of your code' };
+export const solution = { description: 'run the reference solution instead of your code' };
 export const entry = {
   value: 'FILE',
   description: 'run a submission: its folder, archive or index.ts',
 };
 export const base = {
   value: 'WHICH',
-  description: 'the code of the lab below: solution, mine, or an index.ts',
+  description: 'code for earlier labs: solution, mine, or an index.ts',
 };
 
 export const ONE_PROGRAM = {
   flag: 'solution',
   excludes: 'entry',
-  sentence: '--solution and --entry both name a program. Type only one of them.',
+  sentence: '--solution and --entry each select a program. Use only one of them.',
 } as const;
 
-export const likeNode = { description: 'with --entry: allow packages, timers and more of Node' };
+export const likeNode = { description: 'with --entry: allow packages, timers and other Node APIs' };
 export const LIKE_NODE_NEEDS_ENTRY = {
   flag: 'like-node',
   needs: 'entry',
-  sentence: '--like-node is for a program outside labs/. Name its folder with --entry.',
+  sentence: '--like-node is for a program outside labs/. Specify its folder with --entry.',
 } as const;

@@ -83,7 +83,7 @@ export function trySettingCurrentLab({ isOwnCode, result }: FinishedGrade): void
 }
 
 const notSavedText = (why: string): string =>
-  `The report could not be saved in .grades: ${why}. The score shown here is correct all the same.`;
+  `The report could not be saved in .grades: ${why}. The score shown here is still correct.`;
 
 /** @param stamp that of the code, when the grade began */
 export async function trySavingReport(

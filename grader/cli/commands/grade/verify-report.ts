@@ -15,7 +15,7 @@ export function readEarlierReport(typed: string): StoredReport {
     return parseReport(readStoredText(file), LABS);
   } catch (error) {
     if (!(error instanceof StoredFileError)) throw error;
-    const hint = error.isNewer ? '' : ' --verify needs what --json or --format json has printed.';
+    const hint = error.isNewer ? '' : ' --verify needs the output of --json or --format json.';
     throw new UsageError(`${typed} ${error.message}${hint}`);
   }
 }
@@ -28,24 +28,24 @@ function compareScenario(
   before: StoredReport['scenarios'][number],
   now: GradeReport['scenarios'][number] | undefined,
 ): string | undefined {
-  if (!now) return `${before.id} was graded then, and not now.`;
+  if (!now) return `${before.id} is in the report, but wasn't graded this time.`;
   if (before.verdict !== now.verdict || before.score !== now.score)
     return (
-      `${before.id} was ${before.verdict} with ${before.score} points, ` +
-      `and is ${now.verdict} with ${now.score}.`
+      `${before.id} was ${before.verdict} with ${before.score} points, and is now ` +
+      `${now.verdict} with ${now.score}.`
     );
   const [then, today] = [before.digests?.split(' '), now.digests?.split(' ')];
   const seed = then?.findIndex((digest, i) => digest !== today?.[i]) ?? -1;
   if (seed < 0) return undefined;
   return (
-    `${before.id} has another run at seed ${seed + 1}: digest ${today?.[seed] ?? 'missing'}, ` +
-    `which was ${then?.[seed]}.`
+    `${before.id} ran differently with seed ${seed + 1}: the digest is ` +
+    `${today?.[seed] ?? 'missing'}, but was ${then?.[seed]}.`
   );
 }
 
 /** The first difference between a report and a new grade, if there is any. */
 export function findDifference(before: StoredReport, now: GradeReport): string | undefined {
-  if (before.lab !== now.lab) return `The report is of ${before.lab}, not of ${now.lab}.`;
+  if (before.lab !== now.lab) return `The report is for ${before.lab}, not ${now.lab}.`;
   for (const one of before.scenarios) {
     const found = compareScenario(
       one,
@@ -56,7 +56,7 @@ export function findDifference(before: StoredReport, now: GradeReport): string |
   const isSame = before.score === now.score && before.of === now.of;
   return isSame
     ? undefined
-    : `The score was ${before.score}/${before.of}, and is ${now.score}/${now.of}.`;
+    : `The score was ${before.score}/${before.of}, and is now ${now.score}/${now.of}.`;
 }
 
 /** What `--verify` says. */
@@ -67,14 +67,15 @@ export function verifyLines(before: StoredReport, now: GradeReport): string[] {
   // The first release kept no digests.
   const what = before.scenarios.some(({ digests }) => digests) ? 'every run' : 'the verdicts';
   if (difference === undefined)
-    return [`The same as in the report: ${now.score}/${now.of}, and ${what} of ${scenarios}.`];
+    return [`Matches the report: ${now.score}/${now.of}, and ${what} of ${scenarios}.`];
   const engines =
-    `The report was made on Node ${before.node}, and this is Node ${now.node}: ` +
-    'docs/language.md says what can differ.';
+    `The report was created on Node ${before.node}, and this is Node ${now.node}. See ` +
+    'docs/language.md for possible differences.';
   const isOtherNode = before.node !== undefined && before.node !== now.node;
   return [
-    `Not the same: ${difference}`,
-    describeCourseChange(before.course) ?? 'The code has changed, or --salt or --base is another.',
+    `Doesn't match the report: ${difference}`,
+    describeCourseChange(before.course) ??
+      'Either the code has changed, or --salt or --base is different.',
     ...(isOtherNode ? [engines] : []),
   ];
 }

@@ -10,9 +10,9 @@ export function journalCommand({ words }: CommandLine<'journal'>): Promise<numbe
   const isAnswer = /[^\s.…]/.test(sentence);
   if (isAnswer) writeInJournal(sentence);
   const lines = readJournal();
-  if (isAnswer) print('It is in .grades/journal.md. To read all of it: npm run journal');
+  if (isAnswer) print('Saved to .grades/journal.md. To read your journal, run: npm run journal');
   else if (lines.length === 0)
-    print('Nothing so far. To begin: npm run journal "It forgot its vote."');
+    print('Your journal is empty. To add a note, run: npm run journal "It forgot its vote."');
   else print(...lines);
   return Promise.resolve(0);
 }

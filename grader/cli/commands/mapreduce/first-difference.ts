@@ -25,18 +25,18 @@ export function describeDifference(
   written: string | undefined,
   expected: string,
 ): string[] {
-  const machine = 'one machine that does everything in order';
+  const machine = 'a sequential run';
   if (written === undefined) return [`✗ ${name} is missing, but ${machine} writes it.`];
   const [yours, right] = [splitLines(written), splitLines(expected)];
   const line = findFirstDifference(yours, right);
   const column = findFirstDifference(yours[line] ?? '', right[line] ?? '');
   const isOtherOrder = yours.toSorted().join('') === right.toSorted().join('');
   return [
-    `✗ ${name} differs in line ${line + 1} from the output of ${machine}.`,
+    `✗ ${name} differs at line ${line + 1} from the output of ${machine}.`,
     `  your program: ${formatLine(yours[line], column)}`,
-    `  one machine:  ${formatLine(right[line], column)}`,
+    `  sequential:   ${formatLine(right[line], column)}`,
     ...(isOtherOrder
-      ? ['  The lines are in another order. Compare keys with <, not localeCompare.']
+      ? ['  The lines are in a different order. Compare keys with <, not localeCompare.']
       : []),
   ];
 }

@@ -44,7 +44,7 @@ export function finishedLines(
   const width = Math.max(...files.map(({ file }) => file.length));
   return [
     `Done in ${seconds.toFixed(1)} s: ${tasks} on ${formatCount(workers.length, 'worker')}.`,
-    `Processor time: ${costs}.`,
+    `CPU time: ${costs}.`,
     '',
     ...files.map(({ file, lines }) => `  ${file.padEnd(width)}  ${formatCount(lines, 'line')}`),
   ];

@@ -24,7 +24,7 @@ export function replaceFiles(texts: ReadonlyMap<string, string | undefined>): st
       if (text === undefined || found?.isDirectory()) fs.rmSync(here, { recursive: true });
       if (text !== undefined) writeFileWhole(here, text);
     } catch (error) {
-      const others = fs.existsSync(kept) ? ` Former files are in ${displayPath(kept)}.` : '';
+      const others = fs.existsSync(kept) ? ` Your previous files are in ${displayPath(kept)}.` : '';
       throw new UsageError(`${file} cannot be replaced: ${describeWriteError(error)}.${others}`);
     }
   }

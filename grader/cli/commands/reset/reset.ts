@@ -25,10 +25,11 @@ const studentFiles = ({ lab, part }: GradeTarget): string[] => [
 ];
 
 const describeLoss = (files: readonly string[]): string =>
-  `This copy of the course has lost the original of ${files.join(', ')}. Copy it from a fresh one.`;
+  `This copy of the course is missing the original of ${files.join(', ')}. Restore it from a ` +
+  'fresh copy.';
 
 function sayDone(kept: string | undefined): void {
-  console.log(kept === undefined ? 'Done.' : `Done. Your former files are in ${kept}.`);
+  console.log(kept === undefined ? 'Done.' : `Done. Your previous files are in ${kept}.`);
 }
 
 /** `npm run reset [lab1] -- --given`. No work belongs in these files, so it does not ask. */
@@ -52,7 +53,7 @@ function restoreGivenFiles(words: readonly string[]): number {
     console.log(escapeControlChars(`${text === undefined ? 'Removed' : 'Restored'} ${file}`));
   if (texts.size > 0) sayDone(kept);
   if (lost.length > 0) throw new UsageError(describeLoss(lost));
-  if (texts.size === 0) console.log('All given files are as the course gives them.');
+  if (texts.size === 0) console.log('No given files have been modified.');
   return 0;
 }
 
@@ -65,15 +66,17 @@ export async function resetCommand({ words, flags }: CommandLine<'reset'>): Prom
     const { lab, part } = target;
     const whole = lab.id + part?.id.toLowerCase();
     throw new UsageError(
-      `Step ${target.step} has no file of its own: npm run reset ${whole} resets all of part ` +
-        `${part?.id}, which is ${files.join(', ')}.`,
+      `Step ${target.step} has no file of its own. npm run reset ${whole} resets all of part ` +
+        `${part?.id}: ${files.join(', ')}.`,
     );
   }
   if (!flags.yes) {
-    console.log('This replaces these files with the skeletons:');
+    console.log('These files will be replaced with their skeletons:');
     for (const file of files) console.log(`  ${file}`);
     const command = `npm run reset ${words[0]} -- --yes`;
-    console.log(`Your files are kept in .grades/before-reset. To do it, type: ${command}`);
+    console.log(
+      `Your versions will be saved in .grades/before-reset. To continue, run: ${command}`,
+    );
     return 0;
   }
   const lost = files.filter((file) => findSkeleton(file) === undefined);

@@ -35,7 +35,7 @@ function assertAtRest(repository: Repository): void {
         `Git is in the middle of a ${task}. Finish it, or undo it with: git ${task} --abort`,
       );
   if (fs.existsSync(path.join(folder, 'index.lock')))
-    throw refuseUpdate('Another git is running. If none is, delete .git/index.lock.');
+    throw refuseUpdate("Another git process is running. If it isn't, delete .git/index.lock.");
 }
 
 /** The branch of this remote that the student follows; or else its default one. */
@@ -60,10 +60,10 @@ function fetchCommit(repository: Repository, source: string, isRemote: boolean):
   }
   if (complaint.includes('shallow roots'))
     throw refuseUpdate(
-      `${source} is a shallow clone, and an update needs the history of the course. ` +
-        'Name the address that it was cloned from, or type in it: git fetch --unshallow',
+      `${source} is a shallow clone, but an update needs the course's history. Use the URL it ` +
+        'was cloned from, or run this in it: git fetch --unshallow',
     );
-  throw refuseUpdate(`Git cannot fetch a course from ${source}. It says: ${complaint}`);
+  throw refuseUpdate(`Git cannot fetch a course from ${source}: ${complaint}`);
 }
 
 /**
@@ -79,7 +79,7 @@ export function fetchCourse(
   const remotes = own?.run(['remote']).split('\n') ?? [];
   const source = typed ?? REMOTES.find((name) => remotes.includes(name));
   if (source === undefined)
-    throw refuseUpdate('Where is the newer course? Type: npm run update SOURCE');
+    throw refuseUpdate('Specify where to get the newer course: npm run update SOURCE');
   if (own) assertAtRest(own);
   const repository = own ?? Repository.create(path.join(scratch, 'fetched'));
   const commit = fetchCommit(repository, source, remotes.includes(source));
@@ -87,6 +87,6 @@ export function fetchCourse(
   const [odd] =
     [...tree].find(([file, { mode }]) => !isPlainPath(file) || !mode.startsWith('100')) ?? [];
   if (odd !== undefined)
-    throw refuseUpdate(`${source} is not a course: ${odd} is not a plain file.`);
+    throw refuseUpdate(`${source} is not a course: ${odd} is not a regular file.`);
   return { repository, isStudents: own !== undefined, source, commit, tree };
 }

@@ -128,11 +128,11 @@ export function finishUpdate(top) {
     // With the plan still there, `resumeUpdate` would start the command again without end.
     if (fs.existsSync(plan)) throw new Error('its plan.json cannot be deleted');
     fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-    return isCommitted ? [] : ['Git does not know of the update yet. Type: npm run update'];
+    return isCommitted ? [] : ["The update hasn't been committed to git yet. Run: npm run update"];
   } catch (error) {
     throw new Error(
-      `The update in ${PREPARED_FOLDER} cannot be finished: ${error.message}\n` +
-        'Your work is safe. Remove the cause, then run the command again.',
+      `The update in ${PREPARED_FOLDER} cannot be finished: ${error.message}\nYour work is ` +
+        'safe. Fix the problem, then run the command again.',
       { cause: error },
     );
   }
@@ -145,7 +145,7 @@ export function finishUpdate(top) {
 export function resumeUpdate(top) {
   if (!fs.existsSync(path.join(top, PREPARED_FOLDER, 'plan.json'))) return;
   try {
-    const done = 'An interrupted update is now finished. .grades/updates says what it has changed.';
+    const done = 'An interrupted update is now finished. See .grades/updates for what changed.';
     console.error([done, ...finishUpdate(top)].join('\n'));
   } catch (error) {
     console.error(error.message);

@@ -27,6 +27,6 @@ function hasOwnWork({ repository, source, commit }: FetchedCourse, file: string)
 export function assertNoOwnWork(fetched: FetchedCourse, kept: readonly string[]): void {
   const file = kept.find((one) => hasOwnWork(fetched, one));
   if (file === undefined) return;
-  const why = `has work of yours: ${file} has changed both there and here. Merge it with git pull`;
+  const why = `contains your work: ${file} has changed both there and here. Merge it with git pull`;
   throw refuseSource(fetched.source, why);
 }

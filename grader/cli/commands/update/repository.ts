@@ -50,7 +50,7 @@ export class Repository {
       maxBuffer: MAX_OUTPUT_BYTES,
     });
     if (result.stdout) return result;
-    throw refuseUpdate('This update needs git, which cannot be started. Install it: git-scm.com');
+    throw refuseUpdate('This update needs git, which cannot be started. Get it at git-scm.com.');
   }
 
   /** Undefined if git says no. */
@@ -63,7 +63,7 @@ export class Repository {
   #read(args: readonly string[], options?: GitOptions): Buffer {
     const { status, stdout, stderr } = this.start(args, options);
     if (status === 0) return stdout;
-    throw refuseUpdate(`git ${args[0]} has failed: ${`${stderr}`.trim()}`);
+    throw refuseUpdate(`git ${args[0]} failed: ${`${stderr}`.trim()}`);
   }
 
   /** @throws UsageError */
@@ -88,7 +88,7 @@ export class Repository {
     for (const file of files) {
       const start = output.indexOf('\n', at) + 1;
       const size = Number(output.toString('utf8', at, start));
-      if (!Number.isInteger(size)) throw refuseUpdate(`git has lost the text of ${file}.`);
+      if (!Number.isInteger(size)) throw refuseUpdate(`git cannot read the contents of ${file}.`);
       texts.set(file, output.subarray(start, start + size));
       at = start + size + 1;
     }

@@ -27,17 +27,18 @@ function keptLines(step: UpdateStep, copies: string): string[] {
   if (kind === 'given')
     return [
       `${stays}.`,
-      '  But it is a given file, so its lab is not graded until you type:',
+      "  It is a given file, so its lab won't be graded until you run:",
       `  ${RESTORE_COMMAND}`,
     ];
   if (kind === 'skeleton' && step.before)
     return [`${stays}. Its skeleton has changed:`, ...differenceLines(step)];
-  const whose = untouched.length === 0 ? 'The course now has a file of this name' : 'The new text';
+  const whose =
+    untouched.length === 0 ? 'The course now has a file with this name' : 'The new version';
   const lines = [`${stays}. ${whose}:`, `  ${copies}/new/${file}`];
   if (file !== 'package.json') return lines;
   return [
     ...lines,
-    '  Copy its "imports", its "scripts" and its versions of packages into yours.',
+    '  Copy its "imports", "scripts" and package versions into yours.',
     '  Until then, new labs and commands may not be found.',
   ];
 }
@@ -46,7 +47,9 @@ function instructorLines(step: UpdateStep, copies: string): string[] {
   const { file, kind, action, found, after, isInstructors } = step;
   if (!isInstructors || !after || kind === 'course' || action === 'keep') return [];
   const line = `Your instructor has ${found === 'missing' ? 'added' : 'changed'} ${file}.`;
-  return action === 'renew' ? [`${line} The earlier text:`, `  ${copies}/yours/${file}`] : [line];
+  return action === 'renew'
+    ? [`${line} The previous version:`, `  ${copies}/yours/${file}`]
+    : [line];
 }
 
 /** A handout that lacks an instructor's earlier files and edits takes them back. */
@@ -59,9 +62,9 @@ function undoneLines({
   isInstructors,
 }: UpdateStep): string[] {
   if (kind === 'course' || action !== 'take') return [];
-  if (!after) return [`${file} is removed.`];
+  if (!after) return [`${file} was removed.`];
   const wasEdited = new Set(untouched).size > 1 && !isInstructors;
-  return wasEdited ? [`${file} no longer has your instructor's earlier text.`] : [];
+  return wasEdited ? [`${file} no longer has your instructor's earlier edits.`] : [];
 }
 
 function countLine(steps: readonly UpdateStep[]): string {
@@ -95,7 +98,7 @@ export function updateLines(
     ...steps
       .filter(({ action }) => action === 'overwrite')
       .flatMap(({ file }) => [
-        `${file} is the course's again. Yours:`,
+        `${file} was replaced with the course's version. Your version:`,
         `  ${copies}/yours/${file}`,
         '',
       ]),
@@ -106,7 +109,7 @@ export function updateLines(
       : `Updated from ${before} to ${after}: ${countLine(steps)}`,
     ...[...labs]
       .filter((folder) => !hasFolder(folder))
-      .map((folder) => `A new lab: ${folder}/README.md`),
+      .map((folder) => `New lab: ${folder}/README.md`),
     canChangeScores
       ? 'Scores can change: the tests, or the code that runs them, are different. Grade again.'
       : 'Scores do not change: the tests, and the code that runs them, are the same.',

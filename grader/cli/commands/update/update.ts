@@ -48,7 +48,7 @@ async function compare(top: string, source: string | undefined, scratch: string)
   const isPath = source !== undefined && path.isAbsolute(source);
   if (isPath && !['.git', 'HEAD'].some((name) => fs.existsSync(path.join(source, name))))
     throw refuseUpdate(
-      `A clone takes its updates from a git repository, and ${source} is not one.`,
+      `A clone can only be updated from a git repository, and ${source} is not one.`,
     );
   return compareClone(fetchCourse(Repository.find(top), source, scratch), top, version, scratch);
 }
@@ -65,10 +65,10 @@ function assertNothingEdited(overwritten: readonly string[]): void {
   const more = edited.length - MAX_NAMED_FILES;
   throw refuseUpdate(
     [
-      'The newer course cannot run without its own text of these files, which you have edited:',
+      'You have edited these files, but the updated course needs its own versions of them:',
       ...edited.slice(0, MAX_NAMED_FILES).map((file) => `  ${file}`),
       ...(more > 0 ? [`  … and ${more} more`] : []),
-      'To replace them, and keep copies of yours, type the command again with: -- --overwrite',
+      'To replace them and save copies of yours, run the command again with: -- --overwrite',
     ].join('\n'),
   );
 }
@@ -113,7 +113,7 @@ async function updateFolder(top: string, source: string | undefined, mayOverwrit
 /** `npm run update [SOURCE]`: takes a newer course, and leaves the student's work as it is. */
 export async function updateCommand({ words, flags }: CommandLine<'update'>): Promise<number> {
   const [typed, other] = words;
-  if (other !== undefined) throw new UsageError(`Name one course: npm run update ${typed}`);
+  if (other !== undefined) throw new UsageError(`Specify only one source: npm run update ${typed}`);
   const top = flags.into === undefined ? WORKSPACE : resolveTypedPath(flags.into);
   if (!readWorkspaceRecord(top) && !fs.existsSync(path.join(top, START_FILE)))
     throw refuseUpdate(`${top} is neither a workspace nor a clone of the course.`);

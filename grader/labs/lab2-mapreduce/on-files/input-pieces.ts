@@ -89,7 +89,7 @@ function openInput({ name, file }: InputFile): number {
   } catch {
     throw new UsageError(`${name} cannot be read. Does this file exist?`);
   }
-  throw new UsageError(`${name} is not a file. To take all files in it, type ${name}/*`);
+  throw new UsageError(`${name} is not a file. To use all files in it, pass ${name}/*`);
 }
 
 export function readBytes({ file, start, end }: InputPiece): Buffer {
@@ -98,7 +98,7 @@ export function readBytes({ file, start, end }: InputPiece): Buffer {
     const bytes = Buffer.alloc(end - start);
     for (let read = 0; read < bytes.length;) {
       const more = fs.readSync(descriptor, bytes, read, bytes.length - read, start + read);
-      if (more === 0) throw new Error(`${file} has become shorter during the job`);
+      if (more === 0) throw new Error(`${file} was truncated during the job`);
       read += more;
     }
     return bytes;

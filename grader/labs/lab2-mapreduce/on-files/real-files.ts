@@ -9,7 +9,7 @@ import { readPiece, type InputPiece } from './input-pieces.ts';
 const isPlainName = (name: FileName): boolean => /^\w[\w.-]{0,100}$/.test(name);
 
 function resolveOutput(folder: string, name: FileName): string {
-  if (!isPlainName(name)) throw new Error(`${JSON.stringify(name)} is not the name of a file`);
+  if (!isPlainName(name)) throw new Error(`${JSON.stringify(name)} is not a valid file name`);
   return path.join(folder, name);
 }
 

@@ -97,8 +97,6 @@ export async function runPlay(lab: FigureLab, play: Play, changes: RunChanges): 
   }
   const program = findCourseProgram(lab, play);
   if (!program) throw new Error(`there is no program for ${play.id}`);
-  const code = play.misreading
-    ? 'reference code with one wrong decision'
-    : (play.program ?? 'reference code');
+  const code = play.misreading ? 'reference code with one bug' : (play.program ?? 'reference code');
   return { ...(await runOn(lab, play, changes, program)), code };
 }

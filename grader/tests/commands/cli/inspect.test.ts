@@ -97,5 +97,5 @@ test('a replay reports that the debug port is in use', async () => {
   await once(other, 'listening');
   const result = type(course, 'replay', '1a-first-call', '--solution', '--inspect');
   other.close();
-  expect(result).toEqual({ code: 2, out: 'Port 9229 is in use: end the other replay first.\n' });
+  expect(result).toEqual({ code: 2, out: 'Port 9229 is in use: stop the other replay first.\n' });
 });

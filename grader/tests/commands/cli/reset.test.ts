@@ -48,7 +48,7 @@ test('the harness is restored from any commit that has it, also after a push', a
   const refused = await course.run(['reset', '--given']);
   expect(refused).toEqual({
     code: 2,
-    out: expect.stringContaining(`lost the original of ${file}`),
+    out: expect.stringContaining(`missing the original of ${file}`),
   });
   git('init', '--quiet');
   for (const text of [given, `${given}// mine\n`]) {

@@ -52,7 +52,7 @@ test.skipIf(isWindows)(
     await waitFor(watching, 'RPC: 3/3');
     const good = course.read(CLIENT);
 
-    const unreadable = waitFor(watching, 'Not readable yet');
+    const unreadable = waitFor(watching, "Can't load your code yet");
     course.write(CLIENT, `${good}\nconst half = (`);
     expect(await unreadable).not.toContain('RPC:');
 
@@ -65,7 +65,7 @@ test.skipIf(isWindows)(
     await again;
 
     // While a sentence is typed, its letters are not keys.
-    const written = waitFor(watching, 'It is in .grades/journal.md.');
+    const written = waitFor(watching, 'Saved to .grades/journal.md.');
     watching.stdin?.write('wquite forgot\u001B[D a copp\by\n');
     await written;
     expect(course.read('.grades/journal.md')).toMatch(/^[\d-]+: quite forgot a copy$/m);
@@ -89,7 +89,7 @@ test('when the watched step passes, an earlier one is checked again', async () =
   expect(await readProgress()).toContain('Not graded since your last edit: part A.');
 
   const watching = course.start(['grade', 'lab1b1', '--watch', '--jobs', '1']);
-  const out = await waitFor(watching, 'but an earlier step does not.');
+  const out = await waitFor(watching, 'but an earlier step fails.');
   const fixed = waitFor(watching, 'checked again, and passed.');
   course.write(CLIENT, good);
   await fixed;

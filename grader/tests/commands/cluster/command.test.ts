@@ -82,12 +82,10 @@ test.skipIf(!canSeeProcesses)(
     command.child.stdin.write(leader);
     await command.find(new RegExp(`n${leader}: down[^]*n${leader}: (leader|follower) in term`));
     command.child.stdin.write('p');
-    await command.find(/The network is cut: n\d cannot reach the other nodes. Press p/);
+    await command.find(/The network is partitioned: n\d cannot reach the other nodes. Press p/);
     command.child.stdin.write('pq');
     expect(await command.closed).toEqual([0, null]);
-    expect(command.out).toMatch(
-      /The network is whole again.\n(n\d: .*\n)*All nodes have ended.\n$/,
-    );
+    expect(command.out).toMatch(/The partition is healed.\n(n\d: .*\n)*All nodes have stopped.\n$/);
     expect(nodes.filter(isRunning)).toEqual([]);
     // The bundler ends by itself, when it notices that the command has ended.
     await expect.poll(() => children.filter(isRunning), { timeout: 10_000 }).toEqual([]);
@@ -124,7 +122,7 @@ test('in Lab 6, both sides of a cut take writes, and merge them when it heals', 
     await press('ASC', 'n2: cart nut tea, colour gold, count 1');
     await press('p', ...['n1', 'n2', 'n3'].map((n) => `${n}: cart nut, colour gold red, count 2`));
     await press('1', 'n1: down');
-    await press('c', 'n1 does not answer.');
+    await press('c', "n1 isn't responding.");
     await press('1', 'n1: cart nut, colour gold red, count 2');
   } finally {
     command.child.stdin.write('q');
@@ -135,13 +133,13 @@ test('in Lab 6, both sides of a cut take writes, and merge them when it heals', 
 test('in Lab 7, one part runs, and a server that is cut off waits until the cut ends', async () => {
   const command = startCommand('lab7b', '--solution');
   try {
-    await command.find(/^Part B runs: one decision\.[^]*claims to survive loss, /);
+    await command.find(/^Running Part B: one decision\.[^]*claims to survive loss, /);
     command.child.stdin.write('p');
     await command.find(/n1 cannot reach/);
     // On a busy machine it may have waited before the cut, and only changes are printed.
     await command.find(/n1: waits(?![^]*n1: answers)/);
     command.child.stdin.write('p');
-    await command.find(/whole again/);
+    await command.find(/is healed/);
     await command.find(/n1: answers(?![^]*n1: waits)/);
   } finally {
     command.child.stdin.write('q');
@@ -157,7 +155,9 @@ test('a lab that is not written, or has no cluster, gets a sentence', async () =
     'grader/labs/lab3-raft/starting-points/a1-nothing.ts',
   );
   expect(await skeleton.closed).toEqual([2, null]);
-  expect(skeleton.out).toMatch(/^Your Lab 3 cannot run yet: step A1 is not written \(.*:\d+\)\./);
+  expect(skeleton.out).toMatch(
+    /^Your Lab 3 can't run yet: step A1 is not implemented \(.*:\d+\)\./,
+  );
   const first = startCommand('lab1');
   await first.closed;
   expect(first.out).toBe(

@@ -43,10 +43,12 @@ test('--verify says that the same code does the same, or names the first differe
   const flags = ['1a-first-call', '--solution'];
   expect(grade(...flags, '--output', file).status).toBe(0);
   const same = grade(...flags, '--verify', file);
-  expect(same.stderr).toContain('The same as in the report: 3/3, and every run of one scenario.');
+  expect(same.stderr).toContain('Matches the report: 3/3, and every run of one scenario.');
   expect(same.status).toBe(0);
   const other = grade(...flags, '--verify', file, '--salt', 'x');
-  expect(other.stderr).toMatch(/Not the same: 1a-first-call has another run at seed 1: digest/);
+  expect(other.stderr).toMatch(
+    /match the report: 1a-first-call ran differently with seed 1: the digest/,
+  );
   expect(other.status).toBe(1);
 });
 
@@ -67,7 +69,7 @@ test.each([
   ['--budget', '9s'],
 ])('--watch refuses %s', (flag, value) => {
   const { status, stderr } = grade('lab1', '--watch', flag, value);
-  expect(stderr).toContain(`but ${flag} is for one grade`);
+  expect(stderr).toContain(`can't be combined with ${flag},`);
   expect(status).toBe(2);
 });
 

@@ -198,10 +198,10 @@ test('what protects the grader protects it from the lab below', async () => {
 });
 
 test.each([
-  ['lab1', 'solution', '--base is for labs that stand on earlier labs. lab1 does not.'],
+  ['lab1', 'solution', "--base is for labs that depend on earlier labs, and lab1 doesn't."],
   ['upper', 'solutions', '--base takes solution, mine, or the index.ts of a submission for lab3'],
   ['upper', 'labs/lab1-rpc/index.ts', '--base takes solution, mine, or the index.ts'],
-  ['upper', 'labs/lab3-raft/rfat.ts', '--base needs the index.ts of a submission. Type: --base'],
+  ['upper', 'labs/lab3-raft/rfat.ts', "--base needs a submission's index.ts. Use: --base"],
   ['upper', 'solutions/lab3-raft/x.ts', 'There is no file solutions/lab3-raft/x.ts.'],
 ])('on %s, --base %s says what is wrong', (id, base, said) => {
   expect(() => requestedBase(id === 'upper' ? upper : findLab(id), { base })).toThrow(said);

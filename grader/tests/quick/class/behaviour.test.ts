@@ -64,7 +64,7 @@ test('pairs that have somebody in common are one group', () => {
 
 test('flags that would change nothing are refused', async () => {
   await expect(runCommand('class', ['similar', 'class/', 'lab1', '--seeds', '3'])).rejects.toThrow(
-    '--seeds is for grades: npm run class similar takes --only and --jobs.',
+    '--seeds is only for grading: npm run class similar takes --only and --jobs.',
   );
 });
 

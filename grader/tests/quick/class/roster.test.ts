@@ -189,7 +189,7 @@ describe('--column', () => {
 
   test('it needs a roster and one lab, and overwrites no file of the instructor', async () => {
     const column = 'Lab 10';
-    expect(() => readArgs('class', ['in', '--column', column])).toThrow('add --roster');
+    expect(() => readArgs('class', ['in', '--column', column])).toThrow('Add --roster');
     await expect(tryClass(ROSTERS.canvas(), ILKA, { column, labs: [] })).rejects.toThrow(
       'a single lab',
     );

@@ -26,17 +26,17 @@ test('a lab, a part and a step are found, in either case', () => {
 test('what there is not is answered with what there is', () => {
   const labs = LABS.map(({ id, title }) => `${id} (${title})`).join(', ');
   expect(said(() => parseTarget('lab0'))).toBe(
-    `There is no lab "lab0". Did you mean lab1? There is: ${labs}.`,
+    `There is no lab "lab0". Did you mean lab1? Available: ${labs}.`,
   );
   expect(said(() => parseTarget('lab1z'))).toMatchInlineSnapshot(
-    `"lab1 has no part Z. It has: lab1a, lab1b, lab1c, lab1d, lab1e."`,
+    `"lab1 has no part Z. Available: lab1a, lab1b, lab1c, lab1d, lab1e."`,
   );
   expect(said(() => parseTarget('lab1b9'))).toBe(
-    'Part B of lab1 has no step 9. It has: B1 (call IDs), B2 (cache results), ' +
+    'Part B of lab1 has no step 9. Available: B1 (call IDs), B2 (cache results), ' +
       'B3 (calls in progress), B4 (many pending calls).',
   );
   expect(said(() => readArgs('grade', ['lab1', '--sed', '7']))).toBe(
-    'There is no flag --sed. Did you mean --seed?',
+    'Unknown flag --sed. Did you mean --seed?',
   );
   expect(said(() => readArgs('grade', ['--seed', 'x']))).toMatchInlineSnapshot(
     `"--seed needs a whole number from 1 to 999999999, not "x"."`,
@@ -46,7 +46,7 @@ test('what there is not is answered with what there is', () => {
 test('flags that npm kept for itself are noticed, and the right line is said', () => {
   const env = { npm_config_seed: '7', npm_config_solution: 'true' };
   expect(said(() => readArgs('grade', ['lab1', '7'], env))).toMatchInlineSnapshot(`
-    "npm kept --seed, --solution for itself, because there was no -- before it. Type this instead:
+    "npm didn't pass on --seed, --solution, because there was no -- before it. Run this instead:
 
       npm run grade lab1 -- --seed 7 --solution
     "

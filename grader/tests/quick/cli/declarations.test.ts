@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { readArgs } from '../../../cli/args/args.ts';
 import type { CommandDeclaration } from '../../../cli/args/declare-command.ts';
 import { checkCommands } from '../../../cli/commands/check/check-commands.ts';
+import { formatCommandsPage } from '../../../cli/commands/check/commands-page.ts';
 import { COMMANDS, type CommandName } from '../../../cli/commands/declarations/index.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { readTree } from '../../../tools/check/tree.ts';
@@ -34,6 +35,14 @@ test.each(declared)('%s takes its examples, and refuses what it declares', (name
   }
 });
 
+test('the commands page says which commands require a clone', () => {
+  const sections = formatCommandsPage().split('\n### ');
+  const listCommands = (requirement: string): unknown[] =>
+    sections.filter((text) => text.includes(requirement)).map((text) => text.split('\n')[0]);
+  expect(listCommands('Requires a clone.')).toEqual(['check', 'matrix', 'soak', 'bench']);
+  expect(listCommands('Requires a clone or the package.')).toEqual(['init', 'gradescope']);
+});
+
 test('a command receives the values of its flags parsed', () => {
   const { words, flags } = readArgs('grade', ['lab1', '--seeds', '7', '--budget=2m', '--json'], {});
   expect([words, flags]).toEqual([['lab1'], { seeds: 7, budget: 120_000, json: true }]);
@@ -48,6 +57,6 @@ test('the check finds a script, a name in the start and a page that differ', () 
     'package.json lacks the script "journal": "node grader/start.mjs journal".',
     'package.json has the script "diary", but no such command is declared.',
     'grader/bundled-cli.mjs names "diary", but no such command is declared.',
-    expect.stringMatching(/^docs\/commands.md differs/),
+    expect.stringMatching(/^docs\/commands.md doesn't match/),
   ]);
 });

@@ -16,7 +16,7 @@ test('a long grade says now and then how far it is, and a short one says nothing
   vi.advanceTimersByTime(60_000);
   expect(said).toEqual([
     '… still grading: 0 scenarios done',
-    '… still grading: 0 scenarios done, 2 of 7 failing runs shortened',
+    '… still grading: 0 scenarios done, 2 of 7 failing runs shrunk',
   ]);
 });
 

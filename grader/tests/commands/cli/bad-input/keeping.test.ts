@@ -44,7 +44,7 @@ test('a grade whose report cannot be written says so, and is a grade', async () 
   expect(about(out, '.grades')).toMatchInlineSnapshot(`
     [
       "The report could not be saved in .grades: there is a file of that name; move it",
-      "away. The score shown here is correct all the same.",
+      "away. The score shown here is still correct.",
     ]
   `);
   expect(code).toBe(0);
@@ -58,7 +58,7 @@ test('on a full disk the report before it stays whole, and no half of one is lef
   expect(about(out, '.grades')).toMatchInlineSnapshot(`
     [
       "The report could not be saved in .grades: the disk is full; make room. The score",
-      "shown here is correct all the same.",
+      "shown here is still correct.",
     ]
   `);
   expect(code).toBe(0);
@@ -106,8 +106,8 @@ test('what nobody foresaw is kept for a report, and exits with 2', async () => {
   const { code, out } = await course.run(['grade', 'lab1a']);
   expect(wrapText(out, 80)).toMatchInlineSnapshot(`
     [
-      "The grader itself has failed: Error: not today This is not your fault. Please",
-      "report it, with the file .grades/grader-error.txt.",
+      "Internal grader error: Error: not today This is not your fault. Please report it",
+      "and attach .grades/grader-error.txt.",
     ]
   `);
   expect(code).toBe(2);

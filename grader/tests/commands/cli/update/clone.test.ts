@@ -35,7 +35,7 @@ test('an edited file stays, the change of its skeleton is shown, and all else is
       +// Step A1 of 1.10.0.
 
     Updated from 1.9.0 to 1.10.0: 8 files replaced, 2 added, 1 removed.
-    A new lab: labs/lab7-new/README.md
+    New lab: labs/lab7-new/README.md
     Scores can change: the tests, or the code that runs them, are different. Grade again."
   `);
   expect([code, student.readAll()]).toEqual([0, { ...course.readAll(), ...WORK }]);
@@ -109,12 +109,12 @@ test('other ends of lines are no edit; any other edit stays, also of a given fil
       +// Step A1 of 1.10.0.
 
     labs/lab1-rpc/types.ts stays as you wrote it.
-      But it is a given file, so its lab is not graded until you type:
+      It is a given file, so its lab won't be graded until you run:
       npm run reset -- --given
 
     notes/old/note.md stays as you wrote it. The course no longer has this file.
 
-    labs/lab7-new/first.ts stays as you wrote it. The course now has a file of this name:
+    labs/lab7-new/first.ts stays as you wrote it. The course now has a file with this name:
       .grades/updates/TIME/new/labs/lab7-new/first.ts
 
     Updated from 1.9.0 to 1.10.0: 7 files replaced, 1 added, 0 removed.
@@ -126,7 +126,7 @@ test('an edited file of the grader is replaced only on request, and then kept', 
   const course = createCourse();
   const student = course.clone().commit({ [GRADER]: 'mine\n', 'package-lock.json': 'by npm\n' });
   releaseNext(course);
-  await expectRefusal(student, 'origin', /edited:\n {2}grader\/engine\/grade.ts\nTo replace/);
+  await expectRefusal(student, 'origin', /of them:\n {2}grader\/engine\/grade.ts\nTo replace/);
   expect((await student.update('origin', '--overwrite')).code).toBe(0);
   expect([student.readAll(), student.git('status', '--porcelain')]).toEqual([course.readAll(), '']);
   const [time] = fs.readdirSync(student.path('.grades/updates'));
@@ -134,10 +134,10 @@ test('an edited file of the grader is replaced only on request, and then kept', 
 });
 
 test.each<[Texts, RegExp]>([
-  [withVersion('1.8.12'), /has the older course 1.8.12, and you have 1.9.0/],
-  [{ 'package.json': '{' }, /is not a whole course: it lacks the package.json/],
-  [{ 'grader/start.mjs': undefined }, /is not a whole course: it lacks grader\/start.mjs/],
-  [{ [SERVER]: undefined }, /is not a whole course: it lacks labs\/lab1-rpc\/server.ts/],
+  [withVersion('1.8.12'), /has the older version 1.8.12, and you have 1.9.0/],
+  [{ 'package.json': '{' }, /is not a complete course: the course's package.json is missing/],
+  [{ 'grader/start.mjs': undefined }, /is not a complete course: grader\/start.mjs is missing/],
+  [{ [SERVER]: undefined }, /is not a complete course: labs\/lab1-rpc\/server.ts is missing/],
   [{ [TYPES]: 'damaged' }, /types.ts has been edited there/],
 ])('a course with %o is refused', async (damage, sentence) => {
   const course = createCourse();

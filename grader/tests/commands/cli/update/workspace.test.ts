@@ -65,7 +65,7 @@ test.each<[string, (handout: Folder) => string | Promise<string>]>([
   const { code, out } = await student.update(source);
   expect([code, student.readAll()]).toEqual([0, { ...newer.readAll(), ...WORK }]);
   expect(out).toContain('  -client 1.1.0\n  +client 1.2.0\n');
-  expect(out).toMatch(/A new lab: labs\/lab7-new\/README.md\nScores can change/);
+  expect(out).toMatch(/New lab: labs\/lab7-new\/README.md\nScores can change/);
   expect((await student.update(source)).out).toMatch(/has nothing newer\.$/);
 });
 
@@ -86,7 +86,7 @@ test('a student who has added a package keeps it, and learns what the course nee
   const newer = await createHandout('1.2.0', { 'package.json': '{"imports": {}}' });
   const { code, out } = await student.update(newer.top);
   expect([code, student.read('package.json')]).toEqual([0, own]);
-  expect(out).toContain('/new/package.json\n  Copy its "imports", its "scripts"');
+  expect(out).toContain('/new/package.json\n  Copy its "imports", "scripts"');
 });
 
 test('an older, a damaged, a used and a smaller handout are refused', async () => {
@@ -99,18 +99,18 @@ test('an older, a damaged, a used and a smaller handout are refused', async () =
   const outside = { kind: 'editable', sha256: '' };
   const record = JSON.parse(student.read(RECORD_FILE) ?? '') as object;
   const cases: [source: string, sentence: RegExp][] = [
-    [(await createHandout('1.0.9')).top, /has the older course 1.0.9, and you have 1.1.0/],
-    [(await createHandout('1.2.0')).top, /another handout: it lacks labs\/lab7-new/],
-    [await damage({ [COURSE_ARCHIVE]: 'cut' }), /not a whole course: .course\/course.tgz differs/],
-    [await damage({ [TYPES]: undefined }), /not a whole course: it lacks labs\/lab1-rpc\/types/],
+    [(await createHandout('1.0.9')).top, /has the older version 1.0.9, and you have 1.1.0/],
+    [(await createHandout('1.2.0')).top, /different handout: .* labs\/lab7-new/],
+    [await damage({ [COURSE_ARCHIVE]: 'cut' }), /complete course: .course\/course.tgz differs/],
+    [await damage({ [TYPES]: undefined }), /not a complete course: labs.*types.ts is missing/],
     [await damage({ [SERVER]: 'solved' }), /server.ts has been edited there/],
     [await damage({ [RECORD_FILE]: '{"format": 2}' }), /is damaged, or is too new/],
     [
       await damage({ [RECORD_FILE]: JSON.stringify({ ...record, files: { '../x': outside } }) }),
       /is damaged, or is too new/,
     ],
-    [cut, /is damaged, or is not the archive of a course/],
-    [Folder.create().top, /is not a whole course/],
+    [cut, /is damaged, or is not a course archive/],
+    [Folder.create().top, /is not a complete course/],
   ];
   for (const [source, sentence] of cases)
     expect(await student.update(source)).toEqual({ code: 2, out: expect.stringMatching(sentence) });
@@ -152,12 +152,12 @@ test("an instructor's edits arrive week by week, and those of the student stay",
   const second = await createWeek({ ...edits, '.DS_Store': '', 'node_modules/a/b.js': '' });
   const source = await pack(second, 'week2.zip');
   expect((await student.update(source)).out).toMatchInlineSnapshot(`
-    "plan.md stays as you wrote it. The course now has a file of this name:
+    "plan.md stays as you wrote it. The course now has a file with this name:
       .grades/updates/TIME/new/plan.md
 
-    Your instructor has changed labs/lab1-rpc/README.md. The earlier text:
+    Your instructor has changed labs/lab1-rpc/README.md. The previous version:
       .grades/updates/TIME/yours/labs/lab1-rpc/README.md
-    Your instructor has changed ERRATA.md. The earlier text:
+    Your instructor has changed ERRATA.md. The previous version:
       .grades/updates/TIME/yours/ERRATA.md
     Updated within version 1.1.0: 2 files replaced, 1 added, 0 removed.
     Scores do not change: the tests, and the code that runs them, are the same."
@@ -176,9 +176,9 @@ test("an instructor's edits arrive week by week, and those of the student stay",
     'my test\n',
     undefined,
   ]);
-  expect(out).toContain('ERRATA.md is removed.');
+  expect(out).toContain('ERRATA.md was removed.');
   const fourth = await student.update((await createWeek({})).top);
-  expect(fourth.out).toContain(`${TASK} no longer has your instructor's earlier text.`);
+  expect(fourth.out).toContain(`${TASK} no longer has your instructor's earlier edits.`);
 });
 
 test('in a repository from a template, git tells whose an edit is', async () => {

@@ -198,9 +198,9 @@ describe('a handout', () => {
     [['new', '--suites', inTop('week-5'), '--suites', inTop('week-5')], 'Two suites have the name'],
     [['new', '--suites', top], 'is no suite'],
     [['new', '--labs', 'lab1 lab0'], 'There is no lab "lab0"'],
-    [['new', 'other'], 'Name one new folder'],
+    [['new', 'other'], 'Specify one new folder'],
     [['100%'], 'cannot run in a folder with "%"'],
-    [['week-5'], 'has other files in it'],
+    [['week-5'], 'is not empty'],
     [['week-5/lab.ts'], 'is a file'],
     [['week-5/lab.ts/below', '--labs', 'lab1'], 'cannot be written'],
   ])('is refused for %j, and nothing is written', async ([name = '', ...flags], sentence) => {
