@@ -1,10 +1,10 @@
-/** Tells git of an update as of a merge, so that `git push` and the next update go smoothly. */
+/** Records an update as a git merge, so that `git push` and later updates work normally. */
 import path from 'node:path';
 import type { BranchMove } from './course-update.ts';
 import type { FetchedCourse } from './fetch-course.ts';
 import { listDifferences, type Repository, type Tree } from './repository.ts';
 
-/** For a student who has not told git their name. */
+/** The fallback commit identity, for a student who hasn't configured one. */
 const IDENTITY = Object.fromEntries(
   ['AUTHOR', 'COMMITTER'].flatMap((role) => [
     [`GIT_${role}_NAME`, 'npm run update'],
@@ -12,7 +12,7 @@ const IDENTITY = Object.fromEntries(
   ]),
 );
 
-/** The mode 0 removes a file. */
+/** Formats entries for `git update-index --index-info`. Mode 0 removes a file. */
 const formatIndex = ({ tree, commit }: FetchedCourse, files: readonly string[]): string =>
   files
     .map((file) => {
@@ -31,15 +31,15 @@ function writeMerge(
   repository.run(['read-tree', head], { env });
   repository.run(['update-index', '-z', '--index-info'], { env, input: entries });
   const tree = repository.run(['write-tree'], { env });
-  const isKnown = repository.ask(['var', 'GIT_COMMITTER_IDENT']) !== undefined;
+  const isKnown = repository.tryRun(['var', 'GIT_COMMITTER_IDENT']) !== undefined;
   const merge = ['commit-tree', tree, '-p', head, '-p', course, '-m', 'Update the course'];
   return repository.run(merge, { env: isKnown ? {} : IDENTITY });
 }
 
 /**
- * Makes a commit that has the newer course and the student's committed work. Work that is not
- * committed stays so, and what is staged stays staged.
- * @param base the course as the student got it
+ * Creates a commit that combines the new course with the student's committed work. Uncommitted
+ * changes stay uncommitted, and staged changes stay staged.
+ * @param base the version of the course that the student started from
  */
 export function commitUpdate(
   fetched: FetchedCourse,
@@ -56,7 +56,7 @@ export function commitUpdate(
   const taken = listDifferences(base, tree).filter(
     (file) => head.get(file)?.blob === base.get(file)?.blob || overwritten.has(file),
   );
-  const isBehind = repository.ask(['merge-base', '--is-ancestor', from, commit]) !== undefined;
+  const isBehind = repository.tryRun(['merge-base', '--is-ancestor', from, commit]) !== undefined;
   const to = isBehind
     ? commit
     : writeMerge(repository, [from, commit], formatIndex(fetched, taken), scratch);

@@ -4,12 +4,12 @@ import { isPlainPath } from './finish-update.mjs';
 import { refuseUpdate } from './course-update.ts';
 import { Repository, type Tree } from './repository.ts';
 
-/** The newest commit of a course, which git has fetched. */
+/** The latest commit of a course, fetched with git. */
 export type FetchedCourse = {
   readonly repository: Repository;
-  /** Whether that is the student's own repository, and not one that was made for this fetch. */
-  readonly isStudents: boolean;
-  /** The remote or address that it came from. */
+  /** Whether `repository` is the student's own rather than a temporary one. */
+  readonly isStudentRepository: boolean;
+  /** The remote name or URL that the commit was fetched from. */
   readonly source: string;
   readonly commit: string;
   readonly tree: Tree;
@@ -18,7 +18,7 @@ export type FetchedCourse = {
 /** `origin` comes last: it is often the student's own repository. */
 const REMOTES = ['course', 'upstream', 'origin'];
 
-/** What git has left unfinished, by the file that shows it. */
+/** Maps marker files in `.git` to the unfinished operation that they indicate. */
 const UNFINISHED = {
   MERGE_HEAD: 'merge',
   'rebase-merge': 'rebase',
@@ -26,8 +26,8 @@ const UNFINISHED = {
   CHERRY_PICK_HEAD: 'cherry-pick',
 };
 
-/** After a `git pull` with conflicts, files have git's marks in them. @throws UsageError */
-function assertAtRest(repository: Repository): void {
+/** During an unfinished merge, files may contain conflict markers. @throws UsageError */
+function assertGitIsIdle(repository: Repository): void {
   const folder = repository.run(['rev-parse', '--absolute-git-dir']);
   for (const [file, task] of Object.entries(UNFINISHED))
     if (fs.existsSync(path.join(folder, file)))
@@ -38,36 +38,37 @@ function assertAtRest(repository: Repository): void {
     throw refuseUpdate("Another git process is running. If it isn't, delete .git/index.lock.");
 }
 
-/** The branch of this remote that the student follows; or else its default one. */
+/** The branch that the student tracks on this remote, if any, then the default branch. */
 function listBranchesToTry(repository: Repository, source: string): string[] {
-  const branch = repository.ask(['symbolic-ref', '--short', 'HEAD']);
-  const isFollowed = repository.ask(['config', `branch.${branch}.remote`]) === source;
-  const followed = isFollowed ? repository.ask(['config', `branch.${branch}.merge`]) : undefined;
+  const branch = repository.tryRun(['symbolic-ref', '--short', 'HEAD']);
+  const isFollowed = repository.tryRun(['config', `branch.${branch}.remote`]) === source;
+  const followed = isFollowed ? repository.tryRun(['config', `branch.${branch}.merge`]) : undefined;
   return [...(followed ? [followed] : []), 'HEAD', 'main'];
 }
 
 /** @throws UsageError */
 function fetchCommit(repository: Repository, source: string, isRemote: boolean): string {
   const tracked = isRemote ? [`+refs/heads/*:refs/remotes/${source}/*`] : [];
-  let complaint = '';
+  let gitError = '';
   for (const branch of listBranchesToTry(repository, source)) {
     const fetch = ['-c', 'gc.auto=0', 'fetch', '--quiet', '--no-tags', '--', source, branch];
     const { status, stderr } = repository.start([...fetch, ...tracked]);
-    const commit = status === 0 && repository.ask(['rev-parse', '--verify', 'FETCH_HEAD^{commit}']);
+    const commit =
+      status === 0 && repository.tryRun(['rev-parse', '--verify', 'FETCH_HEAD^{commit}']);
     if (commit) return commit;
-    complaint = `${stderr}`.trim().split('\n')[0] ?? '';
-    if (!complaint.includes("couldn't find remote ref")) break;
+    gitError = `${stderr}`.trim().split('\n')[0] ?? '';
+    if (!gitError.includes("couldn't find remote ref")) break;
   }
-  if (complaint.includes('shallow roots'))
+  if (gitError.includes('shallow roots'))
     throw refuseUpdate(
       `${source} is a shallow clone, but an update needs the course's history. Use the URL it ` +
         'was cloned from, or run this in it: git fetch --unshallow',
     );
-  throw refuseUpdate(`Git cannot fetch a course from ${source}: ${complaint}`);
+  throw refuseUpdate(`Git cannot fetch a course from ${source}: ${gitError}`);
 }
 
 /**
- * Fetches from an address, or from the remote that is most likely the course.
+ * Fetches the course from a URL, or from the remote that is most likely to have it.
  * @param own the student's repository
  * @throws UsageError
  */
@@ -80,13 +81,13 @@ export function fetchCourse(
   const source = typed ?? REMOTES.find((name) => remotes.includes(name));
   if (source === undefined)
     throw refuseUpdate('Specify where to get the newer course: npm run update SOURCE');
-  if (own) assertAtRest(own);
+  if (own) assertGitIsIdle(own);
   const repository = own ?? Repository.create(path.join(scratch, 'fetched'));
   const commit = fetchCommit(repository, source, remotes.includes(source));
   const tree = repository.readTree(commit);
-  const [odd] =
+  const [invalid] =
     [...tree].find(([file, { mode }]) => !isPlainPath(file) || !mode.startsWith('100')) ?? [];
-  if (odd !== undefined)
-    throw refuseUpdate(`${source} is not a course: ${odd} is not a regular file.`);
-  return { repository, isStudents: own !== undefined, source, commit, tree };
+  if (invalid !== undefined)
+    throw refuseUpdate(`${source} is not a course: ${invalid} is not a regular file.`);
+  return { repository, isStudentRepository: own !== undefined, source, commit, tree };
 }

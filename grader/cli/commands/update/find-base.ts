@@ -1,15 +1,15 @@
-/** Finds the commit of the course that a student has got. */
+/** Finds the course commit that a student's copy is based on. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import type { FetchedCourse } from './fetch-course.ts';
 import { isPlainPath } from './finish-update.mjs';
 
-/** Undefined if the student's history has nothing in common with that of the course. */
-export const findSharedCommit = ({ repository, commit, isStudents }: FetchedCourse) =>
-  isStudents ? repository.ask(['merge-base', 'HEAD', commit]) : undefined;
+/** The merge base of the student's history and the course's, or undefined if there is none. */
+export const findSharedCommit = ({ repository, commit, isStudentRepository }: FetchedCourse) =>
+  isStudentRepository ? repository.tryRun(['merge-base', 'HEAD', commit]) : undefined;
 
-/** The names under which git would keep a file: as it is, and with plain ends of lines. */
+/** A file's git blob hashes: one for its exact contents, and one with LF line endings. */
 function hashAsBlob(file: string): string[] {
   try {
     const bytes = fs.readFileSync(file).toString('latin1');
@@ -21,7 +21,7 @@ function hashAsBlob(file: string): string[] {
   }
 }
 
-/** The files in a folder that have a text which some commit of the course gave them. */
+/** Lists the files in a folder whose contents match their version in some course commit. */
 export function listUnchangedFiles(
   { repository, commit }: FetchedCourse,
   folder: string,
@@ -34,16 +34,16 @@ export function listUnchangedFiles(
 }
 
 /**
- * For a copy without the course's history, such as a download or a repository from a template: the
- * commit of which it has the most files unchanged, and the fewest that it lacks.
+ * Guesses the base commit of a copy that has no course history, such as a download. Picks the
+ * commit with the most files unchanged in the copy and the fewest missing from it.
  */
 export function findClosestCommit({ repository, commit }: FetchedCourse, folder: string): string {
   const options = ['--first-parent', '-m', '--root', '--reverse', '--raw', '--no-renames'];
   const log = repository.run(['log', ...options, '--no-abbrev', '-z', '--format=%H', commit]);
-  const here = new Map<string, string[]>();
+  const localHashes = new Map<string, string[]>();
   const rate = (file: string, blob: string): number => {
-    if (!here.has(file)) here.set(file, hashAsBlob(path.join(folder, file)));
-    const hashes = here.get(file) ?? [];
+    if (!localHashes.has(file)) localHashes.set(file, hashAsBlob(path.join(folder, file)));
+    const hashes = localHashes.get(file) ?? [];
     if (/^0+$/.test(blob)) return 0;
     return hashes.length === 0 ? -1 : Number(hashes.includes(blob));
   };
@@ -54,6 +54,6 @@ export function findClosestCommit({ repository, commit }: FetchedCourse, folder:
     if (id) commits.push({ id, score: last?.score ?? 0 });
     else if (last) last.score += rate(file, newer) - rate(file, older);
   }
-  // Of equal ones the oldest, so that no change of an edited skeleton goes unshown.
+  // On a tie, take the oldest commit so that every change to an edited skeleton gets reported.
   return commits.toSorted((a, b) => b.score - a.score)[0]?.id ?? commit;
 }

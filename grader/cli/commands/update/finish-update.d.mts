@@ -1,5 +1,5 @@
 export declare const PREPARED_FOLDER: string;
 export declare function isPlainPath(file: string): boolean;
 export declare function describeFile(file: string): string;
-export declare function finishUpdate(top: string): string[];
-export declare function resumeUpdate(top: string): void;
+export declare function finishUpdate(root: string): string[];
+export declare function resumeUpdate(root: string): void;

@@ -1,18 +1,18 @@
-// The second half of `npm run update`: moves prepared files into their places. A kill can leave the
-// course half old and half new, so this is plain JavaScript, and imports nothing of the course.
+// Phase 2 of `npm run update`: moves the prepared files into place. An interruption can leave the
+// course partly updated, so this file is plain JavaScript and imports no course code.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** It has plan.json, and the new text of step N in the file N. It appears whole, by one rename. */
+/** Holds plan.json, plus a file named N with step N's new contents. Created by atomic rename. */
 export const PREPARED_FOLDER = '.grades/update';
 
-/** A path from somebody else's list must not lead out of the folder, or into git's own files. */
+/** Whether an untrusted relative path stays inside the folder and out of `.git`. */
 export const isPlainPath = (file) =>
   file.split('/').every((name) => !/^(\.*|\.git)$|[\\:\0]/i.test(name));
 
-/** What a plan remembers of a file, to notice that it was edited afterwards. */
+/** Returns a file's hash or status, which the plan stores in order to detect later edits. */
 export function describeFile(file) {
   try {
     if (!fs.lstatSync(file).isFile()) return 'no plain file';
@@ -24,16 +24,16 @@ export function describeFile(file) {
   }
 }
 
-function removeEmptyFolders(top, file) {
+function removeEmptyFolders(root, file) {
   try {
     for (let at = path.dirname(file); at !== '.'; at = path.dirname(at))
-      fs.rmdirSync(path.join(top, at));
+      fs.rmdirSync(path.join(root, at));
   } catch {
-    // This folder has other files.
+    // The folder isn't empty, so stop here.
   }
 }
 
-/** Not `rmSync`: in some versions of Node for Windows, that silently deletes nothing. */
+/** Avoids `rmSync`, which silently deletes nothing in some versions of Node on Windows. */
 function removeFile(file) {
   try {
     fs.unlinkSync(file);
@@ -42,90 +42,93 @@ function removeFile(file) {
   }
 }
 
-/** `place` may lie on another disk, as a mounted folder does. */
-function moveFile(prepared, place) {
+/** Falls back to copying if the destination is on a different file system, such as a mount. */
+function moveFile(prepared, destination) {
   try {
-    fs.renameSync(prepared, place);
+    fs.renameSync(prepared, destination);
   } catch (error) {
     if (error.code !== 'EXDEV') throw error;
-    fs.copyFileSync(prepared, `${place}.update-part`);
-    fs.renameSync(`${place}.update-part`, place);
+    fs.copyFileSync(prepared, `${destination}.update-part`);
+    fs.renameSync(`${destination}.update-part`, destination);
   }
 }
 
 const MAX_TRIES = 25;
 
-/** On Windows, a virus scanner can hold a file for a moment. */
-function doPatiently(work) {
+/** Retries `work` on Windows, where a virus scanner can briefly lock a file. */
+function retryIfLocked(work) {
   for (let tries = 1; ; tries++) {
     try {
       return work();
     } catch (error) {
-      const isHeldUp = process.platform === 'win32' && /^E(PERM|ACCES|BUSY)$/.test(error.code);
-      if (!isHeldUp || tries === MAX_TRIES) throw error;
+      const isLocked = process.platform === 'win32' && /^E(PERM|ACCES|BUSY)$/.test(error.code);
+      if (!isLocked || tries === MAX_TRIES) throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
     }
   }
 }
 
-function takeStep(top, { file, found, isRemoved }, index) {
-  const [prepared, place] = [path.join(top, PREPARED_FOLDER, `${index}`), path.join(top, file)];
-  // The step has been taken, or somebody has edited the file since the plan was made.
-  if (describeFile(place) !== found) return;
+function applyStep(root, { file, found, isRemoved }, index) {
+  const [prepared, destination] = [
+    path.join(root, PREPARED_FOLDER, `${index}`),
+    path.join(root, file),
+  ];
+  // Skip a step that already ran, or whose file has been edited since the plan was made.
+  if (describeFile(destination) !== found) return;
   if (isRemoved) {
-    removeFile(place);
-    removeEmptyFolders(top, file);
+    removeFile(destination);
+    removeEmptyFolders(root, file);
   } else if (fs.existsSync(prepared)) {
-    fs.mkdirSync(path.dirname(place), { recursive: true });
-    moveFile(prepared, place);
+    fs.mkdirSync(path.dirname(destination), { recursive: true });
+    moveFile(prepared, destination);
   }
 }
 
-/** Git runs in a process group of its own: if it were killed with us, its lock would stay. */
-function runGit(top, args, input = 'ignore') {
+/** Runs git in its own process group: if git were killed with us, it would leave a stale lock. */
+function runGit(root, args, input = 'ignore') {
   const detached = process.platform !== 'win32';
   const stdio = [input, 'pipe', 'pipe'];
-  const { status, stdout, stderr } = spawnSync('git', args, { cwd: top, detached, stdio });
+  const { status, stdout, stderr } = spawnSync('git', args, { cwd: root, detached, stdio });
   if (status !== 0) throw new Error(`${stderr ?? 'git cannot be started'}`.trim());
   return `${stdout}`.trim();
 }
 
 /** @returns false if the user has made another commit since the plan was made */
-function moveBranch(top, { from, to }) {
-  const head = runGit(top, ['rev-parse', 'HEAD']);
+function moveBranch(root, { from, to }) {
+  const head = runGit(root, ['rev-parse', 'HEAD']);
   if (head !== from) return head === to;
-  const entries = fs.openSync(path.join(top, PREPARED_FOLDER, 'index'));
-  runGit(top, ['update-index', '-z', '--index-info'], entries);
+  const entries = fs.openSync(path.join(root, PREPARED_FOLDER, 'index'));
+  runGit(root, ['update-index', '-z', '--index-info'], entries);
   fs.closeSync(entries);
-  runGit(top, ['update-ref', '-m', 'npm run update', 'HEAD', to, from]);
+  runGit(root, ['update-ref', '-m', 'npm run update', 'HEAD', to, from]);
   return true;
 }
 
 function readPlan(file) {
   const plan = JSON.parse(fs.readFileSync(file, 'utf8'));
   const commits = plan.branch ? [plan.branch.from, plan.branch.to] : [];
-  const isWhole =
+  const isValid =
     plan.format === 1 &&
     plan.steps.every((step) => isPlainPath(step.file)) &&
     commits.every((commit) => /^[0-9a-f]+$/.test(commit));
-  if (!isWhole) throw new Error('its plan is damaged');
+  if (!isValid) throw new Error('its plan is damaged');
   return plan;
 }
 
 /**
- * Takes the steps that are left of a prepared update. Each is one rename, and can be repeated.
- * @returns what the user must still know
- * @throws an Error with a sentence
+ * Applies the remaining steps of a prepared update. Each step is atomic and idempotent.
+ * @returns warnings to show the user
+ * @throws an Error with a user-facing message
  */
-export function finishUpdate(top) {
-  const folder = path.join(top, PREPARED_FOLDER);
+export function finishUpdate(root) {
+  const folder = path.join(root, PREPARED_FOLDER);
   const plan = path.join(folder, 'plan.json');
   try {
     const { steps, branch } = readPlan(plan);
-    for (const [index, step] of steps.entries()) doPatiently(() => takeStep(top, step, index));
-    const isCommitted = !branch || moveBranch(top, branch);
-    doPatiently(() => removeFile(plan));
-    // With the plan still there, `resumeUpdate` would start the command again without end.
+    for (const [index, step] of steps.entries()) retryIfLocked(() => applyStep(root, step, index));
+    const isCommitted = !branch || moveBranch(root, branch);
+    retryIfLocked(() => removeFile(plan));
+    // If the plan still existed, `resumeUpdate` would restart the command forever.
     if (fs.existsSync(plan)) throw new Error('its plan.json cannot be deleted');
     fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
     return isCommitted ? [] : ["The update hasn't been committed to git yet. Run: npm run update"];
@@ -139,14 +142,14 @@ export function finishUpdate(top) {
 }
 
 /**
- * No command runs on half a course: this finishes an interrupted update, and then runs the typed
- * command in a new process, which loads only new files.
+ * Finishes an interrupted update, then reruns the user's command in a new process. This ensures
+ * that no command runs on a mix of old and new files.
  */
-export function resumeUpdate(top) {
-  if (!fs.existsSync(path.join(top, PREPARED_FOLDER, 'plan.json'))) return;
+export function resumeUpdate(root) {
+  if (!fs.existsSync(path.join(root, PREPARED_FOLDER, 'plan.json'))) return;
   try {
     const done = 'An interrupted update is now finished. See .grades/updates for what changed.';
-    console.error([done, ...finishUpdate(top)].join('\n'));
+    console.error([done, ...finishUpdate(root)].join('\n'));
   } catch (error) {
     console.error(error.message);
     process.exit(2);

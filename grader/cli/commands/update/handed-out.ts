@@ -1,6 +1,6 @@
 /**
- * An instructor may edit a handout after `init` has written its record. This tells their edits from
- * those of the student.
+ * An instructor may edit a handout after `init` has recorded its file hashes. This module
+ * distinguishes the instructor's edits from the student's.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -11,7 +11,7 @@ import { hashFile, RECORD_FILE, type WorkspaceRecord } from '../../workspace/rec
 import { COPIES_FOLDER, readIfThere, type CourseChange } from './course-update.ts';
 import { Repository } from './repository.ts';
 
-/** `update` writes it: where the last handout differed from its record. */
+/** Written by `update`: lists the files in which the last handout differed from its record. */
 export const EDITS_FILE = '.course/handed-out.json';
 
 /** The hash of each file that the instructor has added or edited; null if they have removed it. */
@@ -28,66 +28,72 @@ export function listEdits(record: WorkspaceRecord, files: Files): Edits {
   return new Map(hashes.filter(([file, hash]) => hash !== record.files[file]?.sha256));
 }
 
-/** The change that writes them down. */
-export function noteEdits(top: string, edits: Edits): CourseChange {
-  const before = readIfThere(path.join(top, EDITS_FILE));
+/** Returns the change that saves the instructor's edits to `EDITS_FILE`. */
+export function recordEdits(root: string, edits: Edits): CourseChange {
+  const before = readIfThere(path.join(root, EDITS_FILE));
   const after = Buffer.from(formatJson(Object.fromEntries(edits)));
-  const untouched = before ? [hashFile(before)] : [];
-  return { file: EDITS_FILE, kind: 'course', untouched, before, after };
+  const unmodifiedHashes = before ? [hashFile(before)] : [];
+  return { file: EDITS_FILE, kind: 'course', unmodifiedHashes, before, after };
 }
 
-/** Undefined if no update has written them down. */
-export function readEdits(top: string): Edits | undefined {
+/** Reads `EDITS_FILE`. Returns undefined if the file is missing or invalid. */
+export function readEdits(root: string): Edits | undefined {
   try {
-    const written = Edits.parse(JSON.parse(String(readIfThere(path.join(top, EDITS_FILE)))));
+    const written = Edits.parse(JSON.parse(String(readIfThere(path.join(root, EDITS_FILE)))));
     return new Map(Object.entries(written));
   } catch {
     return undefined;
   }
 }
 
-/** Files that are unpacked, copied or updated together get their times within this span. */
-const TOGETHER_MS = 3000;
+/** Files that are unpacked, copied or updated together get timestamps at most this far apart. */
+const SAME_BATCH_MS = 3000;
 
 const readChangeTime = (file: string): number => fs.statSync(file).ctimeMs;
 
-/** When files of the course came here. */
-function listArrivals(top: string, record: WorkspaceRecord, updates: readonly string[]): number[] {
-  const untouched = Object.entries(record.files).flatMap(([file, { sha256 }]) => {
-    const content = readIfThere(path.join(top, file));
+/** The times at which course files were written to this workspace, including by updates. */
+function listInstallTimes(
+  root: string,
+  record: WorkspaceRecord,
+  updates: readonly string[],
+): number[] {
+  const unmodified = Object.entries(record.files).flatMap(([file, { sha256 }]) => {
+    const content = readIfThere(path.join(root, file));
     return content && hashFile(content) === sha256 ? [file] : [];
   });
   const folders = updates.map((name) => `${COPIES_FOLDER}/${name}`);
-  return [RECORD_FILE, ...untouched, ...folders].map((one) => readChangeTime(path.join(top, one)));
+  return [RECORD_FILE, ...unmodified, ...folders].map((one) =>
+    readChangeTime(path.join(root, one)),
+  );
 }
 
-/** Whether git has seen this file change apart from the record, committed or not. */
+/** Whether the file's latest change in git, committed or not, left the record unmodifiedHashes. */
 function isChangedInGit(repository: Repository | undefined, file: string): boolean {
   const list = (...args: string[]): string[] =>
-    repository?.ask(['--literal-pathspecs', ...args])?.split('\0') ?? [];
-  const loose = [
+    repository?.tryRun(['--literal-pathspecs', ...args])?.split('\0') ?? [];
+  const uncommitted = [
     ...list('diff', '--name-only', '-z', 'HEAD', '--', file, RECORD_FILE),
     ...list('ls-files', '--others', '-z', '--', file, RECORD_FILE),
   ];
   const last = ['log', '-1', '--format=', '--name-only', '--full-diff', '-z', '--', file];
-  const together = loose.includes(file) ? loose : list(...last);
+  const together = uncommitted.includes(file) ? uncommitted : list(...last);
   return together.includes(file) && !together.includes(RECORD_FILE);
 }
 
 /**
- * Nothing has written down what the first handout held. A file that differs from the record is the
- * student's for certain only if it has changed at another time than the files of the course.
+ * Returns a test for whether the student edited a file. The first handout's edits aren't recorded,
+ * so the test relies on git, and on the file's timestamp differing from those of course files.
  */
-export function createEditDetector(top: string, record: WorkspaceRecord) {
-  const copies = path.join(top, COPIES_FOLDER);
+export function createEditDetector(root: string, record: WorkspaceRecord) {
+  const copies = path.join(root, COPIES_FOLDER);
   const updates = fs.existsSync(copies) ? fs.readdirSync(copies) : [];
-  const arrivals = listArrivals(top, record, updates);
-  const repository = Repository.find(top);
+  const installTimes = listInstallTimes(root, record, updates);
+  const repository = Repository.find(root);
   return (file: string): boolean => {
     if (isChangedInGit(repository, file)) return true;
-    // The first update has brought what the first handout lacked.
-    if (!fs.existsSync(path.join(top, file))) return updates.length > 0;
-    const changed = readChangeTime(path.join(top, file));
-    return arrivals.every((time) => Math.abs(changed - time) > TOGETHER_MS);
+    // The first update adds any files the handout lacked, so after that the student deleted it.
+    if (!fs.existsSync(path.join(root, file))) return updates.length > 0;
+    const changed = readChangeTime(path.join(root, file));
+    return installTimes.every((time) => Math.abs(changed - time) > SAME_BATCH_MS);
   };
 }

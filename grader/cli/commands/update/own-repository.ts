@@ -1,11 +1,11 @@
-/** The student's own repository looks like the course until a skeleton in it has been edited. */
+/** Detects a source that is the student's own repository, even if no skeleton is edited there. */
 import { isProgramFile, refuseSource } from './course-update.ts';
 import type { FetchedCourse } from './fetch-course.ts';
 
-/** Whether the student has pushed there, or has written the commits that change this file. */
+/** Whether the student has pushed to the source, or authored its commits that change `file`. */
 function hasOwnWork({ repository, source, commit }: FetchedCourse, file: string): boolean {
   const list = (...args: string[]): string[] =>
-    repository.ask(args)?.split('\n').filter(Boolean) ?? [];
+    repository.tryRun(args)?.split('\n').filter(Boolean) ?? [];
   if (source === 'origin' && isProgramFile(file)) return true;
   const moves = list('log', '--walk-reflogs', '--format=%gs', `--remotes=${source}`);
   if (moves.includes('update by push')) return true;
@@ -19,8 +19,8 @@ function hasOwnWork({ repository, source, commit }: FetchedCourse, file: string)
 }
 
 /**
- * An update keeps the student's text, and tells git that the other text has been merged. That would
- * drop what they wrote on another machine.
+ * An update keeps the student's local version of a file but tells git that the incoming version
+ * was merged. If the student wrote that version on another machine, their work would be lost.
  * @param kept files that have changed both here and in the source
  * @throws UsageError
  */

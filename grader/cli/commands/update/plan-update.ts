@@ -6,38 +6,39 @@ import { isProgramFile, type CourseChange } from './course-update.ts';
 
 export type UpdateStep = CourseChange & {
   /**
-   * `take`: the file is untouched, and follows the course. `keep`: it is the student's, and stays.
-   * `overwrite`: it was edited, but the course cannot run without its new text.
-   * `renew`: an instructor has a new text, and the one in its place is probably their older one.
+   * `take`: the file is unmodified, so apply the course's change.
+   * `keep`: the student has modified the file, so leave it alone.
+   * `overwrite`: the file was modified, but the course can't run without the new version.
+   * `renew`: replace what is probably the instructor's older version with their new one.
    */
   readonly action: 'take' | 'keep' | 'overwrite' | 'renew';
-  /** What was in its place when this was decided. */
+  /** The file's state at planning time, from `describeFile`. */
   readonly found: string;
 };
 
-/** Undefined if the file is as the newer course has it. */
-function chooseAction(place: string, change: CourseChange, found: string) {
-  const { file, kind, untouched, after, isInstructors, mayBeHandedOut } = change;
+/** Returns undefined if the file already matches the newer course. */
+function chooseAction(localPath: string, change: CourseChange, found: string) {
+  const { file, kind, unmodifiedHashes, after, isFromInstructor, mayBeInstructorEdit } = change;
   if (found === 'missing') {
     if (!after) return undefined;
-    // To delete a file is to edit it, unless nothing works without it.
-    return untouched.length === 0 || kind === 'given' || kind === 'course' ? 'take' : 'keep';
+    // Treat a deletion as the student's edit, unless the course needs the file.
+    return unmodifiedHashes.length === 0 || kind === 'given' || kind === 'course' ? 'take' : 'keep';
   }
   if (found === 'no plain file') return 'keep';
-  const hash = hashFile(fs.readFileSync(place));
+  const hash = hashFile(fs.readFileSync(localPath));
   if (after && hash === hashFile(after)) return undefined;
-  if (untouched.includes(hash)) return 'take';
+  if (unmodifiedHashes.includes(hash)) return 'take';
   if (kind === 'course') return after ? 'overwrite' : 'keep';
-  // On a guess, nothing is replaced that a grade depends on.
+  // `mayBeInstructorEdit` is only a guess, so it never replaces a file that grading depends on.
   const isNeeded = file === 'package.json' || isProgramFile(file);
-  return after && isInstructors && mayBeHandedOut && !isNeeded ? 'renew' : 'keep';
+  return after && isFromInstructor && mayBeInstructorEdit && !isNeeded ? 'renew' : 'keep';
 }
 
-/** Decides what becomes of each file in a student's folder. It changes nothing. */
+/** Decides what to do with each changed file, without modifying anything. */
 export const planUpdate = (folder: string, changes: readonly CourseChange[]): UpdateStep[] =>
   changes.flatMap((change) => {
-    const place = path.join(folder, change.file);
-    const found = describeFile(place);
-    const action = chooseAction(place, change, found);
+    const localPath = path.join(folder, change.file);
+    const found = describeFile(localPath);
+    const action = chooseAction(localPath, change, found);
     return action ? [{ ...change, action, found }] : [];
   });

@@ -1,4 +1,4 @@
-/** The first half of an update. It writes only into `.grades`, so a kill changes nothing. */
+/** Phase 1 of an update. It writes only to `.grades`, so it is safe to interrupt. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { PREPARED_FOLDER } from './finish-update.mjs';
@@ -15,9 +15,9 @@ function isRunning(pid: number): boolean {
   }
 }
 
-/** An empty folder for this process. Those of updates that were killed are removed. */
-export function openScratchFolder(top: string): string {
-  const grades = path.join(top, '.grades');
+/** Creates an empty scratch folder, and removes any left behind by interrupted updates. */
+export function openScratchFolder(root: string): string {
+  const grades = path.join(root, '.grades');
   fs.mkdirSync(grades, { recursive: true });
   for (const name of fs.readdirSync(grades)) {
     const pid = Number(/^update\.(\d+)$/.exec(name)?.[1]);
@@ -29,21 +29,21 @@ export function openScratchFolder(top: string): string {
   return folder;
 }
 
-/** Keeps the student's text of overwritten files, and the course's text of those that stay. */
-export function keepCopies(top: string, into: string, steps: readonly UpdateStep[]): void {
+/** Saves the student's version of replaced files, and the course's version of kept files. */
+export function saveCopies(root: string, into: string, steps: readonly UpdateStep[]): void {
   for (const { file, action, after } of steps) {
     if (action === 'overwrite' || action === 'renew')
-      writeFileWhole(path.join(top, into, 'yours', file), fs.readFileSync(path.join(top, file)));
-    if (action === 'keep' && after) writeFileWhole(path.join(top, into, 'new', file), after);
+      writeFileWhole(path.join(root, into, 'yours', file), fs.readFileSync(path.join(root, file)));
+    if (action === 'keep' && after) writeFileWhole(path.join(root, into, 'new', file), after);
   }
 }
 
-/** The last of these comes first: then even a course without them can finish its update. */
+/** Installed first, in reverse order, so that even an older course can resume its update. */
 const RESUMING_FILES = ['package.json', START_FILE, 'grader/cli/commands/update/finish-update.mjs'];
 
-/** From the end of this function on, any command finishes the update. */
+/** Stages the update. Once this returns, the next command finishes it if we're interrupted. */
 export function prepareUpdate(
-  top: string,
+  root: string,
   scratch: string,
   all: readonly UpdateStep[],
   branch: BranchMove | undefined,
@@ -63,9 +63,9 @@ export function prepareUpdate(
     branch: branch && { from: branch.from, to: branch.to },
   };
   fs.writeFileSync(path.join(folder, 'plan.json'), JSON.stringify(plan));
-  const place = path.join(top, PREPARED_FOLDER);
-  // Without a plan, it is the rest of an update that was killed while it cleaned up.
-  if (!fs.existsSync(path.join(place, 'plan.json')))
-    fs.rmSync(place, { recursive: true, force: true });
-  renamePatiently(folder, place);
+  const destination = path.join(root, PREPARED_FOLDER);
+  // A folder without a plan is left over from an update that was interrupted during cleanup.
+  if (!fs.existsSync(path.join(destination, 'plan.json')))
+    fs.rmSync(destination, { recursive: true, force: true });
+  renamePatiently(folder, destination);
 }

@@ -1,4 +1,4 @@
-/** What an update asks of git. Nothing here changes a file of the student, or a branch. */
+/** A thin wrapper around the git commands that an update needs. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,8 +12,8 @@ type GitOptions = { readonly input?: string; readonly env?: Readonly<Record<stri
 
 const MAX_OUTPUT_BYTES = 1 << 30;
 
-/** A hook of git sets these for its own repository. */
-const FOREIGN_VARIABLES = {
+/** Git hooks set these variables. Unset them so that git doesn't use the hook's repository. */
+const HOOK_VARIABLES = {
   GIT_DIR: undefined,
   GIT_WORK_TREE: undefined,
   GIT_INDEX_FILE: undefined,
@@ -26,14 +26,14 @@ export class Repository {
     this.folder = folder;
   }
 
-  /** The repository whose top is this folder, if there is one, and it has a commit. */
+  /** The repository rooted at this folder, if there is one and it has a commit. */
   static find(folder: string): Repository | undefined {
     const repository = new Repository(folder);
     const hasGit = fs.existsSync(path.join(folder, '.git'));
-    return hasGit && repository.ask(['rev-parse', '--verify', 'HEAD']) ? repository : undefined;
+    return hasGit && repository.tryRun(['rev-parse', '--verify', 'HEAD']) ? repository : undefined;
   }
 
-  /** An empty repository, to fetch into. */
+  /** Creates an empty repository to fetch into. */
   static create(folder: string): Repository {
     fs.mkdirSync(folder);
     const repository = new Repository(folder);
@@ -41,11 +41,11 @@ export class Repository {
     return repository;
   }
 
-  /** @throws UsageError if there is no git */
+  /** @throws UsageError if git can't be started */
   start(args: readonly string[], { input = '', env }: GitOptions = {}) {
     const result = spawnSync('git', args, {
       cwd: this.folder,
-      env: { ...process.env, ...FOREIGN_VARIABLES, LC_ALL: 'C', ...env },
+      env: { ...process.env, ...HOOK_VARIABLES, LC_ALL: 'C', ...env },
       input,
       maxBuffer: MAX_OUTPUT_BYTES,
     });
@@ -53,8 +53,8 @@ export class Repository {
     throw refuseUpdate('This update needs git, which cannot be started. Get it at git-scm.com.');
   }
 
-  /** Undefined if git says no. */
-  ask(args: readonly string[]): string | undefined {
+  /** Runs git and returns its output, or undefined if the command fails. */
+  tryRun(args: readonly string[]): string | undefined {
     const { status, stdout } = this.start(args);
     return status === 0 ? `${stdout}`.trim() : undefined;
   }
@@ -78,7 +78,7 @@ export class Repository {
     );
   }
 
-  /** The texts of those of these files that a tree has. */
+  /** Reads the contents of the wanted files, skipping any that aren't in the tree. */
   readFiles(tree: Tree, wanted: Iterable<string>): Map<string, Buffer> {
     const files = [...wanted].filter((file) => tree.has(file));
     const input = files.map((file) => `${tree.get(file)?.blob}\n`).join('');

@@ -8,7 +8,7 @@ import { EDITS_FILE } from './handed-out.ts';
 
 const CONTEXT_LINES = 2;
 
-/** What the course has changed in the text that a student began with. */
+/** A diff between the old and new versions of a skeleton. */
 function differenceLines({ before, after }: UpdateStep): string[] {
   if (!before || !after) return [];
   const [older = '', newer = ''] = [before, after].map((one) => `${one}`.replaceAll('\r\n', '\n'));
@@ -20,8 +20,8 @@ function differenceLines({ before, after }: UpdateStep): string[] {
 }
 
 function keptLines(step: UpdateStep, copies: string): string[] {
-  const { file, kind, after, untouched, found } = step;
-  const how = step.mayBeHandedOut ? 'as it is' : 'as you wrote it';
+  const { file, kind, after, unmodifiedHashes, found } = step;
+  const how = step.mayBeInstructorEdit ? 'as it is' : 'as you wrote it';
   const stays = `${file} stays ${found === 'missing' ? 'deleted' : how}`;
   if (!after) return [`${stays}. The course no longer has this file.`];
   if (kind === 'given')
@@ -33,7 +33,7 @@ function keptLines(step: UpdateStep, copies: string): string[] {
   if (kind === 'skeleton' && step.before)
     return [`${stays}. Its skeleton has changed:`, ...differenceLines(step)];
   const whose =
-    untouched.length === 0 ? 'The course now has a file with this name' : 'The new version';
+    unmodifiedHashes.length === 0 ? 'The course now has a file with this name' : 'The new version';
   const lines = [`${stays}. ${whose}:`, `  ${copies}/new/${file}`];
   if (file !== 'package.json') return lines;
   return [
@@ -44,26 +44,26 @@ function keptLines(step: UpdateStep, copies: string): string[] {
 }
 
 function instructorLines(step: UpdateStep, copies: string): string[] {
-  const { file, kind, action, found, after, isInstructors } = step;
-  if (!isInstructors || !after || kind === 'course' || action === 'keep') return [];
+  const { file, kind, action, found, after, isFromInstructor } = step;
+  if (!isFromInstructor || !after || kind === 'course' || action === 'keep') return [];
   const line = `Your instructor has ${found === 'missing' ? 'added' : 'changed'} ${file}.`;
   return action === 'renew'
     ? [`${line} The previous version:`, `  ${copies}/yours/${file}`]
     : [line];
 }
 
-/** A handout that lacks an instructor's earlier files and edits takes them back. */
-function undoneLines({
+/** Reports an instructor's earlier files and edits that the new handout reverts. */
+function revertedLines({
   file,
   kind,
   action,
   after,
-  untouched,
-  isInstructors,
+  unmodifiedHashes,
+  isFromInstructor,
 }: UpdateStep): string[] {
   if (kind === 'course' || action !== 'take') return [];
   if (!after) return [`${file} was removed.`];
-  const wasEdited = new Set(untouched).size > 1 && !isInstructors;
+  const wasEdited = new Set(unmodifiedHashes).size > 1 && !isFromInstructor;
   return wasEdited ? [`${file} no longer has your instructor's earlier edits.`] : [];
 }
 
@@ -78,9 +78,9 @@ function countLine(steps: readonly UpdateStep[]): string {
 const findLabFolder = ({ file }: UpdateStep): string => file.split('/').slice(0, 2).join('/');
 
 /**
- * What an update says of itself.
- * @param copies the folder that keeps the texts which are not in their places
- * @param hasFolder whether the student has this folder already
+ * Formats the summary of an update.
+ * @param copies the folder that holds the saved copies of files
+ * @param hasFolder whether the student already has a folder
  */
 export function updateLines(
   { versions: { before, after }, canChangeScores }: CourseUpdate,
@@ -103,7 +103,7 @@ export function updateLines(
         '',
       ]),
     ...steps.flatMap((one) => instructorLines(one, copies)),
-    ...(hasFolder(RECORD_FILE) ? steps.flatMap(undoneLines) : []),
+    ...(hasFolder(RECORD_FILE) ? steps.flatMap(revertedLines) : []),
     before === after
       ? `Updated within version ${after}: ${countLine(steps)}`
       : `Updated from ${before} to ${after}: ${countLine(steps)}`,

@@ -25,35 +25,35 @@ import {
 } from './course-update.ts';
 import { fetchCourse } from './fetch-course.ts';
 import { planUpdate, type UpdateStep } from './plan-update.ts';
-import { keepCopies, openScratchFolder, prepareUpdate } from './prepare-update.ts';
+import { saveCopies, openScratchFolder, prepareUpdate } from './prepare-update.ts';
 import { Repository } from './repository.ts';
 import { updateLines } from './update-lines.ts';
 
-/** A path becomes a whole one; an address or the name of a remote stays. @throws UsageError */
-function readSource(typed: string, top: string): string {
+/** Makes a path absolute, and passes URLs and remote names through. @throws UsageError */
+function readSource(typed: string, root: string): string {
   const file = resolveTypedPath(typed);
-  const remotes = Repository.find(top)?.run(['remote']).split('\n') ?? [];
+  const remotes = Repository.find(root)?.run(['remote']).split('\n') ?? [];
   if (remotes.includes(typed)) return typed;
   if (fs.existsSync(file)) return file;
-  // As npm writes an address of git.
+  // Accept npm-style git URLs, such as git+https://…
   if (/^[^/\\]{2,}:/.test(typed)) return typed.replace(/^git\+/, '');
   throw refuseUpdate(`There is no folder or archive ${typed}.`);
 }
 
 /** @throws UsageError */
-async function compare(top: string, source: string | undefined, scratch: string) {
-  const record = readWorkspaceRecord(top);
-  if (record) return compareWorkspace(top, record, source, scratch);
-  const version = readVersion(readIfThere(path.join(top, 'package.json')), top);
+async function compare(root: string, source: string | undefined, scratch: string) {
+  const record = readWorkspaceRecord(root);
+  if (record) return compareWorkspace(root, record, source, scratch);
+  const version = readVersion(readIfThere(path.join(root, 'package.json')), root);
   const isPath = source !== undefined && path.isAbsolute(source);
   if (isPath && !['.git', 'HEAD'].some((name) => fs.existsSync(path.join(source, name))))
     throw refuseUpdate(
       `A clone can only be updated from a git repository, and ${source} is not one.`,
     );
-  return compareClone(fetchCourse(Repository.find(top), source, scratch), top, version, scratch);
+  return compareClone(fetchCourse(Repository.find(root), source, scratch), root, version, scratch);
 }
 
-/** Programs write these, so a change in them is not somebody's work. */
+/** Whether a file is generated, in which case changes to it aren't the student's work. */
 const isGenerated = (file: string): boolean => file === LOCK_FILE || file.startsWith('.course/');
 
 const MAX_NAMED_FILES = 10;
@@ -73,61 +73,62 @@ function assertNothingEdited(overwritten: readonly string[]): void {
   );
 }
 
-/** Writes down all that is to be done and to be said. @returns what is to be said */
-function prepare(top: string, scratch: string, update: CourseUpdate, mayOverwrite: boolean) {
-  const steps: UpdateStep[] = planUpdate(top, update.changes);
+/** Plans and stages the update. @returns its summary, or undefined if there's nothing to do */
+function prepare(root: string, scratch: string, update: CourseUpdate, mayOverwrite: boolean) {
+  const steps: UpdateStep[] = planUpdate(root, update.changes);
   const listFiles = (action: UpdateStep['action']): string[] =>
     steps.filter((one) => one.action === action).map(({ file }) => file);
   if (!mayOverwrite) assertNothingEdited(listFiles('overwrite'));
   const branch = update.commit?.(new Set(listFiles('overwrite')), listFiles('keep'));
   if (steps.length === 0 && !branch) return undefined;
   const copies = `${COPIES_FOLDER}/${new Date().toISOString().replaceAll(':', '-')}`;
-  const lines = updateLines(update, steps, copies, (one) => fs.existsSync(path.join(top, one)));
-  keepCopies(top, copies, steps);
-  writeFileWhole(path.join(top, copies, 'summary.txt'), `${lines.join('\n')}\n`);
-  prepareUpdate(top, scratch, steps, branch);
+  const lines = updateLines(update, steps, copies, (one) => fs.existsSync(path.join(root, one)));
+  saveCopies(root, copies, steps);
+  writeFileWhole(path.join(root, copies, 'summary.txt'), `${lines.join('\n')}\n`);
+  prepareUpdate(root, scratch, steps, branch);
   return lines;
 }
 
 /** @throws UsageError */
-function finish(top: string): string[] {
+function finish(root: string): string[] {
   try {
-    return finishUpdate(top);
+    return finishUpdate(root);
   } catch (error) {
     throw new UsageError((error as Error).message);
   }
 }
 
-async function updateFolder(top: string, source: string | undefined, mayOverwrite: boolean) {
-  const scratch = openScratchFolder(top);
+async function updateFolder(root: string, source: string | undefined, mayOverwrite: boolean) {
+  const scratch = openScratchFolder(root);
   try {
-    const update = await compare(top, source, scratch);
-    const lines = prepare(top, scratch, update, mayOverwrite);
-    if (lines) return [...lines, ...finish(top)];
+    const update = await compare(root, source, scratch);
+    const lines = prepare(root, scratch, update, mayOverwrite);
+    if (lines) return [...lines, ...finish(root)];
     return [`${update.source} has nothing newer.`, ...hintAtOwnRepository(update.source)];
   } finally {
     fs.rmSync(scratch, { recursive: true, force: true });
   }
 }
 
-/** `npm run update [SOURCE]`: takes a newer course, and leaves the student's work as it is. */
+/** `npm run update [SOURCE]`: updates the course without changing the student's work. */
 export async function updateCommand({ words, flags }: CommandLine<'update'>): Promise<number> {
   const [typed, other] = words;
   if (other !== undefined) throw new UsageError(`Specify only one source: npm run update ${typed}`);
-  const top = flags.into === undefined ? WORKSPACE : resolveTypedPath(flags.into);
-  if (!readWorkspaceRecord(top) && !fs.existsSync(path.join(top, START_FILE)))
-    throw refuseUpdate(`${top} is neither a workspace nor a clone of the course.`);
+  const root = flags.into === undefined ? WORKSPACE : resolveTypedPath(flags.into);
+  if (!readWorkspaceRecord(root) && !fs.existsSync(path.join(root, START_FILE)))
+    throw refuseUpdate(`${root} is neither a workspace nor a clone of the course.`);
   const print = createPrinter(detectStyle());
-  if (fs.existsSync(path.join(top, PREPARED_FOLDER, 'plan.json')))
-    print('An interrupted update is now finished.', ...finish(top));
-  // A course from elsewhere offers itself.
-  const offered = ROOT === top || isInside(ROOT, path.join(top, 'node_modules')) ? undefined : ROOT;
+  if (fs.existsSync(path.join(root, PREPARED_FOLDER, 'plan.json')))
+    print('An interrupted update is now finished.', ...finish(root));
+  // When run from a different copy of the course, default to that copy as the source.
+  const offered =
+    ROOT === root || isInside(ROOT, path.join(root, 'node_modules')) ? undefined : ROOT;
   try {
-    const source = typed === undefined ? offered : readSource(typed, top);
-    print(...(await updateFolder(top, source, flags.overwrite ?? false)));
+    const source = typed === undefined ? offered : readSource(typed, root);
+    print(...(await updateFolder(root, source, flags.overwrite ?? false)));
     return 0;
   } catch (error) {
-    const { syscall, path: file = top } = error as NodeJS.ErrnoException;
+    const { syscall, path: file = root } = error as NodeJS.ErrnoException;
     throw syscall ? refuseUpdate(`${file}: ${describeWriteError(error)}.`) : error;
   }
 }

@@ -15,14 +15,14 @@ import {
 
 const WORK = { [CLIENT]: 'my client\n', 'labs/lab1-rpc/mine/helper.ts': 'my helper\n' };
 
-/** It changes nothing, neither in the files nor in the branch. */
+/** Asserts that the update fails and leaves the files and the branch unchanged. */
 async function expectRefusal(student: Folder, source: string, sentence: RegExp): Promise<void> {
   const before = [student.readAll(), student.git('rev-parse', 'HEAD')];
   expect(await student.update(source)).toEqual({ code: 2, out: expect.stringMatching(sentence) });
   expect([student.readAll(), student.git('rev-parse', 'HEAD')]).toEqual(before);
 }
 
-test('an edited file stays, the change of its skeleton is shown, and all else is new', async () => {
+test('keeps an edited file, shows its skeleton diff, and updates the rest', async () => {
   const course = createCourse();
   const student = course.clone().commit(WORK);
   releaseNext(course);
@@ -45,7 +45,7 @@ test('an edited file stays, the change of its skeleton is shown, and all else is
   expect((await student.update('origin')).out).toMatch(/^origin has nothing newer/);
 });
 
-test('work that is not committed stays so, and what is staged stays staged', async () => {
+test('preserves uncommitted and staged changes', async () => {
   const course = createCourse();
   const student = course.clone().write({ [SERVER]: 'staged\n' });
   student.git('add', SERVER);
@@ -60,7 +60,7 @@ test('work that is not committed stays so, and what is staged stays staged', asy
   );
 });
 
-test("the student's own repository is not taken for the course, and takes the update", async () => {
+test("rejects the student's own remote as a source, and can push to it afterward", async () => {
   const [course, own] = [createCourse(), Folder.create()];
   own.git('init', '--bare');
   const student = course.clone().commit(WORK);
@@ -78,7 +78,7 @@ test.each<[string, (course: Folder) => Folder]>([
   ['a shallow clone', (course) => course.clone('--depth=1').commit(WORK)],
   ['a download', (course) => Folder.create().write({ ...course.readAll(), ...WORK })],
   ['a template', (course) => Folder.create().commit({ ...course.readAll(), ...WORK })],
-])('%s is updated twice, although it lacks the history', async (_, copy) => {
+])('updates %s twice without the course history', async (_, copy) => {
   const course = createCourse().commit({ 'notes/later.md': 'first\n' });
   const student = copy(course);
   releaseNext(course);
@@ -89,7 +89,7 @@ test.each<[string, (course: Folder) => Folder]>([
   expect(student.readAll()).toEqual({ ...course.readAll(), ...WORK });
 });
 
-test('other ends of lines are no edit; any other edit stays, also of a given file', async () => {
+test('ignores line endings but keeps other edits, even to given files', async () => {
   const course = createCourse();
   const edits = {
     [TYPES]: 'my types\n',
@@ -122,7 +122,7 @@ test('other ends of lines are no edit; any other edit stays, also of a given fil
   `);
 });
 
-test('an edited file of the grader is replaced only on request, and then kept', async () => {
+test('replaces an edited grader file only with --overwrite, and saves a copy', async () => {
   const course = createCourse();
   const student = course.clone().commit({ [GRADER]: 'mine\n', 'package-lock.json': 'by npm\n' });
   releaseNext(course);
@@ -139,7 +139,7 @@ test.each<[Texts, RegExp]>([
   [{ 'grader/start.mjs': undefined }, /is not a complete course: grader\/start.mjs is missing/],
   [{ [SERVER]: undefined }, /is not a complete course: labs\/lab1-rpc\/server.ts is missing/],
   [{ [TYPES]: 'damaged' }, /types.ts has been edited there/],
-])('a course with %o is refused', async (damage, sentence) => {
+])('rejects a course with %o', async (damage, sentence) => {
   const course = createCourse();
   const student = course.clone();
   course.commit(damage);
@@ -147,7 +147,7 @@ test.each<[Texts, RegExp]>([
   expect(fs.readdirSync(student.path('.grades'))).toEqual([]);
 });
 
-test('a shallow clone of the course is refused, until it has the history', async () => {
+test('rejects a shallow source until it has the full history', async () => {
   const course = createCourse();
   const student = course.clone().commit(WORK);
   releaseNext(course).git('clone', '--quiet', '--depth=1', `file://${course.top}`, 'shallow');
@@ -156,7 +156,7 @@ test('a shallow clone of the course is refused, until it has the history', async
   expect((await student.update(course.path('shallow'))).code).toBe(0);
 });
 
-test('what is no course, and a pull that has left conflicts, get a sentence', async () => {
+test('reports an error for an invalid source or an unfinished merge', async () => {
   const course = createCourse();
   const student = course.clone().commit(WORK);
   await expectRefusal(student, 'nowhere', /^There is no folder or archive nowhere/);
@@ -174,11 +174,11 @@ test.each<[string, string, (here: Folder) => unknown]>([
   ['code', 'labs/lab1-rpc/mine.ts', (here) => here.write({ 'labs/lab1-rpc/mine.ts': 'here\n' })],
   ['a committed note', 'mine.md', (here) => here.commit({ 'mine.md': 'here\n' })],
   [
-    'a loose note',
+    'an uncommitted note',
     'mine.md',
     (here) => here.commit({ 'pushed.md': '' }).write({ 'mine.md': 'here\n' }).git('push'),
   ],
-])('%s that has changed on two machines is left to git pull', async (_, file, edit) => {
+])('suggests git pull when %s has changed on two machines', async (_, file, edit) => {
   const own = Folder.create();
   own.git('clone', '--bare', createCourse().commit({ [file]: 'first\n' }).top, '.');
   const here = own.clone();

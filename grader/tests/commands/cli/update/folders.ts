@@ -1,4 +1,4 @@
-/** Small courses in git, and students who work in copies of them. */
+/** Fixtures: small course repositories and students' copies of them. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -7,7 +7,7 @@ import { onTestFinished, vi } from 'vitest';
 import { main } from '../../../../cli/main.ts';
 import { nameOriginal } from '../../../../engine/loader/skeletons.ts';
 
-/** A file without a text is removed. */
+/** File contents by path. An undefined value deletes the file. */
 export type Texts = Readonly<Record<string, string | undefined>>;
 
 export class Folder {

@@ -14,7 +14,7 @@ function count(module, name, isChange) {
   };
 }
 
-// Until it is renamed, nobody reads what is in the scratch folder.
+// Writes to the scratch folder don't count: nothing reads it until it is renamed.
 const isInFolder = (file) =>
   `${file}`.startsWith(folder) && !/[\\/](update\.\d+|node_modules)[\\/]/.test(file);
 for (const name of ['writeFileSync', 'rmSync', 'rmdirSync', 'unlinkSync'])

@@ -12,7 +12,7 @@ function createStudent(): { course: Folder; student: Folder } {
 
 const PLAN = '.grades/update/plan.json';
 
-/** Each file is whole, either old or new, and the next update finishes the work. */
+/** Asserts that each file is entirely old or entirely new, and that the next update finishes. */
 async function expectNoLoss(student: Folder, before: Texts, after: Texts): Promise<void> {
   const left = student.readAll();
   const files = Object.keys({ ...before, ...after, ...left });
@@ -26,11 +26,11 @@ async function expectNoLoss(student: Folder, before: Texts, after: Texts): Promi
 const LONG = 600_000;
 
 test(
-  'killed before any of its changes, an update loses nothing, and the next one finishes it',
+  'an update killed at any point loses nothing, and the next update finishes it',
   async () => {
     const { course, student } = createStudent();
     const [before, after] = [student.readAll(), { ...course.readAll(), ...WORK }];
-    // Each of these finds what the kills before it have left.
+    // Each run starts from the state that the earlier killed runs left behind.
     for (let change = 1; student.read(PLAN) === undefined; change++) {
       expect(student.readAll()).toEqual(before);
       expect(updateUntilKilled(student, 'origin', change)).toBe(true);
@@ -49,7 +49,7 @@ test(
   LONG,
 );
 
-test('what the student edits and commits after a kill is kept, too', async () => {
+test('keeps edits and commits made after an interrupted update', async () => {
   const { course, student } = createStudent();
   expect(updateUntilKilled(student, 'origin', 8)).toBe(true);
   expect(student.read(PLAN)).toContain(SERVER);

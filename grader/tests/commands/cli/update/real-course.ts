@@ -15,7 +15,7 @@ export function copyCourse(into = Folder.create()): Folder {
   return into;
 }
 
-/** Types `npm run …` in a clone or a workspace. */
+/** Runs `npm run …` in a clone or a workspace. */
 export function type(folder: Folder, ...args: readonly string[]) {
   const start = folder.read('.course/start.mjs') ? '.course/start.mjs' : 'grader/start.mjs';
   const { status, stdout, stderr } = spawnSync(process.execPath, [start, ...args], {

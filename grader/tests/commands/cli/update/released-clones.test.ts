@@ -12,7 +12,7 @@ import { updateUntilKilled } from './run-killed.ts';
 
 const WRITTEN = listWrittenFiles([findLab('lab1')]);
 
-/** A download of the course has no history: there a course without `update` stands in. */
+/** Without git history (as in a download), falls back to a course with `update` removed. */
 function checkOut(release: string): Folder {
   const course = Folder.create();
   if (spawnSync('git', ['cat-file', '-e', release], { cwd: ROOT }).status !== 0) {
@@ -27,7 +27,7 @@ function checkOut(release: string): Folder {
 const LONG = 600_000;
 
 test.each(listReleases())(
-  'a clone of %s with a finished Lab 1 is updated from a new clone, even if that is killed',
+  'a clone of %s with a finished Lab 1 updates from a new clone, even if interrupted',
   (release) => {
     const [course, recorded] = [checkOut(release), Folder.create()];
     const student = Folder.create();
@@ -40,7 +40,7 @@ test.each(listReleases())(
 
     expect(updateUntilKilled(student, course.top, 100)).toBe(true);
     linkPackages(student.top);
-    // .gitignore names only folders, and the lent formatter is a link.
+    // .gitignore names only folders, and the shared formatter is a symlink.
     student.write({ '.git/info/exclude': '/grader/engine/install/formatter/node_modules\n' });
     const { code, out } = type(student, 'grade', '1b-ghost', '--seeds', '1', '--jobs', '1');
     expect(out).toMatch(/^An interrupted update is now finished/);

@@ -13,13 +13,13 @@ function runUntilKilled({ top }: Folder, change: number, args: readonly string[]
   return spawnSync(process.execPath, [...killer, ...args], { env }).status !== 0;
 }
 
-/** Updates a folder, and kills that before its Nth change. @returns false if it ended before */
+/** Runs an update and kills it before its Nth change. @returns false if it finished first */
 export function updateUntilKilled(student: Folder, source: string, change: number): boolean {
   const start = path.join(ROOT, 'grader/start.mjs');
   return runUntilKilled(student, change, [start, 'update', source, '--into', student.top]);
 }
 
-/** The same for the second half of an update alone, which starts much faster. */
+/** Runs and kills only phase 2 of an update, which starts much faster. */
 export function finishUntilKilled(student: Folder, change: number): boolean {
   const module = JSON.stringify(toUrl(ROOT, 'grader/cli/commands/update/finish-update.mjs'));
   const program = `import(${module}).then((one) => one.finishUpdate(process.env.KILL_IN))`;

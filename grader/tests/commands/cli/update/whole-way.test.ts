@@ -13,7 +13,7 @@ const UNTOUCHED = 'labs/lab1-rpc/sealed-net.ts';
 const QUICK = ['--seeds', '1', '--jobs', '1'];
 const LONG = 900_000;
 
-/** The next version, whose skeletons say more. */
+/** The next version, with extended skeletons. */
 function releaseNext(): Folder {
   const course = copyCourse();
   linkPackages(course.top);
@@ -24,7 +24,7 @@ function releaseNext(): Folder {
 }
 
 test(
-  'a handout is worked in, updated, zipped, and graded with its class',
+  'end to end: a student edits, updates and zips a handout, and class grades it',
   () => {
     const [instructor, student, handIns] = [new Folder(ROOT), Folder.create(), Folder.create()];
     const suite = Folder.create().path('extra');

@@ -18,7 +18,7 @@ function findKind(file: string): string {
   return file.startsWith('.course/') ? 'course' : 'editable';
 }
 
-/** What `init` writes, in small. */
+/** A minimal version of the workspace that `init` creates. */
 async function createHandout(version: string, more: Texts = {}, grader = 'same'): Promise<Folder> {
   const labs = {
     [CLIENT]: `client ${version}\n`,
@@ -57,8 +57,8 @@ test.each<[string, (handout: Folder) => string | Promise<string>]>([
   ['a folder', ({ top }) => top],
   ['a zip', (handout) => pack(handout, 'handout.zip')],
   ['a tarball', (handout) => pack(handout, 'handout.tgz')],
-  ['an address of git', (handout) => `git+file://${handout.commit().top}`],
-])('a newer handout in %s brings its lab, and leaves the work', async (_, offer) => {
+  ['a git URL', (handout) => `git+file://${handout.commit().top}`],
+])('updating from %s adds the new lab and keeps existing work', async (_, offer) => {
   const student = await createStudent();
   const newer = await createHandout('1.2.0', { [NEW_LAB]: '' }, 'other');
   const source = await offer(newer);
@@ -69,7 +69,7 @@ test.each<[string, (handout: Folder) => string | Promise<string>]>([
   expect((await student.update(source)).out).toMatch(/has nothing newer\.$/);
 });
 
-test('a clone of a handout takes the update as a merge, also with pages of its own', async () => {
+test('merges an update into a clone of a handout, even one with extra pages', async () => {
   const handout = (await createHandout('1.1.0')).commit({ 'syllabus.md': 'first' });
   const student = handout.clone().commit(WORK);
   fs.cpSync((await createHandout('1.1.1')).top, handout.top, { recursive: true });
@@ -80,7 +80,7 @@ test('a clone of a handout takes the update as a merge, also with pages of its o
   expect(student.git('pull', '--no-rebase')).toBe('Already up to date.');
 });
 
-test('a student who has added a package keeps it, and learns what the course needs', async () => {
+test('keeps a modified package.json and says what to copy into it', async () => {
   const own = '{"dependencies": {"ms": "2.1.3"}}';
   const student = (await createStudent()).write({ 'package.json': own });
   const newer = await createHandout('1.2.0', { 'package.json': '{"imports": {}}' });
@@ -89,7 +89,7 @@ test('a student who has added a package keeps it, and learns what the course nee
   expect(out).toContain('/new/package.json\n  Copy its "imports", "scripts"');
 });
 
-test('an older, a damaged, a used and a smaller handout are refused', async () => {
+test('rejects handouts that are older, damaged, edited or missing a lab', async () => {
   const student = (await createHandout('1.1.0', { [NEW_LAB]: '' })).write(WORK);
   const before = student.readAll();
   const damage = async (texts: Texts): Promise<string> =>
@@ -117,7 +117,7 @@ test('an older, a damaged, a used and a smaller handout are refused', async () =
   expect(student.readAll()).toEqual(before);
 });
 
-test('a workspace whose update was killed half way is finished by the next one', async () => {
+test('the next update finishes an interrupted workspace update', async () => {
   const [student, newer] = [await createStudent(), await createHandout('1.2.0')];
   expect(updateUntilKilled(student, newer.top, 8)).toBe(true);
   expect(student.read(SERVER)).toBe(newer.read(SERVER));
@@ -144,7 +144,7 @@ function editLater(student: Folder, file: string, text: string): void {
   onTestFinished(() => spy.mockRestore());
 }
 
-test("an instructor's edits arrive week by week, and those of the student stay", async () => {
+test("applies an instructor's weekly edits and keeps the student's", async () => {
   const first = { [TASK]: 'until 4 March\n', 'ERRATA.md': 'one\n', [OPEN_TEST]: undefined };
   const student = (await createWeek(first)).write(WORK);
   editLater(student, 'plan.md', 'mine\n');
@@ -181,7 +181,7 @@ test("an instructor's edits arrive week by week, and those of the student stay",
   expect(fourth.out).toContain(`${TASK} no longer has your instructor's earlier edits.`);
 });
 
-test('in a repository from a template, git tells whose an edit is', async () => {
+test('uses git history to attribute edits in a repository created from a template', async () => {
   const handout = (await createWeek({ [TASK]: 'until 4 March\n', 'old.md': 'old\n' })).commit();
   const student = (await createWeek({ [TASK]: 'until 4 March\n', 'old.md': 'old\n' })).commit({
     'own.md': '',
