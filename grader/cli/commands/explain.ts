@@ -84,7 +84,7 @@ function explanationLines(
   const verdict = VERDICT_EXPLANATIONS[word];
   if (verdict !== undefined) return [style.bold(word), ...wrapText(verdict, style.width, '  ')];
   throw new UsageError(
-    `There is no rule "${word}".${didYouMean(word, ids)} To list a lab's rules, run: npm run ` +
-      'explain lab1',
+    `There is no rule "${word}".${didYouMean(word, ids)} To list a lab's rules, run: ` +
+      'npm run explain lab1',
   );
 }

@@ -67,8 +67,7 @@ function assertFreeFolder(folder: string, typed: string): void {
     throw new UsageError(`${typed} is a file. Specify a folder.`);
   if (fs.existsSync(path.join(folder, RECORD_FILE)))
     throw new UsageError(
-      `${typed} is already a workspace, so nothing was changed. To update it, use the update ` +
-        'command.',
+      `${typed} is already a workspace, so nothing was changed. Use the update command.`,
     );
   if (!listWrittenNames(folder).every(isHarmless))
     throw new UsageError(`${typed} is not empty. Choose a new or empty folder.`);
@@ -105,10 +104,7 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
     );
   const folder = path.resolve(process.env['INIT_CWD'] ?? '.', typed);
   if (tryWriting(typed, () => finishWorkspace(folder))) {
-    console.log(
-      `Finished an interrupted init. ${typed} is a workspace with the options of that earlier ` +
-        'command.',
-    );
+    console.log(`Finished an interrupted init. ${typed} is a workspace with that run's options.`);
     return 0;
   }
   assertFreeFolder(folder, typed);

@@ -25,8 +25,7 @@ const studentFiles = ({ lab, part }: GradeTarget): string[] => [
 ];
 
 const describeLoss = (files: readonly string[]): string =>
-  `This copy of the course is missing the original of ${files.join(', ')}. Restore it from a ` +
-  'fresh copy.';
+  `This copy of the course is missing the original of ${files.join(', ')}. Use a fresh copy.`;
 
 function sayDone(kept: string | undefined): void {
   console.log(kept === undefined ? 'Done.' : `Done. Your previous files are in ${kept}.`);

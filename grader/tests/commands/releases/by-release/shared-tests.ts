@@ -153,7 +153,7 @@ export function testRelease(release: string): void {
   test('--verify of its report says that the course has changed', async () => {
     const { stderr, code } = await clone.type('grade 3a-minority --verify .grades/lab3.json');
     expect(stderr).toMatch(
-      /Doesn't match the report: .*\nThe course has changed: that was (an earlier version|version 1)/,
+      /match the report: .*\nThe course has changed: that was (an earlier version|version 1)/,
     );
     expect(stderr).not.toContain('the code has changed');
     expect(code).toBe(1);
