@@ -1,4 +1,4 @@
-/** A packed course keeps what it shows later, in solutions and puzzles, in one compressed file. */
+/** Reads solution and mutant sources. A packed course stores them in one compressed file. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -7,7 +7,7 @@ import { HANDOUT } from './handout.ts';
 import { SOURCES_FILE } from './places.mjs';
 import { listFolder } from './list-folder.mjs';
 
-/** Texts by their paths in the course. */
+/** File contents, keyed by path. */
 type Sources = ReadonlyMap<string, string>;
 
 export const compressSources = (sources: Sources): Buffer => gzipSync(JSON.stringify([...sources]));
@@ -19,7 +19,7 @@ const readCompressed = (): Sources =>
     JSON.parse(gunzipSync(fs.readFileSync(path.join(ROOT, SOURCES_FILE))).toString()),
   ));
 
-/** The files of a folder of the course as their authors wrote them, by their names. */
+/** Returns the original source of each file in a course folder, keyed by file name. */
 export function readCourseSources(folder: string): Sources {
   if (HANDOUT) {
     const own = [...readCompressed()].filter(([file]) => path.join(ROOT, file, '..') === folder);
@@ -30,7 +30,6 @@ export function readCourseSources(folder: string): Sources {
   return new Map(names.map((name) => [name, fs.readFileSync(path.join(folder, name), 'utf8')]));
 }
 
-/** One file of the course as its author wrote it. */
 export function readCourseSource(file: string): string {
   const text = HANDOUT && readCourseSources(path.dirname(file)).get(path.basename(file));
   return text ?? fs.readFileSync(file, 'utf8');

@@ -1,18 +1,18 @@
-// Plain JavaScript: it runs before anything is installed.
+// Detects unusable Node versions. Plain JavaScript, because it runs before packages are installed.
 import os from 'node:os';
 
 const isBefore = (version, other) => version.localeCompare(other, 'en', { numeric: true }) < 0;
 
 /**
- * On Windows, `fs.rmSync` of these versions deletes nothing, or aborts, if the path has a letter
- * outside ASCII: nodejs/node#56049 and #61067.
+ * In these versions, `fs.rmSync` on Windows deletes nothing, or aborts, if the path contains a
+ * non-ASCII character. See nodejs/node#56049 and #61067.
  */
 const BROKEN = [
   { from: '23.0.0', fixedIn: '24.13.1' },
   { from: '25.0.0', fixedIn: '25.4.0' },
 ];
 
-/** Why this Node cannot work on the course in `root`, if it cannot. */
+/** Returns an error message if this Node version can't run the course in `root`. */
 export function findNodeProblem(root, { platform, versions, env } = process) {
   const { fixedIn } =
     BROKEN.find(

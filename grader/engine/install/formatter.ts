@@ -1,4 +1,4 @@
-/** The formatter is large, and only `npm run fix` and maintainers need it. */
+/** Installs the code formatter on demand. It's large, and only `fix` and maintainers need it. */
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -11,14 +11,14 @@ type Formatter = {
 
 let installed: Promise<string> | undefined;
 
-/** @returns the folder with its node_modules */
+/** Installs the formatter if necessary, and returns the folder that contains its node_modules. */
 export const installFormatter = (): Promise<string> =>
   (installed ??= installPackages(
     path.join(ROOT, 'grader/engine/install/formatter'),
     'the formatter',
   ));
 
-/** Lays a text out as the code of the course is laid out. */
+/** Formats source code in the course's style. */
 export async function formatCode(file: string, text: string): Promise<string> {
   const entry = createRequire(path.join(await installFormatter(), 'package.json')).resolve('oxfmt');
   const formatter = (await import(pathToFileURL(entry).href)) as Formatter;

@@ -1,14 +1,14 @@
-/** What `init` has chosen, if this is the packed course of a workspace. */
+/** The options that `init` was run with. Only the packed course inside a workspace has them. */
 export type Handout = {
-  /** The ids of its labs. */
+  /** The IDs of the labs that students receive. */
   readonly labs: readonly string[];
-  /** Whether it has the sources of their solutions. */
+  /** Whether the source of the reference solutions is included. */
   readonly hasSolutions: boolean;
 };
 
-// `init` writes its choice into the next line of the packed course.
+// `init` rewrites the next line when it packs the course.
 export const HANDOUT = undefined as Handout | undefined;
 
-/** A packed course also has the other labs, because their references can stand below its own. */
+/** Whether students get this lab. Other labs are packed too, since labs depend on each other. */
 export const isHandedOut = ({ id }: { readonly id: string }): boolean =>
   HANDOUT?.labs.includes(id) ?? true;

@@ -1,10 +1,10 @@
-// Plain JavaScript: it runs before anything is installed.
+// Directory listing helpers. Plain JavaScript, because it runs before packages are installed.
 import fs from 'node:fs';
 import path from 'node:path';
 
 /**
- * What is in a folder, and of which kind. The kinds of `readdir` are not to be trusted: on Windows,
- * it calls everything that OneDrive has synced a link.
+ * Lists a folder's entries with their `lstat` results. The file types from `readdir` are
+ * unreliable: on Windows, it reports every file that OneDrive has synced as a symlink.
  */
 export const listFolder = (folder) =>
   fs.readdirSync(folder).flatMap((name) => {
@@ -12,9 +12,9 @@ export const listFolder = (folder) =>
     return stats ? [{ name, stats }] : [];
   });
 
-/** Finder and Explorer write these into folders that they show. */
+/** Whether this is a metadata file created by macOS Finder or Windows Explorer. */
 export const isSystemFile = (name) => /^(\.DS_Store|\._.*|thumbs\.db|desktop\.ini)$/is.test(name);
 
-/** The names in a folder that a person or a command has put there. */
+/** Lists the file names in a folder, except for system files. */
 export const listWrittenNames = (folder) =>
   fs.readdirSync(folder).filter((name) => !isSystemFile(name));

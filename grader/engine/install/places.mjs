@@ -1,41 +1,40 @@
-// Plain JavaScript: it runs before anything is installed.
+// Locates workspaces and caches. Plain JavaScript, because it runs before packages are installed.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
-/** What `init` has written. A folder with this file is a workspace. */
+/** The record of what `init` wrote. Any folder that contains this file is a workspace. */
 export const RECORD_FILE = '.course/workspace.json';
-/** Every command of a workspace starts here. */
+/** The entry point for every command in a workspace. */
 export const LAUNCHER_FILE = '.course/start.mjs';
-/** Only a packed course has it. */
+/** The compressed solution and mutant sources. This file exists only in a packed course. */
 export const SOURCES_FILE = 'sources.json.gz';
 
 const isWorkspace = (folder) => fs.existsSync(path.join(folder, RECORD_FILE));
 
-/** Whether npm has installed the course in `root` as a package. If not, it is a clone. */
+/** Whether the course in `root` is an installed npm package rather than a git clone. */
 export const isInstalledCourse = (root) => path.basename(path.dirname(root)) === 'node_modules';
 
-/** The workspace that a folder lies in. */
 function findEnclosingWorkspace(folder) {
   if (isWorkspace(folder)) return folder;
   const parent = path.dirname(folder);
   return parent === folder ? undefined : findEnclosingWorkspace(parent);
 }
 
-/** The workspace that has brought along the course in `root`, if one has. */
+/** Returns the workspace whose node_modules contains the course in `root`, if any. */
 function findOwnWorkspace(root) {
   const owner = path.resolve(root, '../..');
   return isInstalledCourse(root) && isWorkspace(owner) ? owner : undefined;
 }
 
-/** Where a student works with the course in `root`. A clone is its own workspace. */
+/** Returns the student's working folder for the course in `root`. A clone is its own workspace. */
 export const findWorkspace = (root) =>
   isInstalledCourse(root)
     ? (findOwnWorkspace(root) ?? findEnclosingWorkspace(process.cwd()) ?? process.cwd())
     : root;
 
-/** The launcher of the workspace in which the installed command of another course was typed. */
+/** If a separately installed course runs inside a workspace, returns the workspace's launcher. */
 export function findOtherLauncher(root) {
   const workspace = findWorkspace(root);
   const launcher = path.join(workspace, LAUNCHER_FILE);
@@ -43,7 +42,7 @@ export function findOtherLauncher(root) {
   return workspace !== root && !isPacked && fs.existsSync(launcher) ? launcher : undefined;
 }
 
-/** An installed package belongs to npm, even if we are allowed to write there. */
+/** Whether we may write to `folder`. Anything under node_modules is left to npm. */
 export function canWriteInto(folder) {
   if (folder.split(path.sep).includes('node_modules')) return false;
   try {
@@ -54,7 +53,7 @@ export function canWriteInto(folder) {
   }
 }
 
-/** In the folder of a cache, it names what the cache is for. */
+/** The file in each cache folder that holds the path of the folder it belongs to. */
 const OWNER_FILE = 'owner.txt';
 
 function deleteOrphanedCaches(all) {
@@ -63,7 +62,7 @@ function deleteOrphanedCaches(all) {
       const owner = fs.readFileSync(path.join(all, name, OWNER_FILE), 'utf8');
       if (owner && !fs.existsSync(owner)) fs.rmSync(path.join(all, name), { recursive: true });
     } catch {
-      // Another command is creating it, or deleting it.
+      // Another command is creating or deleting this cache.
     }
   }
 }
@@ -82,12 +81,12 @@ function createUserCache(owner) {
   return fs.realpathSync(cache);
 }
 
-/** A folder of this user's, for what cannot be kept in the folder `owner`. */
+/** Returns a per-user cache folder for files that can't be stored in the folder `owner`. */
 export function openUserCache(owner) {
   try {
     return createUserCache(owner);
   } catch {
-    // A user without a home, as in many containers, gets one for this command alone.
+    // Without a home directory (common in containers), use a temporary folder for this command.
     const cache = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'partial-failure-')));
     process.once('exit', () => fs.rmSync(cache, { recursive: true, force: true }));
     return cache;
@@ -96,7 +95,7 @@ export function openUserCache(owner) {
 
 const bundleFolders = new Map();
 
-/** Where the bundles of the course in `root` are kept. */
+/** Returns the folder that caches the bundles of the course in `root`. */
 export function openBundleFolder(root) {
   if (canWriteInto(root)) return path.join(root, 'node_modules/.cache/partial-failure');
   if (!bundleFolders.has(root)) bundleFolders.set(root, path.join(openUserCache(root), 'bundles'));

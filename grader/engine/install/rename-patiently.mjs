@@ -1,11 +1,11 @@
-// Plain JavaScript: it runs before anything is installed.
+// Plain JavaScript, because it runs before packages are installed.
 import fs from 'node:fs';
 
-/** How Windows says that another program has a file open. */
+/** Whether a Windows error may mean that another program has the file open. */
 export const isHeldUp = (error) =>
   process.platform === 'win32' && ['EPERM', 'EACCES', 'EBUSY'].includes(error.code);
 
-/** On Windows, a virus scanner opens each new file, and nobody can rename it until that is done. */
+/** Renames a file, retrying with backoff, because Windows virus scanners briefly lock new files. */
 export function renamePatiently(from, to, maxWaitMs = 2500) {
   for (let waited = 0, pause = 10; ; waited += pause, pause = Math.min(2 * pause, 500)) {
     try {

@@ -1,7 +1,7 @@
 /**
- * `node:assert` for nodes. Node's own cannot be given to them: it reads source files, hands its
- * internals to the objects that it prints, and words its messages differently in each version.
- * Nothing here has any state, so all lives can share it.
+ * A `node:assert` replacement for simulated nodes. The real module reads source files, leaks its
+ * internals to the objects it prints, and words its messages differently in each Node version. This
+ * one is stateless, so all nodes can share it.
  */
 import { isDeepEqual, isDeepStrictEqual, isLooselyEqual } from './deep-equal.ts';
 import { formatValue } from './format-value.ts';
@@ -9,7 +9,7 @@ import { formatValue } from './format-value.ts';
 type Message = string | Error | undefined;
 type Facts = { actual?: unknown; expected?: unknown; operator?: string };
 
-/** Of each value in a message, in characters. */
+/** The maximum number of characters shown for each value in a message. */
 const MAX_SHOWN = 300;
 const show = (value: unknown): string => formatValue(value, MAX_SHOWN);
 
@@ -51,7 +51,7 @@ const matches = (text: unknown, pattern: unknown): boolean => {
   return pattern.test(text);
 };
 
-/** @param expected a class, a pattern, a function that checks the error, or fields of the error */
+/** @param expected a class, a RegExp, a validation function, or an object of expected fields */
 function fitsError(error: unknown, expected: unknown): boolean {
   if (expected === undefined) return true;
   if (expected instanceof RegExp) return expected.test(String(error));
@@ -69,11 +69,10 @@ function fitsError(error: unknown, expected: unknown): boolean {
   });
 }
 
-/** Empty if nothing was thrown. */
 type Thrown = readonly [] | readonly [error: unknown];
 type Expectation = [expected?: unknown, message?: Message];
 
-/** The second argument may be the message. */
+/** As in Node, a string in place of the expected error is the message. */
 const readExpectation = ([expected, message]: Expectation): Expectation =>
   typeof expected === 'string' ? [undefined, expected] : [expected, message];
 
@@ -153,7 +152,7 @@ export const assert = Object.assign(createOk(), common, {
   strict,
 });
 
-/** The modules of Node that a program can import, by each of their names. */
+/** The Node modules that a submission may import, keyed by import specifier. */
 export const NODE_MODULES: Readonly<Record<string, object>> = {
   assert,
   'node:assert': assert,

@@ -1,4 +1,4 @@
-/** Compares two values as `deepStrictEqual` and `deepEqual` of Node do. */
+/** Deep equality with the semantics of Node's `deepStrictEqual` and `deepEqual`. */
 
 type Entry = readonly [key: unknown, value: unknown];
 
@@ -9,7 +9,7 @@ export const isLooselyEqual = (a: unknown, b: unknown): boolean =>
   // oxlint-disable-next-line eqeqeq -- this is what `assert.equal` means
   a == b || Object.is(a, b);
 
-/** What an object holds beside its fields, as values that can be compared. */
+/** Returns the internal state that an object's enumerable properties don't show. */
 function readContent(value: object): readonly unknown[] {
   if (Array.isArray(value)) return [value.length];
   if (value instanceof RegExp) return [value.source, value.flags, value.lastIndex];
@@ -24,7 +24,7 @@ function readContent(value: object): readonly unknown[] {
 
 class Comparison {
   readonly #isStrict: boolean;
-  /** The pairs that are being compared: a pair that comes again closes a cycle. */
+  /** The pairs currently being compared, for detecting cycles. */
   readonly #open: (readonly [object, object])[] = [];
 
   constructor(isStrict: boolean) {
@@ -51,7 +51,7 @@ class Comparison {
     return readContent(a).every((one, i) => this.isEqual(one, others[i]));
   }
 
-  /** Keys that are objects may be equal without being the same, so each needs a search. */
+  /** Object keys can be deeply equal without being identical, so they need a linear search. */
   #hasSameEntries(a: ReadonlyMap<unknown, unknown>, b: ReadonlyMap<unknown, unknown>): boolean {
     if (a.size !== b.size) return false;
     const left = new Map(b);

@@ -1,6 +1,6 @@
-/** Values as text, for `console` and for failed assertions: the same text on every engine. */
+/** Formats values for `console` and assertion messages, identically on every JavaScript engine. */
 
-/** Writes what JSON can hold as JSON, and also what JSON would lose. It stops at a limit. */
+/** Writes JSON-like text, including values that JSON can't represent, up to a length limit. */
 class ValueWriter {
   text = '';
   readonly #limit: number;
@@ -52,11 +52,11 @@ class ValueWriter {
   }
 }
 
-/** A text of at most `limit` characters, and a remark if that is not all. */
+/** Truncates `text` to `limit` characters, and appends a note if anything was removed. */
 export const cutText = (text: string, limit: number): string =>
   text.length > limit ? `${text.slice(0, limit)}… (cut after ${limit} characters)` : text;
 
-/** Never throws, whatever the value's getters do. */
+/** Formats a value, truncated to `limit` characters. Never throws, even if a getter does. */
 export function formatValue(value: unknown, limit: number): string {
   const writer = new ValueWriter(limit);
   try {

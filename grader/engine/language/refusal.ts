@@ -1,4 +1,4 @@
-/** Ends each sentence that refuses something that programs elsewhere can use. */
+/** The last sentence of every error about a JavaScript feature that the simulator lacks. */
 export const SEE_LANGUAGE_PAGE = 'See docs/language.md.';
 
 export function throwUnavailable(name: string, advice: string): never {

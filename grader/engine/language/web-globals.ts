@@ -1,7 +1,7 @@
 /**
- * `AbortController` and `structuredClone` for nodes. Node's own classes cannot be given to them:
- * they lead to real timers, and to objects that cannot be frozen. These keep all their state in
- * their instances, so all lives can share the classes.
+ * `AbortController` and `structuredClone` for simulated nodes. Node's own versions would expose
+ * real timers and objects that can't be frozen. These classes keep all state in their instances, so
+ * all nodes can share them.
  */
 import { throwUnavailable } from './refusal.ts';
 
@@ -24,7 +24,7 @@ class DOMException extends Error {
 type AbortEvent = { readonly type: 'abort'; readonly target: AbortSignal };
 type Listener = ((event: AbortEvent) => void) | { handleEvent(event: AbortEvent): void };
 
-/** Only this file can make a signal, and abort it. */
+/** A private token, so that only this module can construct a signal. */
 const KEY = Symbol('key');
 let abortSignal: (signal: AbortSignal, reason: unknown) => void;
 
@@ -33,7 +33,7 @@ class AbortSignal {
   #reason: unknown;
   #onabort: Listener | null = null;
   readonly #listeners = new Set<Listener>();
-  /** The signals that `any` has made of this one. */
+  /** The dependent signals that `AbortSignal.any` created from this one. */
   readonly #followers: AbortSignal[] = [];
   readonly #callOnabort = (event: AbortEvent): void => this.#call(this.#onabort, event);
 
@@ -86,7 +86,7 @@ class AbortSignal {
     if (this.#isAborted) throw this.#reason;
   }
 
-  /** A signal has one event, once, so the option `once` changes nothing. */
+  /** A signal fires at most once, so the `once` option is ignored. */
   addEventListener(type: string, listener: Listener, options?: { signal?: AbortSignal }): void {
     const until = options?.signal;
     if (type !== 'abort' || until?.aborted) return;
@@ -98,7 +98,7 @@ class AbortSignal {
     if (type === 'abort') this.#listeners.delete(listener);
   }
 
-  /** All signals that follow this one are aborted before any listener is called. */
+  /** Marks all dependent signals as aborted before calling any listener. */
   #abort(reason: unknown = new DOMException('This operation was aborted', 'AbortError')): void {
     const aborted: AbortSignal[] = [];
     const signals: AbortSignal[] = [this];
@@ -123,7 +123,7 @@ class AbortSignal {
       if (typeof listener === 'function') listener.call(this, event);
       else listener?.handleEvent(event);
     } catch (error) {
-      // As on Node, `abort` does not throw it, and nobody can catch it: it is a bug of the node.
+      // As in Node, `abort` doesn't rethrow. The error is reported as uncaught on this node.
       void Promise.reject(error);
     }
   }
@@ -141,7 +141,7 @@ class AbortController {
   }
 }
 
-/** The engine makes the copy. Its own error would lead to a class that all nodes could change. */
+/** Wraps the native function, whose errors would expose a mutable class shared by all nodes. */
 const structuredClone = <T>(value: T, options?: { transfer?: ArrayBuffer[] }): T => {
   const transfer = [...(options?.transfer ?? [])];
   if (!transfer.every((one) => one instanceof ArrayBuffer))

@@ -1,6 +1,6 @@
 /**
- * `--like-node`: the bundler takes packages and CommonJS, and adds Node's globals, made of `env`.
- * All of it becomes part of the program's own text, so the isolation knows nothing of it.
+ * Implements `--like-node`: the bundler accepts npm packages and CommonJS, and adds Node's globals,
+ * implemented on top of `env`. All of this goes into the bundle, so the sandbox is unchanged.
  */
 import path from 'node:path';
 import { parse, type Node } from 'acorn';
@@ -17,13 +17,13 @@ const GLOBALS = [...OWN_GLOBALS, ...PACKAGED_GLOBALS].map((one) => [one, `$node.
 
 const runtimeFile = (name: string): string => path.join(RUNTIME, `${name}.ts`);
 
-/** @returns the folder with their node_modules */
+/** Installs the shims for Node's modules, and returns the folder with their node_modules. */
 export const installNodeModules = (): Promise<string> =>
   installPackages(path.join(ROOT, 'grader/engine/install/like-node'), 'the modules of --like-node');
 
 /**
- * Modules load when the node starts, because some ask for the time while they load. In a lab that
- * stands on another, `start` also carries pure functions, which the grader reads before that.
+ * Generates the entry module. It defers loading until the node starts, as some modules read the
+ * clock on load. `loadsEarly` is for labs whose `start` has pure functions that are read earlier.
  */
 const writeEntry = (entry: string, loadsEarly: boolean): string =>
   `import ${JSON.stringify(runtimeFile('globals'))};
@@ -32,7 +32,7 @@ const writeEntry = (entry: string, loadsEarly: boolean): string =>
   const begin = (env, world) => { const own = beginLife(env); return load()(own, world); };
   export const start = Object.assign(begin, ${loadsEarly ? 'load()' : '{}'});`;
 
-/** Old packages assign to variables that nobody has declared, which strict code may not. */
+/** Declares implicit globals. Old packages assign to them, which strict mode forbids. */
 function declareAssignedNames(code: string): string {
   const names = new Set<string>();
   const add = ({ left }: { left: Node & { name?: string } }): void => {
@@ -40,13 +40,13 @@ function declareAssignedNames(code: string): string {
   };
   const visitors = { AssignmentExpression: add, ForInStatement: add, ForOfStatement: add };
   simple(parse(code, { ecmaVersion: 'latest' }), visitors);
-  // The first line is the banner, so no line or column of the program moves.
+  // The first line is the banner, so prepending to it doesn't invalidate the source map.
   return names.size === 0 ? code : `var ${[...names].join()}; ${code}`;
 }
 
 /**
- * From now on, this process bundles this program as Node would load it, from any file that it can
- * read. So only the person at the command line may ask for it. @throws InstallError
+ * Makes this process bundle `entry` with Node's module resolution. The program can then import any
+ * readable file, so only an explicit command-line flag may enable this. @throws InstallError
  */
 export async function allowLikeNode(entry: string): Promise<void> {
   const packages = await installNodeModules();

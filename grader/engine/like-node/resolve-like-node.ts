@@ -9,7 +9,7 @@ import { ROOT } from '../paths.ts';
 
 export const RUNTIME = path.join(ROOT, 'grader/engine/like-node/runtime');
 
-/** The packages that take the place of Node's modules. runtime/modules.ts adds to them. */
+/** The npm packages that replace Node's built-in modules. runtime/modules.ts extends them. */
 const PACKAGES: Readonly<Record<string, string>> = {
   buffer: 'buffer/',
   events: 'events/',
@@ -21,14 +21,14 @@ const PACKAGES: Readonly<Record<string, string>> = {
   util: 'util/',
 };
 
-/** Marks a question that this plugin asks of the bundler itself. */
+/** Marks this plugin's own `resolve` calls, to avoid infinite recursion. */
 const INNER = Symbol('inner');
 
-/** The functions of a real module, and of its `promises`, by name. */
+/** Lists the names of the functions in a real Node module, including those under `promises`. */
 function listFunctions(name: string): string[] {
   const list = (real: object): string[] =>
     Object.entries(Object.getOwnPropertyDescriptors(real))
-      // Reading a getter can print a warning. Some of them stand for classes.
+      // Don't call getters, which can print warnings. Capitalized getters return classes.
       .filter(([key, { value, get }]) => typeof value === 'function' || (get && /^[A-Z]/.test(key)))
       .map(([key]) => key);
   const real = createRequire(path.join(ROOT, 'package.json'))(name) as { promises?: object };
@@ -43,7 +43,7 @@ function writeModule(name: string, packages: string): string {
   return `module.exports = require('./modules.ts').completeModule(${facts.join()}, ${base});`;
 }
 
-/** On Node, a package that is missing is in the way only when somebody requires it. */
+/** Generates a module that throws. As in Node, a missing package fails only when it's required. */
 const writeMissing = (name: string): string =>
   `throw Object.assign(new Error(${JSON.stringify(`Cannot find module '${name}'`)}), ` +
   "{ code: 'MODULE_NOT_FOUND' });";
@@ -57,7 +57,7 @@ const generate = (name: string, text: string): OnResolveResult => ({
   pluginData: text,
 });
 
-/** A package with a part in C looks for that part in files, as soon as it is imported. */
+/** Whether `file` belongs to a native addon, which would search the disk as soon as it's loaded. */
 function isCompiled(file: string): boolean {
   const home = /^.*[\\/]node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
   return file.endsWith('.node') || (!!home && fs.existsSync(path.join(home, 'binding.gyp')));
@@ -68,7 +68,7 @@ async function findModule(
   asked: OnResolveArgs,
 ): Promise<OnResolveResult | null> {
   const { path: wanted, kind, resolveDir, importer } = asked;
-  // Most imports are of this kind, and each question to the bundler takes time.
+  // Fast path for plain relative imports, because each `resolve` call is slow.
   if (/^\.(?!.*\.node$)/.test(wanted) && findFile(path.resolve(resolveDir, wanted))) return null;
   const found = await hooks.resolve(wanted, { kind, resolveDir, importer, pluginData: INNER });
   if (isCompiled(found.path)) return generate(wanted, writeCompiled(wanted));
@@ -76,7 +76,7 @@ async function findModule(
   return isMissing ? generate(wanted, writeMissing(wanted)) : null;
 }
 
-/** Finds modules as Node does, except for Node's own. */
+/** An esbuild plugin that resolves modules as Node does, but uses shims for built-in modules. */
 export const resolveLikeNode = (entry: string, lower: LowerPrograms, packages: string): Plugin => ({
   name: 'like-node',
   setup(hooks) {

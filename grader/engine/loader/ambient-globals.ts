@@ -1,6 +1,6 @@
 /**
- * The names that a program may be used to find around it, and what to ask of `Env` instead. Whoever
- * asks gets an error that says so, at the line that asked.
+ * Stubs for the globals that simulated nodes can't use, such as `setTimeout`. Using a stub throws
+ * an error at the offending line, with advice on what to use instead.
  */
 import { throwUnavailable } from '../language/refusal.ts';
 import { WEB_GLOBALS } from '../language/web-globals.ts';
@@ -42,7 +42,7 @@ export const GLOBALS_OF_NODE: readonly string[] = /* @__PURE__ */ Object.keys(AD
 const STRONG = 'use a Map, and delete what you no longer need';
 const ONE_THREAD = 'a node has one thread, so plain variables are enough';
 
-/** Parts of the language that depend on the machine, or lead around the isolation. */
+/** Language features that depend on the machine or could bypass the sandbox. */
 const LEFT_OUT: Readonly<Record<string, string>> = {
   Proxy: 'write a class, or a function, that does the same',
   WeakRef: STRONG,
@@ -53,14 +53,11 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   Temporal: CLOCK,
 };
 
-/** Code that asks whether a name exists can do without it, and must not be told that it does. */
+/** Whether the code seems to feature-test for `name`. If so, a stub would defeat its fallback. */
 const asksFor = (code: string, name: string): boolean =>
   new RegExp(`(typeof |globalThis\\.|["'\`])${name}\\b`).test(code);
 
-/**
- * Whether a stub is a function (called, or made with new); the others throw as soon as they are
- * looked at.
- */
+/** Function stubs throw when they're called. All other stubs throw as soon as they're read. */
 const isFunction = (name: string): boolean => !THINGS.includes(name);
 const THINGS = [
   'process',
@@ -80,7 +77,6 @@ const createStub = (name: string, advice: string) =>
     return throwUnavailable(name, advice);
   };
 
-/** Math without its dice. */
 function createMathWithoutRandom(): object {
   const fields = Object.getOwnPropertyDescriptors(Math);
   return Object.create(Object.prototype, {
@@ -89,7 +85,6 @@ function createMathWithoutRandom(): object {
   }) as object;
 }
 
-/** A Date that knows no now. */
 function createDateWithoutClock(): unknown {
   function Clockless(...args: number[]): Date {
     if (!new.target || args.length === 0) return throwUnavailable('Date', CLOCK);
@@ -103,8 +98,8 @@ function createDateWithoutClock(): unknown {
 }
 
 /**
- * Property descriptors for a global object of a submission.
- * @param code the text of the submission, if there is only one
+ * Returns property descriptors for a submission's global object.
+ * @param code the submission's source, if these globals are for a single submission
  */
 export function createAmbientGlobals(code?: string): PropertyDescriptorMap {
   const globals: PropertyDescriptorMap = {

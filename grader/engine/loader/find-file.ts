@@ -1,10 +1,10 @@
+/** Resolves a submission's relative imports to files. */
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** Whether something is there that may be a file. */
 const isFile = (file: string): boolean => fs.existsSync(file) && !fs.statSync(file).isDirectory();
 
-/** The files that an import can mean, in the order in which they count. */
+/** Lists the files that an import path could refer to, in order of precedence. */
 export const listMeantFiles = (wanted: string): string[] => [
   wanted,
   `${wanted}.ts`,
@@ -13,7 +13,7 @@ export const listMeantFiles = (wanted: string): string[] => [
   `${wanted}.js`,
 ];
 
-/** The file that an import means, if that is one of those that need not be there. */
+/** Returns the file that an import refers to if the course supplies it. It may not be on disk. */
 export function findSuppliedFile(
   wanted: string,
   isSupplied: (file: string) => boolean,
@@ -23,14 +23,14 @@ export function findSuppliedFile(
 }
 
 /**
- * The file that an import means, as the compiler would find it. The bundler is not asked: on its
- * way it reads any package.json, whatever that is.
+ * Resolves an import path as TypeScript would. We avoid esbuild's resolver because it reads any
+ * package.json along the way, even one that isn't a regular file.
  */
 export function findFile(wanted: string): string | undefined {
   return listMeantFiles(wanted).find(isFile) ?? [wanted].find((folder) => fs.existsSync(folder));
 }
 
-/** The name of a file that differs in capitals alone: some systems find it, and others do not. */
+/** Finds a file whose name differs only in case, which only some file systems would match. */
 export function findFileWithOtherCase(file: string): string | undefined {
   const folder = path.dirname(file);
   const [name, names] = [path.basename(file), fs.existsSync(folder) ? fs.readdirSync(folder) : []];
@@ -38,13 +38,13 @@ export function findFileWithOtherCase(file: string): string | undefined {
   return names.find((one) => one.toLowerCase() === name.toLowerCase());
 }
 
-/** Where a file really is; one that is not there may be a given file, which the course supplies. */
+/** Like `fs.realpathSync`, but the file may be missing, since the course supplies given files. */
 export const realPath = (file: string): string =>
   fs.existsSync(file)
     ? fs.realpathSync(file)
     : path.join(fs.realpathSync(path.dirname(file)), path.basename(file));
 
-/** Packages that are installed in the folder do not count. The folder itself may be in one. */
+/** Whether `file` is under `folder`, excluding any node_modules below `folder`. */
 export const isInside = (file: string, folder: string): boolean =>
   file.startsWith(folder + path.sep) &&
   !file.includes(`${path.sep}node_modules${path.sep}`, folder.length);

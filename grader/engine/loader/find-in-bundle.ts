@@ -1,15 +1,15 @@
 import type { SourcePlace } from './stack-mapper.ts';
 
-/** Where a place in the bundle was written; lines and columns count from 1. */
+/** Maps a position in the bundle to its source position. Lines and columns start at 1. */
 export type FindSource = (line: number, column: number) => SourcePlace | undefined;
 
-/** A text that a bundle has, and where it was written, if it was written by anybody. */
+/** A match in a bundle. `place` is undefined for generated code. */
 export type BundleMatch = {
   readonly match: RegExpExecArray;
   readonly place: SourcePlace | undefined;
 };
 
-/** Finds all that a pattern matches; comments are not in a bundle any more. */
+/** Finds all matches of `pattern` in a bundle (which has no comments), with source positions. */
 export const findInBundle = (
   code: string,
   pattern: RegExp,

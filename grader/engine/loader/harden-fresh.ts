@@ -1,9 +1,9 @@
 type Harden = <T>(value: T) => T;
 
-/** An env has two levels of objects. The limit also ends a cycle. */
+/** An `Env` is two objects deep. The limit also stops the recursion on cycles. */
 const MAX_DEPTH = 3;
 
-/** An arrow function has a number and a text, and nothing else that could be frozen. */
+/** Whether a function has only a primitive `length` and `name`, and so nothing more to freeze. */
 const isBare = (value: { name: unknown; length: unknown }, keys: readonly unknown[]): boolean =>
   keys.length === 2 &&
   keys[0] === 'length' &&
@@ -12,9 +12,9 @@ const isBare = (value: { name: unknown; length: unknown }, keys: readonly unknow
   typeof value.name === 'string';
 
 /**
- * Freezes as much as `harden` does, but faster, for what each life gets anew: plain objects of
- * arrow functions. `harden` remembers each object in a weak set, which pays only for what is
- * shared. Anything of another form is left to it.
+ * Returns a faster equivalent of SES's `harden` (deep freeze) for the plain objects of arrow
+ * functions created at each node start. `harden` tracks every object in a WeakSet, which only pays
+ * off for shared objects. Values of any other shape fall back to `harden`.
  */
 export function createFreshHardener(harden: Harden): Harden {
   harden([Object.prototype, Function.prototype]);

@@ -1,3 +1,4 @@
+/** Bundles the grader's own child processes: hosts (sandboxed workers), nodes and the watchdog. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,7 +13,7 @@ import { renamePatiently } from '../install/rename-patiently.mjs';
 const ENTRY = 'program.ts';
 const EXTERNAL = ['esbuild', 'zod'];
 
-/** They say how a program is bundled, and are not in it. */
+/** Files that affect a bundle without being part of it. Editing one invalidates the cache. */
 const SETTINGS = [
   'package.json',
   'tsconfig.json',
@@ -20,10 +21,7 @@ const SETTINGS = [
   'grader/engine/loader/import-from-course.mjs',
 ];
 
-/**
- * A program of ours with all that it stands on, as one module.
- * @param plugins change its sources on the way: so tests make a grader that lacks one defence
- */
+/** Bundles grader code into one module. Tests pass `plugins` to disable a specific defense. */
 export async function bundleProgram(
   contents: string,
   plugins: readonly Plugin[] = [],
@@ -36,8 +34,8 @@ export async function bundleProgram(
     format: 'esm',
     platform: 'node',
     target: 'node20',
-    // What is a package of its own is loaded from where it is installed. Not SES: it would be
-    // loaded before the built-ins that it must freeze.
+    // External packages load from node_modules. SES must be bundled, or it would load before the
+    // polyfills that it has to freeze.
     external: EXTERNAL,
     logLevel: 'silent',
     plugins: [...plugins],
@@ -52,14 +50,14 @@ const hashTexts = (texts: readonly string[]): string =>
 
 type Output = { readonly name: string; readonly text: string };
 
-/** Writes modules into a folder that is named after their text. @returns the folder */
+/** Writes modules into a folder named after their content hash, and returns the folder. */
 function writeModules(outputs: readonly Output[]): string {
   const folder = path.join(openBundleFolder(ROOT), hashTexts(outputs.map(({ text }) => text)));
   if (fs.existsSync(folder)) {
     renew(folder);
     return folder;
   }
-  // Two grades may do this at once: each writes its own folder, and one of them gets the name.
+  // Concurrent grading runs may race here. Each writes its own folder, and one rename wins.
   const part = `${folder}.${process.pid}`;
   try {
     fs.mkdirSync(part, { recursive: true });
@@ -73,11 +71,11 @@ function writeModules(outputs: readonly Output[]): string {
 }
 
 /**
- * Bundles programs of ours that run in processes of their own: they start in a third of the time
- * that a loader of TypeScript takes, and run faster, for it would wrap every function to keep its
- * name. They are bundled again when a source of theirs has changed.
- * @param programs name → the text of its entry module
- * @returns the folder, which holds `NAME.mjs` for each
+ * Bundles programs that run as child processes, reusing cached bundles if no source has changed.
+ * Compared with a TypeScript loader, which wraps every function to preserve its name, a bundle
+ * starts in a third of the time and runs faster.
+ * @param programs maps each program's name to the source of its entry module
+ * @returns the folder that contains `NAME.mjs` for each program
  */
 export async function bundlePrograms(
   programs: Readonly<Record<string, string>>,
@@ -100,7 +98,7 @@ export async function bundlePrograms(
   try {
     if (canKeep) keepBundle(ROOT, index, folder, sources, begun);
   } catch {
-    // On a disk that cannot be written the next grade bundles them again.
+    // If the disk is read-only, the next grading run simply bundles again.
   }
   return folder;
 }
@@ -108,9 +106,9 @@ export async function bundlePrograms(
 export const quotePath = (file: string): string => JSON.stringify(file.split(path.sep).join('/'));
 
 /**
- * The program of a host: a lab's kit, and the scenarios of a suite by id → file.
- * @param rules a file with rules that a suite adds to those of the lab
- * @param setups a suite's argument for `prepareScenarios`
+ * Generates a host's entry module from a lab's kit and a map from scenario ID to file.
+ * @param rules a file with the suite's additional rules
+ * @param setups the suite's argument to `prepareScenarios`
  */
 export function hostProcessSource(
   lab: string,
@@ -135,7 +133,7 @@ export function hostProcessSource(
   ].join('\n');
 }
 
-/** The program of a node that runs as a process: what its lab says of it, and the real world. */
+/** Generates the entry module for a node that runs as a real process, outside the simulator. */
 export const nodeProcessSource = (lab: string): string =>
   [
     `import { serveNode } from ${quotePath(path.join(ROOT, 'grader/cluster/node-process.ts'))};`,

@@ -6,10 +6,7 @@ import { decodeSource } from './stack-mapper.ts';
 
 type SourceMapJson = { readonly sources: readonly string[] };
 
-/**
- * A submission whose text says which files its lines come from, so that a debugger shows the
- * student's own files and takes breakpoints in them.
- */
+/** Inlines a bundle's source map, so that breakpoints work in the student's own files. */
 export function inlineSourceMap(submission: SubmissionBundle): SubmissionBundle {
   const map = JSON.parse(submission.map) as SourceMapJson;
   const sources = map.sources.map(

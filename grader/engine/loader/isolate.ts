@@ -1,4 +1,4 @@
-// SES notes which built-ins exist when it is loaded, so this comes first.
+// The sandbox for submissions. Polyfills come first, because SES records the built-ins on load.
 import { createSampleIterators } from '../language/built-ins.ts';
 import 'ses';
 import { Float16Array } from '@petamoriken/float16';
@@ -10,7 +10,7 @@ import { createFreshHardener } from './harden-fresh.ts';
 
 type Compartment = { globalThis: object; evaluate(source: string): unknown };
 
-/** What SES gives to this realm; its own types are for scripts. */
+/** The globals that SES adds. Its own type declarations are meant for scripts, not modules. */
 type SesGlobals = {
   repairIntrinsics(options: Readonly<Record<string, string>>): void;
   hardenIntrinsics(): void;
@@ -21,8 +21,8 @@ type SesGlobals = {
 const ses = globalThis as unknown as SesGlobals;
 
 /**
- * SES makes `localeCompare` compare as `<` does, so a wrong sort would be right in a grade alone.
- * This one has the order of one language on every machine.
+ * SES makes `localeCompare` behave like `<`, which would hide sorting bugs during grading. This
+ * replacement uses English collation on every machine.
  */
 function createEnglishComparison() {
   const { localeCompare } = String.prototype;
@@ -34,15 +34,15 @@ function createEnglishComparison() {
 }
 
 /**
- * Freezes the intrinsics of this process. Once, before any submission is loaded, after everything
- * that patches them. Values from the measured ones: other tamings empty stacks, or make honest code
- * throw.
+ * Freezes this process's built-ins. Call it once, after all polyfills and before loading any
+ * submission. The SES options were chosen by experiment: other values produce empty stack traces or
+ * make valid code throw.
  */
 export function lockRealm(): void {
   const { escape } = RegExp as { escape?: unknown };
   const { isError } = Error as { isError?: unknown };
   const english = createEnglishComparison();
-  // SES would take the library's class for the engine's, and remove its methods.
+  // SES would mistake the polyfill for the native class and remove its methods.
   Reflect.deleteProperty(globalThis, 'Float16Array');
   Reflect.deleteProperty(Date.prototype, 'toTemporalInstant');
   ses.repairIntrinsics({
@@ -54,7 +54,7 @@ export function lockRealm(): void {
     unhandledRejectionTrapping: 'none',
     stackFiltering: 'verbose',
   });
-  // Compartments get constructors that SES has made, without the newest functions.
+  // SES gives compartments its own constructors, which lack the newest static methods.
   for (const [{ constructor }, name, value] of [
     [RegExp.prototype, 'escape', escape],
     [Error.prototype, 'isError', isError],
@@ -66,10 +66,7 @@ export function lockRealm(): void {
   ses.harden(createSampleIterators());
 }
 
-/**
- * What a compartment has of its own and a submission must not have: ways around the membrane, and
- * what only some versions of Node have.
- */
+/** Globals hidden from submissions: they could bypass the sandbox, or vary by Node version. */
 const REMOVED_GLOBALS = [
   'Proxy',
   'Compartment',
@@ -83,22 +80,22 @@ const REMOVED_GLOBALS = [
   'AsyncIterator',
 ];
 
-/** How the lines that a host has added to a submission reach that host. */
+/** Lets the instrumentation that a host adds to a submission call back into the host. */
 export type HostHooks = {
-  /** What its `#harness` has besides. The program itself can use these, too. */
+  /** Extra exports for `#harness`. The submission itself can use them too. */
   readonly extras?: object;
-  /** Variables around its text. Only a text that has such a name can use one. */
+  /** Extra variables in the submission's scope, reachable only by name. */
   readonly variables?: Readonly<Record<string, unknown>>;
   /** Replaces `compartment.evaluate`. Only browser hosts use this. */
   readonly compile?: (source: string, compartment: Compartment) => unknown;
 };
 
-/** A submission that the compartment will not read. */
+/** The sandbox rejected a submission's source before running it. */
 export class RefusedSourceError extends Error {}
 
 /**
- * Compiles a submission in a compartment of its own whose global is bare and frozen: lives share no
- * variable, and nothing that they can reach leads out. Needs `lockRealm`.
+ * Compiles a submission in its own SES compartment with a minimal, frozen global object. Nodes
+ * share no variables and can't reach anything outside the sandbox. Call `lockRealm` first.
  */
 function compileIsolated(code: string, hooks: HostHooks): CompiledSubmission {
   const { extras, variables = {}, compile } = hooks;
@@ -106,7 +103,7 @@ function compileIsolated(code: string, hooks: HostHooks): CompiledSubmission {
   const compartment = new ses.Compartment({ __options__: true });
   const { globalThis: global } = compartment;
   for (const name of REMOVED_GLOBALS) Reflect.deleteProperty(global, name);
-  // SES leaves these out, because they show the bits of a NaN. No NaN can leave a node.
+  // SES omits these because they expose the bits of a NaN. That's safe here: nodes can't send NaN.
   Object.assign(global, { Float16Array, Float32Array, Float64Array });
   Object.defineProperties(global, createAmbientGlobals(code));
   ses.harden(global);
@@ -120,7 +117,7 @@ function compileIsolated(code: string, hooks: HostHooks): CompiledSubmission {
     );
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
-    // Nothing of the program has run yet, so its text has used up the stack.
+    // No submitted code has run yet, so the stack overflow came from parsing.
     if (error instanceof RangeError)
       throw new RefusedSourceError('the source is nested too deeply for the JavaScript engine');
     if (!/import expression rejected|HTML comment|direct eval/i.test(text)) throw error;
@@ -133,8 +130,8 @@ function compileIsolated(code: string, hooks: HostHooks): CompiledSubmission {
 }
 
 /**
- * A submission as the program of all nodes of a world: each life evaluates it afresh, and can
- * change nothing of what it is started with.
+ * Returns a submission as a sandboxed program for the simulator's nodes. It's evaluated from
+ * scratch each time a node starts, and its arguments are frozen.
  */
 export function isolatedProgram(code: string, hooks: HostHooks = {}): NodeProgram {
   const compiled = compileIsolated(code, hooks);
@@ -145,7 +142,7 @@ export function isolatedProgram(code: string, hooks: HostHooks = {}): NodeProgra
       throw new TypeError('index.ts exports no function named start');
     const isolated = (env: never, world: never): unknown =>
       start(hardenFresh(env), ses.harden(world));
-    // From Lab 4 on, `start` also carries the pure functions of the program.
+    // From Lab 4 on, the program's pure functions are properties of `start`.
     return { start: Object.assign(isolated, start) };
   };
 }

@@ -1,22 +1,22 @@
-// Plain JavaScript: a command starts from its bundle before TypeScript can be loaded.
+// The bundle cache. Plain JavaScript, because commands start before TypeScript can be loaded.
 import fs from 'node:fs';
 import path from 'node:path';
 import { renamePatiently } from '../install/rename-patiently.mjs';
 
-/** What tells that a file is as it was: reading all of them would take longer than a bundle saves. */
+/** A cheap file fingerprint. Hashing every source would take longer than the cache saves. */
 const describeFile = ({ mtimeMs, size }) => `${mtimeMs} ${size}`;
 
-/** What is in use does not grow old: old bundles are deleted. */
+/** Marks a bundle as recently used, so that it isn't evicted. */
 export function renew(folder) {
   const now = new Date();
   try {
     fs.utimesSync(folder, now, now);
   } catch {
-    // On a disk that cannot be written, nothing is deleted either.
+    // Nothing can be evicted from a read-only disk anyway.
   }
 }
 
-/** The folder of a bundle whose sources are all as they were, if there is one. */
+/** Returns the cached bundle's folder if none of its sources have changed. */
 export function findKeptBundle(root, index) {
   try {
     const { folder, files } = JSON.parse(fs.readFileSync(index, 'utf8'));
@@ -32,14 +32,14 @@ export function findKeptBundle(root, index) {
 }
 
 /**
- * Writes down of which files and folders a bundle has been made.
- * @param begun when that began, in ms: of what has changed since, the bundle may have the old text
+ * Records a bundle's sources in the file `index`, unless one of them changed during the build.
+ * @param begun when the build started, in ms since the epoch
  */
 export function keepBundle(root, index, folder, sources, begun) {
   const stats = sources.map((file) => [file, fs.statSync(path.resolve(root, file))]);
   if (stats.some(([, { ctimeMs }]) => ctimeMs >= begun)) return;
   const files = Object.fromEntries(stats.map(([file, stat]) => [file, describeFile(stat)]));
-  // Another command may read the index at this moment: it finds the old one or the new one.
+  // Replace the index atomically, because another command may be reading it.
   fs.writeFileSync(`${index}.${process.pid}`, JSON.stringify({ folder, files }));
   renamePatiently(`${index}.${process.pid}`, index);
 }

@@ -1,14 +1,14 @@
+/** Reads untrusted files safely, rejecting anything but regular files of a reasonable size. */
 import fs from 'node:fs';
 
-/** Larger texts are no one's lab. Bytes. */
 const MAX_FILE_BYTES = 2_000_000;
 
-/** A text, or what stands in its place. */
+/** A file's contents, or the reason it wasn't read. */
 export type PlainFile =
   | { readonly text: string; readonly problem?: never }
   | { readonly problem: string; readonly text?: never };
 
-/** Why a file is not read, if it is not. */
+/** Returns why a file can't be read, as a phrase to follow its name, or undefined if it can. */
 export function findFileProblem(stats: fs.Stats | undefined): string | undefined {
   if (!stats) return 'is not there any more';
   if (stats.isSymbolicLink()) return 'is a link';
@@ -19,19 +19,19 @@ export function findFileProblem(stats: fs.Stats | undefined): string | undefined
   return undefined;
 }
 
-/** The text of a source file. Some programs of Windows save UTF-16, and begin it with a mark. */
+/** Decodes UTF-8, or UTF-16 with a byte order mark, which some Windows programs write. */
 export function decodeSource(bytes: Buffer): string {
   const mark = bytes.toString('hex', 0, 2);
   if (bytes.length % 2 === 1 || (mark !== 'fffe' && mark !== 'feff')) return bytes.toString('utf8');
   return (mark === 'fffe' ? bytes : Buffer.from(bytes).swap16()).toString('utf16le', 2);
 }
 
-// Windows has neither; there a link is found before the file is opened.
+// Windows has neither flag. There, only the `lstat` before opening detects a symlink.
 const { O_RDONLY, O_NOFOLLOW = 0, O_NONBLOCK = 0 } = fs.constants;
 
 /**
- * Reads a file of somebody else's, if it is a plain file: others may have no end, or make whoever
- * opens them wait for ever. What is opened is looked at once more, for it may have been exchanged.
+ * Reads an untrusted file if it's a regular file. A device or pipe could be endless or block
+ * forever. The check is repeated after opening, in case the file was swapped in between.
  */
 export function readPlainFile(file: string): PlainFile {
   const problem = findFileProblem(fs.lstatSync(file, { throwIfNoEntry: false }));

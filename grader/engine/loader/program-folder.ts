@@ -3,42 +3,41 @@ import path from 'node:path';
 import { ROOT } from '../paths.ts';
 import { isInside } from './find-file.ts';
 
-/** What the course has for a lab: whoever is graded stands on its own given files. */
+/** The files that the course provides for a lab. Grading always uses the course's copies. */
 export type ProvidedFiles = {
   readonly folder: string;
   readonly files: readonly string[];
-  /** Files that students write: the skeleton of each can take its place. */
+  /** The files that students write. A missing one can be replaced by its skeleton. */
   readonly written?: readonly string[];
 };
 
-/** The program of one lab: the path of its `index.ts`, and the given files of the lab. */
+/** A program for one lab: the path of its `index.ts`, and the lab's given files. */
 export type LabProgram = { readonly entry: string; readonly given?: ProvidedFiles };
 
-/** The programs that a submission stands on, by the id of their lab: `lab3` is behind `#lab3`. */
+/** The programs for the labs that a submission depends on. `#lab3` resolves to the key `lab3`. */
 export type LowerPrograms = { readonly [lab: string]: Required<LabProgram> };
 
-/** Where the files of one program are. */
 export type ProgramFolder = {
-  /** The files that it may import are in this folder. */
+  /** The program may only import files inside this folder. */
   readonly own: string;
-  /** Its given files are here, or would be. */
+  /** Where the program expects its given files, whether or not they exist on disk. */
   readonly givenFolder: string;
   readonly given: ProvidedFiles | undefined;
 };
 
-/** Folders with programs of the course: solutions, and mutants with their like. */
+/** The folders that contain trusted programs, such as solutions and mutants. */
 const courseFolders = new Set(['solutions', 'grader'].map((folder) => path.join(ROOT, folder)));
 
-/** Takes the mutants of a suite for what they are: programs that are built on the course's own. */
+/** Trusts the programs in `folder`, such as a suite's mutants, to import the course's code. */
 export const addCourseFolder = (folder: string): void => void courseFolders.add(folder);
 
-/** Whether maintainers have built this on a lab, as solutions and mutants are. */
+/** Whether a file is trusted course code, such as a solution or a mutant. */
 export const isCourseFile = (entry: string): boolean =>
   [...courseFolders].some((folder) => isInside(entry, folder));
 
 const COURSE_PREFIX = '#course/';
 
-/** The file that a mutant of a suite imports: of the course by name, or beside it. */
+/** Resolves a suite mutant's import: a `#course/` path, or a relative path to trusted code. */
 export function findImportOfSuite(wanted: string, resolveDir: string): string | undefined {
   const file = path.resolve(resolveDir, wanted);
   if (!isCourseFile(path.join(resolveDir, 'any.ts'))) return undefined;
@@ -47,7 +46,7 @@ export function findImportOfSuite(wanted: string, resolveDir: string): string | 
   return wanted.startsWith('.') && isCourseFile(file) ? file : undefined;
 }
 
-/** A submission has its own folder; what maintainers build has the repository. */
+/** A submission is confined to its own folder. Course code may import from the whole repository. */
 export function findProgramFolder({ entry, given }: LabProgram): ProgramFolder {
   const isCourse = isCourseFile(entry);
   const own = fs.realpathSync(isCourse ? ROOT : path.dirname(entry));
@@ -58,7 +57,7 @@ export function findProgramFolder({ entry, given }: LabProgram): ProgramFolder {
   };
 }
 
-/** The program that a file belongs to: of folders within each other, the inner one counts. */
+/** Returns the program that contains `folder`. If programs are nested, the innermost one wins. */
 export const findOwner = (
   folder: string,
   programs: readonly ProgramFolder[],

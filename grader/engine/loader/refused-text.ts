@@ -2,8 +2,8 @@ import { SEE_LANGUAGE_PAGE } from '../language/refusal.ts';
 import { findInBundle, type FindSource } from './find-in-bundle.ts';
 
 /**
- * Text that the isolation refuses unread, because it cannot tell code from strings: SES looks for
- * the same. It is looked for here so that the place can be said.
+ * Patterns that the SES sandbox rejects anywhere in the source, even inside strings. We search for
+ * them first so that the error can give a file and line.
  */
 const REFUSED_PATTERNS: readonly {
   readonly what: string;
@@ -27,7 +27,7 @@ const REFUSED_PATTERNS: readonly {
   },
 ];
 
-/** A sentence for each place of a bundle that the isolation would refuse. */
+/** Returns an error message for each place in a bundle that the sandbox would reject. */
 export function findRefusedText(code: string, findSource: FindSource): string[] {
   const all = REFUSED_PATTERNS.flatMap(({ what, found, hint }) =>
     findInBundle(code, found, findSource).map(({ place }) => {
@@ -36,13 +36,13 @@ export function findRefusedText(code: string, findSource: FindSource): string[] 
       return `${where}${refusal}: ${hint}. ${SEE_LANGUAGE_PAGE}`;
     }),
   );
-  // The two ends of one comment are one mistake.
+  // Report `<!--` and `-->` on the same line only once.
   return [...new Set(all)];
 }
 
 /**
- * Writes one character of each such text as an escape. In strings, patterns and names that means
- * the same. The keyword `import` cannot be written so, and a compartment has no `eval`.
+ * Escapes one character of each match, which preserves the meaning of strings, regular expressions
+ * and identifiers. The `import` keyword can't be escaped, and the sandbox has no `eval`.
  */
 export const escapeRefusedText = (code: string): string =>
   REFUSED_PATTERNS.reduce(

@@ -1,6 +1,6 @@
 /**
- * esbuild works in a child process, which all builds share, and which it does not replace when it
- * dies. This file does, and finds out whether the input or the machine is to blame.
+ * Runs esbuild with crash recovery. All builds share one child process, which esbuild doesn't
+ * restart if it dies. This module does, and works out whether the input or the machine is at fault.
  */
 import childProcess, { type ChildProcess, type SpawnOptions } from 'node:child_process';
 import { build, stop, type BuildFailure, type BuildOptions, type BuildResult } from 'esbuild';
@@ -8,31 +8,31 @@ import { startAwakeTimer, type AwakeTimer } from '../faults/awake-timer.ts';
 import { GraderFault, MACHINE_ERRORS, MAX_TRIES } from '../faults/grader-fault.ts';
 
 /**
- * How long a build may take, in ms; a machine may be busy. Of a name that is put together the
- * bundler looks for all that could be meant: of `'../../' + name`, on the whole disk.
+ * The build timeout, with slack for a busy machine. A computed import such as `'../../' + name` can
+ * make esbuild search the whole disk.
  */
 const MAX_BUNDLE_MS = 20_000;
-/** A machine that needs longer to build nothing may be too slow for an ordinary program. */
+/** If an empty build takes longer than this, a timeout is blamed on the machine, not the input. */
 const MAX_CONTROL_MS = 500;
-/** A process closes its pipes a moment before its parent learns how it has ended. */
+/** How long to wait for the exit status, which arrives shortly after a process's pipes close. */
 const MAX_EXIT_MS = 2000;
 
-/** The input has ended or held up a fresh bundler too, on a machine where other input does not. */
+/** The input crashed or hung a fresh bundler, although an empty build works on this machine. */
 export class BundlerOverwhelmed extends Error {}
 
 type Built = BuildResult<{ write: false; metafile: true }>;
 type Options = BuildOptions & { readonly write: false; readonly metafile: true };
-/** `isSuspect`: nothing but the input is known to have caused it. */
+/** A crash or timeout of the bundler. `isSuspect` means that the input is the only known cause. */
 type Mishap = { readonly why: string; readonly isSuspect: boolean };
 
 const LATE: Mishap = { why: 'did not answer', isSuspect: true };
 
-/** The process of the bundler, if a build of this file has started it. */
+/** esbuild's child process, if this module started it. */
 let bundler: ChildProcess | undefined;
 
 /**
- * esbuild does not tell which process it starts, and lets a crash print a thousand lines. So for
- * the moment in which it may start one, `spawn` is ours.
+ * Starts a build with `spawn` temporarily patched, because esbuild doesn't expose its child
+ * process, and would let a crash print thousands of lines to stderr.
  */
 function startBuild(options: Options): Promise<Built> {
   const { spawn } = childProcess;
@@ -46,7 +46,7 @@ function startBuild(options: Options): Promise<Built> {
   }
 }
 
-/** Whether a process has ended by itself, and not by a signal from outside. */
+/** Whether a process crashed on its own, as opposed to being killed. */
 async function hasCrashed(child: ChildProcess | undefined): Promise<boolean> {
   if (child?.pid === undefined) return false;
   if (child.exitCode === null && child.signalCode === null)
@@ -54,11 +54,11 @@ async function hasCrashed(child: ChildProcess | undefined): Promise<boolean> {
       const timer = setTimeout(resolve, MAX_EXIT_MS);
       child.once('exit', () => resolve(clearTimeout(timer)));
     });
-  // Windows has no signals: there a process that is killed ends with 1. A crash of Go ends with 2.
+  // On Windows, which has no signals, a killed process exits with 1. A Go panic exits with 2.
   return child.exitCode !== null && child.exitCode > 1;
 }
 
-/** @throws the error again, if it is about the input */
+/** Classifies a bundler failure. Rethrows ordinary build errors. */
 async function describeMishap(error: Partial<BuildFailure>): Promise<Mishap> {
   const ofMachine = [error, ...(error.errors ?? []).map(({ detail }): unknown => detail)]
     .map((one) => (one as NodeJS.ErrnoException | undefined)?.code ?? '')
@@ -73,13 +73,13 @@ async function describeMishap(error: Partial<BuildFailure>): Promise<Mishap> {
 async function tryBuild(options: () => Options, ms: number): Promise<Built | Mishap> {
   let timer: AwakeTimer | undefined;
   const late = new Promise<Mishap>((resolve) => {
-    // esbuild learns of its process's death from a pipe that Node does not wait for.
+    // Keep the event loop alive: the pipe that tells esbuild its process died doesn't do so.
     timer = startAwakeTimer(ms, () => resolve(LATE), true);
   });
   const building = (async () => startBuild(options()))().catch(describeMishap);
   const outcome = await Promise.race([building, late]).finally(() => timer?.cancel());
   if ('why' in outcome) {
-    // A paused process does not hear the polite signal of `stop`.
+    // A suspended process wouldn't react to the signal that `stop` sends.
     bundler?.kill('SIGKILL');
     bundler = undefined;
     await stop();
@@ -89,7 +89,7 @@ async function tryBuild(options: () => Options, ms: number): Promise<Built | Mis
 
 const buildNothing = (): Options => ({ stdin: { contents: '' }, write: false, metafile: true });
 
-/** Whether a fresh bundler is spared the same mishap if it has nothing to read. */
+/** Whether a fresh bundler can complete an empty build, which shows that the machine is fine. */
 async function isMachineWell({ why }: Mishap): Promise<boolean> {
   const ms = why === LATE.why ? MAX_CONTROL_MS : MAX_BUNDLE_MS;
   return !('why' in (await tryBuild(buildNothing, ms)));
@@ -99,7 +99,7 @@ async function buildUntilSure(options: () => Options): Promise<Built> {
   for (let tries = 1; ; tries++) {
     const outcome = await tryBuild(options, MAX_BUNDLE_MS);
     if (!('why' in outcome)) return outcome;
-    // The first try may have met a bundler that an earlier input had harmed.
+    // Don't blame the input on the first try: an earlier build may have damaged the bundler.
     if (tries > 1 && outcome.isSuspect && (await isMachineWell(outcome)))
       throw new BundlerOverwhelmed('the bundler cannot read it');
     if (tries === MAX_TRIES)
@@ -110,13 +110,13 @@ async function buildUntilSure(options: () => Options): Promise<Built> {
   }
 }
 
-/** Builds take turns: then one that ends the bundler takes no other with it. */
+/** Builds run one at a time, so that a build that crashes the bundler can't fail the others. */
 let lastBuild: Promise<unknown> = Promise.resolve();
 
 /**
- * Builds with esbuild, and with a fresh one if it dies or does not answer.
- * @param options is called for each try
- * @throws what esbuild says of the input, BundlerOverwhelmed, or GraderFault
+ * Runs an esbuild build, and retries with a new process if esbuild crashes or hangs.
+ * @param options called once per attempt
+ * @throws esbuild's build error, BundlerOverwhelmed, or GraderFault
  */
 export function runBundler(options: () => Options): Promise<Built> {
   const building = lastBuild.then(() => buildUntilSure(options));

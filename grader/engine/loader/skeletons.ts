@@ -1,6 +1,6 @@
 /**
- * The course carries a copy of each skeleton and each given file, because students write into
- * `labs/`. `npm run check originals` maintains the copies.
+ * Reads the original skeletons and given files. The course keeps its own copies because students
+ * edit `labs/`. `npm run check originals` maintains the copies.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,11 +9,11 @@ import { normalizeLineEnds, readPlainFile } from './plain-file.ts';
 
 export type OriginalKind = 'skeletons' | 'given';
 
-/** Where a course keeps the copy of a file in `labs/`. As `.txt`, no compiler reads it. */
+/** Returns the path of the copy of a file in `labs/`. The `.txt` suffix hides it from compilers. */
 export const nameOriginal = (file: string, kind: OriginalKind): string =>
   `grader/${file.replace(/^labs\/[^/]+\//, `$&originals/${kind}/`)}.txt`;
 
-/** The way back; undefined if this is not such a copy. */
+/** The inverse of `nameOriginal`. Returns undefined if `name` isn't the path of a copy. */
 export function parseOriginalName(name: string): { file: string; kind: OriginalKind } | undefined {
   const [, folder, kind, file] =
     /^grader\/(labs\/[^/]+)\/originals\/(skeletons|given)\/(.+)\.txt$/.exec(name) ?? [];
@@ -25,10 +25,10 @@ function readOriginal(file: string, kind: OriginalKind): string | undefined {
   return fs.existsSync(copy) ? normalizeLineEnds(fs.readFileSync(copy, 'utf8')) : undefined;
 }
 
-/** The text that a student's file began as, such as `labs/lab1-rpc/client.ts`. */
+/** Returns the skeleton for a path such as `labs/lab1-rpc/client.ts`. */
 export const findSkeleton = (file: string): string | undefined => readOriginal(file, 'skeletons');
 
-/** The course's text of a skeleton or a given file. */
+/** Returns the original contents of a skeleton or a given file. */
 export const findOriginal = (file: string): string | undefined =>
   findSkeleton(file) ?? readOriginal(file, 'given');
 

@@ -14,31 +14,31 @@ export type SourcePlace = {
   readonly name: string;
 };
 
-/** As the student wrote it; what an engine calls a function that has no name says nothing. */
+/** Strips the prefixes and placeholder names that the JavaScript engine adds to stack frames. */
 const functionName = (name: string): string =>
   /^(Object\.|Module\.)?(eval|<anonymous>)?$/.test(name)
     ? ''
     : name.replace(/^(Object|Module)\./, '');
 
-/** A source map names its files as URLs do: `Mar%C3%ADa`. */
+/** Converts a source map entry, which is URL-encoded (`Mar%C3%ADa`), to a path. */
 export const decodeSource = (source: string): string =>
   source.startsWith('file:') ? fileURLToPath(source) : unescape(source);
 
 export const toShownFile = (source: string): string =>
   displayPath(path.resolve(WORKSPACE, decodeSource(source)));
 
-/** Of a recursion, each line once. */
+/** Keeps only the first frame for each line, which collapses recursion. */
 const withoutRepetitions = (places: readonly SourcePlace[]): SourcePlace[] =>
   places.filter(
     ({ file, line }, i) => places.findIndex((one) => one.file === file && one.line === line) === i,
   );
 
-/** Maps the frames of a submission back to the student's lines, and leaves out ours. */
+/** Maps a stack trace to the student's source lines, omitting the grader's frames. */
 export class StackMapper {
   readonly #map: TraceMap;
   readonly #providedFiles: readonly string[];
 
-  /** `given`: files of the course, which are left out where a line of the student's can be said. */
+  /** Frames in the `given` files are omitted unless the stack has no student frames. */
   constructor(map: string, given: readonly string[] = []) {
     this.#providedFiles = given;
     this.#map = new TraceMap(map);
@@ -64,12 +64,12 @@ export class StackMapper {
     return places;
   }
 
-  /** Like `originalPlace`, but undefined for a line that the bundler has put in. */
+  /** Like `originalPlace`, but returns undefined for a line that the bundler generated. */
   writtenPlace(line: number, column: number): SourcePlace | undefined {
     return line < 1 ? undefined : this.#toPlace(traceSegment(this.#map, line - 1, column - 1));
   }
 
-  /** Where the student wrote what stands at a place of the submission, both counted from 1. */
+  /** Maps a position in the bundle to its source position. Lines and columns start at 1. */
   originalPlace(line: number, column: number): SourcePlace | undefined {
     const above = decodedMappings(this.#map).findLast((one, i) => i < line - 1 && one.length > 0);
     return this.writtenPlace(line, column) ?? this.#toPlace(above?.at(-1));

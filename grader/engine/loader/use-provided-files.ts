@@ -7,7 +7,7 @@ import { normalizeLineEnds, readPlainFile } from './plain-file.ts';
 import { findOwner, type ProgramFolder } from './program-folder.ts';
 import { isOriginalText } from './skeletons.ts';
 
-/** The course's text of each given file, by the place that it has in a program. */
+/** Returns the course's copy of each given file, paired with its path in the program. */
 const readProvidedTexts = ({ givenFolder, given }: ProgramFolder): [string, string][] =>
   (given?.files ?? []).map((file) => [
     path.join(givenFolder, file),
@@ -15,8 +15,8 @@ const readProvidedTexts = ({ givenFolder, given }: ProgramFolder): [string, stri
   ]);
 
 /**
- * Where an import leads. In the course, `../../labs/lab1-rpc/types.ts` is a given file of Lab 1. It
- * still is when the lab's folder is handed in, in another place and under another name.
+ * Resolves an import path. `../../labs/lab1-rpc/types.ts` refers to a given file of Lab 1, and must
+ * still do so when the lab's folder is submitted in a different location under a different name.
  */
 function findMeantPath(wanted: string, from: string, programs: readonly ProgramFolder[]): string {
   const meant = path.resolve(from, wanted);
@@ -28,8 +28,8 @@ function findMeantPath(wanted: string, from: string, programs: readonly ProgramF
 }
 
 /**
- * Puts the course's own given files in the place of those that programs have brought.
- * @param replaced is told which of them were others, by their paths from the first program
+ * An esbuild plugin that replaces the submitted copies of given files with the course's originals.
+ * @param replaced receives the paths of modified copies, relative to the first program
  */
 export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: string[]): Plugin {
   const texts = new Map(programs.flatMap(readProvidedTexts));
@@ -41,7 +41,7 @@ export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: s
       hooks.onResolve({ filter: /^\./ }, ({ path: wanted, kind, resolveDir }) => {
         const meant = findMeantPath(wanted, resolveDir, programs);
         const file = findSuppliedFile(meant, (one) => texts.has(one));
-        // It need not be there: what is given need not be handed in.
+        // Given files don't have to be submitted, so the file may not exist.
         return kind === 'import-statement' && file !== undefined ? { path: file } : undefined;
       });
       hooks.onLoad({ filter: /.*/ }, ({ path: file }) => {
@@ -59,10 +59,7 @@ export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: s
   };
 }
 
-/**
- * A given file that ends by freezing the functions and classes that it exports. Whoever imports
- * them can build on them, and not put other methods into them.
- */
+/** Appends code that freezes exported functions and classes, so submissions can't patch them. */
 const freezeExports = (text: string, name: string): string =>
   `${text}import * as $given from './${name}'; for (const one of Object.values($given)) ` +
   `if (typeof one === 'function') [one, one.prototype].forEach(Object.freeze);`;

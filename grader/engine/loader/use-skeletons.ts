@@ -9,7 +9,7 @@ import { findSkeleton } from './skeletons.ts';
 
 const LABS_FOLDER = path.join(WORKSPACE, 'labs');
 
-/** The files that students write, by the place that each has in a program: path → skeleton. */
+/** Pairs the path of each file that students write with the path of its skeleton. */
 const listSkeletons = ({ own, given }: ProgramFolder): [string, string][] =>
   (given?.written ?? []).map((file) => [path.join(own, file), `labs/${given?.folder}/${file}`]);
 
@@ -18,9 +18,9 @@ const describeLostSkeleton = (file: string): string =>
   'Grade with a fresh copy.';
 
 /**
- * Puts the course's skeletons in the place of files that were not handed in. In the course's own
- * folder a file that is gone is a mistake, which the student can undo.
- * @param missing is told which they were, by their paths from the first program
+ * An esbuild plugin that substitutes skeletons for files that weren't submitted. It doesn't apply
+ * to the workspace's `labs/`, where a missing file is an accident that the student can undo.
+ * @param missing receives the paths of the missing files, relative to the first program
  */
 export function useSkeletons(programs: readonly ProgramFolder[], missing: string[]): Plugin {
   const elsewhere = programs.filter(({ own }) => own !== ROOT && !isInside(own, LABS_FOLDER));
@@ -50,7 +50,7 @@ export function useSkeletons(programs: readonly ProgramFolder[], missing: string
   };
 }
 
-/** A forgotten file costs what belongs in it, and the student should know. */
+/** Returns a notice that tells the student which files were replaced by skeletons. */
 export function describeMissingFiles(files: readonly string[]): string[] {
   if (files.length === 0) return [];
   const were = files.length === 1 ? 'was' : 'were';

@@ -1,17 +1,17 @@
 /**
- * Wrong decisions that a mutant exchanges in a table of the solution, such as `raftDecisions`. A
- * puzzle has the wrong function where the solution declares the right one.
+ * Builds puzzles from mutants that replace one function in a table of decision functions, such as
+ * `raftDecisions`. The puzzle has the buggy function in place of the solution's declaration.
  */
 import { formatCode } from '../install/formatter.ts';
 
-/** A function of a table: its parameters as they are written, and what follows them. */
+/** The source of a decision function, split into its parameter list and its body. */
 export type Decision = {
   readonly name: string;
   readonly parameters: string;
   readonly body: string;
 };
 
-/** What a module declares under a name, as `(…) => …` or `(…): Result {…}`. */
+/** Finds the top-level function `name`, captured as `(…) => …` or `(…): Result {…}`. */
 const findDeclaration = (text: string, name: string): RegExpExecArray | null =>
   new RegExp(
     `^(?:export )?(?:function ${name}(?=\\()([\\s\\S]*?^\\})$|` +
@@ -19,7 +19,7 @@ const findDeclaration = (text: string, name: string): RegExpExecArray | null =>
     'm',
   ).exec(text);
 
-/** Splits a function behind its parameters and its result. */
+/** Splits a function's source into its signature and a block body. */
 function splitFunction(text: string): { head: string; body: string } | undefined {
   const [, head, arrow, block] = /^([\s\S]*?)(?: =>\s+([\s\S]+)| (\{\n[\s\S]+))$/.exec(text) ?? [];
   const body = block ?? (arrow?.startsWith('{\n') ? arrow : arrow && `{ return ${arrow}; }`);
@@ -28,7 +28,7 @@ function splitFunction(text: string): { head: string; body: string } | undefined
 
 const TABLE = /\{(\s+)\.\.\.\w+Decisions,\s+(\w+): ([\s\S]*?),?\s+\}\)(?:;|\.start)/;
 
-/** The one decision that a mutant exchanges, if that is all it does. */
+/** Returns the decision function that a mutant replaces, if that is the mutant's only change. */
 export function readDecision(mutant: string): Decision | undefined {
   const [, margin = '', name = '', value = ''] = TABLE.exec(mutant) ?? [];
   if (margin.startsWith('\n') && new RegExp(`,${margin}\\w`).test(value)) return undefined;
@@ -41,8 +41,8 @@ export function readDecision(mutant: string): Decision | undefined {
 const listNames = (text: string): string[] => text.match(/\b[a-z]\w*/g) ?? [];
 
 /**
- * The text of a module with a wrong decision, and where it stands; undefined if the module does not
- * declare it, or if its parameters have other names there.
+ * Returns the edit that writes a buggy decision function into `module`. Returns undefined if the
+ * module doesn't declare the function, or uses different parameter names.
  */
 export async function writeDecision(
   module: string,
@@ -52,7 +52,7 @@ export async function writeDecision(
   const original = declared && splitFunction(declared[1] ?? declared[2] ?? '');
   if (!declared || !original) return undefined;
   const used = listNames(parameters).filter((one) => listNames(body).includes(one));
-  // A decision that looks at nothing is seen at a glance. Of a list, a mutant may name a part.
+  // Skip functions that ignore their arguments (too obvious) or that destructure an array.
   if (
     used.length === 0 ||
     parameters.includes('[') ||

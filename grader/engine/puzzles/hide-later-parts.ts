@@ -1,7 +1,7 @@
 /**
- * Hides from a puzzle what its reader still has to write. The hidden files work: they go into the
- * folder `rest`, in a form that nobody reads. A class that later parts change too inherits from its
- * own there.
+ * Keeps a puzzle from revealing the solutions to later parts of the lab. That code still runs, but
+ * is minified into the `rest` folder. If later parts also change a class, the visible class extends
+ * a hidden one in that folder.
  */
 import { transform } from 'esbuild';
 import { formatCode } from '../install/formatter.ts';
@@ -15,24 +15,24 @@ import {
 } from './puzzle-source.ts';
 import type { Visibility } from './shown-files.ts';
 
-/** A puzzle, and the files that it needs, but does not show: for the folder `rest`. */
+/** A puzzle, plus the hidden files for its `rest` folder. */
 export type PartialPuzzle = Puzzle & { readonly hidden: SourceFiles };
 
 export type ShownProgram = {
   readonly visibilityOf: (file: string) => Visibility;
-  /** The ids of the parts that are passed. */
+  /** The IDs of the parts that the student has passed. */
   readonly parts: readonly string[];
-  /** Methods that may be shown of a class that later parts change too, as `raft.ts#countVotes`. */
+  /** The methods that may be shown from partly hidden classes, such as `raft.ts#countVotes`. */
   readonly methods: ReadonlySet<string>;
-  /** What the entry of the lab imports. */
+  /** The names that the lab's `index.ts` imports. */
   readonly wanted: readonly (readonly [file: string, name: string])[];
 };
 
-/** A declaration at the top level, with its comment. */
+/** A top-level declaration, including its doc comment. */
 type Declaration = { readonly name: string; readonly text: string };
 
 const COMMENT = String.raw`(?:/\*\*(?:(?!\*/)[\s\S])*\*/\n)?`;
-/** Behind it, nothing is indented, and no bracket is closed. */
+/** Matches the end of a declaration: the next line is neither indented nor a closing bracket. */
 const END = String.raw`[;}]$(?=\n*(?:[^\s})\]]|$(?![\s\S])))`;
 const DECLARATION = new RegExp(
   String.raw`^${COMMENT}(?:export )?(?:async )?(?:const|type|function) (\w+)[\s\S]*?${END}`,
@@ -42,7 +42,7 @@ const DECLARATION = new RegExp(
 const listDeclarations = (text: string): Declaration[] =>
   [...text.matchAll(DECLARATION)].map(([found, name = '']) => ({ name, text: found }));
 
-/** These declarations, and those that they need. */
+/** Returns the declarations that `text` uses, directly or indirectly. */
 function addNeeded(all: readonly Declaration[], text: string): Declaration[] {
   const needed = all.filter(({ name }) => mentions(text, name));
   const more = [text, ...needed.map((one) => one.text)].join('\n');
@@ -51,7 +51,7 @@ function addNeeded(all: readonly Declaration[], text: string): Declaration[] {
     : needed;
 }
 
-/** The imports of a module that a text of it needs. */
+/** Returns the import statements of `module`, reduced to the names that `text` uses. */
 function writeImports(module: string, text: string): string {
   const statements = [...module.matchAll(/^import (type )?\{([^}]*)\} from '([^']+)';$/gm)];
   const assertions = /\bassert\(/.test(text) ? "import assert from 'node:assert';\n" : '';
@@ -68,19 +68,19 @@ function writeImports(module: string, text: string): string {
   return assertions + named;
 }
 
-/** A method with the comment before it. */
+/** Returns a method's source, including its doc comment. */
 function readMethod(text: string, { from, to }: Method): string {
   const [comment = ''] = / {2}\/\*\*(?:(?!\*\/)[\s\S])*\*\/\n$/.exec(text.slice(0, from)) ?? [];
   return comment + text.slice(from, to);
 }
 
-/** The solution says of a method that is asked for later: "Part D." */
+/** The solution marks methods of later parts with a doc comment that starts like "Part D." */
 const isOfLaterPart = (method: string, parts: readonly string[]): boolean => {
   const [, part] = /^ {2}\/\*\*\s+(?:\* )?Part ([A-E])\./.exec(method) ?? [];
   return part !== undefined && !parts.includes(part);
 };
 
-/** The class of a module that has most of the methods that may be shown. */
+/** Returns the class in a module that has the most visible methods, along with those methods. */
 function findShownMethods(file: string, text: string, { parts, methods }: ShownProgram) {
   const classes = [...text.matchAll(/^export (?:abstract )?class (\w+)/gm)].map(
     ([, name = '']) => ({
@@ -88,14 +88,14 @@ function findShownMethods(file: string, text: string, { parts, methods }: ShownP
       methods: listMethods(text, name)
         .filter((one) => methods.has(`${file}#${one.name}`))
         .map((one) => readMethod(text, one))
-        // Nobody but its own class knows a private field.
+        // A subclass can't access its base class's private fields.
         .filter((method) => !method.includes('.#') && !isOfLaterPart(method, parts)),
     }),
   );
   return classes.toSorted((a, b) => b.methods.length - a.methods.length)[0];
 }
 
-/** Some methods of a class, as a module that inherits the others. */
+/** Generates a module whose class has only the visible methods and inherits the rest. */
 async function writePartly(
   file: string,
   { files, original }: Puzzle,
@@ -112,7 +112,7 @@ export class ${name} extends Rest {\n${methods.join('\n\n')}\n}`;
     program.wanted.some(([of, what]) => of === file && what === one.name),
   );
   const body = [written, ...exported.map((one) => one.text)].join('\n\n');
-  // The corrected line may need more than the wrong one: what the solution needs.
+  // Also include what the original code uses, because the student's fix may need it.
   const needed = addNeeded(declarations, body + original).filter((one) => !exported.includes(one));
   const code = [...needed.map((one) => one.text), body].join('\n\n');
   const rest = placeOfRest(file);
@@ -125,7 +125,7 @@ export class ${name} extends Rest {\n${methods.join('\n\n')}\n}`;
   return formatCode(file, `${imports}\n${code}\n`);
 }
 
-/** The visible files. Those that are shown in part, or that the entry imports, stand for others. */
+/** Generates the visible files. A hidden file that `index.ts` imports becomes a re-export. */
 async function writeVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promise<SourceFiles> {
   const visible = new Map<string, string>();
   for (const [file, text] of puzzle.files) {
@@ -142,7 +142,7 @@ async function writeVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promise<S
 const placeOfRest = (file: string): string => `./rest/${toScriptName(file)}`;
 export const toScriptName = (file: string): string => file.replace(/\.ts$/, '.js');
 
-/** Lets a module import others from where they are. @param isRest it is in that folder itself */
+/** Rewrites a module's imports to account for `rest`. @param isRest the module is in `rest` */
 const redirectImports = (
   text: string,
   { files }: Pick<Puzzle, 'files'>,
@@ -155,7 +155,7 @@ const redirectImports = (
     return ` from '${isHidden ? placeOfRest(file) : `./${file}`}'`;
   });
 
-/** A puzzle as the reader of some parts may see it; undefined if its mistake is hidden. */
+/** Hides the later parts of a puzzle. Returns undefined if that would hide the bug too. */
 export async function hideLaterParts(
   puzzle: Puzzle,
   shown: ShownProgram,
@@ -179,6 +179,5 @@ export async function hideLaterParts(
   return { ...puzzle, files: visible, hidden, place: { ...place, first, last } };
 }
 
-/** A module in a form that runs, and that nobody reads. */
 export const makeUnreadable = async (text: string): Promise<string> =>
   (await transform(text, { loader: 'ts', minify: true, target: 'es2023' })).code;

@@ -1,4 +1,4 @@
-/** The mistakes that a lab's mutants declare, for the hint that tells of them. */
+/** Reads the mistakes that a lab's mutants declare, for use in hints. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../../kit/manifest.ts';
@@ -11,7 +11,7 @@ import { listPuzzleNames } from './puzzles.ts';
 
 const TEXT = String.raw`(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|\`(?:[^\`\\]|\\.)*\`)`;
 
-/** The texts that stand after the name of a field: one, a sum of several, or a list. */
+/** Returns the string literals in a field's value: one string, a concatenation, or an array. */
 function readTexts(source: string, field: string): string[] {
   const found = new RegExp(String.raw`[{,]\s*${field}:\s*\[?((?:[\s,+]*${TEXT})+)`).exec(source);
   const texts = found?.[1]?.match(new RegExp(TEXT, 'g')) ?? [];
@@ -19,8 +19,8 @@ function readTexts(source: string, field: string): string[] {
 }
 
 /**
- * Reads the declaration from the text of a mutant, packed or not. Importing it would run the labs
- * below it, which may be the student's, and needs a loader that a bundled command lacks.
+ * Parses a mutant's declaration from its source, packed or not. Importing it would run the labs it
+ * depends on, which may be student code, and would need a loader that bundled commands lack.
  */
 export function parseDeclaration(source: string): Omit<MutantDeclaration, 'bug'> | undefined {
   const code = source.replaceAll(/^\s*\/\/.*$/gm, '');
@@ -31,7 +31,7 @@ export function parseDeclaration(source: string): Omit<MutantDeclaration, 'bug'>
   return mistake && first && rule ? { mistake, killers: [first, ...others], rule } : undefined;
 }
 
-/** Only those of the course itself: the mutants of an instructor's suite are private. */
+/** Reads only the course's mutants, because those in an instructor's suite are private. */
 export async function readKnownMistakes(lab: Lab): Promise<KnownMistake[]> {
   const folder = mutantFolder(lab);
   const files = fs.existsSync(folder) ? fs.readdirSync(folder).toSorted() : [];

@@ -1,22 +1,22 @@
 /**
- * The text of a puzzle: the solution as files of a student, with one wrong decision written into
- * them. It is made of a mutant that overrides one method, so that nothing tells where to look.
+ * Generates a puzzle's source: the reference solution, laid out like a submission, with one bug. A
+ * mutant's faulty method is written directly into the solution, so nothing reveals its location.
  */
 
 import { readDecision, writeDecision } from './decision.ts';
 
-/** File → its text. */
+/** File contents, keyed by file name. */
 export type SourceFiles = ReadonlyMap<string, string>;
 
-/** A method that a mutant has in the place of that of a class of the solution. */
+/** A method that a mutant overrides in one of the solution's classes. */
 export type Override = {
   readonly base: string;
   readonly method: string;
-  /** How it is declared, without `override`. */
+  /** The method's source, without the `override` keyword. */
   readonly text: string;
 };
 
-/** The folder layout of the solution becomes that of a submission. */
+/** Rewrites the solution's imports of given files to the paths that a submission uses. */
 const toStudentImports = (text: string): string =>
   text.replaceAll(/'(?:\.\.\/)+labs\/[\w-]+\//g, "'./");
 
@@ -26,13 +26,13 @@ const withoutComments = (text: string): string =>
 const METHOD = /^ {2}(?:(?:protected|public|override|async) )*(\w+)\([\s\S]*?^ {2}(?:\}$|.*\{\}$)/m;
 const METHOD_ON_ONE_LINE = /^ {2}(?:(?:protected|public|override|async) )*(\w+)\(.*\{.*\}$/m;
 
-/** The first method in a class's body, from its first line to its last. */
+/** Matches the first method in a class body. */
 function findMethod(body: string): RegExpExecArray | null {
   const [short, long] = [METHOD_ON_ONE_LINE.exec(body), METHOD.exec(body)];
   return short && (!long || short.index <= long.index) ? short : long;
 }
 
-/** What a module imports, and what it declares itself: names that others do not have. */
+/** Lists the names that a module imports or declares at the top level. */
 function listOwnNames(text: string): string[] {
   const imported = [...text.matchAll(/^import (?:type )?\{([^}]*)\}/gm)].flatMap(([, names = '']) =>
     names.split(',').map((name) => name.replace(/^\s*type /, '').trim()),
@@ -44,16 +44,16 @@ function listOwnNames(text: string): string[] {
 export const mentions = (text: string, name: string): boolean =>
   new RegExp(`\\b${name}\\b`).test(text);
 
-/** What a mutant overrides, if it is one method that stands for itself. */
+/** Returns the method that a mutant overrides, if there is only one and it's self-contained. */
 export function readOverride(mutant: string): Override | undefined {
   const [, base = '', body = ''] =
     /^class \w+ extends (\w+) \{\n([\s\S]*?)\n\}$/m.exec(mutant) ?? [];
   const code = withoutComments(`${body}\n`).trimEnd();
   const found = findMethod(code);
   if (!found || found[0] !== code || /\bsuper\b/.test(code)) return undefined;
-  // Everybody sees at a glance that a method without a body does nothing.
+  // An empty method would be too easy to spot.
   if (code.endsWith('{}')) return undefined;
-  // A second class may make the first one known, but decide nothing itself.
+  // Any other class must be a wrapper that instantiates the first one.
   const [first = [], ...others] = listClasses(mutant);
   if (!others.every(([, , , inner = '']) => inner.includes(`new ${first[1]}(`))) return undefined;
   return { base, method: found[1] ?? '', text: code.replace(/\boverride /, '') };
@@ -64,13 +64,13 @@ const listClasses = (mutant: string): RegExpExecArray[] => [
 ];
 
 type Place = { readonly file: string; readonly from: number; readonly to: number };
-/** The text that takes a place, and the name of the method or function that it declares. */
+/** An edit: the replacement text, and the name of the method or function that it declares. */
 type Change = Place & { readonly text: string; readonly name: string };
 
-/** A method of a class, and where in the text of its module it stands. */
+/** A method's name and its character offsets in the module's source. */
 export type Method = { readonly name: string; readonly from: number; readonly to: number };
 
-/** The methods of an exported class; none if a module does not declare it. */
+/** Lists the methods of an exported class. Returns [] if `text` doesn't declare the class. */
 export function listMethods(text: string, className: string): Method[] {
   const start = text.search(new RegExp(`^export (?:abstract )?class ${className}\\b`, 'm'));
   const end = start < 0 ? -1 : text.indexOf('\n}\n', start);
@@ -85,7 +85,7 @@ export function listMethods(text: string, className: string): Method[] {
   return methods;
 }
 
-/** Where a class of the solution has a method. */
+/** Locates the solution's version of an overridden method. */
 function findOriginal(files: SourceFiles, { base, method }: Override): Place | undefined {
   for (const [file, text] of files) {
     const found = listMethods(text, base).find(({ name }) => name === method);
@@ -94,7 +94,7 @@ function findOriginal(files: SourceFiles, { base, method }: Override): Place | u
   return undefined;
 }
 
-/** What a mutant changes, as a change of the solution's text. */
+/** Converts a mutant into an edit of the solution's source. */
 async function findChange(files: SourceFiles, mutant: string): Promise<Change | undefined> {
   const override = readOverride(mutant);
   const original = override && findOriginal(files, override);
@@ -108,7 +108,7 @@ async function findChange(files: SourceFiles, mutant: string): Promise<Change | 
   return undefined;
 }
 
-/** The names that the given entry of a lab asks of each file. */
+/** Lists the names that a lab's `index.ts` imports, with the file that each comes from. */
 export const listWantedNames = (index: string): (readonly [file: string, name: string])[] =>
   [...index.matchAll(/^import \{([^}]*)\} from '\.\/([\w-]+\.ts)'/gm)].flatMap(
     ([, names = '', file = '']) => names.split(',').map((name) => [file, name.trim()] as const),
@@ -117,7 +117,7 @@ export const listWantedNames = (index: string): (readonly [file: string, name: s
 const hasExport = (text: string, name: string): boolean =>
   new RegExp(`^export (?:const|(?:async )?function) ${name}\\b`, 'm').test(text);
 
-/** Only what the entry leads to: challenges and their like would be in the way. */
+/** Drops the files that `entries` don't import, such as challenge solutions. */
 function keepReachable(files: SourceFiles, entries: readonly string[]): SourceFiles {
   const kept = new Map<string, string>();
   const visit = (file: string): void => {
@@ -132,20 +132,20 @@ function keepReachable(files: SourceFiles, entries: readonly string[]): SourceFi
 
 export type Puzzle = {
   readonly files: SourceFiles;
-  /** Where the wrong decision is: lines, counted from 1. */
+  /** The location of the bug. Line numbers start at 1. */
   readonly place: { readonly file: string; readonly first: number; readonly last: number };
-  /** The method or the function that decides wrongly. */
+  /** The name of the buggy method or function. */
   readonly decision: string;
-  /** What the solution has in its place. */
+  /** The solution's correct version of that method or function. */
   readonly original: string;
 };
 
 export const countLines = (text: string): number => text.split('\n').length;
 
 /**
- * Writes the decision of a mutant into the solution. @param index the given entry of the lab
- * @param exports the code of what this entry asks for and the solution's files lack
- * @returns undefined if it cannot be written there without a trace
+ * Writes a mutant's bug into the solution. Returns undefined if that would leave visible traces.
+ * @param index the source of the lab's `index.ts`
+ * @param exports code for the names that `index.ts` imports but the solution doesn't export
  */
 export async function makePuzzle(
   solution: SourceFiles,

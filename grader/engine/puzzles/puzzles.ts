@@ -1,4 +1,4 @@
-/** Programs with one wrong decision each, for students to find. */
+/** Lists, creates and grades puzzles: programs with one bug each for students to find. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
@@ -28,17 +28,17 @@ import type { Lab, Part } from '../../kit/manifest.ts';
 import { renamePatiently } from '../install/rename-patiently.mjs';
 
 export type NamedPuzzle = PartialPuzzle & {
-  /** That of its mutant, which gives the mistake away. */
+  /** The mutant's name, which gives the bug away. */
   readonly name: string;
   readonly declaration: MutantDeclaration;
-  /** The scenarios that its mistake fails, of the parts that it is for. */
+  /** The scenarios that the bug fails, limited to the puzzle's part and those it builds on. */
   readonly killers: readonly string[];
 };
 
-/** A line for each that was solved: `lab3 a6-impatient`. */
+/** Has one line per solved puzzle, such as `lab3 a6-impatient`. */
 const SOLVED = 'fix/solved.txt';
 
-/** A file that only gathers a class and its challenges is replaced by the file of that class. */
+/** Reads the solution, replacing each `export *` barrel file with the file that it re-exports. */
 function readSolution(lab: Lab): SourceFiles {
   const all = readCourseSources(solutionFolder(lab));
   const sources = new Map([...all].filter(([file]) => /^(?!index\.).*\.ts$/.test(file)));
@@ -54,8 +54,8 @@ function readSolution(lab: Lab): SourceFiles {
 }
 
 /**
- * The mutants that are puzzles, in an order that says nothing. Students keep their copies under
- * numbers, so a new mutant must not get in between.
+ * Lists the mutants that are puzzles, in an order that reveals nothing. Students' copies are stored
+ * by number, so new puzzles must not be inserted between existing ones.
  */
 export const listPuzzleNames = (lab: Lab): string[] =>
   fs
@@ -63,7 +63,7 @@ export const listPuzzleNames = (lab: Lab): string[] =>
     .trim()
     .split(/\s+/);
 
-/** The program of an independent part needs nothing of the others: skeletons take their place. */
+/** For an independent part, drops the other parts' files. Skeletons replace them. */
 function chooseFiles(solution: SourceFiles, { parts }: Lab, part: Part): SourceFiles {
   if (!part.independent) return solution;
   const others = parts.flatMap((one) => (one === part ? [] : one.files));
@@ -72,7 +72,7 @@ function chooseFiles(solution: SourceFiles, { parts }: Lab, part: Part): SourceF
 
 type Exercise = { readonly mutant: Mutant; readonly part: Part; readonly puzzle: Puzzle };
 
-/** Mutants that can be written into the solution, part by part. */
+/** Lists the mutants that can be turned into puzzles, ordered by part. */
 async function listExercises(lab: Lab, index: string): Promise<Exercise[]> {
   const solution = readSolution(lab);
   const all = await loadMutants(lab);
@@ -92,8 +92,8 @@ async function listExercises(lab: Lab, index: string): Promise<Exercise[]> {
 }
 
 /**
- * The puzzles of some parts, part by part. What a puzzle shows depends on its own part alone: so
- * each stays as it is, and keeps its place, when a student passes one more part.
+ * Lists the puzzles for `parts`, in order. What a puzzle shows depends only on its own part, so its
+ * contents and position don't change when a student passes another part.
  */
 export async function listPuzzles(lab: Lab, parts: readonly Part[]): Promise<NamedPuzzle[]> {
   const index = fs.readFileSync(path.join(labFolder(lab), 'index.ts'), 'utf8');
@@ -123,7 +123,7 @@ export async function listPuzzles(lab: Lab, parts: readonly Part[]): Promise<Nam
   return (await Promise.all(puzzles)).flat();
 }
 
-/** The student's copy of a puzzle. @returns its folder */
+/** Creates the student's copy of a puzzle unless it exists, and returns its folder. */
 export async function openPuzzle(
   target: string,
   name: string,
@@ -137,12 +137,12 @@ export async function openPuzzle(
   for (const [file, text] of files) fs.writeFileSync(path.join(unfinished, file), text);
   for (const [file, text] of hidden)
     fs.writeFileSync(path.join(unfinished, 'rest', toScriptName(file)), await makeUnreadable(text));
-  // A command that is stopped before this leaves no half of a program, which would stay.
+  // Rename last, so that an interrupted command can't leave an incomplete copy.
   renamePatiently(unfinished, folder);
   return folder;
 }
 
-/** Grades a copy by the scenarios that its mistake fails. Nothing of it is kept. */
+/** Grades the student's copy on the scenarios that the bug fails, without saving the results. */
 export async function gradePuzzle(
   lab: Lab,
   kit: LabKit,

@@ -1,30 +1,29 @@
-/** Which files of a program a student may see who has passed some parts: nothing of later ones. */
+/** Decides which solution files a puzzle may show without giving away later parts of the lab. */
 import type { Lab, Part } from '../../kit/manifest.ts';
 
-/** Of a file that later parts change too, only what the earlier ones ask for is shown. */
+/** `partly`: later parts also change the file, so only the earlier parts' code is shown. */
 export type Visibility = 'whole' | 'partly' | 'hidden';
 
 const withoutChallenges = (parts: readonly Part[]): Part[] =>
   parts.filter(({ challenge }) => !challenge);
 
-/** A part, and those that it builds on: whoever has passed them may see its programs. */
+/** Returns `part` and the parts it builds on. Students must pass them all to see its puzzles. */
 export const findPartsUpTo = ({ parts }: Lab, part: Part): Part[] => [
   ...(part.independent ? [] : withoutChallenges(parts.slice(0, parts.indexOf(part)))),
   part,
 ];
 
-/** The parts that a student must pass before the programs of this one give nothing away. */
+/** Returns the parts that a student still has to pass to see the puzzles for `part`. */
 export const findPartsToPass = (lab: Lab, passed: readonly Part[], part: Part): Part[] =>
   findPartsUpTo(lab, part).filter((one) => !passed.includes(one));
 
-/** How much a program of a part shows of a file. */
 export function chooseVisibility(lab: Lab, part: Part, file: string): Visibility {
-  // Its programs have no file of another part.
+  // The puzzles of an independent part contain no files from other parts.
   if (part.independent) return 'whole';
   const written = findPartsUpTo(lab, part);
   const all = lab.parts.filter(({ files }) => files.includes(file));
   const regular = withoutChallenges(all.length > 0 ? all : lab.parts);
-  // What challenges add to a file of other parts is no file of the solution.
+  // Ignore challenges that share a file with regular parts: their code is in separate files.
   const owners = regular.length > 0 ? regular : all;
   if (owners.every((one) => written.includes(one))) return 'whole';
   return all.some((one) => written.includes(one)) ? 'partly' : 'hidden';

@@ -1,4 +1,4 @@
-/** Adds source lines to a failure after it has been judged. */
+/** Adds source lines to a failure report, after the verdict has been decided. */
 import type { ResultRow } from '../grading/score.ts';
 import { ASSERTION } from '../grading/verdict.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
@@ -19,8 +19,8 @@ export function addProofPlaces(row: ResultRow, code: RunCode | undefined): Resul
 }
 
 /**
- * Records the run that a failure shows.
- * @param extent `tail` keeps the code of its runs in the row, for a page that draws them
+ * Reruns a failure with instrumentation, and returns the row with the source lines added.
+ * @param extent with `tail`, the row also keeps the full recordings, for display on a web page
  */
 export async function addCode(
   row: ResultRow,

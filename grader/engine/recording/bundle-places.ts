@@ -1,4 +1,4 @@
-/** Where the student has written each part of a bundle. */
+/** Maps positions in a bundle to lines in the student's files. */
 import {
   decodedMappings,
   GREATEST_LOWER_BOUND,
@@ -13,7 +13,7 @@ import type { AnyNode } from 'acorn';
 import type { TextEdit } from '../base/apply-edits.ts';
 import type { CodeFunction, OwnSource } from './run-code.ts';
 
-/** A line of a file of the student's, counted from 1. */
+/** A line in one of the student's files. Line numbers start at 1. */
 export type WrittenPlace = NonNullable<OwnSource['files'][number]> & { readonly line: number };
 
 export class BundlePlaces {
@@ -33,8 +33,8 @@ export class BundlePlaces {
   }
 
   /**
-   * Takes the first entry within the node. The `if` after an `else` has none of its own, and the
-   * entry before it belongs to the other branch.
+   * Returns a node's first line, using the first source map entry inside the node. The `if` in an
+   * `else if` has no entry of its own, and the preceding entry belongs to the other branch.
    */
   findStart({ loc }: AnyNode): WrittenPlace | undefined {
     if (!loc) return undefined;
@@ -50,13 +50,13 @@ export class BundlePlaces {
     return loc ? this.#find(loc.end.line, Math.max(0, loc.end.column - 1)) : undefined;
   }
 
-  /** The `places` of a `ProbedText`. @param edits in the order of the text; they move no line */
+  /** Computes `ProbedText.places`. `edits` must be sorted by offset and must not add lines. */
   listAfterEdits(
     code: string,
     edits: readonly TextEdit[],
     functions: readonly CodeFunction[],
   ): number[][][] {
-    // Inner functions come later, and take their lines from the outer ones.
+    // Inner functions come later in the list, so they override outer ones for shared lines.
     const owners = new Map(
       functions.flatMap(({ file, first, lines }, owner) =>
         lines.map((_, i) => [`${file}:${first + i}`, owner] as const),

@@ -1,4 +1,4 @@
-/** Runs in a host: tracks the calls that were refused, timed out, or were answered too late. */
+/** Tracks the calls that were refused, timed out, or got a late reply. Runs in a host process. */
 import { describeMessage, type EventOf, type MessageId, type TraceEvent } from '#harness';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { isFields } from '../../kit/values.ts';
@@ -27,7 +27,7 @@ export class FailedCalls {
     this.#kit = kit;
   }
 
-  /** @param here where the program was when it caused the event */
+  /** @param here holds the program's stack at the time it caused the event */
   observe(event: TraceEvent, here?: Error): void {
     if (event.type === 'send' && !event.forged) this.#observeSend(event, here);
     if (event.type === 'drop') {

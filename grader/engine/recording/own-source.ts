@@ -1,4 +1,4 @@
-/** Which files of a bundle may be shown: those that the student has written, and no others. */
+/** Selects the files in a bundle that reports may show: only those that the student wrote. */
 import path from 'node:path';
 import type { EncodedSourceMap } from '@jridgewell/trace-mapping';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
@@ -9,7 +9,7 @@ import { toShownFile } from '../loader/stack-mapper.ts';
 import { displayPath, PUZZLES_FOLDER, WORKSPACE } from '../paths.ts';
 import type { OwnSource } from './run-code.ts';
 
-/** A puzzle keeps in this folder what the solution has of later parts. */
+/** A puzzle's `rest` folder holds the solutions to later parts of the lab. */
 const isHiddenByPuzzle = (file: string): boolean =>
   isInside(file, PUZZLES_FOLDER) && path.basename(path.dirname(file)) === 'rest';
 
@@ -19,7 +19,7 @@ const tidyLine = (line: string): string =>
   line.slice(0, MAX_LINE_LENGTH).replaceAll('\t', '  ') +
   (line.length > MAX_LINE_LENGTH ? '…' : '');
 
-/** @param programs the graded one, and those below it */
+/** @param programs the graded program, followed by the labs it depends on */
 export function openOwnSource(
   { map, supplied }: SubmissionBundle,
   programs: readonly LabProgram[],
@@ -39,7 +39,7 @@ export function openOwnSource(
   const files = sources.map((source, i) => {
     const shown = toShownFile(source ?? '');
     const file = path.resolve(WORKSPACE, shown);
-    // The file may have been edited since it was bundled.
+    // Prefer the source map's copy, because the file may have been edited since it was bundled.
     const text = isOwn(file) ? (sourcesContent?.[i] ?? readPlainFile(file).text) : undefined;
     const lines = text?.split(/\r\n|[\n\r\u2028\u2029]/).map(tidyLine);
     const isBelow = !supplied && !isInside(file, folders[0]?.own ?? '');

@@ -1,9 +1,9 @@
-/** A program to which a host has added probes. */
+/** A program instrumented with probes, plus a way to map its stack frames to source lines. */
 import type { ProbedText } from '../host/protocol.ts';
 import type { CodePlace } from './run-code.ts';
 
 export type ProbedProgram = ProbedText & {
-  /** The student's line at a frame of a stack of this text. Both count from 1. */
+  /** Maps a position in the instrumented code to a student's line. Both arguments start at 1. */
   readonly findLine: (line: number, column: number) => CodePlace | undefined;
 };
 

@@ -1,4 +1,4 @@
-/** Finds the turns and source lines behind the rows of a proof. */
+/** Finds the turns and source lines behind a proof (the events that show a rule violation). */
 import type { NodeId, Proof } from '#harness';
 import type { CodePlace, RunCode, Turn } from './run-code.ts';
 
@@ -13,13 +13,13 @@ export type ProofPlace = Proof & {
 };
 
 type Moment = Pick<Proof, 'node' | 'at'>;
-/** Where and when a rule was broken, and how. */
+/** The node, time and proof of a rule violation. */
 export type ProvenMoment = Moment & { readonly proof: readonly Proof[] };
 
 const MAX_NAMES = 3;
 const MAX_WAITING_NODES = 3;
 const MAX_TURNS_OF_ROW = 2;
-/** Turns that are shown besides those of the proof. */
+/** How many turns to show in addition to those in the proof. */
 const MAX_EARLIER_TURNS = 3;
 const MAX_TURNS_OF_STUCK_RUN = 8;
 
@@ -28,11 +28,11 @@ const listTurnsAt = ({ turns }: RunCode, { node, at }: Moment): Turn[] =>
     .filter((turn) => turn.node === node)
     .filter((turn) => turn.at === at || turn.effects.some((effect) => effect.at === at));
 
-/** The last turns that ran at this moment, or whose effects took place then. */
+/** Returns the node's last turns that ran, or had an effect, at the given time. */
 export const findTurnsAt = (code: RunCode, moment: Moment): Turn[] =>
   listTurnsAt(code, moment).slice(-MAX_TURNS_OF_ROW);
 
-/** The turn that handled or caused the row's event. For an uncited row, the turns at its time. */
+/** Returns the turn that handled or caused the row's event, or else the turns at the row's time. */
 const findTurnsOfRow = (code: RunCode, row: Proof): Turn[] =>
   row.event === undefined
     ? findTurnsAt(code, row)
@@ -70,7 +70,7 @@ export const findPlaceOfRow = (places: readonly ProofPlace[], row: Proof): Proof
     (['at', 'node', 'text', 'event'] as const).every((key) => one[key] === row[key]),
   );
 
-/** Walks backwards and keeps each turn that ran code which no later turn ran. */
+/** Walks backward and keeps each turn that ran code that no later turn ran. */
 function findNovelTurns(
   candidates: readonly Turn[],
   shown: readonly Turn[],
@@ -95,13 +95,13 @@ export function listWaitingNodes(code: RunCode, violation: ProvenMoment): NodeId
   const waiting = new Set(code.waits.map(({ node }) => node));
   const named = new Set([violation, ...violation.proof].map(({ node }) => node));
   const found = [...named].filter((node) => waiting.has(node));
-  // A rule may blame no node, or one that runs no code of the student's.
+  // A rule may blame no node at all, or a node that runs no student code.
   return (found.length > 0 ? found : [...waiting]).slice(0, MAX_WAITING_NODES);
 }
 
 /**
- * The turns to read about a violation, in run order: those of its proof, and the blamed node's last
- * turns in other functions. For a stall, the last turn of each line, on that node and then others.
+ * Selects the turns to show for a violation, in run order: those in the proof, plus the blamed
+ * node's last turns in other functions. For a stall, adds the last turn that ran each line.
  */
 export function findProofTurns(
   code: RunCode,

@@ -1,4 +1,4 @@
-/** Runs in the parent: reruns a run with probes in the student's code. No score depends on it. */
+/** Asks a host to repeat a run with the student's code instrumented. Never affects the score. */
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import { NO_THROW } from '../../kit/monitor.ts';
 import { escapeControlChars } from '../base/escape-control-chars.ts';
@@ -14,10 +14,9 @@ import type { CodePlace, Effect, FailedCall, NoCode, RunCode } from './run-code.
 const MAX_TURNS = { whole: 2000, tail: MAX_TRACE_EVENTS, proof: 300 } as const;
 export type Extent = keyof typeof MAX_TURNS;
 
-/** The CPU time that a recording may take, in ms. */
 const MAX_CPU_MS: Readonly<Record<Extent, number>> = { whole: 20_000, tail: 5000, proof: 5000 };
 
-/** Many times the size of any lab, and the CPU time to instrument that much code, in ms. */
+/** Limits on instrumentation: the code size (far above any real lab's) and the CPU time. */
 const MAX_CODE_LENGTH = 1_000_000;
 const MAX_PROBING_MS = 3000;
 
@@ -44,7 +43,7 @@ async function probeProgram(runner: Runner, program: Program): Promise<ProbedPro
   return settled.result.sites.length > 0 ? openProbedText(settled.result) : 'not-own';
 }
 
-/** The program could have tampered with the recording, so unknown sites are dropped. */
+/** Converts a recording for display. Drops unknown sites, which the program could have forged. */
 function toRunCode(
   probed: ProbedProgram,
   recording: Recording,
@@ -92,7 +91,7 @@ function toRunCode(
   return escapeControlChars(code);
 }
 
-/** @param shown the outcome of the same run without probes */
+/** Records a run, or returns why it couldn't. `digest` and `violation` are the original run's. */
 export async function tryRecording(
   runner: Runner,
   program: Program,
@@ -120,7 +119,7 @@ export async function tryRecording(
   return settled.result.digest === digest ? toRunCode(probed, settled.result, error) : 'differs';
 }
 
-/** For a caller that does not say why there is no code. */
+/** Like `tryRecording`, but returns undefined instead of the reason for a failure. */
 export async function recordCode(
   ...request: Parameters<typeof tryRecording>
 ): Promise<RunCode | undefined> {

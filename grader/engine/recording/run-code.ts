@@ -1,27 +1,27 @@
-/** The student's code that ran in one run, as plain data: a terminal and a page show the same. */
+/** Plain data that describes the student code a run executed, for terminal and web reports. */
 import type { Millis, NodeId } from '#harness';
 
 /** One of the student's functions, with its source. */
 export type CodeFunction = {
   readonly name: string;
   readonly file: string;
-  /** The number of the first of its lines. */
+  /** The line number of `lines[0]`. */
   readonly first: number;
   readonly lines: readonly string[];
-  /** The function in which it is written, by its index. */
+  /** The index of the enclosing function. */
   readonly outer?: number;
-  /** It belongs to a lab below the graded one. */
+  /** Whether the function is in a lab that the graded lab depends on. */
   readonly isBelow?: true;
 };
 
-/** The source map of a bundle, with the files that the student has written. */
+/** A bundle's source map, with the contents of the files that the student wrote. */
 export type OwnSource = {
   readonly mappings: string | number[][][];
   /** In the order of the map's sources; null for a file that may not be shown. */
   readonly files: readonly (Pick<CodeFunction, 'file' | 'lines' | 'isBelow'> | null)[];
 };
 
-/** A line, in the function with this index. */
+/** A source line. `owner` is the index of its function in `RunCode.functions`. */
 export type CodePlace = { readonly owner: number; readonly line: number };
 
 export const SITE_KINDS = [
@@ -35,12 +35,12 @@ export const SITE_KINDS = [
   'resume',
 ] as const;
 
-/** A location that notifies the recorder when it runs. */
+/** An instrumented location, which notifies the recorder whenever it runs. */
 export type ProbeSite = CodePlace & {
   readonly kind: (typeof SITE_KINDS)[number];
-  /** What its values are called. Without a label, those of a `return` are not shown. */
+  /** The label to show with the site's values. A `return` without a label shows no values. */
   readonly label?: string;
-  /** It is a statement that changes a variable, a collection or the disk. */
+  /** Whether the statement modifies a variable, a collection or the disk. */
   readonly isChange?: true;
 };
 
@@ -53,20 +53,20 @@ export type SiteVisit = {
   readonly outcomes: number;
 };
 
-/** One number for a site with its outcomes. */
+/** Encodes a site and its branch outcomes as a single number. */
 export const nameWay = ({ site, outcomes }: Pick<SiteVisit, 'site' | 'outcomes'>): number =>
   4 * site + outcomes;
 
 /** A side effect of a turn. It may take place later, after a save has finished. */
 export type Effect = {
-  /** See `nameEvent`. */
+  /** The event's ID, from `nameEvent`. */
   readonly event: string;
   readonly type: string;
   readonly at: Millis;
   /** "sent", "saved", "replied", … */
   readonly verb: string;
   readonly text: string;
-  /** The student's lines that did it, innermost first. */
+  /** The student's stack frames that caused the effect, innermost first. */
   readonly places: readonly CodePlace[];
 };
 
@@ -74,12 +74,12 @@ export type Effect = {
 export type Turn = {
   readonly node: NodeId;
   readonly at: Millis;
-  /** A timer has no event. */
+  /** The event that started the turn. Undefined for a timer. */
   readonly cause?: { readonly event: string; readonly text: string; readonly isRestart?: true };
-  /** By their indexes: the turn that has sent its message, and those whose `await` it ends. */
+  /** Turn indexes: the turn that sent the message, and the turns whose `await` this one resumes. */
   readonly sender?: number;
   readonly resumes?: readonly number[];
-  /** In the order in which they first ran. */
+  /** The sites that ran, in order of first execution. */
   readonly visits: readonly SiteVisit[];
   readonly effects: readonly Effect[];
 };
@@ -88,9 +88,9 @@ export type Turn = {
 export type Wait = {
   readonly node: NodeId;
   readonly site: number;
-  /** How many tasks still wait there. */
+  /** How many tasks are still waiting at this `await`. */
   readonly open: number;
-  /** When the oldest of them started waiting; if there is none, when the last one resumed. */
+  /** When the oldest pending task started waiting or, if there is none, when the last resumed. */
   readonly at: Millis;
 };
 
@@ -112,18 +112,18 @@ export type FailedCall = {
 export type RunCode = {
   readonly functions: readonly CodeFunction[];
   readonly sites: readonly ProbeSite[];
-  /** In order. Only turns in which a line of the student's ran. */
+  /** The turns that ran student code, in order. */
   readonly turns: readonly Turn[];
   /** Only recorded if the run is stuck. */
   readonly failedCalls?: readonly FailedCall[];
   /** In a long run, most turns before this time were discarded. */
   readonly completeFrom: Millis;
   readonly waits: readonly Wait[];
-  /** The rule that the run breaks is about something that did not happen in time. */
+  /** Whether the violation is that something didn't happen in time. */
   readonly isStuck: boolean;
   /** The rule blames a server that runs none of the student's code. */
   readonly blamesGivenCode?: boolean;
 };
 
-/** Why a run has no code to show. */
+/** The reason that a run couldn't be recorded. */
 export type NoCode = 'not-own' | 'too-large' | 'too-long' | 'differs' | 'broken';

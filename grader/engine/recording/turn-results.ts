@@ -1,21 +1,21 @@
-/** What the functions of one turn have returned, to find the line that gave an answer. */
+/** Tracks the values returned during one turn, to find the line that produced a reply. */
 import { isCopyOf } from './preview-value.ts';
 
 export type Result = { readonly site: number; readonly value: unknown };
 
-/** `isAwaited`: the program itself has taken it, so it answers no call. */
+/** `isAwaited` means that the program consumed the value itself, so the value isn't a reply. */
 type PromisedResult = Result & { isAwaited?: true };
 
 const MAX_RESULTS = 200;
 
 export class TurnResults {
   last: Result | undefined;
-  /** Those of async functions. */
+  /** The return values of async functions. */
   readonly #promised: PromisedResult[] = [];
 
-  /** @param isPassedOn it is the result of a call */
+  /** @param isPassedOn whether the returned value is the result of another call */
   add(site: number, value: unknown, isPassedOn: boolean, isAsync: boolean): void {
-    // The line that made an object says more than one that hands it on. Equal numbers are chance.
+    // Credit the line that first returned an object. Primitives could be equal by coincidence.
     const isObject = typeof value === 'object' && value !== null;
     const maker = isPassedOn && isObject && this.last?.value === value ? this.last.site : site;
     this.last = { site: maker, value };
@@ -28,9 +28,9 @@ export class TurnResults {
   }
 
   /**
-   * The `return` that has settled the promise of a call, if only one can have. There is none if the
-   * program calls `resolve`.
-   * @param answers all that the turn has given
+   * Returns the site of the `return` that resolved a call's promise with `answer`. Returns
+   * undefined if that's ambiguous, or if the program called `resolve` itself.
+   * @param answers all the replies sent during the turn
    */
   findPromisedSite(answer: unknown, answers: readonly unknown[]): number | undefined {
     const alike = this.#promised.filter((one) => !one.isAwaited && isCopyOf(answer, one.value));

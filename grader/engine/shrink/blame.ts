@@ -1,3 +1,4 @@
+/** Describes the faults that remain in a shrunk run, for the failure report. */
 import {
   canonical,
   describeFault,
@@ -11,7 +12,7 @@ import type { RemainingFault } from '../host/protocol.ts';
 import type { TestedScript } from './run-on.ts';
 import { faultPieces, type ScriptPiece } from './script-pieces.ts';
 
-/** What was done to a datagram, after its name, in the words of its rows in a timeline. */
+/** The phrase that follows a datagram's name for each fault. Matches the timeline's wording. */
 const MISHAP_TEXTS = {
   lost: 'is lost',
   held: 'is held',
@@ -21,7 +22,7 @@ const MISHAP_TEXTS = {
   again: 'arrives twice',
 } as const;
 
-/** `c1>bank request m4 2`: the second datagram of that name on its way from c1 to bank. */
+/** Describes a name like `c1>bank request m4 2` (the second such datagram from c1 to bank). */
 function describeDatagram(name: string): string {
   const [, from = '', to = '', what = '', nth = '1'] =
     /^([^>]*)>(\S*) (.*) (\d+)$/.exec(name) ?? [];
@@ -33,13 +34,13 @@ function toOrdinal(n: number): string {
   return `${n}${(!teen && ['', 'st', 'nd', 'rd'][n % 10]) || 'th'}`;
 }
 
-/** What a report knows of the story that is left. */
+/** The events of the shrunk run, and a function that formats its messages. */
 export type ShrunkEvents = {
   readonly events: readonly TraceEvent[];
   readonly describe: (message: Plain) => string;
 };
 
-/** Whether somebody in the middle sent what a node had sent itself: a copy, and no forgery. */
+/** Whether an injected message only duplicates one that the node really sent. */
 function isCopy(action: Extract<ScriptAction, { do: 'forge' }>, { events }: ShrunkEvents): boolean {
   const message = canonical(action.message);
   return events.some(
@@ -52,7 +53,7 @@ function isCopy(action: Extract<ScriptAction, { do: 'forge' }>, { events }: Shru
   );
 }
 
-/** Whether a datagram was released in the instant in which it was held: no row shows that. */
+/** Whether a datagram was held and released at the same instant, which the timeline omits. */
 function isReleasedAtOnce(name: string, { steps }: Script, { events }: ShrunkEvents): boolean {
   const step = steps.find(({ action }) => action.do === 'release' && action.datagram === name);
   const onItsWay = events.flatMap((event) =>
@@ -65,7 +66,7 @@ function isReleasedAtOnce(name: string, { steps }: Script, { events }: ShrunkEve
   return new Set(onItsWay.map(({ id }) => id)).size < onItsWay.length;
 }
 
-/** What a reader sees of a mishap. If a copy is held, the datagram itself goes on as usual. */
+/** Classifies a datagram fault by its visible effect. Holding a copy looks like a duplicate. */
 function nameMishap(
   { kind, datagram }: Extract<ScriptPiece, { datagram: string }>,
   script: Script,
@@ -84,7 +85,6 @@ function faultKind(piece: ScriptPiece, script: Script, shrunkEvents: ShrunkEvent
   return action?.do === 'forge' && isCopy(action, shrunkEvents) ? 'again' : piece.kind;
 }
 
-/** A fault in a few words. */
 export function describePiece(
   piece: ScriptPiece,
   script: Script,
@@ -117,7 +117,7 @@ export function describePiece(
   }
 }
 
-/** The faults that are left, each with what has come of the run without it. */
+/** Lists the remaining faults, each with the outcome of the run without that fault. */
 export function findRemainingFaults(
   { script, without }: TestedScript,
   shrunkEvents: ShrunkEvents,

@@ -1,25 +1,25 @@
 import type { DatagramName, MatchDatagram, Millis, Script, ScriptStep } from '#harness';
 
-/** The names of the datagrams of a run, by their link and the time at which they were sent. */
+/** The names of a run's datagrams, keyed by link and send time. */
 export type SentDatagrams = ReadonlyMap<string, readonly DatagramName[]>;
 
 const stemOf = (name: DatagramName): string => name.slice(0, name.lastIndexOf(' '));
 const countOf = (name: DatagramName): number => Number(name.slice(name.lastIndexOf(' ') + 1));
 
-/** An event of a datagram, as a step names it: `deliver c1>bank request m4 2 #1`. */
+/** Matches a step's reference to a datagram event, like `deliver c1>bank request m4 2 #1`. */
 const DATAGRAM_EVENT = /^(\S+ )(\S+>\S+ .* \d+)( #\d+)?$/s;
 
 /**
- * A datagram is named by what it says, and by how many like it came before. Without an earlier
- * call both change, for example the index in an AppendEntries, and each later fate would go to the
- * wrong datagram. But whatever does not depend on that call still happens at the same microsecond.
- * So this matches the datagrams of one run with those of the run before by link and time.
+ * Matches the datagrams of a run with those of the previous run by link and send time. A datagram's
+ * name consists of its contents and a counter. Removing an earlier call can change both (for
+ * example, the index in an AppendEntries), so later faults would hit the wrong datagrams. But
+ * events that don't depend on that call still happen at the same microsecond.
  */
 export class DatagramMatcher {
-  /** Those of this run, under their own names. */
+  /** The datagrams sent in this run, under their new names. */
   readonly sent = new Map<string, DatagramName[]>();
   readonly #before: SentDatagrams;
-  /** The name in the script → the name in this run. */
+  /** Maps each name in the script to the name in this run. */
   readonly #names = new Map<DatagramName, DatagramName>();
   readonly #lastCounts = new Map<string, number>();
 
@@ -40,14 +40,14 @@ export class DatagramMatcher {
     return known;
   };
 
-  /** A datagram at a new time follows the last one like it. */
+  /** A datagram with no match gets the next unused counter for its contents. */
   #nextName(stem: string): DatagramName {
     let count = (this.#lastCounts.get(stem) ?? 0) + 1;
     while (this.#names.has(`${stem} ${count}`)) count++;
     return `${stem} ${count}`;
   }
 
-  /** The script with the names of this run: it gives the same run without any matching. */
+  /** Rewrites a script with this run's names, so that it reproduces the run without a matcher. */
   rename(script: Script): Script {
     const fates = script.fates.flatMap(([known, fate]) => {
       const name = this.#names.get(known);
@@ -56,7 +56,7 @@ export class DatagramMatcher {
     return { ...script, fates, steps: script.steps.flatMap((step) => this.#renameStep(step)) };
   }
 
-  /** A step about a datagram that was not sent has done nothing, and is left out. */
+  /** Drops a step that refers to a datagram that was never sent, since the step had no effect. */
   #renameStep(step: ScriptStep): ScriptStep[] {
     let { action } = step;
     if (action.do === 'release') {

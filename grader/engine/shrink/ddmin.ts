@@ -1,7 +1,6 @@
-/** Whether what is left still fails. Costs a run; false when there is no more to be spent. */
+/** Tests whether a subset still fails. Costs one run. Returns false once the budget is spent. */
 export type StillFails<T> = (left: readonly T[]) => Promise<boolean>;
 
-/** All of these but those: what is taken away may be hundreds. */
 export function exclude<T>(items: readonly T[], taken: readonly T[]): T[] {
   const gone = new Set(taken);
   return items.filter((item) => !gone.has(item));
@@ -15,10 +14,9 @@ function splitIntoParts<T>(items: readonly T[], count: number): T[][] {
 }
 
 /**
- * A subset that still fails, and of which nothing can go alone: halves, quarters and so on are
- * taken away, and at the end one after another (Zeller & Hildebrandt 2002, "Simplifying and
- * Isolating Failure-Inducing Input"; what it calls reduction to a complement). Without items it
- * asks whether nothing at all fails first: that is often so.
+ * Delta debugging: returns a failing subset from which no single item can be removed. Tries the
+ * empty set first, which often fails, then removes halves, quarters and so on. This is "reduce to
+ * complement" in Zeller & Hildebrandt 2002, "Simplifying and Isolating Failure-Inducing Input".
  */
 export async function ddmin<T>(items: readonly T[], fails: StillFails<T>): Promise<readonly T[]> {
   if (items.length === 0 || (await fails([]))) return [];
@@ -35,7 +33,7 @@ export async function ddmin<T>(items: readonly T[], fails: StillFails<T>): Promi
   return left;
 }
 
-/** What is left when the first part that can go is taken away. */
+/** Removes the first part whose removal preserves the failure, and returns the remaining items. */
 async function removeOnePart<T>(
   left: readonly T[],
   among: readonly (readonly T[])[],

@@ -1,7 +1,7 @@
 import type { Fault, Script, ScriptStep } from '#harness';
 import { ddmin, exclude } from './ddmin.ts';
 
-/** What hangs on an event of the run: a step taken within it, a fault that waits for it. */
+/** A *tie* is a step or fault in a script that is triggered by an event instead of a fixed time. */
 type EventTie =
   | { readonly kind: 'step'; readonly step: number }
   | { readonly kind: 'fault'; readonly step: number; readonly id: string; readonly at: number };
@@ -18,7 +18,7 @@ function findTies({ steps, fired }: Script): EventTie[] {
   });
 }
 
-/** Free of these ties: what hung on an event happens at the time at which that event came. */
+/** Replaces each tie with the fixed time at which its event occurred. */
 function removeEventTies(script: Script, ties: readonly EventTie[]): Script {
   const steps = script.steps.map((step, i): ScriptStep => {
     const mine = ties.filter((tie) => tie.step === i);
@@ -30,13 +30,13 @@ function removeEventTies(script: Script, ties: readonly EventTie[]): Script {
     };
     const freed = action.do === 'plan' ? { ...action, plan: action.plan.map(timely) } : action;
     if (!mine.some(({ kind }) => kind === 'step')) return { ...step, action: freed };
-    // After all that happens in the same microsecond.
+    // Run the step after everything else in the same microsecond.
     return { at: step.at, after: Number.MAX_SAFE_INTEGER, action: freed };
   });
   return { ...script, steps };
 }
 
-/** What happened within the third event of a name happens within the first from that time on. */
+/** Triggers each step on the next matching event instead of on the nth one. */
 function tieToFirstEvent(script: Script, ties: readonly EventTie[]): Script {
   const mine = (i: number): boolean => ties.some(({ kind, step }) => kind === 'step' && step === i);
   const steps = script.steps.map((step, i) =>
@@ -47,7 +47,7 @@ function tieToFirstEvent(script: Script, ties: readonly EventTie[]): Script {
 
 type FindFailing = (script: Script) => Promise<Script | undefined>;
 
-/** Changes as many ties as can be changed. */
+/** Applies `how` to as many ties as possible while the script still fails. */
 async function changeTies(
   script: Script,
   ties: readonly EventTie[],
@@ -64,8 +64,8 @@ async function changeTies(
 }
 
 /**
- * Loosens what hangs on events of the run, as far as it goes: an operation that was asked for when
- * a node began its fourth life is asked for at that time, and needs no four lives.
+ * Removes a script's dependencies on events where possible. For example, an operation triggered by
+ * a node's third restart gets a fixed time instead, so that the restarts can be removed.
  */
 export async function loosenTies(script: Script, failing: FindFailing): Promise<Script> {
   const free = await changeTies(script, findTies(script), removeEventTies, failing);

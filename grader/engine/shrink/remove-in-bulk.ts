@@ -17,7 +17,7 @@ async function runMatched(
   return failing && { script: matcher.rename(failing), sent: matcher.sent };
 }
 
-/** Tries once to take away each group of `size` neighbouring pieces. */
+/** Makes one pass, trying to remove each group of `size` adjacent pieces. */
 async function sweep(
   run: FailingRun,
   kind: (typeof KINDS)[number],
@@ -36,8 +36,8 @@ async function sweep(
 }
 
 /**
- * All calls, faults or mishaps at once, then halves, quarters and so on. The kinds take turns, so
- * that one which is needed does not use up the search.
+ * Tries to remove all calls, faults or datagram faults at once, then halves, quarters and so on.
+ * The three kinds alternate, so that a kind that can't be reduced doesn't use up the budget.
  */
 async function sweepAllSizes(run: FailingRun, trials: ShrinkTrials): Promise<FailingRun> {
   let best = run;
@@ -52,8 +52,8 @@ async function sweepAllSizes(run: FailingRun, trials: ShrinkTrials): Promise<Fai
 }
 
 /**
- * The first cut of a long run, where each candidate is costly. Unlike `ddmin`, it does not begin
- * again after each success, and it keeps each fate with its datagram.
+ * A coarse first shrinking pass for long runs, where each candidate is expensive. Unlike `ddmin`,
+ * it doesn't restart after each success, and it keeps datagram faults on the same datagrams.
  */
 export async function removeInBulk(script: Script, trials: ShrinkTrials): Promise<Script> {
   let best = await runMatched(script, new Map(), trials);

@@ -1,6 +1,6 @@
 /**
- * A script ends where its rule was broken. Without a fault the same may happen a little later, so
- * a fault is blamed only after the run without it has gone on.
+ * Tests whether each fault in a shrunk script is necessary. A script ends at its violation, which
+ * might just happen later without the fault, so each test runs past the original end.
  */
 import type { Millis, Script } from '#harness';
 import type { RunOutcome } from '../../kit/lab-kit.ts';
@@ -8,18 +8,18 @@ import { RUN_ENDS } from '../grading/verdict.ts';
 import { faultPieces, limitEvents, removePieces } from './script-pieces.ts';
 import type { ShrinkTrials } from './shrink-trials.ts';
 
-/** A run goes on for as long again as it has lasted, and longer than any deadline of a rule. */
+/** A run is extended by its own length, but at least by this, which exceeds any rule's deadline. */
 const MIN_RUN_ON: Millis = 30_000;
-/** What a longer run would do remains unknown. */
+/** A run that needs more events than this is inconclusive. */
 const MAX_RUN_EVENTS = 30_000;
-/** If a search has stopped early, only a short run with so few faults is worth the test. */
+/** If shrinking stopped early, faults are tested only in short runs with at most this many. */
 const MAX_TESTED_FAULTS = 8;
-/** A reader would rather have a fault less than a run that is shorter by so many events. */
+/** Removing a fault is worth making the run this many events longer. */
 const EVENTS_PER_FAULT = 200;
 
 export type TestedScript = {
   readonly script: Script;
-  /** What comes of it without each of its faults alone, as far as that is known. */
+  /** The outcome of the run without each fault, in order. Untested faults have no entry. */
   readonly without: readonly RunOutcome[];
 };
 
@@ -32,8 +32,8 @@ const isConclusive = ({ verdict, violation }: RunOutcome): boolean =>
   verdict === 'pass' || (violation !== undefined && violation.rule !== RUN_ENDS);
 
 /**
- * Takes away each fault alone, and lets the run go on. A fault that proves needless is left out.
- * @param reduce shortens the script that is left then
+ * Reruns the script without each fault in turn, and drops the faults that prove unnecessary.
+ * @param reduce shrinks the script again after a fault is dropped
  */
 export async function testFaults(
   script: Script,
@@ -53,7 +53,7 @@ export async function testFaults(
       const later = trials.accept(rest, run);
       return testFaults(await reduce(later), trials, reduce);
     }
-    // The runs without the other faults would be just as long.
+    // Stop here, because the runs without the other faults would be just as long.
     if (!run || !isConclusive(run)) break;
     without.push(run);
   }

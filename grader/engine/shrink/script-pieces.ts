@@ -88,7 +88,6 @@ function fateWithout(fate: Fate, goes: (kind: keyof Fate) => boolean): Fate {
   return Object.fromEntries(left) as Fate;
 }
 
-/** The script without these pieces of it. */
 export function removePieces(script: Script, pieces: readonly ScriptPiece[]): Script {
   const keys = new Set(pieces.map(pieceKey));
   const has = (...words: (string | number)[]): boolean => keys.has(words.join(' '));
@@ -111,7 +110,7 @@ export function removePieces(script: Script, pieces: readonly ScriptPiece[]): Sc
   return { ...script, ...(has('network') && { network: reliableLink }), steps, fates };
 }
 
-/** The script up to where a rule was broken: nothing that comes later can matter. */
+/** Truncates a script at time `at`, usually the time of the violation. */
 export function cutScriptAt(script: Script, at: number): Script {
   const steps = script.steps.flatMap((step): ScriptStep[] => {
     const { action } = step;

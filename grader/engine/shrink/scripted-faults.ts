@@ -1,4 +1,4 @@
-/** Finds the events of a run in which the faults of its script show. */
+/** Identifies the trace events that show a script's faults. */
 import { EventNames, type DatagramName, type Script, type TraceEvent } from '#harness';
 import { guardNamer } from '../../kit/guard-labels.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
@@ -27,7 +27,7 @@ export class ScriptedFaults {
     this.#messages = faults.length <= MAX_SHOWN_FAULTS ? [] : undefined;
   }
 
-  /** It must be told of an event before `contains` is asked about it. */
+  /** Call this for each event before passing the event to `contains`. */
   readonly observe = (event: TraceEvent): void => {
     if (event.type !== 'send' || !this.#messages) return;
     this.#names.nameEvent(event);

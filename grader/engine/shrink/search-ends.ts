@@ -1,16 +1,16 @@
-/** How the search for a shorter run can end. */
+/** The reasons that shrinking can stop. */
 export const SEARCH_ENDS = [
   /** No single fault or operation can be removed. */
   'minimal',
-  /** Many candidates in a row were hardly shorter. */
+  /** Many consecutive candidates made little progress. */
   'no-gain',
-  /** It has cost all that it may. */
+  /** The cost budget ran out. */
   'budget',
-  /** The program has hung in a candidate. */
+  /** The program hung while running a candidate. */
   'aborted',
-  /** The run is not shown now, so the search is left to `replay`. */
+  /** The failure isn't being shown, so shrinking is deferred to `replay`. */
   'put-off',
-  /** The rule speaks of the whole story, or the story never ended. */
+  /** The rule applies to the whole run, or the scenario never finished. */
   'not-possible',
 ] as const;
 

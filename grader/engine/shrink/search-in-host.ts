@@ -3,15 +3,15 @@ import type { TaskOutcome } from '../host/task-outcome.ts';
 import { isSameFailure } from './shrink-trials.ts';
 
 /**
- * A search reports progress whenever it has spent so much more. Like a seed, that gives its host
- * more time, so a slow machine does not end the search.
+ * The shrinker reports progress each time it spends this much. Each report extends the host's
+ * deadline, so that shrinking doesn't time out on a slow machine.
  */
 export const COST_PER_PROGRESS = 10_000;
 
 /**
- * Has a host search for the shortest run. If the program hangs in one of the candidates, the search
- * is made again up to there, so that its best run is not lost.
- * @returns undefined if the program runs otherwise each time
+ * Shrinks a run in a host (a sandboxed worker process). If the program hangs on a candidate,
+ * repeats the search up to that point to recover the best run so far.
+ * @returns undefined if the failure can't be reproduced
  */
 export async function searchInHost(
   task: ShrinkTask,

@@ -10,9 +10,8 @@ import { searchInHost } from './search-in-host.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
 /**
- * Does the search that a grade has put off, because it did not show this failure, and keeps the
- * shortest run for the next time.
- * @returns the same capsule if it has been shrunk before, or if its program no longer fails in it
+ * Shrinks a saved failure (a capsule) that grading left unshrunk, and saves the result. Returns the
+ * capsule unchanged if it's already shrunk or the program no longer fails on it.
  */
 export async function shrinkCapsule(
   capsule: Capsule,

@@ -18,9 +18,9 @@ const withRoles = (script: Script, roles: NodeRoles): Script => ({
 });
 
 /**
- * Gives the nodes less to do, as long as the same rule is broken. The lab knows how: what one node
- * is told has to fit to what the others are told.
- * @param runIfFailing returns the script, cut where it fails, if it does
+ * Shrinks the nodes' workloads (their roles) while the same rule is still violated. The lab
+ * proposes the candidates, because the roles must stay consistent with each other.
+ * @param runIfFailing returns the script truncated at the violation, or undefined if there is none
  */
 export async function simplifyRoles(
   script: Script,

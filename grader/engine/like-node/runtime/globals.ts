@@ -1,9 +1,9 @@
-/** The global object of one life. The bundler writes `$node.process` in the place of `process`. */
+/** Builds a node's `--like-node` globals. The bundler turns `process` into `$node.process`. */
 import { findEnv, refuse } from './life.ts';
 import { PACKAGED_GLOBALS, type OwnGlobal } from './names.ts';
 import * as timers from './timers.ts';
 
-/** The frozen global object, and the console of this life. The banner of the bundle has them. */
+/** The bundle's banner defines these: the frozen global object, the console, and our globals. */
 declare const $ambient: typeof globalThis;
 declare const $console: Console;
 declare const $node: Record<string, unknown>;
@@ -16,7 +16,7 @@ const readValues = (object: object): Record<string, unknown> =>
 
 const math = { ...readValues($ambient.Math), random: () => findEnv().random() } as Math;
 
-/** Packages add to built-in classes, which are frozen. A copy makes the same objects. */
+/** Returns a writable stand-in for a frozen built-in class, because packages patch such classes. */
 function copyClass(Real: object, more: object = {}, readDefault?: () => number): object {
   const Class = Real as (...args: unknown[]) => unknown;
   const { construct } = $ambient.Reflect;
@@ -29,7 +29,7 @@ function copyClass(Real: object, more: object = {}, readDefault?: () => number):
   return Object.defineProperty(Object.assign(Copy, statics, more), 'name', { value: name });
 }
 
-/** The date at which each life begins: 1 January 2025. */
+/** The wall-clock time whenever a node starts: January 1, 2025. */
 const EPOCH = 1_735_689_600_000;
 const readDate = (): number => EPOCH + math.floor(findEnv().now());
 const ownDate = copyClass(
@@ -44,7 +44,7 @@ function timeout(ms: number): AbortSignal {
   return controller.signal;
 }
 
-/** Old packages find their global object with `Function('return this')()`. */
+/** Supports only `Function('return this')()`, which old packages use to get the global object. */
 function ownFunction(text: unknown): unknown {
   return /^return this;?$/.test(String(text)) ? () => $node : refuse('new Function(text)')();
 }
@@ -109,7 +109,7 @@ const console = {
   trace: $console.log,
 };
 
-/** Nothing is collected in the middle of a run, which these two allow. */
+/** Never collecting anything is a valid, deterministic implementation of these two classes. */
 class WeakRef {
   readonly deref: () => unknown;
 

@@ -14,7 +14,7 @@ const HASHES = new Map(Object.entries({ md5, sha1, sha256, sha512 }));
 const toBytes = (data: Data, encoding?: BufferEncoding): Uint8Array =>
   typeof data === 'string' ? Buffer.from(data, encoding) : data;
 
-/** Node's `createHash`, or with a key its `createHmac`. */
+/** Implements Node's `createHash`, or `createHmac` if `key` is given. */
 export function createHash(name: string, key?: Data): Hash {
   const kind = HASHES.get(name.toLowerCase().replace('-', '')) ?? refuse(`the hash ${name}`)();
   const state = key === undefined ? kind.create() : hmac.create(kind, toBytes(key));

@@ -1,4 +1,4 @@
-/** The files of this folder become part of a program, so each life evaluates them afresh. */
+/** Holds the node's `Env`. This folder is bundled into the program, so a restart resets it. */
 import type { Env } from '#harness';
 
 type AnyEnv = Env<Record<string, (args: unknown) => unknown>, Record<string, unknown>>;
@@ -10,7 +10,7 @@ export function findEnv(): AnyEnv {
   throw new TypeError('In this lab, timers, the clock and random numbers begin after the imports.');
 }
 
-/** What cannot be simulated. It also prints that, because a library may swallow the error. */
+/** Returns a stub that throws. The stub also logs the error, because a library may swallow it. */
 export const refuse = (name: string) =>
   function refused(): never {
     const text = `${name} cannot be simulated. See docs/bring-your-own.md#differences-from-node.`;
@@ -18,13 +18,13 @@ export const refuse = (name: string) =>
     throw new TypeError(text);
   };
 
-/** Classes and `undefined` go, and what arrives can be changed. */
+/** A JSON round trip: drops prototypes and `undefined`, and returns a mutable copy. */
 const copy = <T>(value: T): T => {
   const text = JSON.stringify(value);
   return (text === undefined ? undefined : JSON.parse(text)) as T;
 };
 
-/** @returns an Env that copies messages and cells as JSON would */
+/** Call when a node starts. Returns an Env that copies messages and saved values through JSON. */
 export function beginLife(env: AnyEnv): AnyEnv {
   const { net, rpc, disk } = (current = env);
   const copyCells = (cells: object) =>

@@ -1,4 +1,4 @@
-/** What a node has of Node's modules, beyond the packages that take their place. */
+/** The parts of Node's built-in modules that `--like-node` implements without an npm package. */
 import type { EventEmitter } from 'node:events';
 import { findEnv, refuse } from './life.ts';
 import type { createHash } from './hashes.ts';
@@ -71,7 +71,7 @@ const addSignal =
 
 const createChannel = (): object => ({ hasSubscribers: false, publish: () => {} });
 
-/** Here too, `crypto`, `process` and the like are those of globals.ts. */
+/** Extra exports by module name. Globals such as `crypto` refer to the shims in globals.ts. */
 const OWN: Readonly<Record<string, (base: Module) => object>> = {
   buffer: () => ({ constants: { MAX_LENGTH: 2 ** 31 - 1, MAX_STRING_LENGTH: 2 ** 29 - 24 } }),
   console: () => console,
@@ -103,7 +103,7 @@ const OWN: Readonly<Record<string, (base: Module) => object>> = {
   worker_threads: () => ({ isMainThread: true }),
 };
 
-/** @param functions those of the real module: each that is missing says so when it is called */
+/** Builds a module's shim. Any of the real module's `functions` that it lacks throws if called. */
 export function completeModule(name: string, functions: readonly string[], base: Module): Module {
   const module: Module = Object.assign(base, OWN[name]?.(base));
   for (const one of functions) {

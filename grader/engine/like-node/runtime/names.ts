@@ -1,4 +1,4 @@
-/** The globals that the bundler looks up in the global object of a life. */
+/** The globals that `--like-node` replaces with the shims in globals.ts. */
 export const OWN_GLOBALS = [
   ...(['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'performance'] as const),
   ...(['clearTimeout', 'clearInterval', 'clearImmediate', 'Date', 'Math', 'crypto'] as const),
@@ -9,6 +9,6 @@ export const OWN_GLOBALS = [
 ];
 export type OwnGlobal = (typeof OWN_GLOBALS)[number];
 
-/** These come from packages, which take a while to load. */
+/** The globals that come from npm packages. They're slow to load, so they load on first use. */
 export const PACKAGED_GLOBALS: readonly string[] =
   'Buffer TextEncoder TextDecoder Event CustomEvent EventTarget atob btoa'.split(' ');

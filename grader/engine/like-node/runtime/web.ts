@@ -1,4 +1,4 @@
-/** Each export is a global of the program. */
+/** `Buffer` and web APIs for `--like-node`. Each export becomes a global. */
 import { Buffer } from 'node:buffer';
 // @ts-expect-error -- it is installed on demand
 import * as shim from 'event-target-shim';
@@ -23,7 +23,7 @@ export class TextEncoder {
     const target = Buffer.from(buffer, byteOffset, length);
     const bytes = this.encode(text);
     let written = Math.min(bytes.length, length);
-    // A character is written whole, or not at all.
+    // Don't split a multibyte character.
     while (((bytes[written] ?? 0) & 0xc0) === 0x80) written--;
     target.set(bytes.subarray(0, written));
     return { read: target.toString('utf8', 0, written).length, written };
@@ -34,7 +34,7 @@ export class TextEncoder {
 const INCOMPLETE = /([\xc2-\xf4]|[\xe0-\xf4][\x80-\xbf]|[\xf0-\xf4][\x80-\xbf]{2})$/;
 type DecoderOptions = { fatal?: boolean; ignoreBOM?: boolean } | undefined;
 
-/** Decodes UTF-8. Another encoding throws, but only on input that it would decode differently. */
+/** Decodes UTF-8. With any other encoding, throws on input that might decode differently. */
 export class TextDecoder {
   readonly #label: string;
   readonly #options: DecoderOptions;
