@@ -23,9 +23,9 @@ class AssertionError extends Error {
   }
 }
 
-function throwFailure(message: Message, otherwise: string, facts: Facts): never {
+function throwFailure(message: Message, fallback: string, facts: Facts): never {
   if (message instanceof Error) throw message;
-  const error = new AssertionError({ message: message ?? otherwise, ...facts });
+  const error = new AssertionError({ message: message ?? fallback, ...facts });
   throw Object.assign(error, { generatedMessage: message === undefined });
 }
 
@@ -41,8 +41,8 @@ const createComparison =
   (operator: string, holds: (a: unknown, b: unknown) => boolean, verb: string) =>
   (actual: unknown, expected: unknown, message?: Message): void => {
     if (holds(actual, expected) !== /^(not|doesNot)/.test(operator)) return;
-    const otherwise = `expected ${show(actual)} ${verb} ${show(expected)}`;
-    throwFailure(message, otherwise, { actual, expected, operator });
+    const fallback = `expected ${show(actual)} ${verb} ${show(expected)}`;
+    throwFailure(message, fallback, { actual, expected, operator });
   };
 
 const matches = (text: unknown, pattern: unknown): boolean => {
@@ -52,7 +52,7 @@ const matches = (text: unknown, pattern: unknown): boolean => {
 };
 
 /** @param expected a class, a RegExp, a validation function, or an object of expected fields */
-function fitsError(error: unknown, expected: unknown): boolean {
+function matchesError(error: unknown, expected: unknown): boolean {
   if (expected === undefined) return true;
   if (expected instanceof RegExp) return expected.test(String(error));
   if (typeof expected === 'function') {
@@ -100,14 +100,14 @@ function expectError(operator: string, thrown: Thrown, expectation: Expectation)
   const [expected, message] = readExpectation(expectation);
   const facts = { actual: thrown[0], expected, operator };
   if (thrown.length === 0) throwFailure(message, 'expected an error, and there was none', facts);
-  if (!fitsError(thrown[0], expected))
+  if (!matchesError(thrown[0], expected))
     throwFailure(message, `expected ${show(thrown[0])} to fit ${show(expected)}`, facts);
 }
 
 function expectNoError(operator: string, thrown: Thrown, expectation: Expectation): void {
   if (thrown.length === 0) return;
   const [[actual], [expected, message]] = [thrown, readExpectation(expectation)];
-  if (!fitsError(actual, expected)) throw actual;
+  if (!matchesError(actual, expected)) throw actual;
   throwFailure(message, `expected no error, and got ${show(actual)}`, { actual, operator });
 }
 

@@ -25,7 +25,7 @@ function readContent(value: object): readonly unknown[] {
 class Comparison {
   readonly #isStrict: boolean;
   /** The pairs currently being compared, for detecting cycles. */
-  readonly #open: (readonly [object, object])[] = [];
+  readonly #inProgress: (readonly [object, object])[] = [];
 
   constructor(isStrict: boolean) {
     this.#isStrict = isStrict;
@@ -36,10 +36,10 @@ class Comparison {
     if (!isObject(a) && !isObject(b)) return !this.#isStrict && isLooselyEqual(a, b);
     if (!isObject(a) || !isObject(b) || readTag(a) !== readTag(b)) return false;
     if (this.#isStrict && Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false;
-    if (this.#open.some(([one, other]) => one === a && other === b)) return true;
-    this.#open.push([a, b]);
+    if (this.#inProgress.some(([one, other]) => one === a && other === b)) return true;
+    this.#inProgress.push([a, b]);
     const isSame = this.#hasSameContent(a, b) && this.#hasSameFields(a, b);
-    this.#open.pop();
+    this.#inProgress.pop();
     return isSame;
   }
 

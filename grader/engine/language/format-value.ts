@@ -4,7 +4,7 @@
 class ValueWriter {
   text = '';
   readonly #limit: number;
-  readonly #above: object[] = [];
+  readonly #ancestors: object[] = [];
 
   constructor(limit: number) {
     this.#limit = limit;
@@ -15,11 +15,11 @@ class ValueWriter {
     else if (typeof value === 'bigint') this.text += `${value}n`;
     else if (typeof value === 'function') this.text += `[function ${value.name}]`;
     else if (typeof value !== 'object' || value === null) this.text += String(value);
-    else if (this.#above.includes(value)) this.text += '[circular]';
+    else if (this.#ancestors.includes(value)) this.text += '[circular]';
     else {
-      this.#above.push(value);
+      this.#ancestors.push(value);
       this.#writeObject(value);
-      this.#above.pop();
+      this.#ancestors.pop();
     }
   }
 

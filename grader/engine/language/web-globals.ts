@@ -34,7 +34,7 @@ class AbortSignal {
   #onabort: Listener | null = null;
   readonly #listeners = new Set<Listener>();
   /** The dependent signals that `AbortSignal.any` created from this one. */
-  readonly #followers: AbortSignal[] = [];
+  readonly #dependents: AbortSignal[] = [];
   readonly #callOnabort = (event: AbortEvent): void => this.#call(this.#onabort, event);
 
   static {
@@ -56,7 +56,7 @@ class AbortSignal {
     const aborted = sources.find((source) => source.#isAborted);
     if (aborted) return AbortSignal.abort(aborted.#reason);
     const signal = new AbortSignal(KEY);
-    for (const source of sources) source.#followers.push(signal);
+    for (const source of sources) source.#dependents.push(signal);
     return signal;
   }
 
@@ -107,7 +107,7 @@ class AbortSignal {
       signal.#isAborted = true;
       signal.#reason = reason;
       aborted.push(signal);
-      for (const follower of signal.#followers.splice(0)) signals.push(follower);
+      for (const dependent of signal.#dependents.splice(0)) signals.push(dependent);
     }
     for (const signal of aborted) signal.#dispatch();
   }

@@ -48,7 +48,7 @@ const writeMissing = (name: string): string =>
   `throw Object.assign(new Error(${JSON.stringify(`Cannot find module '${name}'`)}), ` +
   "{ code: 'MODULE_NOT_FOUND' });";
 
-const writeCompiled = (name: string): string =>
+const writeAddonStub = (name: string): string =>
   `module.exports = require('./life.ts').refuse(${JSON.stringify(`${name}, which is compiled,`)});`;
 
 const generate = (name: string, text: string): OnResolveResult => ({
@@ -58,20 +58,20 @@ const generate = (name: string, text: string): OnResolveResult => ({
 });
 
 /** Whether `file` belongs to a native addon, which would search the disk as soon as it's loaded. */
-function isCompiled(file: string): boolean {
+function isNativeAddon(file: string): boolean {
   const home = /^.*[\\/]node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
   return file.endsWith('.node') || (!!home && fs.existsSync(path.join(home, 'binding.gyp')));
 }
 
 async function findModule(
   hooks: PluginBuild,
-  asked: OnResolveArgs,
+  request: OnResolveArgs,
 ): Promise<OnResolveResult | null> {
-  const { path: wanted, kind, resolveDir, importer } = asked;
+  const { path: wanted, kind, resolveDir, importer } = request;
   // Fast path for plain relative imports, because each `resolve` call is slow.
   if (/^\.(?!.*\.node$)/.test(wanted) && findFile(path.resolve(resolveDir, wanted))) return null;
   const found = await hooks.resolve(wanted, { kind, resolveDir, importer, pluginData: INNER });
-  if (isCompiled(found.path)) return generate(wanted, writeCompiled(wanted));
+  if (isNativeAddon(found.path)) return generate(wanted, writeAddonStub(wanted));
   const isMissing = found.errors.length > 0 && kind !== 'import-statement';
   return isMissing ? generate(wanted, writeMissing(wanted)) : null;
 }
@@ -80,8 +80,8 @@ async function findModule(
 export const resolveLikeNode = (entry: string, lower: LowerPrograms, packages: string): Plugin => ({
   name: 'like-node',
   setup(hooks) {
-    hooks.onResolve({ filter: /.*/ }, (asked) => {
-      const { path: wanted, kind, importer, pluginData } = asked;
+    hooks.onResolve({ filter: /.*/ }, (request) => {
+      const { path: wanted, kind, importer, pluginData } = request;
       const below = wanted.startsWith('#') ? lower[wanted.slice(1)]?.entry : undefined;
       if (pluginData === INNER) return undefined;
       if (wanted === entry || below) return { path: realPath(below ?? entry) };
@@ -91,7 +91,7 @@ export const resolveLikeNode = (entry: string, lower: LowerPrograms, packages: s
       if (isBuiltin(wanted)) return generate(`node:${short}`, writeModule(short, packages));
       if (wanted === 'event-target-shim' && importer.startsWith(RUNTIME))
         return hooks.resolve(wanted, { kind, resolveDir: packages, pluginData: INNER });
-      return findModule(hooks, asked);
+      return findModule(hooks, request);
     });
     hooks.onLoad({ filter: /.*/, namespace: 'like-node' }, ({ pluginData }) => ({
       contents: pluginData as string,

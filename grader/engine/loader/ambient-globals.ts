@@ -7,7 +7,7 @@ import { WEB_GLOBALS } from '../language/web-globals.ts';
 
 const CLOCK = 'use env.now(), this node’s own clock';
 const TIMER = 'use `await env.sleep(ms)`, which passes virtual time and dies with the node';
-const DICE = 'use env.random(), which the seed of the run decides';
+const RANDOM = 'use env.random(), which the seed of the run decides';
 const NET = 'use env.net, or env.rpc where a lab has it';
 const HOST = 'a node has no host; what it may know is in Env';
 const DATA = 'use strings and numbers: messages are plain data';
@@ -28,7 +28,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   BroadcastChannel: NET,
   process: HOST,
   performance: CLOCK,
-  crypto: DICE,
+  crypto: RANDOM,
   Buffer: DATA,
   TextEncoder: DATA,
   TextDecoder: DATA,
@@ -39,14 +39,14 @@ const ADVICE: Readonly<Record<string, string>> = {
 
 export const GLOBALS_OF_NODE: readonly string[] = /* @__PURE__ */ Object.keys(ADVICE);
 
-const STRONG = 'use a Map, and delete what you no longer need';
+const NO_WEAK_REFS = 'use a Map, and delete what you no longer need';
 const ONE_THREAD = 'a node has one thread, so plain variables are enough';
 
 /** Language features that depend on the machine or could bypass the sandbox. */
 const LEFT_OUT: Readonly<Record<string, string>> = {
   Proxy: 'write a class, or a function, that does the same',
-  WeakRef: STRONG,
-  FinalizationRegistry: STRONG,
+  WeakRef: NO_WEAK_REFS,
+  FinalizationRegistry: NO_WEAK_REFS,
   SharedArrayBuffer: ONE_THREAD,
   Atomics: ONE_THREAD,
   Intl: 'compare texts with <, and format numbers with toFixed',
@@ -54,12 +54,12 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
 };
 
 /** Whether the code seems to feature-test for `name`. If so, a stub would defeat its fallback. */
-const asksFor = (code: string, name: string): boolean =>
+const testsForFeature = (code: string, name: string): boolean =>
   new RegExp(`(typeof |globalThis\\.|["'\`])${name}\\b`).test(code);
 
 /** Function stubs throw when they're called. All other stubs throw as soon as they're read. */
-const isFunction = (name: string): boolean => !THINGS.includes(name);
-const THINGS = [
+const isFunction = (name: string): boolean => !OBJECT_GLOBALS.includes(name);
+const OBJECT_GLOBALS = [
   'process',
   'performance',
   'crypto',
@@ -81,7 +81,7 @@ function createMathWithoutRandom(): object {
   const fields = Object.getOwnPropertyDescriptors(Math);
   return Object.create(Object.prototype, {
     ...fields,
-    random: { value: createStub('Math.random', DICE), enumerable: false },
+    random: { value: createStub('Math.random', RANDOM), enumerable: false },
   }) as object;
 }
 
@@ -107,7 +107,7 @@ export function createAmbientGlobals(code?: string): PropertyDescriptorMap {
     Date: { value: createDateWithoutClock() },
     ...Object.getOwnPropertyDescriptors(WEB_GLOBALS),
   };
-  const leftOut = Object.entries(LEFT_OUT).filter(([name]) => code && !asksFor(code, name));
+  const leftOut = Object.entries(LEFT_OUT).filter(([name]) => code && !testsForFeature(code, name));
   for (const [name, advice] of [...Object.entries(ADVICE), ...leftOut]) {
     globals[name] = isFunction(name)
       ? { value: createStub(name, advice) }

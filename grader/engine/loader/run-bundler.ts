@@ -23,9 +23,9 @@ export class BundlerOverwhelmed extends Error {}
 type Built = BuildResult<{ write: false; metafile: true }>;
 type Options = BuildOptions & { readonly write: false; readonly metafile: true };
 /** A crash or timeout of the bundler. `isSuspect` means that the input is the only known cause. */
-type Mishap = { readonly why: string; readonly isSuspect: boolean };
+type BundlerFailure = { readonly why: string; readonly isSuspect: boolean };
 
-const LATE: Mishap = { why: 'did not answer', isSuspect: true };
+const TIMED_OUT: BundlerFailure = { why: 'did not answer', isSuspect: true };
 
 /** esbuild's child process, if this module started it. */
 let bundler: ChildProcess | undefined;
@@ -59,24 +59,24 @@ async function hasCrashed(child: ChildProcess | undefined): Promise<boolean> {
 }
 
 /** Classifies a bundler failure. Rethrows ordinary build errors. */
-async function describeMishap(error: Partial<BuildFailure>): Promise<Mishap> {
-  const ofMachine = [error, ...(error.errors ?? []).map(({ detail }): unknown => detail)]
+async function classifyFailure(error: Partial<BuildFailure>): Promise<BundlerFailure> {
+  const systemError = [error, ...(error.errors ?? []).map(({ detail }): unknown => detail)]
     .map((one) => (one as NodeJS.ErrnoException | undefined)?.code ?? '')
     .find((code) => MACHINE_ERRORS.test(code));
-  if (ofMachine) return { why: `failed with ${ofMachine}`, isSuspect: false };
+  if (systemError) return { why: `failed with ${systemError}`, isSuspect: false };
   const isGone = /^(error: )?The service (was stopped|is no longer running)/;
   const texts = error.errors?.map(({ text }) => text) ?? [error.message ?? ''];
   if (!texts.some((text) => isGone.test(text))) throw error;
   return { why: 'was ended', isSuspect: await hasCrashed(bundler) };
 }
 
-async function tryBuild(options: () => Options, ms: number): Promise<Built | Mishap> {
+async function tryBuild(options: () => Options, ms: number): Promise<Built | BundlerFailure> {
   let timer: AwakeTimer | undefined;
-  const late = new Promise<Mishap>((resolve) => {
+  const late = new Promise<BundlerFailure>((resolve) => {
     // Keep the event loop alive: the pipe that tells esbuild its process died doesn't do so.
-    timer = startAwakeTimer(ms, () => resolve(LATE), true);
+    timer = startAwakeTimer(ms, () => resolve(TIMED_OUT), true);
   });
-  const building = (async () => startBuild(options()))().catch(describeMishap);
+  const building = (async () => startBuild(options()))().catch(classifyFailure);
   const outcome = await Promise.race([building, late]).finally(() => timer?.cancel());
   if ('why' in outcome) {
     // A suspended process wouldn't react to the signal that `stop` sends.
@@ -90,17 +90,17 @@ async function tryBuild(options: () => Options, ms: number): Promise<Built | Mis
 const buildNothing = (): Options => ({ stdin: { contents: '' }, write: false, metafile: true });
 
 /** Whether a fresh bundler can complete an empty build, which shows that the machine is fine. */
-async function isMachineWell({ why }: Mishap): Promise<boolean> {
-  const ms = why === LATE.why ? MAX_CONTROL_MS : MAX_BUNDLE_MS;
+async function isMachineHealthy({ why }: BundlerFailure): Promise<boolean> {
+  const ms = why === TIMED_OUT.why ? MAX_CONTROL_MS : MAX_BUNDLE_MS;
   return !('why' in (await tryBuild(buildNothing, ms)));
 }
 
-async function buildUntilSure(options: () => Options): Promise<Built> {
+async function buildWithRetries(options: () => Options): Promise<Built> {
   for (let tries = 1; ; tries++) {
     const outcome = await tryBuild(options, MAX_BUNDLE_MS);
     if (!('why' in outcome)) return outcome;
     // Don't blame the input on the first try: an earlier build may have damaged the bundler.
-    if (tries > 1 && outcome.isSuspect && (await isMachineWell(outcome)))
+    if (tries > 1 && outcome.isSuspect && (await isMachineHealthy(outcome)))
       throw new BundlerOverwhelmed('the bundler cannot read it');
     if (tries === MAX_TRIES)
       throw new GraderFault(
@@ -119,7 +119,7 @@ let lastBuild: Promise<unknown> = Promise.resolve();
  * @throws esbuild's build error, BundlerOverwhelmed, or GraderFault
  */
 export function runBundler(options: () => Options): Promise<Built> {
-  const building = lastBuild.then(() => buildUntilSure(options));
+  const building = lastBuild.then(() => buildWithRetries(options));
   lastBuild = building.catch(() => {});
   return building;
 }

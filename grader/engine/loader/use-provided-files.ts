@@ -18,7 +18,7 @@ const readProvidedTexts = ({ givenFolder, given }: ProgramFolder): [string, stri
  * Resolves an import path. `../../labs/lab1-rpc/types.ts` refers to a given file of Lab 1, and must
  * still do so when the lab's folder is submitted in a different location under a different name.
  */
-function findMeantPath(wanted: string, from: string, programs: readonly ProgramFolder[]): string {
+function resolveImport(wanted: string, from: string, programs: readonly ProgramFolder[]): string {
   const meant = path.resolve(from, wanted);
   const { own, given, givenFolder } = findOwner(from, programs) ?? {};
   if (!given || own === undefined || own !== givenFolder) return meant;
@@ -39,7 +39,7 @@ export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: s
     name: 'course-files',
     setup(hooks) {
       hooks.onResolve({ filter: /^\./ }, ({ path: wanted, kind, resolveDir }) => {
-        const meant = findMeantPath(wanted, resolveDir, programs);
+        const meant = resolveImport(wanted, resolveDir, programs);
         const file = findSuppliedFile(meant, (one) => texts.has(one));
         // Given files don't have to be submitted, so the file may not exist.
         return kind === 'import-statement' && file !== undefined ? { path: file } : undefined;
@@ -47,11 +47,11 @@ export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: s
       hooks.onLoad({ filter: /.*/ }, ({ path: file }) => {
         const contents = texts.get(file);
         if (contents === undefined) return undefined;
-        const brought = fs.existsSync(file) ? readPlainFile(file).text : contents;
+        const theirs = fs.existsSync(file) ? readPlainFile(file).text : contents;
         const lab = programs.find(({ givenFolder }) => givenFolder === path.dirname(file))?.given;
         const isUntouched =
-          (brought !== undefined && normalizeLineEnds(brought) === normalizeLineEnds(contents)) ||
-          isOriginalText(`labs/${lab?.folder}/${path.basename(file)}`, brought);
+          (theirs !== undefined && normalizeLineEnds(theirs) === normalizeLineEnds(contents)) ||
+          isOriginalText(`labs/${lab?.folder}/${path.basename(file)}`, theirs);
         if (!isUntouched) replaced.push(displayName(file));
         return { contents: freezeExports(contents, path.basename(file)), loader: 'ts' };
       });

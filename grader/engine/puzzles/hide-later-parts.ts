@@ -96,7 +96,7 @@ function findShownMethods(file: string, text: string, { parts, methods }: ShownP
 }
 
 /** Generates a module whose class has only the visible methods and inherits the rest. */
-async function writePartly(
+async function writePartialClass(
   file: string,
   { files, original }: Puzzle,
   program: ShownProgram,
@@ -115,7 +115,7 @@ export class ${name} extends Rest {\n${methods.join('\n\n')}\n}`;
   // Also include what the original code uses, because the student's fix may need it.
   const needed = addNeeded(declarations, body + original).filter((one) => !exported.includes(one));
   const code = [...needed.map((one) => one.text), body].join('\n\n');
-  const rest = placeOfRest(file);
+  const rest = toRestPath(file);
   const isImported = [...files.values()].some((other) => other.includes(` from './${file}'`));
   const imports = [
     writeImports(text, code + original),
@@ -130,16 +130,16 @@ async function writeVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promise<S
   const visible = new Map<string, string>();
   for (const [file, text] of puzzle.files) {
     const visibility = shown.visibilityOf(file);
-    const part = visibility === 'partly' ? await writePartly(file, puzzle, shown) : undefined;
+    const part = visibility === 'partly' ? await writePartialClass(file, puzzle, shown) : undefined;
     if (visibility === 'whole') visible.set(file, text);
     else if (part !== undefined) visible.set(file, part);
     else if (shown.wanted.some(([of]) => of === file))
-      visible.set(file, `export * from '${placeOfRest(file)}';\n`);
+      visible.set(file, `export * from '${toRestPath(file)}';\n`);
   }
   return visible;
 }
 
-const placeOfRest = (file: string): string => `./rest/${toScriptName(file)}`;
+const toRestPath = (file: string): string => `./rest/${toScriptName(file)}`;
 export const toScriptName = (file: string): string => file.replace(/\.ts$/, '.js');
 
 /** Rewrites a module's imports to account for `rest`. @param isRest the module is in `rest` */
@@ -152,7 +152,7 @@ const redirectImports = (
   text.replaceAll(/ from '\.\/([\w-]+\.ts)'/g, (_, file: string) => {
     const isHidden = files.has(file) && !visible.has(file);
     if (isRest) return ` from '${isHidden ? `./${toScriptName(file)}` : `../${file}`}'`;
-    return ` from '${isHidden ? placeOfRest(file) : `./${file}`}'`;
+    return ` from '${isHidden ? toRestPath(file) : `./${file}`}'`;
   });
 
 /** Hides the later parts of a puzzle. Returns undefined if that would hide the bug too. */

@@ -12,7 +12,7 @@ import { listPuzzleNames } from './puzzles.ts';
 const TEXT = String.raw`(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|\`(?:[^\`\\]|\\.)*\`)`;
 
 /** Returns the string literals in a field's value: one string, a concatenation, or an array. */
-function readTexts(source: string, field: string): string[] {
+function readStrings(source: string, field: string): string[] {
   const found = new RegExp(String.raw`[{,]\s*${field}:\s*\[?((?:[\s,+]*${TEXT})+)`).exec(source);
   const texts = found?.[1]?.match(new RegExp(TEXT, 'g')) ?? [];
   return texts.map((text) => text.slice(1, -1).replaceAll(/\\(.)/g, '$1'));
@@ -25,9 +25,9 @@ function readTexts(source: string, field: string): string[] {
 export function parseDeclaration(source: string): Omit<MutantDeclaration, 'bug'> | undefined {
   const code = source.replaceAll(/^\s*\/\/.*$/gm, '');
   const declared = code.slice(Math.max(0, code.search(/[{,]\s*mistake:/)));
-  const mistake = readTexts(declared, 'mistake').join('');
-  const [first, ...others] = readTexts(declared, 'killers');
-  const [rule] = readTexts(declared, 'rule');
+  const mistake = readStrings(declared, 'mistake').join('');
+  const [first, ...others] = readStrings(declared, 'killers');
+  const [rule] = readStrings(declared, 'rule');
   return mistake && first && rule ? { mistake, killers: [first, ...others], rule } : undefined;
 }
 

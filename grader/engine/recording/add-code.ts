@@ -36,11 +36,11 @@ export async function addCode(
     return recordCode(runner, program, { script, rules, options }, run, extent);
   };
   const ownLabs = program.ownLabs.map(({ id }) => id);
-  const told = { scenario: row.id, seed: trace.seed, ownLabs };
+  const rerun = { scenario: row.id, seed: trace.seed, ownLabs };
   const isTraceShown = extent === 'tail' || !story;
   const [ofStory, ofTrace] = await Promise.all([
     recordStory(),
-    isTraceShown ? recordCode(runner, program, told, trace.run, extent) : undefined,
+    isTraceShown ? recordCode(runner, program, rerun, trace.run, extent) : undefined,
   ]);
   const placed = addProofPlaces(row, story ? ofStory : ofTrace);
   if (extent === 'proof' || !placed.failure) return placed;

@@ -74,13 +74,13 @@ export const findPlaceOfRow = (places: readonly ProofPlace[], row: Proof): Proof
 function findNovelTurns(
   candidates: readonly Turn[],
   shown: readonly Turn[],
-  nameRun: (site: number) => number | undefined,
+  toKey: (site: number) => number | undefined,
 ): Turn[] {
-  const listRun = ({ visits }: Turn) => visits.map(({ site }) => nameRun(site));
-  const seen = new Set(shown.flatMap(listRun));
+  const listKeys = ({ visits }: Turn) => visits.map(({ site }) => toKey(site));
+  const seen = new Set(shown.flatMap(listKeys));
   return candidates.toReversed().filter((turn) => {
     const { size } = seen;
-    for (const one of listRun(turn)) seen.add(one);
+    for (const one of listKeys(turn)) seen.add(one);
     return seen.size > size;
   });
 }

@@ -56,14 +56,14 @@ function isCopy(action: Extract<ScriptAction, { do: 'forge' }>, { events }: Shru
 /** Whether a datagram was held and released at the same instant, which the timeline omits. */
 function isReleasedAtOnce(name: string, { steps }: Script, { events }: ShrunkEvents): boolean {
   const step = steps.find(({ action }) => action.do === 'release' && action.datagram === name);
-  const onItsWay = events.flatMap((event) =>
+  const linkEvents = events.flatMap((event) =>
     (event.type === 'hold' || event.type === 'release') &&
     name.startsWith(`${event.from}>${event.to} `) &&
     event.at === step?.at
       ? event
       : [],
   );
-  return new Set(onItsWay.map(({ id }) => id)).size < onItsWay.length;
+  return new Set(linkEvents.map(({ id }) => id)).size < linkEvents.length;
 }
 
 /** Classifies a datagram fault by its visible effect. Holding a copy looks like a duplicate. */
@@ -100,10 +100,10 @@ export function describePiece(
     case 'forged': {
       const { action, at = 0 } = steps[piece.step] ?? {};
       if (action?.do !== 'forge') return '';
-      const said = `"${shrunkEvents.describe(action.message)}" from ${action.from} to ${action.to}`;
+      const sent = `"${shrunkEvents.describe(action.message)}" from ${action.from} to ${action.to}`;
       return isCopy(action, shrunkEvents)
-        ? `a duplicate of ${said}, at ${formatMs(at)}`
-        : `${said}, which the scenario sends at ${formatMs(at)}`;
+        ? `a duplicate of ${sent}, at ${formatMs(at)}`
+        : `${sent}, which the scenario sends at ${formatMs(at)}`;
     }
     case 'network':
       return "the scenario's network settings";

@@ -24,11 +24,11 @@ function removeEventTies(script: Script, ties: readonly EventTie[]): Script {
     const mine = ties.filter((tie) => tie.step === i);
     if (mine.length === 0) return step;
     const { action } = step;
-    const timely = ({ at, when, ...fault }: Fault): Fault => {
+    const retime = ({ at, when, ...fault }: Fault): Fault => {
       const tie = mine.find((one) => one.kind === 'fault' && one.id === fault.id);
       return (tie?.kind === 'fault' ? { ...fault, at: tie.at } : { ...fault, at, when }) as Fault;
     };
-    const freed = action.do === 'plan' ? { ...action, plan: action.plan.map(timely) } : action;
+    const freed = action.do === 'plan' ? { ...action, plan: action.plan.map(retime) } : action;
     if (!mine.some(({ kind }) => kind === 'step')) return { ...step, action: freed };
     // Run the step after everything else in the same microsecond.
     return { at: step.at, after: Number.MAX_SAFE_INTEGER, action: freed };

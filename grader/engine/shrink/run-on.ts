@@ -9,7 +9,7 @@ import { faultPieces, limitEvents, removePieces } from './script-pieces.ts';
 import type { ShrinkTrials } from './shrink-trials.ts';
 
 /** A run is extended by its own length, but at least by this, which exceeds any rule's deadline. */
-const MIN_RUN_ON: Millis = 30_000;
+const MIN_EXTENSION: Millis = 30_000;
 /** A run that needs more events than this is inconclusive. */
 const MAX_RUN_EVENTS = 30_000;
 /** If shrinking stopped early, faults are tested only in short runs with at most this many. */
@@ -25,7 +25,7 @@ export type TestedScript = {
 
 function extendScript(script: Script): Script {
   const { until = 0 } = script;
-  return { ...limitEvents(script, MAX_RUN_EVENTS), until: until + Math.max(until, MIN_RUN_ON) };
+  return { ...limitEvents(script, MAX_RUN_EVENTS), until: until + Math.max(until, MIN_EXTENSION) };
 }
 
 const isConclusive = ({ verdict, violation }: RunOutcome): boolean =>

@@ -47,10 +47,10 @@ export function splitIntoPieces({ steps, fates, network }: Script): ScriptPieces
     if (action.do === 'begin') return [{ kind: 'fault', fault: action.fault, step, nth: 0 }];
     return action.do === 'forge' ? [{ kind: 'forged', step }] : [];
   });
-  const dialled =
+  const hasCustomNetwork =
     network !== reliableLink && JSON.stringify(network) !== JSON.stringify(reliableLink);
   return {
-    faults: dialled ? [...faults, { kind: 'network' }] : faults,
+    faults: hasCustomNetwork ? [...faults, { kind: 'network' }] : faults,
     operations: steps.flatMap(({ action }, step): ScriptPiece[] =>
       action.do === 'invoke' ? [{ kind: 'operation', step }] : [],
     ),
@@ -83,8 +83,8 @@ function pieceKey(piece: ScriptPiece): string {
   }
 }
 
-function fateWithout(fate: Fate, goes: (kind: keyof Fate) => boolean): Fate {
-  const left = Object.entries(fate).filter(([key]) => !goes(key as keyof Fate));
+function fateWithout(fate: Fate, isRemoved: (kind: keyof Fate) => boolean): Fate {
+  const left = Object.entries(fate).filter(([key]) => !isRemoved(key as keyof Fate));
   return Object.fromEntries(left) as Fate;
 }
 
@@ -99,13 +99,15 @@ export function removePieces(script: Script, pieces: readonly ScriptPiece[]): Sc
     }
     return has('step', i, 0) ? [] : [step];
   });
-  const quiet = has('latencies');
+  const noLatency = has('latencies');
   const touched = new Set(pieces.map((piece) => ('datagram' in piece ? piece.datagram : '')));
-  const goes = (name: DatagramName) => (kind: keyof Fate) =>
-    kind === 'latency' ? quiet : has(kind, name);
+  const isRemoved = (name: DatagramName) => (kind: keyof Fate) =>
+    kind === 'latency' ? noLatency : has(kind, name);
   const fates = script.fates.map((one) => {
     const [name, fate] = one;
-    return quiet || touched.has(name) ? ([name, fateWithout(fate, goes(name))] as const) : one;
+    return noLatency || touched.has(name)
+      ? ([name, fateWithout(fate, isRemoved(name))] as const)
+      : one;
   });
   return { ...script, ...(has('network') && { network: reliableLink }), steps, fates };
 }
