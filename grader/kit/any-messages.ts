@@ -1,14 +1,14 @@
-/** Words for the messages of a lab in which the protocol is the student's. */
+/** Formats messages for labs in which students design their own protocol. */
 import { isFields, shorten, type Plain } from '#harness';
 
-/** A version vector of a small cluster has up to five numbers, and a reader needs each of them. */
+/** Detects a small version vector (up to five numbers), which is printed in full. */
 const isVector = (value: Plain): value is readonly number[] =>
   Array.isArray(value) && value.length <= 5 && value.every((one) => typeof one === 'number');
 
-/** Like `shorten`, but with more of what explains a failure in such a lab. */
+/** Like `shorten`, but prints version vectors in full, and the first object of a list. */
 export function formatData(value: Plain, depth = 2): string {
   if (isVector(value)) return `[${value.join(', ')}]`;
-  // Most messages are lists of writes, and the first write says what the others look like.
+  // Most messages are lists of writes, so print the first write as an example.
   if (Array.isArray(value) && isFields(value[0]) && depth > 0) {
     const rest = value.length > 1 ? `, and ${value.length - 1} more` : '';
     return `[${formatData(value[0], 1)}${rest}]`;

@@ -1,6 +1,6 @@
 import { reliableLink, type Dice, type LinkDials } from '#harness';
 
-/** A network that loses, repeats, delays and reorders; how much of each is drawn. */
+/** Picks random settings for a network that drops, duplicates, delays and reorders messages. */
 export const drawBadNetwork = (dice: Dice): Partial<LinkDials> => ({
   loss: dice.between(0, 0.3),
   duplication: dice.between(0, 0.3),
@@ -8,7 +8,7 @@ export const drawBadNetwork = (dice: Dice): Partial<LinkDials> => ({
   reorder: { part: dice.between(0, 0.3), later: { kind: 'uniform', min: 200, max: 2200 } },
 });
 
-/** The slowest network that Lab 3 asks a program to serve: a round trip takes up to 100 ms. */
+/** The slowest network that Lab 3 must work on: a round trip takes up to 100 ms. */
 export const SLOW_NETWORK: LinkDials = {
   ...reliableLink,
   latency: { kind: 'uniform', min: 40, max: 49 },

@@ -1,32 +1,32 @@
-/** How fast a node's clock has run. */
 import type { Millis } from '#harness';
 
 const product = (rates: readonly number[]): number => rates.reduce((all, one) => all * one, 1);
 
+/** Tracks the rate of a node's clock over time, so that rules can allow for clock skew. */
 export class ClockHistory {
-  /** Factors that are in force, and how fast it ran until when. */
+  /** The rate multipliers of the active faults. */
   #rates: readonly number[] = [];
   readonly #pastRates: { readonly rate: number; readonly until: Millis }[] = [];
 
-  /** It runs faster or slower from now on, or no longer so. */
+  /** Records that a fault that multiplies the clock rate by `rate` has begun or ended. */
   recordRate(rate: number, phase: 'begin' | 'end', at: Millis): void {
     this.#pastRates.push({ rate: product(this.#rates), until: at });
     const i = this.#rates.indexOf(rate);
     this.#rates = phase === 'begin' ? [...this.#rates, rate] : this.#rates.toSpliced(i, 1);
   }
 
-  /** The slowest that it has run since then; 1 if it was never slow. */
+  /** The lowest clock rate since the given time, or 1 if the clock was never slow. */
   slowestSince(since: Millis): number {
     return Math.min(1, ...this.#ratesSince(since));
   }
 
-  /** The fastest; 1 if it was never fast. */
+  /** The highest clock rate since the given time, or 1 if the clock was never fast. */
   fastestSince(since: Millis): number {
     return Math.max(1, ...this.#ratesSince(since));
   }
 
   #ratesSince(since: Millis): readonly number[] {
-    // A sleep may have begun in the very moment in which a rate ended, just before it did.
+    // Include rates that ended exactly at `since`: a sleep may have begun in the same instant.
     const then = this.#pastRates.filter(({ until }) => until >= since).map(({ rate }) => rate);
     return [...then, product(this.#rates)];
   }

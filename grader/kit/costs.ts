@@ -1,6 +1,6 @@
-/** What a program spends in a scenario, such as messages or time. Less is always better. */
+/** Costs are metrics of a scenario, such as message count or latency. Lower is better. */
 
-/** What a known protocol spends in a part, and the faults that it does not claim to survive. */
+/** A well-known protocol's cost in one part, and the faults that it doesn't claim to survive. */
 export type KnownCost = {
   readonly protocol: string;
   readonly part: string;
@@ -8,28 +8,28 @@ export type KnownCost = {
   readonly value: number;
 };
 
-/** A cost as its scenario declares it. */
+/** A scenario's declaration of a cost. */
 export type Cost = {
-  /** 'messages per write'. */
+  /** For example, 'messages per write'. */
   readonly title: string;
-  /** 'ms', unless the title names the unit. */
+  /** For example, 'ms'. Omit it if the title includes the unit. */
   readonly unit?: string;
-  /** Only for the report: a rule must enforce it. */
+  /** Shown in the report only. To enforce the limit, write a rule. */
   readonly limit?: number;
-  /** What the solution spends in a grade with the usual seeds. */
+  /** The reference solution's value with the default seeds. */
   readonly reference?: number;
-  /** Reports compare the cost with these, in the place of the reference and the best so far. */
+  /** If set, reports compare against these instead of the reference and the best value so far. */
   readonly known?: readonly KnownCost[];
 };
 
-/** By the names under which the story measures them. */
+/** Cost declarations, keyed by the name passed to `story.measure`. */
 export type Costs = Readonly<Record<string, Cost>>;
 export type Measurements = Readonly<Record<string, number>>;
 
-/** A cost in a report, with the value of the worst seed. */
+/** A cost with its measured value, taken from the worst seed. */
 export type MeasuredCost = Cost & { readonly name: string; readonly value: number };
 
-/** The largest value that any of these runs has measured of each cost. */
+/** Merges the measurements of several runs, keeping the largest value of each cost. */
 export function keepWorst(...runs: readonly (Measurements | undefined)[]): Measurements {
   const worst = new Map<string, number>();
   for (const [name, value] of runs.flatMap((run) => Object.entries(run ?? {})))
@@ -37,14 +37,14 @@ export function keepWorst(...runs: readonly (Measurements | undefined)[]): Measu
   return Object.fromEntries(worst);
 }
 
-/** Rounds up, so that a value above its limit never looks as if it kept the limit. */
+/** Rounds up, so that a value over its limit never appears to be within the limit. */
 export function roundCost(value: number): number {
   const scale = value < 100 ? 10 : 1;
-  // A difference of two times may be a trace above the whole number that it stands for.
+  // Remove floating-point error first, or 3.0000000001 would be rounded up to 3.1.
   return Math.ceil(Number((value * scale).toFixed(6))) / scale;
 }
 
-/** The declared costs that were measured, in the order of their declaration. */
+/** Lists the declared costs that were measured, in declaration order. */
 export const listCosts = (costs: Costs = {}, measured: Measurements = {}): MeasuredCost[] =>
   Object.entries(costs).flatMap(([name, cost]) => {
     const value = Object.hasOwn(measured, name) ? measured[name] : undefined;
@@ -53,19 +53,17 @@ export const listCosts = (costs: Costs = {}, measured: Measurements = {}): Measu
 
 export const isOverLimit = ({ value, limit = Infinity }: MeasuredCost): boolean => value > limit;
 
-/** "median delay (ms)". */
 export const formatCostTitle = ({ title, unit }: Cost): string =>
   unit === undefined ? title : `${title} (${unit})`;
 
-/** "8.1" or "30,000". */
 export const formatCostValue = (value: number): string => value.toLocaleString('en-US');
 
-/** The costs that a student's program has had in a part. */
+/** The measured costs of a student's program in one part. */
 export type PartCosts = { readonly part: string; readonly costs: readonly MeasuredCost[] };
 
 export const hasKnownProtocols = ({ known }: Cost): boolean => known !== undefined;
 
-/** One table for all parts: a row for each program, the student's first in each part. */
+/** Builds a table that lists, for each part, the student's costs and then the known protocols'. */
 export function compareWithKnown(own: readonly PartCosts[]): {
   readonly headings: readonly string[];
   readonly rows: readonly { readonly cells: readonly string[]; readonly isOwn: boolean }[];

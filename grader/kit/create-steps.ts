@@ -1,4 +1,4 @@
-/** Apart from the manifest's schema: hosts read manifests, and would load zod at each start. */
+/** Numbers a part's steps. Separate from manifest.ts so that workers don't have to load zod. */
 import type { Step } from './manifest.ts';
 
 export const createSteps = (part: string, ...titles: string[]): Step[] =>

@@ -1,11 +1,11 @@
-/** Where two values differ, for sentences that must name the difference. */
+/** A structural diff of two values, for error messages. */
 import { isFields, type Plain } from '#harness';
 import { findOwn, toText, type Fields } from './values.ts';
 
-/** One place. A value is undefined if it has nothing there. */
+/** One difference. `expected` or `actual` is undefined if that value has nothing at the path. */
 export type Difference = {
   readonly keys: readonly (string | number)[];
-  /** `groups.g2[0]`; empty if the values differ as a whole. */
+  /** For example, `groups.g2[0]`. Empty if the values differ at the top level. */
   readonly path: string;
   readonly expected: Plain | undefined;
   readonly actual: Plain | undefined;
@@ -19,7 +19,7 @@ const formatPath = (keys: Difference['keys']): string =>
     .join('')
     .replace(/^\./, '');
 
-/** The innermost places in which two values differ, in the order of their fields. */
+/** Lists the innermost differences between two values, in field order. */
 export function listDifferences(
   expected: Plain | undefined,
   actual: Plain | undefined,
@@ -41,10 +41,10 @@ export function listDifferences(
 }
 
 const MAX_VALUE_LENGTH = 60;
-/** Of a long value, so many equal characters are shown before the first that differs. */
+/** How many characters of context to show before the first difference in a long value. */
 const LEAD_IN = 15;
 
-/** As code would write them, so that 1 and "1" differ; long ones from where they part. */
+/** Formats both values as JSON, so 1 and "1" differ. Long values are trimmed to the difference. */
 function formatBoth({ expected, actual }: Difference): string[] {
   const texts = [expected, actual].map((one) =>
     one === undefined ? 'missing' : JSON.stringify(one),
@@ -61,8 +61,8 @@ function formatBoth({ expected, actual }: Difference): string[] {
 }
 
 /**
- * The first difference as a clause: `groups.g2[0] is "s9" instead of "s2"`.
- * @param name what the values are called: it stands before the path
+ * Describes the first difference, such as `groups.g2[0] is "s9" instead of "s2"`.
+ * @param name the name of the value, used as a prefix of the path
  */
 export function describeDifference(
   name: string,
@@ -80,7 +80,7 @@ export function describeDifference(
   return `${place} is ${found} instead of ${wanted}${rest}`;
 }
 
-/** A space and a sentence, if `toText` has cut away the difference, or the quotes that make it. */
+/** Returns a sentence to append if `toText` prints both values identically, and '' otherwise. */
 export const explainIfAlike = (name: string, expected: Plain, actual: Plain): string =>
   toText(expected) === toText(actual)
     ? ` The difference: ${describeDifference(name, expected, actual)}.`

@@ -1,18 +1,18 @@
-/** Which events disturb a calm. A rule about progress blames no program for what follows one. */
+/** The kinds of event that interrupt a calm period, and so excuse a lack of progress. */
 import type { DropReason, TraceEvent } from '#harness';
 
 export type Disturbance =
   | 'crash'
   | 'pause'
-  /** Any other fault begins or ends. */
+  /** A fault other than a crash or pause begins or ends. */
   | 'fault'
-  /** The network itself loses a message. */
+  /** The network drops a message at random or because a queue is full. */
   | 'loss'
-  /** A message is lost to a partition or a crash, which has had its own event. */
+  /** A message is dropped because of an earlier partition or crash. */
   | 'cut'
-  /** A story blocks, holds or alters a message. */
+  /** The scenario blocks, holds or alters a message. */
   | 'meddling'
-  /** A node starts or goes on, or a held message does. */
+  /** A node starts or resumes, or a held message is released. */
   | 'recovery';
 
 const OF_DROP: Readonly<Record<DropReason, Disturbance | undefined>> = {
@@ -21,7 +21,7 @@ const OF_DROP: Readonly<Record<DropReason, Disturbance | undefined>> = {
   cut: 'cut',
   disconnected: 'cut',
   blocked: 'meddling',
-  // There was nobody to receive the message.
+  // These messages had no recipient, so losing them isn't a disturbance.
   'node-down': undefined,
   'no-such-node': undefined,
   'no-receiver': undefined,
@@ -48,7 +48,7 @@ export function findDisturbance(event: TraceEvent): Disturbance | undefined {
   }
 }
 
-/** @param tolerated what the lab's contract lets a program bear, or its rule checks by itself */
+/** @param tolerated disturbances that programs must tolerate, or that the rule handles itself */
 export function isDisturbance(event: TraceEvent, tolerated: readonly Disturbance[] = []): boolean {
   const disturbance = findDisturbance(event);
   return disturbance !== undefined && !tolerated.includes(disturbance);

@@ -1,23 +1,23 @@
-/** What every lab must know of a run before it blames a node: who could act, and since when. */
+/** Tracks which nodes could run, and since when, so that rules don't blame a node unfairly. */
 import type { DropReason, EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { ClockHistory } from './clock-history.ts';
 import { findDisturbance } from './disturbances.ts';
 
-/** A story has cut a link, or blocks messages on it. */
+/** Drop reasons that indicate a partitioned or blocked link. */
 const CUT_LOSSES: ReadonlySet<DropReason> = new Set(['cut', 'blocked']);
 
-/** A node's lives, and the time that it has had for itself. A lab adds what else it remembers. */
+/** Tracks one node's restarts, pauses and saves. Labs subclass it to track more state. */
 export class NodeFacts {
   readonly id: NodeId;
   readonly clock = new ClockHistory();
   isUp = false;
-  /** 0 while it has never lived. */
+  /** The node's incarnation number, or 0 if it has never started. */
   life = 0;
   startedAt: Millis = 0;
-  /** Since when it has been up, and not paused. */
+  /** When the node last started or resumed. */
   awakeSince: Millis = 0;
   #isPaused = false;
-  /** Saves that are not on the disk yet. */
+  /** The number of saves that aren't durable yet. */
   openSaves = 0;
   #blockedSince: Millis | undefined;
   #blockedBefore: Millis = 0;
@@ -30,12 +30,12 @@ export class NodeFacts {
     return this.isUp && !this.#isPaused;
   }
 
-  /** Whether its program must wait: for the end of a pause, or for the disk. */
+  /** Whether the node is paused or waiting for its disk. */
   get isBlocked(): boolean {
     return this.#isPaused || this.openSaves > 0;
   }
 
-  /** Its own time, which stands still while it is blocked: what two calls differ by, it had. */
+  /** A clock that stops while the node is blocked. Subtract two readings to get its run time. */
   awakeTime(now: Millis): Millis {
     return (this.#blockedSince ?? now) - this.#blockedBefore;
   }
@@ -78,12 +78,12 @@ export class NodeFacts {
   }
 }
 
-/** The nodes and the network of a run, as far as no lab has its own words for them. */
+/** Tracks the state of the nodes and the network that is common to all labs. */
 export class WorldFacts<N extends NodeFacts> {
   readonly nodes = new Map<NodeId, N>();
-  /** Since when nothing is done to the world. */
+  /** When the current calm period began, or undefined if there is none. */
   calmSince: Millis | undefined;
-  /** When a cut link last lost a message: nothing else shows that it is cut. */
+  /** When each partitioned link last dropped a message. Drops are how partitions are detected. */
   readonly #cutLinks = new Map<string, Millis>();
   readonly #createNode: (id: NodeId) => N;
 
@@ -101,13 +101,13 @@ export class WorldFacts<N extends NodeFacts> {
     return this.#cutLinks.size > 0;
   }
 
-  /** When a message between two nodes was last lost to a cut, in either direction. */
+  /** When a partition last dropped a message between two nodes, in either direction. */
   lastCutBetween(a: NodeId, b: NodeId): Millis | undefined {
     const [there, back] = [this.#cutLinks.get(`${a} ${b}`), this.#cutLinks.get(`${b} ${a}`)];
     return there === undefined || back === undefined ? (there ?? back) : Math.max(there, back);
   }
 
-  /** Takes in an event. A lab calls it first, and then tells its own rules. */
+  /** Updates the state from an event. Call this before passing the event to the lab's rules. */
   observe(event: TraceEvent): void {
     switch (event.type) {
       case 'start':
@@ -136,7 +136,7 @@ export class WorldFacts<N extends NodeFacts> {
     if (rate !== undefined) for (const id of nodes) this.node(id).clock.recordRate(rate, phase, at);
   }
 
-  /** A cut concerns the two nodes of its link; any other loss may hit everybody. */
+  /** A partition affects only its link, but random loss restarts the calm period for all nodes. */
   #observeLoss(event: EventOf<'drop'>): void {
     const { why, from, to, at } = event;
     if (CUT_LOSSES.has(why)) this.#cutLinks.set(`${from} ${to}`, at);

@@ -1,6 +1,6 @@
 /**
- * A lab's words for messages, calls and saves are written for data of the agreed form. Reports show
- * other data most of all, so for such data the plain words of the harness take their place.
+ * Wraps a lab's formatter so that it falls back to a generic formatter on malformed data, which is
+ * common in failure reports.
  */
 import {
   defaultMessageName,
@@ -20,13 +20,13 @@ function guardWords<Args extends unknown[], Words extends string | undefined>(
       if (typeof words === 'string' ? !words.includes('[object Object]') : words === undefined)
         return words;
     } catch {
-      // The data does not have the form that these words are for.
+      // The data is malformed, so use the fallback.
     }
     return plainly(...args);
   };
 }
 
-/** The same labels, which return a text for any data, and never throw. */
+/** Wraps a lab's timeline formatters so that they accept any data and never throw. */
 export function guardLabels(labels: TimelineLabels): TimelineLabels {
   const { describe, describeCall, describeAnswer, describeSave, describeProbe } = labels;
   const { describeRefusal } = labels;
@@ -47,5 +47,5 @@ export function guardLabels(labels: TimelineLabels): TimelineLabels {
   };
 }
 
-/** The same for the names by which a script knows its messages. */
+/** Wraps a lab's message namer so that it accepts any data and never throws. */
 export const guardNamer = (name: NameMessage): NameMessage => guardWords(name, defaultMessageName);

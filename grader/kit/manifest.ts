@@ -1,10 +1,10 @@
-/** What the manifest says of a lab, its parts and their steps. */
+/** A step of an assignment. This file defines the schema of a lab's manifest. */
 import * as z from 'zod';
 
 export const Step = z.strictObject({
   id: z.string().regex(/^[A-E]\d$/),
   title: z.string(),
-  /** The step is not started until a program claims to survive all of these faults. */
+  /** The step counts as not started until the program claims to survive all of these faults. */
   claims: z.array(z.string()).readonly().optional(),
 });
 
@@ -13,21 +13,21 @@ export const Part = z.strictObject({
   title: z.string(),
   points: z.int().positive(),
   hours: z.string(),
-  /** What the student writes for it. */
+  /** The files that the student edits in this part. */
   files: z.array(z.string()),
   steps: z.array(Step),
-  /** In the order in which they are run and shown. */
+  /** Scenario IDs, in the order in which they are run and reported. */
   scenarios: z.array(z.string()),
-  /** The level of the site's game in which a program lacks its idea. */
+  /** The level of the website's game that illustrates this part's main idea. */
   level: z.string().optional(),
-  /** Counts neither in the 100 nor in the exit code. */
+  /** A challenge doesn't count toward the 100 points or affect the exit code. */
   challenge: z.boolean().default(false),
-  /** It needs no other part, and only those who have begun it are told to go on with it. */
+  /** The part needs no other part. It is suggested only to students who have started it. */
   independent: z.boolean().default(false),
   /**
-   * What it needs of the labs that it stands on, parts or steps by the id of the lab: `{ lab3:
-   * ['A', 'E3'] }`. What those labs need of each other is listed too. Where the student has not
-   * written one of them so far, the reference takes its place.
+   * The parts or steps of earlier labs that this part depends on, including transitive
+   * dependencies, by lab ID: `{ lab3: ['A', 'E3'] }`. If the student's earlier lab isn't that far
+   * along, the reference solution is used instead.
    */
   needs: z.record(z.string(), z.array(z.string())).default({}),
 });
@@ -36,54 +36,51 @@ const Manifest = z.strictObject({
   id: z.string().regex(/^lab\d$/),
   folder: z.string(),
   title: z.string(),
-  /** It counts in no total, and only those who have begun it are told to go on with it. */
+  /** An elective is excluded from totals, and is suggested only to students who have started it. */
   elective: z.boolean().default(false),
-  /** Students design the protocol, so a run of the solution says nothing about one of theirs. */
+  /** Students design the protocol, so runs of the reference solution aren't comparable. */
   hasOwnProtocol: z.boolean().default(false),
-  /** How many seeds the default grade runs. */
+  /** How many seeds each kind of scenario runs with by default. */
   seeds: z.strictObject({ story: z.int().positive(), swarm: z.int().positive() }),
   /**
-   * What a new suite begins with: the scenario kills the mutant. If students write rules in this
-   * lab, `start` is a folder in its grading folder, whose files are written on top of these.
+   * The template for a new suite: a scenario and a mutant that it catches. In labs where students
+   * write rules, `start` is a subfolder of the lab's grading folder with files to copy on top.
    */
   example: z.strictObject({
     scenario: z.string(),
     mutant: z.string(),
     start: z.string().optional(),
   }),
-  /** Files of the lab's folder that are given, and not to be changed. */
+  /** Provided files in the lab's folder that students must not change. */
   given: z.array(z.string()),
   parts: z.array(Part),
-  /** Two costs of a scenario, which the site plots against each other. */
+  /** Two costs of one scenario that the website plots against each other. */
   plot: z.strictObject({ scenario: z.string(), x: z.string(), y: z.string() }).optional(),
-  /**
-   * Functions that a lab has only after a step, by the id of the step: no `todo` shows that they
-   * are missing.
-   */
+  /** Functions that a step adds, by step ID. The skeleton has no `todo` for these. */
   addedFunctions: z.record(z.string(), z.string()).default({}),
   /**
-   * Files whose names a student may also give to a file of their own in another lab, and the
-   * function that each has only in this lab. It tells whose a file is that was handed in loose.
+   * Maps a file name that students might also use in a different lab to a function that only this
+   * lab's file has. Used to identify the lab of a file that is submitted without its folder.
    */
   identifyingFunctions: z.record(z.string(), z.string()).default({}),
-  /** Code for what index.ts asks for, if the solution has it only in a file of a challenge. */
+  /** Fallback code for exports that index.ts needs but only a challenge's file defines. */
   puzzleExports: z.record(z.string(), z.string()).optional(),
-  /** Former ids of rules, as older reports and saved failures have them, and the present ones. */
+  /** Maps old rule IDs, as found in older reports and saved failures, to current IDs. */
   renamedRules: z.record(z.string(), z.string()).default({}),
 });
 
 export type Step = z.infer<typeof Step>;
 export type Part = z.infer<typeof Part>;
 export type Lab = z.infer<typeof Manifest> & {
-  /** The labs that its parts need, in the order of the course. */
+  /** The labs that this lab depends on, in course order. */
   readonly lower: readonly Lab[];
 };
-/** A lab as its folder declares it. */
+/** A lab's manifest as written, before defaults are applied. */
 export type LabManifest = z.input<typeof Manifest>;
 
 /**
- * Checks the manifests, and gives each lab the earlier ones that it stands on. In a handout of
- * nothing but electives, they are the course, and count like any other lab.
+ * Validates the manifests and resolves the dependencies between labs. If a handout contains only
+ * electives, they are treated as required labs.
  */
 export function createLabs(
   manifests: readonly LabManifest[],
@@ -101,5 +98,5 @@ export function createLabs(
 export const scenarioIds = (lab: Lab): readonly string[] =>
   lab.parts.flatMap((part) => part.scenarios);
 
-/** Which scenarios: a lab, a part of it, or a step. */
+/** What to grade: a whole lab, one part or one step. */
 export type GradeTarget = { readonly lab: Lab; readonly part?: Part; readonly step?: string };

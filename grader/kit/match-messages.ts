@@ -1,11 +1,11 @@
-/** Picks messages of a lab by what they say. */
+/** A message filter whose `where` predicate receives the parsed message. */
 import type { DatagramFilter, NodeId, Plain } from '#harness';
 
 export type MessageFilter<Said> = Omit<DatagramFilter, 'kind' | 'method' | 'where'> & {
   readonly where?: (said: Said, from: NodeId, to: NodeId) => boolean;
 };
 
-/** Matches the messages of one method; with `where`, those of which `read` finds that they fit. */
+/** Builds a filter for one RPC method. `read` parses each message before `where` tests it. */
 export function matchMessages<Said>(
   type: { readonly kind: 'rpc' | 'rpc-reply'; readonly method: string },
   read: (message: Plain) => Said | undefined,

@@ -1,16 +1,16 @@
-/** What the author of a mutant claims, before it first runs. */
+/** Describes a mutant (a solution with one deliberate bug) and how the grader should catch it. */
 export type MutantDeclaration = {
   /** A label of the author's choice, such as the number of a bug report. */
   readonly bug?: string;
-  /** The one wrong decision, in a sentence. */
+  /** The bug, in one sentence. */
   readonly mistake: string;
-  /** Scenarios that must fail on it at the default grade, at any salt. */
+  /** Scenarios that must fail on this mutant with the default number of seeds and any salt. */
   readonly killers: readonly [string, ...string[]];
-  /** The rule that the first failing killer names. */
+  /** The rule that the first failing scenario in `killers` must report. */
   readonly rule: string;
-  /** Places where a wait undoes the mistake itself, and why. `matrix --waits` leaves them out. */
+  /** Points where an added delay fixes the bug, with the reason. `matrix --waits` skips them. */
   readonly curedByWaits?: { readonly [place in 'start' | 'call' | 'message']?: string };
 };
 
-/** Checks the shape of a declaration. */
+/** Type-checks a mutant's declaration and returns it unchanged. */
 export const defineMutant = (declared: MutantDeclaration): MutantDeclaration => declared;

@@ -3,32 +3,31 @@ import { createNewsFilter, type NodeId, type TraceEvent } from '#harness';
 export type EventTest = (event: TraceEvent) => boolean;
 
 /**
- * What a play is about. Its reader sees the rest only on request. A broken rule and a bug are
- * always shown. Stretches are marked by events, not by times, because a student's program has other
- * times than ours.
+ * Selects the events that a play (a small demo run) shows by default. Violations and exceptions are
+ * always shown. Ranges are given by events rather than times, because timing varies by program.
  */
 export type PlayFocus = {
   /** Only these nodes have a column. Their messages to and from other nodes are still shown. */
   readonly nodes?: readonly NodeId[];
-  /** The run is shown from the first such event on. */
+  /** Hides everything before the first matching event. */
   readonly from?: EventTest;
-  /** The run is shown up to the first such event after the decisive one. */
+  /** Hides everything after the first match that follows the play's decisive event. */
   readonly until?: EventTest;
-  /** Stretches to leave out: the events between the first `after` and the next `before`. */
+  /** Ranges to hide: the events between the first `after` and the next `before`. */
   readonly skip?: readonly { readonly after: EventTest; readonly before: EventTest }[];
   /**
-   * Events to leave out, by their type or by a test. If a `send` is hidden, so is all that becomes
-   * of its message. A `repeat` is a message that its sender has sent to the same node before.
+   * Events to hide, by type or predicate. Hiding a `send` also hides the message's other events.
+   * `repeat` matches a message that its sender has already sent to the same node.
    */
   readonly hide?: readonly (TraceEvent['type'] | 'repeat' | EventTest)[];
   /** Exceptions to `hide`. */
   readonly keep?: readonly EventTest[];
 };
 
-/** The places of the first and the last event that are left out. */
+/** The indexes of the first and last events of a hidden range. */
 type Stretch = readonly [first: number, last: number];
 
-/** A mark that the run does not have leaves nothing out. */
+/** Finds the ranges to hide. A range whose boundary event never occurs hides nothing. */
 function findSkippedStretches(
   { from, until, skip = [] }: PlayFocus,
   events: readonly TraceEvent[],
@@ -44,12 +43,12 @@ function findSkippedStretches(
   return [[0, find(from, 0) - 1], ...between, ...(last < 0 ? [] : [[last + 1, Infinity] as const])];
 }
 
-/** Without these, the rows after a skipped stretch would show a wrong picture of the world. */
+/** Events that are shown even in a hidden range, because later rows depend on them. */
 const isScenery = (event: TraceEvent): boolean =>
   ['fault', 'crash', 'pause', 'resume', 'note'].includes(event.type) ||
   (event.type === 'start' && event.life > 1);
 
-/** The node in whose column an event is drawn. */
+/** Returns the node in whose column the event is drawn. */
 function findColumn(event: TraceEvent): NodeId | undefined {
   if ('node' in event) return event.node;
   if (!('to' in event)) return undefined;
@@ -76,7 +75,7 @@ function createHideTest(
     !isKept(event) && (isListed(event) || ('id' in event && hiddenMessages.has(event.id)));
 }
 
-/** The events that a play is about. @param decisive the place of the decisive event, or -1 */
+/** Returns the events to show. `decisive` is the index of the play's decisive event, or -1. */
 export function applyFocus(
   focus: PlayFocus | undefined,
   events: readonly TraceEvent[],
@@ -89,7 +88,7 @@ export function applyFocus(
   return events.filter((event, i) => {
     const column = findColumn(event);
     const isSkipped = stretches.some(([first, last]) => i >= first && i <= last);
-    // The loss of a message is told beside its sending, and means nothing without it.
+    // A drop is drawn next to its send event, so hide it if the send is hidden.
     const isOrphan = 'from' in event && event.type !== 'deliver' && !shownMessages.has(event.id);
     const isInFocus =
       (column === undefined || !focus.nodes || focus.nodes.includes(column)) &&

@@ -4,76 +4,75 @@ import type { PlayFocus } from './play-focus.ts';
 import type { Scenario, ScenarioOf } from './scenario.ts';
 import type { Story } from './story.ts';
 
-/** A tiny run to predict, to watch and to edit. */
+/** A small demo run. The student predicts its outcome, watches it, and can then edit it. */
 export type Play = {
-  /** What to type after --story. */
+  /** The value to pass to `--story`. */
   readonly id: string;
-  /** What will happen, in a sentence or two, before it does. */
+  /** One or two sentences that introduce the run. */
   readonly opening: string;
   readonly question: string;
-  /** What a reader can answer in a few words, in an order that does not give it away. */
+  /** Short multiple-choice answers, in an order that doesn't reveal the correct one. */
   readonly choices: readonly string[];
-  /** The one of them that this run bears out. */
+  /** The correct choice. */
   readonly correct: string;
-  /** The first event that gives the answer away: the timeline stops before it. */
+  /** Matches the first event that reveals the answer. The timeline pauses before it. */
   readonly isDecisive: (event: TraceEvent) => boolean;
   readonly answer: string;
-  /** Said instead of the answer when no rule is broken. */
+  /** Shown instead of `answer` if no rule is violated. */
   readonly answerIfFixed?: string;
-  /** Where the program stands that its nodes run, if that is none of the lab's. */
+  /** The location of the program that the nodes run, if it isn't the lab's own. */
   readonly program?: string;
-  /** The solution with this one wrong decision, a file of the lab's mutants, is what it runs. */
+  /** The name of a mutant to run instead of the reference solution. */
   readonly misreading?: string;
   /**
-   * The reference is the program of a student who is about to begin a later step, a file of the
-   * lab's starting points: the solution does things that readers of this play do not know yet.
+   * The name of a partial solution, from the lab's starting points, to run instead of the reference
+   * solution, which uses techniques that the play's readers haven't learned yet.
    */
   readonly startingPoint?: string;
-  /** What a program does for a later step: readers of this play do not know it yet. */
+  /** Matches events to hide because they belong to a later step of the lab. */
   readonly isOfLaterStep?: (event: TraceEvent) => boolean;
-  /** The nodes and events that it is about. Undefined: all. */
+  /** The nodes and events to show. Defaults to all. */
   readonly focus?: PlayFocus;
   readonly scenario: Scenario;
 };
 
-/** What the course calls the program that a play runs, unless that is the student's. */
+/** The name of the program that a play runs when it doesn't run the student's code. */
 export const courseProgramName = ({ misreading, startingPoint }: Play): string =>
   misreading ?? startingPoint ?? 'reference';
 
-/** The events of a run that the reader of a play is to see. */
+/** Removes the events that belong to later steps. */
 export const chooseShownEvents = (
   { isOfLaterStep = () => false }: Play,
   events: readonly TraceEvent[],
 ): TraceEvent[] => events.filter((event) => !isOfLaterStep(event));
 
-/** ms that each message of a play takes. */
+/** The latency of every message in a play, in ms. */
 export const ONE_WAY_LATENCY = 5;
 
-/** Nothing is lost: what goes wrong, the story does. */
+/** A network with constant latency and no loss, so the only faults are scripted ones. */
 export const quietNetwork: LinkDials = {
   latency: { kind: 'constant', value: ONE_WAY_LATENCY },
   loss: 0,
   duplication: 0,
 };
 
-/** A play as its author writes it down. */
+/** The input to `createPlay`. */
 export type PlayDefinition<S extends Story> = Omit<Play, 'scenario'> & {
-  /** The step that it needs. Until a student has that green, it runs on the reference. */
+  /** The step that the play needs. Until the student passes it, the reference solution runs. */
   readonly step: string;
-  /** Rules of a later step, where breaking them is what the play is about. */
+  /** Rules from a later step to check too, because the play demonstrates their violation. */
   readonly extraRules?: readonly string[];
-  /** Rules that its programs have nothing to do with. */
+  /** Rules that don't apply to the play's programs. */
   readonly ignoredRules?: readonly string[];
   run(story: S): Promise<void>;
 };
 
-/** What a scenario of a play needs to know; the rest is for its reader. */
 type ScenarioSource<S extends Story> = Pick<
   PlayDefinition<S>,
   'id' | 'step' | 'extraRules' | 'ignoredRules' | 'run'
 >;
 
-/** A story on a quiet network, which gives no points. */
+/** Creates a scenario that runs on `quietNetwork` and is worth no points. */
 function createScenario<S extends Story>(source: ScenarioSource<S>): Scenario {
   const { id, step, extraRules = [], ignoredRules = [], run } = source;
   const scenario: ScenarioOf<S> = {
@@ -97,47 +96,47 @@ export function createPlay<S extends Story>(definition: PlayDefinition<S>): Play
   return { ...shown, scenario: createScenario(definition) };
 }
 
-/** The play stops before the event that follows this note. */
+/** Matches a `story.note` that starts with the given text. Useful for `isDecisive`. */
 export const isNote =
   (beginning: string) =>
   (event: TraceEvent): boolean =>
     event.type === 'note' && event.text.startsWith(beginning);
 
-/** Tells a story on a quiet network. What it measures it keeps itself. */
+/** Runs a scenario body on `quietNetwork`. The body records its own measurements. */
 export type RunStory<S extends Story> = (run: (story: S) => Promise<void>) => Promise<void>;
 
-/** Many runs, with one row of a table for each: for questions that one run cannot answer. */
+/** A series of runs whose results form a table, for questions that one run can't answer. */
 export type Experiment<S extends Story = Story> = Pick<
   Play,
   'id' | 'opening' | 'question' | 'choices' | 'correct' | 'answer'
 > & {
-  /** What a reader may set before it is measured again. */
+  /** A parameter that the reader can change before rerunning the experiment. */
   readonly dial?: Dial;
-  /** The columns that a chart draws over the first one, if a chart says more than the table. */
+  /** Columns to plot against the first column, if a chart would help. */
   readonly curves?: readonly string[];
-  /** The heading, and the rows. Unless it is said, the dial stands as its definition has it. */
+  /** Returns the header row and the data rows. `dial` defaults to the parameter's `value`. */
   measure(runStory: RunStory<S>, dial?: number): Promise<readonly (readonly string[])[]>;
 };
 
-/** One number of an experiment, and what it can be. */
+/** An experiment's numeric parameter, with its allowed values and its default. */
 export type Dial = {
   readonly name: string;
   readonly values: readonly number[];
   readonly value: number;
 };
 
-/** A story of an experiment, as a scenario that asks nothing. */
+/** Wraps one run of an experiment in a scenario that is worth no points. */
 export const createMeasurement = (
   { id }: Experiment,
   run: (story: Story) => Promise<void>,
 ): Scenario => createScenario({ id, step: 'A1', run });
 
-/** @throws Error if what was measured cannot be believed */
+/** @throws Error if the run didn't pass, which makes its measurements invalid */
 export function assertMeasured({ id }: Experiment, outcome: RunOutcome): void {
   const { verdict, violation, error = '' } = outcome;
   if (verdict !== 'pass') throw new Error(`${id}: ${violation?.text ?? error}`);
 }
 
-/** Gives the stories of an experiment the words of its lab. */
+/** Type-checks an experiment against its lab's `Story` subclass. */
 export const defineExperiment = <S extends Story>(experiment: Experiment<S>): Experiment =>
   experiment as unknown as Experiment;

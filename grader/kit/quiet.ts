@@ -1,7 +1,7 @@
 /**
- * Since when nothing has disturbed a run. It is read off the network and the nodes, and needs no
- * word of the storyteller: enough nodes are up, no fault is in force, and nothing was lost, held or
- * altered on its way to a node that is up.
+ * Tracks how long a run has been undisturbed, based on its events rather than on `declareCalm`. A
+ * run is undisturbed while enough nodes are up, no fault is active, and no message to a live node
+ * is dropped, held or altered.
  */
 import type { Millis, TraceEvent } from '#harness';
 import { isDisturbance } from './disturbances.ts';
@@ -20,7 +20,7 @@ export class Quiet {
   observe(event: TraceEvent): void {
     if (isDisturbance(event)) this.disturb(event.at);
     if (event.type !== 'fault') return;
-    // A node may be down, if enough others are up.
+    // Crashes are covered by `areEnoughUp`.
     if (event.phase === 'begin' && event.kind !== 'crash') this.#faults.add(event.id);
     else this.#faults.delete(event.id);
   }
@@ -29,15 +29,15 @@ export class Quiet {
     this.#disturbedAt = at;
   }
 
-  /** Undefined if something disturbs the run now. */
+  /** When the undisturbed period began, or undefined if the run is currently disturbed. */
   get since(): Millis | undefined {
     return this.#faults.size > 0 || !this.#areEnoughUp() ? undefined : this.#disturbedAt;
   }
 }
 
-/** What happens if nothing disturbs the run for so long. */
+/** A liveness requirement: `isOpen` must become false within `lasting` undisturbed ms. */
 export type Expectation = {
-  /** If it crashes, nothing is expected any more. Unless it is given, anybody may do it. */
+  /** The node that must make progress, if any. If it crashes, the requirement is dropped. */
   readonly node?: NodeFacts;
   readonly since: Millis;
   readonly lasting: Millis;
@@ -45,10 +45,10 @@ export type Expectation = {
   readonly report: (now: Millis) => void;
 };
 
-/** Before something is checked again. */
+/** The minimum interval between checks. */
 const MIN_RECHECK: Millis = 50;
 
-/** Checks something again and again until it has had so much quiet, or is no longer open. */
+/** Calls `report` if the expectation is still unmet after enough undisturbed time. */
 export function expectInQuiet(
   context: Pick<MonitorContext, 'now' | 'after'>,
   quiet: Quiet,

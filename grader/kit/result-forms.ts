@@ -2,14 +2,14 @@ import type { Plain } from '#harness';
 import type { MonitorFactory } from './monitor.ts';
 import { findOwn, proof, toText } from './values.ts';
 
-/** What a function of a program returns, as far as rules and stories rely on it. */
+/** The shape that a program's function must return for rules and scenarios to use the result. */
 export type ResultForm = {
   readonly fits: (value: Plain) => boolean;
-  /** Continues "should return". */
+  /** Completes the sentence "… should return". */
   readonly expected: string;
 };
 
-/** Reports a result that does not have its form. The forms are listed by function. */
+/** Creates a monitor that reports malformed return values. `forms` is keyed by function name. */
 export const createResultMonitor = (
   rule: string,
   forms: Readonly<Record<string, ResultForm>>,

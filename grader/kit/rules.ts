@@ -1,6 +1,6 @@
 import type { MonitorContext } from './monitor.ts';
 
-/** Rules that share what they must remember, as a class: it can report that one is broken. */
+/** Base class for a group of rules that share state. */
 export class Rules<Context extends MonitorContext<never>> {
   protected readonly context: Context;
   protected readonly report: Context['report'];
@@ -11,7 +11,7 @@ export class Rules<Context extends MonitorContext<never>> {
   }
 }
 
-/** Rules that also look at what their lab knows of the run. */
+/** Base class for rules that also read the state that their lab tracks about the run. */
 export class RulesWithFacts<Context extends MonitorContext<never>, Facts> extends Rules<Context> {
   protected readonly facts: Facts;
 

@@ -2,42 +2,42 @@ import type { DiskDials, LinkDials, Millis, Plain } from '#harness';
 import type { Story } from './story.ts';
 import type { Costs } from './costs.ts';
 
-/** What can go wrong once in a short story: with a message, or with a node. */
+/** A single fault to explore: a lost, duplicated or delayed message, or a crash. */
 export type FaultKind = 'lost' | 'again' | 'late' | 'crash';
 
-/** A story with a claim for a title. The file's name is its id. */
+/** A test that runs in the simulator. Its ID is its file name. */
 export type Scenario = {
   /**
-   * The steps of the assignment that it shows, e.g. ['A2', 'A5']. It passes as soon as the first of
-   * them is done, and not before; a mistake in one of the others can break it again.
+   * The assignment steps that the scenario tests, such as ['A2', 'A5']. It should start passing
+   * when the first step is done. A bug in one of the other steps can make it fail again.
    */
   readonly steps: readonly [string, ...string[]];
   readonly points: number;
-  /** A claim that could be false. */
+  /** The behavior being tested, as a statement that can be true or false. */
   readonly title: string;
-  /** Where the notes explain what is asked: page and heading, '05-exactly-once#keep-the-answer'. */
+  /** The relevant section of the notes, such as '05-exactly-once#keep-the-answer'. */
   readonly note: string;
   readonly cites?: string;
-  /** Stories run at few seeds, swarms at many: the manifest says how many. */
+  /** A story is scripted and runs with few seeds. A swarm is randomized and runs with many. */
   readonly shape: 'story' | 'swarm';
-  /** Instead of the manifest's number: fewer for a swarm that finds no bug that others miss. */
+  /** Overrides the manifest's seed count, for example to run a low-yield swarm less often. */
   readonly seeds?: number;
-  /** What must have happened at some seed, or the scenario has shown nothing: name → sentence. */
+  /** Coverage conditions, as name → description. Each must be reached with at least one seed. */
   readonly witnesses: Readonly<Record<string, string>>;
-  /** Rules asked for by name, beyond those that every scenario of the part checks. */
+  /** IDs of rules to check in addition to the default rules of the scenario's part. */
   readonly extraRules?: readonly string[];
   /** Whether pacing rules apply without being listed. The default in suites, tests and plays. */
   readonly checksPacing?: boolean;
-  /** Rules that this world makes meaningless, with the reason in a comment. */
+  /** IDs of rules that don't apply to this scenario. Give the reason in a comment. */
   readonly ignoredRules?: readonly string[];
   /**
-   * A grade also tells its first seed with each of these faults alone: each message lost, say. Only
-   * faults that its first step already asks for: a program that is correct so far is never refused.
+   * The grader reruns the first seed with one such fault at a time, for example dropping each
+   * message in turn. List only faults that the first of `steps` must already tolerate.
    */
   readonly explores?: readonly FaultKind[];
-  /** Numbers that rules ask for, e.g. budgets. */
+  /** Parameters for rules, such as budgets. */
   readonly options?: Readonly<Record<string, Plain>>;
-  /** What the story measures with `story.measure`. A report shows it also for a pass. */
+  /** The costs that `story.measure` records. Reports show them even if the scenario passes. */
   readonly costs?: Costs;
   readonly network?: Partial<LinkDials>;
   readonly disk?: Partial<DiskDials>;
@@ -48,11 +48,11 @@ export type Scenario = {
 
 export type ScenarioOf<S extends Story> = Omit<Scenario, 'run'> & { run(story: S): Promise<void> };
 
-/** The part of a step: 'B2' belongs to 'B'. */
+/** Returns the part of a scenario's first step, such as 'B' for 'B2'. */
 export const partOfScenario = (scenario: Pick<Scenario, 'steps'>): string =>
   scenario.steps[0].charAt(0);
 
-/** The last step of its part that a scenario asks for: what comes later is not asked yet. */
+/** Returns the latest step that a scenario tests within its own part. */
 export const lastStepOf = (scenario: Pick<Scenario, 'steps'>): string =>
   scenario.steps
     .filter((step) => step.startsWith(partOfScenario(scenario)))

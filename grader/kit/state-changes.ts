@@ -1,57 +1,57 @@
-/** How a lab says which state a violation is about, and which events change that state. */
+/** Lets a lab identify the state involved in a violation, and the events that changed it. */
 import { isFields, shorten, type Cells, type EventOf, type Plain, type TraceEvent } from '#harness';
 import type { Rule, Violation } from './monitor.ts';
 import { listDifferences, type Difference } from './differences.ts';
 
-/** An event, with the earlier ones that say what it is about. */
+/** An event, linked to the earlier events that give it context. */
 export type LinkedEvent = {
   readonly event: TraceEvent;
-  /** Of a reply that leaves or arrives: the request that it answers. */
+  /** For the send or delivery of a reply: the request that it answers. */
   readonly request?: EventOf<'send'> | undefined;
-  /** Of an answer to the application: the call. */
+  /** For a `return` event: the matching call. */
   readonly call?: EventOf<'invoke'> | undefined;
-  /** Of a save that is durable: the disk before it, if the history goes back so far. */
+  /** For a durable save: the previous disk contents, if the history reaches back that far. */
   readonly cellsBefore?: Cells | undefined;
 };
 
 export type FailedRun = {
   readonly violation: Violation;
   readonly rule: Rule;
-  /** The events at the rows of the proof, the latest first. */
+  /** The events cited by the proof, newest first. */
   readonly proving: readonly LinkedEvent[];
-  /** The oldest first. */
+  /** The recorded events, oldest first. */
   readonly history: readonly LinkedEvent[];
 };
 
 export type StateInQuestion = {
   /**
-   * Says why the row is in the proof: `its last change of shard 3`. If the state changes again as
-   * the rule is broken, `last` becomes `previous`.
+   * Explains why the row is in the proof, such as `its last change of shard 3`. If the state
+   * changes again at the violation, `last` is replaced with `previous`.
    */
   readonly caption: string;
-  /** Each node has its own: a change on a node that the violation does not involve says nothing. */
+  /** True for per-node state. Changes on nodes that the violation doesn't involve are ignored. */
   readonly isLocal?: boolean;
-  /** Whether the message that led to a save gets a row too: the mistake may be its sender's. */
+  /** Whether to also show the message that caused a save, since its sender may have the bug. */
   readonly showsTrigger?: (message: Plain) => boolean;
-  /** What the node does, if this event changes the state: `applies 7: put x v1`. */
+  /** Describes the event if it changes the state, such as `applies 7: put x v1`. */
   readonly describeChange: (one: LinkedEvent) => string | undefined;
 };
 
-/** The states that a violation is about, the most telling first. It decides no rule. */
+/** Lists the state involved in a violation, most relevant first. Affects only the report. */
 export type FindStates = (run: FailedRun) => readonly StateInQuestion[];
 
-/** What a lab stands on, and a report's timeline leaves out. */
+/** A layer that the lab builds on, such as Raft. Timelines in reports omit its events. */
 export type LowerLayer = {
-  /** Begins a sentence, and is a plural: `Raft's messages`. */
+  /** A capitalized plural noun phrase, such as `Raft's messages`. */
   readonly name: string;
   readonly contains: (one: LinkedEvent) => boolean;
 };
 
-/** Whether a sentence names this, and not only something longer: `m1`, but not `m10`. */
+/** Whether `text` contains `name` as a whole word, so `m1` doesn't match `m10`. */
 export const isNamedIn = (text: string, name: string): boolean =>
   ` ${text} `.replaceAll(/[,:;"`]|\.(?= )/g, ' ').includes(` ${name} `);
 
-/** Whether data has such a text somewhere, as a value or as the name of a field. */
+/** Whether any string value or field name in `value` satisfies the predicate. */
 export function containsText(value: Plain | undefined, fits: (text: string) => boolean): boolean {
   if (typeof value === 'string') return fits(value);
   if (typeof value !== 'object' || value === null) return false;
@@ -70,14 +70,14 @@ function formatChange({ keys, path, expected: before, actual: after }: Differenc
 }
 
 /**
- * What a save changes in the places that have such a text. The form of a disk is the student's, so
- * only its texts can tell what a place is for. What is lost comes before what is new.
+ * Describes the changes in a save that involve a matching string, with additions listed last.
+ * Students choose their own disk layout, so strings are the only clue to what a field is for.
  */
 export function describeSavedChange(
   { event, cellsBefore }: LinkedEvent,
   fits: (text: string) => boolean,
 ): string | undefined {
-  // A save that a crash has cut short, but that is on the disk, has `cellsBefore` too.
+  // A save that survived being interrupted by a crash also has `cellsBefore`.
   if (!('cells' in event) || !cellsBefore) return undefined;
   const before = Object.fromEntries(
     Object.entries(event.cells).map(([cell, now]) => [

@@ -1,10 +1,10 @@
-/** Plain data compared, and said in a few words. */
+/** Helpers for comparing plain data and formatting it in messages. */
 import { canonical, type NodeId, type Plain, type TraceEvent } from '#harness';
 import type { Evidence } from './monitor.ts';
 
 export { isFields, type Fields } from '#harness';
 
-/** Whether two values are one, whatever the order of their keys. */
+/** Compares two values structurally, ignoring key order. */
 export function isDeepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
@@ -15,16 +15,16 @@ export function isDeepEqual(a: unknown, b: unknown): boolean {
   return keys.every((key) => Object.hasOwn(y, key) && isDeepEqual(x[key], y[key]));
 }
 
-/** Where data does not have the form that was agreed, and what stands there by agreement. */
+/** The path at which data doesn't match its schema, and what was expected there. */
 export type SchemaError = { readonly path: string; readonly expected: string };
 
-/** What a record holds under a name; not what every object inherits, such as `constructor`. */
+/** Looks up an own property, ignoring inherited ones such as `constructor`. */
 export const findOwn = <T>(
   record: { readonly [name: string]: T } | undefined,
   name: string,
 ): T | undefined => (record && Object.hasOwn(record, name) ? record[name] : undefined);
 
-/** A value in a sentence: what is long is cut, between two of its fields if that is possible. */
+/** Formats a value in at most 80 characters, truncating between fields if possible. */
 export function toText(value: Plain | undefined): string {
   if (value === undefined) return 'nothing';
   const text = canonical(value).replaceAll('"', '').replaceAll(',', ', ');
@@ -39,7 +39,7 @@ export const proof = (at: number, node: string, text: Evidence['text']): Evidenc
   text,
 });
 
-/** A row of a proof that names its event. Its words then decide nothing. */
+/** Creates a proof row that refers to a specific event, so no guessing from text is needed. */
 export const cite = (event: TraceEvent & { node: NodeId }, text: Evidence['text']): Evidence => ({
   at: event.at,
   node: event.node,
@@ -47,14 +47,14 @@ export const cite = (event: TraceEvent & { node: NodeId }, text: Evidence['text'
   event,
 });
 
-/** A duration or a moment in a sentence, as exactly as the rows of a timeline have it. */
+/** Formats a time or duration with the same precision as timelines. */
 export const formatMs = (duration: number): string => `${Number(duration.toFixed(3))} ms`;
 
-/** 398,635; the engine that runs rules has no locales. */
+/** Formats 398635 as "398,635". `toLocaleString` isn't available where rules run. */
 export const formatInteger = (count: number): string =>
   String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
 
-/** "n1, n2 and n3". */
+/** Joins names as in "n1, n2 and n3". */
 export function joinNames(names: readonly string[]): string {
   const last = names.at(-1) ?? '';
   return names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${last}` : last;

@@ -1,7 +1,7 @@
 type Handler = (...args: never[]) => void;
 type AnyHandler = (a: unknown, b: unknown, c: unknown, d: unknown) => void;
 
-/** Tells groups of rules what happens in a run, in the words of their lab: `W` has its events. */
+/** Dispatches a lab's events to its rule groups. `W` maps event names to handler types. */
 export class Watchers<W extends { readonly [E in keyof W]?: Handler }> {
   readonly #all: readonly W[];
   readonly #handlers = new Map<keyof W, readonly Handler[]>();
@@ -10,16 +10,16 @@ export class Watchers<W extends { readonly [E in keyof W]?: Handler }> {
     this.#all = all;
   }
 
-  /** Calls the handlers of an event, in the order of the groups. */
+  /** Calls each group's handler for an event, in order. */
   readonly notify: <E extends keyof W>(event: E, ...args: Parameters<NonNullable<W[E]>>) => void =
-    // Four parameters and no list: this is called for every event of a run.
+    // This is a hot path, so it uses four fixed parameters instead of a rest array.
     ((event: keyof W, a: unknown, b: unknown, c: unknown, d: unknown): void => {
       const handlers = this.#handlers.get(event) ?? this.#collectHandlers(event);
       // oxlint-disable-next-line prefer-for-of -- an iterator costs more than most handlers
       for (let i = 0; i < handlers.length; i++) (handlers[i] as AnyHandler)(a, b, c, d);
     }) as never;
 
-  /** Most events concern few groups, and there are many events. */
+  /** Caches the handlers for an event, since most groups ignore most events. */
   #collectHandlers(event: keyof W): readonly Handler[] {
     const handlers: Handler[] = [];
     for (const one of this.#all) if (one[event]) handlers.push(one[event]);

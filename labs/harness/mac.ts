@@ -2,21 +2,19 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
-/**
- * A key's schedule is half the work of a short text's code: it is kept, for a few keys at a time.
- */
+/** How many key schedules to cache. A schedule is half the cost of a MAC for a short string. */
 const MAX_KEYS = 64;
-/** The receiver of a text computes the code that its sender has just computed. */
+/** How many MACs to cache per key. A receiver recomputes the MAC that its sender just computed. */
 const MAX_CODES = 16;
 
-/** What is known of a key: its schedule, and the last codes that were made with it. */
+/** The cache entry for one key: its HMAC key schedule and its most recent MACs. */
 type KnownKey = {
   readonly schedule: ReturnType<typeof hmac.create>;
   readonly codes: Map<string, string>;
 };
 const knownKeys = new Map<string, KnownKey>();
 
-/** Keeps so many values at most: when they are too many, it forgets all. */
+/** Adds a value to a bounded cache, clearing the cache first if it is full. */
 function keep<T>(values: Map<string, T>, key: string, value: T, most: number): T {
   if (values.size >= most) values.clear();
   values.set(key, value);
@@ -31,8 +29,8 @@ function findKey(key: string): KnownKey {
 }
 
 /**
- * A message authentication code: HMAC-SHA-256 (RFC 2104), as 64 hexadecimal digits. Who
- * does not have the key can neither make one for a text nor find another text for one.
+ * Computes a message authentication code: HMAC-SHA-256 (RFC 2104), as 64 hex digits. Without the
+ * key, an attacker can neither compute a valid code nor find a different string that matches one.
  */
 export function mac(key: string, text: string): string {
   const { schedule, codes } = findKey(key);

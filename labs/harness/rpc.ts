@@ -3,10 +3,10 @@ import { MAX_RPC, type Millis, type Net, type NodeId, type Plain, type Rpc } fro
 import { whenSettled } from './world/untrusted-promise.ts';
 import { pack } from './data/plain.ts';
 
-/** As long as a TCP connection to a peer that has gone silent would keep its user waiting. */
+/** The default RPC timeout, which models a TCP connection to an unresponsive peer. */
 export const RPC_TIMEOUT: Millis = 7000;
 
-/** Every request has a call number, every execution a delivery, and every reply names both. */
+/** The RPC wire format. A reply identifies its call and the delivery that it responds to. */
 export type RpcMessage =
   | { kind: 'rpc'; method: string; call: number; args: Plain }
   | {
@@ -15,7 +15,7 @@ export type RpcMessage =
       call: number;
       delivery: number;
       reply: Plain;
-      /** The handler has returned nothing, which no wire can carry: `reply` is null. */
+      /** Set if the handler returned undefined, which isn't valid JSON. `reply` is then null. */
       isVoid?: true;
     };
 
@@ -27,25 +27,25 @@ export function isRpcMessage(message: unknown): boolean {
 }
 
 /**
- * `send` carries messages that are larger than a datagram. `receive` is given all that comes to the
- * node, also what its program is not shown.
+ * What the RPC layer needs from a node. Unlike in `env.net`, `send` accepts messages larger than a
+ * datagram, and `receive` also gets RPC messages.
  */
 export type RpcHost = Net & {
-  /** Does something later, as what comes after a sleep. */
+  /** Calls `act` after `ms` on the node's clock. */
   schedule(ms: Millis, act: () => void): void;
-  /** Runs foreign code, and blames a throw or a rejection on this node. */
+  /** Runs the program's code, and reports an exception or rejection as this node's bug. */
   runGuarded(where: string, body: () => unknown): void;
-  /** A number that no other call of this run has. */
+  /** Returns a call ID that is unique within the run. */
   nextCallNumber(): number;
-  /** Observers are told which calls wait for a reply. */
+  /** Lets observers track which calls are waiting for a reply. */
   onCallOpened(call: number): void;
   onCallClosed(call: number): void;
-  /** The number of the delivery that is being received. */
+  /** The ID of the delivery that is currently being handled. */
   deliveryNumber(): number;
   reportUnhandled(method: string, from: NodeId): void;
 };
 
-/** The calls and handlers of one life. */
+/** The pending calls and registered handlers of one incarnation of a node. */
 class Endpoint {
   readonly #host: RpcHost;
   readonly #handlers = new Map<string, Handler>();
@@ -56,7 +56,7 @@ class Endpoint {
     this.#host = host;
   }
 
-  /** A node that neither calls nor handles has no receiver, and what comes to it is lost. */
+  /** Registers the receiver on first use, so a node that never uses RPC has no RPC receiver. */
   #listen(): void {
     if (this.#listening) return;
     this.#listening = true;
@@ -92,7 +92,7 @@ class Endpoint {
     this.#open.set(call, resolve);
     this.#host.onCallOpened(call);
     this.#host.send(to, { kind: 'rpc', method, call, args: value });
-    // Most are answered long before: what waits for the deadline keeps nothing of the call alive.
+    // Capture only the ID, so that the timer doesn't keep a finished call's data in memory.
     this.#host.schedule(timeout, () => this.#settle(call, undefined));
     return promise;
   }
@@ -111,7 +111,7 @@ class Endpoint {
   }
 }
 
-/** Remote procedure calls over datagrams: one attempt each, and no promise but to give up. */
+/** Implements `env.rpc` on top of datagrams. Each call is sent once, with a timeout. */
 export function createRpc(host: RpcHost): Rpc<never> {
   const endpoint = new Endpoint(host);
   const call = (to: NodeId, method: string, args: unknown, options?: { timeout?: Millis }) =>

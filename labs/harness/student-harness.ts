@@ -1,7 +1,4 @@
-/**
- * What a submission gets when it imports #harness. The
- * rest of the public names are for those who run worlds.
- */
+/** The part of `#harness` that a submission can import. The rest is for the grader and tests. */
 import { canonical } from './data/canonical.ts';
 import { deferred } from './deferred.ts';
 import { MAX_DATAGRAM } from './env.ts';
@@ -11,5 +8,5 @@ import { todo, TodoError } from './todo.ts';
 
 export const studentHarness = { deferred, todo, mac, canonical, MAX_DATAGRAM };
 
-/** Classes that a submission cannot import, but meets in what the harness throws at it. */
+/** Error classes that a submission can't import, but that the harness may throw at it. */
 export const harnessErrors = [TodoError, NotPlainError];

@@ -1,7 +1,4 @@
-/**
- * Thrown where a skeleton has not been filled in:
- * the grade reads "not started", and names the step.
- */
+/** Thrown by `todo`. The grader reports the step as "not started" rather than as failed. */
 export class TodoError extends Error {
   readonly step: string;
 
@@ -12,7 +9,7 @@ export class TodoError extends Error {
   }
 }
 
-/** Marks a place in a skeleton: `return todo('1A1')`. */
+/** Marks unimplemented code in a skeleton: `return todo('1A1')`. */
 export function todo(step: string): never {
   throw new TodoError(step);
 }

@@ -1,42 +1,42 @@
-/** Data that a contract allows, but that careless JavaScript loses, merges or reorders. */
+/** Generates edge-case keys and values that careless JavaScript loses, merges or reorders. */
 import type { Dice, Plain } from '#harness';
 
-/** The members of a family are confused with each other, so they are drawn together. */
+/** Keys in the same family are easily confused with each other, so they are picked together. */
 const KEY_FAMILIES: readonly (readonly string[])[] = [
-  // An object lists whole numbers first, by their value.
+  // Objects list integer keys first, in numeric order.
   ['9', '10', '0', '100', '-1'],
-  // These are the same number, but different texts.
+  // Equal as numbers, but different as strings.
   ['1', '01', '1.0', '1e0'],
-  // `localeCompare` and `<` disagree about these.
+  // `localeCompare` and `<` sort these differently.
   ['a', 'B', 'A', 'b', 'Z', '_'],
-  // Every object seems to have these already.
+  // Property names that objects inherit or that JavaScript treats specially.
   ['constructor', '__proto__', 'toString', 'length', 'then', 'toJSON'],
-  // A program may have joined texts with one of these separators.
+  // These contain separators that a program might use to join strings.
   ['a b', 'a,b', 'a:b', 'a/b', 'a\tb', 'a\nb', 'a|b', 'a-b', 'a=b', 'a"b', 'a\\b'],
-  // These are falsy, look so, or become so when they are trimmed.
+  // These are falsy, look falsy, or become falsy when trimmed.
   ['', ' ', 'null', 'undefined', 'false', 'NaN'],
-  // Each is a prefix of the next.
+  // These are prefixes of one another.
   ['k', 'k ', 'k1', 'k10'],
-  // Bytes, code units and letters count and sort these differently.
+  // Length and order depend on whether you count bytes, code units or characters.
   ['\u00e9', 'e\u0301', '\u00df', '\uff5e', '\u{1f600}'],
 ];
 
 export const AWKWARD_KEYS: readonly string[] = KEY_FAMILIES.flat();
 
-/** For a contract that takes any plain data. */
+/** Edge-case values for APIs that accept any plain data. */
 export const AWKWARD_VALUES: readonly Plain[] = ['', 0, false, null, [], {}, '0', -1, 0.5, [[]]];
 
 type TextLimits = {
-  /** The longest text that the contract allows. If it is given, some texts are exactly so long. */
+  /** The maximum allowed length. If set, some generated strings have exactly this length. */
   readonly maxLength?: number;
-  /** Leaves out what the contract forbids. */
+  /** Filters out strings that the lab's API doesn't allow. */
   readonly isAllowed?: (text: string) => boolean;
 };
 
 const fits = (text: string, { maxLength = Infinity, isAllowed }: TextLimits): boolean =>
   text.length <= maxLength && (isAllowed?.(text) ?? true);
 
-/** So many different keys, two or three of each family. Ordinary keys fill up a long list. */
+/** Picks `count` distinct keys, two or three per family, padded with ordinary keys if needed. */
 export function drawKeys(dice: Dice, count: number, limits: TextLimits = {}): string[] {
   const { maxLength } = limits;
   const longest = maxLength ? [['x', 'y'].map((end) => end.padStart(maxLength, 'k'))] : [];
@@ -48,7 +48,7 @@ export function drawKeys(dice: Dice, count: number, limits: TextLimits = {}): st
   return [...new Set([...first, ...dice.shuffled(families.flat()), ...ordinary])].slice(0, count);
 }
 
-/** One text, such as a value. A quarter of them are empty, if that is allowed. */
+/** Picks an edge-case string. A quarter of the results are empty, if that is allowed. */
 export function drawText(dice: Dice, limits: TextLimits = {}): string {
   if (dice.chance(0.25) && fits('', limits)) return '';
   const longest = 'v'.repeat(limits.maxLength ?? 0);

@@ -1,7 +1,7 @@
-/** Sorts messages and saves into kinds by their form, without knowing any protocol. */
+/** Classifies messages and saves by their shape, without knowing the protocol. */
 import { isFields, type Cells, type Plain } from '#harness';
 
-/** In these fields, a text usually says what a message means. Other texts are data. */
+/** Fields whose string value usually identifies the message type. Other strings are payload. */
 const TAGS = new Set(
   'kind type method op status phase outcome result reply error state'.split(' '),
 );
@@ -11,7 +11,7 @@ const MAX_TAG_LENGTH = 24;
 
 const isDigit = (letter = ''): boolean => letter >= '0' && letter <= '9';
 
-/** Without a regular expression, which is many times slower in a realm that is locked down. */
+/** Replaces each number with `#`. A regular expression would be much slower in the sandbox. */
 function hideNumbers(text: string): string {
   let hidden = '';
   for (let i = 0; i < text.length; i++)
@@ -26,14 +26,14 @@ function listFeatures(name: string, value: Plain | undefined, depth: number): st
   if (Array.isArray(value)) return value.length > 0 ? [`${name}[]`] : [];
   if (!isFields(value) || depth === MAX_DEPTH) return [];
   const names = Object.keys(value);
-  // So many fields are a table of data.
+  // An object with this many fields is a data table, so its keys don't identify a message type.
   if (names.length > MAX_FIELDS) return [];
   return names.flatMap((field) => listFeatures(field, value[field] as Plain, depth + 1));
 }
 
-/** Such as `rpc-reply AppendEntries success=false`: a refusal is another kind than a success. */
+/** Classifies a message, for example as `rpc-reply AppendEntries success=false`. */
 export const kindOfMessage = (message: Plain): string => listFeatures('kind', message, 0).join(' ');
 
-/** The cells that a save writes, such as `log snapshot`. */
+/** Classifies a save by the cells that it writes, for example as `log snapshot`. */
 export const kindOfSave = (cells: Cells): string =>
   [...new Set(Object.keys(cells).map(hideNumbers))].toSorted().join(' ');

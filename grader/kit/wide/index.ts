@@ -1,4 +1,4 @@
-/** Worlds as wide as a contract: what the workloads and swarms of every lab draw from. */
+/** Workload and fault generators that cover the full range of what a lab's contract allows. */
 export { AWKWARD_KEYS, AWKWARD_VALUES, drawKeys, drawText, drawValue } from './awkward-data.ts';
 export { drawCount, drawDuration, seedNumber } from './scales.ts';
 export {

@@ -1,25 +1,25 @@
-/** Copies of earlier messages of every kind, which arrive when the nodes have moved on. */
+/** Delivers stale duplicates of every kind of message. */
 import type { Intervention, Millis } from '#harness';
 import type { MomentOptions, RunFollower } from './run-follower.ts';
 import { drawDuration } from './scales.ts';
 
 export type LateCopyOptions = Omit<MomentOptions, 'after'> & {
-  /** A copy arrives by itself after a time between these; by default, from 5 ms to a minute. */
+  /** The range of delays for a copy. Defaults to between 5 ms and 1 minute. */
   readonly late?: readonly [Millis, Millis];
-  /** The part of the chosen messages that are late themselves, without a copy; by default none. */
+  /** The fraction of chosen messages that are delayed instead of copied. Defaults to 0. */
   readonly originals?: number;
-  /** The most copies of one run; by default 200. */
+  /** The maximum number of copies per run. Defaults to 200. */
   readonly max?: number;
 };
 
 export type LateCopies = {
-  /** How many were kept so far. */
+  /** The number of messages held so far. */
   readonly count: number;
-  /** Delivers so many of the waiting copies now, in any order; by default all. */
+  /** Delivers `count` held messages now (by default, all of them), in random order. */
   release(count?: number): void;
 };
 
-/** Keeps copies of messages of each kind. `endAllFaults` delivers those that still wait. */
+/** Holds copies of each kind of message and delivers them later, or at `endAllFaults`. */
 export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}): LateCopies {
   const { dice, story } = run;
   const { late = [5, 60_000], originals = 0, max = 200 } = options;
@@ -32,7 +32,7 @@ export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}):
   run.atEachKind({ ...options, chance, after: ['send'] }, ({ event }) => {
     if (event.type !== 'send' || count >= max) return;
     count++;
-    // The network shows a message to its observers before it asks the interventions.
+    // Observers run before interventions, so this filter still catches the current message.
     const match = { from: event.node, to: event.to, number: event.number };
     const copy = story.nemesis[dice.chance(originals) ? 'hold' : 'holdCopy'](match);
     waiting.add(copy);

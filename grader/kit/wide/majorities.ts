@@ -1,27 +1,27 @@
-/** Networks in which only some servers can talk. A node can always send to itself. */
+/** Partitions in which only some servers can communicate. A node can always send to itself. */
 import type { Millis, NodeId } from '#harness';
 import type { Story } from '../story.ts';
 import type { RunFollower } from './run-follower.ts';
 
-/** The nodes that can talk to each other. Assign to `members` to let others talk. */
+/** The nodes that can communicate. Assign to `members` to change the partition. */
 export type Group = { members: readonly NodeId[] };
 
 const canTalk = (members: readonly NodeId[], from: NodeId, to: NodeId): boolean =>
   from === to || (members.includes(from) && members.includes(to));
 
-/** Loses each message that is not sent within the group, until `endAllFaults`. */
+/** Drops every message that isn't between two members, until `endAllFaults`. */
 export function limitToGroup({ nemesis }: Story, members: readonly NodeId[]): Group {
   const group = { members };
   nemesis.drop({ where: (_, from, to) => !canTalk(group.members, from, to) });
   return group;
 }
 
-/** A group that has stopped talking is replaced after so long. */
+/** The longest that a group stays connected if it exchanges no messages. */
 const MAX_STAY: Millis = 150;
 
 /**
- * Only a bare majority can talk (of four servers, sometimes only two), and after a few messages it
- * is another one. What the others send is lost, or waits until both ends are in one group.
+ * Connects only a bare majority (sometimes just two of four servers), and picks a new one every few
+ * messages. Other messages are dropped, or held until both ends are in the same group.
  */
 export function hopBetweenMajorities(run: RunFollower, servers: readonly NodeId[]): void {
   const { dice, story } = run;

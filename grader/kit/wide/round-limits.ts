@@ -1,6 +1,6 @@
 /**
- * Programs have limits of their own: a cache of 100 results, 256 tries, a batch of 1,000. A world
- * finds such a limit only if it goes just past it.
+ * Helpers for large workloads. Programs often have hidden limits, such as a 100-entry cache or 256
+ * retries, so these counts are just above common round numbers.
  */
 import type { Millis, NodeId } from '#harness';
 import type { Story } from '../story.ts';
@@ -12,13 +12,13 @@ export const OVER_256 = 260;
 export const OVER_1024 = 1030;
 
 /**
- * Whether a run has the nth seed of every ten. A costly world is kept for such a seed: every grade
- * has it once, and a soak has it often.
+ * True for one seed in every ten. Use it to run an expensive workload once per grading run, and
+ * many times in a soak test.
  */
 export const isNthSeed = (story: { readonly seed: string }, nth: number): boolean =>
   seedNumber(story) % 10 === nth;
 
-/** Calls `act` for 0, 1, 2, …, with so many calls open at a time. */
+/** Calls `act` for 0 to `count - 1`, in concurrent batches of size `together`. */
 export async function repeatInBatches(
   count: number,
   together: number,
@@ -31,8 +31,8 @@ export async function repeatInBatches(
 }
 
 /**
- * Waits until a large piece of work is done, or `progress` has not risen for `lull` ms. Declare the
- * calm afterwards: the time that a rule allows was not meant for so much work.
+ * Waits until a large job is done, or until `progress` hasn't increased for `lull` ms. Declare the
+ * calm period afterward, because the rules' deadlines don't allow for that much work.
  */
 export async function waitWhileProgressing(
   story: Story,
@@ -44,7 +44,7 @@ export async function waitWhileProgressing(
   }
 }
 
-/** Gives a node so many short lives. It is up at the end. */
+/** Restarts a node `times` times in quick succession, and leaves it running. */
 export async function restartAgainAndAgain(
   story: Story,
   node: NodeId,
@@ -54,7 +54,7 @@ export async function restartAgainAndAgain(
   for (let i = 0; i < times; i++) {
     story.nemesis.crash(node, { for: 1 });
     const life = story.sleep(story.dice.between(2, 12));
-    // A life counts only if what it does at its start has taken effect.
+    // Wait until the node's startup work has taken effect before crashing it again.
     await story.sleep(1.001);
     await Promise.all([life, story.sleep(story.busyFor(node))]);
   }

@@ -1,4 +1,4 @@
-/** Faults that follow the run: they wait for what the nodes do, not for a time. */
+/** Triggers faults in response to what the nodes do, rather than at fixed times. */
 import {
   createDice,
   type Dice,
@@ -11,46 +11,46 @@ import {
 import type { Story } from '../story.ts';
 import { kindOfMessage, kindOfSave } from './event-kinds.ts';
 
-/** A message leaves or arrives; a save begins or is on the disk. */
+/** The event types that can trigger a fault. */
 type MomentType = 'send' | 'deliver' | 'save' | 'durable';
 export type MomentEvent = EventOf<MomentType>;
 
 export type Moment = {
   readonly event: MomentEvent;
   readonly node: NodeId;
-  /** Such as `send rpc-reply AppendEntries success=false`, or `durable log snapshot`. */
+  /** For example, `send rpc-reply AppendEntries success=false` or `durable log snapshot`. */
   readonly kind: string;
-  /** How many of this kind the run has had, from 1. */
+  /** How many events of this kind have occurred, including this one. */
   readonly nth: number;
 };
 
 export type MomentOptions = {
-  /** All four, unless you say fewer. */
+  /** The event types to react to. Defaults to all four. */
   readonly after?: readonly MomentType[];
-  /** Only these events count. */
+  /** Only matching events are considered. */
   readonly where?: (event: MomentEvent) => boolean;
   /**
-   * How likely the nth event of its kind is chosen. By default this falls with n, so that a rare
-   * kind is chosen almost as often as a heartbeat.
+   * The probability of choosing the nth event of a kind. By default it decreases with n, so that
+   * rare messages are chosen almost as often as heartbeats.
    */
   readonly chance?: (nth: number, kind: string) => number;
-  /** For a lab that knows better than the form of a message what its kind is. */
+  /** Classifies messages, overriding the default classification by shape. */
   readonly kindOf?: (message: Plain) => string;
 };
 
 const ALL_MOMENTS: readonly MomentType[] = ['send', 'deliver', 'save', 'durable'];
-/** If data is mistaken for kinds, all kinds after so many count as one. */
+/** Further kinds are merged into one, in case payload data is mistaken for message types. */
 const MAX_KINDS = 200;
 
 const followerCounts = new WeakMap<Story, number>();
 
 /**
- * Watches a run until the world is declared calm, or until it is stopped. It acts only through the
- * story, so all that it does is recorded, replayed and shortened like any other fault.
+ * Reacts to a run's events until a calm period is declared or `stop` is called. It acts only
+ * through the story, so its faults are recorded, replayed and shrunk like any others.
  */
 export class RunFollower {
   readonly story: Story;
-  /** Its own dice: the story draws the same numbers with it and without it. */
+  /** A separate random stream, so that adding a follower doesn't change `story.dice`. */
   readonly dice: Dice;
   readonly #until: Millis;
   #isStopped = false;
@@ -68,29 +68,29 @@ export class RunFollower {
     return !this.#isStopped && this.story.now() < this.#until;
   }
 
-  /** Begins nothing more. Faults in force last for their time, or until `endAllFaults`. */
+  /** Stops injecting faults. Active faults last until they expire or until `endAllFaults`. */
   stop(): void {
     this.#isStopped = true;
   }
 
-  /** Like `story.on`, but only while it is active. */
+  /** Like `story.on`, but only while the follower is active. */
   on<T extends TraceEvent['type']>(type: T, look: (event: EventOf<T>) => void): void {
     this.story.on(type, (event) => {
       if (this.isActive) look(event);
     });
   }
 
-  /** Acts in an event of its own after so many ms, if it is still active then. */
+  /** Calls `act` in a separate event after `ms`, if the follower is still active. */
   after(ms: Millis, act: () => void): void {
     void this.story.sleep(ms).then(() => this.isActive && act());
   }
 
-  /** Acts within so many ms, and more often early than late. */
+  /** Calls `act` after a random delay of up to `within` ms, biased toward short delays. */
   soon(within: Millis, act: () => void): void {
     this.after(this.dice.uniform() ** 2 * within, act);
   }
 
-  /** Acts whenever a number that is read from such events, such as a term, reaches a new height. */
+  /** Calls `act` whenever the number that `read` returns, such as a term, reaches a new maximum. */
   onRise<T extends TraceEvent['type']>(
     type: T,
     read: (event: EventOf<T>) => number | undefined,
@@ -105,7 +105,7 @@ export class RunFollower {
     });
   }
 
-  /** Acts within some events of each kind of message and save that the run turns out to have. */
+  /** Calls `act` synchronously for a random sample of each kind of message and save. */
   atEachKind(options: MomentOptions, act: (moment: Moment) => void): void {
     const eagerness = this.dice.pick([0.2, 0.5, 1]);
     const { after = ALL_MOMENTS, where, kindOf = kindOfMessage } = options;
@@ -124,6 +124,6 @@ export class RunFollower {
   }
 }
 
-/** Follows the run from now on: for so many ms, or until the world is declared calm. */
+/** Creates a follower that is active for `for` ms, or until a calm period is declared. */
 export const followRun = (story: Story, options: { for?: Millis } = {}): RunFollower =>
   new RunFollower(story, options.for ?? Infinity);

@@ -1,12 +1,12 @@
-/** Durations and counts of every order of magnitude. */
+/** Random durations and counts that span several orders of magnitude. */
 import type { Dice, Millis } from '#harness';
 
-/** Each order of magnitude is equally likely: from 1 ms to three minutes, unless you say less. */
+/** Picks a duration from a log-uniform distribution, by default from 1 ms to 3 minutes. */
 export function drawDuration(dice: Dice, min: Millis = 1, max: Millis = 180_000): Millis {
   return Math.round(min * (max / min) ** dice.uniform() * 1000) / 1000;
 }
 
-/** As often one digit as two or three, as far as `max` allows: as texts, 9 comes after 10. */
+/** Picks a count with 1, 2 or 3 digits about equally often, to expose sorting by string. */
 export function drawCount(dice: Dice, min = 1, max = 130): number {
   const ranges = [
     [min, Math.min(max, 10)],
@@ -18,8 +18,8 @@ export function drawCount(dice: Dice, min = 1, max = 130): number {
 }
 
 /**
- * Which seed of its scenario a run has, from 1. A scenario can keep a costly world for a few of its
- * seeds, and be sure that every grade has it.
+ * Returns the 1-based index of a run's seed. Use it to run an expensive workload with only a few
+ * seeds, while making sure that every grading run includes it.
  */
 export const seedNumber = ({ seed }: { readonly seed: string }): number =>
   Number(/\/(\d+)(\/|$)/.exec(seed)?.[1] ?? 1);

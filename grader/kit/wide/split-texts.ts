@@ -1,14 +1,14 @@
-/** One text, split in two places: two pairs of fields that are equal once they are joined. */
+/** Generates pairs of strings that collide when a program joins them into one key. */
 
-/** What programs put between two fields, including nothing. All of it is ASCII. */
+/** ASCII separators that programs commonly join with, including the empty string. */
 const SEPARATORS: readonly string[] = ['', '::', ...' ,:;/|-_.#@=+~$&\t\n\0\x01\x1f'];
 
 export type TextPair = readonly [first: string, second: string];
 
 /**
- * For each separator two pairs, such as (`a4`, `a4:a4`) and (`a4:a4`, `a4`). They join to the same
- * text, whichever field comes first. No two separators share a text.
- * @param letters the texts begin with these letters, in turn
+ * Returns two colliding pairs per separator, such as (`a4`, `a4:a4`) and (`a4:a4`, `a4`). They
+ * collide whichever field comes first. Each separator gets its own strings.
+ * @param letters the first letters of the strings, used in rotation
  */
 export const splitTexts = (letters = 'a'): (readonly [TextPair, TextPair])[] =>
   SEPARATORS.map((separator, i) => {

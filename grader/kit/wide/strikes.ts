@@ -1,33 +1,33 @@
-/** Silence, crashes and death, right after something that a node has done. */
+/** Crashes, pauses or isolates a node right after it does something. */
 import type { FaultKind, Millis, NodeId, EventOf } from '#harness';
 import type { MomentOptions, RunFollower } from './run-follower.ts';
 import { drawDuration } from './scales.ts';
 
 /**
- * `silence`: nothing passes to or from the node. `mute`: it only receives. `deaf`: it only sends.
- * `death`: a crash that not even `endAllFaults` ends.
+ * The fault to inject. `silence` blocks all of a node's messages, `mute` its outgoing ones and
+ * `deaf` its incoming ones. `death` is a permanent crash, which even `endAllFaults` doesn't end.
  */
 export type Harm = 'crash' | 'pause' | 'silence' | 'mute' | 'deaf' | 'death';
 
 type VictimOptions = {
   readonly victims: readonly NodeId[];
-  /** A fault lasts for a time between these; by default, from 1 ms to 2 s. */
+  /** The range of fault durations. Defaults to between 1 ms and 2 s. */
   readonly lasting?: readonly [Millis, Millis];
-  /** No fault begins while so many victims are down, paused or struck; by default 1. */
+  /** The maximum number of victims that are faulty at the same time. Defaults to 1. */
   readonly maxDown?: number;
-  /** The most faults of one run; by default 30. */
+  /** The maximum number of faults per run. Defaults to 30. */
   readonly max?: number;
 };
 
 export type StrikeOptions = VictimOptions &
   MomentOptions & {
-    /** By default, all but `death`. */
+    /** The faults to choose from. Defaults to all except `death`. */
     readonly harms?: readonly Harm[];
-    /** By default 1. */
+    /** The maximum number of permanent crashes. Defaults to 1. */
     readonly maxDeaths?: number;
   };
 
-/** What was done so far, for witnesses. */
+/** The faults injected so far, for use in witnesses (coverage conditions). */
 export type Strikes = readonly { node: NodeId; harm: Harm; kind: string; at: Millis }[];
 
 const PASSING_HARMS: readonly Harm[] = ['crash', 'pause', 'silence', 'mute', 'deaf'];
@@ -40,7 +40,7 @@ function toFault(harm: Harm, node: NodeId, nodes: readonly NodeId[]): FaultKind 
   return { kind: harm === 'pause' ? 'pause' : 'crash', node };
 }
 
-/** Harms victims, as far as the limits allow. */
+/** Returns a `strike` function that injects a fault unless that would exceed a limit. */
 function createStriker(run: RunFollower, options: VictimOptions & { maxDeaths?: number }) {
   const { victims, lasting = [1, 2000], maxDown = 1, max = 30, maxDeaths = 1 } = options;
   const { world, nemesis } = run.story;
@@ -65,8 +65,8 @@ function createStriker(run: RunFollower, options: VictimOptions & { maxDeaths?: 
 }
 
 /**
- * Harms a victim right after it has sent, received or saved something, of each kind. A crash after
- * a message has left, or after a save has ended, comes before the next thing that the node does.
+ * Injects faults right after a victim sends, receives or saves, sampling each kind of event. A
+ * crash after a send or a durable save happens before the node's next action.
  */
 export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): Strikes {
   const { victims, harms = PASSING_HARMS, where } = options;
@@ -77,7 +77,7 @@ export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): S
       const harm = run.dice.pick(harms);
       const isDone = event.type === 'send' || event.type === 'durable';
       if (isDone && (harm === 'crash' || harm === 'death')) strike(node, harm, kind);
-      // The message must get out before its link is cut, and a save must begin before it is torn.
+      // Let the message leave before its link is blocked, and the save begin before the crash.
       else run.after(0, () => strike(node, harm, kind));
     },
   );
@@ -85,8 +85,8 @@ export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): S
 }
 
 /**
- * Harms every victim at which `isTarget` sees the same thing happen, such as the beginning of one
- * task. So one piece of work fails again and again, wherever it is tried.
+ * Injects a fault whenever a victim emits a probe that matches `isTarget`, such as the start of a
+ * particular task. That task then fails repeatedly, whichever node attempts it.
  */
 export function strikeEachTime(
   run: RunFollower,
@@ -106,8 +106,8 @@ export function strikeEachTime(
 }
 
 /**
- * Restarts a victim after one of `every` messages and saves of the victims, on average. Counting
- * events rather than time puts the restarts where the run is busy.
+ * Restarts a victim once per `every` messages and saves, on average. Counting events rather than
+ * time concentrates the restarts in the busy parts of the run.
  */
 export function restartAtAnyMoment(
   run: RunFollower,

@@ -1,12 +1,12 @@
-/** Former name → present name. */
+/** Maps each deprecated name to its current name. */
 type Names<T> = { readonly [former: string]: keyof T };
 
-/** The members of `T` under their former names. */
+/** The members of `T` under their deprecated names. */
 export type Aliases<T, N> = { [Former in keyof N]: T[N[Former] & keyof T] };
 
 /**
- * Makes each former name read the member that has taken its place. A subclass that uses such a name
- * for something of its own keeps its own.
+ * Adds a getter for each deprecated name that returns the renamed member. Assigning to an alias
+ * creates an own property, so subclasses can still use the name for something else.
  */
 export function addAliases<T extends object, const N extends Names<T>>(
   target: T,

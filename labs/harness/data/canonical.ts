@@ -1,9 +1,6 @@
 import type { Plain } from '../env.ts';
 
-/**
- * One text for one value, whatever the order of its
- * keys: for comparing, and for sealing (Lab 1, E).
- */
+/** Serializes a value as JSON with sorted keys, so that equal values give equal strings. */
 export function canonical(value: Plain): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map((item: Plain) => canonical(item)).join(',')}]`;

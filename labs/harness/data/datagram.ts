@@ -3,24 +3,21 @@ import type { PackedValue } from './plain.ts';
 import type { Distribution } from './random.ts';
 import type { MessageId } from '../world/trace.ts';
 
-/**
- * One dial for each fallacy that is about the network.
- * All may differ per link and change at any time.
- */
+/** The settings of a simulated network link. They can vary per link and change at any time. */
 export type LinkDials = {
   readonly latency: Distribution;
-  /** The part of the datagrams that is lost, decided when they are sent. */
+  /** The probability that a datagram is dropped, decided when it is sent. */
   readonly loss: number;
-  /** The part of the datagrams that arrives twice; the copy has a latency of its own. */
+  /** The probability that a datagram is duplicated. The copy has its own latency. */
   readonly duplication: number;
-  /** A part of the datagrams is so much later still. */
+  /** Adds the extra delay `later` to a fraction `part` of the datagrams. */
   readonly reorder?: { readonly part: number; readonly later: Distribution } | undefined;
   /**
-   * Bytes a second; a datagram waits until those before it have been sent. Undefined: infinite, but
-   * for messages of `rpc` that are larger than a datagram: they travel at 125 MB a second.
+   * In bytes per second; a datagram waits for earlier ones to be sent. Defaults to unlimited,
+   * except that RPC messages larger than a datagram travel at 125 MB/s.
    */
   readonly bandwidth?: number | undefined;
-  /** The most bytes that wait for a link; what comes beyond is lost. Undefined: any number. */
+  /** The queue capacity in bytes, beyond which datagrams are dropped. Defaults to unlimited. */
   readonly queue?: number | undefined;
 };
 
@@ -39,7 +36,7 @@ export const reorderingLink: LinkDials = {
   reorder: { part: 2 / 3, later: { kind: 'uniform', min: 200, max: 2200 } },
 };
 
-/** A datagram on its way, or a message of `rpc`, which may be larger. */
+/** A message in flight. RPC messages use this type too, and may exceed the datagram size limit. */
 export type Datagram = {
   readonly id: MessageId;
   readonly from: NodeId;

@@ -1,6 +1,6 @@
 import { createRandom } from './random.ts';
 
-/** Draws for who makes a plan or tells a story: which latencies, how many, in which order. */
+/** A seeded random number generator for scenarios and fault plans. */
 export type Dice = {
   uniform(): number;
   between(low: number, high: number): number;

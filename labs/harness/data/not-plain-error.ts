@@ -2,11 +2,11 @@ const ONLY_PLAIN =
   'Only plain data crosses the wire or the disk: null, booleans, finite numbers, strings, ' +
   'arrays, and objects made with {}.';
 
-/** What is nested very deep has a very long path. */
+/** Abbreviates the long paths of deeply nested values. */
 const shortenPath = (path: string): string =>
   path.length > 60 ? `${path.slice(0, 24)}…${path.slice(-12)}` : path;
 
-/** A value that is not plain data, with the path to the field that is not. */
+/** Thrown for a value that isn't plain (JSON-like) data. `path` locates the offending field. */
 export class NotPlainError extends TypeError {
   readonly path: string;
   readonly #what: string;
@@ -20,13 +20,13 @@ export class NotPlainError extends TypeError {
     this.#advice = advice;
   }
 
-  /** The same, with the stack of who asks for it. */
+  /** Returns a copy of this error with the caller's stack trace. */
   withFreshStack(): NotPlainError {
     return new NotPlainError(this.path, this.#what, this.#advice);
   }
 }
 
-/** Where the realm is locked down, the constructors of these are behind getters. */
+/** In the sandbox, the `constructor` of these classes is a getter, so `instanceof` is needed. */
 const BUILT_IN = [
   Map,
   Set,
@@ -40,7 +40,7 @@ const BUILT_IN = [
   Uint8Array,
 ];
 
-/** The class of a thing, without running its code. */
+/** Returns the name of an object's class without running any of the object's code. */
 export function className(value: object): string {
   const builtIn = BUILT_IN.find((one) => value instanceof one);
   if (builtIn) return builtIn.name;

@@ -4,19 +4,17 @@ import { className, NotPlainError } from './not-plain-error.ts';
 import { mixBits } from './random.ts';
 
 /**
- * A frozen copy of plain data; its size in bytes when it is encoded as JSON, in UTF-8;
- * and a hash of its content, the same in whatever order its fields were written.
+ * A validated, frozen copy of plain (JSON-like) data, with its size as UTF-8 JSON and a content
+ * hash that doesn't depend on key order. Created by `pack`.
  */
 export type PackedValue = { readonly value: Plain; readonly bytes: number; readonly hash: number };
 
-/** Arrays and objects nested deeper than this are refused, before the stack overflows. */
+/** The nesting limit, which prevents a stack overflow. */
 const MAX_DEPTH = 200;
-/** What has more values than this is refused, before the copy fills the memory. */
+/** The limit on the number of values, which keeps the copy from exhausting memory. */
 const MAX_PARTS = 100_000;
 
-/**
- * A constructor that returns its argument: what extends it puts its private fields on that object.
- */
+/** Returns its argument, so that a subclass adds its private fields to that object. */
 class ReturnOverride {
   constructor(value: object) {
     return value;
@@ -24,8 +22,8 @@ class ReturnOverride {
 }
 
 /**
- * What is known of a copy rides on the copy, in a private field:
- * nobody can see or forge it, and it costs a tenth of a WeakMap.
+ * Caches a copy's size and hash in a private field on the copy. Programs can't see or forge the
+ * field, and it is about ten times cheaper than a WeakMap.
  */
 class PackedStamp extends ReturnOverride {
   readonly #packed: PackedValue;
@@ -40,7 +38,7 @@ class PackedStamp extends ReturnOverride {
   }
 }
 
-/** Each type begins its hash with a number of its own: 3, "3" and true must differ. */
+/** Each type has its own hash tag, so that 3, "3" and true hash differently. */
 const START = 0x2545f491;
 const TRUE = 0x6c62272e;
 const FALSE = 0x07bb0142;
@@ -50,12 +48,12 @@ const FRACTION = 0x4a7c15f3;
 const ARRAY = 0x3c6ef372;
 const OBJECT = 0x5be0cd19;
 
-/** Finds a getter without running it. Taken here once: nobody can put another in its place. */
+/** Detects a getter without calling it. Captured at load time so that programs can't replace it. */
 const lookupGetter = Reflect.get(Object.prototype, '__lookupGetter__') as (
   key: PropertyKey,
 ) => unknown;
 
-/** Counts bytes and hashes content in the same walk that copies. */
+/** Copies, measures and hashes a value in a single traversal. */
 class Packer {
   bytes = 0;
   hash = START;
@@ -63,10 +61,7 @@ class Packer {
   readonly #limit: number;
   readonly #root: string;
   readonly #isParsed: boolean;
-  /**
-   * The way from the root to where the walk is: the
-   * keys, and the structures that they lead through.
-   */
+  /** The path from the root to the current value: its keys and its ancestors. */
   readonly #keys: (string | number)[] = [];
   readonly #above: object[] = [];
 
@@ -141,7 +136,7 @@ class Packer {
         return value;
       case 'number':
         this.#number(value);
-        // A negative zero would become another number on a real wire.
+        // Normalize -0 to 0, as JSON would.
         return value === 0 ? 0 : value;
       case 'boolean':
         this.#addToHash(value ? TRUE : FALSE);
@@ -168,11 +163,11 @@ class Packer {
     }
     if (this.#above.length >= MAX_DEPTH && !this.#isParsed) this.#tooDeep();
     this.#above.push(value);
-    // A part has a hash and a size of its own: once packed, it is recognised wherever it goes next.
+    // Each subtree gets its own hash and size, so that it never needs to be packed again.
     const { bytes, hash } = this;
     this.hash = START;
     const copy = Array.isArray(value) ? this.#array(value) : this.#object(value);
-    // The stamp comes first: a frozen object may not take a new field, not even a private one.
+    // Stamp before freezing, since a frozen object may reject even a new private field.
     const packed = { value: copy, bytes: this.bytes - bytes, hash: this.hash };
     void new PackedStamp(copy as object, packed);
     Object.freeze(copy);
@@ -182,7 +177,7 @@ class Packer {
     return copy;
   }
 
-  /** Says where a cycle closes, if it is one: on its way a packStructure leads to itself. */
+  /** Throws at the depth limit. If the cause is a cycle, the error says where it is. */
   #tooDeep(): never {
     const again = this.#above.findIndex((one, depth) => this.#above.indexOf(one) < depth);
     if (again < 0) this.#refuse(`nested more than ${MAX_DEPTH} deep`, 'Make a flat list of it.');
@@ -201,7 +196,7 @@ class Packer {
     const copy: Plain[] = [];
     for (let i = 0; i < length; i++) {
       const item = this.#readAt(value, i);
-      // Long arrays of what was packed before are common: logs, pages of books.
+      // Fast path for long arrays of already packed items, such as logs.
       const before = typeof item === 'object' && item !== null ? PackedStamp.of(item) : undefined;
       if (before) {
         copy.push(before.value);
@@ -224,7 +219,7 @@ class Packer {
     if (Object.getOwnPropertySymbols(value).length > 0)
       this.#refuse('an object with a symbol for a key');
     const copy: Record<string, Plain> = {};
-    // Two brackets, a colon for each field, and a comma between two.
+    // Two braces, a colon per field, and the commas between fields.
     this.#addBytes(names.length > 0 ? 2 * names.length + 1 : 2);
     let fields = 0;
     for (const name of names) {
@@ -234,7 +229,7 @@ class Packer {
       this.#text(name);
       copy[name] = this.pack(this.#read(value, name));
       this.#keys.pop();
-      // A sum, for the order of the fields means nothing.
+      // Addition is commutative, so field order doesn't affect the hash.
       fields = (fields + mixBits(this.hash)) | 0;
     }
     this.hash = OBJECT;
@@ -243,7 +238,7 @@ class Packer {
     return copy;
   }
 
-  /** Like `#read`, for an array, whose descriptors are slow. Reading a lone setter runs nothing. */
+  /** Like `#read`, but avoids property descriptors, which are slow for arrays. */
   #readAt(value: readonly unknown[], i: number): unknown {
     if (lookupGetter.call(value, i) !== undefined) this.#refuseItem(i, 'a getter');
     const item = value[i];
@@ -256,7 +251,7 @@ class Packer {
     return this.#refuse(what);
   }
 
-  /** Reads a field by its descriptor: a getter is found, and never run. */
+  /** Reads a field through its descriptor, so that a getter is detected but never called. */
   #read(value: object, key: string): unknown {
     const descriptor = Object.getOwnPropertyDescriptor(value, key);
     if (descriptor && !('value' in descriptor)) return this.#refuse('a getter');
@@ -266,11 +261,11 @@ class Packer {
 }
 
 /**
- * A deep-frozen copy of plain data. What was packed before passes uncopied, so an entry keeps its
- * identity from wire to disk to monitor.
- * @param path what the value is called in the error
- * @param limit the most bytes that the encoded form may have
- * @throws NotPlainError naming the path to the offending field; no getter is ever run
+ * Makes a deeply frozen copy of plain data, without calling any getters. Already packed values are
+ * reused, so they keep their identity across the network, the disk and the monitors.
+ * @param path the name of the value in error messages
+ * @param limit the maximum size as JSON, in bytes
+ * @throws NotPlainError with the path of the offending field
  */
 export function pack(value: unknown, path: string, limit = Number.MAX_SAFE_INTEGER): PackedValue {
   if (typeof value === 'object' && value !== null) {
@@ -283,18 +278,18 @@ export function pack(value: unknown, path: string, limit = Number.MAX_SAFE_INTEG
     const whole = typeof copy === 'object' && copy !== null ? PackedStamp.of(copy) : undefined;
     return whole ?? { value: copy, bytes: packer.bytes, hash: packer.hash };
   } catch (error) {
-    // The frames of the walk would push out those of whoever called.
+    // Rethrow, or the recursive frames would push the caller out of the stack trace.
     throw error instanceof NotPlainError ? error.withFreshStack() : error;
   }
 }
 
-/** The copy alone. */
+/** Like `pack`, but returns only the frozen copy. */
 export function copyPlain(value: unknown, path: string): Plain {
   return pack(value, path).value;
 }
 
 /**
- * The copy of what was read from a wire or a disk. It was packed once, perhaps part by part, and
- * has no cycles, so there is no limit to it.
+ * Makes a frozen copy of JSON read from a socket or disk. No limits apply, because the data was
+ * validated when it was written and can't contain cycles.
  */
 export const copyParsed = (value: Plain): Plain => new Packer('', Infinity, true).pack(value);

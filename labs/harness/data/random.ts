@@ -1,24 +1,23 @@
 /**
- * Randomness without a state: a draw is a hash of (seed, stream,
- * entity, n). A draw more in one stream moves no draw of another, so
- * a run can be shrunk, and replayed against code that has changed.
+ * Counter-based random numbers: each value is a hash of (seed, stream, entity, n). Using one stream
+ * never affects the others, so a run can be shrunk, or replayed against changed code.
  */
 
-/** 32 bits of avalanche; the finalizer of MurmurHash3 (A. Appleby, public domain). */
+/** The 32-bit finalizer of MurmurHash3 (A. Appleby, public domain). */
 export function mixBits(h: number): number {
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
   return (h ^ (h >>> 16)) >>> 0;
 }
 
-/** A text as a 32-bit number (FNV-1a over UTF-16 units, then mixed). */
+/** Hashes a string to 32 bits (FNV-1a over UTF-16 code units, then mixed). */
 export function hashText(text: string, from = 0x811c9dc5): number {
   let h = from;
   for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
   return mixBits(h);
 }
 
-/** All draws of one kind for one thing: the latencies of a link, the timers of a node. */
+/** An indexed sequence of random numbers for one purpose, such as one link's latencies. */
 export class RandomStream {
   readonly #a: number;
   readonly #b: number;
@@ -29,12 +28,12 @@ export class RandomStream {
     this.#b = hashText(key, 0x9e3779b9);
   }
 
-  /** 32 bits. */
+  /** The nth value, as an unsigned 32-bit integer. */
   uint32(n: number): number {
     return mixBits(this.#a ^ mixBits(Math.imul(n + 1, 0x9e3779b1) ^ this.#b));
   }
 
-  /** In [0, 1), 53 bits. */
+  /** The nth value, as a number in [0, 1) with 53 bits of precision. */
   uniform(n: number): number {
     const high = this.uint32(n) >>> 5;
     const low = mixBits(this.#b + mixBits(Math.imul(n + 1, 0x85ebca77) ^ this.#a)) >>> 6;
@@ -42,12 +41,12 @@ export class RandomStream {
   }
 }
 
-/** One draw, where a stream object would be used once. */
+/** Returns the nth value of a stream, in [0, 1). */
 export function drawUniform(seed: string, stream: string, entity: string, n: number): number {
   return new RandomStream(seed, stream, entity).uniform(n);
 }
 
-/** The stream's draws one after another, for code that makes a plan and not for a running world. */
+/** Returns a sequential generator like `Math.random`, for code that builds plans. */
 export function createRandom(seed: string, stream: string, entity = ''): () => number {
   const draws = new RandomStream(seed, stream, entity);
   let n = 0;
@@ -55,9 +54,8 @@ export function createRandom(seed: string, stream: string, entity = ''): () => n
 }
 
 /**
- * −ln(1 − u), an exponential variate of mean 1. `Math.log` may differ
- * in its last bit between engines; this uses only operations that
- * IEEE 754 defines exactly, so a run is the same in every browser.
+ * Returns −ln(1 − u), an exponential variate with mean 1. `Math.log` can differ in the last bit
+ * between engines, so this uses only operations that IEEE 754 defines exactly.
  */
 export function exponential(u: number): number {
   let x = 1 - u;
@@ -76,7 +74,7 @@ export function exponential(u: number): number {
   return halvings * Math.LN2 - 2 * sum;
 }
 
-/** A distribution of milliseconds; draws are in [min, …). */
+/** A probability distribution of durations in ms. */
 export type Distribution =
   | { readonly kind: 'constant'; readonly value: number }
   | { readonly kind: 'uniform'; readonly min: number; readonly max: number }

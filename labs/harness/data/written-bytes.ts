@@ -3,8 +3,8 @@ import type { Fields } from './fields.ts';
 import { pack, type PackedValue } from './plain.ts';
 
 /**
- * A disk writes whole blocks: what stands beside a change is
- * written with it. Cells that fit into one block are written whole.
+ * The block size of the simulated disk. Every write costs at least one block, except that smaller
+ * cells cost only their own size.
  */
 const BLOCK_BYTES = 65_536;
 
@@ -16,14 +16,14 @@ function isSame(a: Plain | undefined, b: Plain | undefined): boolean {
   return packCell(a).hash === packCell(b).hash && packCell(a).bytes === packCell(b).bytes;
 }
 
-/** How many items two arrays share at their fronts, and how many at their ends. */
+/** Returns the lengths of the common prefix (`front`) and suffix (`end`) of two arrays. */
 export function countSharedItems(
   before: readonly Plain[],
   after: readonly Plain[],
   isSameItem: (a: Plain | undefined, b: Plain | undefined) => boolean,
 ): { readonly front: number; readonly end: number } {
   const shorter = Math.min(before.length, after.length);
-  // Of a long log, all items but the last are the very same.
+  // Try identity first: in a long log, all but the last items are the same objects.
   const isShared = (a: Plain | undefined, b: Plain | undefined): boolean =>
     a === b || isSameItem(a, b);
   let front = 0;
@@ -33,13 +33,13 @@ export function countSharedItems(
   return { front, end };
 }
 
-/** What an array has between the items that it shares with another at its front and at its end. */
+/** Returns `after` without the prefix and suffix that it shares with `before`. */
 function changedItems(before: readonly Plain[], after: readonly Plain[]): readonly Plain[] {
   const { front, end } = countSharedItems(before, after, isSame);
   return after.slice(front, after.length - end);
 }
 
-/** The bytes of a value that are not in the value before it. */
+/** The size in bytes of the parts of `after` that differ from `before`. */
 function changedBytes(before: Plain | undefined, after: Plain): number {
   if (isSame(before, after)) return 0;
   if (Array.isArray(before) && Array.isArray(after))
@@ -52,7 +52,7 @@ function changedBytes(before: Plain | undefined, after: Plain): number {
   return fields.reduce((sum, [key, field]) => sum + changedBytes(old[key], field), 0);
 }
 
-/** How much a disk writes to put one value of a cell in the place of another, in bytes. */
+/** How many bytes the simulated disk writes to replace a cell's value. */
 export function writtenBytes(before: Plain | undefined, after: PackedValue): number {
   if (after.bytes <= BLOCK_BYTES) return after.bytes;
   return Math.max(BLOCK_BYTES, changedBytes(before, after.value));

@@ -2,28 +2,27 @@ import type { Plain } from '../env.ts';
 import type { LinkDials } from '../data/datagram.ts';
 import { sampleDistribution, type RandomStream } from '../data/random.ts';
 
-/** The streams of one link, from which the network decides about its datagrams. */
+/** The random streams that decide what happens to the datagrams on one link. */
 export type LinkRandomStreams = {
   readonly [kind in 'loss' | 'copy' | 'latency' | 'late' | 'lateness' | 'tie']: RandomStream;
 };
 
-/** What becomes of one datagram; times are whole µs. */
+/** What the network does with one datagram. Times are in whole µs. */
 export type Fate = {
-  /** By the network's dice, or because somebody stands in its way. */
+  /** Dropped at random (`loss`) or by an intervention (`blocked`). */
   readonly lost?: 'loss' | 'blocked';
-  /** Kept until it is released: itself, or a copy while it goes on. */
+  /** Whether the datagram itself, or only a copy, is held until it is released. */
   readonly held?: 'itself' | 'copy';
-  /** What is put in its place. */
+  /** The message that replaces the original. */
   readonly altered?: Plain;
-  /** How long it travels. */
   readonly latency?: number;
-  /** How much later still, because it was overtaken, or somebody delayed it. */
+  /** Extra delay from reordering or from an intervention. */
   readonly late?: number;
-  /** It arrives a second time: after how long. */
+  /** If the datagram is duplicated, the latency of the duplicate. */
   readonly again?: number;
 };
 
-/** A draw for the second arrival of a datagram must differ from that for its first. */
+/** Set in a datagram's index so that its duplicate gets different random numbers. */
 const COPY_BIT = 0x40000000;
 
 export const tieBreaker = (draws: LinkRandomStreams, number: number, copy: 0 | 1): number =>
@@ -39,7 +38,7 @@ function drawLateness({ reorder }: LinkDials, draws: LinkRandomStreams, n: numbe
   return toMicros(sampleDistribution(reorder.later, draws.lateness.uniform(n)));
 }
 
-/** What the network's dice make of the datagram of this number. */
+/** Randomly decides the fate of the datagram with this index on its link. */
 export function drawFate(dials: LinkDials, draws: LinkRandomStreams, number: number): Fate {
   if (dials.loss > 0 && draws.loss.uniform(number) < dials.loss) return { lost: 'loss' };
   const latency = drawLatency(dials, draws, number);
@@ -51,13 +50,13 @@ export function drawFate(dials: LinkDials, draws: LinkRandomStreams, number: num
   return twice ? { latency, late, again } : { latency, late };
 }
 
-/** The same fate, so many µs later. */
+/** Delays a datagram, and its duplicate, by `by` µs. */
 export function delayFate(fate: Fate, by: number): Fate {
   if (by === 0 || fate.lost) return fate;
   const { late = 0, again } = fate;
   return { ...fate, late: late + by, ...(again !== undefined && { again: again + by }) };
 }
 
-/** Whether somebody laid hands on the datagram before the network had it. */
+/** Whether an intervention held, blocked or altered the datagram. */
 export const wasIntercepted = ({ held, lost, altered }: Fate): boolean =>
   held !== undefined || lost === 'blocked' || altered !== undefined;

@@ -2,16 +2,16 @@ import type { Kernel } from '../world/kernel.ts';
 import type { Network } from '../world/network.ts';
 import type { Node } from '../world/node.ts';
 
-/** What rules are told of a clock that jumps: any wait may have run out on it. */
+/** The clock rate reported to rules during a `timeout` fault, when any timer may expire. */
 export const JUMP_RATE = 1e9;
-/** A node that stays silent for so many µs of its own time, or so many timers, is left alone. */
+/** Give up if the node still hasn't sent after this many µs on its clock, or this many timers. */
 const MAX_JUMP = 10_000_000;
 const MAX_TIMERS = 10_000;
 
 /**
- * Lets the timers of a node fire, one in each µs, until it sends. One jump would not do: some
- * programs count ticks, and others sleep again until a deadline that has moved.
- * @returns a function that stops it
+ * Fires a node's timers early, one per µs, until it sends a message. A single clock jump isn't
+ * enough, because some programs count ticks and others sleep again if their deadline has moved.
+ * @returns a function that stops firing timers
  */
 export function fireTimers(
   kernel: Kernel,
@@ -29,7 +29,7 @@ export function fireTimers(
   function jump(): void {
     if (!life?.processor.isAlive || node?.pauseFaults || countSent() > sent || timersLeft-- <= 0)
       return onEnd();
-    // What it sends after a save has not left yet.
+    // The node is busy, and may have a message waiting for a save to finish.
     if (life.processor.busyUntil >= kernel.now) return scheduleJump();
     const skipped = kernel.advanceTimers(life.clock, left);
     if (skipped === undefined) return onEnd();

@@ -2,32 +2,30 @@ import type { Millis, NodeId, Plain } from '../env.ts';
 import type { Datagram } from '../data/datagram.ts';
 import { isFields } from '../data/fields.ts';
 
-/** Which datagrams: every field that is given must hold. */
+/** Selects datagrams. A datagram must match every field that is set. */
 export type DatagramFilter = {
   readonly from?: NodeId | readonly NodeId[];
   readonly to?: NodeId | readonly NodeId[];
-  /** The message's own `kind`, where it has one. */
+  /** Matches the message's `kind` field. */
   readonly kind?: string;
-  /** The message's own `method`, where it has one. */
+  /** Matches the message's `method` field. */
   readonly method?: string;
-  /** The datagram's number on its link, from 0. */
+  /** The datagram's 0-based index on its link. */
   readonly number?: number;
-  /** For scripts only: a plan is data, and has no code. */
+  /** A custom predicate. Not available in fault plans, which must be serializable. */
   readonly where?: (message: Plain, from: NodeId, to: NodeId) => boolean;
-  /** Pass over so many that match. */
+  /** Ignore this many matches first. */
   readonly skip?: number;
-  /** Take so many, then none. */
+  /** Stop after this many matches. */
   readonly times?: number;
 };
 
 export type InterventionKind =
   | { readonly kind: 'block' }
-  /**
-   * Keeps datagrams until they are released. `copy`: the datagram itself goes on, a copy is kept.
-   */
+  /** Holds datagrams until released. With `copy`, holds a copy and lets the original through. */
   | { readonly kind: 'hold'; readonly copy?: boolean }
   | { readonly kind: 'delay'; readonly by: Millis }
-  /** Puts another message in the place of the one sent; undefined leaves it as it was. */
+  /** Replaces the message with the result of `change`, unless that is undefined. */
   | {
       readonly kind: 'tamper';
       readonly change: (
@@ -36,7 +34,7 @@ export type InterventionKind =
       ) => Plain | undefined;
     };
 
-/** What an intervention can do with a datagram. */
+/** The network operations available to an intervention. */
 export type DatagramActions = {
   drop(datagram: Datagram): void;
   hold(datagram: Datagram, copied: boolean): void;
@@ -51,7 +49,7 @@ const includesNode = (name: NodeId, wanted: NodeId | readonly NodeId[] | undefin
 const readField = (message: Plain, name: string): unknown =>
   isFields(message) ? message[name] : undefined;
 
-/** Whether a datagram is one of those meant, without counting. */
+/** Whether a message matches a filter, ignoring `number`, `skip` and `times`. */
 export function matchesDatagram(
   match: DatagramFilter,
   from: NodeId,
@@ -67,9 +65,9 @@ export function matchesDatagram(
   );
 }
 
-/** Stands between senders and the network until it is lifted. */
+/** Intercepts matching datagrams to drop, hold, delay or alter them, until `lift` is called. */
 export class Intervention {
-  /** How many datagrams it has taken. */
+  /** The number of datagrams intercepted so far. */
   count = 0;
   #matchCount = 0;
   #lifted = false;
@@ -98,14 +96,14 @@ export class Intervention {
   }
 
   /**
-   * Delivers what is held, at once and in the order in which it was sent; goes on holding.
-   * @param match delivers only these, and keeps the others
+   * Delivers the held datagrams now, in the order they were sent. New ones are still intercepted.
+   * @param match deliver only the datagrams that match
    */
   release(match: Omit<DatagramFilter, 'number' | 'skip' | 'times'> = {}): void {
     this.#release(match);
   }
 
-  /** Takes no more datagrams. What is held stays held until it is released. */
+  /** Stops intercepting. Datagrams that are already held stay held until `release`. */
   lift(): void {
     this.#lifted = true;
   }

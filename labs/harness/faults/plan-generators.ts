@@ -3,6 +3,7 @@ import type { Millis, NodeId } from '../env.ts';
 import { affectedNodes, type Fault, type FaultKind, type FaultPlan } from './plan.ts';
 import { exponential } from '../data/random.ts';
 
+/** The kinds of fault that `generateSwarm` chooses from. */
 export const SWARM_KINDS = [
   'crash',
   'pause',
@@ -20,19 +21,17 @@ export type SwarmKind = (typeof SWARM_KINDS)[number];
 
 export type SwarmOptions = {
   readonly nodes: readonly NodeId[];
-  /** Nodes that may crash, pause or be slow; all of them unless said. */
+  /** The nodes that may crash, pause or slow down. Defaults to all nodes. */
   readonly victims?: readonly NodeId[];
   /** Faults begin within [from, until), and end by `until`. */
   readonly from?: Millis;
   readonly until: Millis;
   readonly kinds?: readonly SwarmKind[];
-  /** The most nodes that are down at once; a minority unless said. */
+  /** The maximum number of nodes that are down at once. Defaults to a minority. */
   readonly maxDown?: number;
 };
 
-/**
- * A random non-empty subset: the kinds of one swarm, all others switched off (Groce et al. 2012).
- */
+/** Picks a random non-empty subset, as in swarm testing (Groce et al. 2012). */
 function pickSubset<T>(items: readonly T[], roll: Dice): T[] {
   const chosen = items.filter(() => roll.chance(0.5));
   return chosen.length > 0 ? chosen : [roll.pick(items)];
@@ -79,9 +78,7 @@ function makeFault(
   }
 }
 
-/**
- * Keeps crashes and pauses that leave at most `maxDown` nodes down at once, and no node down twice.
- */
+/** Removes crashes and pauses that would exceed `maxDown` or hit a node that is already down. */
 function limitNodesDown(plan: Fault[], maxDown: number): Fault[] {
   const kept: Fault[] = [];
   for (const fault of plan) {
@@ -95,10 +92,7 @@ function limitNodesDown(plan: Fault[], maxDown: number): Fault[] {
   return kept;
 }
 
-/**
- * Faults of a random subset of kinds, at random times;
- * how dense they are differs from seed to seed.
- */
+/** Generates a random fault plan. The kinds of fault and their frequency vary with the seed. */
 export function generateSwarm(seed: string, options: SwarmOptions): FaultPlan {
   const roll = createDice(seed, 'plan:swarm');
   const {
@@ -140,14 +134,14 @@ export type StormOptions = {
   readonly from?: Millis;
   readonly until: Millis;
   readonly kind?: 'crash' | 'pause' | 'isolate';
-  /** ms between the beginnings of two faults. */
+  /** The range of intervals between the starts of consecutive faults. */
   readonly gap?: readonly [Millis, Millis];
-  /** ms that a fault lasts. */
+  /** The range of fault durations. */
   readonly down?: readonly [Millis, Millis];
   readonly maxDown?: number;
 };
 
-/** One kind of fault, concentrated: it finds what a mixture does not. */
+/** Generates a rapid series of one kind of fault, which finds bugs that a mix of faults misses. */
 export function generateStorm(seed: string, options: StormOptions): FaultPlan {
   const roll = createDice(seed, 'plan:storm');
   const {

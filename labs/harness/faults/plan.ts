@@ -3,37 +3,35 @@ import { matchesDatagram, type DatagramFilter } from './interventions.ts';
 import type { LinkDials } from '../data/datagram.ts';
 import type { TraceEvent } from '../world/trace.ts';
 
-/**
- * What is done to the world. All of it is data: a plan can be written down, shrunk and replayed.
- */
+/** A fault to inject. Faults are plain data, so plans can be saved, shrunk and replayed. */
 export type FaultKind =
-  /** The node stops, and starts a new life when the fault ends. */
+  /** The node crashes, and restarts when the fault ends. */
   | { readonly kind: 'crash'; readonly node: NodeId }
-  /** The node stands still, and goes on when the fault ends. */
+  /** The node freezes, and resumes when the fault ends. */
   | { readonly kind: 'pause'; readonly node: NodeId }
-  /** Nothing passes between the node and the others. */
+  /** The node is partitioned from all other nodes. */
   | { readonly kind: 'isolate'; readonly node: NodeId }
-  /** Nothing passes between two groups. */
+  /** The two groups are partitioned from each other. */
   | { readonly kind: 'halves'; readonly groups: readonly [readonly NodeId[], readonly NodeId[]] }
-  /** Two groups that share one node. */
+  /** The two groups are partitioned from each other, but both can reach `node`. */
   | {
       readonly kind: 'bridge';
       readonly node: NodeId;
       readonly groups: readonly [readonly NodeId[], readonly NodeId[]];
     }
-  /** Nothing passes in one direction. */
+  /** Messages are dropped in one direction only. */
   | { readonly kind: 'one-way'; readonly from: readonly NodeId[]; readonly to: readonly NodeId[] }
-  /** Every node sees a majority, no two the same: each sees its nearest neighbours on a ring. */
+  /** Each node reaches only its nearest neighbors on a ring, so each sees a different majority. */
   | { readonly kind: 'ring'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'slow-disk'; readonly node: NodeId; readonly factor: number }
   | { readonly kind: 'slow-node'; readonly node: NodeId; readonly factor: number }
-  /** The node's clock counts so many seconds a second. */
+  /** The node's clock runs at `rate` times the normal speed. */
   | { readonly kind: 'skew'; readonly node: NodeId; readonly rate: number }
-  /** The node's clock jumps from one of its timers to the next, until the node sends something. */
+  /** The node's clock jumps from timer to timer until the node sends a message. */
   | { readonly kind: 'timeout'; readonly node: NodeId }
-  /** The datagrams that match are lost. */
+  /** Matching datagrams are dropped. */
   | { readonly kind: 'block'; readonly match: Omit<DatagramFilter, 'where'> }
-  /** One chosen datagram comes later: the number counts those of its link, from 0. */
+  /** One datagram is delayed. `number` is its 0-based index on the link. */
   | {
       readonly kind: 'delay';
       readonly from: NodeId;
@@ -41,21 +39,21 @@ export type FaultKind =
       readonly number: number;
       readonly by: Millis;
     }
-  /** The dials of all links that have none of their own. */
+  /** Changes the settings of all links that don't have their own. */
   | { readonly kind: 'dials'; readonly dials: Partial<LinkDials> };
 
-/** A moment that the harness sees: the nth event that fits, and a while after it. */
+/** Starts a fault `after` ms after the nth matching event. */
 export type Trigger = {
   readonly event: 'send' | 'deliver' | 'save' | 'durable' | 'start' | 'invoke' | 'return';
   readonly node?: NodeId;
-  /** Of a send or a deliver (`number`: of a send only); of a call, the method. */
+  /** Filters sends and deliveries (`number` applies only to sends), or calls by `method`. */
   readonly match?: Omit<DatagramFilter, 'where' | 'skip' | 'times'>;
-  /** From 1. */
+  /** Counts from 1. */
   readonly nth: number;
   readonly after?: Millis;
 };
 
-/** One fault: from a moment, for so many ms. Its id stays the same when others are taken away. */
+/** A fault with a start time or trigger, and a duration. Its ID is stable under shrinking. */
 export type Fault = FaultKind & { readonly id: string; readonly for: Millis } & (
     | { readonly at: Millis; readonly when?: never }
     | { readonly when: Trigger; readonly at?: never }
@@ -63,7 +61,7 @@ export type Fault = FaultKind & { readonly id: string; readonly for: Millis } & 
 
 export type FaultPlan = readonly Fault[];
 
-/** The nodes that a fault is done to, for the trace. */
+/** The nodes that a fault affects, as recorded in the trace. */
 export function affectedNodes(fault: FaultKind): readonly NodeId[] {
   switch (fault.kind) {
     case 'halves':
@@ -86,7 +84,7 @@ export function affectedNodes(fault: FaultKind): readonly NodeId[] {
 const describeGroups = ([a, b]: readonly [readonly NodeId[], readonly NodeId[]]): string =>
   `${a.join(' ')} from ${b.join(' ')}`;
 
-/** A fault in a few words. */
+/** A short description of a fault, for timelines. */
 export function describeFault(fault: FaultKind): string {
   switch (fault.kind) {
     case 'halves':
@@ -116,7 +114,7 @@ export function describeFault(fault: FaultKind): string {
   }
 }
 
-/** The directions that a fault cuts, among these nodes. */
+/** Lists the directed links among `nodes` that a fault blocks. */
 export function linksCutBy(
   fault: FaultKind,
   nodes: readonly NodeId[],
@@ -146,10 +144,9 @@ export function linksCutBy(
 }
 
 /**
- * Whether two places on a ring of n see each other. A node and its n÷4 (rounded up) neighbours on
- * each side are a majority. Of three nodes that would be all, so their ring is open: its ends do
- * not see each other, and the one between them sees both. Two nodes have but one majority, and
- * nothing to cut.
+ * Whether positions `i` and `j` on a ring of `n` nodes are connected. Each node reaches about n/4
+ * neighbors on each side, which makes a majority. With three nodes that would connect them all, so
+ * the first and last are disconnected instead. With two nodes, nothing is blocked.
  */
 function canSeeEachOther(i: number, j: number, n: number): boolean {
   const distance = Math.abs(i - j);
@@ -157,7 +154,7 @@ function canSeeEachOther(i: number, j: number, n: number): boolean {
   return Math.min(distance, n - distance) <= Math.ceil(Math.floor(n / 2) / 2);
 }
 
-/** Whether an event is one that a trigger counts. */
+/** Whether an event counts toward a trigger's `nth`. */
 export function matchesTrigger(trigger: Trigger, event: TraceEvent): boolean {
   if (event.type !== trigger.event) return false;
   if (trigger.node !== undefined && event.node !== trigger.node) return false;

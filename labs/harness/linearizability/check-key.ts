@@ -4,7 +4,7 @@ import { ANYTHING, NOTHING, type KeyHistory } from './key-history.ts';
 import { KeyMachine } from './key-machine.ts';
 import { Search } from './search.ts';
 
-/** Decides one key: by the order that its answers force, or by a search if they force none. */
+/** Checks one key for linearizability, using a search only if its replies don't force an order. */
 export class KeyCheck {
   readonly history: KeyHistory;
   readonly #search: Search | undefined;
@@ -22,7 +22,7 @@ export class KeyCheck {
     }
   }
 
-  /** Searches on, and returns how many configurations that took. */
+  /** Continues the search, and returns the number of configurations visited. */
   run(budget: number): number {
     if (!this.#search || this.status !== 'unknown') return 0;
     const before = this.#search.visited;
@@ -30,16 +30,15 @@ export class KeyCheck {
     return this.#search.visited - before;
   }
 
-  /** The order that was found, as indices into the operations of the key. */
+  /** The linearization that was found, as indexes into the key's operations. */
   get order(): readonly number[] {
     return this.#search?.order ?? this.#order;
   }
 }
 
 /**
- * Leaves out operations of unknown outcome whose value nobody can have observed: if an order
- * contains
- * one, the order without it explains as much. But a failed cas may have needed any write.
+ * Removes pending operations whose value was never observed, since a linearization never needs
+ * them. The exception is a history with a failed cas, which any write might explain.
  */
 function dropUnseen({ operations, values }: KeyHistory): KeyHistory {
   const required = operations.filter((one) => isRequired(one));
@@ -47,7 +46,7 @@ function dropUnseen({ operations, values }: KeyHistory): KeyHistory {
   if (required.length === operations.length || canNeedAnyWrite) return { operations, values };
   const found = new Set(operations.map((one) => one.found));
   found.delete(ANYTHING);
-  // What was written may stand within a longer value, to which others appended.
+  // A written value may be observed as part of a longer value, after appends.
   const texts = [...found].map((value) => values.valueOf(value)).join('\n');
   const canBeRead = (value: number): boolean =>
     value === NOTHING || texts.includes(values.valueOf(value) as string);

@@ -4,19 +4,19 @@ import { DEFAULT_BUDGET, type CheckOptions, type ModelOperation, type Verdict } 
 import { REFUSED, Search, type StateMachine } from './search.ts';
 import { shrinkList } from './shrink-list.ts';
 
-/** What a queue, a lock or any other object does when operations come one after another. */
+/** The sequential specification of an object, such as a queue or a lock. */
 export type Model<State extends Plain, Input extends Plain, Output extends Plain> = {
   readonly initial: State;
   /**
-   * The state after the operation. Undefined: in this state, the operation cannot have had this
-   * output. If the output itself is undefined, nobody knows it, and any output fits.
+   * Returns the state after the operation, or undefined if `output` is impossible in this state. An
+   * undefined `output` means that the result is unknown, so any result is acceptable.
    */
   step(state: State, input: Input, output: Output | undefined): State | undefined;
-  /** True for an input that never changes the state. The search is faster if it knows. */
+  /** Whether an input never changes the state. Optional, but speeds up the search. */
   isRead?(input: Input): boolean;
 };
 
-/** Gives numbers to the states of a model, and remembers its steps. */
+/** Adapts a model for the search by numbering its states and memoizing its transitions. */
 class ModelMachine<
   State extends Plain,
   Input extends Plain,
@@ -27,7 +27,7 @@ class ModelMachine<
   readonly #model: Model<State, Input, Output>;
   readonly #numbers = new Map<string, number>();
   readonly #states: State[] = [];
-  /** By state, then by operation. */
+  /** Memoized transitions, indexed by state and then by operation. */
   readonly #steps: number[][] = [];
   readonly #texts: readonly string[];
 
@@ -76,7 +76,7 @@ class ModelMachine<
   }
 }
 
-/** Is there an order of these operations that the model can follow, and that real time allows? */
+/** Checks whether a history is linearizable with respect to a model. */
 export function checkModel<State extends Plain, Input extends Plain, Output extends Plain>(
   model: Model<State, Input, Output>,
   history: readonly ModelOperation<Input, Output>[],
@@ -107,9 +107,9 @@ const describe = (one: ModelOperation<Plain, Plain> | undefined): string =>
   `${one?.client} was told ${JSON.stringify(one?.output)} for ${JSON.stringify(one?.input)}`;
 
 /**
- * Without knowing the model, no operation can be left out: another may depend on it. But one thing
- * after another can be forgotten: an output, then whether and when the operation happened at all.
- * The core is what cannot be forgotten. Whatever the other operations did, no order explains it.
+ * Finds a small set of operations (the core) that is enough to show the violation. With an
+ * arbitrary model, no operation can simply be removed, since others may depend on it. Instead this
+ * weakens operations, first by discarding their outputs and then by making them pending.
  */
 function findModelCore<Input, Output>(
   operations: readonly ModelOperation<Input, Output>[],

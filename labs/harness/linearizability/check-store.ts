@@ -10,16 +10,15 @@ import {
   type KeyOperation,
 } from './key-history.ts';
 
-/** Configurations of each key in the first round. Each further round allows twice as many. */
+/** The search budget per key in the first round. It doubles in each later round. */
 const FIRST_ROUND = 1000;
 
 /**
- * Is there an order of these operations that explains every answer, and that real time allows?
+ * Checks whether the history of a key/value store is linearizable.
  *
- * A history is linearizable if and only if that of each key is (Herlihy & Wing 1990), and many
- * short
- * searches cost less than a long one (Horn & Kroening 2015). Keys that need a search take turns, so
- * that a hard key does not hide the violation of an easy one.
+ * Each key is checked separately, because linearizability is compositional (Herlihy & Wing 1990)
+ * and many small searches are cheaper than a large one (Horn & Kroening 2015). The searches take
+ * turns, so that a hard key can't hide a violation on an easy one.
  */
 export function checkStore(
   history: readonly StoreOperation[],
@@ -31,7 +30,7 @@ export function checkStore(
   return explainViolation(decision.illegal, history);
 }
 
-/** The orders that were found for all keys, or the first key that has none. */
+/** Returns a completed check for every key, or the first key that isn't linearizable. */
 export function decideStore(
   history: readonly StoreOperation[],
   budget = DEFAULT_BUDGET,
@@ -69,7 +68,7 @@ function splitByKey(history: readonly StoreOperation[]): KeyHistory[] {
   return histories;
 }
 
-/** Histories mostly arrive in this order. */
+/** Sorts by call time, skipping the sort in the common case that the input is already sorted. */
 function sortByCall(operations: KeyOperation[]): void {
   let latest = -Infinity;
   for (const { call } of operations) {
@@ -96,9 +95,8 @@ function explainViolation(key: KeyHistory, history: readonly StoreOperation[]): 
 }
 
 /**
- * One order for all keys. Each operation takes effect at the latest call up to its place in the
- * order
- * of its key. That is within its interval, so sorting by it keeps real time.
+ * Merges the per-key linearizations. Each operation's linearization point is the latest call time
+ * so far in its key's order. That point is within its interval, so sorting respects real time.
  */
 function mergeOrders(checks: readonly KeyCheck[]): readonly number[] {
   const moments: { index: number; moment: number }[] = [];

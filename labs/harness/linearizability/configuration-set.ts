@@ -1,13 +1,13 @@
 import { mixBits } from '../data/random.ts';
 
 /**
- * A set of configurations, each a row of `width` whole numbers. All rows stand in one array, and a
- * hash table holds their places: a million configurations are no million objects.
+ * A hash set of search configurations, each a row of `width` integers. The rows are stored in one
+ * typed array to avoid allocating an object per configuration.
  */
 export class ConfigurationSet {
   readonly #width: number;
   #rows: Int32Array;
-  /** Holds row numbers from 1. 0 is an empty place. */
+  /** An open-addressing table of 1-based row numbers, where 0 marks an empty slot. */
   #table = new Int32Array(64);
   #count = 0;
 
@@ -37,7 +37,7 @@ export class ConfigurationSet {
     if (2 * this.#count > this.#table.length) this.#growTable();
   }
 
-  /** The place of the row in the table, or the empty place where it belongs. */
+  /** Returns the row's slot in the table, or the empty slot where it would be inserted. */
   #findPlace(row: Int32Array): number {
     const mask = this.#table.length - 1;
     let place = this.#hash(row, 0) & mask;

@@ -1,13 +1,13 @@
-/** What the search must know of an operation, whatever the model. */
+/** The real-time interval of an operation. */
 export type TimedOperation = {
   readonly call: number;
-  /** Infinity: the operation may never have happened. */
+  /** Infinity if the operation is pending, in which case it may never take effect. */
   readonly return: number;
 };
 
 export const isRequired = (operation: TimedOperation): boolean => operation.return < Infinity;
 
-/** Indices of the numbers, from the least to the greatest. Histories mostly arrive in order. */
+/** Sorts indexes by ascending key. The input is usually sorted already, so check that first. */
 function sortIndices(indices: number[], numbers: (index: number) => number): readonly number[] {
   for (let i = 1; i < indices.length; i++)
     if (numbers(indices[i - 1] as number) > numbers(indices[i] as number))
@@ -16,11 +16,10 @@ function sortIndices(indices: number[], numbers: (index: number) => number): rea
 }
 
 /**
- * The calls and returns of all operations that the search has not placed yet, in real time, as a
- * doubly linked list (Wing & Gong 1993). The calls before the first return are the operations that
- * may come next: each other operation was called after one of them had returned.
+ * A doubly linked list of the calls and returns that the search hasn't linearized yet, in time
+ * order (Wing & Gong 1993). Only calls that precede the first return can be linearized next.
  *
- * An entry below `size` is the call of that operation; an entry from `size` on is a return.
+ * Entry `i` is the call of operation `i`, and entry `size + i` is its return.
  */
 export class EventList {
   readonly size: number;
@@ -28,8 +27,8 @@ export class EventList {
   readonly #previous: Int32Array;
   readonly #operations: readonly TimedOperation[];
   /**
-   * The slot of each operation. Two operations that overlap have different slots, so a set of
-   * overlapping operations is a mask of few bits, however long the history is.
+   * Each operation's bit position. Overlapping operations get different positions, so a set of them
+   * fits in a small bitmask however long the history is.
    */
   readonly slots: Int32Array;
   slotCount = 0;
@@ -53,7 +52,7 @@ export class EventList {
     );
   }
 
-  /** The entry before the first event, and after the last. */
+  /** The sentinel entry, which comes before the first event and after the last. */
   get head(): number {
     return 2 * this.size;
   }
@@ -74,7 +73,7 @@ export class EventList {
     };
     for (const operation of returns) {
       const end = (this.#operations[operation] as TimedOperation).return;
-      // Intervals are closed: of two events at one place, the call comes first.
+      // Intervals are closed, so a call comes before a return with the same timestamp.
       while (
         called < calls.length &&
         (this.#operations[calls[called] as number] as TimedOperation).call <= end
@@ -87,14 +86,14 @@ export class EventList {
     append(this.head);
   }
 
-  /** The call goes last, so that its `next` still leads to an event that is in the list. */
+  /** Unlinks the call last, so that its `next` still points to an entry in the list. */
   remove(operation: number): void {
     if (isRequired(this.#operations[operation] as TimedOperation))
       this.#unlink(this.size + operation);
     this.#unlink(operation);
   }
 
-  /** Undoes `remove`. The operation that was removed last must be restored first. */
+  /** Undoes `remove`. Operations must be restored in reverse order of removal. */
   restore(operation: number): void {
     this.#relink(operation);
     if (isRequired(this.#operations[operation] as TimedOperation))

@@ -2,29 +2,27 @@ import { KeyCheck } from './check-key.ts';
 import { ANYTHING, type KeyHistory, type KeyOperation, type ValueTable } from './key-history.ts';
 import { shrinkList } from './shrink-list.ts';
 
-/** A smaller history is mostly easier to check. If it is not, its operations stay in the core. */
+/** The search budget per shrinking attempt. If it runs out, the operations stay in the core. */
 const BUDGET_OF_ONE_CHECK = 2000;
 
-/** Whether the operation can be refused: it was told something that does not fit every value. */
+/** Whether the operation's reply constrains the value that the key held. */
 export function hasDemand({ effect, found, return: end }: KeyOperation): boolean {
   if (effect === 'maybe' || effect === 'refusal') return end < Infinity;
   return found !== ANYTHING && end < Infinity;
 }
 
-/** The operation without its demand: only what it wrote is left, if it wrote anything. */
+/** Discards an operation's reply, keeping only its write, if it has one. */
 function forgetAnswer(operation: KeyOperation): KeyOperation[] {
   if (operation.effect === 'write') return [{ ...operation, found: ANYTHING }];
   return operation.effect === 'read' || operation.effect === 'refusal' ? [] : [operation];
 }
 
 /**
- * The smallest part of an illegal history that was found to be illegal by itself.
+ * Shrinks a non-linearizable history to a small subset (the core) that still isn't linearizable.
  *
- * It may leave out an operation only if an order of the whole would also explain the rest. An
- * answer
- * can be forgotten at any time. A write can be left out if no answer depends on it: otherwise a
- * read
- * would stay whose value comes from nowhere, and the core would blame the wrong operations.
+ * Shrinking must not introduce a new violation. Discarding a reply is always safe. A write is
+ * removed only if no remaining reply depends on it; otherwise the core would contain a read of a
+ * value that was never written, and would blame the wrong operations.
  */
 export function findCore({ operations, values }: KeyHistory): readonly KeyOperation[] {
   const isIllegal = (part: readonly KeyOperation[]): boolean => {
@@ -52,27 +50,27 @@ export function findCore({ operations, values }: KeyHistory): readonly KeyOperat
   return candidates.filter((one) => needed.has(one) || kept.has(one));
 }
 
-/** Tells of a write whether an answer depends on it. */
+/** Returns a predicate for whether any reply depends on a given write. */
 function findDependencies(
   operations: readonly KeyOperation[],
   values: ValueTable,
 ): (write: KeyOperation) => boolean {
   const demanding = operations.filter(hasDemand);
-  // A failed cas depends on whatever the key may have held meanwhile.
+  // A failed cas may depend on any write.
   if (demanding.some(({ effect }) => effect === 'refusal' || effect === 'maybe')) return () => true;
   const hasAppends = operations.some(({ effect }) => effect === 'append');
   const found = new Set(demanding.map((one) => one.found));
   const isNeeded = ({ effect, left }: KeyOperation): boolean => {
     if (!hasAppends) return found.has(left);
     const text = values.valueOf(left);
-    // To what a write left, others may have appended.
+    // The observed value may include later appends.
     return [...found].some((value) => {
       const whole = values.valueOf(value);
       if (effect === 'append') return whole?.includes(text as string) ?? false;
       return text === null || (whole?.startsWith(text) ?? false);
     });
   };
-  // A cas of unknown outcome that wrote such a value depends in turn on what it expected.
+  // A cas with an unknown outcome that wrote a needed value also needs the value it expected.
   const unknown = operations.filter(({ effect }) => effect === 'maybe');
   for (let size = -1; size !== found.size;) {
     size = found.size;

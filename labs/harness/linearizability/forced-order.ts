@@ -5,34 +5,34 @@ import { WriterTrace } from './trace-writers.ts';
 const NONE = -1;
 
 /**
- * Operations that must stand side by side, because each found what the one before it left: a write
- * that may have found anything, and what follows from it. One block began with the key itself.
+ * A chain of operations that must be adjacent in the linearization, because each observed the
+ * result of the previous one. It starts with a blind write or with the key's initial value.
  */
 type Block = {
-  /** Its places in `laid`. */
+  /** The block's index range in `laid`. */
   readonly start: number;
   readonly end: number;
-  /** Where the block belongs among the others. */
+  /** The sort key: the earlier of the block's first return and its last call. */
   readonly place: number;
-  /** Whether one of its operations returned before another was called. */
+  /** Whether one operation in the block returned before a different one was called. */
   readonly isForward: boolean;
 };
 
-/** Chains the operations of one key by the values that they found. */
+/** Groups one key's operations into blocks by the values that they observed. */
 class BlockBuilder {
   readonly #operations: readonly KeyOperation[];
   readonly #trace: WriterTrace;
-  /** By value: its first and its last reader, and the write that replaced it. */
+  /** Indexed by value: its first reader, its last reader, and the write that replaced it. */
   readonly #firstReader: Int32Array;
   readonly #lastReader: Int32Array;
   readonly #successor: Int32Array;
-  /** By operation: the next reader of the same value. */
+  /** Indexed by operation: the next reader of the same value. */
   readonly #nextReader: Int32Array;
   readonly #heads: number[] = [];
   #chained = 0;
-  /** The operations of all blocks, one block after another. */
+  /** The operations of all blocks, concatenated. */
   readonly laid: number[] = [];
-  /** Failed cas, and reads without an answer: they stand in no chain. */
+  /** Failed cas operations and reads without a reply, which belong to no block. */
   readonly refusals: number[] = [];
 
   constructor({ operations }: KeyHistory, trace: WriterTrace) {
@@ -44,7 +44,7 @@ class BlockBuilder {
     this.#nextReader = new Int32Array(operations.length).fill(NONE);
   }
 
-  /** Undefined: two writes replaced one value, or values follow from each other in a circle. */
+  /** Returns undefined if two writes replaced the same value, or the values form a cycle. */
   build(): Block[] | undefined {
     for (let i = 0; i < this.#operations.length; i++)
       if (this.#trace.happened[i] === 1 && !this.#chain(i)) return undefined;
@@ -73,7 +73,7 @@ class BlockBuilder {
     return true;
   }
 
-  /** Lays out a write, the readers of its value, the write that replaced it, and so on. */
+  /** Builds a block: a write, the readers of its value, the write that replaced it, and so on. */
   #layBlock(head: number, first: number): Block {
     const { laid } = this;
     const start = laid.length;
@@ -100,12 +100,12 @@ class BlockBuilder {
 }
 
 /**
- * Lays out the only order that can explain the history of a key, in near-linear time, if one
- * operation at most can have written each observed value (after Gibbons & Korach 1997).
+ * Checks one key in near-linear time if each observed value has only one possible writer, which
+ * forces the order (after Gibbons & Korach 1997). Returns 'unclear' if a search is needed.
  *
- * Block X must precede block Y if the first return in X is before the last call in Y. If no two
- * blocks must precede each other, sorting them by the smaller of these two numbers obeys that rule
- * for all of them: try the four cases of forward blocks and others. So one walk decides.
+ * Block X must precede block Y if X's first return is before Y's last call. Unless two blocks must
+ * precede each other, sorting by the smaller of those two times satisfies every such constraint.
+ * (To see why, consider the four combinations of `isForward`.)
  */
 export function findForcedOrder(history: KeyHistory): readonly number[] | 'no' | 'unclear' {
   const trace = new WriterTrace(history);
@@ -128,7 +128,7 @@ export function findForcedOrder(history: KeyHistory): readonly number[] | 'no' |
   return placeRefusals(history, trace, order, builder.refusals) ?? 'unclear';
 }
 
-/** An order fails if an operation in it returned before an earlier one was called. */
+/** Checks that no operation returned before the call of one that precedes it in the order. */
 function obeysRealTime({ operations }: KeyHistory, order: readonly number[]): boolean {
   let latestCall = -Infinity;
   for (const i of order) {

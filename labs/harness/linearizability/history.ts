@@ -1,13 +1,13 @@
-/** What a key holds. null: nothing is there; '' is something. */
+/** The value of a key. `null` means that the key is absent, which is different from ''. */
 export type StoreValue = string | null;
 
 export type StoreCommand =
   | { readonly op: 'get'; readonly key: string }
   /** null removes the key. */
   | { readonly op: 'put'; readonly key: string; readonly value: StoreValue }
-  /** An append to nothing is an append to ''. */
+  /** Appending to an absent key is like appending to ''. */
   | { readonly op: 'append'; readonly key: string; readonly value: string }
-  /** Writes the value if the key holds what is expected. */
+  /** Compare-and-swap: writes `value` if the key's current value is `expected`. */
   | {
       readonly op: 'cas';
       readonly key: string;
@@ -15,55 +15,55 @@ export type StoreCommand =
       readonly value: StoreValue;
     };
 
-/** An operation takes effect at one moment from its call to its return, both included. */
+/** An operation takes effect at a single point between its call and its return, inclusive. */
 type Interval = {
   readonly client: string;
-  /** Its place in the order of events. What returns at the place of this call overlaps it. */
+  /** The logical time of the call. An operation that returns at this time overlaps this one. */
   readonly call: number;
-  /** Infinity: the operation may have taken effect at any time after its call, or never. */
+  /** Infinity if the operation is pending: it may take effect any time after its call, or never. */
   readonly return: number;
 };
 
-/** One operation on a store of keys. A register is a store with one key. */
+/** One operation on a key/value store. A register is a store with one key. */
 export type StoreOperation = Interval & {
   readonly operation: StoreCommand;
-  /** What the key held before the operation. Undefined: the store did not say. */
+  /** The key's value before the operation, or undefined if the store didn't report it. */
   readonly answer?: StoreValue | undefined;
-  /** Whether a cas wrote, from a store that says this and gives no `answer`. */
+  /** Whether a cas succeeded, for stores that report this instead of `answer`. */
   readonly succeeded?: boolean | undefined;
 };
 
-/** One operation on anything that a `Model` describes. */
+/** One operation on an object that is specified by a `Model`. */
 export type ModelOperation<Input, Output> = Interval & {
   readonly input: Input;
-  /** Undefined: nobody knows it. */
+  /** Undefined if the result is unknown. */
   readonly output?: Output | undefined;
 };
 
-/** Numbers in `order`, `core` and `blind` are indices into the history that was checked. */
+/** The result of a check. `order`, `core` and `blind` contain indexes into the history. */
 export type Verdict =
   | {
       readonly status: 'yes';
-      /** An order that explains every answer. It omits operations that need not have happened. */
+      /** A valid linearization. It omits pending operations that it doesn't need. */
       readonly order: readonly number[];
     }
   | {
       readonly status: 'no';
-      /** One sentence that names the clients. */
+      /** A one-sentence explanation that names the clients involved. */
       readonly reason: string;
-      /** Operations that no order explains, as few as were found. */
+      /** The smallest non-linearizable subset of operations that was found. */
       readonly core: readonly number[];
       /**
-       * Operations of the core that matter only for what they wrote. What they found plays no part,
-       * so the core does not contain the write of it, and a drawing should not show it.
+       * The operations in `core` that matter only for what they wrote. Diagrams shouldn't show the
+       * values that they read, because the writes of those values aren't in the core.
        */
       readonly blind: readonly number[];
     }
-  /** The budget was used up. This is not a pass. */
+  /** The search ran out of budget. Don't treat this as a pass. */
   | { readonly status: 'unknown' };
 
 export type CheckOptions = {
-  /** How many configurations the search may visit, for all keys together. */
+  /** The maximum number of configurations that the search may visit, across all keys. */
   readonly budget?: number;
 };
 

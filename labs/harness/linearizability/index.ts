@@ -1,4 +1,4 @@
-/** Linearizability: can one order of all operations explain what every client was told? */
+/** Linearizability checkers for key/value stores and for arbitrary sequential models. */
 export { checkStore } from './check-store.ts';
 export { checkModel, type Model } from './check-model.ts';
 export type {

@@ -1,40 +1,38 @@
 import type { TimedOperation } from './event-list.ts';
 import type { StoreOperation, StoreValue } from './history.ts';
 
-/** In `found`: the operation may have found any value. */
+/** A value of `found` meaning that the operation may have observed any value. */
 export const ANYTHING = -1;
-/** Every key begins with null, which has this number. */
+/** The ID of `null`, which is every key's initial value. */
 export const NOTHING = 0;
 
 /**
- * What an operation did to its key. All commands of all stores come down to these five, because an
- * answer tells what the operation found, and so what it left.
+ * The normalized effect of an operation on its key, given its command and its reply.
  *
- * - `read`: it found `found`, and wrote nothing.
- * - `write`: it found `found`, and left `left`.
- * - `append`: it left what it found, with `left` behind it. Nobody was told what it found.
- * - `maybe`: a cas that left `left` if it found `found`, and else wrote nothing. Nobody knows
- * which.
- * - `refusal`: a cas that did not find `found`, and wrote nothing.
+ * - `read`: observed `found` and wrote nothing.
+ * - `write`: observed `found` and wrote `left`.
+ * - `append`: appended `left` to an unknown value.
+ * - `maybe`: a cas with an unknown outcome. It wrote `left` if the key held `found`.
+ * - `refusal`: a failed cas. The key didn't hold `found`, and nothing was written.
  */
 export type Effect = 'read' | 'write' | 'append' | 'maybe' | 'refusal';
 
-/** An operation on one key. Values are numbers, and equal values have equal numbers. */
+/** An operation on one key. `found` (before) and `left` (after) are IDs in a `ValueTable`. */
 export type KeyOperation = TimedOperation & {
-  /** Its place in the history that was given. */
+  /** The operation's index in the original history. */
   readonly index: number;
   readonly effect: Effect;
   readonly found: number;
   readonly left: number;
 };
 
-/** The history of one key, in the order of calls. */
+/** The operations on one key, sorted by call time. */
 export type KeyHistory = {
   readonly operations: readonly KeyOperation[];
   readonly values: ValueTable;
 };
 
-/** The values of one key, each with a number. */
+/** Interns the values of one key as integer IDs. */
 export class ValueTable {
   readonly #numbers = new Map<StoreValue, number>([[null, NOTHING]]);
   readonly #values: StoreValue[] = [null];
@@ -58,7 +56,7 @@ export class ValueTable {
     return this.#values[number] as StoreValue;
   }
 
-  /** The value with another behind it. The search asks this again and again. */
+  /** Returns the ID of the concatenation of two values. Memoized, since the search repeats it. */
   append(found: number, token: number): number {
     const pair = found * 2 ** 26 + token;
     let number = this.#appended.get(pair);
@@ -70,9 +68,7 @@ export class ValueTable {
   }
 }
 
-/**
- * Tells an operation of a client as what it found and left. Only values that matter get a number.
- */
+/** Converts a client operation to a `KeyOperation`, interning only the values that matter. */
 export function readOperation(
   source: StoreOperation,
   index: number,

@@ -1,7 +1,7 @@
 import { ANYTHING, NOTHING, type KeyHistory, type KeyOperation } from './key-history.ts';
 import { REFUSED, type StateMachine } from './search.ts';
 
-/** What one key does, for the search. A state is the number of the value that the key holds. */
+/** The state machine of a single key. The state is the ID of the key's current value. */
 export class KeyMachine implements StateMachine {
   readonly initial = NOTHING;
   readonly operations: readonly KeyOperation[];

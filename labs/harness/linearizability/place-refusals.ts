@@ -1,13 +1,13 @@
 import { NOTHING, type KeyHistory, type KeyOperation } from './key-history.ts';
 import type { WriterTrace } from './trace-writers.ts';
 
-/** The gaps in an order of operations: gap 3 is before its operation 3. */
+/** Describes the gaps in an ordered list of operations. Gap `i` comes just before operation `i`. */
 type Gaps = {
-  /** What the key holds there. */
+  /** The key's value at each gap. */
   readonly held: Int32Array;
-  /** The next gap where it holds something else. */
+  /** The next gap at which the key has a different value. */
   readonly nextValue: Int32Array;
-  /** The last call before the gap, and the first return after it. */
+  /** The latest call before the gap, and the earliest return after it. */
   readonly lastCall: Float64Array;
   readonly firstReturn: Float64Array;
 };
@@ -39,9 +39,9 @@ function describeGaps(
 }
 
 /**
- * Puts each failed cas into an order of the other operations, where the key did not hold what that
- * cas expected. Each takes the earliest gap that it can, which leaves most room for those after it.
- * Undefined: this order has no room for them. Another order may.
+ * Inserts each failed cas into a linearization, at a point where the key didn't hold the expected
+ * value. Each takes the earliest possible gap, which leaves the most room for the rest. Returns
+ * undefined if they don't fit into this order, though they might fit into a different one.
  */
 export function placeRefusals(
   history: KeyHistory,
@@ -57,7 +57,7 @@ export function placeRefusals(
   let gap = 0;
   for (const refusal of refusals) {
     const { call, return: end, effect, found } = at(refusal);
-    // It comes after all that returned before its call: among the refusals, and in the order.
+    // A failed cas must follow every operation that returned before it was called.
     for (; at(byReturn[returned] as number).return < call; returned++)
       gap = Math.max(gap, chosen[byReturn[returned] as number] as number);
     while ((firstReturn[gap] as number) < call) gap++;

@@ -1,36 +1,35 @@
 import { ConfigurationSet } from './configuration-set.ts';
 import { EventList, isRequired, type TimedOperation } from './event-list.ts';
 
-/** What `step` returns if an operation cannot have had its answer in that state. */
+/** Returned by `step` if the operation's reply is impossible in the given state. */
 export const REFUSED = -1;
 
-/** A model with numbers for states. Equal states have equal numbers. */
+/** A sequential model whose states are integer IDs. Equal states have equal IDs. */
 export interface StateMachine {
   readonly initial: number;
-  /** In the order of their calls. */
+  /** Sorted by call time. */
   readonly operations: readonly TimedOperation[];
-  /** The state that the operation leaves, or REFUSED. */
+  /** Returns the state after the operation, or `REFUSED`. */
   step(state: number, operation: number): number;
-  /** True if the operation never changes a state, wherever it is placed. */
+  /** True if the operation never changes the state. */
   isRead(operation: number): boolean;
-  /** True if the two operations do the same in every state. */
+  /** True if the two operations behave identically in every state. */
   areTwins(a: number, b: number): boolean;
 }
 
-/** A configuration from which the search goes on, and what it has not tried from there. */
+/** A backtracking point: a configuration and the choices not yet tried from it. */
 type Branch = {
   readonly state: number;
-  /** How many operations had been placed. */
+  /** The number of operations linearized so far. */
   readonly placed: number;
-  /** Operations that may come next, the best one last. */
+  /** The candidates for the next operation, with the most promising last. */
   readonly choices: Choice[];
 };
 type Choice = { readonly operation: number; readonly state: number; readonly return: number };
 
 /**
- * Looks for an order that explains every answer (Wing & Gong 1993): it places one operation that
- * may come next, then looks for an order of the rest, and takes the operation back if there is
- * none. It remembers the configurations that led nowhere (Lowe 2017). It can stop, and go on later.
+ * A resumable backtracking search for a linearization (Wing & Gong 1993). It memoizes the
+ * configurations that turned out to be dead ends (Lowe 2017).
  */
 export class Search {
   readonly #machine: StateMachine;
@@ -40,7 +39,7 @@ export class Search {
   readonly #hopeless: ConfigurationSet;
   readonly #row: Int32Array;
   #status: 'yes' | 'no' | 'unknown' = 'unknown';
-  /** Configurations that were visited. */
+  /** The number of configurations visited so far. */
   visited = 0;
 
   constructor(machine: StateMachine) {
@@ -51,12 +50,12 @@ export class Search {
     this.#visit(machine.initial);
   }
 
-  /** The operations in the order that was found. */
+  /** The linearization that was found. */
   get order(): readonly number[] {
     return this.#order;
   }
 
-  /** Visits at most so many more configurations. Unknown means that some are left. */
+  /** Visits up to `budget` more configurations. Returns 'unknown' if the search isn't finished. */
   run(budget: number): 'yes' | 'no' | 'unknown' {
     const end = this.visited + budget;
     while (this.#status === 'unknown' && this.visited < end) {
@@ -88,8 +87,8 @@ export class Search {
   }
 
   /**
-   * Places every read that fits the state, and lists the writes that may come next. A read that
-   * fits now can be placed now: it changes nothing, so any order of the rest remains possible.
+   * Linearizes every read that matches the state, and lists the writes that may come next. Taking
+   * reads greedily is safe because they don't change the state.
    */
   #visit(state: number): void {
     this.visited++;
@@ -114,7 +113,7 @@ export class Search {
     this.#branches.push({ state, placed: this.#order.length, choices });
   }
 
-  /** Of two operations that do the same, the one that returns first can always come first. */
+  /** Of two equivalent operations, only the one that returns first needs to be tried. */
   #addChoice(choices: Choice[], operation: number, state: number): void {
     const choice = {
       operation,
@@ -129,9 +128,8 @@ export class Search {
   }
 
   /**
-   * An operation that may never have happened is placed only where the next operation needs it. If
-   * that one leaves the same state without it, it can be left out; if it leaves the same state when
-   * the two change places, it can wait.
+   * Whether a pending operation is worth linearizing now. It can be omitted or postponed unless
+   * some next operation gives a different result without it and when the two are swapped.
    */
   #isUseful(state: number, { operation, state: after }: Choice): boolean {
     const { next, head, size } = this.#events;
@@ -142,7 +140,7 @@ export class Search {
       const alone = this.#machine.step(state, event);
       if (alone === both) continue;
       if (alone === REFUSED || this.#machine.step(alone, operation) !== both) return true;
-      // Of two that may both never have happened, only the later one waits for the other.
+      // If both are pending, break the tie by index so that they don't postpone each other.
       if (event > operation && !isRequired(this.#machine.operations[event] as TimedOperation))
         return true;
     }
@@ -150,9 +148,8 @@ export class Search {
   }
 
   /**
-   * A configuration: the first return that is left, the operations before it that are left, and the
-   * state. The first two say which operations were placed: of the others, those that were called
-   * before that return, and none that was called after it.
+   * Encodes the current configuration: the first remaining return, the state, and a bitmask of the
+   * remaining calls before that return. This determines which operations have been linearized.
    */
   #describe(state: number): Int32Array {
     const { next, head, size, slots } = this.#events;

@@ -1,7 +1,6 @@
 /**
- * Leaves out as many items as it can while the rest still passes the test: first halves, then
- * smaller and smaller pieces, then single items (after Zeller & Hildebrandt 2002). It needs few
- * tests if few items matter. It begins at the end, so that early items stay.
+ * Removes as many items as possible while `passes` stays true, in chunks of halving size (delta
+ * debugging, after Zeller & Hildebrandt 2002). It works from the end, so early items tend to stay.
  */
 export function shrinkList<T>(
   items: readonly T[],

@@ -1,26 +1,26 @@
 import { ANYTHING, NOTHING, type KeyHistory, type KeyOperation } from './key-history.ts';
 
-/** In `writers`, where no operation stands. */
+/** Sentinel values in `#writers`, used in place of an operation's index. */
 const NOBODY = -1;
 const SEVERAL = -2;
 const BEGINNING = -3;
-/** In `left`: a value that nobody observed, and that has no number. */
+/** A value of `left` meaning that the result was never observed and has no ID. */
 const UNSEEN = -2;
 
-/** Appends of texts that have one length, by the text. */
+/** The appends whose strings have a given length, keyed by the appended string. */
 type AppendGroup = {
   readonly length: number;
   readonly appends: ReadonlyMap<string, readonly number[]>;
 };
 
 /**
- * What each operation found and left, where one operation at most can have written each value that
- * was observed. A value is observed if an operation found it that certainly happened.
+ * Infers the value that each operation read and wrote, provided that each observed value has only
+ * one possible writer. A value is observed if an operation that definitely took effect read it.
  */
 export class WriterTrace {
   readonly found: Int32Array;
   readonly left: Int32Array;
-  /** 1: the operation happened. Others have an unknown outcome, and nobody observed their value. */
+  /** 1 if the operation took effect, or 0 if it is pending and its write was never observed. */
   readonly happened: Uint8Array;
   readonly #history: KeyHistory;
   readonly #writers: Int32Array;
@@ -35,20 +35,19 @@ export class WriterTrace {
     this.found = new Int32Array(operations.length);
     this.left = new Int32Array(operations.length);
     this.happened = new Uint8Array(operations.length);
-    // Each append may bring one more value to light: the one that it found.
+    // Each append may reveal one more value: the one that it appended to.
     this.valueCount = values.size + operations.length;
     this.#writers = new Int32Array(this.valueCount).fill(NOBODY);
     this.#writers[NOTHING] = BEGINNING;
     this.#isObserved = new Uint8Array(this.valueCount);
   }
 
-  /** No number of a value is as high as this. */
+  /** An exclusive upper bound on value IDs. */
   readonly valueCount: number;
 
   /**
-   * Finds the writer of each observed value, and of what that writer found in turn. 'no': nobody
-   * can
-   * have written one of them. 'unclear': several can.
+   * Traces each observed value back to its writer, transitively. Returns 'no' if some value has no
+   * possible writer, and 'unclear' if it has several.
    */
   run(): 'yes' | 'no' | 'unclear' {
     const { operations } = this.#history;
@@ -65,7 +64,7 @@ export class WriterTrace {
       this.happened[i] = 1;
       if (effect !== 'refusal') this.#observe(found);
     }
-    // The list grows while it is read.
+    // `#traceWriter` appends to this list during the loop.
     for (const value of this.#observed) {
       const status = this.#traceWriter(value);
       if (status !== 'yes') return status;
@@ -84,24 +83,24 @@ export class WriterTrace {
     if (writer === SEVERAL) return 'unclear';
     if (writer === NOBODY) return this.#traceAppend(value);
     if (writer === BEGINNING || this.happened[writer] === 1) return 'yes';
-    // Its outcome was unknown, but somebody observed what it wrote.
+    // The writer is pending, but its value was observed, so it took effect.
     this.happened[writer] = 1;
     this.#observe(this.found[writer] as number);
     return 'yes';
   }
 
-  /** Nobody was told what an append found: it is the value without its end. */
+  /** Infers the value before an append by removing the appended suffix. */
   #traceAppend(value: number): 'yes' | 'no' | 'unclear' {
     const [writer, other] = this.#findAppends(value);
     if (writer === undefined) return 'no';
     if (other !== undefined) return 'unclear';
-    // One append cannot have written two values.
+    // A single append can't have produced two different values.
     if (this.left[writer] !== UNSEEN) return 'no';
     const { values, operations } = this.#history;
     const text = values.valueOf(value) as string;
     const token = values.valueOf((operations[writer] as KeyOperation).left) as string;
     const rest = text.slice(0, text.length - token.length);
-    // An append to '' looks like one to nothing.
+    // Appending to '' can't be distinguished from appending to an absent key.
     if (rest === '' && this.#canBeEmpty()) return 'unclear';
     const found = values.numberOf(rest === '' ? null : rest);
     this.happened[writer] = 1;
@@ -111,12 +110,12 @@ export class WriterTrace {
     return 'yes';
   }
 
-  /** The appends that may have been the last before the key held this value. */
+  /** Returns the appends whose string is a suffix of this value. */
   #findAppends(value: number): readonly number[] {
     const text = this.#history.values.valueOf(value);
     if (text === null || this.#appends.length === 0) return [];
     let found: readonly number[] = [];
-    // Tokens have few different lengths, so this is faster than to compare all of them.
+    // There are few distinct lengths, so a lookup per length beats comparing every string.
     for (const { length, appends } of this.#groupAppends()) {
       const fitting = length <= text.length && appends.get(text.slice(text.length - length));
       if (fitting) found = found.length === 0 ? fitting : [...found, ...fitting];
@@ -147,8 +146,8 @@ export class WriterTrace {
   }
 
   /**
-   * Whether only one operation can have written each observed value. `run` does not compare all
-   * appends with all values, which takes long; whoever says *no* because of this trace must ask.
+   * Whether each observed value has only one possible writer. `run` skips this expensive check, so
+   * call it before reporting a violation based on this trace.
    */
   isCertain(): boolean {
     return this.#observed.every((value) => {

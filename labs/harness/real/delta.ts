@@ -1,21 +1,21 @@
-/** How one value of a cell became the next: a log that grows by an entry costs that entry. */
+/** The difference between two values of a cell, so that a log append writes only the entry. */
 import type { Plain } from '../env.ts';
 import { isFields, type Fields } from '../data/fields.ts';
 import { pack } from '../data/plain.ts';
 import { countSharedItems } from '../data/written-bytes.ts';
 
 export type Delta =
-  /** Another value. */
+  /** Replaces the whole value. */
   | { readonly is: Plain }
-  /** An object with the same fields, of which these have changed. */
+  /** Changes some fields of an object whose keys stay the same. */
   | { readonly fields: { readonly [key: string]: Delta } }
-  /** An array that keeps so many items at its front and at its end, with these between them. */
+  /** Keeps an array's first `front` and last `end` items, and puts `items` between them. */
   | { readonly front: number; readonly end: number; readonly items: readonly Plain[] };
 
 const isStructure = (value: Plain | undefined): value is Fields | readonly Plain[] =>
   typeof value === 'object' && value !== null;
 
-/** Whether two packed values are equal. Equal hashes alone would not do: a disk must be right. */
+/** Compares two packed values in full, because a hash collision would corrupt the disk. */
 export function isEqual(a: Plain | undefined, b: Plain | undefined): boolean {
   if (a === b) return true;
   if (!isStructure(a) || !isStructure(b) || Array.isArray(a) !== Array.isArray(b)) return false;
@@ -33,7 +33,7 @@ const haveSameFields = (a: Fields, b: Fields): boolean => {
   return keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key));
 };
 
-/** Both values are packed: what they share is found by identity. */
+/** Computes a delta. Both values must be packed, so shared parts can be compared by identity. */
 export function findDelta(before: Plain | undefined, after: Plain): Delta {
   if (Array.isArray(before) && Array.isArray(after)) {
     const { front, end } = countSharedItems(before, after, isEqual);
@@ -49,7 +49,7 @@ export function findDelta(before: Plain | undefined, after: Plain): Delta {
   };
 }
 
-/** @throws TypeError if the delta is not of this value */
+/** @throws TypeError if the delta doesn't match the type of `before` */
 export function applyDelta(before: Plain | undefined, delta: Delta): Plain {
   if ('is' in delta) return delta.is;
   if ('fields' in delta) {
@@ -64,7 +64,7 @@ export function applyDelta(before: Plain | undefined, delta: Delta): Plain {
   return [...kept.slice(0, delta.front), ...delta.items, ...kept.slice(kept.length - delta.end)];
 }
 
-/** What a save changes, cell by cell; null stands for a cell that is dropped. */
+/** The changes in one save, by cell. `null` means that the cell is deleted. */
 export type CellChanges = { readonly [cell: string]: Delta | null };
 
 export function applyChanges(cells: Fields, changes: CellChanges): Fields {

@@ -1,4 +1,4 @@
-/** The bytes between two nodes: a length, and so many bytes of JSON. */
+/** A frame between real nodes is a 4-byte length followed by that many bytes of JSON. */
 
 const HEADER_BYTES = 4;
 
@@ -10,13 +10,13 @@ export function encodeFrame(text: string): Buffer {
   return frame;
 }
 
-/** Puts frames together again, however the network has cut them. */
+/** Reassembles frames from arbitrary chunks of a TCP stream. */
 export class FrameReader {
   readonly #maxBytes: number;
   readonly #onFrame: (text: string) => void;
   #chunks: Buffer[] = [];
   #bytes = 0;
-  /** How many bytes the next step needs. */
+  /** The length of the next header or body, in bytes. */
   #wanted = HEADER_BYTES;
   #hasHeader = false;
 
@@ -25,7 +25,7 @@ export class FrameReader {
     this.#onFrame = onFrame;
   }
 
-  /** @throws RangeError if the bytes are not a frame of ours */
+  /** @throws RangeError if a frame is longer than `maxBytes` */
   read(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;

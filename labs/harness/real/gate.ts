@@ -1,4 +1,4 @@
-/** Something that a life did, and how many saves must be durable before anybody can see it. */
+/** A side effect that must wait until `saves` saves are durable. */
 type Effect = {
   readonly saves: number;
   readonly perform: () => void;
@@ -6,9 +6,8 @@ type Effect = {
 };
 
 /**
- * Whatever a life does to the outside passes here, in the order in which the life did it, and only
- * when the saves before it are durable. The life itself goes on meanwhile. After a crash, what has
- * not passed has not happened.
+ * Holds back a node's side effects, in program order, until the saves that precede them are
+ * durable. The node keeps running meanwhile. Effects that are still waiting at a crash are lost.
  */
 export class Gate {
   #durable: number;
@@ -19,12 +18,12 @@ export class Gate {
     this.#durable = saves;
   }
 
-  /** Does something outward when so many saves are durable. */
+  /** Performs an externally visible effect once `saves` saves are durable. */
   pass(saves: number, perform: () => void): void {
     this.#add({ saves, perform, isOutward: true });
   }
 
-  /** Records what the disk does, in its place among the effects. */
+  /** Like `pass`, but for recording a disk event in order with the other effects. */
   record(saves: number, perform: () => void): void {
     this.#add({ saves, perform, isOutward: false });
   }
@@ -35,12 +34,12 @@ export class Gate {
     else effect.perform();
   }
 
-  /** Whether something that comes after so many saves cannot pass yet. */
+  /** Whether an effect that depends on `saves` saves would have to wait. */
   mustWait(saves: number): boolean {
     return this.#waiting.length > 0 || saves > this.#durable;
   }
 
-  /** Whether something outward waits for a save. */
+  /** Whether an externally visible effect is waiting for a save. */
   get isBlocked(): boolean {
     return this.#waiting.some(({ isOutward }) => isOutward);
   }
@@ -52,7 +51,7 @@ export class Gate {
     for (const { perform } of passing) if (this.#isOpen) perform();
   }
 
-  /** The life has ended: nothing passes any more. */
+  /** Discards all waiting and future effects. Called when the node stops. */
   close(): void {
     this.#isOpen = false;
     this.#waiting = [];

@@ -1,4 +1,4 @@
-/** The same Env as in the simulator, on sockets, timers and files. It needs Node. */
+/** Implements `Env` with real sockets, timers and files. Requires Node.js. */
 export {
   startRealNode,
   type NodeFailure,

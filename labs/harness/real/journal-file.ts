@@ -1,4 +1,4 @@
-/** The bytes of a journal: records, of which a crash may leave the last one torn. */
+/** The on-disk format of a journal: checksummed records, of which a crash may tear the last. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
@@ -6,16 +6,16 @@ import type { Plain } from '../env.ts';
 import { copyParsed } from '../data/plain.ts';
 import { applyChanges, type CellChanges } from './delta.ts';
 
-/** What a journal begins with: all that the disk holds. */
+/** A journal's first record, which is a snapshot of the whole disk. */
 export type JournalStart = {
-  /** Which life of the node writes it. */
+  /** The incarnation of the node that wrote this journal. */
   readonly life: number;
-  /** How many saves the node has made in all its lives. */
+  /** The node's total number of saves, across restarts. */
   readonly saves: number;
   readonly cells: { readonly [cell: string]: Plain };
 };
 
-/** Length and checksum. */
+/** A 4-byte length and a 4-byte CRC-32. */
 const HEADER_BYTES = 8;
 const EMPTY: JournalStart = { life: 0, saves: 0, cells: {} };
 
@@ -28,24 +28,24 @@ export function encodeRecord(content: JournalStart | CellChanges): Buffer {
   return record;
 }
 
-/** The text of the record that begins here, if it is whole. */
+/** Returns the payload of the record at offset `at`, if the record is intact. */
 function findRecord(bytes: Buffer, at: number): Buffer | undefined {
   if (at + HEADER_BYTES > bytes.length) return undefined;
   const end = at + HEADER_BYTES + bytes.readUInt32BE(at);
-  // A power cut can leave zeros. They would pass as an empty record, which nobody writes.
+  // Reject empty records, since zeros left by a power failure would have a valid checksum.
   if (end === at + HEADER_BYTES || end > bytes.length) return undefined;
   const text = bytes.subarray(at + HEADER_BYTES, end);
   return crc32(text) === bytes.readUInt32BE(at + 4) ? text : undefined;
 }
 
-/** All records up to the first that is torn. @throws Error if whole ones follow that one */
+/** Reads up to the first torn record. @throws Error if intact records follow it */
 function readRecords(file: string): unknown[] {
   const bytes = fs.readFileSync(file);
   const records: unknown[] = [];
   let at = 0;
   for (let text; (text = findRecord(bytes, at)); at += HEADER_BYTES + text.length)
     records.push(JSON.parse(text.toString()));
-  // A crash tears the end. To go on after damage elsewhere would lose saves that were durable.
+  // A crash tears only the last record. Ignoring damage elsewhere would lose durable saves.
   for (let later = at + 1; later < bytes.length; later++)
     if (findRecord(bytes, later))
       throw new Error(`${file} is damaged at byte ${at}, and has whole saves after it`);
@@ -56,7 +56,7 @@ const NAME = /^journal-(\d+)$/;
 export const journalPath = (folder: string, number: number): string =>
   path.join(folder, `journal-${number}`);
 
-/** The numbers of the journals in a folder, the newest first. */
+/** Lists the sequence numbers of the journals in a folder, newest first. */
 export const listJournals = (folder: string): number[] =>
   fs
     .readdirSync(folder)
@@ -64,16 +64,15 @@ export const listJournals = (folder: string): number[] =>
     .map(Number)
     .toSorted((a, b) => b - a);
 
-/** Whether this is what a crash leaves of the first record that a node ever writes. */
+/** Whether these bytes are a partial write of the very first record of a new node. */
 function isTornFirstRecord(bytes: Buffer): boolean {
   const written = bytes.subarray(0, bytes.findLastIndex((byte) => byte !== 0) + 1);
   return written.equals(encodeRecord({ ...EMPTY, life: 1 }).subarray(0, written.length));
 }
 
 /**
- * What the disk holds. A new journal replaces the old one when its first record is complete, so the
- * newest that has one counts.
- * @throws Error if a journal is damaged, or of a newer format
+ * Recovers the disk contents from the newest journal whose first record is complete.
+ * @throws Error if a journal is corrupt or has a newer format
  */
 export function readJournals(folder: string): JournalStart {
   const numbers = listJournals(folder);
@@ -87,7 +86,7 @@ export function readJournals(folder: string): JournalStart {
     const saves = start.saves + changes.length;
     return { life: start.life, saves, cells: copyParsed(cells) as JournalStart['cells'] };
   }
-  // Journal 1 is deleted as soon as a later one is complete: without it, something has been lost.
+  // Journal 1 is deleted only once a later one is complete, so if it's missing, data was lost.
   const isUnused =
     numbers.includes(1) &&
     numbers.every((number) => isTornFirstRecord(fs.readFileSync(journalPath(folder, number))));
@@ -95,7 +94,7 @@ export function readJournals(folder: string): JournalStart {
   return EMPTY;
 }
 
-/** Makes the names in a folder durable. Windows has no such thing, and needs none. */
+/** Syncs a directory so that its entries are durable. Windows doesn't support or need this. */
 export function syncFolder(folder: string): void {
   if (process.platform === 'win32') return;
   const opened = fs.openSync(folder, 'r');

@@ -11,35 +11,35 @@ import {
   syncFolder,
 } from './journal-file.ts';
 
-/** A journal is written anew when it is so many times as long as what it holds … */
+/** A journal is compacted when it grows to this multiple of its initial snapshot's size. */
 const MAX_GROWTH = 4;
-/** … but not while it is shorter than this, in bytes. */
+/** Journals smaller than this many bytes are never compacted. */
 const MIN_REWRITE = 1_000_000;
 
 export type JournalOptions = {
   readonly folder: string;
-  /** Makes this disk so much slower: each commit waits so long before it is written. */
+  /** An artificial delay before each commit, to simulate a slow disk. */
   readonly latency?: Millis;
   /** Called before saves are written. */
   readonly onCommit: () => void;
-  /** So many saves of all that this node ever made are durable now. */
+  /** Called after each commit with the total number of durable saves. */
   readonly onDurable: (saves: number) => void;
-  /** The disk has failed. What it holds now, nobody knows: the node must end. */
+  /** Called on an I/O error. The disk's contents are then unknown, so the node must stop. */
   readonly onFailure: (error: Error) => void;
 };
 
 /**
- * The disk of a node. A save is one record, so a crash keeps all of it or nothing. Saves that are
- * made while others are being written become durable together, with one fsync.
+ * A real node's disk, implemented as an append-only journal. Each save is one record, so it is
+ * atomic. Saves made during a write are batched into the next fsync (group commit).
  */
 export class Journal {
-  /** Which life of the node this is, from 1. It is durable before the node does anything. */
+  /** The node's incarnation number, from 1. It is durable before the node does anything. */
   readonly life: number;
-  /** Counts the saves of all lives: those that have begun. */
+  /** The total number of saves started, across restarts. */
   saves: number;
-  /** The cells as this life sees them. */
+  /** The current cells, including saves that aren't durable yet. */
   cells: { readonly [cell: string]: Plain };
-  /** From now on it writes nothing more: what is saved from here on is lost with this life. */
+  /** When true, the disk stops writing, so later saves are lost when the node stops. */
   hangs = false;
   readonly #options: JournalOptions;
   #number: number;
@@ -49,7 +49,7 @@ export class Journal {
   #staged: Buffer[] = [];
   #committing: Promise<void> | undefined;
 
-  /** Reads what the lives before have left. @throws Error if the disk cannot be read or written */
+  /** Recovers the saved state. @throws Error if the disk can't be read or written */
   constructor(options: JournalOptions) {
     this.#options = options;
     const { folder } = options;
@@ -62,7 +62,7 @@ export class Journal {
     this.#file = this.#begin();
   }
 
-  /** Begins a new journal with all that this life has saved, and deletes those before it. */
+  /** Starts a new journal with a snapshot of all cells, and deletes the older journals. */
   #begin(): number {
     const { folder } = this.#options;
     const older = listJournals(folder);
@@ -77,7 +77,7 @@ export class Journal {
     return file;
   }
 
-  /** Returns what was changed. It is durable when `onDurable` says so. */
+  /** Queues a save and returns its changes. `onDurable` reports when it is durable. */
   save(entries: PackedCells): CellChanges {
     const changes: Record<string, CellChanges[string]> = {};
     const cells: Record<string, Plain> = { ...this.cells };
@@ -93,12 +93,12 @@ export class Journal {
     return changes;
   }
 
-  /** Whether there are saves that never become durable. */
+  /** Whether saves are waiting on a hung disk. */
   get isStuck(): boolean {
     return this.hangs && this.#staged.length > 0 && !this.#committing;
   }
 
-  /** Resolves when nothing is being written. */
+  /** Waits for any write in progress, then closes the file. */
   async close(): Promise<void> {
     await this.#committing;
     fs.closeSync(this.#file);
@@ -106,7 +106,7 @@ export class Journal {
 
   async #commitAll(): Promise<void> {
     try {
-      // What else is saved in this turn of the event loop goes with it.
+      // Batch all the saves from this turn of the event loop.
       await new Promise(setImmediate);
       while (this.#staged.length > 0) {
         if (this.#options.latency) await wait(this.#options.latency);
@@ -115,7 +115,7 @@ export class Journal {
       }
       this.#committing = undefined;
     } catch (error) {
-      // Never again: after an fsync that failed, the next may succeed without having written.
+      // Don't retry: after a failed fsync, the next may succeed without having written the data.
       this.#options.onFailure(error as Error);
     }
   }
@@ -137,7 +137,7 @@ export class Journal {
   }
 }
 
-/** Writes and syncs in the thread pool: the node goes on meanwhile. */
+/** Appends and syncs asynchronously, so that the node keeps running. */
 const append = (file: number, bytes: Buffer): Promise<void> =>
   new Promise((resolve, reject) => {
     const write = (at: number): void => {

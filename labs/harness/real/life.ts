@@ -26,17 +26,17 @@ type LifeParts = {
   readonly onBug: (where: string, bug: Bug) => void;
 };
 
-/** Distributes over the kinds of events. */
+/** An `Omit` that distributes over the union of event types. */
 type Without<E, K extends string> = E extends TraceEvent ? Omit<E, K> : never;
 type LifeEvent = Without<TraceEvent, 'at'>;
 
 /**
- * Milliseconds of a clock that all processes of this machine share, and that nobody sets: a message
- * is sent before it arrives, also by the traces of two nodes.
+ * Reads a monotonic clock, in ms, that all processes on this machine share. This keeps sends
+ * ordered before their deliveries when the traces of several nodes are merged.
  */
 const readSharedClock = (): number => Number(process.hrtime.bigint() / 1000n) / 1000;
 
-/** One life of a node on a real machine. */
+/** One incarnation of a node, from start to crash, running as a real process. */
 export class RealLife {
   readonly #parts: LifeParts;
   readonly #numbers: RunNumbers;
@@ -70,20 +70,18 @@ export class RealLife {
     this.#parts.gate.close();
   }
 
-  // ---- What it does ----
-
   #emit(event: LifeEvent): void {
     const whole = { at: readSharedClock(), ...event } as TraceEvent;
     this.#parts.trace.write(toTraceLine(whole));
     this.#parts.onEvent(whole);
   }
 
-  /** Everything outward: nothing of it may be seen before what was saved until now is durable. */
+  /** Performs an externally visible effect once all earlier saves are durable. */
   #performEffect(perform: () => void): void {
     if (this.#isAlive) this.#parts.gate.pass(this.#parts.journal.saves, perform);
   }
 
-  /** Something that happens to the node: nobody outside sees it, but what it saves may follow. */
+  /** Traces an internal event. If it must wait, it is also logged now, for crash recovery. */
   #recordInner(event: LifeEvent): void {
     const { gate, journal, trace } = this.#parts;
     if (!this.#isAlive) return;
@@ -130,8 +128,6 @@ export class RealLife {
     this.#performEffect(() => this.#emit(details === undefined ? event : { ...event, details }));
   }
 
-  // ---- What comes to it ----
-
   receive(from: NodeId, id: MessageId, received: Plain): void {
     if (!this.#isAlive) return;
     const message = copyParsed(received);
@@ -149,8 +145,8 @@ export class RealLife {
   }
 
   /**
-   * Calls a function of what the node's `start` returned. Resolves when the outside may know the
-   * result; never, if the node crashes first.
+   * Calls a method on the object that the node's `start` returned. Resolves once the saves that
+   * precede the result are durable, or never if the node crashes first.
    */
   invoke(method: string, args: readonly Plain[]): Promise<Plain> {
     const call = this.#numbers.next();
@@ -173,9 +169,7 @@ export class RealLife {
     });
   }
 
-  // ---- Its bugs ----
-
-  /** Runs foreign code; a throw, or a rejection of what it returns, ends the node. */
+  /** Runs the program's code. An exception or a rejected promise stops the node. */
   runGuarded(where: string, body: () => unknown): void {
     if (!this.#isAlive) return;
     try {
@@ -194,8 +188,6 @@ export class RealLife {
     this.#emit({ type: 'bug', ...this.#who, where, error });
     this.#parts.onBug(where, error);
   }
-
-  // ---- What it is given ----
 
   #createHandle(): RealLifeHandle {
     return Object.freeze({
@@ -216,7 +208,7 @@ export class RealLife {
       now: () => timers.now(),
       random: Math.random,
       schedule: (ms, act) => timers.schedule(ms, act),
-      // What a program computes here takes its time by itself: others may have a turn in between.
+      // Real computation already takes time, so `work` only yields to the event loop.
       work: (_ms, step) => timers.schedule(0, step),
       runGuarded: (where, body) => this.runGuarded(where, body),
       send: (to, packed) => this.#send(to, packed),

@@ -12,18 +12,17 @@ type Staged = {
 };
 
 /**
- * Makes the events of a simulated run of the lines that one node has written: each save has its
- * cells, and a life that was killed ends with a crash, which keeps or loses the saves that the disk
- * had begun.
+ * Converts a real node's trace file to the simulator's event format. It restores each save's cells,
+ * and adds `torn` and `crash` events where the process was killed.
  */
 class TraceReader {
   readonly events: TraceEvent[] = [];
   #cells: { readonly [cell: string]: Plain } = {};
-  /** Those of which the trace does not say that they are durable. */
+  /** Saves that the trace hasn't yet marked as durable. */
   readonly #staged = new Map<number, Staged>();
-  /** What has happened, but waits for a save, in order. */
+  /** Events that are waiting for a save to become durable, in order. */
   #held: Extract<TraceLine, { type: 'held' }>[] = [];
-  /** Events of the life that is being read. */
+  /** The `start` event of the incarnation being read. */
   #running: EventOf<'start'> | undefined;
 
   read(line: TraceLine): void {
@@ -46,7 +45,7 @@ class TraceReader {
       case 'deliver':
       case 'invoke':
       case 'probe':
-        // If any was held, this is the first of them: they pass in order.
+        // Held events are released in order, so this must be the oldest one, if any were held.
         this.#held.shift();
     }
     this.events.push(line);
@@ -64,7 +63,7 @@ class TraceReader {
     this.events.push(begun);
   }
 
-  /** The disk holds this save now. */
+  /** Applies a staged save to the disk, and returns the cells that it wrote. */
   #keep(save: number): Cells {
     const changes = this.#staged.get(save)?.changes ?? {};
     const cells = this.#savedCells(changes);
@@ -73,19 +72,19 @@ class TraceReader {
     return cells;
   }
 
-  /** A save that the disk has kept proves what happened before it. */
+  /** Emits the held events that precede a save, since that save survived the crash. */
   #releaseHeld(save: number, at: Millis): void {
     const proven = this.#held.filter(({ saves }) => saves <= save);
     this.#held = this.#held.slice(proven.length);
     for (const { event } of proven) this.events.push({ ...event, at });
   }
 
-  /** @param saves how many the disk holds, by the life that comes next */
+  /** @param saves the number of saves that the next incarnation found on the disk */
   #endLife(saves: number): void {
     const life = this.#running;
     if (!life) return;
-    // What led to the last saves waited for the disk, and is no event: others may have done more
-    // since the last one. The crash comes after all that this life can know of.
+    // The events that led to the last saves may be missing from the trace, so date the crash after
+    // the last staged save as well as the last event.
     const at = Math.max(
       this.events.at(-1)?.at ?? life.at,
       ...[...this.#staged.values()].map((one) => one.at),
@@ -108,13 +107,13 @@ class TraceReader {
 }
 
 /**
- * The events of one node, in the order in which it did them. `at` is in milliseconds of a clock
- * that all nodes of this machine share, and that begins when the machine does.
+ * Reads one node's events, in order. Timestamps are in ms since the machine booted, so they are
+ * comparable between nodes.
  */
 export function readTrace(folder: string): TraceEvent[] {
   const reader = new TraceReader();
   const lines = fs.readFileSync(path.join(folder, TRACE_FILE), 'utf8').split('\n');
-  // A kill may have left half a line at the end, of which nobody has seen anything.
+  // Skip the last line, which a kill may have left incomplete. Its effects were never visible.
   for (const line of lines.slice(0, -1)) reader.read(JSON.parse(line) as TraceLine);
   return reader.events;
 }

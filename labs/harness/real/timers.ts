@@ -1,16 +1,16 @@
 import { performance } from 'node:perf_hooks';
 import type { Millis } from '../env.ts';
 
-/** Longer timers of Node fire at once. */
+/** The longest delay that Node supports. Longer timers fire immediately. */
 const MAX_TIMER: Millis = 2 ** 31 - 1;
 
-/** How often the event loop must turn, and when it is late, in ms. */
+/** How often to check for event loop stalls, and the delay that counts as one. */
 const TURN: Millis = 50;
 const MAX_DELAY: Millis = 100;
 
 /**
- * The clock of one life. On a busy machine it can go slower than that on the wall: the program then
- * has more time for everything, and cannot tell.
+ * A real node's clock and timers. They can be slowed down to give the program more time on a busy
+ * machine, without the program noticing.
  */
 export class Timers {
   readonly #slower: number;
@@ -22,7 +22,7 @@ export class Timers {
     this.#slower = slower;
   }
 
-  /** Tells when the event loop stands still for so long that all timers are late. */
+  /** Calls `onDelay` whenever the event loop stalls for more than `MAX_DELAY`. */
   watchDelays(onDelay: (ms: Millis) => void): void {
     let lastTurn = performance.now();
     this.#watch = setInterval(() => {
@@ -37,7 +37,7 @@ export class Timers {
     return (performance.now() - this.#begin) / this.#slower;
   }
 
-  /** Never early: some timers of Node fire a fraction of a millisecond before their time. */
+  /** Calls `act` after at least `ms`. Rechecks the time, since Node's timers can fire early. */
   schedule(ms: Millis, act: () => void): void {
     const due = performance.now() + ms * this.#slower;
     const look = (): void => {
@@ -46,7 +46,7 @@ export class Timers {
       if (rest > 0) setTimeout(look, Math.min(Math.ceil(rest), MAX_TIMER)).unref();
       else act();
     };
-    // After what has come already, as in the simulator.
+    // Run after events that have already arrived, as in the simulator.
     setImmediate(look);
   }
 

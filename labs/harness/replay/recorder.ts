@@ -7,20 +7,20 @@ import type { TraceEvent } from '../world/trace.ts';
 import type { WorldCore } from '../world/world-core.ts';
 import type { Network } from '../world/network.ts';
 
-/** Writes down what is done to a world, so that the run can be told again without who told it. */
+/** Records a run as a script, so that it can be replayed without its scenario. */
 export class Recorder {
   readonly #world: WorldCore;
   readonly #dials: LinkDials;
   readonly #eventNames: EventNames;
-  /** Names of the events that are being told of now: one may cause another. */
+  /** The names of the events being emitted. There may be several, since emits can nest. */
   readonly #currentEvents = new Map<TraceEvent, string>();
   readonly #steps: ScriptStep[] = [];
   readonly #fates = new Map<DatagramName, Fate>();
-  /** Faults that wait for their triggers, and when the others began. */
+  /** IDs of faults still waiting for their triggers, and the start times of those that fired. */
   readonly #waitingFaults = new Set<string>();
   readonly #fired: [string, Millis][] = [];
 
-  /** Made before anything has been done to the world. */
+  /** Create the recorder before anything is done to the simulator. */
   constructor(world: WorldCore & { readonly network: Network }, name: NameMessage) {
     this.#world = world;
     this.#dials = world.network.dials;
@@ -33,7 +33,7 @@ export class Recorder {
     };
   }
 
-  /** An event is about to be told. */
+  /** Called before an event is passed to observers. */
   beforeEvent(event: TraceEvent): void {
     this.#currentEvents.set(event, this.#eventNames.nameEvent(event));
     if (event.type === 'fault' && this.#waitingFaults.delete(event.id))

@@ -19,23 +19,23 @@ type TimedStep = ScriptStep & { readonly after: number };
 const isTimed = (step: ScriptStep): step is TimedStep => step.after !== undefined;
 const toMicros = ({ at }: ScriptStep): number => Math.round(at * MICROS_PER_MS);
 
-/** Does to a world what a script says, when it says so. */
+/** Replays a recorded script in the simulator. */
 export class Replayer {
   readonly #world: World;
   readonly #boot: (node: NodeId, role: Plain) => BootNode;
   readonly #eventNames: EventNames;
-  /** Steps in events of their own, in order, and the next of them. */
+  /** Steps that run at a fixed time, in order, and the index of the next one. */
   readonly #timedSteps: readonly TimedStep[];
   #next = 0;
   readonly #stepsByEvent = new Map<string, ScriptStep[]>();
-  /** Steps that wait for the first event of a name from some time on. */
+  /** Steps that run at the first event with a given name, at or after their recorded time. */
   #waiting: readonly ScriptStep[];
   readonly #fates: ReadonlyMap<DatagramName, Fate>;
-  /** When the steps were taken that wait for a counted event: that may be before their time. */
+  /** When each step tied to a numbered event ran, which may be earlier than its recorded time. */
   readonly tiedSteps = new Map<ScriptStep, number>();
   readonly #held = new Map<DatagramName, Datagram>();
 
-  /** `boot` makes the program of a node from its role. */
+  /** `boot` creates a node's boot function from its role. */
   constructor(
     world: World,
     { steps, fates }: Pick<Script, 'steps' | 'fates'>,
@@ -76,7 +76,7 @@ export class Replayer {
     return fate;
   }
 
-  /** Does what is due: after as many events of this microsecond, or when it has no more. */
+  /** Runs each step once its number of events have run in this µs, or no more events are left. */
   #doDueSteps(): void {
     const { kernel } = this.#world;
     for (;;) {
@@ -90,7 +90,7 @@ export class Replayer {
     }
   }
 
-  /** An event of this name: whoever waited for it acts. */
+  /** Runs the due steps that are waiting for an event with this name. */
   #doWaitingSteps(name: string): void {
     const now = this.#world.kernel.now;
     const due = this.#waiting.filter((step) => step.on === name && toMicros(step) <= now);

@@ -4,9 +4,9 @@ import type { LinkDials } from '../data/datagram.ts';
 import type { FaultKind, FaultPlan } from '../faults/plan.ts';
 import type { DiskDials } from '../world/world-options.ts';
 
-/** What whoever tells a story does to its world, as data. */
+/** One action of a scenario, recorded as data for replay. */
 export type ScriptAction =
-  /** A node that is down; `role` is what its program is told of the world. */
+  /** Adds a node without starting it. `role` is the node's startup configuration. */
   | { readonly do: 'add'; readonly node: NodeId; readonly role: Plain }
   | { readonly do: 'start'; readonly node: NodeId }
   | {
@@ -15,12 +15,12 @@ export type ScriptAction =
       readonly method: string;
       readonly args: readonly Plain[];
     }
-  /** A fault, until it is ended, or for so many ms. */
+  /** Starts a fault that lasts for `for` ms, or until an `end` action. */
   | { readonly do: 'begin'; readonly id: string; readonly fault: FaultKind; readonly for?: Millis }
   | { readonly do: 'end'; readonly id: string }
   | { readonly do: 'plan'; readonly plan: FaultPlan }
   | { readonly do: 'dials'; readonly dials: LinkDials }
-  /** Somebody in the middle sends in another's name. */
+  /** Sends a forged message that appears to come from `from`. */
   | {
       readonly do: 'forge';
       readonly from: NodeId;
@@ -28,32 +28,32 @@ export type ScriptAction =
       readonly message: Plain;
       readonly after: Millis;
     }
-  /** Lets a datagram arrive that was held, or the copy of it that was. */
+  /** Delivers a held datagram, or its held copy. */
   | { readonly do: 'release'; readonly datagram: DatagramName; readonly copy: number }
   | { readonly do: 'calm' }
   | { readonly do: 'note'; readonly text: string }
-  /** The story has been told. */
+  /** Ends the scenario. */
   | { readonly do: 'finish' };
 
 /**
- * A datagram by what it is, and not by its number, which changes when other things are taken away:
- * its link, its name, and how many of that name have passed the link before it.
+ * Identifies a datagram by its link, its message name, and how many with that name preceded it on
+ * the link. Unlike a message ID, this is stable when shrinking removes unrelated events.
  */
 export type DatagramName = string;
 
-/** Names a message: the same in each run in which it means the same. */
+/** Names a message. Equivalent messages must get the same name in every run. */
 export type NameMessage = (message: Plain, from: NodeId, to: NodeId) => string;
 
 /**
- * Says under which name a script knows the datagram that is sent now. That may differ from its name
- * in this run, if calls were taken out of the script.
+ * Maps the name of a datagram being sent to its name in the script. The two can differ if shrinking
+ * has removed calls from the script.
  */
 export type MatchDatagram = (name: DatagramName, at: Millis) => DatagramName;
 
 /**
- * When something was done: in an event of its own, after so many of the world's events in that
- * microsecond; or within an event of the trace, by name: `durable bank #3`, the third of that name
- * in the run, or `durable bank`, the first at that time or after it.
+ * When a step runs. With `after`, it runs after that many simulator events in the microsecond `at`.
+ * With `on`, it runs during a trace event: `durable bank #3` is the third event with that name, and
+ * `durable bank` is the first one at or after `at`.
  */
 export type StepTime =
   | { readonly at: Millis; readonly after: number; readonly on?: never }
@@ -62,19 +62,19 @@ export type StepTime =
 export type ScriptStep = StepTime & { readonly action: ScriptAction };
 
 /**
- * A run as its decisions: what was done to the world, and what became of each datagram. With the
- * program of its nodes it is the run. Plain data.
+ * A recorded run, as plain data: the scenario's actions and the fate of each datagram. Together
+ * with the nodes' program, it determines the run.
  */
 export type Script = {
-  /** What nobody decided is drawn from it: timers and draws of nodes, torn saves. */
+  /** Determines everything not recorded here: timer order, `env.random` and torn saves. */
   readonly seed: string;
   readonly network: LinkDials;
   readonly disk: DiskDials;
   readonly limits: { readonly time: Millis; readonly events: number };
-  /** Where the run was cut, if its story was not told to its end. */
+  /** When the run was stopped, if the scenario didn't finish. */
   readonly until?: Millis;
   readonly steps: readonly ScriptStep[];
-  /** When each fault began that waited for a trigger, by its id. */
+  /** The start time of each triggered fault, by fault ID. */
   readonly fired: readonly (readonly [string, Millis])[];
   readonly fates: readonly (readonly [DatagramName, Fate])[];
 };

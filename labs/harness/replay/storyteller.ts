@@ -6,7 +6,7 @@ const MICROS_PER_MS = 1000;
 
 type Waiter = { readonly isReady: () => boolean; readonly resolve: (ready: boolean) => void };
 
-/** The events of a story, and the moments and conditions that it waits for. */
+/** Runs a scenario's code in the simulator, and implements its `sleep` and `until`. */
 export class Storyteller {
   readonly #kernel: Kernel;
   readonly #beforeCode: () => void;
@@ -14,14 +14,14 @@ export class Storyteller {
   #waiters: Waiter[] = [];
   #failure: { readonly error: unknown } | undefined;
 
-  /** `enter` is told that code of the story is about to run, `onEnd` that it has ended well. */
+  /** `enter` is called before scenario code runs, and `onEnd` when the scenario succeeds. */
   constructor(kernel: Kernel, { enter, onEnd }: { enter: () => void; onEnd: () => void }) {
     this.#kernel = kernel;
     this.#beforeCode = enter;
     this.#onEnd = onEnd;
   }
 
-  /** Runs code of the story in an event of its own. */
+  /** Runs scenario code in a separate event. */
   runEvent(run: () => void, after: Millis = 0): void {
     this.#kernel.scheduleStoryEvent(this.#kernel.now + Math.round(after * MICROS_PER_MS), () => {
       this.#beforeCode();
@@ -50,7 +50,7 @@ export class Storyteller {
     return promise;
   }
 
-  /** Looks, after an event, which conditions hold now. One that throws is the story's failure. */
+  /** Checks the `until` conditions after an event. If a condition throws, the scenario fails. */
   checkConditions(): void {
     if (this.#waiters.length === 0) return;
     try {
@@ -63,7 +63,7 @@ export class Storyteller {
     }
   }
 
-  /** Tells a story; the run ends with it. */
+  /** Starts a scenario. The run ends when the scenario does. */
   runStory(story: () => Promise<void>): void {
     this.runEvent(() => {
       const storyEnd = (async () => story())();
@@ -74,13 +74,13 @@ export class Storyteller {
     });
   }
 
-  /** The story has failed: it ends. */
+  /** Ends the run with an error from the scenario. */
   fail(error: unknown): void {
     this.#failure ??= { error };
     this.#kernel.finish();
   }
 
-  /** What the story threw first, or left unhandled. */
+  /** The scenario's first exception or unhandled rejection. */
   get failure(): { readonly error: unknown } | undefined {
     return this.#failure;
   }

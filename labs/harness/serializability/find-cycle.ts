@@ -1,11 +1,11 @@
 import type { Dependency, Transaction } from './history.ts';
 
-/** The shortest way from a transaction back to itself, by breadth first search. */
+/** Finds the shortest dependency cycle through a transaction, by breadth-first search. */
 export function findCycle(
   start: Transaction,
   listSuccessors: (one: Transaction) => Iterable<Dependency>,
 ): readonly Dependency[] | undefined {
-  /** How each transaction was reached first. */
+  /** The edge by which each transaction was first reached. */
   const reached = new Map<Transaction, Dependency>();
   const queue = [start];
   for (const one of queue)

@@ -1,34 +1,34 @@
-/** What transactions did, as their clients saw it. */
+/** Types for transaction histories, as observed by clients, and for the anomalies in them. */
 import type { StoreCommand, StoreValue } from '../linearizability/history.ts';
 
 /**
- * Reads a key, or replaces what it holds. Each `cas` of a history writes another value, and never
- * null: then a value says who wrote it.
+ * A read or a compare-and-swap. Every `cas` in a history must write a unique, non-null value, so
+ * that each value identifies its writer.
  */
 export type TransactionCommand = Extract<StoreCommand, { readonly op: 'get' | 'cas' }>;
 
 /**
- * All operations take effect at one moment. If one `cas` finds something else than it expects, none
- * of them writes. Each has another key.
+ * A group of operations on distinct keys that take effect atomically. If any `cas` finds an
+ * unexpected value, the transaction writes nothing.
  */
 export type Transaction = {
   readonly client: string;
   readonly operations: readonly TransactionCommand[];
-  /** Its place in the order of events. */
+  /** The logical time of the call. */
   readonly call: number;
-  /** Infinity: nobody was told. It may have taken effect at any time after its call, or never. */
+  /** Infinity while pending: the transaction may take effect any time after its call, or never. */
   return: number;
-  /** What each key held, if the client was told. */
+  /** The value that each operation read, or undefined if the client got no reply. */
   answers: readonly StoreValue[] | undefined;
 };
 
-/** Why one transaction comes before another in every order. */
+/** Why one transaction must precede a different one in every serial order. */
 export type Reason =
-  /** The later one found what the earlier one wrote. */
+  /** The later transaction read a value that the earlier one wrote. */
   | { readonly type: 'found'; readonly key: string; readonly value: StoreValue }
-  /** The earlier one found what the later one replaced. */
+  /** The earlier transaction read a value that the later one overwrote. */
   | { readonly type: 'replaced'; readonly key: string; readonly value: StoreValue }
-  /** The earlier one had returned when the later one was called. */
+  /** The earlier transaction returned before the later one was called. */
   | { readonly type: 'time' };
 
 export type Dependency = {
@@ -38,14 +38,14 @@ export type Dependency = {
 };
 
 export type TransactionError =
-  /** `finder` found a value that nobody has written. */
+  /** `finder` read a value that was never written. */
   | {
       readonly type: 'invented';
       readonly finder: Transaction;
       readonly key: string;
       readonly value: StoreValue;
     }
-  /** `finder` found a value of a transaction that wrote nothing, since one `cas` had failed. */
+  /** `finder` read a value from a transaction that aborted because a `cas` failed. */
   | {
       readonly type: 'aborted';
       readonly finder: Transaction;
@@ -53,12 +53,12 @@ export type TransactionError =
       readonly key: string;
       readonly value: StoreValue;
     }
-  /** Both have replaced one value. */
+  /** Two transactions overwrote the same value (a lost update). */
   | {
       readonly type: 'replaced-twice';
       readonly writers: readonly [Transaction, Transaction];
       readonly key: string;
       readonly value: StoreValue;
     }
-  /** Each comes before the next, and the last before the first. */
+  /** The dependencies form a cycle. */
   | { readonly type: 'cycle'; readonly dependencies: readonly Dependency[] };

@@ -1,3 +1,3 @@
-/** Serializability: can one order of all transactions explain what every client was told? */
+/** A strict serializability checker for transaction histories. */
 export { hasWritten, TransactionChecker } from './transaction-checker.ts';
 export type { Dependency, Transaction, TransactionCommand, TransactionError } from './history.ts';

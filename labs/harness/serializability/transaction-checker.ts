@@ -1,16 +1,15 @@
 /**
- * Is there one order of all transactions that explains every answer, and that real time allows?
- * This is strict serializability. To decide it for any history takes a search of all orders. Here
- * it does not, because each write is a `cas` that writes a value of its own: so a value tells who
- * wrote it, and a write tells which value it replaced, even if its client was never answered. Then
- * it is known of each two transactions that touch one value which of them comes first. An order
- * exists unless these facts, and real time, lead in a circle.
+ * Checks strict serializability: whether some serial order of the transactions is consistent with
+ * every reply and with real time. In general this requires a search. Here, every write is a `cas`
+ * of a unique value, so each value identifies its writer and the value that it replaced, even if
+ * the client got no reply. That gives a dependency graph, and the history is valid unless the
+ * graph, including its real-time edges, has a cycle.
  */
 import type { StoreValue } from '../linearizability/history.ts';
 import { findCycle } from './find-cycle.ts';
 import type { Dependency, Transaction, TransactionCommand, TransactionError } from './history.ts';
 
-/** One value that one key has held: as each write writes another, it is there only once. */
+/** One version of a key. Values are unique, so the key and value identify the version. */
 type Version = {
   readonly key: string;
   readonly value: StoreValue;
@@ -19,12 +18,12 @@ type Version = {
   readonly finders: Set<Transaction>;
 };
 
-/** Is told of each call and each answer when it happens, and finds the first that is impossible. */
+/** Checks a history incrementally. Report each call and each reply as it happens. */
 export class TransactionChecker {
-  /** In the order of their calls. */
+  /** Sorted by call time. */
   readonly #transactions: Transaction[] = [];
   readonly #versions = new Map<string, Version>();
-  /** Those that have certainly taken effect: they were answered, or somebody found their values. */
+  /** Transactions known to have taken effect, because they returned or their writes were read. */
   readonly #certain = new Set<Transaction>();
   #place = 0;
 
@@ -37,14 +36,14 @@ export class TransactionChecker {
     return one;
   }
 
-  /** A transaction is answered. Returns what is impossible now, and was possible before. */
+  /** Records a transaction's reply, and returns the anomaly that it reveals, if any. */
   answer(one: Transaction, answers: readonly StoreValue[]): TransactionError | undefined {
     one.return = ++this.#place;
     one.answers = answers;
     const added: Transaction[] = [];
     const error = this.#findFalseClaim(one) ?? this.#add(one, added);
     if (error) return error;
-    // Nothing new is known of the others, so a new circle leads through one of these.
+    // Only the added transactions have new edges, so any new cycle must pass through one of them.
     for (const start of added) {
       const dependencies = findCycle(start, this.#createSuccessorList());
       if (dependencies) return { type: 'cycle', dependencies };
@@ -59,7 +58,7 @@ export class TransactionChecker {
     return version;
   }
 
-  /** Its client was told that it wrote nothing, but somebody found what it would have written. */
+  /** Detects a transaction that was reported as aborted although its write was read. */
   #findFalseClaim(writer: Transaction): TransactionError | undefined {
     if (hasWritten(writer)) return undefined;
     for (const operation of writer.operations) {
@@ -70,7 +69,7 @@ export class TransactionChecker {
     return undefined;
   }
 
-  /** Notes what a transaction found and replaced. If it found a value, its writer is certain. */
+  /** Records a transaction's reads and overwrites, and recursively adds their writers. */
   #add(one: Transaction, added: Transaction[]): TransactionError | undefined {
     this.#certain.add(one);
     added.push(one);
@@ -95,9 +94,9 @@ export class TransactionChecker {
   }
 
   /**
-   * What must come after a transaction. In a history without errors, whatever has to come after one
-   * that has just been answered overlaps it, so the search ends soon. Each transaction is listed
-   * only once for its time.
+   * Returns a function that lists a transaction's successors, yielding each real-time successor
+   * only once per search. In a valid history, all successors of a transaction that has just
+   * returned overlap it, so the search is short.
    */
   #createSuccessorList(): (one: Transaction) => Iterable<Dependency> {
     let end = this.#transactions.length;
@@ -130,14 +129,14 @@ export class TransactionChecker {
   }
 }
 
-/** Whether it has written, if it has taken effect at all. */
+/** Whether a transaction commits, assuming that it takes effect: no `cas` is known to fail. */
 export const hasWritten = ({
   operations,
   answers,
 }: Pick<Transaction, 'operations' | 'answers'>): boolean =>
   operations.every((one, i) => one.op === 'get' || !answers || answers[i] === one.expected);
 
-/** What an operation found. Without an answer, that is known only of a `cas` that has written. */
+/** The value that operation `i` read. Without a reply, only a committed `cas` reveals this. */
 function foundBy({ operations, answers }: Transaction, i: number): StoreValue | undefined {
   const operation = operations[i];
   if (answers) return answers[i];

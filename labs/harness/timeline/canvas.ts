@@ -14,7 +14,7 @@ const ANSI: { readonly [style in TextStyle]: string } = {
 
 const RESET = '\x1b[0m';
 
-/** One line of a diagram: a row of cells, each of which is a column of the terminal. */
+/** One line of a text diagram, with a cell for each terminal column. */
 export class CanvasLine {
   readonly #cells: string[];
   readonly #styles: TextStyle[];
@@ -24,7 +24,7 @@ export class CanvasLine {
     this.#styles = Array.from({ length: width }, (): TextStyle => 'plain');
   }
 
-  /** Draws over what is there. What would stand outside the line is left out. */
+  /** Draws text starting at column `x`, overwriting existing cells and clipping at the edges. */
   draw(x: number, text: string, style: TextStyle = 'plain'): void {
     for (const [i, cell] of splitColumns(text).entries()) {
       if (x + i < 0 || x + i >= this.#cells.length) continue;
@@ -48,7 +48,7 @@ export class CanvasLine {
   }
 }
 
-/** The characters that a diagram is drawn with. */
+/** The characters used to draw a diagram. */
 export type Glyphs = { readonly [name in keyof typeof UNICODE]: string };
 
 const UNICODE = {

@@ -4,28 +4,28 @@ import { isFields } from '../data/fields.ts';
 import type { TimelineEvent } from './history.ts';
 import type { Cells, DropReason, EventOf, TraceEvent } from '../world/trace.ts';
 
-/** A lab's own short label for a message. */
+/** Formats a message as a short label. */
 export type DescribeMessage = (message: Plain) => string;
 
-/** A lab's own labels: of messages, of calls to what its `start` returned, and of their answers. */
+/** A lab's formatters and display options for the events in a timeline. */
 export type TimelineLabels = {
-  /** What a program has printed is not cut, however many lines it takes. */
+  /** Show the program's printed output in full instead of truncating it. */
   readonly showsWholeTexts?: boolean;
-  /** A message that repeats an earlier one is left out, unless a span of time is asked for. */
+  /** Hide messages that repeat an earlier one, unless a time range was requested. */
   readonly foldsRepeats?: boolean;
-  /** In a diagram, the copies of a message share a row, unless they have rows further down. */
+  /** Draw a broadcast as one row, except for messages that also appear in later rows. */
   readonly foldsBroadcasts?: boolean;
   readonly describe?: DescribeMessage;
-  /** Why a reply turns its request down, such as `not-leader`. Undefined for any other message. */
+  /** Returns why a reply rejects its request, such as `not-leader`, or undefined otherwise. */
   readonly describeRefusal?: (reply: Plain) => string | undefined;
   readonly describeCall?: (method: string, args: readonly Plain[]) => string;
   readonly describeAnswer?: (method: string, value: Plain) => string;
   readonly describeSave?: (before: Cells | undefined, cells: Cells) => string;
-  /** What given code tells the monitors; undefined: a reader does not care. */
+  /** Formats a probe (an event from the lab's given code). Return undefined to hide it. */
   readonly describeProbe?: (name: string, data: Plain) => string | undefined;
 };
 
-/** Strings longer than this are cut; what is said of them is their length. */
+/** Longer strings are truncated and shown with their length. */
 const MAX_STRING = 32;
 
 function shortenText(text: string): string {
@@ -36,7 +36,7 @@ function shortenText(text: string): string {
   return bare ? text : JSON.stringify(text);
 }
 
-/** Plain data in few words: `{account: alice, amount: 10}`. What is nested deeper is left out. */
+/** Formats plain data compactly, as in `{account: alice, amount: 10}`, down to `depth` levels. */
 export function shorten(value: Plain, depth = 2): string {
   if (typeof value === 'string') return shortenText(value);
   if (Array.isArray(value)) {
@@ -51,10 +51,10 @@ export function shorten(value: Plain, depth = 2): string {
   return `{${fields.map(([key, field]) => `${key}: ${shorten(field, depth - 1)}`).join(', ')}}`;
 }
 
-/** The message's own kind and method, and the rest of it in short. */
+/** The default message formatter: the `kind` and `method`, then the other fields abbreviated. */
 export function describeMessage(message: Plain): string {
   if (!isFields(message)) return shorten(message);
-  // The calls of rpc.ts: their numbers say little to a reader.
+  // Omit the call and delivery IDs of RPC messages, which mean little to a reader.
   const { kind, method, ...rest } = message;
   if (typeof method === 'string') {
     if (kind === 'rpc') return `${method} ${shorten(message.args ?? null)}`;
@@ -67,10 +67,10 @@ export function describeMessage(message: Plain): string {
 
 const isSameValue = (a: Plain, b: Plain): boolean => a === b || canonical(a) === canonical(b);
 
-/** Changes of single values, and of arrays. */
+/** Descriptions of changed values, and of changed arrays. */
 type FoundChanges = readonly [string[], string[]];
 
-/** So many numbers of a list are shown: a version vector of five nodes is whole. */
+/** Number lists up to this length are shown in full, which covers a five-node version vector. */
 const MAX_NUMBERS = 5;
 
 const isShortNumberList = (value: Plain): value is readonly number[] =>
@@ -78,7 +78,7 @@ const isShortNumberList = (value: Plain): value is readonly number[] =>
   value.length <= MAX_NUMBERS &&
   value.every((item) => typeof item === 'number');
 
-/** Says what changed below one path. Values come first: most arrays say only how they grew. */
+/** Adds descriptions of the changes under `path` to `found`. */
 function collectChanges(
   path: string,
   before: Plain | undefined,
@@ -92,13 +92,13 @@ function collectChanges(
     for (const [key, field] of Object.entries(after))
       collectChanges(below(key), before?.[key], field, found);
     for (const key of Object.keys(before ?? {}))
-      // First: what is not there any more is what a reader would miss, and a long row is cut.
+      // List deletions first, since they are easy to miss and long rows are truncated.
       if (!(key in after)) found[0].unshift(`${below(key)} gone`);
   } else if (Array.isArray(after) && (before === undefined || Array.isArray(before))) {
     const [old, now] = [(before ?? []) as readonly Plain[], after as readonly Plain[]];
     const more = now.length - old.length;
     const grown = more > 0 && old.every((item, i) => isSameValue(item, now[i] as Plain));
-    // Of a list of numbers, `+2` would read as a number.
+    // Print number lists in full, because `+2` would look like a value rather than a count.
     if (now.length > 0 && isShortNumberList(now) && isShortNumberList(old)) {
       const was = before === undefined ? '' : `[${old.join(', ')}]→`;
       found[0].push(`${name}${was}[${now.join(', ')}]`);
@@ -111,7 +111,7 @@ function collectChanges(
   }
 }
 
-/** Of a list that keeps its length: the one item that changed, or how many did. */
+/** For an array of unchanged length, describes the one changed item or counts the changes. */
 function collectItemChanges(
   path: string,
   before: readonly Plain[],
@@ -123,10 +123,10 @@ function collectItemChanges(
   else for (const [i, now] of changed) collectChanges(`${path}[${i}]`, before[i], now, found);
 }
 
-/** A row of a diagram has room for about so many characters. */
+/** The approximate number of characters that fit in a diagram row. */
 const MAX_ROW_CHARS = 150;
 
-/** A row that is too long is cut at its end: what is short comes first, and none takes it all. */
+/** Shares a row among several strings, shortest first, so that none crowds out the rest. */
 function fitInRow(texts: readonly string[]): readonly string[] {
   let room = MAX_ROW_CHARS;
   return texts
@@ -139,7 +139,7 @@ function fitInRow(texts: readonly string[]): readonly string[] {
     });
 }
 
-/** What a save changes, in one line: `books: receipts 1→2, balances.alice 10→20`. */
+/** Summarizes a save in one line, such as `books: receipts 1→2, balances.alice 10→20`. */
 export function describeChanges(before: Cells | undefined, after: Cells): string {
   const cells = Object.entries(after).map(([cell, value]) => {
     if (!before) return cell;
@@ -165,7 +165,7 @@ const REASONS: { readonly [why in DropReason]: string } = {
   'no-receiver': 'lost: no receiver',
 };
 
-/** The node that an event is about. */
+/** Formats the node or link that an event belongs to. */
 export function describeActor(event: TraceEvent): string {
   switch (event.type) {
     case 'send':
@@ -194,10 +194,7 @@ const formatCellNames = (cells: Cells): string => Object.keys(cells).join(', ');
 
 const formatAnswer = (_method: string, value: Plain): string => shorten(value);
 
-/**
- * What happened in an event. `before`: the cells on
- * the disk, so that a save can say what it changes.
- */
+/** Describes an event. `before` is the previous disk contents, used to show what a save changes. */
 export function describeAction(event: TraceEvent, labels: TimelineLabels, before?: Cells): string {
   const {
     describe = describeMessage,
@@ -264,18 +261,18 @@ function describeTextEvent(event: TextEvent, labels: TimelineLabels): string {
   }
 }
 
-/** Whether an event is shown: a probe is, if the lab has words for it. */
+/** Returns a filter that hides the probes for which the lab has no label. */
 export const isShown =
   ({ describeProbe }: TimelineLabels) =>
   (event: TraceEvent): boolean =>
     event.type !== 'probe' || describeProbe?.(event.name, event.data) !== undefined;
 
-/** One event in one line, without its time: `c1 → bank: request deposit {…}`. */
+/** Formats an event as one line without a timestamp: `c1 → bank: request deposit {…}`. */
 export function describeEvent(event: TraceEvent, labels: TimelineLabels = {}): string {
   return `${describeActor(event)}: ${describeAction(event, labels)}`;
 }
 
-/** What happened in a moment, with what is known of the past and of the fate of what was sent. */
+/** Describes an event with its context, such as whether a message was dropped or duplicated. */
 export function describeTimelineEvent(moment: TimelineEvent, labels: TimelineLabels): string {
   const { event, fates, isRepeated, cellsBefore } = moment;
   const action = describeAction(event, labels, cellsBefore);

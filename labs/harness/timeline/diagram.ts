@@ -15,13 +15,13 @@ import { isGap, type TimelineEntry } from './select.ts';
 import { makePrintable, textWidth } from './text.ts';
 import type { TraceEvent } from '../world/trace.ts';
 
-/** Draws the rows of a diagram. */
+/** Draws the rows of a space-time diagram. */
 export class DiagramDrawing {
   readonly #layout: DiagramLayout;
   readonly #glyphs: Glyphs;
   readonly #entries: readonly TimelineEntry[];
   readonly #messages: MessageDrawing;
-  /** Faults whose text stands in an earlier row. */
+  /** IDs of the faults that an earlier row has already labeled. */
   readonly #namedFaults = new Set<string>();
 
   constructor(layout: DiagramLayout, entries: readonly TimelineEntry[]) {
@@ -39,7 +39,7 @@ export class DiagramDrawing {
     );
   }
 
-  /** What belongs to no column. */
+  /** Draws events that span all columns. Returns undefined for other events. */
   #fullWidthLines(moment: TimelineEvent): CanvasLine[] | undefined {
     const text = describeTimelineEvent(moment, this.#layout.labels);
     if (isEntryOf(moment, 'note', 'calm')) {
@@ -54,7 +54,7 @@ export class DiagramDrawing {
     return fullWidthLines(this.#layout, moment, '!!', `${who} ${text}${where}`.trim(), 'red');
   }
 
-  /** What a program has printed, if it must be whole, and is too long for its node's column. */
+  /** Draws printed output at full width if it must be shown in full and doesn't fit its column. */
   #longTextLines(moment: EntryOf<'say'>, text: string): CanvasLine[] | undefined {
     const { labels, lanes, right, unicode } = this.#layout;
     const { node } = moment.event;
@@ -66,8 +66,7 @@ export class DiagramDrawing {
 
   #rowLines(moment: TimelineEvent, i: number): CanvasLine[] {
     const [before, after] = [this.#entries[i - 1], this.#entries[i + 1]];
-    // Two moments share a row if one comes of the other,
-    // at its instant: the row is that of the second.
+    // A cause and its immediate effect share a row, which is drawn for the effect.
     if (
       isReleasedInNext(moment, after) ||
       isCauseOfNext(moment, after) ||
@@ -96,7 +95,7 @@ export class DiagramDrawing {
     return row.lines;
   }
 
-  /** Names a fault where it begins and where it ends; one that began earlier, in the first rows. */
+  /** Labels faults where they begin and end, or in the first rows if they began earlier. */
   #drawFaults(row: DiagramRow, moment: TimelineEvent, cause: TimelineEvent): void {
     if (isEntryOf(cause, 'fault')) return this.#drawFault(row, cause);
     const untold = moment.activeFaults.find(({ id }) => !this.#namedFaults.has(id));
@@ -114,7 +113,7 @@ export class DiagramDrawing {
     this.#namedFaults.add(id);
   }
 
-  /** What happens at one node. */
+  /** Draws an event that involves a single node. */
   #drawNodeEvent(row: DiagramRow, { event }: TimelineEvent, text: string): void {
     if (!('node' in event)) return;
     const x = this.#layout.lanes.get(event.node);

@@ -4,32 +4,32 @@ import type { Cells, DropReason, EventOf, MessageId, TraceEvent } from '../world
 
 export type LaneState = 'down' | 'up' | 'paused' | 'saving';
 type FateEvent = EventOf<'drop'> | EventOf<'hold'> | EventOf<'tamper'>;
-/** A fault in force, and the place of its bar among those of the others. */
+/** An active fault, and the column in which its bar is drawn. */
 export type ActiveFault = { readonly id: string; readonly column: number; readonly text: string };
 
-/** An event, with what must be known of the past to show it. */
+/** A trace event, annotated with the context needed to draw it in a timeline. */
 export type TimelineEvent = {
   readonly event: TraceEvent;
-  /** What the network did with a datagram at the instant in which it was sent. */
+  /** For a send: what the network immediately did with the datagram. */
   fates: FateEvent[];
-  /** Of an arrival or a release: when the datagram was sent. */
+  /** For a delivery or release: when the datagram was sent. */
   readonly sentAt: Millis | undefined;
-  /** Of an arrival: the datagram has arrived before. */
+  /** For a delivery: whether the datagram was delivered before. */
   readonly isRepeated: boolean;
-  /** Of a save: the cells on the disk before it. */
+  /** For a save: the previous disk contents. */
   readonly cellsBefore: Cells | undefined;
   readonly lanes: ReadonlyMap<NodeId, LaneState>;
-  /** The faults in force at this moment, among them those that begin or end in it. */
+  /** The active faults, including any that begin or end with this event. */
   readonly activeFaults: readonly ActiveFault[];
-  /** Of a forged sending, and its arrival: its node had sent the same before, to the same node. */
+  /** For a forged message: whether the node really sent the same message to the same recipient. */
   readonly isCopy: boolean;
-  /** Of a sending: what the network holds back is a copy, and the datagram itself has gone on. */
+  /** For a send: whether only a copy was held, while the original was delivered. */
   isCopyHeld: boolean;
-  /** One of the events that prove a violation. */
+  /** Whether the event is part of a violation's proof. */
   isProof: boolean;
 };
 
-/** What can only be known when a datagram arrives; everything else is decided when it is sent. */
+/** Drop reasons that are decided on arrival. All others are decided when the datagram is sent. */
 const AT_ARRIVAL: readonly DropReason[] = [
   'no-such-node',
   'node-down',
@@ -37,7 +37,7 @@ const AT_ARRIVAL: readonly DropReason[] = [
   'no-receiver',
 ];
 
-/** The nodes of a trace as they are when it begins, in the order in which they start. */
+/** Infers each node's state at the beginning of a trace, ordered by when the nodes start. */
 function initialLanes(events: readonly TraceEvent[]): Map<NodeId, LaneState> {
   const lanes = new Map<NodeId, LaneState>();
   for (const event of events) {
@@ -47,24 +47,24 @@ function initialLanes(events: readonly TraceEvent[]): Map<NodeId, LaneState> {
     if (event.type === 'send' && event.forged) continue;
     if (!lanes.has(event.node)) lanes.set(event.node, event.type === 'start' ? 'down' : 'up');
   }
-  // The end of a longer trace does not tell who started first: the names must do.
+  // A partial trace doesn't show the start order, so sort by name.
   if (![...lanes.values()].includes('up')) return lanes;
   return new Map([...lanes].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })));
 }
 
-/** The names of the nodes of a trace. */
+/** Lists the IDs of the nodes in a trace. */
 export const nodesInTrace = (events: readonly TraceEvent[]): NodeId[] => [
   ...initialLanes(events).keys(),
 ];
 
-/** Follows the state of the world through a trace. */
+/** Reconstructs the state of nodes, disks and faults while reading a trace. */
 class TraceFollower {
   lanes: ReadonlyMap<NodeId, LaneState>;
   activeFaults: readonly ActiveFault[] = [];
   readonly #disks = new Map<NodeId, Cells>();
   readonly #knownDisks = new Set<NodeId>();
   readonly #sends = new Map<MessageId, TimelineEvent>();
-  /** What nodes sent themselves. */
+  /** The messages that nodes really sent, as opposed to forged ones. */
   readonly #ownSends: EventOf<'send'>[] = [];
   readonly #released = new Set<MessageId>();
   readonly #arrived = new Set<MessageId>();
@@ -73,7 +73,7 @@ class TraceFollower {
     this.lanes = lanes;
   }
 
-  /** Undefined for what is told elsewhere: the fate of a datagram stands beside its sending. */
+  /** Annotates the next event. Returns undefined if it is merged into its message's send event. */
   follow(event: TraceEvent): TimelineEvent | undefined {
     const sent = 'id' in event && event.type !== 'fault' ? this.#sends.get(event.id) : undefined;
     if (event.type === 'hold' || event.type === 'tamper' || event.type === 'drop') {
@@ -85,7 +85,7 @@ class TraceFollower {
     const saves = event.type === 'save' || event.type === 'durable' || event.type === 'torn';
     const cellsBefore = saves ? this.#cellsBefore(event.node, event.cells) : undefined;
     if (event.type === 'release') this.#released.add(event.id);
-    // What is released in the instant in which it is held has only been quick.
+    // Don't show a hold that is released in the same instant.
     if (event.type === 'release' && sent?.event.at === event.at) {
       sent.fates = sent.fates.filter((fate) => fate.type !== 'hold');
       return undefined;
@@ -122,11 +122,11 @@ class TraceFollower {
     );
   }
 
-  /** Gives the faults as they were, if one of them ends in this event. */
+  /** Applies an event. If it ends a fault, returns the active faults including that one. */
   #updateState(event: TraceEvent): readonly ActiveFault[] | undefined {
     if (event.type === 'deliver') this.#arrived.add(event.id);
     if (event.type === 'start') this.#setLaneState(event.node, 'up');
-    // A first life finds an empty disk: all that is on it later is in the trace.
+    // A node first starts with an empty disk, so from here on its contents are fully known.
     if (event.type === 'start' && event.life === 1) this.#knownDisks.add(event.node);
     if (event.type === 'crash') this.#setLaneState(event.node, 'down');
     if (event.type === 'pause' || event.type === 'resume') {
@@ -149,11 +149,11 @@ class TraceFollower {
       return undefined;
     }
     this.activeFaults = was.filter((force) => force.id !== event.id);
-    // A part of a trace may have only the end of a fault, and that needs a column, too.
+    // A partial trace may contain only the end of a fault, which still needs a column.
     return was.some((force) => force.id === event.id) ? was : withNew;
   }
 
-  /** The cells before a save: undefined if the trace does not go back so far. */
+  /** Returns the cells before a save, or undefined if the trace doesn't reach back that far. */
   #cellsBefore(node: NodeId, saved: Cells): Cells | undefined {
     const cells = this.#disks.get(node);
     const whole =
@@ -172,8 +172,8 @@ export type TraceHistory = {
 };
 
 /**
- * Nobody runs where the storyteller speaks for a node itself, and yet it hears: that what was sent
- * to it found no node is nothing to tell.
+ * A puppet (a node played by the scenario) has no running program, so messages to it are traced as
+ * `no-such-node` drops although the scenario sees them. This matches those drops.
  */
 function isDeliveredToPuppet(events: readonly TraceEvent[]): (event: TraceEvent) => boolean {
   const played = new Set(
@@ -182,7 +182,7 @@ function isDeliveredToPuppet(events: readonly TraceEvent[]): (event: TraceEvent)
   return (event) => event.type === 'drop' && event.why === 'no-such-node' && played.has(event.to);
 }
 
-/** All moments of a trace, and the nodes of its world. */
+/** Annotates all events of a trace, and lists its nodes. */
 export function followTrace(events: readonly TraceEvent[]): TraceHistory {
   const follower = new TraceFollower(initialLanes(events));
   const isForPuppet = isDeliveredToPuppet(events);

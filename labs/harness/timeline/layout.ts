@@ -5,30 +5,30 @@ import type { LaneState, TimelineEvent } from './history.ts';
 import { isGap, type TimelineEntry, type Gap, type SelectedTrace } from './select.ts';
 import { clipText, formatDuration, makePrintable, textWidth, wrapText } from './text.ts';
 
-/** Where everything stands. */
+/** The column positions and drawing options of a diagram. */
 export type DiagramLayout = {
   readonly width: number;
   readonly glyphs: Glyphs;
   readonly unicode: boolean;
   readonly labels: TimelineLabels;
-  /** The first column after the times. */
+  /** The first column after the timestamps. */
   readonly left: number;
   readonly decimals: number;
-  /** The column of each node's line. */
+  /** The column of each node's vertical line. */
   readonly lanes: ReadonlyMap<NodeId, number>;
-  /** The column after the nodes. */
+  /** The first column after the nodes. */
   readonly right: number;
-  /** How many bars stand in the column of faults; their texts stand right of them. */
+  /** The number of columns for fault bars. Fault labels are drawn to their right. */
   readonly faultColumns: number;
 };
 
-/** Lines that a text may take, where there is so much room for it. */
+/** How many lines a label may wrap to, given the available width. */
 const maxLines = (room: number): number => (room < 16 ? 4 : room < 26 ? 3 : 2);
 
-/** A node's column is never narrower: what it says could not be read. */
+/** The narrowest node column that is still readable. */
 const MIN_COLUMN_WIDTH = 11;
 
-/** As few decimals as tell all times apart from what they are not, at most three. */
+/** The fewest decimal places, up to three, that show all timestamps exactly. */
 export function countDecimals(entries: readonly TimelineEntry[]): number {
   const times = entries.flatMap((entry) => (isGap(entry) ? [] : [entry.event.at]));
   return (
@@ -36,7 +36,7 @@ export function countDecimals(entries: readonly TimelineEntry[]): number {
   );
 }
 
-/** A run may have millions of events: `Math.max` does not take so many arguments. */
+/** Like `Math.max`, but works on arrays with millions of items. */
 const findLargest = (values: readonly number[], least: number): number =>
   values.reduce((largest, value) => Math.max(largest, value), least);
 
@@ -47,7 +47,7 @@ export function timeWidth(entries: readonly TimelineEntry[], decimals: number): 
   return findLargest(widths, 5);
 }
 
-/** Gives every node a column, or undefined if they would be too narrow. */
+/** Assigns a column to each node. Returns undefined if the columns would be too narrow. */
 export function createLayout(
   { entries, nodes }: SelectedTrace,
   options: Pick<DiagramLayout, 'width' | 'glyphs' | 'unicode' | 'labels'>,
@@ -75,7 +75,7 @@ export function createLayout(
   return { ...options, left, decimals, lanes, right, faultColumns };
 }
 
-/** The names of the columns; before them, the nodes that were not to be shown. */
+/** Draws the column headings, preceded by a list of any hidden nodes. */
 export function headerLines(layout: DiagramLayout, { hiddenNodes }: SelectedTrace): CanvasLine[] {
   const { glyphs, unicode } = layout;
   const name = (text: string, room: number) =>
@@ -94,7 +94,7 @@ export function headerLines(layout: DiagramLayout, { hiddenNodes }: SelectedTrac
   return [others, line];
 }
 
-/** A line with its time, the line of every node, and the bars of the faults. */
+/** Draws the background of a line: its timestamp, the nodes' lines and the fault bars. */
 function drawLanesAndFaults(
   layout: DiagramLayout,
   moment: TimelineEvent,
@@ -121,7 +121,7 @@ function laneGlyph(state: LaneState | undefined, glyphs: Glyphs): string {
   return state === undefined || state === 'down' ? ' ' : glyphs[state];
 }
 
-/** Makes the lines of one moment: as many as the texts in it need. */
+/** The row for one event, which grows to as many lines as its labels need. */
 export class DiagramRow {
   readonly lines: CanvasLine[] = [];
   readonly #layout: DiagramLayout;
@@ -145,7 +145,7 @@ export class DiagramRow {
     this.line(0).draw(x, text, style);
   }
 
-  /** Writes a text from a column on, over as many lines as are allowed. */
+  /** Writes text between columns `x` and `end`, wrapping to at most `maxLineCount` lines. */
   write(x: number, text: string, end: number, most: number, style: TextStyle = 'plain'): void {
     const { glyphs, unicode } = this.#layout;
     const lines = wrapText(
@@ -157,10 +157,7 @@ export class DiagramRow {
     for (const [i, part] of lines.entries()) this.line(i).draw(x, part, style);
   }
 
-  /**
-   * Writes in a node's column; a text may run on to
-   * the right, where nothing else happens in this row.
-   */
+  /** Writes text in a node's column. It may extend into the columns to the right. */
   writeAtNode(node: NodeId, text: string, style: TextStyle = 'plain', indent = 2): void {
     const x = this.#layout.lanes.get(node);
     if (x === undefined) return;
@@ -168,19 +165,19 @@ export class DiagramRow {
     this.write(x + indent, text, right, maxLines(right - x), style);
   }
 
-  /** Draws an end of a fault's bar. */
+  /** Draws the top or bottom of a fault's bar. */
   drawFaultEnd(place: number, glyph: string): void {
     this.draw(this.#layout.right + 1 + place, glyph, 'yellow');
   }
 
-  /** Writes what a fault is beside its bar. */
+  /** Writes a fault's label next to its bar. */
   writeFault(text: string): void {
     const { right, faultColumns, width } = this.#layout;
     this.write(right + 2 + faultColumns, text, width, 3, 'yellow');
   }
 }
 
-/** A text of its own line, over all the columns: what belongs to no node. */
+/** Draws text across all columns, for events that don't belong in one node's column. */
 export function fullWidthLines(
   layout: DiagramLayout,
   moment: TimelineEvent,
@@ -209,7 +206,7 @@ export function fullWidthLines(
   });
 }
 
-/** What a gap leaves out: `312 events, 4.2 s`. */
+/** Summarizes the events omitted in a gap, such as `312 events, 4.2 s`. */
 export function formatGap({ eventCount, ms, isPartial }: Gap): string {
   if (isPartial) return `${formatDuration(ms)} left out`;
   if (eventCount === 0) return `${formatDuration(ms)} pass`;

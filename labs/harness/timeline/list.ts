@@ -6,7 +6,7 @@ import { isEntryOf } from './pairing.ts';
 import { isGap, type SelectedTrace } from './select.ts';
 import { clipText, makePrintable, textWidth, wrapText } from './text.ts';
 
-/** The name of the node takes at most this much of a line. */
+/** The maximum width of the column of node names. */
 const MAX_ACTOR_WIDTH = 20;
 
 function chooseStyle({ event: { type } }: TimelineEvent): TextStyle {
@@ -15,7 +15,7 @@ function chooseStyle({ event: { type } }: TimelineEvent): TextStyle {
   return type === 'note' || type === 'calm' ? 'cyan' : 'plain';
 }
 
-/** What stands in a line. Datagrams have their numbers, for sending and arrival stand apart. */
+/** Formats an event, with its message ID so that readers can match sends to deliveries. */
 function lineText(moment: TimelineEvent, labels: TimelineLabels): string {
   const text = describeTimelineEvent(moment, labels);
   return isEntryOf(moment, 'send', 'deliver', 'drop', 'release')
@@ -29,7 +29,7 @@ export type ListOptions = TimelineLabels & {
   readonly color?: boolean;
 };
 
-/** One event a line. Bugs and violations are told in full, whatever it takes. */
+/** Draws a trace as a list with one line per event. Exceptions and violations may wrap. */
 export function listLines({ entries }: SelectedTrace, options: ListOptions): CanvasLine[] {
   const { width, unicode = true } = options;
   const { ellipsis, gap, note } = chooseGlyphs(unicode);

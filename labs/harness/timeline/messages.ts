@@ -6,7 +6,7 @@ import type { TimelineEntry } from './select.ts';
 import { clipText, makePrintable, textWidth } from './text.ts';
 import type { MessageId } from '../world/trace.ts';
 
-/** Draws datagrams: as arrows, or as the two ends of arrows with a letter on both. */
+/** Draws messages in a diagram, as arrows or as pairs of endpoints marked with the same letter. */
 export class MessageDrawing {
   readonly #layout: DiagramLayout;
   readonly #pairing: DatagramPairing;
@@ -20,12 +20,12 @@ export class MessageDrawing {
     return this.#pairing.letters.get(id) ?? '';
   }
 
-  /** What a node without a column sends is shown where it arrives, unless it never does. */
+  /** A message from a hidden node is drawn at its delivery instead, unless it is dropped. */
   isShownElsewhere({ event, fates }: EntryOf<'send'>): boolean {
     return !this.#layout.lanes.has(event.node) && !fates.some((fate) => fate.type === 'drop');
   }
 
-  /** Whether two entries send the same at once, and nothing more is shown of either. */
+  /** Whether two sends belong to the same broadcast and can share a row. */
   isCopy(...pair: readonly [TimelineEntry | undefined, TimelineEntry | undefined]): boolean {
     if (!this.#layout.labels.foldsBroadcasts) return false;
     const [one, other] = pair.map((entry) => {
@@ -37,7 +37,7 @@ export class MessageDrawing {
     return one !== undefined && one === other;
   }
 
-  /** @param others the receivers of its copies */
+  /** @param others the other recipients, if this row shows a broadcast */
   drawSend(
     row: DiagramRow,
     { event, fates }: EntryOf<'send'>,
@@ -85,7 +85,7 @@ export class MessageDrawing {
     this.drawArrival(row, from, node, id, `${sent}${released ? 'released, ' : ''}${what}`);
   }
 
-  /** An arrival, or a loss at the arrival, whose sending stands further up, or is not shown. */
+  /** Draws a delivery, or a drop on arrival, that isn't connected to its send by an arrow. */
   drawArrival(
     row: DiagramRow,
     from: NodeId,
@@ -111,7 +111,7 @@ export class MessageDrawing {
     }
   }
 
-  /** The row of an arrow in which it is sent. */
+  /** Draws the first row of an arrow, in which the message is sent. */
   #drawArrowStart(row: DiagramRow, x: number, target: number, id: MessageId, what: string): void {
     const { line, cross, outRight, outLeft, turnRight, turnLeft, ellipsis } = this.#layout.glyphs;
     const [a, b] = x < target ? [x, target - 2] : [target + 2, x];
@@ -129,10 +129,7 @@ export class MessageDrawing {
     );
   }
 
-  /**
-   * Whether the text stands on the arrow: if all of
-   * it fits, or if there is no more room at its head.
-   */
+  /** Whether to put the label on the arrow: it fits, or the arrowhead has no more room. */
   #fitsOnArrow(what: string, id: MessageId, x: number, target: number): boolean {
     const letter = this.#letter(id);
     const room = Math.abs(target - x) - 7 - (letter === '' ? 0 : letter.length + 1);

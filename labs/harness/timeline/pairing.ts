@@ -11,11 +11,11 @@ export const isEntryOf = <T extends TraceEvent['type']>(
 ): entry is EntryOf<T> =>
   entry !== undefined && !isGap(entry) && (types as string[]).includes(entry.event.type);
 
-/** How the rows of one datagram are shown to belong together. */
+/** How a diagram connects the rows that belong to the same datagram. */
 export type DatagramPairing = {
-  /** Sent in one row and delivered in the next: an arrow from the one to the other. */
+  /** Datagrams that are delivered in the row after their send, and are drawn as arrows. */
   readonly arrows: ReadonlySet<MessageId>;
-  /** Other datagrams that are seen more than once: a letter each. */
+  /** The letters that mark other datagrams that appear in several rows. */
   readonly letters: ReadonlyMap<MessageId, string>;
 };
 
@@ -24,7 +24,7 @@ function nthLetter(n: number): string {
   return n < 26 ? letter : `${letter}${Math.floor(n / 26)}`;
 }
 
-/** Whether a datagram goes from one column to another in this row and the next. */
+/** Whether a datagram is delivered to a different visible node in the very next row. */
 function isArrow(
   entry: EntryOf<'send'>,
   next: TimelineEntry | undefined,
@@ -54,7 +54,7 @@ export function pairDatagrams(
   return { arrows, letters };
 }
 
-/** Whether a datagram is released, and arrives at once, or is lost at its arrival. */
+/** Whether a released datagram is delivered or dropped immediately, in the next entry. */
 export function isReleasedInNext(
   entry: TimelineEntry | undefined,
   next: TimelineEntry | undefined,
@@ -63,7 +63,7 @@ export function isReleasedInNext(
   return next.event.id === entry.event.id && next.event.at === entry.event.at;
 }
 
-/** Whether two first lives begin at one instant. */
+/** Whether two nodes start for the first time in the same instant. */
 export function isSimultaneousStart(
   entry: TimelineEntry | undefined,
   next: TimelineEntry | undefined,
@@ -72,7 +72,7 @@ export function isSimultaneousStart(
   return entry.event.life === 1 && next.event.life === 1 && entry.event.at === next.event.at;
 }
 
-/** Whether an event is what a fault does to its node, at its instant. */
+/** Whether the next entry is a fault's immediate effect on its node. */
 export function isCauseOfNext(
   entry: TimelineEntry | undefined,
   next: TimelineEntry | undefined,

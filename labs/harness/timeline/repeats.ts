@@ -1,9 +1,9 @@
-/** Gossip says the same thing again and again. A reader needs to see it only once. */
+/** Detects repeated messages, such as gossip, so that timelines can show them only once. */
 import type { TraceEvent } from '../world/trace.ts';
 import type { Plain } from '../env.ts';
 import { isFields } from '../data/fields.ts';
 
-/** What a message says, without the numbers by which rpc.ts tells its calls apart. */
+/** Serializes a message without its RPC call and delivery IDs. */
 function formatContent(message: Plain): string {
   if (!isFields(message) || (message['kind'] !== 'rpc' && message['kind'] !== 'rpc-reply'))
     return JSON.stringify(message);
@@ -12,8 +12,8 @@ function formatContent(message: Plain): string {
 }
 
 /**
- * Whether an event is news. It is not if it belongs to a message that its sender has sent to the
- * same node before, with the same fate, and no node has started since.
+ * Returns a filter that rejects the events of repeated messages. A message is a repeat if the same
+ * link already carried the same content with the same outcome, and no node has started since.
  */
 export function createNewsFilter(events: readonly TraceEvent[]): (event: TraceEvent) => boolean {
   const fates = new Map<number, string>();

@@ -2,36 +2,28 @@ import type { Millis, NodeId } from '../env.ts';
 import { followTrace, type TimelineEvent } from './history.ts';
 import { isEventOfRow, type TraceEvent } from '../world/trace.ts';
 
-/** Which part of a trace is shown. */
+/** Selects the part of a trace that a timeline shows. */
 export type TraceSelection = {
   readonly from?: Millis;
   readonly to?: Millis;
-  /**
-   * What happens at these nodes, and what they send and are sent.
-   * Undefined: all that do anything in the window.
-   */
+  /** Show only these nodes and their messages. Defaults to all nodes active in the window. */
   readonly nodes?: readonly NodeId[];
-  /**
-   * So many events up to this moment, and so many after
-   * it. Undefined: around the first violation or bug.
-   */
+  /** How many events to show before and after `at`. Defaults to a window at the first failure. */
   readonly around?: { readonly at: Millis; readonly before: number; readonly after: number };
-  /**
-   * The events that matter. Faults, notes, lives of nodes, violations and their proofs always do.
-   */
+  /** The events to show. Faults, notes, restarts, violations and proofs are always shown. */
   readonly focus?: (event: TraceEvent) => boolean;
-  /** Events that are shown like those of a proof, however far from `around` or out of `focus`. */
+  /** Events to show even if they are outside `around` or don't match `focus`. */
   readonly pins?: (event: TraceEvent) => boolean;
-  /** Before this time, the trace has only some of the events of its run. */
+  /** Before this time, the trace contains only some of the run's events. */
   readonly completeFrom?: Millis;
 };
 
-/** `isPartial`: the trace itself lacks events there, so their number is not known. */
+/** Omitted events. If `isPartial`, the trace is incomplete there and the count is unknown. */
 export type Gap = { readonly eventCount: number; readonly ms: Millis; readonly isPartial: boolean };
 export type TimelineEntry = TimelineEvent | Gap;
 export const isGap = (entry: TimelineEntry): entry is Gap => 'eventCount' in entry;
 
-/** The nodes at which, or between which, an event happens. */
+/** The nodes involved in an event. */
 function nodesInEvent(event: TraceEvent): readonly NodeId[] {
   switch (event.type) {
     case 'send':
@@ -60,12 +52,12 @@ function isImportant({ event, isProof }: TimelineEvent, { focus, pins }: TraceSe
   return isProof || !focus || ALWAYS_SHOWN.includes(event.type) || focus(event) || !!pins?.(event);
 }
 
-/** A list has a line for whatever happens; a diagram has a column for each node shown. */
+/** A list has one line per event, and a diagram has one column per node. */
 export type TimelineForm = 'diagram' | 'list';
 
 /**
- * Whether a diagram has a place for an event between two nodes, if one of them has no column. An
- * arrival stands where it arrives, a sending where it is sent; a loss stands at the end shown.
+ * Whether a diagram can draw a message event when one endpoint is hidden. Sends are drawn at the
+ * sender, deliveries at the recipient, and drops at whichever endpoint is visible.
  */
 function hasColumn({ event, fates }: TimelineEvent, nodes: readonly NodeId[]): boolean {
   const lost = fates.some(({ type }) => type === 'drop');
@@ -74,7 +66,7 @@ function hasColumn({ event, fates }: TimelineEvent, nodes: readonly NodeId[]): b
   return event.type !== 'release' || nodes.includes(event.to);
 }
 
-/** Violations are always shown, and what happens to the world. */
+/** Whether to show an event for these nodes. Failures and global events are always shown. */
 function concernsNodes(
   moment: TimelineEvent,
   nodes: readonly NodeId[],
@@ -90,7 +82,7 @@ function concernsNodes(
 const isFailure = ({ event }: TimelineEvent): boolean =>
   event.type === 'violation' || event.type === 'bug';
 
-/** Marks the event that each proof row cites. An uncited row marks all of its node's instant. */
+/** Marks the events that proofs cite. A row without an event matches by node and time. */
 function markProofs(moments: readonly TimelineEvent[]): void {
   const rows = moments.flatMap(({ event }) => (event.type === 'violation' ? event.proof : []));
   for (const moment of moments) {
@@ -102,12 +94,10 @@ function markProofs(moments: readonly TimelineEvent[]): void {
   }
 }
 
-/** An uncited row may mark a burst of events. This many are shown at each end of it. */
+/** If a proof row matches a burst of events, show only this many at each end. */
 const BURST_EDGE = 12;
 
-/**
- * The moments in the window, oldest first, and those that prove its violations, wherever they are.
- */
+/** Returns the events in the selected window, plus proof events from anywhere in the trace. */
 function selectWindow(
   moments: readonly TimelineEvent[],
   selection: TraceSelection,
@@ -139,10 +129,7 @@ function selectWindow(
   );
 }
 
-/**
- * Between the first and the last that are shown, the lives of
- * the nodes that do anything are never left out.
- */
+/** Adds back the starts, crashes and pauses of active nodes within the range that is shown. */
 function addLifeEvents(
   all: readonly TimelineEvent[],
   kept: readonly TimelineEvent[],
@@ -158,7 +145,7 @@ function addLifeEvents(
   });
 }
 
-/** A quiet time as long as this is worth a line. */
+/** Idle periods of at least this length are shown as a gap. */
 const MIN_QUIET_GAP: Millis = 1000;
 
 function addGaps(
@@ -172,7 +159,7 @@ function addGaps(
   let last = all[0]?.event.at ?? 0;
   const gap = (until: Millis): void => {
     const isPartial = last < completeFrom && until > last;
-    // The rows of one message lie closer together than this.
+    // Use a threshold that is longer than the interval between the rows of one message.
     if (missing > 0 || until - last >= (isPartial ? MIN_QUIET_GAP / 10 : MIN_QUIET_GAP))
       entries.push({ eventCount: missing, ms: until - last, isPartial });
     missing = 0;
@@ -191,7 +178,7 @@ function addGaps(
   return entries;
 }
 
-/** A save that nothing interrupted is one row. */
+/** Merges each `save` with its `durable` event if nothing comes between them. */
 function mergeSaves(entries: readonly TimelineEntry[]): TimelineEntry[] {
   return entries.filter((entry, i) => {
     const next = entries[i + 1];
@@ -203,16 +190,13 @@ function mergeSaves(entries: readonly TimelineEntry[]): TimelineEntry[] {
 
 export type SelectedTrace = {
   readonly entries: readonly TimelineEntry[];
-  /**
-   * Those asked for, or those that do anything in what
-   * is shown, in the order in which they started.
-   */
+  /** The requested nodes, or else the nodes that appear in `entries`, in start order. */
   readonly nodes: readonly NodeId[];
-  /** The nodes of the world that were not asked for, though others were. */
+  /** The nodes that were excluded by `TraceSelection.nodes`. */
   readonly hiddenNodes: readonly NodeId[];
 };
 
-/** Cuts a trace to the part that is to be shown. */
+/** Reduces a trace to the entries that a timeline shows. */
 export function selectEntries(
   events: readonly TraceEvent[],
   selection: TraceSelection,

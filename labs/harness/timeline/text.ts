@@ -1,4 +1,4 @@
-/** Text measured in columns of a terminal: a diagram must never be wider than it was told to be. */
+/** Measures, clips and wraps text by terminal columns, so diagrams never exceed their width. */
 import stringWidth from 'string-width';
 
 const CONTROL_CHARS = /\p{C}/gu;
@@ -6,14 +6,12 @@ const PLAIN_ASCII = /^[ -~]*$/;
 
 let segmenter: Intl.Segmenter | undefined;
 
-/**
- * One entry a column. A wide character takes two, the second of them empty; an accent takes none.
- */
+/** Splits text into columns. A wide character is followed by '', and accents take no column. */
 export function splitColumns(text: string): string[] {
   if (PLAIN_ASCII.test(text)) return text.split('');
   segmenter ??= new Intl.Segmenter();
   const cells: string[] = [];
-  // Segmenting takes quadratic time in a long text. No character continues after a space.
+  // Segmenting is quadratic in the length of the text, so split it at spaces first.
   for (const word of text.split(/(?<= )(?=[!-~])/)) {
     if (PLAIN_ASCII.test(word)) for (const char of word) cells.push(char);
     else for (const { segment } of segmenter.segment(word)) addCells(cells, segment);
@@ -28,7 +26,7 @@ function addCells(cells: string[], char: string): void {
   else cells[cells.length - (cells.at(-1) === '' ? 2 : 1)] += char;
 }
 
-/** The first cells, with no half of a wide character at their end. */
+/** Joins the first `count` cells, without splitting a wide character. */
 export function takeColumns(cells: readonly string[], count: number): string {
   const end = cells[count] === '' ? count - 1 : count;
   return cells.slice(0, Math.max(0, end)).join('').trimEnd();
@@ -36,20 +34,20 @@ export function takeColumns(cells: readonly string[], count: number): string {
 
 export const textWidth = (text: string): number => splitColumns(text).length;
 
-/** The text, or as much of its beginning as there is room for. */
+/** Truncates text to `room` columns, adding an ellipsis if needed. */
 export function clipText(text: string, room: number, ellipsis: string): string {
   const cells = splitColumns(text);
   if (cells.length <= room) return text;
   if (room < ellipsis.length) return takeColumns(cells, room);
   const cut = takeColumns(cells, room - ellipsis.length);
-  // A value that is cut says something else: it goes with its name, unless it is most of the text.
+  // A truncated value is misleading, so drop it and its name unless it is most of the text.
   const end = cells[room - ellipsis.length] === ' ' ? cut.length : cut.lastIndexOf(' ');
   const whole = end > cut.length / 2 ? cut.slice(0, end).replace(/\s\S+:$/u, '') : cut;
-  // Where the cut follows an ellipsis of the text itself, one says it all.
+  // Avoid a double ellipsis.
   return whole.replace(/[….\s]+$/u, '') + ellipsis;
 }
 
-/** Breaks a text at its spaces into at most `most` lines; what is left over is clipped away. */
+/** Wraps text at spaces into at most `maxLineCount` lines, and truncates the rest. */
 export function wrapText(text: string, room: number, most: number, ellipsis: string): string[] {
   const lines: string[] = [];
   const cells = splitColumns(text);
@@ -57,7 +55,7 @@ export function wrapText(text: string, room: number, most: number, ellipsis: str
   while (cells.length - at > room && lines.length < most - 1) {
     const next = cells.slice(at, at + room + 1);
     const space = next.lastIndexOf(' ');
-    // A word that would leave most of the line empty is broken where the line ends.
+    // Split a long word rather than leave most of the line empty.
     const end = space > room / 3 ? space : room;
     lines.push(takeColumns(next, end));
     at += next[end] === '' && end > 1 ? end - 1 : end;
@@ -79,13 +77,13 @@ const PLAIN_CHARS: { readonly [char: string]: string } = {
   '·': '.',
 };
 
-/** What nodes say may hold anything: an escape or a new line in it must not reach the terminal. */
+/** Replaces control characters and newlines, so that program output can't affect the terminal. */
 export function makePrintable(text: string, unicode: boolean): string {
   const safe = text.replace(/\s/g, ' ').replace(CONTROL_CHARS, '·');
   return unicode ? safe : safe.replace(/[^ -~]/gu, (char) => PLAIN_CHARS[char] ?? '?');
 }
 
-/** A span of virtual time, for reading. */
+/** Formats a duration in ms, s, min or h. */
 export function formatDuration(ms: number): string {
   if (ms < 1000) return `${Number(ms.toFixed(1))} ms`;
   if (ms < 120_000) return `${Number((ms / 1000).toFixed(1))} s`;

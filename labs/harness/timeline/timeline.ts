@@ -1,32 +1,29 @@
 /**
- * A trace as text: a space-time diagram, or a list.
+ * Renders a trace as text, either as a space-time diagram or as a list.
  *
- * How to read the diagram. Every node has a column, and time goes down: the number on the left is
- * the virtual time in ms, the line under a node's name is its life, and one row is one event. What
- * does not fit in a row goes on in the next, which has no time of its own.
+ * In a diagram, each node has a column and time runs downward. Each row is one event, with its
+ * virtual time in ms on the left. Long labels continue on a line without a timestamp.
  *
- *     │  up    ║  saving: nothing leaves until it is done    ┆  paused    (no line)  down
- *     ▽  the application asks        △  and is answered, under the same number
- *     ■  a save is durable: what it changed, old→new         ╳  a crash, or a save cut short by one
- *     ●  a life begins: the node knows what is on its disk, and nothing else
+ *     │  up    ║  saving (output is held back)    ┆  paused    (no line)  down
+ *     ▽  the application makes a call    △  the call with the same number returns
+ *     ■  a save is durable (old→new)     ╳  a crash, or a save interrupted by a crash
+ *     ●  the node starts, with only the state on its disk
  *
- * A message that arrives in the row after that of its sending is an arrow:
+ * A message that is delivered in the row after its send is drawn as an arrow:
  *
  *     118.250  ├─ request deposit ──╮ │
  *     120.120  │                    ╰▶│
  *
- * Otherwise both ends have a letter, and the letter says which belong together. A message that
- * arrives more than once is sent in one row and arrives in several, the later ones marked "again".
+ * Otherwise, its send and delivery share a letter. Duplicate deliveries are marked "again".
  *
  *     118.250  ├─a▶ bank: request deposit
  *     125.004  │                     a▶│ request deposit
- *     119.000  ├─✗ bank: lost, …       the network has lost it; also: "cut", "held"
- *     131.000  │                     a✗  it came to a node that was down, or has no receiver
- *     133.000  │◀ c2: request …          it comes from a node that has no column here
+ *     119.000  ├─✗ bank: lost, …       dropped by the network (also "cut" or "held")
+ *     131.000  │                     a✗  the recipient was down or had no receiver
+ *     133.000  │◀ c2: request …          sent by a node that has no column
  *
- * Faults are bars on the right, from where they begin (┏) to where they end (┗). What belongs to no
- * node goes over all columns: notes of the storyteller (—), and what went wrong (!!). The rows that
- * prove a violation have a ! in front. ⋮ says what has been left out.
+ * Faults are bars on the right, from ┏ to ┗. Scenario notes (—) and failures (!!) span all columns.
+ * Rows that prove a violation start with !, and ⋮ marks omitted events.
  */
 import { chooseGlyphs, type CanvasLine } from './canvas.ts';
 import { DiagramDrawing } from './diagram.ts';
@@ -47,9 +44,8 @@ export {
 export { nodesInTrace } from './history.ts';
 
 /**
- * `width`: no line is longer, in columns of the terminal. `unicode: false`: nothing but ASCII.
- * `color`: with ANSI escapes. `describe…`: a lab's own short labels for messages, calls, answers,
- * saves and probes. The rest says which part is shown.
+ * `width` is the maximum line length in terminal columns, `unicode: false` limits the output to
+ * ASCII, and `color` enables ANSI colors. See also `TraceSelection` and `TimelineLabels`.
  */
 export type TimelineOptions = TraceSelection & ListOptions;
 
@@ -62,7 +58,7 @@ function foldRepeats(events: readonly TraceEvent[], options: TimelineOptions): T
   return foldsRepeats && !isChosen ? { ...options, focus: createNewsFilter(events) } : options;
 }
 
-/** A space-time diagram, or a list where there are too many nodes for a column each. */
+/** Renders a space-time diagram, or a list if there are too many nodes to fit. */
 export function renderTimeline(events: readonly TraceEvent[], options: TimelineOptions): string {
   const { width, unicode = true, color } = options;
   const selected = selectEntries(events.filter(isShown(options)), foldRepeats(events, options));
@@ -77,7 +73,7 @@ export function renderTimeline(events: readonly TraceEvent[], options: TimelineO
   return renderLines([...headerLines(layout, selected), ...drawing.lines()], color);
 }
 
-/** One event a line. A datagram's number stands in brackets, where it is sent and arrives. */
+/** Renders one line per event, with message IDs in parentheses. */
 export function renderList(events: readonly TraceEvent[], options: TimelineOptions): string {
   const shown = events.filter(isShown(options));
   const selected = selectEntries(shown, foldRepeats(events, options), 'list');

@@ -1,30 +1,28 @@
 import type { Env, NodeId } from '../env.ts';
 
-/** What a scenario may call on a node: the functions that the lab's `start` returned. */
+/** The methods that a scenario can call on a node: the object that its `start` returned. */
 export type NodeApi = Readonly<Record<string, (...args: never[]) => unknown>>;
 
-/** Evaluates a node's program afresh, and starts it. Called once a life, synchronously. */
+/** Evaluates a node's program from scratch and starts it. Called synchronously at each start. */
 export type BootNode = (env: Env<never, never>, life: LifeHandle) => NodeApi;
 
-/**
- * What the given code of a lab, and the loader, may say of a life. Nothing of it reaches a student.
- */
+/** Lets the loader and a lab's given code trace a node's events. Student code never sees it. */
 export type LifeHandle = {
   readonly node: NodeId;
   readonly life: number;
   /**
-   * Told when what was saved before is durable: like all that a node does after a save.
-   * @param when 'now' for a fact about the program itself, which no save or work may delay
+   * Emits an event for the monitors. Like other effects, it waits until earlier saves are durable.
+   * @param when pass 'now' to emit it immediately, even if the node is saving or working
    */
   probe(name: string, data: unknown, when?: 'now'): void;
   print(text: string): void;
 };
 
-/** The same on a real machine, where some of what is given has eyes and hands. */
+/** A `LifeHandle` for a real process, where given code can also perform I/O. */
 export type RealLifeHandle = LifeHandle & {
   /**
-   * Does something to the outside, such as answering a client or writing a file: after all that the
-   * node did before, and when the saves before it are durable. Never, if the node crashes first.
+   * Performs a side effect, such as replying to a client or writing a file, after the node's
+   * earlier effects and once its earlier saves are durable. Skipped if the node crashes first.
    */
   effect(act: () => void): void;
 };

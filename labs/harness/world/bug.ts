@@ -1,10 +1,10 @@
 import { TodoError } from '../todo.ts';
 import type { Bug } from './trace.ts';
 
-/** Where a bug is, if it is no place in the program: nobody took a rejection within its event. */
+/** The `where` of a bug that is an unhandled promise rejection. */
 export const UNHANDLED_REJECTION = 'a rejection that nobody handled';
 
-/** The property that reading `key` would find, on the thing or on what it inherits from. */
+/** Finds a property's descriptor on an object or its prototype chain. */
 function findProperty(thing: object, key: string): PropertyDescriptor | undefined {
   for (let o: object | null = thing; o; o = Object.getPrototypeOf(o) as object | null) {
     const found = Object.getOwnPropertyDescriptor(o, key);
@@ -15,15 +15,13 @@ function findProperty(thing: object, key: string): PropertyDescriptor | undefine
 
 const BUILT_IN = [TypeError, RangeError, ReferenceError, SyntaxError, EvalError, URIError];
 
-/**
- * An error's name; where the realm is locked down, those of built-in errors are behind a getter.
- */
+/** Returns an error's name. In the sandbox, the names of built-in errors are behind getters. */
 function errorName(error: object): string {
   const kind = BUILT_IN.find((one) => error instanceof one);
   return readText(error, 'name', kind ? kind.name : 'Error');
 }
 
-/** The most letters of an error that a report has room for. */
+/** The maximum lengths of an error's message and stack trace in a report. */
 const MAX_MESSAGE = 2000;
 const MAX_STACK = 20_000;
 
@@ -32,12 +30,10 @@ function readText(thing: object, key: string, otherwise: string): string {
   return (typeof value === 'string' ? value : otherwise).slice(0, MAX_MESSAGE);
 }
 
-/** Firefox keeps stacks behind this getter, and the isolation takes it away. */
+/** Firefox exposes stack traces through this getter, which the sandbox later removes. */
 const inheritedStack = Object.getOwnPropertyDescriptor(Error.prototype, 'stack')?.get;
 
-/**
- * Some engines keep the stack behind a getter; only that getter, which is the engine's own, is run.
- */
+/** Reads an error's stack trace, calling a getter only if it is the engine's own. */
 function errorStack(error: object): string {
   const found = findProperty(error, 'stack');
   const own = found?.get && found.get === findProperty(new Error('for its stack'), 'stack')?.get;
@@ -47,11 +43,11 @@ function errorStack(error: object): string {
   return typeof stack === 'string' ? stack.slice(0, MAX_STACK) : '';
 }
 
-/** Whether it is an error, of this realm or of another. */
+/** Whether an object is an error, including one from a different realm. */
 const isError = (thing: object): boolean =>
   thing instanceof Error || findProperty(thing, 'stack') !== undefined;
 
-/** What was thrown, as data. Anything can be thrown, and nothing of it is run. */
+/** Converts any thrown value to plain data, without running any of its code. */
 export function toBug(error: unknown): Bug {
   if (typeof error === 'function') return { name: 'thrown', message: 'a function', stack: '' };
   if (typeof error !== 'object' || error === null)

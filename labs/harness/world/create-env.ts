@@ -15,15 +15,15 @@ import type { Cells } from './trace.ts';
 export type Receiver = (message: unknown, from: NodeId) => void;
 
 /**
- * One life of a node as its Env sees it: in the simulator, or on a real machine. All that it is
- * given has been checked.
+ * The backend of an `Env`, implemented by both the simulator and the real runtime. `createEnv`
+ * validates all arguments before passing them on.
  */
 export type EnvHost = Omit<RpcHost, 'send' | 'receive' | 'reportUnhandled'> & {
   readonly id: NodeId;
   now(): Millis;
   random(): number;
   onSleep?(ms: Millis): void;
-  /** Calls `step` when the node has worked for so long. */
+  /** Calls `step` after the node has been busy for `ms`. */
   work(ms: Millis, step: () => void): void;
   send(to: NodeId, packed: PackedValue): void;
   addReceiver(receiver: Receiver): void;
@@ -32,7 +32,7 @@ export type EnvHost = Omit<RpcHost, 'send' | 'receive' | 'reportUnhandled'> & {
   save(cells: PackedCells): void;
 };
 
-/** What is left until a deadline may be less than nothing: as for `setTimeout`, that is 0. */
+/** Validates a duration. As in `setTimeout`, a negative duration counts as 0. */
 const readMillis = (name: string, ms: unknown): Millis => {
   if (typeof ms !== 'number' || Number.isNaN(ms))
     throw new RangeError(`env.${name} wants a number of milliseconds, not ${String(ms)}`);
@@ -48,7 +48,7 @@ function createNet(host: EnvHost, check: (message: unknown) => PackedValue): Net
     },
     receive: (receiver: Receiver): void => {
       if (typeof receiver !== 'function') throw new TypeError('env.net.receive wants a function');
-      // Numbers of calls are counted over all nodes: they would tell of what others do.
+      // Hide RPC messages, whose global call IDs would leak information about other nodes.
       host.addReceiver((message, from) =>
         isRpcMessage(message) ? undefined : receiver(message, from),
       );
@@ -63,7 +63,7 @@ function createDisk(host: EnvHost): Disk<Cells> {
   });
 }
 
-/** The Env of one life: frozen, for it is handed to code that must not share anything. */
+/** Creates a node's `Env`. It is frozen so that untrusted code can't use it to share state. */
 export function createEnv(host: EnvHost): Env<never, never> {
   const schedule = (ms: Millis, act: () => void): void =>
     host.schedule(readMillis('sleep', ms), act);
@@ -96,7 +96,7 @@ export function createEnv(host: EnvHost): Env<never, never> {
       host.runGuarded(`task ${String(name).slice(0, 100)}`, task),
     trace: (event: string, details?: object): void => {
       const copy = details === undefined ? undefined : packDetails(details);
-      // Made of whatever it is now, in the hands of who says it.
+      // Convert to a string now, so that a custom `toString` can't run later.
       host.say(String(event).slice(0, MAX_LINE_LENGTH), copy);
     },
     work: (ms: Millis) => wait((resolve) => host.work(readMillis('work', ms), resolve)),

@@ -1,21 +1,21 @@
-/** What a program hands to its Env, checked before the world sees any of it. */
+/** Validates and copies the arguments that a program passes to its `Env`. */
 import { MAX_DATAGRAM, MAX_RPC, type Plain } from '../env.ts';
 import { NotPlainError } from '../data/not-plain-error.ts';
 import { pack, type PackedValue } from '../data/plain.ts';
 
-/** Checks a message when it is handed over: an error belongs to the line that sends it. */
+/** Validates a datagram when it is sent, so that errors point to the line that sent it. */
 export const packDatagram = (message: unknown): PackedValue =>
   pack(message, 'message', MAX_DATAGRAM);
 
-/** The same for a remote call or its reply: what stands around the data has room in a datagram. */
+/** Validates an RPC request or reply, allowing one datagram's worth of envelope. */
 export const packMessage = (message: unknown): PackedValue =>
   pack(message, 'message', MAX_RPC + MAX_DATAGRAM);
 
-/** The most letters of one line of the trace, and the most bytes of its details. */
+/** Limits for `env.trace`: the message length in characters, and the details' size in bytes. */
 export const MAX_LINE_LENGTH = 2000;
 const MAX_DETAILS = 65_536;
 
-/** Details as the trace keeps them. Large ones are left out: tracing must not break a program. */
+/** Copies the details of `env.trace`. Oversized ones are omitted rather than causing an error. */
 export function packDetails(details: object): Plain {
   const { value, bytes } = pack(details, 'details');
   return bytes > MAX_DETAILS ? `details of ${bytes} bytes, which are not kept` : value;
@@ -23,9 +23,7 @@ export function packDetails(details: object): Plain {
 
 export type PackedCells = readonly (readonly [cell: string, packed: PackedValue | undefined])[];
 
-/**
- * What a save was given, checked whole before any of it is believed. A dropped cell is undefined.
- */
+/** Validates all cells of a save before any is written. A deleted cell maps to undefined. */
 export function packCells(cells: object): PackedCells {
   if (typeof cells !== 'object' || cells === null)
     throw new TypeError('env.disk.save wants an object of cells');

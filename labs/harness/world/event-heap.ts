@@ -1,25 +1,22 @@
-/** What the kernel will do, and when. */
+/** An entry in the simulator's event queue. */
 export type ScheduledEvent = {
   /** Virtual time in whole microseconds. */
   readonly at: number;
-  /** Orders the events of one instant: 0 is in order of scheduling, a draw is any order. */
+  /** Breaks ties between simultaneous events. Equal values run in scheduling order. */
   readonly tie: number;
   readonly sequence: number;
-  /**
-   * Returns true if code of a student or of a scenario
-   * may have run, so promise jobs must be drained.
-   */
+  /** Returns true if student or scenario code may have run, so microtasks must be drained. */
   readonly run: () => boolean;
-  /** An event of who tells the story, and none of the world's. */
+  /** True if the event belongs to the scenario rather than to the simulated system. */
   readonly isStoryEvent: boolean;
-  /** The clock that it waits on, if it is a timer. */
+  /** For a timer, the clock that it belongs to. */
   readonly clock: object | undefined;
 };
 
 const isBefore = (a: ScheduledEvent, b: ScheduledEvent): boolean =>
   a.at !== b.at ? a.at < b.at : a.tie !== b.tie ? a.tie < b.tie : a.sequence < b.sequence;
 
-/** A binary heap: the earliest event first. */
+/** A binary min-heap of events, ordered by time. */
 export class EventHeap {
   readonly #items: ScheduledEvent[] = [];
 
@@ -27,9 +24,7 @@ export class EventHeap {
     return this.#items[0];
   }
 
-  /**
-   * Takes out the timers of one clock, the earliest first. It is rare, so it looks at all events.
-   */
+  /** Removes and returns one clock's timers, earliest first. Scans the heap, but is rarely used. */
   takeTimers(clock: object): ScheduledEvent[] {
     const all = this.#items.splice(0);
     for (const one of all) if (one.clock !== clock) this.push(one);

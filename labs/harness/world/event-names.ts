@@ -3,7 +3,7 @@ import { isFields, type Fields } from '../data/fields.ts';
 import type { DatagramName, MatchDatagram, NameMessage } from '../replay/script.ts';
 import type { EventOf, MessageId, TraceEvent } from './trace.ts';
 
-/** Counts how often something has been seen, from 1. */
+/** Returns a function that counts the occurrences of each key, starting at 1. */
 function createCounter(): (key: string) => number {
   const counts = new Map<string, number>();
   return (key) => {
@@ -13,15 +13,13 @@ function createCounter(): (key: string) => number {
   };
 }
 
-/** The name that the message itself has, where it has one. */
+/** Names a message by its `kind` and `method` fields, if it has them. */
 export const defaultMessageName: NameMessage = (message: Plain) => {
   const { kind, method }: Fields = isFields(message) ? message : {};
   return [kind, method].filter((word) => typeof word === 'string').join(' ');
 };
 
-/**
- * Names the events of a run by what they are: a script says by these names when something was done.
- */
+/** Gives events stable, content-based names, which scripts use to say when an action happens. */
 export class EventNames {
   readonly #nameMessage: NameMessage;
   readonly #match: MatchDatagram;
@@ -37,7 +35,7 @@ export class EventNames {
     return this.#datagrams.get(id) ?? '';
   }
 
-  /** Told of each event of the trace, once and in order. */
+  /** Returns an event's name. Call it exactly once for each event, in order. */
   nameEvent(event: TraceEvent): string {
     const what = this.#describeEvent(event);
     return `${what} #${this.#countOf(what)}`;

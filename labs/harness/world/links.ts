@@ -3,20 +3,20 @@ import type { LinkRandomStreams } from '../faults/fates.ts';
 import type { LinkDials } from '../data/datagram.ts';
 import { hashText, RandomStream } from '../data/random.ts';
 
-/** What carries large messages where the dials set no bandwidth, in bytes a second. */
+/** The bandwidth for large messages on links that don't set one, in bytes per second. */
 const LARGE_MESSAGE_BANDWIDTH = 125e6;
 
-/** One direction between two nodes. */
+/** The state of a one-way network link between two nodes. */
 export type Link = {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** For the digest: which link it is. */
+  /** A hash that identifies the link in the run's digest. */
   readonly key: number;
   sentCount: number;
   dials: LinkDials | undefined;
-  /** How many faults cut this link now: each heals only its own cut. */
+  /** The number of faults blocking this link. It works again when all of them have ended. */
   cutCount: number;
-  /** When the bytes before will have been sent, in µs. */
+  /** When the link will finish sending its queued bytes, in µs. */
   freeAt: number;
   readonly draws: LinkRandomStreams;
 };
@@ -36,7 +36,7 @@ function createLink(seed: string, from: NodeId, to: NodeId): Link {
   return { from, to, key, sentCount: 0, dials: undefined, cutCount: 0, freeAt: 0, draws };
 }
 
-/** The links of a network; each is made when it is first asked for. */
+/** A network's links, created on demand. */
 export class Links {
   readonly #seed: string;
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
@@ -55,8 +55,8 @@ export class Links {
 }
 
 /**
- * When the last byte has left, in µs; undefined if the queue has no room. On a link of infinite
- * bandwidth a datagram takes no time, but waits for a large message before it.
+ * Queues a message, and returns when its last byte leaves (in µs), or undefined if the queue is
+ * full. With unlimited bandwidth, a datagram takes no time but still waits behind large messages.
  */
 export function reserveBandwidth(link: Link, dials: LinkDials, bytes: number, now: number) {
   const start = Math.max(now, link.freeAt);

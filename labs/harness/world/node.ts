@@ -13,23 +13,21 @@ import type { Network } from './network.ts';
 
 const MICROS_PER_MS = 1000;
 
-/** A node: its name, its disk, and the life that it leads now. */
+/** The state of a simulated node that outlasts crashes, including its disk. */
 export class Node {
   readonly id: NodeId;
   readonly index: number;
   readonly boot: BootNode;
-  /** What would survive a crash at this instant. */
+  /** The durable cells, which would survive a crash right now. */
   cells: { [cell: string]: Plain } = {};
   lifeCount = 0;
   life: Life | undefined;
-  /**
-   * Whether the story wants it up: when the last fault that keeps it down ends, it starts again.
-   */
+  /** Whether the node should restart when its last crash fault ends. */
   shouldRun = false;
-  /** Faults that keep it down, or paused: each ends only its own. */
+  /** The number of active crash faults and pause faults. */
   crashFaults = 0;
   pauseFaults = 0;
-  /** Factors by faults that are in force. */
+  /** The multipliers of the active faults. */
   diskSlowdowns: number[] = [];
   cpuSlowdowns: number[] = [];
   clockRates: number[] = [];
@@ -51,12 +49,12 @@ export const product = (factors: readonly number[]): number =>
   factors.reduce((all, one) => all * one, 1);
 
 /**
- * Several faults may slow the same disk or processor. Only the strongest counts: multiplied, four
- * of them would make a save of 1 ms last for minutes, long after the last fault is over.
+ * Overlapping slowdowns use the largest factor. If they were multiplied, four of them could stretch
+ * a 1 ms save to minutes, long after the faults had ended.
  */
 const strongest = (slowdowns: readonly number[]): number => Math.max(1, ...slowdowns);
 
-/** One life of a node: its processor, its clock, and the Env that its program sees. */
+/** One incarnation of a node, from start to crash: its processor, its clock and its `Env`. */
 export class Life {
   readonly number: number;
   readonly processor: Processor;
@@ -66,7 +64,7 @@ export class Life {
   readonly #world: WorldCore;
   readonly #network: Network;
   readonly #node: Node;
-  /** The cells as this life sees them: what it saved, durable or not yet. */
+  /** The cells that `load` returns, including saves that aren't durable yet. */
   readonly #visibleCells: { [cell: string]: Plain };
 
   constructor(world: WorldCore, network: Network, node: Node) {
@@ -102,7 +100,7 @@ export class Life {
     });
   }
 
-  /** Does something to the world: all of it, or the world knows that it broke off. */
+  /** Runs an effect. If a stack overflow interrupts it, `unfinishedEffects` stays above 0. */
   #trackEffect(act: () => void): void {
     this.#world.unfinishedEffects++;
     act();
@@ -110,8 +108,8 @@ export class Life {
   }
 
   /**
-   * This life asked something of its Env with so little stack left that it could not be done, and
-   * took no notice. Monitors may have seen half of it: the run ends here.
+   * Ends the run because an `Env` call overflowed the stack and the program ignored the error. The
+   * run can't continue, since monitors may have seen only part of the effect.
    */
   reportStackOverflow(): void {
     const text =
@@ -130,9 +128,9 @@ export class Life {
     this.#world.emit(details === undefined ? { ...event, at } : { ...event, at, details });
   }
 
-  /** Runs foreign code; a throw, or a rejection of what it returns, is a bug of this node. */
+  /** Runs the program's code, and reports an exception or rejection as this node's bug. */
   runGuarded(where: string, body: () => unknown): void {
-    // Ends where it began, unless there is no stack left to write down what was thrown.
+    // The counter stays incremented only if reporting the error overflows the stack too.
     this.#world.unfinishedEffects++;
     try {
       const result = body();
@@ -151,8 +149,7 @@ export class Life {
   #schedule(ms: Millis, act: () => void): void {
     const node = this.#node;
     const n = node.timerCount++;
-    // However short, a sleep takes time: who sleeps what
-    // is left until a moment comes past it in the end.
+    // A positive sleep takes at least 1 µs, so a loop that sleeps until a deadline terminates.
     const shortest = ms > 0 ? 1 : 0;
     const rounded = Math.max(shortest, Math.round(this.clock.virtualDuration(ms * MICROS_PER_MS)));
     const duration = Math.min(rounded, Number.MAX_SAFE_INTEGER / 4);
@@ -190,7 +187,7 @@ export class Life {
         else delete node.cells[cell];
       }
     };
-    // Told when the disk begins with it: a save waits for what this life did before.
+    // Emit the event when the disk starts this save, after the node's earlier work.
     this.processor.whenIdle(() =>
       world.emit({ at: world.now(), type: 'save', node: id, life, save, cells, bytes }),
     );

@@ -10,10 +10,10 @@ import { pack } from '../data/plain.ts';
 import type { Storyteller } from '../replay/storyteller.ts';
 import type { DropReason } from './trace.ts';
 
-/** The nodes of a world: how their lives begin and end, and what reaches them. */
+/** Manages the simulated nodes: starts, crashes and pauses them, and delivers their input. */
 export class Nodes {
   readonly all = new Map<NodeId, Node>();
-  /** When the life that a node leads began, in µs. */
+  /** When each running node last started, in µs. */
   readonly #upSince = new Map<NodeId, number>();
   readonly #core: WorldCore;
   readonly #network: () => Network;
@@ -35,7 +35,7 @@ export class Nodes {
     this.all.set(id, new Node(this.#core, id, this.all.size, boot));
   }
 
-  /** Starts a new life, in an event of its own: what it does in `start` has happened at its end. */
+  /** Starts a node. Its `start` function runs in a separate event. */
   start(id: NodeId): void {
     const [core, node] = [this.#core, this.get(id)];
     node.shouldRun = true;
@@ -52,7 +52,7 @@ export class Nodes {
     });
   }
 
-  /** Ends the life that a node leads; nothing of it runs again. */
+  /** Crashes a node. None of its timers or queued events will run. */
   crash(id: NodeId): void {
     const [core, node] = [this.#core, this.get(id)];
     const { life } = node;
@@ -80,18 +80,16 @@ export class Nodes {
     this.#core.emit({ at: this.#core.now(), type: 'resume', node: id });
   }
 
-  // ---- What reaches a node ----
-
   /**
-   * Whether a message has all its parts: what is larger than a datagram travels over a connection,
-   * which breaks when one of its ends crashes.
+   * Whether a message arrived intact. A message larger than a datagram is modeled as using a
+   * connection, which breaks if either end crashes during the transfer.
    */
   #arrivedWhole({ from, to, packed, sentAt }: Datagram): boolean {
     if (packed.bytes <= MAX_DATAGRAM) return true;
     return [from, to].every((id) => (this.#upSince.get(id) ?? Infinity) <= sentAt);
   }
 
-  /** A datagram reaches its receiver's node. Returns true if code of the receiver ran. */
+  /** Handles a datagram's arrival at a node. Returns true if the node's code ran. */
   receiveDatagram(datagram: Datagram, copy: number): boolean {
     const node = this.all.get(datagram.to);
     const life = node?.life;
@@ -131,7 +129,7 @@ export class Nodes {
     this.#core.emit({ at: this.#core.now(), type: 'drop', id, from, to, why });
   }
 
-  /** Calls a function of the server interface, for a story. See `World.invoke`. */
+  /** Calls a node's method on behalf of the scenario. See `World.invoke`. */
   invoke(story: Storyteller, node: NodeId, method: string, args: readonly Plain[]): Promise<Plain> {
     const core = this.#core;
     const { life } = this.get(node);

@@ -1,7 +1,7 @@
 import type { Plain } from '../env.ts';
 import type { RpcMessage } from '../rpc.ts';
 
-/** Which remote calls of a run still wait for their reply, and which life waits for it. */
+/** Tracks the pending RPCs of a run, and which incarnation of a node made each one. */
 export class OpenCalls {
   readonly #waiting = new Map<number, object>();
 
@@ -9,12 +9,12 @@ export class OpenCalls {
     this.#waiting.set(call, life);
   }
 
-  /** It has its reply, or has given up. */
+  /** Called when a call gets its reply or times out. */
   close(call: number): void {
     this.#waiting.delete(call);
   }
 
-  /** Whether this is a reply for which this life does not wait, or no more. */
+  /** Whether a message is an RPC reply that this incarnation isn't waiting for. */
   isLate(message: Plain, life: object): boolean {
     const one = message as RpcMessage | null;
     return one?.kind === 'rpc-reply' && this.#waiting.get(one.call) !== life;

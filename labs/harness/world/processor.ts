@@ -1,30 +1,30 @@
 import type { Kernel } from './kernel.ts';
 
-/** Something that a life did and that becomes visible at `at`, in the order of the program. */
+/** A side effect that becomes visible at time `at`, in program order. */
 type PendingEffect = {
   readonly at: number;
   readonly perform: () => void;
-  /** If this is a save: when the disk begins with it, and what a crash in the middle of it does. */
+  /** For a save: when the disk starts writing it, and a callback for a crash during the write. */
   readonly save?: { readonly from: number; readonly torn: () => void };
 };
 
 type BindEffect = (perform: () => void) => () => void;
 
-/** An event that waits; `lose` is told if the life ends before it has run. */
+/** A queued event. `lose` is called if the node crashes before the event runs. */
 type WaitingEvent = { readonly run: () => void; readonly lose: (() => void) | undefined };
 
 /**
- * One life of a node: runs its events one at a time. While it is busy (saving, working) or paused,
- * its events wait, in the order in which they came, and what it did after it became busy has not
- * happened. What waited for its work is its next step, and comes before them.
+ * A node's simulated CPU, which runs events one at a time. While the node is saving, working or
+ * paused, incoming events are queued in order and side effects are held back. Code that resumes
+ * after `env.work` runs before the queued events.
  */
 export class Processor {
-  /** Local work is done up to here, in µs; later than the kernel's time while the node is busy. */
+  /** When the node's current work and saves will finish, in µs. */
   busyUntil = 0;
-  /** How much work and how many saves it has begun, in µs. */
+  /** The total duration of all work and saves started so far, in µs. */
   busyFor = 0;
   #alive = true;
-  /** Since when it stands still, in µs, if it does. */
+  /** When the node was paused, in µs, or undefined if it isn't paused. */
   #pausedAt: number | undefined;
   readonly #kernel: Kernel;
   readonly #enter: () => void;
@@ -34,7 +34,7 @@ export class Processor {
   #waiting: WaitingEvent[] = [];
   #next = 0;
 
-  /** `enter` is told that code of this life is about to run, and `bindEffect` of each effect. */
+  /** `enter` is called before the node's code runs. `bindEffect` wraps each side effect. */
   constructor(kernel: Kernel, paused: boolean, enter: () => void, bindEffect?: BindEffect) {
     this.#kernel = kernel;
     this.#pausedAt = paused ? kernel.now : undefined;
@@ -46,28 +46,28 @@ export class Processor {
     return this.#alive;
   }
 
-  /** The end of what this life has begun, or now. */
+  /** When the node will next be idle, in µs. This is the current time if it is idle now. */
   get idleAt(): number {
     return this.busyUntil > this.#kernel.now ? this.busyUntil : this.#kernel.now;
   }
 
-  /** Schedules an event of this life. It does not run if the life has ended by then. */
+  /** Schedules an event, which is skipped if the node crashes first. */
   schedule(at: number, tie: number, event: () => void, clock?: object): void {
     this.#kernel.schedule(at, tie, () => this.runOrQueue(event), clock);
   }
 
-  /** The first event of the life: whatever else comes in this instant comes after it. */
+  /** Queues the node's startup event ahead of any other event in this instant. */
   runFirst(event: () => void): void {
     this.#waiting.push({ run: event, lose: undefined });
     this.#kernel.schedule(this.#kernel.now, 0, () => this.#runNext());
   }
 
-  /** Whether an event that comes now must wait. */
+  /** Whether a new event would have to wait. */
   get #isBusy(): boolean {
     return (
       this.#pausedAt !== undefined ||
       this.busyUntil > this.#kernel.now ||
-      // At the very instant at which a save ends, what was done after it comes before other events.
+      // When a save ends, the effects that it held back go before other events in that instant.
       this.#backlog.length > 0 ||
       this.#steps.length > 0 ||
       this.#next < this.#waiting.length
@@ -75,8 +75,8 @@ export class Processor {
   }
 
   /**
-   * Runs an event now, or when the node has time for it. Returns true if it ran. `lose` is told if
-   * it waits and the life ends first.
+   * Runs an event now and returns true, or queues it if the node is busy. `lose` is called if the
+   * node crashes while the event is queued.
    */
   runOrQueue(event: () => void, lose?: () => void): boolean {
     if (!this.#alive) return false;
@@ -89,21 +89,21 @@ export class Processor {
     return true;
   }
 
-  /** Occupies the processor or the disk for so many µs, from the end of what occupies it now. */
+  /** Keeps the node busy for an additional `duration` µs. */
   #occupy(duration: number): void {
     this.busyUntil = this.idleAt + duration;
     this.busyFor += duration;
     this.#kernel.schedule(this.busyUntil, 0, () => this.#runNext());
   }
 
-  /** Occupies the node with work; `step` is what the program does next. */
+  /** Simulates `duration` µs of computation, then calls `step`. */
   work(duration: number, step: () => void): void {
     if (!this.#alive) return;
     this.#occupy(duration);
     this.#steps.push(step);
   }
 
-  /** Occupies the node with a save: `done` when it is durable, `torn` if a crash comes first. */
+  /** Simulates a save. Calls `done` when it is durable, or `torn` if a crash interrupts it. */
   save(duration: number, done: () => void, torn: () => void): void {
     if (!this.#alive) return;
     const from = this.idleAt;
@@ -112,10 +112,7 @@ export class Processor {
     this.#backlog.push({ at: this.busyUntil, perform, save: { from, torn } });
   }
 
-  /**
-   * Takes effect at the end of all that this life has begun,
-   * now if that is nothing; never, if a crash comes first.
-   */
+  /** Performs an effect once earlier work and saves finish, unless the node crashes first. */
   whenIdle(effect: () => void): void {
     if (!this.#alive) return;
     const perform = this.#bindEffect?.(effect) ?? effect;
@@ -127,7 +124,7 @@ export class Processor {
     if (!this.#alive || this.#pausedAt !== undefined) return false;
     const now = this.#kernel.now;
     while (this.#backlog[0] && this.#backlog[0].at <= now) this.#backlog.shift()?.perform();
-    // An observer of what was performed may have crashed or paused the node.
+    // An observer of those effects may have crashed or paused the node.
     if (!this.#alive || this.#pausedAt !== undefined || this.busyUntil > now) return false;
     const event = this.#steps.shift() ?? this.#nextWaiting();
     if (!event) return false;
@@ -158,14 +155,14 @@ export class Processor {
   }
 
   /**
-   * Ends the life. What it had begun and not finished has not happened; a save that the disk had
-   * begun leaves all the old cells or all the new. The disk does not stand still when the node is
-   * paused. What waited is lost: the function that this returns says so to whom it concerns.
+   * Discards all pending effects and queued events. A save in progress is either kept or lost as a
+   * whole, and continues while the node is paused. Returns a function that calls the `lose`
+   * callbacks of the discarded events.
    */
   crash(): () => void {
     this.#alive = false;
     const { now } = this.#kernel;
-    // A save has not begun while something that the program did before it still waits.
+    // A save can be in progress only if no earlier effect is still waiting.
     const [first] = this.#backlog;
     if (first?.save && first.save.from <= (this.#pausedAt ?? now)) {
       if (first.at < now) first.perform();

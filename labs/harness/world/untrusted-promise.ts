@@ -1,7 +1,6 @@
 /**
- * Goes on with what a promise of foreign code comes to. Never by its own `then`: a promise may
- * carry one of its author's, who would be handed a function of the harness, and could call it from
- * so deep a stack that nobody has room to look at what it is told. `await` hands over nothing.
+ * Calls `next` with the value of an untrusted promise. This uses `await` because a program can
+ * override `then`, capture the harness's callback, and call it with almost no stack left.
  */
 export async function whenSettled(
   promise: Promise<unknown>,

@@ -9,20 +9,20 @@ import type { DiskDials, WorldOptions } from './world-options.ts';
 
 const MICROS_PER_MS = 1000;
 
-/** A life whose code runs. */
+/** Identifies the node, and its incarnation, whose code is running. */
 export type RunningLife = {
   readonly node: { readonly id: NodeId; readonly index: number };
   readonly life: { readonly number: number; reportStackOverflow(): void };
 };
 
-/** Writes a run down: before and after each event, and what is done from outside. */
+/** Hooks for recording a run's events and the scenario's actions. */
 export type RunRecorder = {
   beforeEvent(event: TraceEvent): void;
   afterEvent(event: TraceEvent): void;
   recordAction(action: ScriptAction): void;
 };
 
-/** Time, the trace, and what is counted over a whole run: all that the parts of a world share. */
+/** The state that all parts of the simulator share: time, trace observers and counters. */
 export class WorldCore {
   readonly seed: string;
   readonly kernel = new Kernel();
@@ -33,13 +33,13 @@ export class WorldCore {
   readonly openCalls = new OpenCalls();
   deliveryCount = 0;
   callCount = 0;
-  /** What nodes have begun to do to it, and not ended. Between two events, nothing. */
+  /** The number of effects in progress. Between events, it is 0 unless the stack overflowed. */
   unfinishedEffects = 0;
-  /** The life whose code runs now, for blame. */
+  /** The node whose code is running, to which unhandled rejections are attributed. */
   currentLife: RunningLife | undefined;
-  /** The event that observers are being told of now. */
+  /** The event that is being passed to observers. */
   currentEvent: TraceEvent | undefined;
-  /** Told what is done to this world from outside, where the run is recorded. */
+  /** Set while the run is being recorded. */
   recorder: RunRecorder | undefined;
   readonly onSleep: WorldOptions['onSleep'];
   readonly watchdog: WorldOptions['watchdog'];
@@ -53,11 +53,11 @@ export class WorldCore {
     watchdog?.runBegins();
     this.#observers = [...observers];
     this.limits = { time: limits?.time ?? 24 * 3_600_000, events: limits?.events ?? 2_000_000 };
-    // In a third of the seeds events of one instant run in order; otherwise their order is drawn.
+    // Simultaneous events run in scheduling order for a third of seeds, and randomly otherwise.
     this.hasRandomOrder = order ? order === 'drawn' : drawUniform(seed, 'order', '', 0) >= 1 / 3;
   }
 
-  /** Virtual time. */
+  /** The current virtual time in ms. */
   now(): Millis {
     return this.kernel.now / MICROS_PER_MS;
   }

@@ -4,49 +4,46 @@ import type { LinkDials } from '../data/datagram.ts';
 import type { TraceEvent } from './trace.ts';
 
 export type DiskDials = {
-  /** ms that a save takes, whatever its size. */
+  /** The fixed cost of each save, in ms. */
   readonly latency: Millis;
-  /** Bytes a second. */
+  /** In bytes per second. */
   readonly bandwidth: number;
 };
 
 export type WorldOptions = {
-  /** The whole run is a function of it. */
+  /** The seed that determines the whole run. */
   readonly seed: string;
   readonly network?: LinkDials;
   readonly disk?: Partial<DiskDials>;
-  /**
-   * Events of one instant in the order of scheduling,
-   * or in a drawn one; the seed decides unless said.
-   */
+  /** The order of simultaneous events: as scheduled or random. By default, the seed decides. */
   readonly order?: 'scheduled' | 'drawn';
-  /** Told of every event, in order, as it happens. */
+  /** Called synchronously for every event, in order. */
   readonly observers?: readonly ((event: TraceEvent) => void)[];
-  /** Told of each sleep of a node: the trace has no event for it. */
+  /** Called for each `env.sleep`, since the trace has no event for sleeps. */
   readonly onSleep?: (node: NodeId, ms: Millis) => void;
-  /** Told which node's code is about to run: a watchdog must know whom to blame. */
+  /** Hooks that track which node's code is running, so that a hang can be attributed to it. */
   readonly watchdog?: {
-    /** A run begins: no node's code runs yet. */
+    /** Called at the start of a run, before any node's code. */
     runBegins(): void;
     nameNode(index: number, id: NodeId): void;
     enterNode(index: number, at: Millis): void;
-    /** An event has ended, with all its promise jobs: no node's code runs. */
+    /** Called after an event and its microtasks, when no node's code is running. */
     leaveNode(): void;
     /**
-     * A node's code asks for an effect, which may have to wait for a save. The function that this
-     * returns is called in its place, so an observer can tell which code an event comes from.
+     * Wraps an effect when a node requests it. The effect may run later, after a save, so the
+     * wrapper lets an observer attribute the resulting event to the code that requested it.
      */
     readonly bindEffect?: (perform: () => void) => () => void;
     /** An RPC got its reply or timed out. The trace has no event for a timeout. */
     readonly closeCall?: (call: number) => void;
   };
-  /** Virtual ms and events after which a run is ended. */
+  /** The virtual time in ms, and the number of events, after which the run is ended. */
   readonly limits?: { readonly time?: Millis; readonly events?: number };
 };
 
 export type RunEnd = {
   readonly end: KernelEnd;
-  /** What the story threw, or left unhandled, if it did. */
+  /** The scenario's exception or unhandled rejection, if any. */
   readonly error?: unknown;
   readonly at: Millis;
   readonly events: number;

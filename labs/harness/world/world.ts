@@ -15,10 +15,7 @@ import type { RunEnd, WorldOptions } from './world-options.ts';
 
 const MICROS_PER_MS = 1000;
 
-/**
- * A simulated world: nodes, the network between them,
- * their disks and clocks, and what is done to them.
- */
+/** The deterministic simulator: nodes with disks and clocks, a network, and fault injection. */
 export class World extends WorldCore {
   readonly network: Network;
   readonly #nodes = new Nodes(this, () => this.network);
@@ -51,25 +48,20 @@ export class World extends WorldCore {
     return this.#nodes.all;
   }
 
-  // ---- Nodes ----
-
-  /** Adds a node that is down; its boot is made from its role, where a run is told again. */
+  /** Adds a node without starting it. `role` is recorded so that a replay can recreate `boot`. */
   addNode(id: NodeId, boot: BootNode, role: Plain = null): void {
     this.recorder?.recordAction({ do: 'add', node: id, role });
     this.#nodes.add(id, boot);
     this.watchdog?.nameNode(this.nodes.size - 1, id);
   }
 
-  /**
-   * Starts a new life, in an event of its own: what it
-   * does in `startNode` has happened when the event ends.
-   */
+  /** Starts a node. Its `start` function runs in a separate event. */
   startNode(id: NodeId): void {
     this.recorder?.recordAction({ do: 'start', node: id });
     this.#nodes.start(id);
   }
 
-  /** Ends the life that a node leads; nothing of it runs again. */
+  /** Crashes a node. None of its timers or queued events will run. */
   crash(id: NodeId): void {
     this.#nodes.crash(id);
   }
@@ -82,15 +74,14 @@ export class World extends WorldCore {
     this.#nodes.resume(id);
   }
 
-  /** What a crash at this instant would leave. */
+  /** The node's durable cells, which would survive a crash right now. */
   cellsOnDisk(id: NodeId): { readonly [cell: string]: Plain } {
     return this.#nodes.get(id).cells;
   }
 
   /**
-   * Calls a function of what the node's `startNode` returned, in an event of that node, with copies
-   * of the arguments. Resolves with a copy of what it returns or settles with, in an event of the
-   * storyteller. Never resolves if the life ends first, or the node is down.
+   * Calls a method on the object that the node's `start` returned. The arguments and the result are
+   * copied. Never resolves if the node is down, or crashes before the call returns.
    */
   invoke(id: NodeId, method: string, ...args: readonly unknown[]): Promise<Plain> {
     const copies = args.map((arg, i) => copyPlain(arg, `${method}[${i}]`));
@@ -98,14 +89,12 @@ export class World extends WorldCore {
     return this.#nodes.invoke(this.#storyteller, id, method, copies);
   }
 
-  // ---- Faults ----
-
-  /** The faults that have begun, and not ended. */
+  /** The currently active faults. */
   get faultsInForce(): readonly FaultKind[] {
     return this.#faults.inForce;
   }
 
-  /** Begins a fault now, which ends after `for` ms, if that is said; the function ends it. */
+  /** Starts a fault now, lasting `for` ms if given. Returns a function that ends it. */
   beginFault(fault: FaultKind, options: { readonly id?: string; readonly for?: Millis } = {}) {
     const id = options.id ?? this.#faults.nextId();
     const lasting = options.for === undefined ? {} : { for: options.for };
@@ -114,7 +103,7 @@ export class World extends WorldCore {
     return (): void => this.endFault(id);
   }
 
-  /** Ends a fault that was begun under this name, once. */
+  /** Ends the fault with this ID. Does nothing if it has already ended. */
   endFault(id: string): void {
     this.recorder?.recordAction({ do: 'end', id });
     this.#faults.endFault(id);
@@ -126,24 +115,22 @@ export class World extends WorldCore {
     this.#faults.schedulePlan(plan);
   }
 
-  /** What it does is recorded with each datagram that it takes. */
+  /** Intercepts matching datagrams to drop, hold, delay or alter them. */
   intervene(kind: InterventionKind, match: DatagramFilter = {}): Intervention {
     return this.network.intervene(kind, match, 'story');
   }
 
-  /** Sets the dials of all links that have none of their own. */
+  /** Replaces the network settings of all links that don't have their own. */
   setDials(dials: LinkDials): void {
     this.recorder?.recordAction({ do: 'dials', dials });
     this.network.dials = { ...dials };
   }
 
-  /** Somebody in the middle sends in another's name. */
+  /** Sends a forged message that appears to come from `from`. It arrives in `after` ms. */
   forge(from: NodeId, to: NodeId, message: Plain, after: Millis): void {
     this.recorder?.recordAction({ do: 'forge', from, to, message, after });
     this.network.forge(from, to, message, after);
   }
-
-  // ---- Bugs of nodes ----
 
   #handleRejection(reason: unknown): void {
     const { currentLife } = this;
@@ -151,24 +138,22 @@ export class World extends WorldCore {
     this.reportBug(currentLife, UNHANDLED_REJECTION, reason);
   }
 
-  /** Ends the run after this event. */
+  /** Aborts the run after the current event. */
   stop(): void {
     this.kernel.stop();
   }
 
-  // ---- The storyteller ----
-
-  /** Lets virtual time pass, for the storyteller. */
+  /** Waits for `ms` of virtual time. For use by scenarios. */
   sleep(ms: Millis): Promise<void> {
     return this.#storyteller.sleep(ms);
   }
 
-  /** Waits until the condition holds after an event; false if it did not within so many ms. */
+  /** Waits for a condition, checking it after each event. Returns false after `within` ms. */
   until(ready: () => boolean, within: Millis): Promise<boolean> {
     return this.#storyteller.until(ready, within);
   }
 
-  /** Says that the rules about progress count from now on. It ends no fault. */
+  /** Declares a calm period, in which the progress rules apply. This doesn't end any faults. */
   declareCalm(): void {
     this.recorder?.recordAction({ do: 'calm' });
     this.emit({ at: this.now(), type: 'calm' });
@@ -179,22 +164,22 @@ export class World extends WorldCore {
     this.emit({ at: this.now(), type: 'note', text });
   }
 
-  /** The story has been told: the run ends after this event. */
+  /** Ends the run normally after the current event. */
   finish(): void {
     this.recorder?.recordAction({ do: 'finish' });
     this.kernel.finish();
   }
 
   /**
-   * Tells a story to its end. What the story threw is in the result;
-   * this rejects only if the harness, or an observer, throws.
+   * Runs a scenario to completion. If the scenario throws, the error is in the result. Rejects only
+   * if the harness or an observer throws.
    */
   run(story: () => Promise<void>): Promise<RunEnd> {
     this.#storyteller.runStory(story);
     return this.runScheduled();
   }
 
-  /** Runs what has been scheduled to its end. */
+  /** Runs the events that are already scheduled, without a scenario. Used for replay. */
   async runScheduled(): Promise<RunEnd> {
     const end = await this.kernel.run({
       until: Math.round(this.limits.time * MICROS_PER_MS),
