@@ -42,7 +42,7 @@ export function listDifferences(
 
 const MAX_VALUE_LENGTH = 60;
 /** How many characters of context to show before the first difference in a long value. */
-const LEAD_IN = 15;
+const CONTEXT_CHARS = 15;
 
 /** Formats both values as JSON, so 1 and "1" differ. Long values are trimmed to the difference. */
 function formatBoth({ expected, actual }: Difference): string[] {
@@ -53,7 +53,7 @@ function formatBoth({ expected, actual }: Difference): string[] {
   let same = 0;
   while (same < one.length && one[same] === other[same]) same++;
   const isShort = texts.every(({ length }) => length <= MAX_VALUE_LENGTH);
-  const from = isShort ? 0 : Math.max(0, same - LEAD_IN);
+  const from = isShort ? 0 : Math.max(0, same - CONTEXT_CHARS);
   const to = from + MAX_VALUE_LENGTH;
   return texts.map(
     (text) => `${from > 0 ? '…' : ''}${text.slice(from, to)}${text.length > to ? '…' : ''}`,

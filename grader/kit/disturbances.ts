@@ -15,7 +15,7 @@ export type Disturbance =
   /** A node starts or resumes, or a held message is released. */
   | 'recovery';
 
-const OF_DROP: Readonly<Record<DropReason, Disturbance | undefined>> = {
+const DISTURBANCE_BY_DROP_REASON: Readonly<Record<DropReason, Disturbance | undefined>> = {
   loss: 'loss',
   'queue-full': 'loss',
   cut: 'cut',
@@ -35,7 +35,7 @@ export function findDisturbance(event: TraceEvent): Disturbance | undefined {
     case 'fault':
       return event.kind === 'crash' || event.kind === 'pause' ? event.kind : 'fault';
     case 'drop':
-      return OF_DROP[event.why];
+      return DISTURBANCE_BY_DROP_REASON[event.why];
     case 'hold':
     case 'tamper':
       return 'meddling';

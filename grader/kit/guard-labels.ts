@@ -10,19 +10,19 @@ import {
   type TimelineLabels,
 } from '#harness';
 
-function guardWords<Args extends unknown[], Words extends string | undefined>(
-  describe: (...args: Args) => Words,
-  plainly: (...args: Args) => Words,
-): (...args: Args) => Words {
+function withFallback<Args extends unknown[], Label extends string | undefined>(
+  describe: (...args: Args) => Label,
+  fallback: (...args: Args) => Label,
+): (...args: Args) => Label {
   return (...args) => {
     try {
-      const words = describe(...args);
-      if (typeof words === 'string' ? !words.includes('[object Object]') : words === undefined)
-        return words;
+      const label = describe(...args);
+      if (typeof label === 'string' ? !label.includes('[object Object]') : label === undefined)
+        return label;
     } catch {
       // The data is malformed, so use the fallback.
     }
-    return plainly(...args);
+    return fallback(...args);
   };
 }
 
@@ -31,21 +31,22 @@ export function guardLabels(labels: TimelineLabels): TimelineLabels {
   const { describe, describeCall, describeAnswer, describeSave, describeProbe } = labels;
   const { describeRefusal } = labels;
   return {
-    ...(describeRefusal && { describeRefusal: guardWords(describeRefusal, () => undefined) }),
+    ...(describeRefusal && { describeRefusal: withFallback(describeRefusal, () => undefined) }),
     ...(labels.foldsRepeats && { foldsRepeats: true }),
-    ...(describe && { describe: guardWords(describe, describeMessage) }),
+    ...(describe && { describe: withFallback(describe, describeMessage) }),
     ...(describeCall && {
-      describeCall: guardWords(describeCall, (method, args) => `${method} ${shorten(args)}`),
+      describeCall: withFallback(describeCall, (method, args) => `${method} ${shorten(args)}`),
     }),
     ...(describeAnswer && {
-      describeAnswer: guardWords(describeAnswer, (_, value) => shorten(value)),
+      describeAnswer: withFallback(describeAnswer, (_, value) => shorten(value)),
     }),
-    ...(describeSave && { describeSave: guardWords(describeSave, (_, cells) => shorten(cells)) }),
+    ...(describeSave && { describeSave: withFallback(describeSave, (_, cells) => shorten(cells)) }),
     ...(describeProbe && {
-      describeProbe: guardWords(describeProbe, (name, data) => `${name} ${shorten(data)}`),
+      describeProbe: withFallback(describeProbe, (name, data) => `${name} ${shorten(data)}`),
     }),
   };
 }
 
 /** Wraps a lab's message namer so that it accepts any data and never throws. */
-export const guardNamer = (name: NameMessage): NameMessage => guardWords(name, defaultMessageName);
+export const guardNamer = (name: NameMessage): NameMessage =>
+  withFallback(name, defaultMessageName);

@@ -25,18 +25,18 @@ export type PlayFocus = {
 };
 
 /** The indexes of the first and last events of a hidden range. */
-type Stretch = readonly [first: number, last: number];
+type IndexRange = readonly [first: number, last: number];
 
 /** Finds the ranges to hide. A range whose boundary event never occurs hides nothing. */
-function findSkippedStretches(
+function findSkippedRanges(
   { from, until, skip = [] }: PlayFocus,
   events: readonly TraceEvent[],
   decisive: number,
-): Stretch[] {
+): IndexRange[] {
   const find = (test: EventTest | undefined, first: number): number =>
     events.findIndex((event, i) => i >= first && test?.(event) === true);
   const last = decisive < 0 ? -1 : find(until, decisive);
-  const between = skip.flatMap(({ after, before }): Stretch[] => {
+  const between = skip.flatMap(({ after, before }): IndexRange[] => {
     const start = find(after, 0);
     return start < 0 ? [] : [[start + 1, find(before, start + 1) - 1]];
   });
@@ -44,7 +44,7 @@ function findSkippedStretches(
 }
 
 /** Events that are shown even in a hidden range, because later rows depend on them. */
-const isScenery = (event: TraceEvent): boolean =>
+const isContextEvent = (event: TraceEvent): boolean =>
   ['fault', 'crash', 'pause', 'resume', 'note'].includes(event.type) ||
   (event.type === 'start' && event.life > 1);
 
@@ -82,17 +82,17 @@ export function applyFocus(
   decisive: number,
 ): TraceEvent[] {
   if (!focus) return [...events];
-  const stretches = findSkippedStretches(focus, events, decisive);
+  const ranges = findSkippedRanges(focus, events, decisive);
   const isHidden = createHideTest(focus, events);
   const shownMessages = new Set<number>();
   return events.filter((event, i) => {
     const column = findColumn(event);
-    const isSkipped = stretches.some(([first, last]) => i >= first && i <= last);
+    const isSkipped = ranges.some(([first, last]) => i >= first && i <= last);
     // A drop is drawn next to its send event, so hide it if the send is hidden.
     const isOrphan = 'from' in event && event.type !== 'deliver' && !shownMessages.has(event.id);
     const isInFocus =
       (column === undefined || !focus.nodes || focus.nodes.includes(column)) &&
-      (!isSkipped || isScenery(event)) &&
+      (!isSkipped || isContextEvent(event)) &&
       !isOrphan &&
       !isHidden(event);
     const isShown = isInFocus || ['violation', 'bug'].includes(event.type);

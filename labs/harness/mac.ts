@@ -8,24 +8,24 @@ const MAX_KEYS = 64;
 const MAX_CODES = 16;
 
 /** The cache entry for one key: its HMAC key schedule and its most recent MACs. */
-type KnownKey = {
+type KeyCache = {
   readonly schedule: ReturnType<typeof hmac.create>;
   readonly codes: Map<string, string>;
 };
-const knownKeys = new Map<string, KnownKey>();
+const keyCaches = new Map<string, KeyCache>();
 
 /** Adds a value to a bounded cache, clearing the cache first if it is full. */
-function keep<T>(values: Map<string, T>, key: string, value: T, most: number): T {
-  if (values.size >= most) values.clear();
+function addToCache<T>(values: Map<string, T>, key: string, value: T, capacity: number): T {
+  if (values.size >= capacity) values.clear();
   values.set(key, value);
   return value;
 }
 
-function findKey(key: string): KnownKey {
-  const known = knownKeys.get(key);
+function findKey(key: string): KeyCache {
+  const known = keyCaches.get(key);
   if (known) return known;
   const schedule = hmac.create(sha256, utf8ToBytes(key));
-  return keep(knownKeys, key, { schedule, codes: new Map() }, MAX_KEYS);
+  return addToCache(keyCaches, key, { schedule, codes: new Map() }, MAX_KEYS);
 }
 
 /**
@@ -37,5 +37,5 @@ export function mac(key: string, text: string): string {
   const known = codes.get(text);
   if (known !== undefined) return known;
   const code = bytesToHex(schedule.clone().update(utf8ToBytes(text)).digest());
-  return keep(codes, text, code, MAX_CODES);
+  return addToCache(codes, text, code, MAX_CODES);
 }

@@ -49,7 +49,7 @@ export type RpcHost = Net & {
 class Endpoint {
   readonly #host: RpcHost;
   readonly #handlers = new Map<string, Handler>();
-  readonly #open = new Map<number, (reply: unknown) => void>();
+  readonly #pending = new Map<number, (reply: unknown) => void>();
   #listening = false;
 
   constructor(host: RpcHost) {
@@ -89,7 +89,7 @@ class Endpoint {
     const { value } = pack(args, `${method}.args`, MAX_RPC);
     const call = this.#host.nextCallNumber();
     const { promise, resolve } = deferred<unknown>();
-    this.#open.set(call, resolve);
+    this.#pending.set(call, resolve);
     this.#host.onCallOpened(call);
     this.#host.send(to, { kind: 'rpc', method, call, args: value });
     // Capture only the ID, so that the timer doesn't keep a finished call's data in memory.
@@ -98,9 +98,9 @@ class Endpoint {
   }
 
   #settle(call: number, reply: unknown): void {
-    const resolve = this.#open.get(call);
+    const resolve = this.#pending.get(call);
     if (!resolve) return;
-    this.#open.delete(call);
+    this.#pending.delete(call);
     this.#host.onCallClosed(call);
     resolve(reply);
   }

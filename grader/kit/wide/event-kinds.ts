@@ -9,7 +9,7 @@ const MAX_DEPTH = 3;
 const MAX_FIELDS = 12;
 const MAX_TAG_LENGTH = 24;
 
-const isDigit = (letter = ''): boolean => letter >= '0' && letter <= '9';
+const isDigit = (char = ''): boolean => char >= '0' && char <= '9';
 
 /** Replaces each number with `#`. A regular expression would be much slower in the sandbox. */
 function hideNumbers(text: string): string {

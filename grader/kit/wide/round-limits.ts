@@ -18,14 +18,14 @@ export const OVER_1024 = 1030;
 export const isNthSeed = (story: { readonly seed: string }, nth: number): boolean =>
   seedNumber(story) % 10 === nth;
 
-/** Calls `act` for 0 to `count - 1`, in concurrent batches of size `together`. */
+/** Calls `act` for 0 to `count - 1`, in concurrent batches of size `batchSize`. */
 export async function repeatInBatches(
   count: number,
-  together: number,
+  batchSize: number,
   act: (i: number) => Promise<unknown>,
 ): Promise<void> {
-  for (let first = 0; first < count; first += together) {
-    const length = Math.min(together, count - first);
+  for (let first = 0; first < count; first += batchSize) {
+    const length = Math.min(batchSize, count - first);
     await Promise.all(Array.from({ length }, (_, i) => act(first + i)));
   }
 }

@@ -74,9 +74,9 @@ export class RunFollower {
   }
 
   /** Like `story.on`, but only while the follower is active. */
-  on<T extends TraceEvent['type']>(type: T, look: (event: EventOf<T>) => void): void {
+  on<T extends TraceEvent['type']>(type: T, listener: (event: EventOf<T>) => void): void {
     this.story.on(type, (event) => {
-      if (this.isActive) look(event);
+      if (this.isActive) listener(event);
     });
   }
 
@@ -111,7 +111,7 @@ export class RunFollower {
     const { after = ALL_MOMENTS, where, kindOf = kindOfMessage } = options;
     const { chance = (nth: number) => eagerness / (nth + 2) } = options;
     const counts = new Map<string, number>();
-    const look = (event: MomentEvent): void => {
+    const listener = (event: MomentEvent): void => {
       if (where?.(event) === false || (event.type === 'send' && event.forged)) return;
       const form = 'cells' in event ? kindOfSave(event.cells) : kindOf(event.message);
       const name = `${event.type} ${form}`;
@@ -120,7 +120,7 @@ export class RunFollower {
       counts.set(kind, nth);
       if (this.dice.chance(chance(nth, kind))) act({ event, node: event.node, kind, nth });
     };
-    for (const type of after) this.on(type, look);
+    for (const type of after) this.on(type, listener);
   }
 }
 

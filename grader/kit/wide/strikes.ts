@@ -30,7 +30,7 @@ export type StrikeOptions = VictimOptions &
 /** The faults injected so far, for use in witnesses (coverage conditions). */
 export type Strikes = readonly { node: NodeId; harm: Harm; kind: string; at: Millis }[];
 
-const PASSING_HARMS: readonly Harm[] = ['crash', 'pause', 'silence', 'mute', 'deaf'];
+const TEMPORARY_HARMS: readonly Harm[] = ['crash', 'pause', 'silence', 'mute', 'deaf'];
 
 function toFault(harm: Harm, node: NodeId, nodes: readonly NodeId[]): FaultKind {
   const others = nodes.filter((other) => other !== node);
@@ -69,7 +69,7 @@ function createStriker(run: RunFollower, options: VictimOptions & { maxDeaths?: 
  * crash after a send or a durable save happens before the node's next action.
  */
 export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): Strikes {
-  const { victims, harms = PASSING_HARMS, where } = options;
+  const { victims, harms = TEMPORARY_HARMS, where } = options;
   const { strikes, strike } = createStriker(run, options);
   run.atEachKind(
     { ...options, where: (event) => victims.includes(event.node) && (where?.(event) ?? true) },

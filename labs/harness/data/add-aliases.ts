@@ -12,12 +12,12 @@ export function addAliases<T extends object, const N extends Names<T>>(
   target: T,
   names: N,
 ): T & Aliases<T, N> {
-  for (const [former, present] of Object.entries(names)) {
+  for (const [former, current] of Object.entries(names)) {
     if (Object.hasOwn(target, former)) continue;
     Object.defineProperty(target, former, {
       configurable: true,
       get(this: T) {
-        return this[present];
+        return this[current];
       },
       set(this: T, value: unknown) {
         const own = { value, writable: true, enumerable: true, configurable: true };

@@ -63,7 +63,7 @@ class Packer {
   readonly #isParsed: boolean;
   /** The path from the root to the current value: its keys and its ancestors. */
   readonly #keys: (string | number)[] = [];
-  readonly #above: object[] = [];
+  readonly #ancestors: object[] = [];
 
   constructor(root: string, limit: number, isParsed = false) {
     this.#root = root;
@@ -79,7 +79,7 @@ class Packer {
     return this.#root + this.#keys.slice(0, depth).map(step).join('');
   }
 
-  #refuse(what: string, advice?: string): never {
+  #reject(what: string, advice?: string): never {
     throw new NotPlainError(this.#path(), what, advice);
   }
 
@@ -90,7 +90,7 @@ class Packer {
   #addBytes(bytes: number): void {
     this.bytes += bytes;
     if (this.bytes > this.#limit)
-      this.#refuse(
+      this.#reject(
         `where the data grows larger than ${this.#limit} bytes`,
         'Send less at once: that is the most that one message holds.',
       );
@@ -118,7 +118,7 @@ class Packer {
       this.#addBytes(countDigits(value));
       return;
     }
-    if (!Number.isFinite(value)) this.#refuse(String(value));
+    if (!Number.isFinite(value)) this.#reject(String(value));
     this.#addToHash(FRACTION);
     this.#text(String(value));
     this.bytes -= 2;
@@ -126,7 +126,7 @@ class Packer {
 
   pack(value: unknown): Plain {
     if (++this.#parts > MAX_PARTS && !this.#isParsed)
-      this.#refuse(
+      this.#reject(
         `where the data has more than ${MAX_PARTS} parts`,
         'Is one part in it many times?',
       );
@@ -148,9 +148,9 @@ class Packer {
         this.#addBytes(4);
         return null;
       case 'undefined':
-        return this.#refuse('undefined', 'Leave the field out, or use null.');
+        return this.#reject('undefined', 'Leave the field out, or use null.');
       default:
-        return this.#refuse(`a ${typeof value}`);
+        return this.#reject(`a ${typeof value}`);
     }
   }
 
@@ -161,8 +161,8 @@ class Packer {
       this.#addBytes(before.bytes);
       return before.value;
     }
-    if (this.#above.length >= MAX_DEPTH && !this.#isParsed) this.#tooDeep();
-    this.#above.push(value);
+    if (this.#ancestors.length >= MAX_DEPTH && !this.#isParsed) this.#rejectTooDeep();
+    this.#ancestors.push(value);
     // Each subtree gets its own hash and size, so that it never needs to be packed again.
     const { bytes, hash } = this;
     this.hash = START;
@@ -171,24 +171,24 @@ class Packer {
     const packed = { value: copy, bytes: this.bytes - bytes, hash: this.hash };
     void new PackedStamp(copy as object, packed);
     Object.freeze(copy);
-    this.#above.pop();
+    this.#ancestors.pop();
     this.hash = hash;
     this.#addToHash(packed.hash);
     return copy;
   }
 
   /** Throws at the depth limit. If the cause is a cycle, the error says where it is. */
-  #tooDeep(): never {
-    const again = this.#above.findIndex((one, depth) => this.#above.indexOf(one) < depth);
-    if (again < 0) this.#refuse(`nested more than ${MAX_DEPTH} deep`, 'Make a flat list of it.');
-    const first = this.#above.indexOf(this.#above[again] as object);
+  #rejectTooDeep(): never {
+    const again = this.#ancestors.findIndex((one, depth) => this.#ancestors.indexOf(one) < depth);
+    if (again < 0) this.#reject(`nested more than ${MAX_DEPTH} deep`, 'Make a flat list of it.');
+    const first = this.#ancestors.indexOf(this.#ancestors[again] as object);
     const what = `part of a cycle: it is ${this.#path(first)} again`;
     throw new NotPlainError(this.#path(again), what, 'Name it by an id instead.');
   }
 
   #array(value: readonly unknown[]): Plain {
     if (Object.getPrototypeOf(value) !== Array.prototype)
-      this.#refuse(`an instance of ${className(value)}`);
+      this.#reject(`an instance of ${className(value)}`);
     const { length } = value;
     this.#addToHash(ARRAY);
     this.#addToHash(length);
@@ -214,16 +214,16 @@ class Packer {
   #object(value: object): Plain {
     const prototype: unknown = Object.getPrototypeOf(value);
     if (prototype !== Object.prototype && prototype !== null)
-      this.#refuse(`an instance of ${className(value)}`);
+      this.#reject(`an instance of ${className(value)}`);
     const names = Object.getOwnPropertyNames(value);
     if (Object.getOwnPropertySymbols(value).length > 0)
-      this.#refuse('an object with a symbol for a key');
+      this.#reject('an object with a symbol for a key');
     const copy: Record<string, Plain> = {};
     // Two braces, a colon per field, and the commas between fields.
     this.#addBytes(names.length > 0 ? 2 * names.length + 1 : 2);
     let fields = 0;
     for (const name of names) {
-      if (name === '__proto__') this.#refuse('an object with a field named __proto__');
+      if (name === '__proto__') this.#reject('an object with a field named __proto__');
       this.#keys.push(name);
       this.hash = START;
       this.#text(name);
@@ -240,22 +240,22 @@ class Packer {
 
   /** Like `#read`, but avoids property descriptors, which are slow for arrays. */
   #readAt(value: readonly unknown[], i: number): unknown {
-    if (lookupGetter.call(value, i) !== undefined) this.#refuseItem(i, 'a getter');
+    if (lookupGetter.call(value, i) !== undefined) this.#rejectItem(i, 'a getter');
     const item = value[i];
-    if (item === undefined && !Object.hasOwn(value, i)) this.#refuseItem(i, 'a hole in an array');
+    if (item === undefined && !Object.hasOwn(value, i)) this.#rejectItem(i, 'a hole in an array');
     return item;
   }
 
-  #refuseItem(i: number, what: string): never {
+  #rejectItem(i: number, what: string): never {
     this.#keys.push(i);
-    return this.#refuse(what);
+    return this.#reject(what);
   }
 
   /** Reads a field through its descriptor, so that a getter is detected but never called. */
   #read(value: object, key: string): unknown {
     const descriptor = Object.getOwnPropertyDescriptor(value, key);
-    if (descriptor && !('value' in descriptor)) return this.#refuse('a getter');
-    if (descriptor && !descriptor.enumerable) return this.#refuse('hidden (not enumerable)');
+    if (descriptor && !('value' in descriptor)) return this.#reject('a getter');
+    if (descriptor && !descriptor.enumerable) return this.#reject('hidden (not enumerable)');
     return descriptor?.value;
   }
 }

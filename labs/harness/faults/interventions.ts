@@ -113,20 +113,20 @@ type InterventionFactories = {
   [K in InterventionKind as K['kind']]: (
     kind: K,
     match: DatagramFilter,
-    hands: DatagramActions,
+    actions: DatagramActions,
   ) => Intervention;
 };
 
 export const interventionFactories: InterventionFactories = {
-  block: (_kind, match, hands) => new Intervention(match, hands.drop),
-  delay: ({ by }, match, hands) =>
-    new Intervention(match, (datagram) => hands.forward(datagram, by)),
-  hold: ({ copy }, match, hands) => {
+  block: (_kind, match, actions) => new Intervention(match, actions.drop),
+  delay: ({ by }, match, actions) =>
+    new Intervention(match, (datagram) => actions.forward(datagram, by)),
+  hold: ({ copy }, match, actions) => {
     let held: Datagram[] = [];
     const act = (datagram: Datagram): void => {
       held.push(datagram);
-      hands.hold(datagram, copy ?? false);
-      if (copy) hands.forward(datagram);
+      actions.hold(datagram, copy ?? false);
+      if (copy) actions.forward(datagram);
     };
     return new Intervention(match, act, (wanted) => {
       const all = held;
@@ -134,13 +134,13 @@ export const interventionFactories: InterventionFactories = {
         all.filter(({ from, to, packed }) => matchesDatagram(wanted, from, to, packed.value)),
       );
       held = all.filter((datagram) => !released.has(datagram));
-      for (const datagram of released) hands.release(datagram, copy ? 2 : 0);
+      for (const datagram of released) actions.release(datagram, copy ? 2 : 0);
     });
   },
-  tamper: ({ change }, match, hands) =>
+  tamper: ({ change }, match, actions) =>
     new Intervention(match, (datagram) => {
       const message = change(datagram.packed.value, datagram);
-      if (message === undefined) hands.forward(datagram);
-      else hands.replace(datagram, message);
+      if (message === undefined) actions.forward(datagram);
+      else actions.replace(datagram, message);
     }),
 };

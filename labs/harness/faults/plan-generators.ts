@@ -32,21 +32,21 @@ export type SwarmOptions = {
 };
 
 /** Picks a random non-empty subset, as in swarm testing (Groce et al. 2012). */
-function pickSubset<T>(items: readonly T[], roll: Dice): T[] {
-  const chosen = items.filter(() => roll.chance(0.5));
-  return chosen.length > 0 ? chosen : [roll.pick(items)];
+function pickSubset<T>(items: readonly T[], dice: Dice): T[] {
+  const chosen = items.filter(() => dice.chance(0.5));
+  return chosen.length > 0 ? chosen : [dice.pick(items)];
 }
 
 const roundToMicros = (ms: number): Millis => Math.round(ms * 1000) / 1000;
 
 function makeFault(
   kind: SwarmKind,
-  roll: Dice,
+  dice: Dice,
   nodes: readonly NodeId[],
   victims: readonly NodeId[],
 ): FaultKind[] {
-  const order = roll.shuffled(nodes);
-  const half = 1 + Math.floor(roll.uniform() * Math.max(1, nodes.length - 1));
+  const order = dice.shuffled(nodes);
+  const half = 1 + Math.floor(dice.uniform() * Math.max(1, nodes.length - 1));
   const groups = [order.slice(0, half), order.slice(half)] as const;
   switch (kind) {
     case 'halves':
@@ -66,15 +66,15 @@ function makeFault(
     case 'swizzle':
       return groups[0].map((node) => ({ kind: 'isolate', node }));
     case 'slow-disk':
-      return [{ kind, node: roll.pick(victims), factor: Math.round(roll.between(2, 50)) }];
+      return [{ kind, node: dice.pick(victims), factor: Math.round(dice.between(2, 50)) }];
     case 'slow-node':
-      return [{ kind, node: roll.pick(victims), factor: Math.round(roll.between(2, 20)) }];
+      return [{ kind, node: dice.pick(victims), factor: Math.round(dice.between(2, 20)) }];
     case 'skew':
-      return [{ kind, node: roll.pick(victims), rate: roundToMicros(roll.between(0.98, 1.02)) }];
+      return [{ kind, node: dice.pick(victims), rate: roundToMicros(dice.between(0.98, 1.02)) }];
     case 'isolate':
-      return [{ kind, node: roll.pick(nodes) }];
+      return [{ kind, node: dice.pick(nodes) }];
     default:
-      return [{ kind, node: roll.pick(victims) }];
+      return [{ kind, node: dice.pick(victims) }];
   }
 }
 
@@ -94,7 +94,7 @@ function limitNodesDown(plan: Fault[], maxDown: number): Fault[] {
 
 /** Generates a random fault plan. The kinds of fault and their frequency vary with the seed. */
 export function generateSwarm(seed: string, options: SwarmOptions): FaultPlan {
-  const roll = createDice(seed, 'plan:swarm');
+  const dice = createDice(seed, 'plan:swarm');
   const {
     nodes,
     until,
@@ -102,19 +102,19 @@ export function generateSwarm(seed: string, options: SwarmOptions): FaultPlan {
     from = 0,
     maxDown = Math.floor((nodes.length - 1) / 2),
   } = options;
-  const kinds = pickSubset(options.kinds ?? SWARM_KINDS, roll);
-  const gap = roll.between(100, 2000);
+  const kinds = pickSubset(options.kinds ?? SWARM_KINDS, dice);
+  const gap = dice.between(100, 2000);
   const plan: Fault[] = [];
   for (
-    let at = from + exponential(roll.uniform()) * gap, n = 1;
+    let at = from + exponential(dice.uniform()) * gap, n = 1;
     at < until;
-    at += exponential(roll.uniform()) * gap, n++
+    at += exponential(dice.uniform()) * gap, n++
   ) {
-    const made = makeFault(roll.pick(kinds), roll, nodes, victims);
+    const made = makeFault(dice.pick(kinds), dice, nodes, victims);
     for (const [i, fault] of made.entries()) {
-      const begin = made.length > 1 ? at + roll.uniform() * gap : at;
+      const begin = made.length > 1 ? at + dice.uniform() * gap : at;
       if (begin >= until) continue;
-      const length = Math.min(roll.between(0.2, 2) * gap, until - begin);
+      const length = Math.min(dice.between(0.2, 2) * gap, until - begin);
       plan.push({
         ...fault,
         id: made.length > 1 ? `f${n}.${i + 1}` : `f${n}`,
@@ -143,7 +143,7 @@ export type StormOptions = {
 
 /** Generates a rapid series of one kind of fault, which finds bugs that a mix of faults misses. */
 export function generateStorm(seed: string, options: StormOptions): FaultPlan {
-  const roll = createDice(seed, 'plan:storm');
+  const dice = createDice(seed, 'plan:storm');
   const {
     victims,
     until,
@@ -154,13 +154,13 @@ export function generateStorm(seed: string, options: StormOptions): FaultPlan {
     maxDown = victims.length,
   } = options;
   const plan: Fault[] = [];
-  for (let at = from + roll.between(...gap), n = 1; at < until; at += roll.between(...gap), n++) {
+  for (let at = from + dice.between(...gap), n = 1; at < until; at += dice.between(...gap), n++) {
     plan.push({
       kind,
-      node: roll.pick(victims),
+      node: dice.pick(victims),
       id: `f${n}`,
       at: roundToMicros(at),
-      for: roundToMicros(roll.between(...down)),
+      for: roundToMicros(dice.between(...down)),
     });
   }
   return limitNodesDown(plan, maxDown);

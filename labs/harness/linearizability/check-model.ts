@@ -82,15 +82,15 @@ export function checkModel<State extends Plain, Input extends Plain, Output exte
   history: readonly ModelOperation<Input, Output>[],
   { budget = DEFAULT_BUDGET }: CheckOptions = {},
 ): Verdict {
-  const places = history.map((_, i) => i);
-  places.sort(
+  const indexes = history.map((_, i) => i);
+  indexes.sort(
     (a, b) => (history[a] as { call: number }).call - (history[b] as { call: number }).call,
   );
-  const operations = places.map((i) => history[i] as ModelOperation<Input, Output>);
+  const operations = indexes.map((i) => history[i] as ModelOperation<Input, Output>);
   const search = new Search(new ModelMachine(model, operations));
   const status = search.run(budget);
   if (status === 'unknown') return { status };
-  if (status === 'yes') return { status, order: search.order.map((i) => places[i] as number) };
+  if (status === 'yes') return { status, order: search.order.map((i) => indexes[i] as number) };
   const isIllegal = (weaker: readonly ModelOperation<Input, Output>[]): boolean =>
     new Search(new ModelMachine(model, weaker)).run(2 * search.visited + 100) === 'no';
   const { core, blind } = findModelCore(operations, isIllegal);
@@ -98,8 +98,8 @@ export function checkModel<State extends Plain, Input extends Plain, Output exte
   return {
     status,
     reason: `No order explains that ${outputs.join(' and ')}.`,
-    core: core.map((i) => places[i] as number),
-    blind: blind.map((i) => places[i] as number),
+    core: core.map((i) => indexes[i] as number),
+    blind: blind.map((i) => indexes[i] as number),
   };
 }
 

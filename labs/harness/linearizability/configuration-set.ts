@@ -21,30 +21,30 @@ export class ConfigurationSet {
   }
 
   has(row: Int32Array): boolean {
-    return this.#table[this.#findPlace(row)] !== 0;
+    return this.#table[this.#findSlot(row)] !== 0;
   }
 
   add(row: Int32Array): void {
-    const place = this.#findPlace(row);
-    if (this.#table[place] !== 0) return;
+    const slot = this.#findSlot(row);
+    if (this.#table[slot] !== 0) return;
     if ((this.#count + 1) * this.#width > this.#rows.length) {
       const rows = new Int32Array(2 * this.#rows.length);
       rows.set(this.#rows);
       this.#rows = rows;
     }
     this.#rows.set(row, this.#count * this.#width);
-    this.#table[place] = ++this.#count;
+    this.#table[slot] = ++this.#count;
     if (2 * this.#count > this.#table.length) this.#growTable();
   }
 
   /** Returns the row's slot in the table, or the empty slot where it would be inserted. */
-  #findPlace(row: Int32Array): number {
+  #findSlot(row: Int32Array): number {
     const mask = this.#table.length - 1;
-    let place = this.#hash(row, 0) & mask;
+    let slot = this.#hash(row, 0) & mask;
     for (;;) {
-      const found = this.#table[place] as number;
-      if (found === 0 || this.#isRow(found - 1, row)) return place;
-      place = (place + 1) & mask;
+      const found = this.#table[slot] as number;
+      if (found === 0 || this.#isRow(found - 1, row)) return slot;
+      slot = (slot + 1) & mask;
     }
   }
 
@@ -65,9 +65,9 @@ export class ConfigurationSet {
     const table = new Int32Array(2 * this.#table.length);
     const mask = table.length - 1;
     for (let number = 0; number < this.#count; number++) {
-      let place = this.#hash(this.#rows, number * this.#width) & mask;
-      while (table[place] !== 0) place = (place + 1) & mask;
-      table[place] = number + 1;
+      let slot = this.#hash(this.#rows, number * this.#width) & mask;
+      while (table[slot] !== 0) slot = (slot + 1) & mask;
+      table[slot] = number + 1;
     }
     this.#table = table;
   }

@@ -3,7 +3,7 @@ import { ANYTHING, type KeyHistory, type KeyOperation, type ValueTable } from '.
 import { shrinkList } from './shrink-list.ts';
 
 /** The search budget per shrinking attempt. If it runs out, the operations stay in the core. */
-const BUDGET_OF_ONE_CHECK = 2000;
+const BUDGET_PER_CHECK = 2000;
 
 /** Whether the operation's reply constrains the value that the key held. */
 export function hasDemand({ effect, found, return: end }: KeyOperation): boolean {
@@ -27,7 +27,7 @@ function forgetAnswer(operation: KeyOperation): KeyOperation[] {
 export function findCore({ operations, values }: KeyHistory): readonly KeyOperation[] {
   const isIllegal = (part: readonly KeyOperation[]): boolean => {
     const check = new KeyCheck({ operations: part, values });
-    check.run(BUDGET_OF_ONE_CHECK);
+    check.run(BUDGET_PER_CHECK);
     return check.status === 'no';
   };
   const demands = new Set(

@@ -36,7 +36,7 @@ export class Search {
   readonly #events: EventList;
   readonly #order: number[] = [];
   readonly #branches: Branch[] = [];
-  readonly #hopeless: ConfigurationSet;
+  readonly #deadEnds: ConfigurationSet;
   readonly #row: Int32Array;
   #status: 'yes' | 'no' | 'unknown' = 'unknown';
   /** The number of configurations visited so far. */
@@ -46,7 +46,7 @@ export class Search {
     this.#machine = machine;
     this.#events = new EventList(machine.operations);
     this.#row = new Int32Array(2 + Math.ceil(this.#events.slotCount / 32));
-    this.#hopeless = new ConfigurationSet(this.#row.length);
+    this.#deadEnds = new ConfigurationSet(this.#row.length);
     this.#visit(machine.initial);
   }
 
@@ -64,10 +64,10 @@ export class Search {
         this.#status = 'no';
         break;
       }
-      this.#takeBack(branch.placed);
+      this.#backtrack(branch.placed);
       const choice = branch.choices.pop();
       if (choice === undefined) {
-        this.#hopeless.add(this.#describe(branch.state));
+        this.#deadEnds.add(this.#encodeConfiguration(branch.state));
         this.#branches.pop();
       } else {
         this.#place(choice.operation);
@@ -82,7 +82,7 @@ export class Search {
     this.#order.push(operation);
   }
 
-  #takeBack(placed: number): void {
+  #backtrack(placed: number): void {
     while (this.#order.length > placed) this.#events.restore(this.#order.pop() as number);
   }
 
@@ -107,7 +107,7 @@ export class Search {
       this.#status = 'yes';
       return;
     }
-    if (this.#hopeless.size > 0 && this.#hopeless.has(this.#describe(state))) return;
+    if (this.#deadEnds.size > 0 && this.#deadEnds.has(this.#encodeConfiguration(state))) return;
     choices = choices.filter((choice) => choice.return < Infinity || this.#isUseful(state, choice));
     if (choices.length > 1) choices.sort((a, b) => (a.return < b.return ? 1 : -1));
     this.#branches.push({ state, placed: this.#order.length, choices });
@@ -151,7 +151,7 @@ export class Search {
    * Encodes the current configuration: the first remaining return, the state, and a bitmask of the
    * remaining calls before that return. This determines which operations have been linearized.
    */
-  #describe(state: number): Int32Array {
+  #encodeConfiguration(state: number): Int32Array {
     const { next, head, size, slots } = this.#events;
     const row = this.#row.fill(0);
     let event = next[head] as number;

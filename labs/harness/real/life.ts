@@ -52,14 +52,14 @@ export class RealLife {
     this.#numbers = new RunNumbers(parts.nodes, parts.id, parts.journal.life);
   }
 
-  get #who(): { readonly node: NodeId; readonly life: number } {
+  get #identity(): { readonly node: NodeId; readonly life: number } {
     return { node: this.#parts.id, life: this.#parts.journal.life };
   }
 
   start(boot: BootRealNode): void {
     const { id: node, journal, trace } = this.#parts;
     trace.write({ type: 'disk', node, saves: journal.saves });
-    this.#emit({ type: 'start', ...this.#who });
+    this.#emit({ type: 'start', ...this.#identity });
     this.runGuarded('start', () => {
       this.#api = boot(this.#createEnv(), this.#createHandle());
     });
@@ -82,7 +82,7 @@ export class RealLife {
   }
 
   /** Traces an internal event. If it must wait, it is also logged now, for crash recovery. */
-  #recordInner(event: LifeEvent): void {
+  #recordInternal(event: LifeEvent): void {
     const { gate, journal, trace } = this.#parts;
     if (!this.#isAlive) return;
     const { saves } = journal;
@@ -99,7 +99,7 @@ export class RealLife {
       const id = this.#numbers.next();
       const number = this.#sentCounts.get(to) ?? 0;
       this.#sentCounts.set(to, number + 1);
-      this.#emit({ type: 'send', ...this.#who, to, id, number, message, bytes });
+      this.#emit({ type: 'send', ...this.#identity, to, id, number, message, bytes });
       trace.letOut(() => {
         if (to === from) return void setImmediate(() => this.receive(from, id, message));
         const why = network.send(to, id, message);
@@ -113,7 +113,7 @@ export class RealLife {
     if (!this.#isAlive) return;
     const before = journal.saves;
     const changes = journal.save(entries);
-    const save = { ...this.#who, save: before };
+    const save = { ...this.#identity, save: before };
     trace.write({ type: 'staged', at: readSharedClock(), ...save, changes });
     const cells = Object.freeze(
       Object.fromEntries(entries.map(([cell, packed]) => [cell, packed?.value ?? null])),
@@ -124,7 +124,7 @@ export class RealLife {
   }
 
   #say(text: string, details?: Plain): void {
-    const event = { type: 'say' as const, ...this.#who, text };
+    const event = { type: 'say' as const, ...this.#identity, text };
     this.#performEffect(() => this.#emit(details === undefined ? event : { ...event, details }));
   }
 
@@ -138,8 +138,16 @@ export class RealLife {
     this.#delivery = this.#numbers.next();
     const late = this.#openCalls.isLate(message, this) ? { late: true as const } : {};
     const delivery = this.#delivery;
-    const event = { type: 'deliver' as const, ...this.#who, from, id, copy: 0, delivery, message };
-    this.#recordInner({ ...event, ...late });
+    const event = {
+      type: 'deliver' as const,
+      ...this.#identity,
+      from,
+      id,
+      copy: 0,
+      delivery,
+      message,
+    };
+    this.#recordInternal({ ...event, ...late });
     for (const receiver of this.#receivers)
       this.runGuarded('receiver', () => receiver(message, from));
   }
@@ -154,11 +162,11 @@ export class RealLife {
       const settle = (result: unknown): void => {
         const value = copyPlain(result === undefined ? null : result, `${method}.result`);
         this.#performEffect(() => {
-          this.#emit({ type: 'return', ...this.#who, call, method, value });
+          this.#emit({ type: 'return', ...this.#identity, call, method, value });
           this.#parts.trace.letOut(() => resolve(value));
         });
       };
-      this.#recordInner({ type: 'invoke', ...this.#who, call, method, args });
+      this.#recordInternal({ type: 'invoke', ...this.#identity, call, method, args });
       this.runGuarded(method, () => {
         const body = this.#api[method];
         if (typeof body !== 'function')
@@ -185,16 +193,16 @@ export class RealLife {
     if (!this.#isAlive) return;
     this.end();
     const error = toBug(thrown);
-    this.#emit({ type: 'bug', ...this.#who, where, error });
+    this.#emit({ type: 'bug', ...this.#identity, where, error });
     this.#parts.onBug(where, error);
   }
 
   #createHandle(): RealLifeHandle {
     return Object.freeze({
-      ...this.#who,
+      ...this.#identity,
       probe: (name: string, data: unknown) => {
         const copy = copyPlain(data, name);
-        this.#recordInner({ type: 'probe', ...this.#who, name, data: copy });
+        this.#recordInternal({ type: 'probe', ...this.#identity, name, data: copy });
       },
       print: (text: string) => this.#say(text),
       effect: (act: () => void) => this.#performEffect(() => this.#parts.trace.letOut(act)),

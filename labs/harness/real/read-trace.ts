@@ -36,7 +36,7 @@ class TraceReader {
       case 'save':
         return this.#begin(line);
       case 'durable': {
-        const cells = this.#keep(line.save);
+        const cells = this.#applySave(line.save);
         return void this.events.push({ ...line, cells });
       }
       case 'start':
@@ -64,7 +64,7 @@ class TraceReader {
   }
 
   /** Applies a staged save to the disk, and returns the cells that it wrote. */
-  #keep(save: number): Cells {
+  #applySave(save: number): Cells {
     const changes = this.#staged.get(save)?.changes ?? {};
     const cells = this.#savedCells(changes);
     this.#cells = applyChanges(this.#cells, changes);
@@ -97,7 +97,7 @@ class TraceReader {
       const cells = begun?.cells ?? this.#savedCells(changes);
       if (!begun) this.events.push({ ...who, type: 'save', save, cells, bytes: 0 });
       this.events.push({ ...who, type: 'torn', save, cells, kept });
-      if (kept) this.#keep(save);
+      if (kept) this.#applySave(save);
     }
     this.#staged.clear();
     this.#held = [];

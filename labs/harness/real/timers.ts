@@ -5,7 +5,7 @@ import type { Millis } from '../env.ts';
 const MAX_TIMER: Millis = 2 ** 31 - 1;
 
 /** How often to check for event loop stalls, and the delay that counts as one. */
-const TURN: Millis = 50;
+const CHECK_INTERVAL: Millis = 50;
 const MAX_DELAY: Millis = 100;
 
 /**
@@ -27,10 +27,10 @@ export class Timers {
     let lastTurn = performance.now();
     this.#watch = setInterval(() => {
       const now = performance.now();
-      const delay = now - lastTurn - TURN;
+      const delay = now - lastTurn - CHECK_INTERVAL;
       lastTurn = now;
       if (delay > MAX_DELAY) onDelay(Math.round(delay));
-    }, TURN).unref();
+    }, CHECK_INTERVAL).unref();
   }
 
   now(): Millis {
@@ -40,14 +40,14 @@ export class Timers {
   /** Calls `act` after at least `ms`. Rechecks the time, since Node's timers can fire early. */
   schedule(ms: Millis, act: () => void): void {
     const due = performance.now() + ms * this.#slower;
-    const look = (): void => {
+    const fireIfDue = (): void => {
       if (!this.#isRunning) return;
       const rest = due - performance.now();
-      if (rest > 0) setTimeout(look, Math.min(Math.ceil(rest), MAX_TIMER)).unref();
+      if (rest > 0) setTimeout(fireIfDue, Math.min(Math.ceil(rest), MAX_TIMER)).unref();
       else act();
     };
     // Run after events that have already arrived, as in the simulator.
-    setImmediate(look);
+    setImmediate(fireIfDue);
   }
 
   stop(): void {

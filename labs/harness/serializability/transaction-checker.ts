@@ -25,10 +25,10 @@ export class TransactionChecker {
   readonly #versions = new Map<string, Version>();
   /** Transactions known to have taken effect, because they returned or their writes were read. */
   readonly #certain = new Set<Transaction>();
-  #place = 0;
+  #logicalTime = 0;
 
   call(client: string, operations: readonly TransactionCommand[]): Transaction {
-    const call = ++this.#place;
+    const call = ++this.#logicalTime;
     const one = { client, operations, call, return: Infinity, answers: undefined };
     this.#transactions.push(one);
     for (const operation of operations)
@@ -38,10 +38,10 @@ export class TransactionChecker {
 
   /** Records a transaction's reply, and returns the anomaly that it reveals, if any. */
   answer(one: Transaction, answers: readonly StoreValue[]): TransactionError | undefined {
-    one.return = ++this.#place;
+    one.return = ++this.#logicalTime;
     one.answers = answers;
     const added: Transaction[] = [];
-    const error = this.#findFalseClaim(one) ?? this.#add(one, added);
+    const error = this.#findAbortedRead(one) ?? this.#add(one, added);
     if (error) return error;
     // Only the added transactions have new edges, so any new cycle must pass through one of them.
     for (const start of added) {
@@ -59,7 +59,7 @@ export class TransactionChecker {
   }
 
   /** Detects a transaction that was reported as aborted although its write was read. */
-  #findFalseClaim(writer: Transaction): TransactionError | undefined {
+  #findAbortedRead(writer: Transaction): TransactionError | undefined {
     if (hasWritten(writer)) return undefined;
     for (const operation of writer.operations) {
       if (operation.op !== 'cas') continue;

@@ -98,15 +98,15 @@ export class DiagramDrawing {
   /** Labels faults where they begin and end, or in the first rows if they began earlier. */
   #drawFaults(row: DiagramRow, moment: TimelineEvent, cause: TimelineEvent): void {
     if (isEntryOf(cause, 'fault')) return this.#drawFault(row, cause);
-    const untold = moment.activeFaults.find(({ id }) => !this.#namedFaults.has(id));
-    if (!untold) return;
-    row.writeFault(untold.text);
-    this.#namedFaults.add(untold.id);
+    const unlabeled = moment.activeFaults.find(({ id }) => !this.#namedFaults.has(id));
+    if (!unlabeled) return;
+    row.writeFault(unlabeled.text);
+    this.#namedFaults.add(unlabeled.id);
   }
 
   #drawFault(row: DiagramRow, { event, activeFaults }: EntryOf<'fault'>): void {
     const { id, text } = event;
-    const place = activeFaults.find((force) => force.id === id)?.column ?? 0;
+    const place = activeFaults.find((fault) => fault.id === id)?.column ?? 0;
     const begins = event.phase === 'begin';
     row.drawFaultEnd(place, begins ? this.#glyphs.faultBegin : this.#glyphs.faultEnd);
     row.writeFault(begins ? text : this.#namedFaults.has(id) ? 'over' : `over: ${text}`);

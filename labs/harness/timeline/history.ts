@@ -142,15 +142,15 @@ class TraceFollower {
     if (event.type !== 'fault') return undefined;
     const was = this.activeFaults;
     let column = 0;
-    while (was.some((force) => force.column === column)) column++;
+    while (was.some((fault) => fault.column === column)) column++;
     const withNew = [...was, { id: event.id, column, text: event.text }];
     if (event.phase === 'begin') {
       this.activeFaults = withNew;
       return undefined;
     }
-    this.activeFaults = was.filter((force) => force.id !== event.id);
+    this.activeFaults = was.filter((fault) => fault.id !== event.id);
     // A partial trace may contain only the end of a fault, which still needs a column.
-    return was.some((force) => force.id === event.id) ? was : withNew;
+    return was.some((fault) => fault.id === event.id) ? was : withNew;
   }
 
   /** Returns the cells before a save, or undefined if the trace doesn't reach back that far. */

@@ -146,12 +146,18 @@ export class DiagramRow {
   }
 
   /** Writes text between columns `x` and `end`, wrapping to at most `maxLineCount` lines. */
-  write(x: number, text: string, end: number, most: number, style: TextStyle = 'plain'): void {
+  write(
+    x: number,
+    text: string,
+    end: number,
+    maxLineCount: number,
+    style: TextStyle = 'plain',
+  ): void {
     const { glyphs, unicode } = this.#layout;
     const lines = wrapText(
       makePrintable(text, unicode),
       Math.max(1, end - x),
-      most,
+      maxLineCount,
       glyphs.ellipsis,
     );
     for (const [i, part] of lines.entries()) this.line(i).draw(x, part, style);
@@ -184,14 +190,14 @@ export function fullWidthLines(
   mark: string,
   text: string,
   style: TextStyle,
-  most = 12,
+  maxLineCount = 12,
 ): CanvasLine[] {
   const { left, width, glyphs, unicode } = layout;
   const x = left + textWidth(mark) + 1;
   const parts = wrapText(
     makePrintable(text, unicode),
     Math.max(1, width - x),
-    most,
+    maxLineCount,
     glyphs.ellipsis,
   );
   return parts.map((part, i) => {

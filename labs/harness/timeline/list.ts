@@ -51,8 +51,8 @@ export function listLines({ entries }: SelectedTrace, options: ListOptions): Can
     const [x, style] = [left + column + 2, chooseStyle(entry)];
     const text = makePrintable(lineText(entry, options), unicode);
     const isWhole = options.showsWholeTexts && isEntryOf(entry, 'say');
-    const most = isWhole ? Infinity : fails ? 12 : 1;
-    const parts = wrapText(text, Math.max(1, width - x), most, ellipsis);
+    const maxLineCount = isWhole ? Infinity : fails ? 12 : 1;
+    const parts = wrapText(text, Math.max(1, width - x), maxLineCount, ellipsis);
     const lines = parts.map((part) => line(x, part, style));
     lines[0]?.draw(left - 2 - time.length, time, 'dim');
     lines[0]?.draw(left, clipText(names[i] ?? '', column, ellipsis), style);

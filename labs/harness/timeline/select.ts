@@ -105,8 +105,8 @@ function selectWindow(
   const { from = 0, to = Number.POSITIVE_INFINITY } = selection;
   const failure = moments.find(isFailure);
   const whole = failure === undefined || selection.from !== undefined || selection.to !== undefined;
-  const unsaid = whole ? undefined : { at: failure.event.at, before: 25, after: 4 };
-  const around = selection.around ?? unsaid;
+  const defaultWindow = whole ? undefined : { at: failure.event.at, before: 25, after: 4 };
+  const around = selection.around ?? defaultWindow;
   const wanted = moments.filter(
     (moment) =>
       moment.isProof ||

@@ -48,11 +48,16 @@ export function clipText(text: string, room: number, ellipsis: string): string {
 }
 
 /** Wraps text at spaces into at most `maxLineCount` lines, and truncates the rest. */
-export function wrapText(text: string, room: number, most: number, ellipsis: string): string[] {
+export function wrapText(
+  text: string,
+  room: number,
+  maxLineCount: number,
+  ellipsis: string,
+): string[] {
   const lines: string[] = [];
   const cells = splitColumns(text);
   let at = 0;
-  while (cells.length - at > room && lines.length < most - 1) {
+  while (cells.length - at > room && lines.length < maxLineCount - 1) {
     const next = cells.slice(at, at + room + 1);
     const space = next.lastIndexOf(' ');
     // Split a long word rather than leave most of the line empty.

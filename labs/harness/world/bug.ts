@@ -25,9 +25,9 @@ function errorName(error: object): string {
 const MAX_MESSAGE = 2000;
 const MAX_STACK = 20_000;
 
-function readText(thing: object, key: string, otherwise: string): string {
+function readText(thing: object, key: string, fallback: string): string {
   const value: unknown = findProperty(thing, key)?.value;
-  return (typeof value === 'string' ? value : otherwise).slice(0, MAX_MESSAGE);
+  return (typeof value === 'string' ? value : fallback).slice(0, MAX_MESSAGE);
 }
 
 /** Firefox exposes stack traces through this getter, which the sandbox later removes. */
