@@ -63,9 +63,7 @@ export default defineScenario({
       gone.end();
       world.declareCalm();
 
-      story.note(
-        'The previous leader takes a snapshot in a term in which nothing has been proposed.',
-      );
+      story.note('The previous leader takes a snapshot in a term without any proposals.');
       await trim([leader]);
       await reachAgreement(story);
     }
