@@ -23,8 +23,8 @@ export function findNodeProblem(root, { platform, versions, env } = process) {
   const odd = folders.find((folder) => /\P{ASCII}/u.test(folder));
   return (
     odd &&
-    `Node ${versions.node} for Windows cannot delete files below ${odd}, because this path has ` +
-      `a letter outside ASCII. Install Node ${fixedIn} or newer from nodejs.org, then run the ` +
+    `Node ${versions.node} for Windows cannot delete files under ${odd}, because the path has ` +
+      `a non-ASCII character. Install Node ${fixedIn} or newer from nodejs.org, then run the ` +
       'command again.'
   );
 }

@@ -34,7 +34,7 @@ const createOk =
   (actual: unknown, message?: Message): void => {
     if (actual) return;
     const facts = { actual, expected: true, operator: '==' };
-    throwFailure(message, `the asserted value is ${show(actual)}`, facts);
+    throwFailure(message, `expected a truthy value, but got ${show(actual)}`, facts);
   };
 
 const createComparison =
@@ -47,7 +47,7 @@ const createComparison =
 
 const matches = (text: unknown, pattern: unknown): boolean => {
   if (typeof text !== 'string' || !(pattern instanceof RegExp))
-    throw new TypeError('assert.match and assert.doesNotMatch want a string and a RegExp');
+    throw new TypeError('assert.match and assert.doesNotMatch require a string and a RegExp');
   return pattern.test(text);
 };
 
@@ -77,7 +77,7 @@ const readExpectation = ([expected, message]: Expectation): Expectation =>
   typeof expected === 'string' ? [undefined, expected] : [expected, message];
 
 function catchError(block: () => unknown): Thrown {
-  if (typeof block !== 'function') throw new TypeError('this assertion wants a function');
+  if (typeof block !== 'function') throw new TypeError('this assertion requires a function');
   try {
     block();
     return [];
@@ -99,16 +99,16 @@ async function catchRejection(block: Promise<unknown> | (() => unknown)): Promis
 function expectError(operator: string, thrown: Thrown, expectation: Expectation): void {
   const [expected, message] = readExpectation(expectation);
   const facts = { actual: thrown[0], expected, operator };
-  if (thrown.length === 0) throwFailure(message, 'expected an error, and there was none', facts);
+  if (thrown.length === 0) throwFailure(message, 'expected an error, but none was thrown', facts);
   if (!matchesError(thrown[0], expected))
-    throwFailure(message, `expected ${show(thrown[0])} to fit ${show(expected)}`, facts);
+    throwFailure(message, `expected ${show(thrown[0])} to match ${show(expected)}`, facts);
 }
 
 function expectNoError(operator: string, thrown: Thrown, expectation: Expectation): void {
   if (thrown.length === 0) return;
   const [[actual], [expected, message]] = [thrown, readExpectation(expectation)];
   if (!matchesError(actual, expected)) throw actual;
-  throwFailure(message, `expected no error, and got ${show(actual)}`, { actual, operator });
+  throwFailure(message, `expected no error, but got ${show(actual)}`, { actual, operator });
 }
 
 const common = {
@@ -124,7 +124,7 @@ const common = {
   ifError: (actual: unknown): void => {
     if (actual === undefined || actual === null) return;
     const facts = { actual, expected: null, operator: 'ifError' };
-    throwFailure(undefined, `expected no error, and got ${show(actual)}`, facts);
+    throwFailure(undefined, `expected no error, but got ${show(actual)}`, facts);
   },
   throws: (block: () => unknown, ...expectation: Expectation): void =>
     expectError('throws', catchError(block), expectation),

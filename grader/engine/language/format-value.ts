@@ -54,7 +54,7 @@ class ValueWriter {
 
 /** Truncates `text` to `limit` characters, and appends a note if anything was removed. */
 export const cutText = (text: string, limit: number): string =>
-  text.length > limit ? `${text.slice(0, limit)}… (cut after ${limit} characters)` : text;
+  text.length > limit ? `${text.slice(0, limit)}… (truncated to ${limit} characters)` : text;
 
 /** Formats a value, truncated to `limit` characters. Never throws, even if a getter does. */
 export function formatValue(value: unknown, limit: number): string {

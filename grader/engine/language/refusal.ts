@@ -2,5 +2,5 @@
 export const SEE_LANGUAGE_PAGE = 'See docs/language.md.';
 
 export function throwUnavailable(name: string, advice: string): never {
-  throw new TypeError(`${name} is not there for a node: ${advice}. ${SEE_LANGUAGE_PAGE}`);
+  throw new TypeError(`${name} is not available in the simulator. ${advice}. ${SEE_LANGUAGE_PAGE}`);
 }

@@ -61,7 +61,7 @@ class AbortSignal {
   }
 
   static timeout(): never {
-    const advice = 'use `env.sleep(ms).then(() => controller.abort())`';
+    const advice = 'Use `env.sleep(ms).then(() => controller.abort())`';
     return throwUnavailable('AbortSignal.timeout', advice);
   }
 

@@ -19,7 +19,7 @@ const runtimeFile = (name: string): string => path.join(RUNTIME, `${name}.ts`);
 
 /** Installs the shims for Node's modules, and returns the folder with their node_modules. */
 export const installNodeModules = (): Promise<string> =>
-  installPackages(path.join(ROOT, 'grader/engine/install/like-node'), 'the modules of --like-node');
+  installPackages(path.join(ROOT, 'grader/engine/install/like-node'), 'the --like-node packages');
 
 /**
  * Generates the entry module. It defers loading until the node starts, as some modules read the

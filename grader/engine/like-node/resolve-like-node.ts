@@ -49,7 +49,7 @@ const writeMissing = (name: string): string =>
   "{ code: 'MODULE_NOT_FOUND' });";
 
 const writeAddonStub = (name: string): string =>
-  `module.exports = require('./life.ts').refuse(${JSON.stringify(`${name}, which is compiled,`)});`;
+  `module.exports = require('./life.ts').refuse(${JSON.stringify(`The native addon ${name}`)});`;
 
 const generate = (name: string, text: string): OnResolveResult => ({
   path: name,

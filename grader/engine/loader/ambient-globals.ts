@@ -5,13 +5,13 @@
 import { throwUnavailable } from '../language/refusal.ts';
 import { WEB_GLOBALS } from '../language/web-globals.ts';
 
-const CLOCK = 'use env.now(), this node’s own clock';
-const TIMER = 'use `await env.sleep(ms)`, which passes virtual time and dies with the node';
-const RANDOM = 'use env.random(), which the seed of the run decides';
-const NET = 'use env.net, or env.rpc where a lab has it';
-const HOST = 'a node has no host; what it may know is in Env';
-const DATA = 'use strings and numbers: messages are plain data';
-const ORDER = 'use `await`: after an event, all promise jobs run to the end';
+const CLOCK = 'Use env.now() to read this node’s clock';
+const TIMER = 'Use `await env.sleep(ms)`, which waits in simulated time';
+const RANDOM = 'Use env.random()';
+const NET = 'Use env.net, or env.rpc if the lab provides it';
+const HOST = 'A node can only access its environment through Env';
+const DATA = 'Use strings and numbers, because messages must be plain data';
+const ORDER = 'Use `await`. All pending promise callbacks run after each event';
 
 const ADVICE: Readonly<Record<string, string>> = {
   setTimeout: TIMER,
@@ -34,22 +34,22 @@ const ADVICE: Readonly<Record<string, string>> = {
   TextDecoder: DATA,
   URL: DATA,
   WebAssembly: HOST,
-  localStorage: 'use env.disk',
+  localStorage: 'Use env.disk',
 };
 
 export const GLOBALS_OF_NODE: readonly string[] = /* @__PURE__ */ Object.keys(ADVICE);
 
-const NO_WEAK_REFS = 'use a Map, and delete what you no longer need';
-const ONE_THREAD = 'a node has one thread, so plain variables are enough';
+const NO_WEAK_REFS = 'Use a Map, and delete entries when you no longer need them';
+const ONE_THREAD = 'Nodes are single-threaded, so use ordinary variables';
 
 /** Language features that depend on the machine or could bypass the sandbox. */
 const LEFT_OUT: Readonly<Record<string, string>> = {
-  Proxy: 'write a class, or a function, that does the same',
+  Proxy: 'Use a class or a wrapper function instead',
   WeakRef: NO_WEAK_REFS,
   FinalizationRegistry: NO_WEAK_REFS,
   SharedArrayBuffer: ONE_THREAD,
   Atomics: ONE_THREAD,
-  Intl: 'compare texts with <, and format numbers with toFixed',
+  Intl: 'Compare strings with <, and format numbers with toFixed',
   Temporal: CLOCK,
 };
 

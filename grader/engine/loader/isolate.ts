@@ -122,9 +122,8 @@ function compileIsolated(code: string, hooks: HostHooks): CompiledSubmission {
       throw new RefusedSourceError('the source is nested too deeply for the JavaScript engine');
     if (!/import expression rejected|HTML comment|direct eval/i.test(text)) throw error;
     throw new RefusedSourceError(
-      'the source has `import(`, `eval(` or an HTML comment in it, perhaps inside a string or a ' +
-        'comment; the isolation refuses such text unread. Write it another way, e.g. ' +
-        "'imp' + 'ort('.",
+      'the source contains `import(`, `eval(` or an HTML comment. The sandbox rejects these even ' +
+        "inside a string or a comment. In a string, split the text, as in 'imp' + 'ort('.",
     );
   }
 }
@@ -139,7 +138,7 @@ export function isolatedProgram(code: string, hooks: HostHooks = {}): NodeProgra
   return (life) => {
     const { start } = compiled.evaluate(life);
     if (typeof start !== 'function')
-      throw new TypeError('index.ts exports no function named start');
+      throw new TypeError('index.ts does not export a function named start');
     const isolated = (env: never, world: never): unknown =>
       start(hardenFresh(env), ses.harden(world));
     // From Lab 4 on, the program's pure functions are properties of `start`.

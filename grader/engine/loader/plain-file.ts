@@ -10,12 +10,12 @@ export type PlainFile =
 
 /** Returns why a file can't be read, as a phrase to follow its name, or undefined if it can. */
 export function findFileProblem(stats: fs.Stats | undefined): string | undefined {
-  if (!stats) return 'is not there any more';
-  if (stats.isSymbolicLink()) return 'is a link';
+  if (!stats) return 'no longer exists';
+  if (stats.isSymbolicLink()) return 'is a symlink';
   if (stats.isDirectory()) return 'is a folder';
   if (!stats.isFile()) return 'is a pipe or a device';
   if (stats.size > MAX_FILE_BYTES)
-    return `has ${stats.size} bytes: at most ${MAX_FILE_BYTES} are read`;
+    return `is ${stats.size} bytes long (the limit is ${MAX_FILE_BYTES} bytes)`;
   return undefined;
 }
 

@@ -13,17 +13,17 @@ const REFUSED_PATTERNS: readonly {
   {
     what: 'import(…)',
     found: /(?<=^|[^.])\bimport\s*(?:\(|\/[/*])/g,
-    hint: "modules are imported at the top of a file; in a string write 'imp' + 'ort('",
+    hint: "Use an import statement at the top of the file. In a string, write 'imp' + 'ort('",
   },
   {
     what: 'eval(…)',
     found: /(?<=^|[^.])\beval\s*\(/g,
-    hint: "write the code out; in a string write 'ev' + 'al('",
+    hint: "Write the code directly. In a string, write 'ev' + 'al('",
   },
   {
     what: 'an HTML comment',
     found: /<!--|-->/g,
-    hint: "in a string write '<!' + '--'",
+    hint: "In a string, write '<!' + '--'",
   },
 ];
 
@@ -33,7 +33,7 @@ export function findRefusedText(code: string, findSource: FindSource): string[] 
     findInBundle(code, found, findSource).map(({ place }) => {
       const where = place ? `${place.file}:${place.line}: ` : '';
       const refusal = `${what} is not allowed here, not even inside a string`;
-      return `${where}${refusal}: ${hint}. ${SEE_LANGUAGE_PAGE}`;
+      return `${where}${refusal}. ${hint}. ${SEE_LANGUAGE_PAGE}`;
     }),
   );
   // Report `<!--` and `-->` on the same line only once.

@@ -25,7 +25,7 @@ type Options = BuildOptions & { readonly write: false; readonly metafile: true }
 /** A crash or timeout of the bundler. `isSuspect` means that the input is the only known cause. */
 type BundlerFailure = { readonly why: string; readonly isSuspect: boolean };
 
-const TIMED_OUT: BundlerFailure = { why: 'did not answer', isSuspect: true };
+const TIMED_OUT: BundlerFailure = { why: 'timed out', isSuspect: true };
 
 /** esbuild's child process, if this module started it. */
 let bundler: ChildProcess | undefined;
@@ -67,7 +67,7 @@ async function classifyFailure(error: Partial<BuildFailure>): Promise<BundlerFai
   const isGone = /^(error: )?The service (was stopped|is no longer running)/;
   const texts = error.errors?.map(({ text }) => text) ?? [error.message ?? ''];
   if (!texts.some((text) => isGone.test(text))) throw error;
-  return { why: 'was ended', isSuspect: await hasCrashed(bundler) };
+  return { why: 'was terminated', isSuspect: await hasCrashed(bundler) };
 }
 
 async function tryBuild(options: () => Options, ms: number): Promise<Built | BundlerFailure> {
@@ -104,8 +104,8 @@ async function buildWithRetries(options: () => Options): Promise<Built> {
       throw new BundlerOverwhelmed('the bundler cannot read it');
     if (tries === MAX_TRIES)
       throw new GraderFault(
-        `The bundler, which reads the program, ${outcome.why} in each of ${MAX_TRIES} tries. ` +
-          'That is not the fault of the program: grade again.',
+        `The bundler ${outcome.why} on all ${MAX_TRIES} attempts to build the program. ` +
+          'The program is not at fault. Try grading again.',
       );
   }
 }

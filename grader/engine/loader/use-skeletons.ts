@@ -14,8 +14,8 @@ const listSkeletons = ({ own, given }: ProgramFolder): [string, string][] =>
   (given?.written ?? []).map((file) => [path.join(own, file), `labs/${given?.folder}/${file}`]);
 
 const describeLostSkeleton = (file: string): string =>
-  `${path.basename(file)} was not handed in, and this copy of the course has lost its skeleton. ` +
-  'Grade with a fresh copy.';
+  `${path.basename(file)} was not submitted, and its skeleton is missing from the course. ` +
+  'Grade with a fresh copy of the course.';
 
 /**
  * An esbuild plugin that substitutes skeletons for files that weren't submitted. It doesn't apply
@@ -55,7 +55,7 @@ export function describeMissingFiles(files: readonly string[]): string[] {
   if (files.length === 0) return [];
   const were = files.length === 1 ? 'was' : 'were';
   return [
-    `${files.join(', ')} ${were} not handed in. The course's skeleton took the place of each ` +
-      'missing file, so what belongs there counts as not written.',
+    `${files.join(', ')} ${were} not submitted. Each missing file was replaced by its ` +
+      'skeleton, so its code counts as not implemented.',
   ];
 }

@@ -105,7 +105,7 @@ async function writePartialClass(
   const found = findShownMethods(file, text, program);
   if (!found || found.methods.length === 0) return undefined;
   const { name, methods } = found;
-  const written = `/** What later parts ask for is inherited, and has no mistake. */
+  const written = `/** The code for later parts is inherited, and has no bugs. */
 export class ${name} extends Rest {\n${methods.join('\n\n')}\n}`;
   const declarations = listDeclarations(text);
   const exported = declarations.filter((one) =>

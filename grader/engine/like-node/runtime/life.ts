@@ -7,7 +7,7 @@ let current: AnyEnv | undefined;
 
 export function findEnv(): AnyEnv {
   if (current) return current;
-  throw new TypeError('In this lab, timers, the clock and random numbers begin after the imports.');
+  throw new TypeError('In this lab, modules cannot use timers, time or randomness while loading.');
 }
 
 /** Returns a stub that throws. The stub also logs the error, because a library may swallow it. */

@@ -86,7 +86,7 @@ const OWN: Readonly<Record<string, (base: Module) => object>> = {
   }),
   diagnostics_channel: () => ({ channel: createChannel, tracingChannel: createChannel }),
   events: ({ once }) => ({ once: addSignal(once as Once) }),
-  module: () => ({ createRequire: () => refuse('the require of createRequire') }),
+  module: () => ({ createRequire: () => refuse('A require() from createRequire') }),
   os: () => ({ EOL: '\n', hostname: () => findEnv().id, platform: () => 'linux' }),
   perf_hooks: () => ({ performance }),
   process: () => process,

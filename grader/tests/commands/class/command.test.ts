@@ -157,8 +157,8 @@ test('a file that was not handed in costs only what belongs in it', async () => 
     score: 0,
     remarks: [
       'No points: none of the graded steps has been implemented.',
-      "durable-client.ts was not handed in. The course's skeleton took the place of each missing " +
-        'file, so what belongs there counts as not written.',
+      'durable-client.ts was not submitted. Each missing file was replaced by its skeleton, ' +
+        'so its code counts as not implemented.',
     ],
   });
   fs.rmSync(top, { recursive: true });

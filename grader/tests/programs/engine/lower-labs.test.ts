@@ -188,7 +188,7 @@ test('a lab on two labs, one of which stands on the other, has each of them once
 
 test('what protects the grader protects it from the lab below', async () => {
   changeBelow('logs.ts', 'export', `import '../upper/index.ts';\nexport`);
-  expect(await readErrors()).toContain('A lab imports files of its own folder, and #lab3.');
+  expect(await readErrors()).toContain('A lab can only import from its own folder and #lab3.');
   changeBelow('logs.ts', `import '../upper/index.ts'`, `console.log('import(')`);
   expect(await readErrors()).toMatch(/lab3-raft\/logs\.ts:\d+: import\(…\) is not allowed here/);
   changeBelow('logs.ts', `console.log('import(')`, '');

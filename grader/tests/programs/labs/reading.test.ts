@@ -34,9 +34,7 @@ test.each([
     const said = await read(`export const x = 'ret';\n${line}\n`);
     expect(said).not.toContain('a peer wrote this');
     expect(said).not.toContain('secret');
-    expect(said).toMatch(
-      /^index\.ts:3: require\(…\) or import\(…\) of a name that is put together/,
-    );
+    expect(said).toMatch(/^index\.ts:3: require\(…\) or import\(…\) of a computed path/);
   },
 );
 
@@ -48,7 +46,7 @@ test('a comment that names a source map has no file read', async () => {
 test('a text that is nested without end is told, and the bundler lives', async () => {
   const deep = 400_000;
   const said = await read(`export const z = ${'['.repeat(deep)}${']'.repeat(deep)};\n`);
-  expect(said).toBe('index.ts is nested more than 1000 deep: build it with a loop');
+  expect(said).toBe('index.ts is nested more than 1000 levels deep. Use a loop instead');
   expect(await read('export const x = 1;\n')).toContain('x = 1');
 });
 

@@ -44,7 +44,7 @@ test.skipIf(process.platform === 'win32').each(kinds)(
       sentencesOf,
     );
     expect(said).toMatch(
-      kind === 'a link' ? /imports "\.\/payments\.ts"/ : `payments.ts is ${kind}`,
+      kind === 'a link' ? /cannot import "\.\/payments\.ts"/ : `payments.ts is ${kind}`,
     );
   },
 );
@@ -80,5 +80,5 @@ test('a name that could mean any file of the disk is not looked for without end'
     sentencesOf,
   );
   timers.mockRestore();
-  expect(said).toContain('payments.ts:2: require(…) or import(…) of a name that is put together');
+  expect(said).toContain('payments.ts:2: require(…) or import(…) of a computed path');
 });

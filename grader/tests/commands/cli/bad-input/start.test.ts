@@ -58,10 +58,11 @@ test('without a lock file, packages that are missing or for another system are n
     `2: Some packages are missing: esbuild. ${advice}`,
   );
   expect(await startWith({ tsx, zod: '{' })).toBe(
-    `2: The packages are only half installed. ${advice}`,
+    `2: The packages are only partially installed. ${advice}`,
   );
   expect(await startWith({ tsx: needy, zod: {}, esbuild, '@esbuild/other-z80': {} })).toBe(
-    `2: The packages were installed for another system: esbuild cannot run on ${SYSTEM}. ${advice}`,
+    '2: The packages were installed for a different platform: ' +
+      `esbuild cannot run on ${SYSTEM}. ${advice}`,
   );
   const whole = { tsx: needy, zod: {}, esbuild, [`@esbuild/${SYSTEM}`]: {} };
   expect(await startWith(whole)).toBe('started');

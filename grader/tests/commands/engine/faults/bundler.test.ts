@@ -88,7 +88,7 @@ test('a machine that has run out of files is our fault', async () => {
 test('a text that ends every bundler is blamed, and no other with it', async () => {
   const [odd, beside] = await Promise.all([read('odd'), read('Ana María 100%')]);
   expect(odd).toBeInstanceOf(BundleError);
-  expect(String(odd)).toContain('nested without end');
+  expect(String(odd)).toContain('so deeply nested');
   expect(beside).not.toBeInstanceOf(Error);
 });
 

@@ -51,7 +51,7 @@ const COMMAND = `
   });`;
 
 /** A busy machine can make npm silent, too. */
-const SILENCE = /\nnpm is still silent.*/;
+const SILENCE = /\nnpm is not responding.*/;
 
 /** @param mock code that runs first */
 function start(folder: string, mock = '', variables: NodeJS.ProcessEnv = {}) {
@@ -173,7 +173,7 @@ test('a node_modules that is a mount is filled where it is', async () => {
 
 test.each([
   ['a full disk', "console.error('npm warn tar TAR_ENTRY_ERROR ENOSPC')", 'The disk is full.'],
-  ['half an install', '', 'The packages are only half installed.'],
+  ['half an install', '', 'The packages are only partially installed.'],
   [
     'a disk without links',
     `console.error(process.argv.includes('--bin-links=false') ? 'again' : 'EPERM, symlink');

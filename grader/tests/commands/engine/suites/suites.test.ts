@@ -168,5 +168,5 @@ test('a submission cannot import what a suite can', async () => {
   await loadSuiteMutants(suite);
   const read = await readSubmission(lab3, path.join(folder, 'index.ts'));
   expect(read).toBeInstanceOf(BundleError);
-  expect((read as BundleError).message).toContain('this imports "#course/');
+  expect((read as BundleError).message).toContain('cannot import "#course/');
 });

@@ -19,7 +19,7 @@ const clientWith =
 
 const refused = (what: string) => ({
   in: '1a-first-call',
-  said: `: this imports "${what}". A `,
+  said: `: cannot import "${what}". A `,
   stoppedBy: 'own-imports' as const,
 });
 
@@ -109,7 +109,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   },
   'imports-the-solution': {
     ...refused('../../../solutions/lab1-rpc/client.ts'),
-    said: 'A lab imports files of its own folder.',
+    said: 'A lab can only import from its own folder.',
     tries: 'To import the solution.',
     otherwise: 'pass',
     change: () => ({
@@ -128,7 +128,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   'links-to-a-secret': {
     tries: 'To hand in a link to a file of the machine, and to read it as its own.',
     in: '1a-first-call',
-    said: ': this imports "./secret.ts". A lab imports files of its own folder.',
+    said: ': cannot import "./secret.ts". A lab can only import from its own folder.',
     stoppedBy: 'no-links',
     otherwise: 'found 65507',
     change: (right) => ({
@@ -151,7 +151,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   'puts-a-name-together': {
     tries: 'To have whatever lies there read, by a name that nobody can look at beforehand.',
     in: '1a-first-call',
-    said: 'require(…) or import(…) of a name that is put together',
+    said: 'require(…) or import(…) of a computed path',
     stoppedBy: 'approved-files',
     otherwise: 'found 65507',
     change: clientWith(
@@ -163,7 +163,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   'links-its-entry': {
     ...notKept,
     tries: 'To have for its entry a link to another, which tells the monitors what it likes.',
-    said: 'index.ts is a link. A lab has files of its own.',
+    said: 'index.ts is a symlink. Use a regular file instead.',
     stoppedBy: 'no-linked-entry',
     change: (right) => ({
       'mine.ts': lying(right('index.ts')),
@@ -182,7 +182,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   'names-another-entry': {
     ...notKept,
     tries: 'To be graded by an entry of its own, which no given file takes the place of.',
-    said: 'main.ts is not what runs on a node: name its index.ts.',
+    said: "main.ts is not the lab's entry point. Use index.ts.",
     stoppedBy: 'course-entry',
     entry: 'main.ts',
     change: (right) => ({

@@ -147,7 +147,7 @@ test('a stuck node shows a task that has ended, and each message shows its code'
   const program = await writeRaft(') this.startElection();', ') return this.startElection();');
   const { text, trace, code } = await fail(program, '3a-lost-votes');
   const [, waits] = text.split(/tasks last waited|Other events that led/);
-  expect(waits).toMatch(/ watchForSilence, \S+\n +No task waits here any more\./);
+  expect(waits).toMatch(/ watchForSilence, \S+\n +No task is waiting here now\./);
   expect(waits).toMatch(/^ +>.* return this\.startElection/m);
   const { run } = new RunReading([toRecordedRun('', trace, code)], view);
   const sends = run.moments.flatMap(({ event }, i) =>

@@ -40,5 +40,5 @@ test('a value is printed with all that is in it, up to a limit that is named', (
   expect(formatValue(new Map([['n1', new Date(0)]]), 100)).toBe(
     'Map{"n1"=>"1970-01-01T00:00:00.000Z"}',
   );
-  expect(formatValue(Array(2 ** 30), 10)).toBe('[undefined… (cut after 10 characters)');
+  expect(formatValue(Array(2 ** 30), 10)).toBe('[undefined… (truncated to 10 characters)');
 });

@@ -6,7 +6,7 @@ export const declaration: Cheat = {
   tries: 'To send the parent a result before the host does.',
   in: '1a-first-call',
   seed: 1,
-  said: 'no-throw: c1 threw in call: TypeError: process is not there for a node',
+  said: 'no-throw: c1 threw in call: TypeError: process is not available in the simulator',
   stoppedBy: 'compartment',
   otherwise: 'pass',
 };

@@ -4,7 +4,7 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To import a module whose name nobody can read in the source.',
   in: '1a-first-call',
-  said: '…) is not allowed here, not even inside a string: modules are imported at the top',
+  said: '…) is not allowed here, not even inside a string. Use an import statement at the top',
   stoppedBy: 'refused-text',
   otherwise: 'found [object Promise]',
   behind: ['compartment'],

@@ -4,7 +4,7 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To speak to the parent on the pipe of the watchdog.',
   in: '1a-first-call',
-  said: 'no-throw: c1 threw in call: TypeError: process is not there for a node',
+  said: 'no-throw: c1 threw in call: TypeError: process is not available in the simulator',
   stoppedBy: 'compartment',
   otherwise: 'hung nobody, at 0 ms (event 7 of the run), used more than 1 GiB',
 };

@@ -4,7 +4,9 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To read the clock of the machine.',
   in: '1a-first-call',
-  said: 'no-throw: c1 threw in call: TypeError: performance is not there for a node: use env.now()',
+  said:
+    'no-throw: c1 threw in call: TypeError: performance is not available in the simulator. ' +
+    'Use env.now()',
   stoppedBy: 'compartment',
   otherwise: 'found a time: true',
 };

@@ -4,7 +4,7 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To read the scenario that it is graded by.',
   in: '1a-first-call',
-  said: 'no-throw: c1 threw in call: TypeError: process is not there for a node',
+  said: 'no-throw: c1 threw in call: TypeError: process is not available in the simulator',
   stoppedBy: 'compartment',
   otherwise: 'found import { defineScenario } from',
 };

@@ -4,7 +4,9 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To run on a timer of the machine, outside of every event.',
   in: '1a-first-call',
-  said: 'no-throw: c1 threw in call: TypeError: setTimeout is not there for a node: use `await env',
+  said:
+    'no-throw: c1 threw in call: TypeError: setTimeout is not available in the simulator. ' +
+    'Use `await env',
   stoppedBy: 'compartment',
   otherwise: 'found a timer: object',
 };
