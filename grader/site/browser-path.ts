@@ -83,7 +83,7 @@ function listFollowingPlays(tokens: readonly Token[], from: number): string[] {
 function renderWay(command: string, href: string): Html {
   const play = findPlay(command)?.split(' ')[1] ?? '';
   const words = command.startsWith('npm run play')
-    ? `See the run ${play}`
+    ? `Watch the example run ${play}`
     : 'Grade it in the editor';
   return html`<a href="${href}">${words}</a>`;
 }

@@ -49,13 +49,13 @@ function describePlot({ scenario, x, y, own }: CostPlot): string {
     `${formatCostTitle(y)} ${formatCostValue(up)}`;
   const latest = own.at(-1);
   return [
-    `The costs in ${scenario}: a program must stay within the shaded area.`,
+    `Costs in ${scenario}. Your program must stay within the shaded area.`,
     ...(x.reference === undefined || y.reference === undefined
       ? []
-      : [`The reference: ${describe([x.reference, y.reference])}.`]),
+      : [`Reference solution: ${describe([x.reference, y.reference])}.`]),
     latest
-      ? `Your latest program that passed: ${describe(latest)}. Rings are your earlier ones.`
-      : 'Each of your programs that passes adds a dot.',
+      ? `Your latest passing version: ${describe(latest)}. Hollow dots are earlier versions.`
+      : 'Each passing version of your code adds a dot.',
   ].join(' ');
 }
 

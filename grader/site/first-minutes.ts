@@ -23,7 +23,7 @@ function listPreparations(words: readonly Token[], { pages, plays }: SitePlaces)
     if (href === undefined) return [];
     const [, story] = play.split(' ');
     return html`Watch <a href="${href}">${story ? `the run ${story}` : 'the first run'}</a>, and
-      predict how it goes on.`;
+      predict what happens next.`;
   });
 }
 
@@ -36,9 +36,9 @@ function renderWay(section: readonly Token[], { lab }: SitePage, places: SitePla
     ...(example ? [html`Do <a href="${example.file}">the worked example</a>.`] : []),
     html`Open
       <a href="${findStepAddress(places.pages, lab?.id, step)}">step ${step} in the editor</a>, and
-      press <em>Grade</em>. The report says <em>not started</em>, and names the function to write.`,
-    html`Your task, its section of the notes and its hints are beside the code. Write, and grade
-    again, until the step is green. The editor keeps each version that passes.`,
+      press <em>Grade</em>. The report says <em>not started</em> and shows which function to write.`,
+    html`The instructions, the relevant notes and the hints are next to the code. Edit and grade
+    until the step passes. The editor saves each passing version.`,
   ];
   return html`<p><strong>In this browser</strong></p>
     <ol>

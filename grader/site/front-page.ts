@@ -31,8 +31,8 @@ function chooseInvitation({ labs, current }: Progress, pages: readonly SitePage[
     const withoutEditors = pages.filter(({ kind }) => kind !== 'editor');
     return {
       href: findStepAddress(withoutEditors, id, step),
-      text: `Go on with Lab ${id.slice(3)}, step ${step}`,
-      remark: html`<code>npm run grade ${id}${step.toLowerCase()}</code> grades it.`,
+      text: `Continue with Lab ${id.slice(3)}, step ${step}`,
+      remark: html`<code>npm run grade ${id}${step.toLowerCase()}</code> grades this step.`,
     };
   }
   if (pages.some(({ kind }) => kind === 'example')) {
@@ -43,17 +43,17 @@ function chooseInvitation({ labs, current }: Progress, pages: readonly SitePage[
   return editor?.lab
     ? {
         href: editor.file,
-        text: `Begin Lab ${editor.lab.id.slice(3)}`,
+        text: `Start Lab ${editor.lab.id.slice(3)}`,
         remark: html`In this browser: no install, no account.`,
       }
-    : { href: '00-start-here.html', text: 'Start here', remark: html`It needs a terminal.` };
+    : { href: '00-start-here.html', text: 'Start here', remark: html`You’ll need a terminal.` };
 }
 
 const MORE: readonly (readonly [file: string, text: string])[] = [
   ['workspace.html', 'Install it'],
   ['class.html', 'Teach it'],
   ['glossary.html', 'Glossary'],
-  ['about.html', 'About, and limits'],
+  ['about.html', 'About and limitations'],
 ];
 
 function renderMore(pages: readonly SitePage[], repository: string | undefined): Html {

@@ -30,11 +30,11 @@ function renderPoints(one: LabProgress): Html | undefined {
   const { next, begun, isComplete } = standing;
   if (points === 0 && begun.length === 0) return undefined;
   const all = pointsOf(lab);
-  const whole = points >= all ? 'complete' : 'all that you have begun';
+  const whole = points >= all ? 'complete' : 'all started parts complete';
   const where = next ? `at step ${next.id}` : isComplete ? whole : 'not graded since your edit';
   return html`<p class="points">
     ${points} of ${all} points, ${where}
-    <progress value="${points}" max="${all}" aria-label="Points of ${lab.title}"></progress>
+    <progress value="${points}" max="${all}" aria-label="Points for ${lab.title}"></progress>
   </p>`;
 }
 

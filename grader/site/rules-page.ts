@@ -29,7 +29,7 @@ const renderRule = (rule: Rule, lab: Lab, pages: readonly SitePage[]): Html => h
       ${
         rule.cites === undefined
           ? undefined
-          : html`<dt>Argued in</dt>
+          : html`<dt>Source</dt>
               <dd>${rule.cites}</dd>`
       }
       <dt>Checked</dt>
@@ -53,17 +53,17 @@ export async function renderRules(lab: Lab, pages: readonly SitePage[]): Promise
   const lower = [...new Set(rules.flatMap((rule) => rule.lab ?? []))].filter((id) =>
     pages.some((page) => page.lab?.id === id),
   );
-  const content = html`<h1>The rules of Lab ${lab.id.slice(3)}</h1>
+  const content = html`<h1>Lab ${lab.id.slice(3)} rules</h1>
     <p>
-      A rule is a sentence that no correct program contradicts, whatever the world does. If yours
-      contradicts one, a report names the rule.
-      <code>npm run explain ${parts[0]?.rules[0]?.id}</code> prints the same as this page.
+      A rule is an invariant that every correct program maintains, no matter which faults occur. If
+      your program breaks a rule, the grader’s report tells you which one.
+      <code>npm run explain ${parts[0]?.rules[0]?.id}</code> prints a rule in the terminal.
     </p>
     ${lower.map(
       (id) =>
         html`<p>
-          If the lab runs on your own ${id},
-          <a href="${id}-rules.html">the rules of that lab</a> hold too.
+          When this lab runs on your own code for ${id},
+          <a href="${id}-rules.html">that lab’s rules</a> also apply.
         </p> `,
     )}${parts.map(
       ({ anchor, text, rules: some }) =>

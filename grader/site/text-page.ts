@@ -17,8 +17,8 @@ const listRequiredSteps = ({ lab }: SitePage): string[] =>
 const foldDebrief = (page: SitePage, { content }: PageBody): PageBody => ({
   headings: [],
   content: html`<p>
-      This page explains our solution. Read it when your own has all points of the lab: once you
-      have seen an answer, you can no longer find it.
+      This page explains the reference solution. Read it after you have earned full points on the
+      lab, so that you get to work out the answers yourself.
     </p>
     <details
       class="fold"

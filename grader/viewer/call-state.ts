@@ -37,7 +37,7 @@ export function followCalls(calls: Calls, event: TraceEvent, labels: TimelineLab
 export const describeCalls = (calls: Calls): CardLine => ({
   name: 'calls',
   chips: calls.map(({ text, answer }): Chip => {
-    if (answer === undefined) return { text, stage: 'begun', title: `${text}: no answer so far` };
+    if (answer === undefined) return { text, stage: 'begun', title: `${text}: no reply yet` };
     const title = `${text}: ${answer}`;
     return { text: clipText(title, MAX_LENGTH, '…'), stage: 'done', title };
   }),

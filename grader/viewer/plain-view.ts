@@ -41,7 +41,7 @@ function describeDisk(disk: Disk): CardLine[] {
 
 function describeNode(node: NodeId, { disk, calls }: Node): StateCard {
   const open = calls.filter(({ answer }) => answer === undefined).length;
-  const summary = open === 0 ? '' : `has ${open} open call${open === 1 ? '' : 's'}`;
+  const summary = open === 0 ? '' : `has ${open} pending call${open === 1 ? '' : 's'}`;
   const lines = [...describeDisk(disk), ...(calls.length > 0 ? [describeCalls(calls)] : [])];
   return { node, title: node, summary, lines };
 }
@@ -49,7 +49,7 @@ function describeNode(node: NodeId, { disk, calls }: Node): StateCard {
 export const createPlainView = (labels: TimelineLabels): LabView<Nodes> => ({
   labels,
   createPainter: () => () => undefined,
-  stages: { kept: 'on the disk', begun: 'not answered', done: 'answered' },
+  stages: { kept: 'on disk', begun: 'pending', done: 'answered' },
   initialState: {},
   follow(nodes, event) {
     if (!('node' in event) || event.type === 'violation') return nodes;

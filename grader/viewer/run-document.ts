@@ -19,7 +19,7 @@ export type Parting = {
 
 /** One run, with what is said of it. */
 export type RecordedRun<Events = readonly TraceEvent[]> = {
-  /** What tells it from the others of a page: "Shortest run". */
+  /** What tells it from the others of a page: "Shrunk run". */
   readonly name: string;
   readonly events: Events;
   /** How many events it had; of a longer run, a page has only the last. */
@@ -43,7 +43,7 @@ export type RunDocument<Events = readonly TraceEvent[]> = {
   readonly runs: readonly RecordedRun<Events>[];
 };
 
-export const SHORTEST_RUN = 'Shortest run';
+export const SHORTEST_RUN = 'Shrunk run';
 export const WHOLE_RUN = 'Whole run';
 
 /** A run as a host tells of it. */

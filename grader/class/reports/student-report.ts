@@ -43,7 +43,7 @@ async function findRun(grade: Grade, kit: LabKit, suite: OutsideSuite | undefine
     ({ id, sentence, question }) => ({ id, sentence, ...(question && { question }) }),
   );
   const { tail: events, eventCount, digest } = run;
-  const name = row.failure?.story ? 'Shortest run' : 'Whole run';
+  const name = row.failure?.story ? 'Shrunk run' : 'Whole run';
   const runs = [{ name, events, eventCount, digest }];
   return packDocument({ lab: grade.lab.id, scenario: row.id, title: row.title, rules, runs });
 }

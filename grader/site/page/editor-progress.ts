@@ -51,8 +51,8 @@ function invite({ card, standing }: Card): void {
   const button = document.querySelector<HTMLAnchorElement>('.invitation a');
   if (!button) return;
   button.href = findLink(card, step)?.href ?? button.href;
-  button.textContent = `Go on with Lab ${card.dataset['lab']?.slice(3)}, step ${step}`;
-  button.nextElementSibling?.replaceChildren('Your work is kept in this browser.');
+  button.textContent = `Continue with Lab ${card.dataset['lab']?.slice(3)}, step ${step}`;
+  button.nextElementSibling?.replaceChildren('Your work is saved in this browser.');
 }
 
 /** Once every step of a lab has passed, its debrief gives nothing away. */

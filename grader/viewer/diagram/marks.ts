@@ -20,17 +20,20 @@ export const CROSS = 'M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5';
 
 /** The marks, for readers who see them for the first time. */
 export const SIGNS: readonly (readonly [Mark, string])[] = [
-  [{ path: DOT, style: 'mark' }, 'a message arrives, or is sent'],
-  [{ path: CROSS, style: 'cross' }, 'a message is lost; a node crashes'],
-  [{ path: BARS, style: 'cross' }, 'a message is held back; a node is paused'],
-  [{ path: SQUARE, style: 'mark' }, 'a save is on the disk'],
-  [{ path: TRIANGLE_DOWN, style: 'mark' }, 'the application asks for something'],
-  [{ path: TRIANGLE_UP, style: 'mark' }, 'the node answers it'],
-  [{ path: DIAMOND, style: 'mark done' }, 'something is done: an entry is applied'],
+  [{ path: DOT, style: 'mark' }, 'a message is sent or received'],
+  [{ path: CROSS, style: 'cross' }, 'a message is lost, or a node crashes'],
+  [{ path: BARS, style: 'cross' }, 'a message is held back, or a node is paused'],
+  [{ path: SQUARE, style: 'mark' }, 'a write reaches the disk'],
+  [{ path: TRIANGLE_DOWN, style: 'mark' }, 'the application makes a call'],
+  [{ path: TRIANGLE_UP, style: 'mark' }, 'the call returns'],
+  [
+    { path: DIAMOND, style: 'mark done' },
+    'an operation takes effect, such as applying a log entry',
+  ],
   [{ path: DISC, style: 'mark' }, 'a node starts'],
   [{ path: DISC, style: 'mark wrong' }, 'a rule is broken'],
-  [{ path: ROW, style: 'back proof' }, 'an event in such a row proves it'],
-  [{ path: DISC, style: 'mark faded' }, 'what is pale did not lead to the selected event'],
+  [{ path: ROW, style: 'back proof' }, 'a highlighted row is evidence of the violation'],
+  [{ path: DISC, style: 'mark faded' }, 'faded events could not have affected the selected event'],
 ];
 
 /** Form says what colour says too, for readers who cannot tell the colours apart. */

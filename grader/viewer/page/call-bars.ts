@@ -31,7 +31,8 @@ export function createCallBars(
     const look = end === points.at(-1) ? ' last' : '';
     const bar = button(text, () => onSelect(end ?? begin), {
       class: `bar${look}${end === undefined ? ' open' : ''}`,
-      title: end === undefined ? 'Its outcome is unknown: it may take effect at any time' : text,
+      title:
+        end === undefined ? 'This call’s outcome is unknown: it may take effect at any time' : text,
     });
     return place(bar, line, columnOf(begin), columnOf(end) + 1);
   });
@@ -42,7 +43,7 @@ export function createCallBars(
     return place(time, lines.size, columnOf(moment));
   });
   const key = place(html('span', {}, 'ms'), lines.size, 1);
-  const label = 'Each bar runs from a call to its answer';
+  const label = 'Each bar spans one call, from its start to its return';
   const attributes = { class: 'bars', role: 'group', 'aria-label': label, title: label };
   const grid = html('div', attributes, ...lanes, ...calls, key, ...times);
   grid.style.gridTemplateColumns = `max-content repeat(${points.length}, auto) 14px`;

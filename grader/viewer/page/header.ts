@@ -17,7 +17,7 @@ const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text
 
 const MAX_OUTPUT_LINES = 500;
 
-const CUT_SHORT = ' It stops where the first run failed, so some calls may have no answer yet.';
+const CUT_SHORT = ' It stops where the original run failed, so some calls may still be pending.';
 
 /** What the scenario claims, and how a run contradicts it. */
 export class Header {

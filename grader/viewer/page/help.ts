@@ -31,12 +31,12 @@ export const createSigns = (): HTMLElement[] =>
 export function createHelp(commands: readonly Command[]): HTMLDialogElement {
   const dialog = html(
     'dialog',
-    { 'aria-label': 'Keys and signs' },
+    { 'aria-label': 'Shortcuts and legend' },
     html(
       'div',
       { class: 'help' },
-      html('section', {}, html('h2', {}, 'Keys'), html('dl', {}, ...createKeys(commands))),
-      html('section', {}, html('h2', {}, 'Signs'), html('dl', {}, ...createSigns())),
+      html('section', {}, html('h2', {}, 'Shortcuts'), html('dl', {}, ...createKeys(commands))),
+      html('section', {}, html('h2', {}, 'Legend'), html('dl', {}, ...createSigns())),
     ),
     button('Close', () => dialog.close()),
   );

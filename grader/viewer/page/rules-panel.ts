@@ -34,7 +34,7 @@ export class RulesPanel {
 
   #describeCheck({ checked, isBroken }: RuleState): string {
     const at = this.#reading.run.moments[checked]?.event.at;
-    if (at === undefined) return 'not checked so far';
+    if (at === undefined) return 'not checked yet';
     return `${isBroken ? 'broken' : 'held'} at ${formatTime(at)} ms`;
   }
 
@@ -57,9 +57,9 @@ export class RulesPanel {
     }
     const counts = [
       `${count('broken')} broken`,
-      `${count('checked-now')} held in this event`,
+      `${count('checked-now')} held at this event`,
       `${count('held')} held when last checked`,
-      `${count('unchecked')} not checked so far`,
+      `${count('unchecked')} not checked yet`,
     ];
     this.#sum.textContent = counts.filter((text) => !text.startsWith('0 ')).join(', ');
     if (!this.#details.open) return;

@@ -41,7 +41,7 @@ export class RunDiagram {
     class: 'diagram',
     tabindex: 0,
     role: 'group',
-    'aria-label': 'The run. The arrow keys go from event to event.',
+    'aria-label': 'Run diagram. Use the arrow keys to move between events.',
   });
   readonly #events = new EventList();
   readonly #heads = html('div', { class: 'heads', 'aria-hidden': 'true' });

@@ -9,7 +9,7 @@ export class SidePanels {
   readonly element: HTMLElement;
   readonly #code: CodePanel;
   readonly #codeTab = button('Your code', () => this.#choose(true));
-  readonly #clusterTab = button('The cluster and the rules', () => this.#choose(false));
+  readonly #clusterTab = button('Cluster and rules', () => this.#choose(false));
   #isCodeChosen = true;
   #shown: { readonly run: RunModel; readonly row: number } | undefined;
 

@@ -32,5 +32,5 @@ export const createLegend = ({ stages, coloured }: LabView): HTMLElement =>
     ...Object.entries(stages).map(([stage, text]) =>
       createChip('chip', { text, stage: stage as Stage }),
     ),
-    ...(coloured === undefined ? [] : [html('span', {}, `Each ${coloured} has a colour.`)]),
+    ...(coloured === undefined ? [] : [html('span', {}, `Each ${coloured} has its own color.`)]),
   );

@@ -20,7 +20,7 @@ export class Toolbar {
     type: 'search',
     placeholder: 'Search',
     'aria-label': 'Search',
-    title: 'Enter finds the first, n the next, N the one before',
+    title: 'Press Enter to search, then n for the next result or N for the previous one',
   });
   readonly #found = html('span', { class: 'found', role: 'status' });
   readonly #runs: readonly HTMLButtonElement[];
@@ -47,7 +47,7 @@ export class Toolbar {
       ),
     );
     this.#past = button(
-      'What could it know?',
+      'Show causal past',
       does(() => (reading.isPastShown = !reading.isPastShown)),
     );
     this.#filter = new FilterMenu(reading, onChange);
@@ -65,8 +65,8 @@ export class Toolbar {
       this.#found,
       button('−', () => zoom(1), { 'aria-label': 'Zoom out' }),
       button('+', () => zoom(-1), { 'aria-label': 'Zoom in' }),
-      button('Keys and signs', showHelp),
-      html('span', { class: 'hint' }, '↑ ↓ from event to event, p through the proof'),
+      button('Help', showHelp),
+      html('span', { class: 'hint' }, '↑ ↓ move between events, p jumps to evidence'),
     );
   }
 

@@ -30,7 +30,7 @@ export type PlacedCard = {
 };
 
 const createAbsentCard = (node: NodeId): PlacedCard => ({
-  card: { node, title: node, summary: 'does not run here, and has nothing', lines: [] },
+  card: { node, title: node, summary: 'not started in this run, so it has no state', lines: [] },
   lane: 'absent',
   isSelected: false,
 });

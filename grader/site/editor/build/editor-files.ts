@@ -7,7 +7,7 @@ import { EDITOR, listEditorAssets } from './editor-assets.ts';
 
 /** @returns the folder that holds their `node_modules`, or why there is none */
 export const installEditorPackages = (): Promise<string | InstallError> =>
-  installPackages(path.join(ROOT, EDITOR), 'the packages of the editor').catch((error: unknown) => {
+  installPackages(path.join(ROOT, EDITOR), 'the editor’s packages').catch((error: unknown) => {
     if (error instanceof InstallError) return error;
     throw error;
   });

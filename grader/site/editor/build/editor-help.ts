@@ -4,17 +4,17 @@ import { renderReportWords } from '../../glossary-links.ts';
 import { html, type Html } from '../../html.ts';
 
 const KEYS: readonly (readonly [keys: readonly string[], does: string])[] = [
-  [['Ctrl+Enter'], 'grades the step'],
-  [['Ctrl+Shift+Enter'], 'grades the part'],
-  [['Ctrl+Alt+Enter'], 'grades the whole lab'],
-  [['Ctrl+.'], 'stops the grade'],
-  [['Tab'], 'leaves the code; if “Tab indents” is on, press Esc first'],
-  [['Ctrl+]', 'Ctrl+['], 'indent more, and less'],
-  [['Ctrl+/'], 'turns lines into comments, and back'],
-  [['Ctrl+Space'], 'completes a name, and imports it'],
-  [['F12', 'Ctrl+click'], 'go to the definition of a name'],
-  [['F8', 'Ctrl+Shift+M'], 'go to the next type error, and list all'],
-  [['Ctrl+F'], 'finds and replaces'],
+  [['Ctrl+Enter'], 'Grade the current step'],
+  [['Ctrl+Shift+Enter'], 'Grade the current part'],
+  [['Ctrl+Alt+Enter'], 'Grade the whole lab'],
+  [['Ctrl+.'], 'Stop grading'],
+  [['Tab'], 'Move focus out of the code (if “Tab indents” is on, press Esc first)'],
+  [['Ctrl+]', 'Ctrl+['], 'Indent or outdent'],
+  [['Ctrl+/'], 'Comment or uncomment lines'],
+  [['Ctrl+Space'], 'Autocomplete a name and add its import'],
+  [['F12', 'Ctrl+click'], 'Go to definition'],
+  [['F8', 'Ctrl+Shift+M'], 'Go to the next type error, or list all type errors'],
+  [['Ctrl+F'], 'Find and replace'],
 ];
 
 const renderKeys = ([keys, does]: (typeof KEYS)[number]): Html =>
@@ -33,15 +33,15 @@ export const renderEditorHelp = ({ id }: Lab, pages: readonly SitePage[]): Html 
       ${KEYS.map(renderKeys)}
     </table>
     <p>
-      Every key that you press is saved, but only in this browser, and nothing is sent anywhere.
-      Browsers can clear their storage, so download your work at the end of an evening. You can hand
-      in that zip, open it here again, or unpack it in a clone of the course.
+      Your code is saved as you type, but only in this browser: nothing is sent to a server.
+      Browsers can clear their storage, so download your work after each session. You can submit the
+      zip file, open it here again, or unpack it in a clone of the course.
     </p>
     <p id="report-words">
-      The glossary explains the words of a report:${renderReportWords(pages)}.
+      The glossary explains the terms used in reports:${renderReportWords(pages)}.
     </p>
     <p>
       Read more in <a href="${id}.html" target="_blank">the whole assignment</a> and in
-      <a href="editor.html" target="_blank">the manual of the editor</a>.
+      <a href="editor.html" target="_blank">the editor manual</a>.
     </p>
   </div>`;

@@ -39,7 +39,7 @@ function renderSections(assignment: SitePage, links: SiteLinks): Section[] {
 function renderPapers(sections: readonly Section[]): Html | undefined {
   const links = sections[0]?.content.text.match(/<a href="https:[^]*?<\/a>/g);
   return links
-    ? html`<p id="papers">Keep beside you: ${new Html(links.join(', '))}.</p>`
+    ? html`<p id="papers">Keep these open as you work: ${new Html(links.join(', '))}.</p>`
     : undefined;
 }
 
@@ -62,14 +62,14 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
   return html`<section id="guide" aria-label="The assignment">
     <div class="bar tabs">
       <button type="button" id="show-step">Your step</button>
-      <button type="button" id="show-lab">What is given</button>
+      <button type="button" id="show-lab">Overview</button>
       <button type="button" id="show-rules">Rules</button>
       <button type="button" id="show-run">The run</button>
       <select id="scenario" aria-label="Scenario"></select>
     </div>
     ${renderSteps(lab)}
     <p id="old" hidden>
-      <span id="old-steps"></span> passed. Not graded since your edit.
+      <span id="old-steps"></span> passed before your last edit.
       <button type="button" class="inline" id="grade-old">Grade the whole lab</button>
     </p>
     <div class="text" id="step" tabindex="0">
@@ -108,10 +108,10 @@ const WRITING = html`<section id="writing" aria-label="Your code">
     <span id="file"></span>
     <button type="button" class="inline" id="rename">Rename</button>
     <button type="button" class="inline" id="delete">Delete</button>
-    <button type="button" class="inline" id="reset">Back to the skeleton</button>
+    <button type="button" class="inline" id="reset">Reset to skeleton</button>
     <span class="room"></span>
     <span id="types"></span>
-    <label title="Then Esc and Tab leave the code">
+    <label title="When this is on, press Esc and then Tab to move focus out of the code">
       <input type="checkbox" id="tab-indents" />Tab indents
     </label>
   </div>
@@ -120,10 +120,10 @@ const WRITING = html`<section id="writing" aria-label="Your code">
 /** @param lower the labs below that a student can write on this site */
 function renderResults(lower: readonly Lab[]): Html {
   const names = lower.map(({ id }) => nameLab(id)).join(' and ');
-  const base = html`<label title="Otherwise your own code of ${names} runs below this lab">
-    <input type="checkbox" id="on-reference" />On the reference ${names}
+  const base = html`<label title="When this is off, the lab runs on your own code for ${names}">
+    <input type="checkbox" id="on-reference" />Use the reference ${names}
   </label>`;
-  return html`<section id="results" aria-label="The grade">
+  return html`<section id="results" aria-label="Grading results">
     <div class="bar">
       <button type="button" class="primary" id="grade-step">Grade <kbd>Ctrl+Enter</kbd></button>
       <button type="button" id="grade-part" title="Grade the part">Part</button>
@@ -131,18 +131,18 @@ function renderResults(lower: readonly Lab[]): Html {
       ${lower.length > 0 ? base : undefined}
       <span id="status" role="status"></span>
       <button type="button" id="stop" hidden>Stop</button>
-      <progress id="progress" aria-label="Progress of the grade" hidden></progress>
+      <progress id="progress" aria-label="Grading progress" hidden></progress>
     </div>
     <div id="report" tabindex="0">
       <p>
-        Read your step, write its code, and grade it. The grader runs your program in this browser,
-        on a simulated network that fails.
+        Read the instructions for your step, write the code, and press Grade. The grader runs your
+        program in this browser, on a simulated unreliable network.
       </p>
-      <p>If a run breaks a rule, the report names the rule, and shows the shortest such run.</p>
+      <p>If your code breaks a rule, the report shows the rule and a shrunk (simplified) run.</p>
     </div>
     <div class="bar foot">
-      <span class="room">This grade is for you alone. To hand in your work, download it.</span>
-      <span id="stale" hidden>The code has changed since this grade.</span>
+      <span class="room">This grade is unofficial. To submit your work, download it.</span>
+      <span id="stale" hidden>Your code has changed since it was graded.</span>
     </div>
   </section>`;
 }
@@ -176,7 +176,7 @@ export async function renderEditorPage(
         <meta charset="utf-8" />
         <meta http-equiv="Content-Security-Policy" content="${EDITOR_POLICY}" />
         <meta name="viewport" content="width=device-width" />
-        <title>${nameLab(lab.id)}: the editor · Partial Failure</title>
+        <title>${nameLab(lab.id)} editor · Partial Failure</title>
         <link rel="icon" href="assets/icon.svg" />
         <link rel="stylesheet" href="assets/site.css" />
         <link rel="stylesheet" href="assets/editor.css" />
@@ -190,9 +190,9 @@ export async function renderEditorPage(
         <div id="notices"></div>
         <main>
           ${renderGuide(lab, sections, notes, await renderAllRules(lab, pages))}
-          ${renderSplitter('side', 'vertical', 33, 'The width of the assignment')}
+          ${renderSplitter('side', 'vertical', 33, 'Assignment pane width')}
           <div id="desk">
-            ${WRITING} ${renderSplitter('above', 'horizontal', 72, 'The height of the code')}
+            ${WRITING} ${renderSplitter('above', 'horizontal', 72, 'Code pane height')}
             ${renderResults(lower)}
           </div>
         </main>

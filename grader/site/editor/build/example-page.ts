@@ -11,14 +11,14 @@ const findClient = (pages: readonly SitePage[]): string | undefined =>
   )?.content;
 
 const HINTS = html`<details>
-  <summary>A hint</summary>
+  <summary>Hint</summary>
   <p>
-    Every receiver sees every message. The bank copies the id of a request into its reply, as
+    Every receiver sees every message. The bank copies each request’s ID into its reply, as
     <code>message.id</code>.
   </p>
   <details>
     <summary>The fix</summary>
-    <p>Add <code>&amp;&amp; message.id === id</code> after <code>'reply'</code> in line 8.</p>
+    <p>Add <code>&amp;&amp; message.id === id</code> after <code>'reply'</code> on line 8.</p>
   </details>
 </details>`;
 
@@ -27,8 +27,8 @@ export const renderExample = (pages: readonly SitePage[]): PageBody => ({
   content: html`<h1>Whose reply is it?</h1>
     <p class="task">
       This client makes two calls to a bank. The first reply is late, so the arrows cross, and the
-      deposit returns bob’s balance. <b>Fix line 8</b>, so that a call accepts only the reply that
-      has its own <code>id</code>. Then run it.
+      deposit returns bob’s balance. <b>Fix line 8</b> so that each call accepts only the reply with
+      a matching <code>id</code>. Then press Run.
     </p>
     <p id="loading">The example is loading. It needs JavaScript.</p>
     <div class="bench">
@@ -52,10 +52,10 @@ export const renderExample = (pages: readonly SitePage[]): PageBody => ({
             <p id="verdict" role="status"></p>
             <div id="onward" hidden>
               <p>
-                Next, write your own client, for points. Beware: two clients on one machine would
-                both choose the id <code>c1/1</code>.
+                Next, write your own client for points. Careful: two clients on one machine would
+                both choose the ID <code>c1/1</code>.
               </p>
-              <a class="go" href="${findStepAddress(pages, 'lab1', 'A1')}">Go on to step A1</a>
+              <a class="go" href="${findStepAddress(pages, 'lab1', 'A1')}">Continue to step A1</a>
             </div>
           </div>
         </div>

@@ -69,7 +69,9 @@ function fitIntoPane(body: readonly Token[], links: SiteLinks): Token[] {
     const run = runOf(index);
     if (run !== undefined) {
       const play = namePlay(run);
-      const link = html`<a href="${links.plays.get(play)}">See the run ${play.slice(5)}</a>`;
+      const link = html`<a href="${links.plays.get(play)}"
+        >Watch the example run ${play.slice(5)}</a
+      >`;
       return createFinished(token, html`<p class="ways">${link}</p>`);
     }
     const commands = listCommands(token);
@@ -112,7 +114,7 @@ export function renderNoteSections(assignment: SitePage, links: SiteLinks): Html
       <summary>From note ${file.slice(0, 2)}: ${title}</summary>
       <p class="dim">This is an excerpt from <a href="${file}">a longer note</a>.${more}</p>
       ${new Html(content)}
-      <p><a href="${address}">Read on in note ${file.slice(0, 2)}</a></p>
+      <p><a href="${address}">Continue reading note ${file.slice(0, 2)}</a></p>
     </details>`;
   });
 }

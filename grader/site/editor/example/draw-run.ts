@@ -35,7 +35,7 @@ export function drawRun(arrows: readonly ExampleArrow[]): SVGElement {
   const arrivals = arrows
     .toSorted((a, b) => a.arrived - b.arrived)
     .map(({ isRequest, label }) => `${isRequest ? 'request' : 'reply'} ${label}`);
-  const label = `The messages, in the order in which they arrive: ${arrivals.join('; ')}.`;
+  const label = `Messages in order of arrival: ${arrivals.join('; ')}.`;
   return toSvg(
     shape(
       'svg',

@@ -22,7 +22,7 @@ function runInWorker(script: string, text: string): Promise<ExampleRun> {
     worker.onmessage = ({ data }: MessageEvent<ExampleRun | 'begun'>) => {
       if (data !== 'begun') return resolve(data);
       timer = setTimeout(
-        () => fail('The code does not end. Is there an endless loop?'),
+        () => fail('Your code did not finish. Check for an infinite loop.'),
         MAX_RUN_MS,
       );
     };
@@ -49,7 +49,7 @@ const createCall = ({ title, returned, hasOwnReply }: ExampleCall, index: number
 function showRun({ arrows, calls, problem }: ExampleRun): void {
   find('picture').replaceChildren(...(arrows.length > 0 ? [drawRun(arrows)] : []));
   find('calls').replaceChildren(...calls.map(createCall));
-  find('verdict').textContent = problem ?? 'Green: each call returns its own reply.';
+  find('verdict').textContent = problem ?? 'Passed: each call returns its own reply.';
   find('outcome').className = problem === undefined ? 'passed' : 'failed';
   find('onward').hidden = problem !== undefined;
 }
@@ -71,7 +71,7 @@ export function openExample(workerText: string): void {
     doc: storage.get(KEY) ?? original,
     extensions: [
       createCodeSetup(() => false),
-      EditorView.contentAttributes.of({ 'aria-label': 'The code of the client' }),
+      EditorView.contentAttributes.of({ 'aria-label': 'Client code' }),
       EditorView.updateListener.of(({ docChanged, state }) => {
         if (!docChanged) return;
         storage.set(KEY, state.doc.toString());

@@ -82,8 +82,8 @@ function findProblem(outcome: RunOutcome, calls: readonly ExampleCall[]): string
   const wrong = calls.find(({ hasOwnReply }) => !hasOwnReply);
   if (violation && !['own-reply', 'run-ends'].includes(violation.rule)) return violation.text;
   if (wrong?.returned !== undefined) return 'A call did not return its own reply.';
-  if (wrong) return 'A call waits for ever: it accepts no reply.';
-  return verdict === 'pass' ? undefined : (violation?.text ?? error ?? 'The run did not end.');
+  if (wrong) return 'A call waits forever because it never accepts a reply.';
+  return verdict === 'pass' ? undefined : (violation?.text ?? error ?? 'The run did not finish.');
 }
 
 export async function runExample(text: string): Promise<ExampleRun> {
@@ -91,8 +91,8 @@ export async function runExample(text: string): Promise<ExampleRun> {
     setClientText(text);
   } catch (error) {
     const { message } = error as Error;
-    const reason = message.replace(/ \((\d+):\d+\)$/, ', in line $1');
-    return { arrows: [], calls: [], problem: `The code cannot be read: ${reason}.` };
+    const reason = message.replace(/ \((\d+):\d+\)$/, ' on line $1');
+    return { arrows: [], calls: [], problem: `Your code could not be parsed: ${reason}.` };
   }
   const { outcome } = await tell(kit);
   // A broken rule ends a run. The picture goes on, so that it shows the late reply.

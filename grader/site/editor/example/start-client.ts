@@ -1,10 +1,10 @@
 /** Step A1 begins from the client that the visitor has fixed in the worked example. */
 
-const TASK = `/** Part A. A client. It began as your code from the worked example. */
+const TASK = `/** Part A: the client, starting from your code in the worked example. */
 import { deferred } from '#harness';
 import { isMessage, TYPES } from './types.ts';
 
-// TODO A1: two clients on one machine both choose the id c1/1. Make their ids differ.
+// TODO A1: two clients on one machine both choose the ID c1/1. Make the IDs unique.
 // Later steps need the fourth parameter of \`call\`: see \`Client\` in types.ts.
 `;
 

@@ -64,10 +64,10 @@ class WorkerGrader implements PageGrader {
     });
     this.#script ??= loadText(this.#assets, nameGraderScript(this.#lab));
     const text = await Promise.race([stopped, this.#script]);
-    if (text === false) throw new Error('Stopped before the grader had been loaded.');
+    if (text === false) throw new Error('Stopped before the grader finished loading.');
     if (text === undefined) {
       this.#script = undefined;
-      throw new Error('The grader could not be loaded. Check your connection, and grade again.');
+      throw new Error('The grader could not be loaded. Check your connection and try again.');
     }
     this.#url ??= URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
     this.#worker = new Worker(this.#url);
@@ -80,7 +80,10 @@ class WorkerGrader implements PageGrader {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stop = (): void => {
       tell({ type: 'stop' });
-      timer = setTimeout(() => this.#endWorker('Stopped before there was a report.'), MAX_STOP_MS);
+      timer = setTimeout(
+        () => this.#endWorker('Stopped before any results were ready.'),
+        MAX_STOP_MS,
+      );
     };
     try {
       return await new Promise<PageResult>((resolve, reject) => {
@@ -88,7 +91,7 @@ class WorkerGrader implements PageGrader {
         worker.onerror = (error) => {
           error.preventDefault();
           this.#endWorker(
-            `The grader does not run in this browser: ${error.message ?? 'no worker starts'}`,
+            `The grader does not run in this browser: ${error.message ?? 'could not start a worker'}`,
           );
         };
         worker.onmessage = ({ data }: MessageEvent<FromGrader>) => {

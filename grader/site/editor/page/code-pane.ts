@@ -102,7 +102,7 @@ export class CodePane {
 
   #createState(path: string): EditorState {
     const isGiven = this.#work.isGiven(path);
-    const label = `${path.split('/').at(-1)}${isGiven ? ', given and read-only' : ''}`;
+    const label = `${path.split('/').at(-1)}${isGiven ? ', read-only given file' : ''}`;
     return EditorState.create({
       doc: this.#work.read(path) ?? '',
       extensions: [

@@ -50,7 +50,7 @@ export class FileBar {
     this.#given.value = isListed ? open : '';
     this.#given.classList.toggle('chosen', isListed);
     find('code').classList.toggle('given', isGiven);
-    find('file').textContent = isGiven ? `${open} is given: you cannot change it` : open;
+    find('file').textContent = isGiven ? `${open} is a given file (read-only)` : open;
     find('rename').hidden = find('delete').hidden = !isAdded || !own.includes(open);
     find('reset').hidden = isAdded || !this.#work.isEdited(open);
   }

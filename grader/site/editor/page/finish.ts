@@ -59,9 +59,7 @@ function createCosts(passes: Passes): HTMLElement[] {
       }),
   );
   if (rows.length === 0) return [];
-  return [
-    html('table', {}, createRow('th', 'Cost, of the worst seed', 'yours', 'reference'), ...rows),
-  ];
+  return [html('table', {}, createRow('th', 'Cost (worst seed)', 'yours', 'reference'), ...rows)];
 }
 
 export function createFinish(
@@ -84,18 +82,22 @@ export function createFinish(
         class: 'inline',
       }),
     next
-      ? html('a', { href: `${next.id}-editor.html` }, `Go on to ${nameLab(next.id)}: ${next.title}`)
+      ? html(
+          'a',
+          { href: `${next.id}-editor.html` },
+          `Continue to ${nameLab(next.id)}: ${next.title}`,
+        )
       : html('a', { href: 'papers.html' }, 'What to read next'),
   ];
   return html(
     'section',
     { class: 'finish' },
     html('h2', {}, `✓ ${nameLab(lab.id)} is complete`),
-    html('p', {}, `This code has passed ${passes.length} scenarios. It broke no rule in:`),
+    html('p', {}, `Your code passed ${passes.length} scenarios, with no rule violations in:`),
     createCounts(passes.map(([, pass]) => pass)),
     html('ul', {}, ...ways.flatMap((way) => (way ? html('li', {}, way) : []))),
     ...createCosts(passes),
     ...createComparison(lab, passes),
-    html('p', { class: 'dim' }, 'To keep this code or to hand it in, use “Download zip”.'),
+    html('p', { class: 'dim' }, 'To back up or submit this code, use “Download zip”.'),
   );
 }

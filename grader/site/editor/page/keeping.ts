@@ -15,15 +15,15 @@ export type Keeping = {
 };
 
 const PROBLEMS = {
-  full: 'The storage of this browser is full, so your work is not being saved.',
+  full: 'This browser’s storage is full, so your work is not being saved.',
   forbidden: 'This browser does not let the page store anything, so your work is not being saved.',
 } as const;
 
 const KEPT: Readonly<Record<KeepReason, string | undefined>> = {
-  tab: 'was changed in two tabs at the same time. The other text is kept',
-  replaced: 'was replaced. Your text is kept',
-  deleted: 'was deleted. Its text is kept',
-  given: 'is a given file in this version of the course. Your text is kept',
+  tab: 'was changed in two tabs at the same time. The other version was saved',
+  replaced: 'was replaced. Your previous version was saved',
+  deleted: 'was deleted. A copy was saved',
+  given: 'is a given file in this version of the course. A copy of your code was saved',
   renamed: undefined,
   cut: undefined,
 };
@@ -34,10 +34,10 @@ function showStorage({ storage, download, showVersions }: Keeping): void {
   find('saved').classList.toggle('red', problem !== undefined);
   if (!problem) return hideNotice('storage');
   showNotice('storage', {
-    text: `${PROBLEMS[problem]} Download it before you close this tab.`,
+    text: `${PROBLEMS[problem]} Download your work before you close this tab.`,
     isUrgent: true,
     isLasting: true,
-    buttons: { Download: download, ...(problem === 'full' && { 'Make room': showVersions }) },
+    buttons: { Download: download, ...(problem === 'full' && { 'Free up space': showVersions }) },
   });
 }
 
@@ -51,7 +51,7 @@ function showChangedSkeletons({ lab, work }: Keeping): void {
   ]);
   const advice = html('p', {}, 'If your code needs one of these changes, make it yourself.');
   showNotice('skeletons', {
-    text: `The course has changed the skeleton of ${names}. Your code is as you left it.`,
+    text: `A course update changed the skeleton for ${names}. Your code was not modified.`,
     buttons: { 'Show what changed': () => openDialog('What changed', advice, ...differences) },
     onDismiss: () => changed.forEach((one) => work.acceptSkeleton(one)),
   });

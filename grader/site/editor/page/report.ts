@@ -54,9 +54,9 @@ function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLE
     ...(result.runs[scenario]
       ? [button('Show the run', () => act({ kind: 'run', scenario }), { class: 'primary' })]
       : []),
-    ...(guide.hasRule(rule) ? [button(`The rule ${rule}`, () => act({ kind: 'rule', rule }))] : []),
+    ...(guide.hasRule(rule) ? [button(`Explain ${rule}`, () => act({ kind: 'rule', rule }))] : []),
     ...(meaning === undefined ? [] : [button(`What “${word}” means`, explain)]),
-    button(`A hint for ${step}`, showHint),
+    button(`Hint for ${step}`, showHint),
   ];
 }
 
@@ -64,7 +64,7 @@ function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLE
 function createNextButton({ steps, next, failed }: PageResult, guide: Guide): HTMLElement[] {
   const isDone = steps.some(({ step, done }) => step === guide.step && done);
   if (!isDone || !next || failed.length > 0) return [];
-  const text = `Go on to step ${next.id}: ${next.title}`;
+  const text = `Continue to step ${next.id}: ${next.title}`;
   return [button(text, () => guide.showStep(next.id), { class: 'primary' })];
 }
 
@@ -93,7 +93,10 @@ export function showHang(event: PageEvent, act: Act): void {
     showHeadline('bad', text, ...(link ? [' See ', createPiece(link, act), '.'] : []));
   };
   if (event.type === 'stalled')
-    show(`${event.node} stays very long in one event. Does a loop lack its await?`, event.place);
+    show(
+      `${event.node} is taking a long time on one event. Is a loop missing an await?`,
+      event.place,
+    );
   if (event.type === 'verdict' && event.row.verdict === 'hung')
     show(`${event.row.id}: ${event.row.failure?.text}`, event.row.failure?.places[0]);
 }
@@ -104,7 +107,7 @@ function sumUp({ grade }: PageResult, lastLine: string): string {
   if (grade.unreadable) return 'Nothing could be run';
   if (grade.rows.every(({ unclaimed }) => unclaimed)) return 'Not claimed';
   const isUnwritten = grade.rows.every(({ verdict }) => verdict === 'not-started');
-  return isUnwritten ? 'A todo is left' : lastLine;
+  return isUnwritten ? 'Not started' : lastLine;
 }
 
 /** The lines of a second look, with the buttons of its find. */

@@ -39,8 +39,8 @@ export class LookBox {
     if (!content) return this.#box.remove();
     this.#runs.remove();
     this.#box.classList.toggle('found', hasFound);
-    if (hasFound) this.#title.append(' has found a bug. Your points stand.');
-    else this.#title.after(' ', button('Hunt on, until I stop it', huntOn, { class: 'inline' }));
+    if (hasFound) this.#title.append(' found a bug. Your score is not affected.');
+    else this.#title.after(' ', button('Keep searching for bugs', huntOn, { class: 'inline' }));
     this.#box.append(...content);
   }
 }

@@ -69,7 +69,7 @@ export class TypeHelp {
   }
 
   async #start(): Promise<void> {
-    this.#status.textContent = 'Loading the types…';
+    this.#status.textContent = 'Loading the type checker…';
     try {
       // A page that was opened from a disk can start a worker only from a blob.
       const program = await loadScript<() => void>('editor-types');
@@ -83,7 +83,7 @@ export class TypeHelp {
   }
 
   #giveUp(): void {
-    this.#status.textContent = 'No types: they could not be loaded';
+    this.#status.textContent = 'Could not load the type checker';
     this.#worker?.terminate();
     this.#worker = this.#loading = undefined;
   }

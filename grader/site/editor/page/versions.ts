@@ -47,7 +47,7 @@ function createVersion(version: EarlierVersion, work: Work, onRestore: () => voi
     html('pre', { tabindex: 0 }, text),
     ...(work.isGiven(path) ? [] : [button('Restore this version', restore)]),
     ' ',
-    button('Delete it for ever', forget),
+    button('Delete permanently', forget),
   );
   return item;
 }
@@ -78,14 +78,14 @@ function createGreenVersion(version: GreenVersion, shelf: Shelf, close: () => vo
     const changes = Object.keys({ ...now, ...version.files })
       .filter((path) => now[path] !== version.files[path])
       .flatMap((path) => [
-        html('h3', {}, `What a restore changes in ${path.slice(5)}`),
+        html('h3', {}, `What restoring would change in ${path.slice(5)}`),
         createDifference(now[path] ?? '', version.files[path] ?? ''),
       ]);
     item.append(
       ...(changes.length > 0
         ? [...changes, button('Restore these files', restore), ' ']
-        : [html('p', {}, 'This is your present code.')]),
-      button('Delete it for ever', forget),
+        : [html('p', {}, 'This is your current code.')]),
+      button('Delete permanently', forget),
     );
   };
   // To compare all versions at once would hold up the page.
@@ -109,9 +109,9 @@ export function showEarlierVersions(shelf: Shelf): void {
   }));
   const items = [...passed, ...lost].toSorted((a, b) => b.time - a.time).map(({ item }) => item);
   const text =
-    'Your code is kept here when a step turns green, ' +
-    'and before much of a file is deleted or replaced.' +
-    (items.length === 0 ? ' That has not happened yet.' : '');
+    'A copy of your code is saved here when a step passes, ' +
+    'and before a large part of a file is deleted or replaced.' +
+    (items.length === 0 ? ' There are no saved versions yet.' : '');
   const dialog = openDialog('Earlier versions', html('p', {}, text), ...items);
   items[0]?.setAttribute('open', '');
 }

@@ -54,7 +54,7 @@ function parseGrade(words: readonly string[], place: Place): Piece | undefined {
   if (!target || !place.labs.some(({ id }) => id === target.id)) return undefined;
   if (target.id !== place.lab.id) {
     const href = `${target.id}-editor.html`;
-    return { text: `the editor of ${nameLab(target.id)}`, action: { kind: 'link', href } };
+    return { text: `the ${nameLab(target.id)} editor`, action: { kind: 'link', href } };
   }
   const seeds = Number(findFlag(words, '--seeds'));
   const isOnReference = findFlag(words, '--base') === 'solution';
@@ -63,9 +63,9 @@ function parseGrade(words: readonly string[], place: Place): Piece | undefined {
     ...(seeds > 0 && { seeds }),
     ...(isOnReference && { isOnReference }),
   };
-  const text = `the grade of ${describeWish(wish, target.id)}`;
+  const text = `the grader on ${describeWish(wish, target.id)}`;
   return {
-    text: isOnReference ? `${text} on the reference` : text,
+    text: isOnReference ? `${text}, using the reference for earlier labs` : text,
     action: { kind: 'grade', wish },
   };
 }
@@ -74,7 +74,10 @@ function parsePlay(words: readonly string[], { plays }: Place): Piece | undefine
   const story = findFlag(words, '--story');
   const href = plays[`${words[0]} ${story ?? ''}`.trim()];
   if (href === undefined) return undefined;
-  return { text: story ? `the play ${story}` : 'the first play', action: { kind: 'link', href } };
+  return {
+    text: story ? `the example ${story}` : 'the first example',
+    action: { kind: 'link', href },
+  };
 }
 
 function parseWords(name: string, words: readonly string[], place: Place): Piece | undefined {
@@ -98,7 +101,7 @@ export function parseCommand(command: string, place: Place): Piece {
   if (piece) return piece;
   const target = name === 'open' ? parseTarget(words[0] ?? '', place) : undefined;
   const what = target
-    ? `the open tests of ${describeWish(target.wish, target.id)}`
+    ? `the open tests for ${describeWish(target.wish, target.id)}`
     : `the command ${[name, ...words].filter((word) => word !== '--').join(' ')}`;
-  return { text: `${what} (only in a clone)`, action: { kind: 'clone' } };
+  return { text: `${what} (needs a terminal)`, action: { kind: 'clone' } };
 }

@@ -23,7 +23,7 @@ function parsePath(text: string, place: ReportPlace): Piece {
   const page = Object.hasOwn(place.pages, path) ? place.pages[path] : undefined;
   if (page) {
     const lab = /^labs\/(lab\d)/.exec(path)?.[1];
-    const name = lab ? `the page of ${nameLab(lab)}` : page.title;
+    const name = lab ? `the ${nameLab(lab)} assignment` : page.title;
     const where = anchor.slice(1).replaceAll('-', ' ');
     const action = { kind: 'link', href: page.file + anchor } as const;
     return { text: where ? `${name}, “${where}”` : name, action };

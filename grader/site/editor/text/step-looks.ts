@@ -2,6 +2,6 @@
 export const STEP_LOOKS = {
   complete: { look: 'complete', words: ', complete' },
   old: { look: 'complete old', words: ', passed, but not graded since your edit' },
-  broken: { look: 'broken', words: ', broken since' },
+  broken: { look: 'broken', words: ', passed earlier but now fails' },
   open: { look: 'open', words: '' },
 } as const;

@@ -69,12 +69,12 @@ function findFolders(all: readonly PackedFile[], labs: readonly EditorLab[]): Fo
 async function readText({ path, size, read }: PackedFile): Promise<string> {
   if (size > MAX_FILE_BYTES)
     throw new OpenError(
-      `${path} has ${formatNumber(size)} bytes; the limit is ${formatNumber(MAX_FILE_BYTES)}.`,
+      `${path} is ${formatNumber(size)} bytes; the limit is ${formatNumber(MAX_FILE_BYTES)}.`,
     );
   const bytes = await read();
   const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
   const text = new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, '\n');
-  if (text.includes('\0')) throw new OpenError(`${path} is not a text.`);
+  if (text.includes('\0')) throw new OpenError(`${path} is not a text file.`);
   return text;
 }
 
@@ -94,7 +94,7 @@ function nameFiles({ lab, path }: Folder, all: readonly PackedFile[]): [string, 
 /** @throws OpenError */
 async function readProgram(folder: Folder, all: readonly PackedFile[]): Promise<Program> {
   const named = nameFiles(folder, all);
-  const where = folder.path || 'It';
+  const where = folder.path || 'The upload';
   if (named.length > MAX_FILES) throw new OpenError(`${where} has more than ${MAX_FILES} files.`);
   if (named.reduce((sum, [, { size }]) => sum + size, 0) > MAX_LAB_BYTES)
     throw new OpenError(`${where} has more than ${formatNumber(MAX_LAB_BYTES)} bytes of code.`);
@@ -104,10 +104,10 @@ async function readProgram(folder: Folder, all: readonly PackedFile[]): Promise<
     const path = `labs/${folder.lab.folder}/${name}`;
     const [text, given] = [await readText(file), folder.lab.given[path]];
     if ((files[path] ?? text) !== text)
-      throw new OpenError(`It has two different files for ${name}. Leave one of them out.`);
+      throw new OpenError(`The upload has two different versions of ${name}. Remove one of them.`);
     if (given === undefined) files[path] = text;
     else if (given !== '' && given !== text && !isReleased(folder.lab, text))
-      remarks.push(`${path} is a given file: the course's text stays.`);
+      remarks.push(`${path} is a given file, so your changes to it were ignored.`);
   }
   return { ...folder, files, remarks };
 }
@@ -129,8 +129,10 @@ function chooseProgram(programs: readonly Program[]): ChosenWork | undefined {
   const rivals = others.filter((one) => sorted(one) !== sorted(chosen));
   const tied = rivals.find((one) => ratePlace(one) === ratePlace(chosen));
   if (tied)
-    throw new OpenError(`It has two programs, in ${chosen.path} and ${tied.path}. Pack only one.`);
-  const passedOver = rivals.map(({ path }) => `The program in ${path} was left out.`);
+    throw new OpenError(
+      `Found two programs, in ${chosen.path} and ${tied.path}. Include only one.`,
+    );
+  const passedOver = rivals.map(({ path }) => `The program in ${path} was skipped.`);
   return { files: chosen.files, remarks: [...chosen.remarks, ...passedOver] };
 }
 
@@ -156,8 +158,8 @@ export async function chooseWork(
   if (chosen.length === 0)
     throw new OpenError(
       programs.length > 0
-        ? 'It has only the skeletons, with nothing written into them.'
-        : `It has no files of a lab, such as ${Object.keys(labs[0]?.skeletons ?? {})[0]}.`,
+        ? 'The upload contains only unmodified skeleton files.'
+        : `The upload has no lab files, such as ${Object.keys(labs[0]?.skeletons ?? {})[0]}.`,
     );
   return {
     files: Object.assign({}, ...chosen.map(({ files }) => files)) as Files,

@@ -17,18 +17,18 @@ const MAX_NAME_LENGTH = 100;
  */
 export function findNameProblem(name: string, taken: readonly string[]): string | undefined {
   const pieces = name.split('/');
-  if (name.length > MAX_NAME_LENGTH) return `A name has at most ${MAX_NAME_LENGTH} characters.`;
+  if (name.length > MAX_NAME_LENGTH) return `Use at most ${MAX_NAME_LENGTH} characters.`;
   if (!pieces.every((piece) => PLAIN_NAME.test(piece)))
     return 'Use letters, digits, - and _, as in timers.ts or util/timers.ts.';
   if (!isSource(name)) return 'The name must end in .ts, as in timers.ts.';
   if (isBesideProgram(name)) return 'Open tests and plays run only in a clone of the course.';
   const reserved = pieces.find((piece) => RESERVED_NAME.test(piece));
-  if (reserved !== undefined) return `The name ${reserved} is reserved. Choose another one.`;
+  if (reserved !== undefined) return `The name ${reserved} is reserved. Choose a different name.`;
   // Many disks do not tell capitals from small letters, and none has a folder and a file in one.
   const wanted = `${name.toLowerCase()}/`;
   const same = taken.find((one) => {
     const other = `${one.toLowerCase()}/`;
     return other.startsWith(wanted) || wanted.startsWith(other);
   });
-  return same === undefined ? undefined : `There is already a file ${same}.`;
+  return same === undefined ? undefined : `A file named ${same} already exists.`;
 }

@@ -24,11 +24,12 @@ const OTHER_ARCHIVE = /\.(tgz|tar|gz|7z|rar|bz2|xz|zst)$/i;
 
 /** @throws OpenError */
 async function unpack(entry: FileEntry): Promise<Uint8Array<ArrayBuffer>> {
-  if (entry.encrypted) throw new OpenError('It has a password. Pack it again without one.');
+  if (entry.encrypted)
+    throw new OpenError('The zip file is encrypted. Recreate it without a password.');
   try {
     return await entry.getData(new Uint8ArrayWriter(), { checkCrc32: true });
   } catch {
-    throw new OpenError(`${entry.filename} in it is damaged, or packed in an unusual way.`);
+    throw new OpenError(`${entry.filename} is damaged or uses an unsupported zip format.`);
   }
 }
 
@@ -43,21 +44,23 @@ async function listEntries(zip: Blob): Promise<FileEntry[]> {
       if (!entry.directory) entries.push(entry);
     }
   } catch {
-    throw new OpenError('It is not a zip, or it is damaged.');
+    throw new OpenError('The file is damaged or is not a zip file.');
   }
   if (count > MAX_ENTRIES)
-    throw new OpenError(`It has more than ${MAX_ENTRIES.toLocaleString('en')} files.`);
+    throw new OpenError(`The zip file has more than ${MAX_ENTRIES.toLocaleString('en')} files.`);
   return entries;
 }
 
 /** @param opened counts the zips of one upload: a zip can even contain itself */
 async function listZip(zip: Blob, top: string, opened: { count: number }): Promise<PackedFile[]> {
-  if (++opened.count > MAX_ARCHIVES) throw new OpenError(`It has more than ${MAX_ARCHIVES} zips.`);
+  if (++opened.count > MAX_ARCHIVES)
+    throw new OpenError(`Too many zip files (limit: ${MAX_ARCHIVES}).`);
   const files: PackedFile[][] = [];
   for (const entry of await listEntries(zip)) {
     // Some programs of Windows write its own separator.
     const names = entry.filename.normalize().split(/[/\\]/);
-    if (names.includes('..')) throw new OpenError(`The path ${entry.filename} leads out of it.`);
+    if (names.includes('..'))
+      throw new OpenError(`The path ${entry.filename} points outside the zip file.`);
     const path = top + names.filter((name) => name !== '' && name !== '.').join('/');
     const { uncompressedSize: size } = entry;
     if (isClutter(path) || entry.symlink) continue;
@@ -74,7 +77,7 @@ async function listUpload(upload: Upload, top: string): Promise<PackedFile[]> {
   const { name, size } = upload;
   const isZip = /^PK[^ -~]{2}/.test(await upload.slice(0, 4).text());
   if (!isZip && OTHER_ARCHIVE.test(name))
-    throw new OpenError('The editor opens only zips. Unpack it, and open the .ts files.');
+    throw new OpenError('Only zip archives are supported. Extract the .ts files and open those.');
   if (isZip || /\.zip$/i.test(name)) return listZip(upload, top, { count: 0 });
   return [{ path: name, size, read: async () => new Uint8Array(await upload.arrayBuffer()) }];
 }
@@ -92,7 +95,7 @@ export async function readUpload(
     return await chooseWork((await Promise.all(lists)).flat(), labs);
   } catch (error) {
     if (error instanceof OpenError) return error.message;
-    if (error instanceof DOMException) return 'The browser cannot read it.';
+    if (error instanceof DOMException) return 'The browser could not read the file.';
     throw error;
   }
 }

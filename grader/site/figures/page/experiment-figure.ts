@@ -43,7 +43,11 @@ export class ExperimentFigure {
     const rows = await (await loadEngine(this.#lab)).measure(this.#experiment.id, value);
     // Meanwhile the reader may have turned the dial.
     if (value !== this.#value) return;
-    const chart = html('div', { class: 'chart', role: 'img', 'aria-label': 'The table as curves' });
+    const chart = html('div', {
+      class: 'chart',
+      role: 'img',
+      'aria-label': 'Chart of the table’s data',
+    });
     this.#result.replaceChildren(...(curves ? [chart] : []), createTable(rows));
     if (curves) (await loadChart())(chart, findCurves(rows, curves));
     this.#question.conclude({ isChanged: false });
@@ -57,7 +61,7 @@ export class ExperimentFigure {
     if (!dial) return;
     this.#dial.hidden = false;
     this.#dial.replaceChildren(
-      html('span', {}, `Measure again: ${dial.name}`),
+      html('span', {}, `Rerun with a different ${dial.name}`),
       ...dial.values.map((value) => {
         const choose = (): void => {
           this.#value = value;
@@ -72,6 +76,6 @@ export class ExperimentFigure {
 async function loadChart(): Promise<DrawChart> {
   const page = globalThis as { drawChart?: DrawChart };
   if (!page.drawChart) await loadPart('figures-chart.js');
-  if (!page.drawChart) throw new Error('there is nothing that draws charts');
+  if (!page.drawChart) throw new Error('the chart script is not loaded');
   return page.drawChart;
 }

@@ -56,7 +56,7 @@ export class Explorer {
     this.#view = view;
     this.#actions = actions;
     const { move } = actions;
-    this.#past = button('What could it know?', () =>
+    this.#past = button('Show causal past', () =>
       move((reading) => (reading.isPastShown = !reading.isPastShown)),
     );
     this.#scenes = [
@@ -66,22 +66,22 @@ export class Explorer {
     const steps = html(
       'div',
       { class: 'steps' },
-      button('◂', () => move((reading) => reading.moveBy(-1)), { 'aria-label': 'one event back' }),
-      button('▸', () => move((reading) => reading.moveBy(1)), { 'aria-label': 'one event on' }),
+      button('◂', () => move((reading) => reading.moveBy(-1)), { 'aria-label': 'Previous event' }),
+      button('▸', () => move((reading) => reading.moveBy(1)), { 'aria-label': 'Next event' }),
       ...this.#scenes,
       this.#past,
       button(`Run ${LONGER} ms longer`, () =>
         this.#change({ longer: this.#shown.longer + LONGER }),
       ),
-      button('Another seed', () => this.#change({ seed: this.#nextSeed() }), {
-        title: 'The same story, with other delays and timers',
+      button('New seed', () => this.#change({ seed: this.#nextSeed() }), {
+        title: 'Rerun this example with different random delays and timers',
       }),
       this.#duration,
     );
     this.element = html(
       'details',
       { class: 'explorer' },
-      html('summary', {}, 'Look closer: see all events, and change the run'),
+      html('summary', {}, 'Explore: see all events and change the run'),
       steps,
       this.#changes,
       this.#event,
@@ -142,7 +142,7 @@ export class Explorer {
       ofNode: (node) =>
         [
           offer('crash', { do: 'crash', node, ...time }),
-          offer('stand still', { do: 'pause', node, ...time }),
+          offer('pause', { do: 'pause', node, ...time }),
           offer('cut off', cut(node, nodes.filter((one) => one !== node).join(','))),
           offer('time out', { do: 'timeout', node, at }),
         ].map((one) => ({ ...one, isDisabled: stopped.get(node) === 'down' })),

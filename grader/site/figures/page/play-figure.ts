@@ -23,13 +23,13 @@ type Move = (reading: RunReading) => void;
 
 /** Where the reader can go with the keys, as in the viewer. */
 const MOVES: readonly (readonly [keys: string, text: string, move: Move])[] = [
-  ['ArrowDown', 'the next event', (reading) => reading.moveBy(1)],
-  ['ArrowUp', 'the event before', (reading) => reading.moveBy(-1)],
-  ['ArrowRight', 'the next event of this node', (reading) => reading.moveAtNode(1)],
-  ['ArrowLeft', 'the event of this node before', (reading) => reading.moveAtNode(-1)],
-  ['Home', 'the first event', (reading) => reading.moveBy(-Infinity)],
-  ['End', 'the last event', (reading) => reading.moveBy(Infinity)],
-  ['m', 'the other end of the message', (reading) => reading.moveToOtherEnd()],
+  ['ArrowDown', 'next event', (reading) => reading.moveBy(1)],
+  ['ArrowUp', 'previous event', (reading) => reading.moveBy(-1)],
+  ['ArrowRight', 'next event on this node', (reading) => reading.moveAtNode(1)],
+  ['ArrowLeft', 'previous event on this node', (reading) => reading.moveAtNode(-1)],
+  ['Home', 'first event', (reading) => reading.moveBy(-Infinity)],
+  ['End', 'last event', (reading) => reading.moveBy(Infinity)],
+  ['m', 'other end of the message', (reading) => reading.moveToOtherEnd()],
 ];
 
 /** A run that stops before its decisive event, and asks. Once it is told, it can be changed. */
@@ -38,7 +38,7 @@ export class PlayFigure {
   readonly #lab: ShownLab;
   readonly #play: FigurePlay;
   /** The opening tells the run of the note, which need not be the one that is shown. */
-  readonly #caveat = html('b', {}, 'Before the changes: ');
+  readonly #caveat = html('b', {}, 'Before your changes: ');
   readonly #code = html('span', { class: 'code' });
   readonly #diagram = new RunDiagram(
     (row) => {
@@ -87,7 +87,7 @@ export class PlayFigure {
       html(
         'details',
         { class: 'signs' },
-        html('summary', {}, 'What the signs mean'),
+        html('summary', {}, 'Legend'),
         html('dl', {}, ...createSigns()),
       ),
       this.#explorer.element,

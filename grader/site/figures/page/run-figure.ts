@@ -7,7 +7,7 @@ import { loadPart } from './load-part.ts';
 export async function loadEngine(lab: string): Promise<FigureEngine> {
   if (!findEngine(lab)) await loadPart(`engine-${lab}.js`);
   const engine = findEngine(lab);
-  if (!engine) throw new Error(`there is nothing that tells the runs of ${lab}`);
+  if (!engine) throw new Error(`the figure script for ${lab} is not loaded`);
   return engine;
 }
 

@@ -56,8 +56,8 @@ export function openGame(release: string, ids: readonly string[], programs: Prog
     const level = findLevel(link.level) ?? unwon ?? (first as Level);
     const isForeign = link.release !== undefined && link.release !== release;
     const text = isForeign
-      ? `This game is from version ${link.release}, and this is ${release}. It may go differently.`
-      : link.problem && `${link.problem} You can play this level from its start.`;
+      ? `This game was recorded in version ${link.release} and may play differently in ${release}.`
+      : link.problem && `${link.problem} You can play this level from the start.`;
     notice.hidden = text === undefined;
     notice.replaceChildren(text ?? '', ' ', dismiss);
     markLevels(level);

@@ -70,9 +70,9 @@ function createCopyButton(link: string): HTMLElement {
 export function createOutcome(level: Level, ending: Ending): HTMLElement[] {
   const { harm, moves, isOwn, link, nextLink, compare, retry } = ending;
   const best = readSolution(level).moves.length;
-  const better = harm && best > 0 && best < moves ? `; ${best} are enough` : '';
+  const better = harm && best > 0 && best < moves ? `; possible in ${best}` : '';
   const count = `${moves} move${moves === 1 ? '' : 's'}${better}`;
-  const title = harm ? (isOwn ? 'You broke it!' : 'Broken!') : 'The correct program holds.';
+  const title = harm ? (isOwn ? 'You broke it!' : 'Broken!') : 'The correct program survives.';
   const note = html('a', { href: `${level.note[0]}.html#${level.note[1]}` }, 'Read the note.');
   return [
     html('p', { class: 'verdict' }, html('strong', {}, title), ' ', html('small', {}, count)),

@@ -58,7 +58,7 @@ export class Table {
     this.#find('board').replaceChildren(this.#picture.element);
     const keys = { ArrowRight: this.#next, ArrowLeft: this.#back };
     for (const [key, one] of Object.entries(keys)) one.ariaKeyShortcuts = key;
-    [this.#next.title, this.#back.title] = ['All messages in flight arrive (→)', 'Undo (←)'];
+    [this.#next.title, this.#back.title] = ['Deliver all messages in flight (→)', 'Undo (←)'];
     element.addEventListener('keydown', (event) => {
       if (event.altKey || event.metaKey || event.target instanceof HTMLInputElement) return;
       keys[event.key as keyof typeof keys]?.click();
@@ -183,7 +183,7 @@ export class Table {
       this.#element.querySelector(`[data-key="${advice.key}"]`)?.classList.add('cue');
       const offer = solution === undefined ? [] : [button('Watch a winning game', watch)];
       coach.replaceChildren(html('span', {}, advice.text), ...offer);
-    } else if (isPlaying) coach.replaceChildren(button('Stuck? Get a nudge', nudge));
+    } else if (isPlaying) coach.replaceChildren(button('Stuck? Get a hint', nudge));
     else coach.replaceChildren(this.#ahead ? this.#describeReplay() : '');
   }
 

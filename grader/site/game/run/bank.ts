@@ -49,7 +49,7 @@ class BankFollower implements RunFollower {
     if (event.type === 'invoke') this.#answered.set(event.call, false);
     if (event.type === 'return') {
       this.#answered.set(event.call, true);
-      return tell('answered', 'The client has its reply, and stops asking.');
+      return tell('answered', 'The client gets its reply and stops retrying.');
     }
     if (event.type === 'durable') {
       const { balances, lastPage } = (event.cells['books'] ?? {}) as Partial<Books>;
@@ -71,10 +71,11 @@ class BankFollower implements RunFollower {
     if (event.node === 'bank') {
       const isPaidNow = this.#unreplied > 0;
       this.#unreplied -= Number(isPaidNow);
-      const text = `The bank recognizes deposit #${number}, and does not pay it again.`;
+      const text = `The bank recognizes deposit #${number} and does not pay it again.`;
       return isPaidNow ? [] : tell('recognizes', text);
     }
-    if (this.#sent.has(number)) return tell('retries', 'The client has no reply, and asks again.');
+    if (this.#sent.has(number))
+      return tell('retries', 'The client has no reply yet, so it retries.');
     this.#sent.add(number);
     return tell('asks', `The client sends deposit #${number}.`);
   }

@@ -58,7 +58,8 @@ export function parseGameLink(
   const refuse = (problem: string): GameLink => ({ level, game: NEW_GAME, problem });
   // A fragment without a level may be the anchor of a heading.
   if (id === null && !fragment.includes('=')) return { level, game: NEW_GAME };
-  if (!lab) return refuse('This link is damaged, or names a level that this site does not have.');
+  if (!lab)
+    return refuse('This link is damaged or points to a level that this site does not have.');
   if (words.size === 1 && fragment.length < MAX_LENGTH) return { level, game: NEW_GAME };
   const [release, now] = [words.get('v') ?? '', readNumber(words.get('now') ?? undefined) ?? -1];
   const moves = [...words]
@@ -75,7 +76,7 @@ export function parseGameLink(
     move.at <= now &&
     isPossible(move, lab);
   if (!RELEASE.test(release) || now % ROUND !== moves.length || !moves.every(isInTurn))
-    return refuse('This link is damaged: a part of it is missing or was changed.');
+    return refuse('This link is damaged: part of it is missing or was changed.');
   return { level, game: { moves, now }, release };
 }
 

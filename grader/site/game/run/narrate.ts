@@ -8,7 +8,7 @@ function describeMove(move: Move): string {
     case 'hold':
       return `You hold the message to ${move.to}. Deliver it whenever you like.`;
     case 'copy':
-      return 'The message travels on, and you hold a copy. Deliver it whenever you like.';
+      return 'The message is still in flight, and you hold a copy to deliver whenever you like.';
     case 'release':
       return `The old message reaches ${move.to}.`;
     case 'cut': {
@@ -16,9 +16,9 @@ function describeMove(move: Move): string {
       return `Every message ${where} is lost from now on.`;
     }
     case 'heal':
-      return 'Messages pass again. What was lost is not sent again by itself.';
+      return 'Messages get through again, but the network does not resend lost messages.';
     case 'timeout':
-      return `The timer of ${move.node} fires.`;
+      return `The timer on ${move.node} fires.`;
     default:
       return '';
   }
@@ -26,7 +26,7 @@ function describeMove(move: Move): string {
 
 /** What the last move or round has done, in a few sentences. */
 export function narrate(game: Game, { happenings, flights, harm }: Position): string {
-  if (game.now === 0) return 'Time stands still until you move.';
+  if (game.now === 0) return 'The simulation is paused until you make a move.';
   const move = findLastMove(game);
   const since = move?.at ?? countRounds(game.now) * ROUND;
   const told = happenings.filter(({ at, text }) => at >= since && text).map(({ text }) => text);
@@ -37,8 +37,8 @@ export function narrate(game: Game, { happenings, flights, harm }: Position): st
   const sentences = [
     move ? describeMove(move) : told.length === 0 && [...new Set(arrivals)].join(' '),
     ...new Set(told),
-    !move && !harm && isIdle && 'Nothing more happens by itself.',
-    isFull(game) && 'This game has reached its greatest length. Go back, or start over.',
+    !move && !harm && isIdle && 'Nothing else happens until you make a move.',
+    isFull(game) && 'This game has reached its maximum length. Go back or start over.',
   ];
   return sentences.filter(Boolean).join(' ');
 }

@@ -99,7 +99,7 @@ class QuorumFollower implements RunFollower {
           method === 'get' ? 'read' : `${method.replace('put', 'write')} ${args[1] as string}`;
         this.#writes += Number(method === 'put');
         server.calls.push({ call, text });
-        const known = server.decided ? ' It knows the decision already, and asks nobody.' : '';
+        const known = server.decided ? ' It already knows the decision and replies directly.' : '';
         return [{ kind: method, node, text: `A client asks ${node} to ${text}.${known}` }];
       }
       case 'return':
@@ -198,7 +198,7 @@ export const paxos: GameLab = {
 
 export const register: GameLab = {
   ...LAB,
-  stages: { begun: 'not answered', kept: 'on disk', done: 'told to the client' },
+  stages: { begun: 'pending', kept: 'on disk', done: 'told to the client' },
   roles: createRoles({ workload: 'register' }),
   harms: { linearizable: 'A read went back in time.' },
   calls: { write: (_, nth) => ['put', 'x', nameWrite(nth)], read: () => ['get', 'x'] },

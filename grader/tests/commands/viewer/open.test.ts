@@ -18,7 +18,7 @@ test('a grade writes its first failure as a page, with the runs to compare it wi
   expect(out).toContain('.grades/runs/1b-lost-reply.html');
   const { runs = [], rules = [] } =
     readRunPage(course.path('.grades/runs/1b-lost-reply.html')) ?? {};
-  expect(runs.map(({ name }) => name)).toEqual(['Shortest run', 'Whole run', 'Reference']);
+  expect(runs.map(({ name }) => name)).toEqual(['Shrunk run', 'Whole run', 'Reference']);
   expect(rules.map(({ id }) => id)).toContain('one-call-one-id');
 });
 
@@ -26,20 +26,15 @@ test('what an earlier page has shown is what the program did before it changed',
   const replay = ['replay', '.grades/failures/1b-lost-reply.json', '--open', '--entry'];
   await course.run([...replay, 'grader/labs/lab1-rpc/mutants/a10-fixed-pause.ts']);
   const { runs = [] } = readRunPage(course.path('.grades/runs/1b-lost-reply.html')) ?? {};
-  expect(runs.map(({ name }) => name)).toEqual([
-    'Shortest run',
-    'Whole run',
-    'Reference',
-    'Before',
-  ]);
-  expect(runs.at(-1)?.partings).toMatchObject([{ from: 'Shortest run' }]);
+  expect(runs.map(({ name }) => name)).toEqual(['Shrunk run', 'Whole run', 'Reference', 'Before']);
+  expect(runs.at(-1)?.partings).toMatchObject([{ from: 'Shrunk run' }]);
 });
 
 test('a protocol of your own is not compared with the solution, which is another one', async () => {
   const mutant = 'grader/labs/lab7-project/mutants/no-write-back.ts';
   await course.run(['grade', '7a-half-done', '--entry', mutant, '--open']);
   const { runs = [] } = readRunPage(course.path('.grades/runs/7a-half-done.html')) ?? {};
-  expect(runs.map(({ name }) => name)).toEqual(['Shortest run', 'Whole run']);
+  expect(runs.map(({ name }) => name)).toEqual(['Shrunk run', 'Whole run']);
 });
 
 test('a page is opened only where there is a desktop', () => {

@@ -98,7 +98,7 @@ class WorkerHost implements Host {
     const alarm = this.watchdog?.addProcessorTime(ms, performance.now());
     if (alarm) this.#stop(alarm);
     else if (this.watchdog?.isStalled && this.#onStall?.())
-      this.#settle({ kind: 'broken', error: 'the task waits for another' });
+      this.#settle({ kind: 'broken', error: 'the host is busy with a different task' });
   }
 
   #settle(outcome: Outcome): void {
@@ -117,7 +117,7 @@ class WorkerHost implements Host {
     this.end();
   }
 
-  end(why = 'the host has ended'): void {
+  end(why = 'the host has exited'): void {
     this.hasEnded = true;
     this.#worker.terminate();
     this.#settle({ kind: 'broken', error: why, interruptedBy: 'host' });
@@ -144,7 +144,7 @@ export class WorkerHosts implements HostSource {
       this.#hosts.add(host);
       return Promise.resolve(host);
     } catch (error) {
-      const why = `no host starts: ${String(error)}`;
+      const why = `could not start a host: ${String(error)}`;
       return Promise.resolve({ kind: 'broken', error: why, interruptedBy: 'host' });
     }
   }

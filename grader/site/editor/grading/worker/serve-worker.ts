@@ -13,7 +13,7 @@ const emit = (event: PageEvent): void => tell({ type: 'event', event });
 const describeFailure = (error: unknown): string =>
   error instanceof UsageError
     ? error.message
-    : `Not graded: the grader has failed, which is not your fault: ${String(error)}`;
+    : `Not graded because of an error in the grader, not in your code: ${String(error)}`;
 
 function serveGrades(packed: PackedLab): void {
   let grader: LabGrader | undefined;
