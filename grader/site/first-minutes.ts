@@ -36,7 +36,7 @@ function renderWay(section: readonly Token[], { lab }: SitePage, places: SitePla
     ...(example ? [html`Do <a href="${example.file}">the worked example</a>.`] : []),
     html`Open
       <a href="${findStepAddress(places.pages, lab?.id, step)}">step ${step} in the editor</a>, and
-      press <em>Grade</em>. The report says <em>not started</em> and shows which function to write.`,
+      press <em>Grade</em>. The report says <em>not started</em> and lists the function to write.`,
     html`The instructions, the relevant notes and the hints are next to the code. Edit and grade
     until the step passes. The editor saves each passing version.`,
   ];

@@ -26,13 +26,10 @@ export const SIGNS: readonly (readonly [Mark, string])[] = [
   [{ path: SQUARE, style: 'mark' }, 'a write reaches the disk'],
   [{ path: TRIANGLE_DOWN, style: 'mark' }, 'the application makes a call'],
   [{ path: TRIANGLE_UP, style: 'mark' }, 'the call returns'],
-  [
-    { path: DIAMOND, style: 'mark done' },
-    'an operation takes effect, such as applying a log entry',
-  ],
+  [{ path: DIAMOND, style: 'mark done' }, 'an operation takes effect (a log entry is applied)'],
   [{ path: DISC, style: 'mark' }, 'a node starts'],
   [{ path: DISC, style: 'mark wrong' }, 'a rule is broken'],
-  [{ path: ROW, style: 'back proof' }, 'a highlighted row is evidence of the violation'],
+  [{ path: ROW, style: 'back proof' }, 'highlighted rows prove that a rule was broken'],
   [{ path: DISC, style: 'mark faded' }, 'faded events could not have affected the selected event'],
 ];
 

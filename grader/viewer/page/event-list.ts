@@ -19,7 +19,7 @@ function describeItem(
   if (isQuiet(row)) return `${Math.round(row.quiet)} ms pass. ${describeQuiet(run, index)}`;
   const events = row.moments.flatMap((i) => run.moments[i] ?? []);
   const text = events.map((event) => describeMoment(event, labels)).join('; ');
-  return `${formatTime(row.at)} ms, ${text}${proofRows.has(index) ? ' (evidence)' : ''}`;
+  return `${formatTime(row.at)} ms, ${text}${proofRows.has(index) ? ' (part of the proof)' : ''}`;
 }
 
 /** A timeline for screen readers: lists its rows as text, and announces the selected one. */

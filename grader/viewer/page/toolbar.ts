@@ -66,7 +66,7 @@ export class Toolbar {
       button('−', () => zoom(1), { 'aria-label': 'Zoom out' }),
       button('+', () => zoom(-1), { 'aria-label': 'Zoom in' }),
       button('Help', showHelp),
-      html('span', { class: 'hint' }, '↑ ↓ move between events, p jumps to evidence'),
+      html('span', { class: 'hint' }, '↑ ↓ move between events, p steps through the proof'),
     );
   }
 

@@ -62,7 +62,7 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
   return html`<section id="guide" aria-label="The assignment">
     <div class="bar tabs">
       <button type="button" id="show-step">Your step</button>
-      <button type="button" id="show-lab">Overview</button>
+      <button type="button" id="show-lab">What is given</button>
       <button type="button" id="show-rules">Rules</button>
       <button type="button" id="show-run">The run</button>
       <select id="scenario" aria-label="Scenario"></select>

@@ -80,10 +80,7 @@ class WorkerGrader implements PageGrader {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stop = (): void => {
       tell({ type: 'stop' });
-      timer = setTimeout(
-        () => this.#endWorker('Stopped before any results were ready.'),
-        MAX_STOP_MS,
-      );
+      timer = setTimeout(() => this.#endWorker('Stopped before results were ready.'), MAX_STOP_MS);
     };
     try {
       return await new Promise<PageResult>((resolve, reject) => {
@@ -91,7 +88,7 @@ class WorkerGrader implements PageGrader {
         worker.onerror = (error) => {
           error.preventDefault();
           this.#endWorker(
-            `The grader does not run in this browser: ${error.message ?? 'could not start a worker'}`,
+            `The grader does not run in this browser: ${error.message ?? 'no worker started'}`,
           );
         };
         worker.onmessage = ({ data }: MessageEvent<FromGrader>) => {

@@ -107,7 +107,7 @@ function sumUp({ grade }: PageResult, lastLine: string): string {
   if (grade.unreadable) return 'Nothing could be run';
   if (grade.rows.every(({ unclaimed }) => unclaimed)) return 'Not claimed';
   const isUnwritten = grade.rows.every(({ verdict }) => verdict === 'not-started');
-  return isUnwritten ? 'Not started' : lastLine;
+  return isUnwritten ? 'Reached a todo' : lastLine;
 }
 
 /** The lines of a second look, with the buttons of its find. */

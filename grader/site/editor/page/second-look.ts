@@ -40,7 +40,7 @@ export class LookBox {
     this.#runs.remove();
     this.#box.classList.toggle('found', hasFound);
     if (hasFound) this.#title.append(' found a bug. Your score is not affected.');
-    else this.#title.after(' ', button('Keep searching for bugs', huntOn, { class: 'inline' }));
+    else this.#title.after(' ', button('Search until I stop it', huntOn, { class: 'inline' }));
     this.#box.append(...content);
   }
 }

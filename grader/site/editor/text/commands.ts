@@ -63,7 +63,7 @@ function parseGrade(words: readonly string[], place: Place): Piece | undefined {
     ...(seeds > 0 && { seeds }),
     ...(isOnReference && { isOnReference }),
   };
-  const text = `the grader on ${describeWish(wish, target.id)}`;
+  const text = `the grading run for ${describeWish(wish, target.id)}`;
   return {
     text: isOnReference ? `${text}, using the reference for earlier labs` : text,
     action: { kind: 'grade', wish },

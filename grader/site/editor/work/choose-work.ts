@@ -129,9 +129,7 @@ function chooseProgram(programs: readonly Program[]): ChosenWork | undefined {
   const rivals = others.filter((one) => sorted(one) !== sorted(chosen));
   const tied = rivals.find((one) => ratePlace(one) === ratePlace(chosen));
   if (tied)
-    throw new OpenError(
-      `Found two programs, in ${chosen.path} and ${tied.path}. Include only one.`,
-    );
+    throw new OpenError(`Found two programs: ${chosen.path} and ${tied.path}. Include only one.`);
   const passedOver = rivals.map(({ path }) => `The program in ${path} was skipped.`);
   return { files: chosen.files, remarks: [...chosen.remarks, ...passedOver] };
 }

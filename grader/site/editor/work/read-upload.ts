@@ -24,8 +24,7 @@ const OTHER_ARCHIVE = /\.(tgz|tar|gz|7z|rar|bz2|xz|zst)$/i;
 
 /** @throws OpenError */
 async function unpack(entry: FileEntry): Promise<Uint8Array<ArrayBuffer>> {
-  if (entry.encrypted)
-    throw new OpenError('The zip file is encrypted. Recreate it without a password.');
+  if (entry.encrypted) throw new OpenError('The zip is encrypted. Remove its password.');
   try {
     return await entry.getData(new Uint8ArrayWriter(), { checkCrc32: true });
   } catch {
@@ -53,8 +52,7 @@ async function listEntries(zip: Blob): Promise<FileEntry[]> {
 
 /** @param opened counts the zips of one upload: a zip can even contain itself */
 async function listZip(zip: Blob, top: string, opened: { count: number }): Promise<PackedFile[]> {
-  if (++opened.count > MAX_ARCHIVES)
-    throw new OpenError(`Too many zip files (limit: ${MAX_ARCHIVES}).`);
+  if (++opened.count > MAX_ARCHIVES) throw new OpenError(`Found over ${MAX_ARCHIVES} zip files.`);
   const files: PackedFile[][] = [];
   for (const entry of await listEntries(zip)) {
     // Some programs of Windows write its own separator.

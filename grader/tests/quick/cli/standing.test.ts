@@ -115,7 +115,7 @@ async function askAllPlaces(grades: readonly Graded[]): Promise<Record<string, u
     progress: /Next: step (\w\d)/.exec(
       progressLines(taken, progress.current?.lab, style).join(),
     )?.[1],
-    site: /Go on with Lab \d, step (\w\d)/.exec(text)?.[1],
+    site: /Continue with Lab \d, step (\w\d)/.exec(text)?.[1],
     editor: page?.next?.id,
     siteAfterEditor: page && findStanding({ lab: page.grade.lab, ...toLabFacts(stored) }).next?.id,
   };

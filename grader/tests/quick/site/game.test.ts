@@ -102,7 +102,7 @@ test.each(['late-copy', 'real-raft', 'broken-promise', 'back-in-time'])(
         const position = await play(level, game, true);
         const link = formatGameLink(id, '1.2.3', game);
         expect(position.harm ?? position.hint, link).toBeUndefined();
-        expect(narrate(game, position), link).not.toMatch(/undefined|null|NaN|own checks/);
+        expect(narrate(game, position), link).not.toMatch(/undefined|null|NaN|fails an assertion/);
         expect(parseGameLink(link, findLab).game).toEqual(game);
         const offered = listIntents(level, game, position);
         const kind = dice.pick([...new Set(offered.map((one) => one.do))]);
@@ -229,7 +229,7 @@ describe('a link', () => {
         level: 'figure-8',
         problem: expect.stringMatching(/too long/) as string,
       });
-    expect(parseGameLink('#level=constructor', findLab).problem).toMatch(/names a level/);
+    expect(parseGameLink('#level=constructor', findLab).problem).toMatch(/points to a level/);
     expect(parseGameLink('#text', findLab)).toEqual({ level: undefined, game: NEW_GAME });
   });
 

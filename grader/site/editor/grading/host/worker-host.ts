@@ -98,7 +98,7 @@ class WorkerHost implements Host {
     const alarm = this.watchdog?.addProcessorTime(ms, performance.now());
     if (alarm) this.#stop(alarm);
     else if (this.watchdog?.isStalled && this.#onStall?.())
-      this.#settle({ kind: 'broken', error: 'the host is busy with a different task' });
+      this.#settle({ kind: 'broken', error: 'the task stalled and was abandoned' });
   }
 
   #settle(outcome: Outcome): void {

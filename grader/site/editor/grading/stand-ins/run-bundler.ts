@@ -20,7 +20,6 @@ async function startFullBundler(): Promise<FullBundler> {
   if (script === undefined)
     throw new GraderFault(
       'Not graded: this program needs the full bundler, which could not be loaded. Check your ' +
-        '' +
         'connection and try again.',
     );
   // oxlint-disable-next-line no-implied-eval, no-new-func -- the script comes as a text

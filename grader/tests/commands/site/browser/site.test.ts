@@ -198,7 +198,7 @@ test('a level fits a phone, and tells a screen reader its state but not its solu
   const tree = await page.locator('.game').ariaSnapshot();
   expect(tree).toMatch(/group "n2":\n.*follower term 1\n.*for n1 \(only in memory\)/);
   expect(tree).toContain('link "Build it yourself in Lab 3."');
-  expect(tree).not.toContain('Make its voter forget');
+  expect(tree).not.toContain('Make the voter forget');
   await page.close();
 });
 
@@ -247,7 +247,7 @@ test('on a phone, the contents open over the page', async () => {
   await page.waitForSelector('#contents:popover-open');
   await page.click('#contents a[href="lab1-rules.html"]');
   await page.waitForSelector('main.rules');
-  expect(await page.textContent('h1')).toBe('The rules of Lab 1');
+  expect(await page.textContent('h1')).toBe('Lab 1 rules');
   await page.close();
 });
 
