@@ -1,4 +1,4 @@
-/** Part A: the operations as a table, and a story to run and to copy from. npm run open lab4 */
+/** Part A: table-driven tests and a scenario to use as a template. npm run open lab4 */
 import type { Plain } from '#harness';
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab4';
@@ -30,7 +30,7 @@ const read = (state: Plain): Value => store.execute(state, { op: 'get', key }).a
 const firstWrite = defineScenario({
   steps: ['A2'],
   points: 0,
-  title: 'a client finds what another one has written.',
+  title: 'a client reads what another client has written.',
   note: '18-replicated-kv#wait-for-the-log',
   shape: 'story',
   witnesses: {},
@@ -40,12 +40,12 @@ const firstWrite = defineScenario({
     const leader = (await story.waitForLeader()) ?? 'n1';
     await story.askPut('c1', leader);
     await story.askGet('c2', leader);
-    // Ends all faults, waits, and compares what the servers hold.
+    // Ends all faults, waits, and compares the servers' data.
     await story.settle();
   },
 });
 
-test('A2: a client finds what another one has written', async () => {
+test('A2: a client reads what another client has written', async () => {
   const { run, timeline } = await runScenario(firstWrite, { lab: 'lab4' });
   expect(run.verdict, timeline()).toBe('pass');
 });

@@ -1,11 +1,11 @@
-/** Part B: the decision about duplicates as a table, and a story to run and to copy from. */
+/** Part B: table-driven tests of duplicate detection, and a scenario to use as a template. */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab4';
 import { expect, test } from 'vitest';
 import { kv } from './sessions.ts';
 import type { ClientRequestReply, KvState } from './types.ts';
 
-/** Before step C3, a session need not be opened. */
+/** Before step C3, sessions don't have to be opened explicitly. */
 function openSession(state: KvState, clientId: string): KvState {
   try {
     return kv.openSession(state, clientId);
@@ -14,7 +14,7 @@ function openSession(state: KvState, clientId: string): KvState {
   }
 }
 
-/** Client c1 has made call 1 and call 2, which appended "a" and "b". Then this request comes. */
+/** Each request arrives after client c1 has appended "a" in call 1 and "b" in call 2. */
 test.each<[string, string, number, ClientRequestReply | 'any reply', string]>([
   ['a new call is executed', 'c1', 3, { status: 'ok', answer: 'ab' }, 'abn'],
   ['a number may be left out', 'c1', 7, { status: 'ok', answer: 'ab' }, 'abn'],
@@ -52,7 +52,7 @@ const lostReplies = defineScenario({
     loss.lift();
     await appended;
     await story.append('c2');
-    // One more read by c2, when all faults have ended.
+    // c2 does a final read after all faults have ended.
     await story.settle('c2');
   },
 });

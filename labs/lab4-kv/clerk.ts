@@ -1,4 +1,4 @@
-/** Part B. A client calls a clerk. The clerk finds the leader, and asks until it has an answer. */
+/** Part B. The clerk (client library) finds the leader and retries until it gets a result. */
 import { todo, type NodeId } from '#harness';
 import {
   DEADLINE,
@@ -13,14 +13,14 @@ import {
 class KvClerk implements Clerk {
   readonly env: ClerkEnv;
   readonly servers: readonly NodeId[];
-  // ---- B1: which server to ask first · B2: a name, and a number for each call ----
+  // ---- B1: which server to try first · B2: a client ID and a sequence number ----
 
   constructor(env: ClerkEnv, servers: readonly NodeId[]) {
     this.env = env;
     this.servers = servers;
   }
 
-  /** B1: ask until a server replies with the answer. B2: add a session. C3: first get a name. */
+  /** B1: retry until a server returns a result. B2: add a session. C3: register first. */
   async call(operation: Operation, { within = DEADLINE }: CallOptions = {}): Promise<Outcome> {
     void [operation, within];
     return todo('B1');

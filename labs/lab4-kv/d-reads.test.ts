@@ -1,4 +1,4 @@
-/** Part D: one story to run, and to copy from. npm run open lab4 */
+/** Part D: a scenario to run and use as a template. npm run open lab4 */
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab4';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** Given. Puts together what runs on one node of this lab. */
+/** Given. Assembles the program that runs on each node. */
 import type { Env, Millis, NodeId, Plain } from '#harness';
 import { start as raftNode, type CreateRaft, type Index, type Proposed } from '#lab3';
 import type {
@@ -18,7 +18,7 @@ import type {
   Value,
 } from './types.ts';
 
-/** The files that you write export them. */
+/** The exports of the files that you write. */
 export type Parts = {
   readonly store: Store;
   readonly createReplica: CreateReplica;
@@ -29,7 +29,7 @@ export type Parts = {
   readonly createReadIndexServer: CreateServer;
 };
 
-/** Called for everything that passes between your server and the Raft below it. */
+/** Callbacks that observe all calls between your server and its Raft. */
 export type RaftWatcher = {
   readonly proposing?: (command: Plain) => void;
   readonly proposed?: (command: Plain, where: Proposed | undefined) => void;
@@ -41,34 +41,34 @@ export type RaftWatcher = {
   }) => void;
 };
 
-/** What a scenario sets for one node. */
+/** A node's configuration, set by the scenario. */
 export type NodeConfig =
   | ({
       readonly role: 'server';
       readonly servers: readonly NodeId[];
-      /** Part D: the server is made by `createReadIndexServer`. */
+      /** Part D: create the server with `createReadIndexServer`. */
       readonly readIndex?: boolean;
     } & RaftWatcher)
   | { readonly role: 'client'; readonly servers: readonly NodeId[]; readonly clerks: number }
-  /** A1: the store, and no Raft. */
+  /** A1: only the store, without Raft. */
   | { readonly role: 'store' };
 
-/** What a scenario may call on a node. */
+/** The methods that a scenario can call on a node. */
 export type Application = {
-  /** On a server. */
+  /** Server nodes only. */
   peek?(key: Key): Value;
-  /** On a client: its clerks are numbered from 0. */
+  /** Client nodes only. A client's clerks are numbered from 0. */
   call?(clerk: number, operation: Operation, options: CallOptions): Promise<Outcome>;
-  /** On a client: one request to one server, without a clerk and without a session. */
+  /** Client nodes only. Sends one request to one server, without a clerk or a session. */
   ask?(to: NodeId, operation: Operation, within: Millis): Promise<ClientRequestReply | undefined>;
-  /** On a store. */
+  /** Store nodes only. */
   execute?(operation: Operation): Value;
 };
 
-/** What Lab 5 puts around its own servers and clerks, too. */
+/** The helpers that Lab 5 also uses to wrap its own servers and clerks. */
 const given = { startClient, watchRaft };
 
-/** Also carries your parts: Lab 5 builds on them. */
+/** Also exposes your exports, because Lab 5 builds on them. */
 export type Start = ((env: Env<never, never>, config: NodeConfig) => Application) &
   Parts &
   typeof given;
@@ -116,7 +116,7 @@ function startClient(
   };
 }
 
-/** Shows the grader what passes between a log, such as your Raft, and the server above it. */
+/** Reports the calls between a server and its log (such as your Raft) to the grader. */
 function watchRaft(createRaft: CreateRaft, watcher: RaftWatcher): CreateRaft {
   return (env, servers, machine, options) => {
     const raft = createRaft(

@@ -1,6 +1,6 @@
 /**
- * Short runs. Predict what happens before you watch: npm run play lab4 -- --story ID. They are in
- * plays/. Edit them: lose another message, and predict again.
+ * Short example runs, defined in plays/. Predict what happens, then watch: npm run play lab4 --
+ * --story ID. Try editing one, for example to drop a different message.
  */
 import type { Experiment, Play } from '#kit';
 import { costs } from './plays/costs.ts';
@@ -12,7 +12,7 @@ import { oneWrite } from './plays/one-write.ts';
 import { retries } from './plays/retries.ts';
 import { sessionReads } from './plays/session-read.ts';
 
-/** In the order in which `next:` leads through them. */
+/** Listed in the order that the `next:` prompt follows. */
 export const plays: readonly Play[] = [
   ...oneWrite,
   ...deposed,
@@ -22,5 +22,5 @@ export const plays: readonly Play[] = [
   ...leases,
 ];
 
-/** Many runs each, and a table. */
+/** Each of these does many runs and prints a table. */
 export const experiments: readonly Experiment[] = [...costs, ...forgotten];

@@ -1,13 +1,13 @@
 /**
- * Part A, and C1. A replica applies the commands of a log to a machine, and knows which request
- * waits for which entry. It does not know what the commands mean, so Lab 5 can use it for other
- * machines.
+ * Part A and step C1. A replica applies committed commands to a state machine and tracks which
+ * request is waiting for each entry. It doesn't interpret the commands, so Lab 5 can reuse it for
+ * other state machines.
  */
 import { todo, type NodeId, type Plain } from '#harness';
 import type { CreateRaft, Index, Raft, Snapshot, Term } from '#lab3';
 import type { CreateReplica, Machine, Replica, ServerEnv, Submitted } from './types.ts';
 
-/** A request that waits for its command to come out of the log. */
+/** A request that is waiting for its command to be applied. */
 type Waiter = {
   /** The term in which this server proposed the command. */
   readonly term: Term;
@@ -35,17 +35,17 @@ class LogReplica implements Replica {
       restore: (snapshot: Snapshot) => this.restore(snapshot),
     };
     this.raft = createRaft(env, servers, above, {});
-    // A3: Raft does not tell you when this server stops leading. Spawn a loop here that asks
-    // `raft.status()` every 50 ms, and wakes the requests that wait in vain.
+    // A3: Raft doesn't notify you when this server loses leadership. Spawn a loop here that polls
+    // `raft.status()` every 50 ms and replies to requests whose commands may never be applied.
   }
 
-  /** A2: propose the command, and wait until it comes out of the log. */
+  /** A2: propose the command and wait until it is applied. */
   async submit(command: Plain): Promise<Submitted> {
     void command;
     return todo('A2');
   }
 
-  /** A2: apply a command of the log. A3: which request does it belong to? */
+  /** A2: apply a committed command. A3: check that it belongs to the waiting request. */
   apply(index: Index, command: Plain): void {
     // TODO C1: is a snapshot due?
     void [index, command];

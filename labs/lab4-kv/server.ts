@@ -1,4 +1,4 @@
-/** Part A, and part C. The store on a replica: it turns requests into commands. */
+/** Parts A and C. The key-value server, which turns requests into commands for the replica. */
 import { todo, type NodeId, type Plain } from '#harness';
 import type { CreateRaft, Index } from '#lab3';
 import { createReplica } from './replica.ts';
@@ -27,7 +27,7 @@ export class KvServer implements Server, Machine {
     env.rpc.handle('RegisterClient', () => this.onRegisterClient());
   }
 
-  /** Given: what this server's own copy holds. It may be old. */
+  /** Given: reads this server's local copy, which may be stale. */
   peek(key: Key): Value {
     return kv.read(this.state, key);
   }
@@ -40,12 +40,12 @@ export class KvServer implements Server, Machine {
     return todo('A2');
   }
 
-  /** C3: a name that no other client ever gets. What does the log never use twice? */
+  /** C3: return an ID that no other client ever gets. What is unique to each log entry? */
   async onRegisterClient(): Promise<RegisterClientReply> {
     return todo('C3');
   }
 
-  // ---- The machine: only the log changes the state ----
+  // ---- The state machine: only commands from the log change the state ----
 
   /** A2: execute a request. C3: a registration is a command, too. */
   apply(index: Index, command: Plain): Plain {

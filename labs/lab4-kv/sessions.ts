@@ -1,4 +1,4 @@
-/** B3, and part C. A store and its sessions, as one plain value that is equal on all servers. */
+/** B3 and part C. The store's data and sessions, as one plain value that all servers agree on. */
 import { todo } from '#harness';
 import { store } from './store.ts';
 import type { ClientRequestArgs, ClientRequestReply, Kv, KvState } from './types.ts';
@@ -13,7 +13,7 @@ function answerRequest(state: KvState, { operation }: ClientRequestArgs): Execut
   return { state: executed.state, reply: { status: 'ok', answer: executed.answer } };
 }
 
-/** C3. Opens a session. If there are too many, forgets the session that was used longest ago. */
+/** C3. Opens a session. If there are too many, evicts the least recently used one. */
 function openSession(state: KvState, clientId: string): KvState {
   void [state, clientId];
   return todo('C3');

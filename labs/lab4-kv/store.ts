@@ -1,11 +1,11 @@
-/** Part A, step A1. The operations on plain data, as if there were one machine. */
+/** Step A1. The four operations on plain data, without replication. */
 import { todo } from '#harness';
 import type { Answer, Operation, Store } from './types.ts';
 
-/** The values, by key. Even `{}` has a field `constructor`: see step A1 in the README. */
+/** Maps keys to values. Note that even `{}` inherits a `constructor` property. */
 type Data = { readonly [key: string]: string };
 
-/** A1. Does not change `data`: it returns new data, and the value that the key had before. */
+/** A1. Returns the new data and the key's previous value. Must not modify `data`. */
 function execute(data: Data, operation: Operation): { state: Data; answer: Answer } {
   void [data, operation];
   return todo('A1');

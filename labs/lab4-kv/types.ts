@@ -1,35 +1,35 @@
-/** Given. The operations, the messages, and the exports of the lab. */
+/** Given. The lab's operations, messages and exports. */
 import type { Env, Millis, NodeId, Plain } from '#harness';
 import type { CreateRaft, Index, RaftCells, RaftProtocol } from '#lab3';
 
-// ---- What the store can do. ----
+// ---- Operations ----
 
 /**
- * 1 to 64 ASCII characters. Any text but '__proto__', which plain data cannot have as a field;
- * 'constructor' is a key like any other.
+ * 1 to 64 ASCII characters. Any string except '__proto__', which isn't allowed as a field in plain
+ * data. 'constructor' is an ordinary key.
  */
 export type Key = string;
 /**
- * One operation writes up to 256 ASCII characters; with appends, a value grows up to 1,000. null
- * means that the key holds nothing. '' is a value.
+ * One operation writes up to 256 ASCII characters, and appends can grow a value to 1,000. null
+ * means that the key has no value. '' is a valid value.
  */
 export type Value = string | null;
 export type Operation =
   | { op: 'get'; key: Key }
   /** Writing null removes the key. */
   | { op: 'put'; key: Key; value: Value }
-  /** Appending to nothing is appending to ''. */
+  /** A key with no value is treated as ''. */
   | { op: 'append'; key: Key; value: string }
   /** Compare and set: writes `value` if the key holds `expected`. */
   | { op: 'cas'; key: Key; expected: Value; value: Value };
-/** Every operation is answered with what the key held before it. */
+/** The result of every operation is the key's previous value. */
 export type Answer = Value;
 
-// ---- The messages, after Ongaro's dissertation, §6.3. You may add fields. ----
+// ---- Messages, based on Ongaro's dissertation, §6.3. You may add fields. ----
 
-/** A client's name, up to 64 characters, and the number of its call, which begins with 1. */
+/** A client ID of up to 64 characters, and the call's sequence number, starting at 1. */
 export type Session = { clientId: string; sequenceNum: number };
-/** Without a session, the operation is executed as often as it is requested. */
+/** A request without a session is executed every time it is received. */
 export type ClientRequestArgs = { operation: Operation; session?: Session };
 export type ClientRequestReply =
   | { status: 'ok'; answer: Answer }
@@ -37,7 +37,7 @@ export type ClientRequestReply =
   | { status: 'not-leader' }
   /** The operation may have been executed, or may still be. */
   | { status: 'unknown' }
-  /** C3. The session is forgotten, and no server executes its requests any more. */
+  /** C3. The session was evicted, and no server will execute its requests from now on. */
   | { status: 'session-expired' };
 export type RegisterClientReply =
   | { status: 'ok'; clientId: string }
@@ -47,32 +47,32 @@ export type RegisterClientReply =
 export interface KvProtocol {
   /** A2. */
   ClientRequest(args: ClientRequestArgs): ClientRequestReply;
-  /** C3. Returns a name that no other client ever gets. Until then, a clerk names itself. */
+  /** C3. Returns a client ID that no other client ever gets. Before C3, a clerk picks its own. */
   RegisterClient(args: {}): RegisterClientReply;
-  /** D2. Between servers: what `readIndex` of the leader's Raft returned; null for undefined. */
+  /** D2. Sent between servers. Returns the leader's `raft.readIndex()`, or null if undefined. */
   ReadIndex(args: {}): { index: Index | null };
 }
 
-/** All that a server knows is in the log and the snapshot of its Raft: it has no other cells. */
+/** A server persists only Raft's log and snapshot. It has no other cells (keys on disk). */
 export type ServerEnv = Env<KvProtocol & RaftProtocol, RaftCells>;
-/** A clerk has no disk: after a crash it has forgotten everything. */
+/** A clerk has no disk, so it loses all of its state in a crash. */
 export type ClerkEnv = Env<KvProtocol>;
 
 // ---- What the lab exports. ----
 
-/** A1. The operations on plain data, without a network. The form of the state is yours. */
+/** A1. The operations as a pure function. You choose how to represent the state. */
 export type Store = {
   readonly empty: Plain;
   execute(state: Plain, operation: Operation): { state: Plain; answer: Answer };
 };
 
-/** A state that only the log changes: it does the same on every server. */
+/** A deterministic state machine. Only commands from the log change its state. */
 export interface Machine {
-  /** Executes a committed command. Returns the answer for its sender. */
+  /** Executes a committed command and returns its result. */
   apply(index: Index, command: Plain): Plain;
-  /** C1. All of the state. */
+  /** C1. Returns the entire state. */
   snapshot(): Plain;
-  /** C1. Replaces the state by that of a snapshot. */
+  /** C1. Replaces the state with a snapshot's data. */
   restore(data: Plain): void;
 }
 
@@ -81,15 +81,15 @@ export type Submitted =
   | { status: 'not-leader' }
   | { status: 'unknown' };
 
-/** A2. A machine that is replicated by a log. Lab 5 uses it for other machines than a store. */
+/** A2. Replicates a state machine with Raft. Lab 5 reuses it for other state machines. */
 export interface Replica {
-  /** Has a command committed and applied, and resolves with what the machine returned. */
+  /** Proposes a command, and resolves with the state machine's result once it is applied. */
   submit(command: Plain): Promise<Submitted>;
-  /** D1. What `readIndex` of its Raft returns. */
+  /** D1. Returns the result of `raft.readIndex()`. */
   readIndex?(): Promise<Index | undefined>;
   /** D1. Resolves when the machine has applied the entry at `index`. */
   waitUntilApplied?(index: Index): Promise<void>;
-  /** D3. How far the machine has applied the log. */
+  /** D3. The index of the last entry that the state machine has applied. */
   readonly lastApplied?: Index;
 }
 export type CreateReplica = (
@@ -99,9 +99,9 @@ export type CreateReplica = (
   machine: Machine,
 ) => Replica;
 
-/** A store and its sessions, as one value. The form is yours. */
+/** The store's data and sessions as one value. You choose the representation. */
 export type KvState = Plain;
-/** B3. Pure functions: they change nothing, and return a new state. */
+/** B3. Pure functions: they return a new state and never modify their arguments. */
 export type Kv = {
   readonly empty: KvState;
   /** Executes a request, unless its session shows that it has been executed. */
@@ -115,7 +115,7 @@ export type Kv = {
 };
 
 export interface Server {
-  /** What this server's own copy holds now, however old: it asks nobody. */
+  /** Reads this server's local copy, which may be stale, without contacting other servers. */
   peek(key: Key): Value;
 }
 export type CreateServer = (
@@ -125,30 +125,27 @@ export type CreateServer = (
 ) => Server;
 
 export type CallOptions = {
-  /** The call ends by then; DEADLINE unless it is given. */
+  /** The time limit for the call. Defaults to DEADLINE. */
   readonly within?: Millis;
   /**
-   * D3. Any server may answer, also without a majority. The answer may lack the latest writes of
-   * other clerks, but nothing that this clerk has written or read before.
+   * D3. Any server may answer, even without a majority. The result may miss other clerks' latest
+   * writes, but it reflects everything that this clerk has written or read before.
    */
   readonly read?: 'session';
 };
-/** There is no third outcome: only the log can say no. */
+/** A call never reports failure: after a timeout, the operation may still take effect. */
 export type Outcome = { status: 'ok'; answer: Answer } | { status: 'unknown' };
 export interface Clerk {
-  /** Makes one call, and never rejects. Its caller waits for the end before the next call. */
+  /** Executes one operation. Never rejects. Callers wait for each call before making the next. */
   call(operation: Operation, options?: CallOptions): Promise<Outcome>;
 }
 export type CreateClerk = (env: ClerkEnv, servers: readonly NodeId[]) => Clerk;
 
 export const DEADLINE: Millis = 10_000;
 /**
- * C1. A log on a disk holds at most this many applied entries, or more if their JSON is not longer
- * than that of the newest snapshot's `data`.
+ * C1. The maximum number of applied entries in the on-disk log. More are allowed if their JSON is
+ * no longer than that of the latest snapshot's `data`.
  */
 export const MAX_LOG = 60;
-/**
- * C3. A server keeps at least this many sessions, those that were used last, and at most twice as
- * many.
- */
+/** C3. A server keeps this many most recently used sessions, and at most twice as many in total. */
 export const MAX_SESSIONS = 20;

@@ -1,4 +1,4 @@
-/** Given. The entry of the lab: what runs on a node, made of the files that you write. */
+/** Given. The lab's entry point, which builds a node's program from your files. */
 import { createConsensus } from './consensus.ts';
 import { createRegister } from './register.ts';
 import { createStore } from './replicated-store.ts';

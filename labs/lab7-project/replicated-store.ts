@@ -1,11 +1,11 @@
-/** Part C. One server of a store. The design is yours: change anything, and add files. */
+/** Part C. A store server. Use any design: you may change anything and add files. */
 import { todo, type NodeId } from '#harness';
 import type { AnyEnv, Store } from './types.ts';
 
 export function createStore(env: AnyEnv, servers: readonly NodeId[]): Store {
   void [env, servers];
   return {
-    // Each fault that you list here unlocks steps: 'loss' unlocks C2.
+    // List the faults that you tolerate. For example, 'loss' enables step C2.
     claim: { survives: [] },
     async get(key) {
       void key;

@@ -1,4 +1,4 @@
-/** The reference solution of Lab 4. */
+/** The reference solution for Lab 4. */
 import { startWith, type Parts } from '../../labs/lab4-kv/node.ts';
 import { createClerk } from './clerk.ts';
 import { createReadIndexServer } from './reads.ts';

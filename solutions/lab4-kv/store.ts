@@ -1,14 +1,14 @@
-/** The operations, on plain data. */
+/** The four operations on plain data. */
 import type { Answer, Key, Operation, Store, Value } from '../../labs/lab4-kv/types.ts';
 
-/** What the store holds. A key that holds nothing is not in it. */
+/** The store's contents. Keys without a value are omitted. */
 export type Data = { readonly [key: Key]: string };
 
-/** `constructor` is a key like any other: only own fields count. */
+/** Ignores inherited properties, so that `constructor` is an ordinary key. */
 export const valueOf = (data: Data, key: Key): Value =>
   Object.hasOwn(data, key) ? (data[key] ?? null) : null;
 
-/** What a key holds after an operation that found `before` there. */
+/** Returns the key's new value, given the operation and the previous value `before`. */
 export function valueAfter(before: Value, operation: Operation): Value {
   switch (operation.op) {
     case 'get':

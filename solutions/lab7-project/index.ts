@@ -1,4 +1,4 @@
-/** The reference solution of Lab 7. */
+/** The reference solution for Lab 7. */
 import type { Start } from '../../labs/lab7-project/types.ts';
 import { createConsensus } from './consensus.ts';
 import { createRegister } from './register.ts';

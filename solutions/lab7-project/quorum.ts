@@ -1,4 +1,4 @@
-/** Asks all servers, and goes on when a majority has replied. All three parts are built on this. */
+/** Sends a request to all servers and waits for a majority. All three parts use this. */
 import {
   deferred,
   type Args,
@@ -10,22 +10,22 @@ import {
   type Reply,
 } from '#harness';
 
-/** A server has promised this higher ballot. One refusal ends a round. */
+/** A rejection, with the higher ballot that the server has promised. It ends the round. */
 export type Refusal = { readonly refused: number };
 
 export const isRefusal = (reply: unknown): reply is Refusal =>
   typeof reply === 'object' && reply !== null && 'refused' in reply;
 
 const FIRST_RETRY: Millis = 120;
-/** Without a cap, the backoff of a long outage would outlast the outage. */
+/** Without a cap, a server would keep sleeping long after a long outage has ended. */
 const MAX_RETRY: Millis = 500;
 
-/** One request to all servers. A reply belongs to the round that asked for it, however late. */
+/** One request to all servers. Even a late reply counts only toward its own round. */
 export type Round<P extends Protocol<P>, M extends Method<P>> = {
   readonly method: M;
   readonly args: Args<P, M>;
   readonly needed: number;
-  /** By server, so that a repeated reply counts once. */
+  /** Keyed by server, so that a duplicate reply counts once. */
   readonly replies: Map<NodeId, Reply<P, M>>;
   readonly finish: (replies: readonly Reply<P, M>[]) => void;
 };
@@ -35,7 +35,7 @@ export class Quorum<P extends Protocol<P>> {
   protected readonly servers: readonly NodeId[];
   private readonly handlers: P;
 
-  /** @param handlers they return immediately, never a promise */
+  /** @param handlers must be synchronous */
   constructor(env: Env<P>, servers: readonly NodeId[], handlers: P) {
     this.env = env;
     this.servers = servers;
@@ -50,8 +50,8 @@ export class Quorum<P extends Protocol<P>> {
   }
 
   /**
-   * Returns the replies of enough servers, or those up to the first refusal. This server replies
-   * first, so whatever it saves for a request is on its disk before the request leaves.
+   * Returns the replies from a quorum, or those received up to the first rejection. This server
+   * handles the request first, so anything it saves is on disk before the request is sent.
    */
   async ask<M extends Method<P>>(
     method: M,

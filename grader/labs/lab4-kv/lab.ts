@@ -12,12 +12,12 @@ export const lab4: LabManifest = {
   parts: [
     {
       id: 'A',
-      title: 'the log decides',
+      title: 'a store on Raft',
       points: 30,
       hours: '5–8',
       files: ['store.ts', 'replica.ts', 'server.ts'],
       needs: { lab3: ['A', 'B', 'C'] },
-      steps: createSteps('A', 'the map', 'through the log', 'another command in its place'),
+      steps: createSteps('A', 'the four operations', 'replicated requests', 'leader changes'),
       scenarios: [
         '4a-operations',
         '4a-first-writes',
@@ -39,7 +39,7 @@ export const lab4: LabManifest = {
       hours: '6–10',
       files: ['clerk.ts', 'sessions.ts', 'server.ts'],
       needs: { lab3: ['A', 'B', 'C'] },
-      steps: createSteps('B', 'ask again', 'a name and a number', 'the first answer', 'under fire'),
+      steps: createSteps('B', 'retries', 'client IDs', 'duplicate detection', 'stress tests'),
       scenarios: [
         '4b-finds-the-leader',
         '4b-nobody-there',
@@ -55,12 +55,12 @@ export const lab4: LabManifest = {
     },
     {
       id: 'C',
-      title: 'a short memory',
+      title: 'bounded memory',
       points: 30,
       hours: '5–8',
       files: ['replica.ts', 'server.ts', 'sessions.ts', 'clerk.ts'],
       needs: { lab3: ['A', 'B', 'C', 'D'] },
-      steps: createSteps('C', 'a short log', 'the state is more than the data', 'forget'),
+      steps: createSteps('C', 'log compaction', 'sessions in snapshots', 'session expiry'),
       scenarios: [
         '4c-short-log',
         '4c-restart',
@@ -81,7 +81,7 @@ export const lab4: LabManifest = {
       hours: '6–9',
       files: ['reads.ts', 'replica.ts', 'clerk.ts'],
       needs: { lab3: ['A', 'B', 'C', 'D', 'E3'] },
-      steps: createSteps('D', 'reads that write nothing', 'any server answers', 'session reads'),
+      steps: createSteps('D', 'leader reads', 'follower reads', 'session reads'),
       scenarios: [
         '4d-reads-write-nothing',
         '4d-new-leader',

@@ -1,4 +1,4 @@
-/** Note 17: what an answer costs, if nothing fails. */
+/** Note 17: the cost of a read when nothing fails. */
 import type { Millis, TraceEvent } from '#harness';
 import { defineExperiment, type Experiment } from '#kit';
 import { parseRequest } from '#kit/lab3';
@@ -8,17 +8,17 @@ const READS = 20;
 
 type Cost = { messages: number; saves: number; wait: Millis };
 
-/** `far` of the followers are at a distance of FAR more ms. */
+/** Messages to and from `far` of the followers take an extra FAR ms. */
 type Cluster = { readonly servers: number; readonly far?: number; readonly atLeader?: boolean };
 const FAR: Millis = 45;
 
-/** The entry for a follower, and its acknowledgment. */
+/** Counts two messages for each delivery of entries: the request and its acknowledgment. */
 function countMessages(event: TraceEvent): number {
   const request = event.type === 'deliver' ? parseRequest(event.message) : undefined;
   return request?.method === 'AppendEntries' && request.args.entries.length > 0 ? 2 : 0;
 }
 
-/** Reads one after the other from the leader, or from a follower, which refuses. */
+/** Sends sequential reads to the leader, or to a follower, which rejects them. */
 async function measureReads(
   story: KvStory,
   { servers, far = 0, atLeader = true }: Cluster,
@@ -47,9 +47,9 @@ const perRead = (sum: number): string => (sum / READS).toFixed(1);
 const readCost = defineExperiment<KvStory>({
   id: 'read-cost',
   opening:
-    'c1 reads x twenty times, one read after the other, and the reads go through the log. Each ' +
-    'message takes 5 ms, and nothing fails. In the first row, c1 asks a follower, which refuses ' +
-    'immediately. So this row shows what an answer costs if a server asks no other server.',
+    'c1 reads x twenty times in a row, and the reads go through the log. Each message takes 5 ' +
+    'ms, and nothing fails. In the first row, c1 asks a follower, which rejects the read ' +
+    'immediately. That row shows the cost of a reply that involves no other server.',
   question: 'How many messages does a read need with 3, 5 and 7 servers? How many ms does it take?',
   choices: [
     'The same number of messages, and the same time',
@@ -58,8 +58,8 @@ const readCost = defineExperiment<KvStory>({
   ],
   correct: 'More messages, but the same time',
   answer:
-    'Each additional server costs two messages and a save, but no time: the leader asks all ' +
-    'followers at the same time, and does not wait for the slowest.',
+    'Each additional server costs two messages and a disk write, but no time: the leader ' +
+    "contacts all followers in parallel and doesn't wait for the slowest.",
   async measure(runStory) {
     const rows: string[][] = [['servers', 'messages', 'saves', 'ms']];
     const measure = (name: string, cluster: Cluster): Promise<void> =>

@@ -1,4 +1,4 @@
-/** Note 17: two clients that count, first with get and put, then with cas. */
+/** Note 17: two clients increment a counter, first with get and put, then with cas. */
 import type { NodeId } from '#harness';
 import type { Play } from '#kit';
 import type { KvStory } from '#kit/lab4';
@@ -7,7 +7,7 @@ import { definePlay, isRequestReceived, startWithLeader } from './define.ts';
 
 const next = (value: Value): string => String(Number(value) + 1);
 
-/** All clients read the counter, and then each writes one more than it has found. */
+/** All clients read the counter, and then each writes the value it read plus one. */
 async function countWithPut(story: KvStory, clients: readonly NodeId[], leader: NodeId) {
   const found = await Promise.all(clients.map((client) => story.askGet(client, leader)));
   const count = (client: NodeId, i: number): Promise<unknown> => {
@@ -18,7 +18,7 @@ async function countWithPut(story: KvStory, clients: readonly NodeId[], leader: 
   await Promise.all(clients.map(count));
 }
 
-/** Writes one more if the counter still holds what is expected; otherwise it tries again. */
+/** Increments the counter if it still has the expected value, and otherwise retries. */
 async function countWithCas(story: KvStory, client: NodeId, leader: NodeId): Promise<void> {
   for (let expected: Value = null; ;) {
     const value = next(expected);
@@ -32,17 +32,17 @@ const counter = definePlay({
   id: 'counter',
   step: 'A2',
   opening:
-    'c1 and c2 count visitors. The counter, x, holds nothing yet. Each client reads x, adds 1 ' +
-    'to what it has found, and puts the sum back. Two visitors come at the same time.',
-  question: 'Both clients have read x and found nothing, which is 0. What will x hold in the end?',
+    'c1 and c2 count visitors in the key x, which starts out empty. Each client reads x, adds ' +
+    '1, and puts the sum back. Two visitors arrive at the same time.',
+  question: 'Both clients found x empty, which counts as 0. What is the final value of x?',
   choices: ['0', '1', '2'],
   correct: '1',
   isDecisive: isRequestReceived(({ op }) => op === 'put'),
   focus: { nodes: ['c1', 'c2'], hide: ['send'] },
   answer:
-    'x holds 1, after two visitors: both clients have put 1. The second put was even answered ' +
-    'with "found 1". Every operation was executed correctly. But a get and a put are two ' +
-    'operations, and another client can write between them.',
+    'x is 1 after two visitors, because both clients put 1. The second put even returned "found ' +
+    '1". Every operation was executed correctly, but a get and a put are separate operations, ' +
+    'and another client can write between them.',
   async run(story) {
     const leader = await startWithLeader(story, ['c1', 'c2']);
     await countWithPut(story, ['c1', 'c2'], leader);
@@ -53,8 +53,8 @@ const counterCas = definePlay({
   id: 'counter-cas',
   step: 'A2',
   opening:
-    'c1 and c2 count visitors. The counter, x, holds nothing yet, and two visitors come at the ' +
-    'same time. Each client sends a cas: if x still holds nothing, write 1.',
+    'c1 and c2 count visitors in the key x, which starts out empty. Two visitors arrive at the ' +
+    'same time. Each client sends a cas: if x is still empty, write 1.',
   question: 'Which answer does each client get? And what will the slower client do then?',
   choices: [
     'Both have written 1',
@@ -65,9 +65,9 @@ const counterCas = definePlay({
   isDecisive: isRequestReceived(({ op }) => op === 'cas'),
   focus: { nodes: ['c1', 'c2'], hide: ['send'] },
   answer:
-    'The first client finds nothing, as it expected: 1 is written. The other client finds 1, so ' +
-    'it has written nothing. But now it knows what x holds, and tries again: if x still holds 1, ' +
-    'write 2.',
+    'The first client finds x empty, as expected, so its cas writes 1. The other client finds ' +
+    '1, so its cas writes nothing. That client now knows the current value and retries: if x is ' +
+    'still 1, write 2.',
   async run(story) {
     const leader = await startWithLeader(story, ['c1', 'c2']);
     await Promise.all(['c1', 'c2'].map((client) => countWithCas(story, client, leader)));

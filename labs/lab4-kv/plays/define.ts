@@ -1,4 +1,4 @@
-/** What all plays of this lab share. */
+/** Helpers shared by this lab's plays. */
 import type { NodeId, TraceEvent } from '#harness';
 import { ONE_WAY_LATENCY, createPlay, isNote, type Play, type PlayDefinition } from '#kit';
 import { parseClientReply, parseClientRequest, type KvStory } from '#kit/lab4';
@@ -8,7 +8,7 @@ export { ONE_WAY_LATENCY, isNote };
 
 export const definePlay = (play: PlayDefinition<KvStory>): Play => createPlay(play);
 
-/** A server sends such a reply to a client. */
+/** Matches a server sending the given kind of reply to a client. */
 export const isReplySent =
   (such: (reply: ClientRequestReply, from: NodeId) => boolean = () => true) =>
   (event: TraceEvent): boolean => {
@@ -16,7 +16,7 @@ export const isReplySent =
     return event.type === 'send' && reply !== undefined && such(reply.reply, event.node);
   };
 
-/** A server receives such a request from a client. */
+/** Matches a server receiving the given kind of request from a client. */
 export const isRequestReceived =
   (such: (operation: Operation, at: NodeId) => boolean = () => true) =>
   (event: TraceEvent): boolean => {
@@ -26,7 +26,7 @@ export const isRequestReceived =
     );
   };
 
-/** Three servers, one of which leads, and these clients. */
+/** Starts three servers and the given clients, and waits for a leader. */
 export async function startWithLeader(
   story: KvStory,
   clients: readonly NodeId[] = ['c1'],
@@ -40,8 +40,8 @@ export async function startWithLeader(
 }
 
 /**
- * A leader stands still, and what other servers send it meanwhile is lost. They elect another one,
- * which it does not know when it goes on.
+ * Pauses the leader and drops the messages sent to it. The other servers elect a new leader, and
+ * the old one resumes without knowing that it was deposed.
  */
 export async function pauseLeader(
   story: KvStory,

@@ -12,19 +12,19 @@ import {
   startWithLeader,
 } from './define.ts';
 
-/** The calls of the clients and what the stores apply, without Raft's messages and saves. */
+/** Shows client calls and applied commands, but not Raft's messages and disk writes. */
 const CALLS_AND_STORES: Play['focus'] = {
   from: ({ type }) => type === 'invoke',
   hide: ['send', 'save', 'durable', 'fault'],
 };
 
-/** A server refuses the entries of a leader. */
+/** Matches a server rejecting a leader's entries. */
 function isRefusal(event: TraceEvent): boolean {
   const reply = event.type === 'send' ? parseReply(event.message) : undefined;
   return reply?.method === 'AppendEntries' && !reply.reply.success;
 }
 
-/** c1 reads at the old leader what c2 has replaced at the new one. */
+/** c1 asks the old leader for a value that c2 has overwritten at the new leader. */
 async function readFromDeposed(story: KvStory): Promise<void> {
   const leader = await startWithLeader(story, ['c1', 'c2']);
   await story.askPut('c1', leader);
@@ -45,8 +45,8 @@ const staleRead = definePlay({
     'others elect a new leader, and c2 asks the new leader to put v2. In this program, a server ' +
     'answers a read from its own copy, without the log.',
   question:
-    'c2 has its answer, so v2 is written. Now the old leader wakes up, and receives a request ' +
-    'from c1: what does x hold? What will the old leader answer?',
+    "c2's put of v2 has been acknowledged. Now the old leader wakes up, and c1 asks it for the " +
+    'value of x. What will the old leader answer?',
   choices: ['v1', 'v2', '"unknown"'],
   correct: 'v1',
   isDecisive: isRequestReceived(({ op }) => op === 'get'),
@@ -72,9 +72,9 @@ const deposedReader = definePlay({
   isDecisive: isRequestReceived(({ op }) => op === 'get'),
   focus: { ...CALLS_AND_STORES, keep: [isRefusal] },
   answer:
-    'It answers "unknown". It puts the read into its log, but the other servers refuse the new ' +
-    'entry. So the old leader learns that it has been deposed. "unknown" is not much, but it is ' +
-    'true, and c1 can ask another server.',
+    'The old leader answers "unknown". It appends the read to its log, but the other servers ' +
+    'reject the entry, so it learns that it was deposed. "unknown" gives c1 no value, but it ' +
+    "isn't wrong, and c1 can retry at another server.",
   run: (story) => readFromDeposed(story),
 });
 
@@ -97,8 +97,8 @@ const onePlaceTwoLeaders = definePlay({
     keep: [(event) => event.type === 'durable' && 'log' in event.cells],
   },
   answer:
-    'It answers "unknown". The entry at index 2 is the command of c2. The command of c1 was only ' +
-    'in the log of the old leader, and has been replaced there.',
+    'The old leader answers "unknown". The entry at index 2 is c2\'s command. c1\'s command was ' +
+    "only in the old leader's log, where it has been overwritten.",
   async run(story) {
     const leader = await startWithLeader(story, ['c1', 'c2']);
     await story.askAppend('c1', leader);

@@ -1,8 +1,8 @@
-/** Note 18: what a server knows of a client that has been silent for long. */
+/** Note 18: what happens to the session of a client that has been inactive for a long time. */
 import { defineExperiment, type Experiment } from '#kit';
 import { matchClientReplies, matchClientRequests, type KvStory } from '#kit/lab4';
 
-/** What c1 is told of an append whose first reply was lost, and what x holds then. */
+/** Returns c1's result for an append whose first reply was lost, and the final value of x. */
 async function appendAmongOthers(story: KvStory, others: number): Promise<readonly string[]> {
   const { nemesis } = story;
   story.startServers(3);
@@ -31,12 +31,12 @@ async function appendAmongOthers(story: KvStory, others: number): Promise<readon
 const forgottenSession = defineExperiment<KvStory>({
   id: 'forgotten',
   opening:
-    'c1 asks the servers to append v1 to x. They do it, but the reply is lost. c1 asks again, ' +
-    'but its requests are delayed. In the meantime, other clients write. The servers remember ' +
-    'only the 20 clients that have written last. Then the requests of c1 arrive.',
+    'c1 appends v1 to x. The servers execute the append, but the reply is lost. c1 retries, but ' +
+    'the retries are delayed while other clients write. The servers keep sessions for only the ' +
+    "20 most recent clients. Then c1's retries arrive.",
   question:
-    'Which answer does c1 get if 10 others have written in the meantime? And if 30 have? How ' +
-    'often does x hold v1 then?',
+    'What result does c1 get if 10 other clients have written in the meantime? What if 30 have? ' +
+    'How many times does v1 appear in x?',
   choices: [
     'Its first answer, both times',
     'Its first answer, then "unknown"; x holds v1 once',
@@ -44,9 +44,10 @@ const forgottenSession = defineExperiment<KvStory>({
   ],
   correct: 'Its first answer, then "unknown"; x holds v1 once',
   answer:
-    'As long as the servers remember c1, it gets its first answer. After 20 others, they have ' +
-    'forgotten c1, and cannot know whether its request is a new one. So they do not execute it, ' +
-    'and the call of c1 ends with "unknown". In each row, x holds v1 once.',
+    "As long as the servers have c1's session, c1 gets the original result. After 20 other " +
+    "clients have written, the session is evicted, and the servers can't tell whether the " +
+    'request is new. They don\'t execute it, and c1\'s call ends with "unknown". In every row, v1 ' +
+    'appears in x once.',
   async measure(runStory) {
     const rows: (readonly string[])[] = [['others', 'c1 is told', 'x holds']];
     for (const others of [0, 10, 19, 20, 30])

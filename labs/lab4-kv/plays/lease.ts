@@ -5,11 +5,11 @@ import type { KvStory } from '#kit/lab4';
 import type { KvProtocol, Value } from '../types.ts';
 import { definePlay, isRequestReceived } from './define.ts';
 
-/** ms for which nobody else may lead. */
+/** The lease duration in ms. No other server may lead during the lease. */
 const LEASE: Millis = 100;
 
 // #region lease
-/** Answers from its own copy, in a lease that begins and ends by its own clock. */
+/** Answers from its local copy during a lease that it times with its own clock. */
 function leaseServer(env: Env<KvProtocol>, copy: Value, begins: Millis, ends: Millis): void {
   let x = copy;
   env.rpc.handle('ClientRequest', ({ operation }) => {
@@ -38,12 +38,12 @@ const lease = definePlay({
   correct: 'v1',
   isDecisive: isRequestReceived(({ op }) => op === 'get'),
   answer:
-    'It answers "found v1", although c2 has replaced v1. By the clock of n1, the lease has about ' +
-    '40 ms left. A lease saves all messages between servers, but it is safe only if all clocks ' +
-    'run at almost the same speed.',
+    'n1 answers "found v1", although c2 has overwritten v1. On n1\'s clock, the lease has about ' +
+    '40 ms left. A lease lets a server answer reads without contacting other servers, but it is ' +
+    'safe only if all clocks run at almost the same speed.',
   async run(story) {
     startServer(story, 'n1', (env) => leaseServer(env, null, 0, LEASE));
-    // It has received the write that n1 will execute.
+    // This server has received the write that n1 will execute.
     startServer(story, 'n2', (env) => leaseServer(env, 'v1.', LEASE, Infinity));
     story.nemesis.beginFault({ kind: 'skew', node: 'n1', rate: 0.5 });
     story.startClients(['c1', 'c2']);

@@ -13,11 +13,10 @@ function isEntryReceived(event: TraceEvent): boolean {
 const onePut = definePlay({
   id: 'one-put',
   step: 'A2',
-  opening: 'One of three servers leads. A client, c1, asks it to put v1 at the key x.',
+  opening: 'One of three servers is the leader. A client, c1, asks it to set the key x to v1.',
   question:
-    'The leader has saved the put, and has sent it to the other two servers. Which message will ' +
-    'tell the leader that the write cannot be lost any more? And what will the leader then ' +
-    'answer c1?',
+    'The leader has saved the put and sent it to the other two servers. Which message tells the ' +
+    'leader that the write can no longer be lost? What will the leader then reply to c1?',
   choices: [
     'The first "ok" from a follower',
     'The second "ok" from a follower',
@@ -27,10 +26,10 @@ const onePut = definePlay({
   isDecisive: isEntryReceived,
   focus: { from: ({ type }) => type === 'invoke', hide: ['save'] },
   answer:
-    'The first "ok" from a follower: now the leader knows that two of three disks have the ' +
-    'write. So the leader applies the write, and answers "found nothing", because x held nothing ' +
-    'before. c1 does not wait for the third server. The followers learn from the next heartbeat ' +
-    'that they may apply the write, too.',
+    'The first "ok" from a follower tells the leader that the write is on two of three disks. ' +
+    'The leader applies the write and replies "found nothing", because x was empty. c1 doesn\'t ' +
+    'wait for the third server. The followers learn from the next heartbeat that they may apply ' +
+    'the write too.',
   async run(story) {
     const leader = await startWithLeader(story);
     await story.askPut('c1', leader);

@@ -1,4 +1,4 @@
-/** Note 18: a client that asks again. */
+/** Note 18: a client retries a request. */
 import type { Play } from '#kit';
 import { matchClientReplies } from '#kit/lab4';
 import type { Operation } from '../types.ts';
@@ -8,11 +8,11 @@ const askedTwice = definePlay({
   id: 'asked-twice',
   step: 'A2',
   opening:
-    'c1 asks the leader to append v1 to x, which holds nothing. The leader does it, but its ' +
-    'reply is lost. After 25 ms, c1 asks again.',
+    'c1 asks the leader to append v1 to x, which is empty. The leader executes the append, but ' +
+    'its reply is lost. After 25 ms, c1 retries.',
   question:
-    'The answer to an append says what the key held before. Which answer will c1 get now? And ' +
-    'what will x hold in the end?',
+    "An append returns the key's previous value. What result will c1 get, and what is the final " +
+    'value of x?',
   choices: ['Found v1; x holds v1.v1', 'Found nothing; x holds v1', 'Found v1; x holds v1'],
   correct: 'Found v1; x holds v1.v1',
   isDecisive: isNote('c1 asks again'),
@@ -22,8 +22,8 @@ const askedTwice = definePlay({
     keep: [isReplySent()],
   },
   answer:
-    'c1 gets "found v1", which is its own value, and x holds v1.v1. No server has failed. The ' +
-    'log has done exactly what it was asked to do, twice.',
+    'c1 gets "found v1", the value from its own first attempt, and x ends up as v1.v1. No ' +
+    'server failed. The log received the request twice, so the store executed it twice.',
   async run(story) {
     const leader = await startWithLeader(story);
     const append: Operation = { op: 'append', key: 'x', value: story.nextValue() };

@@ -1,4 +1,4 @@
-/** Note 18: an answer that a session read may give, and no other read. */
+/** Note 18: a stale result that only a session read is allowed to return. */
 import type { Play } from '#kit';
 import { definePlay, isRequestReceived, pauseLeader, startWithLeader } from './define.ts';
 
@@ -18,11 +18,11 @@ const sessionRead = definePlay({
   isDecisive: isRequestReceived(({ op }) => op === 'get'),
   focus: { nodes: ['c1', 'c2'], hide: ['send'] },
   answer:
-    'c1 gets v1. It cannot notice anything wrong: it has written v1 itself, and has seen nothing ' +
-    'newer. So a session read may give this answer. But the grader knows all calls: c1 began to ' +
-    'read after c2 had been told that v2 is written, and no order explains that. That is why a ' +
-    'caller gets a session read only if it asks for one. The grader then leaves this read out of ' +
-    'the order. It only checks that a clerk never reads older data than before.',
+    "c1 gets v1 and can't tell that it is stale: c1 wrote v1 itself and has seen nothing newer. " +
+    "A session read may therefore return v1. But the grader sees all calls. c1's read began " +
+    "after c2's put of v2 was acknowledged, so the history isn't linearizable. That is why " +
+    'callers must opt in to session reads. The grader then excludes the read from the ' +
+    'linearizability check, and checks only that a clerk never reads older data than before.',
   async run(story) {
     const start = () => story.startReadIndexServers(3);
     const leader = await startWithLeader(story, ['c1', 'c2'], start);

@@ -1,4 +1,4 @@
-/** Note 29: one server decides, and others keep copies. */
+/** Note 29: one server orders the calls, and the others keep copies. */
 import type { Play } from '#kit';
 import { startChain } from './chain.ts';
 import { definePlay, DETAILS, isNote, isSendOf, waitFor } from './define.ts';
@@ -17,8 +17,8 @@ const failover = definePlay({
   correct: 'Its whole state',
   isDecisive: isSendOf('Transfer'),
   answer:
-    'Its whole state, because n3 has nothing so far. n2 itself needs to ask nobody: as the ' +
-    'backup, it has got each put before the client got its answer.',
+    "n2 sends its whole state, because n3 has no data yet. n2 doesn't need to query any server: " +
+    'as the backup, it received every put before the put was acknowledged.',
   focus: { hide: [...DETAILS, isSendOf('Ping')] },
   async run(story) {
     await story.startServers('register', 4, {
@@ -36,13 +36,15 @@ const splitBrain = definePlay({
   step: 'C5',
   program: 'the program of plays/views.ts',
   opening:
-    'A primary forwards each put to its backup, but answers a get alone. n1 is the primary, and ' +
-    'is cut off after a put of "old". The view service, n4, replaces it. A client puts "new".',
-  question: 'Another client still reaches n1. What does its get find?',
+    'The primary forwards each put to its backup, but answers gets locally. n1 is the primary, ' +
+    'and is partitioned after a put of "old". The view service, n4, replaces it. A client then ' +
+    'puts "new".',
+  question: 'Another client can still reach n1. What does its get return?',
   choices: ['old', 'new', 'It gets no answer'],
   correct: 'old',
   isDecisive: isNote('a client reads'),
-  answer: '"old". The news of view 2 cannot reach n1, so n1 and n2 both act as the primary.',
+  answer:
+    'The get returns "old". n1 hasn\'t heard of view 2, so n1 and n2 both act as the primary.',
   focus: { hide: [...DETAILS, isSendOf('Ping')] },
   async run(story) {
     await story.startServers('register', 4, { program: createPrimaryBackup({ readsAlone: true }) });
@@ -60,15 +62,16 @@ const fencing = definePlay({
   step: 'C7',
   program: 'the program of plays/lock.ts',
   opening:
-    'n3 lends a lock for 100 ms, and n4 stores a value. For a cas, a server takes the lock, ' +
-    'reads and writes. n1 is paused after its read. Its lease ends, and n2 gets the lock.',
-  question: 'n1 goes on, and has not noticed the pause. Which server stops its write?',
+    'n3 grants a lock for 100 ms at a time, and n4 stores a value. For a cas, a server takes ' +
+    'the lock, reads and writes. n1 is paused after its read. Its lease expires, and n2 gets ' +
+    'the lock.',
+  question: 'n1 resumes without noticing the pause. Which server stops its write?',
   choices: ['n1 itself', 'n3, the lock service', 'n4, the storage'],
   correct: 'n4, the storage',
   isDecisive: isNote('the pause ends'),
   answer:
-    'n4, which has seen token 2, and refuses token 1. n1 has to take the lock again, and then ' +
-    'finds that the seat is taken.',
+    'n4 has seen fencing token 2, so it rejects token 1. n1 has to acquire the lock again, and ' +
+    'then finds that the seat is taken.',
   async run(story) {
     await story.startServers('store', 4, { program: startLocking });
     const late = story.cas('n1', 'seat', null, 'ann');
@@ -89,13 +92,13 @@ const chain = definePlay({
   opening:
     'n1 is the head of a chain, and n3 is its tail. A put of "tea" has reached n1 and n2, but ' +
     'the message to n3 is slow.',
-  question: 'Two of three servers have "tea". What does a get at n1 find?',
+  question: 'Two of three servers have "tea". What does a get at n1 return?',
   choices: ['tea', 'null', 'It waits for the put'],
   correct: 'null',
   isDecisive: isNote('a client reads'),
   answer:
-    'null, from the tail, and that is correct: the put is still open. It takes effect when it ' +
-    'reaches the tail, and from then on every get finds it.',
+    'The tail returns null, which is correct because the put is still pending. The put takes ' +
+    'effect when it reaches the tail, and every later get sees it.',
   async run(story) {
     await story.startServers('register', 3, { program: startChain });
     story.nemesis.delay({ from: 'n2', to: 'n3' }, 30);

@@ -1,4 +1,4 @@
-/** Note 28: Paxos on three servers. The ballot 13 is round 1 of n3. */
+/** Note 28: Paxos on three servers. Ballot 13 is n3's round 1. */
 import type { Intervention, NodeId } from '#harness';
 import type { Play } from '#kit';
 import type { ProjectStory } from '#kit/lab7';
@@ -20,14 +20,15 @@ const paxos = definePlay({
   id: 'paxos',
   step: 'B4',
   opening:
-    'A client proposes "red" at n1, and n3 misses all of it. n1 answers, and dies before anybody ' +
-    'else has learned the decision.',
-  question: 'No living server knows that "red" is decided. What does n3 answer?',
+    'A client proposes "red" at n1, and n3 misses every message. n1 answers, and dies before ' +
+    'any other server has learned the decision.',
+  question: 'No surviving server knows that "red" was decided. What does n3 answer?',
   choices: ['blue', 'red', 'Nothing, without n1'],
   correct: 'red',
   isDecisive: isNote('a client proposes'),
   answer:
-    '"red". The promise of n2 reports it, so n3 drops its own value, and has "red" accepted again.',
+    'n3 answers "red". n2\'s promise reports that value, so n3 proposes "red" instead of its own ' +
+    'value.',
   focus: { hide: THROUGH_N2 },
   run: proposeInTurn,
 });
@@ -37,33 +38,33 @@ const ignoredValue = definePlay({
   step: 'B2',
   misreading: 'ignores-accepted',
   opening:
-    'A proposer always asks for its own value, whatever the promises say. n1 answers "red", and ' +
-    'dies. Of the two promises that n3 will get, only one reports "red".',
+    'In this version, a proposer ignores the values in promises and always proposes its own. n1 ' +
+    'answers "red" and dies. Only one of the two promises that n3 will get reports "red".',
   question: 'n2 has accepted "red". What does it do when n3 asks it to accept "blue"?',
   choices: ['It accepts', 'It refuses', 'It does not reply'],
   correct: 'It accepts',
   isDecisive: isNote('a client proposes'),
   answer:
-    'It accepts, because an acceptor looks only at the ballot. Protecting a chosen value is the ' +
-    'job of the proposer, and n3 could not tell whether the silent n1 had accepted "red", too.',
+    'n2 accepts, because an acceptor checks only the ballot. Preserving a chosen value is the ' +
+    'proposer\'s job, and n3 couldn\'t tell whether the unreachable n1 had also accepted "red".',
   focus: { hide: [...THROUGH_N2, 'durable'] },
   run: proposeInTurn,
 });
 
-/** The Accept arrives now, and the next one is not held. */
+/** Delivers the held Accept, and stops holding later ones. */
 function deliver(held: Intervention): void {
   held.lift();
   held.release();
 }
 
-/** Resolves when the server has finished its first phase. Its Accept waits for `deliver`. */
+/** Resolves when the server finishes phase 1. Its Accept is held until `deliver` is called. */
 async function holdAccept(story: ProjectStory, from: NodeId): Promise<Intervention> {
   const held = story.nemesis.hold({ from, to: 'n2', method: 'Accept' });
   await story.until(() => held.count > 0, 1000);
   return held;
 }
 
-/** n1 and then n3 get a promise of n2. Neither Accept has arrived so far. */
+/** n1 and then n3 get a promise from n2. Neither Accept has arrived yet. */
 async function prepareBoth(story: ProjectStory): Promise<[Intervention, Intervention]> {
   await story.startServers('consensus', 3);
   story.nemesis.drop({ from: ['n1', 'n3'], to: ['n1', 'n3'] });
@@ -77,15 +78,15 @@ const duel = definePlay({
   id: 'duel',
   step: 'B4',
   opening:
-    'n1 proposes "red", and n3 proposes "blue". They reach n2, but not each other. The network ' +
-    'holds each Accept back until the other proposer has got a new promise.',
-  question: 'The network goes on like this. When is a value chosen?',
+    'n1 proposes "red", and n3 proposes "blue". Both can reach n2, but not each other. The ' +
+    'network delays each Accept until the other proposer has received a new promise.',
+  question: 'If the network keeps doing this, when is a value chosen?',
   choices: ['With the next Accept', 'Never', 'When n1 gives up'],
   correct: 'Never',
   isDecisive: isNote('each Accept'),
   answer:
-    'Never: each promise makes n2 refuse the Accept that comes next. But nobody has answered ' +
-    'anything wrong, and the first Accept that arrives in time would end the duel.',
+    'Never: each new promise makes n2 reject the next Accept. But no server has returned a ' +
+    'wrong result, and the first Accept to arrive in time would end the livelock.',
   focus: { hide: [...THROUGH_N2, 'durable', 'repeat'] },
   async run(story) {
     const [first, second] = await prepareBoth(story);
@@ -104,15 +105,15 @@ const forgottenPromise = definePlay({
   step: 'B6',
   misreading: 'promise-not-saved',
   opening:
-    'An acceptor saves what it accepts, but not what it promises. n2 promises ballot 11 to n1, ' +
-    'and ballot 13 to n3. It restarts while both Accepts are on their way.',
-  question: 'The Accept of ballot 11 arrives, and then that of 13. Which of them does n2 accept?',
+    "In this version, an acceptor doesn't save its promises. n2 promises ballot 11 to n1 and " +
+    'ballot 13 to n3, and then restarts while both Accepts are in flight.',
+  question: 'The Accept for ballot 11 arrives, followed by the one for 13. Which does n2 accept?',
   choices: ['Only 11', 'Only 13', 'Both'],
   correct: 'Both',
   isDecisive: isNote('the Accepts arrive'),
   answer:
-    'Both. n2 has told n3 that it has accepted nothing, and that it will refuse ballot 11. n3 ' +
-    'has relied on that, but n2 no longer knows it.',
+    'Both. n2 told n3 that it had accepted nothing and would reject ballot 11. n3 relied on ' +
+    'that promise, but n2 lost it in the restart.',
   focus: { hide: [...THROUGH_N2, 'durable'] },
   async run(story) {
     const accepts = await prepareBoth(story);

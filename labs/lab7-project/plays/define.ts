@@ -1,17 +1,17 @@
-/** What all plays of this lab share. */
+/** Helpers shared by this lab's plays. */
 import { isFields, type NodeId, type TraceEvent } from '#harness';
 import { createPlay, isNote, type Play, type PlayDefinition } from '#kit';
 import type { ProjectStory } from '#kit/lab7';
 
 export { isNote };
 
-/** Each message is shown once, where it is sent, and each save when it is on the disk. */
+/** Shows each message once, when it is sent, and each disk write when it is durable. */
 export const DETAILS = ['deliver', 'save'] as const;
 
 export const definePlay = (play: PlayDefinition<ProjectStory>): Play =>
   createPlay({ focus: { hide: DETAILS }, ...play });
 
-/** Waits for a call, but not for ever: a reader may have cut the links that it needs. */
+/** Waits for a call with a timeout, in case an edited play disconnects the links it needs. */
 export const waitFor = (story: ProjectStory, call: Promise<unknown>): Promise<unknown> =>
   story.within(1000, call);
 
@@ -26,7 +26,7 @@ export async function callWithout(
   for (const loss of losses) loss.lift();
 }
 
-/** Recognizes the requests and replies of one method, or only those to one server. */
+/** Matches a method's requests and replies, optionally only those sent to one server. */
 export const isSendOf =
   (method: string, to?: NodeId) =>
   (event: TraceEvent): boolean =>
@@ -35,7 +35,7 @@ export const isSendOf =
     isFields(event.message) &&
     event.message['method'] === method;
 
-/** Recognizes the messages between two servers, in both directions. */
+/** Matches messages between two servers, in either direction. */
 export const isSendBetween =
   (...pair: readonly [NodeId, NodeId]) =>
   (event: TraceEvent): boolean =>

@@ -1,4 +1,4 @@
-/** A cas for one key, made of a lock at n3 and a storage at n4. It never retries a lost message. */
+/** A cas for one key, built from a lock at n3 and storage at n4. Lost messages aren't retried. */
 import type { Env } from '#harness';
 import type { Start, Text, Value } from '../types.ts';
 

@@ -1,4 +1,4 @@
-/** The counterexamples of notes/problems.md. Their ids do not say of which problem. */
+/** Counterexamples for notes/problems.md. Their IDs don't reveal which problem they solve. */
 import type { Play } from '#kit';
 import type { ProjectStory } from '#kit/lab7';
 import { callWithout, definePlay, DETAILS, isNote, waitFor } from './define.ts';
@@ -21,11 +21,12 @@ const thanks = definePlay({
   id: 'counterexample-a',
   step: 'A1',
   ...COUNTEREXAMPLE,
-  opening: 'The client n2 puts "tea", and then "jam". The network keeps a copy of the first Put.',
-  question: 'What does the server n1 have in the end?',
+  opening:
+    'The client n2 puts "tea" and then "jam". The network delays a duplicate of the first Put.',
+  question: 'What is the final value on the server n1?',
   choices: ['jam', 'tea'],
   correct: 'tea',
-  answer: '"tea": the server had forgotten the call, and has executed it a second time.',
+  answer: '"tea": the server had forgotten the first call, so it executed the duplicate.',
   async run(story) {
     await story.startServers('register', 3, { program: proposals.startThankful });
     const copy = story.nemesis.holdCopy({ method: 'Put', kind: 'rpc' });
@@ -43,10 +44,10 @@ const oneRound = definePlay({
   step: 'A2',
   ...COUNTEREXAMPLE,
   opening: 'n1 puts "tea" and "jam", and n3 misses both. Then n3 puts "pie".',
-  question: 'What does a get find?',
+  question: 'What does a get return?',
   choices: ['tea', 'jam', 'pie'],
   correct: 'jam',
-  answer: '"jam", whose tag has the number 2. "pie" came later, but has the number 1.',
+  answer: '"jam", whose tag has timestamp 2. "pie" was written later, but has timestamp 1.',
   focus: WITHOUT_MESSAGES,
   async run(story) {
     await story.startServers('register', 3, { program: proposals.startOneRound });
@@ -61,12 +62,11 @@ const nextReply = definePlay({
   id: 'counterexample-b',
   step: 'A1',
   ...COUNTEREXAMPLE,
-  opening: 'A reply to a heartbeat of n1 is slow. Meanwhile n2 takes over, and writes "tea".',
-  question: 'A get reaches n1 before that reply does. What does it find?',
+  opening: 'A reply to n1\'s heartbeat is delayed. Meanwhile, n2 takes over and writes "tea".',
+  question: 'A get reaches n1 before the delayed reply does. What does the get return?',
   choices: ['tea', 'null', 'It gets no answer'],
   correct: 'null',
-  answer:
-    'null. The reply shows that n1 was the primary when n2 sent it, which was before the put.',
+  answer: 'null. The reply shows only that n1 was the primary when n2 sent it, before the put.',
   async run(story) {
     const slow = story.nemesis.hold({ from: 'n2' });
     await story.startServers('register', 3, { program: proposals.startNextReply });
@@ -81,11 +81,11 @@ const gentleMove = definePlay({
   id: 'counterexample-c',
   step: 'A1',
   ...COUNTEREXAMPLE,
-  opening: 'n1 hands a key with "tea" to n2, whose reply is lost. A client puts "jam" at n2.',
-  question: 'Another client still has the old map. What does it get from n1?',
+  opening: 'n1 migrates a key holding "tea" to n2, whose reply is lost. A client puts "jam" at n2.',
+  question: 'Another client still has the old shard map. What does it get from n1?',
   choices: ['jam', 'tea', 'It gets no answer'],
   correct: 'tea',
-  answer: '"tea". The copy of n1 has not changed, but it is not the only one any more.',
+  answer: '"tea". n1\'s copy hasn\'t changed, but n2 now has a newer one.',
   async run(story) {
     await story.startServers('register', 3, { program: proposals.startGentleMove });
     story.nemesis.drop({ from: 'n2' });
@@ -102,12 +102,12 @@ const mostVotes = definePlay({
   step: 'B2',
   ...COUNTEREXAMPLE,
   opening:
-    'Ballot 1 has "tea" accepted by n1 and n4. Ballot 2 gets the promises of n2, n3 and n5, ' +
-    'which accept "jam". Ballot 3 gets the promises of n1, n3 and n4.',
+    'n1 and n4 accept "tea" in ballot 1. n2, n3 and n5 promise ballot 2 and accept "jam". ' +
+    'Ballot 3 gets promises from n1, n3 and n4.',
   question: 'Which value does ballot 3 decide?',
   choices: ['tea', 'jam', 'pie'],
   correct: 'tea',
-  answer: '"tea", by two votes against one. But "jam" was chosen, and n2 has returned it.',
+  answer: '"tea", by two votes to one. But "jam" was already chosen, and n2 has returned it.',
   focus: WITHOUT_MESSAGES,
   async run(story) {
     const { nemesis } = story;
@@ -128,12 +128,12 @@ const askPeers = definePlay({
   step: 'B1',
   ...COUNTEREXAMPLE,
   opening:
-    'n1 coordinates. Both participants vote yes, but the vote of n3 is lost, and so is the ' +
+    "n1 is the coordinator. Both participants vote yes, but n3's vote is lost, and so is the " +
     'decision.',
   question: 'n1 has aborted. What does n2 decide, after it has asked n3?',
   choices: ['abort', 'commit', 'It blocks'],
   correct: 'commit',
-  answer: 'It commits. All have voted yes, but the coordinator has not received all votes.',
+  answer: 'n2 commits. Both participants voted yes, but the coordinator missed a vote.',
   async run(story) {
     await story.startServers('consensus', 3, { program: proposals.startAskPeers });
     story.nemesis.drop({ from: 'n3', to: 'n1' });

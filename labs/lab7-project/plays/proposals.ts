@@ -1,4 +1,4 @@
-/** The wrong protocols of notes/problems.md, each for one key. Solve the problems first. */
+/** The flawed protocols from notes/problems.md, each for one key. Solve the problems first. */
 import type { NodeId } from '#harness';
 import type { AnyEnv, Register, Start, Text, Value } from '../types.ts';
 
@@ -30,7 +30,7 @@ const askMajority = <Reply>(env: AnyEnv, all: readonly NodeId[], method: string,
 /** The call gets no answer. */
 const stall = (): Promise<never> => new Promise(() => {});
 
-/** n1 is the server. It forgets a call when the client has thanked it for the reply. */
+/** n1 is the server. It forgets a call once the client has acknowledged the reply. */
 export const startThankful: Start = (env): Register => {
   const executed = new Set<string>();
   let [value, calls]: [Value, number] = [null, 0];
@@ -55,7 +55,7 @@ type Copy = { time: number; writer: NodeId; value: Value };
 const compareCopies = (a: Copy, b: Copy): number =>
   a.time - b.time || (a.writer < b.writer ? -1 : 1);
 
-/** ABD, but a put takes its tag from its server's own copy, and saves a round. */
+/** ABD, except that a put skips the query round and takes its tag from the local copy. */
 export const startOneRound: Start = (env, { servers }): Register => {
   let own: Copy = { time: 0, writer: '', value: null };
   env.rpc.handle('Read', () => own);
@@ -99,7 +99,7 @@ export const startNextReply: Start = (env): Register => {
   };
 };
 
-/** n1 owns the key, and hands it to n2 at 20 ms. It serves gets until it knows that n2 has it. */
+/** n1 owns the key and migrates it to n2 at 20 ms. It serves gets until n2 acknowledges. */
 export const startGentleMove: Start = (env): Register => {
   let [value, owns, isFrozen]: [Value, boolean, boolean] = [null, env.id === 'n1', false];
   env.rpc.handle('Install', (shard: { value: Value }) => {
@@ -122,7 +122,7 @@ export const startGentleMove: Start = (env): Register => {
 
 type Vote = { ballot: number; value: Text };
 
-/** Paxos, but a proposer takes the value that most promises report. Each server has one ballot. */
+/** Paxos, except that a proposer adopts the most reported value. Each server has one ballot. */
 export const startMostVotes: Start = (env, { servers }) => {
   let [promised, vote]: [number, Vote | null] = [0, null];
   env.rpc.handle('Prepare', ({ ballot }: Vote) => {
@@ -148,7 +148,7 @@ export const startMostVotes: Start = (env, { servers }) => {
   return { claim, propose };
 };
 
-/** Two-phase commit. n1 coordinates; a participant that has heard no decision asks the other. */
+/** Two-phase commit. n1 coordinates; a participant without a decision asks the other one. */
 export const startAskPeers: Start = (env, { servers: [coordinator, ...participants] }) => {
   let state = 'has not voted';
   env.rpc.handle('Prepare', () => (state = 'yes'));

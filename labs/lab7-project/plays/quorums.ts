@@ -7,13 +7,14 @@ const twoMajorities = definePlay({
   id: 'two-majorities',
   step: 'A4',
   opening:
-    'Each call asks all three servers, and goes on when two have replied. A server asks itself ' +
-    'without a message. A client puts "tea" at n1, and n3 misses all of it. Then n1 dies.',
-  question: 'The writer is dead, and n3 has never heard of the put. What does a get at n3 find?',
+    'Each call contacts all three servers and continues when two have replied. A server needs ' +
+    'no message to contact itself. A client puts "tea" at n1, and n3 misses the put. Then n1 ' +
+    'dies.',
+  question: 'The writer is dead, and n3 never received the put. What does a get at n3 return?',
   choices: ['null', 'tea', 'It gets no answer'],
   correct: 'tea',
   isDecisive: isNote('a client reads'),
-  answer: '"tea". The put has reached n1 and n2, and the get has asked n2 and n3. They meet in n2.',
+  answer: '"tea". The put reached n1 and n2, and the get queried n2 and n3, so they overlap in n2.',
   async run(story) {
     await story.startServers('register', 3);
     await callWithout(story, 'n3', () => story.put('n1', 'x', 'tea'));
@@ -30,12 +31,11 @@ const smallQuorums = definePlay({
   opening:
     'To make reads faster, a query waits for only one of three servers: R = 1, W = 2. A client ' +
     'puts "tea" at n1, and n3 misses it. After that, no message is lost.',
-  question: 'The put is done, and all servers are up. What does a get at n3 find?',
+  question: 'The put is done, and all servers are up. What does a get at n3 return?',
   choices: ['tea', 'It gets no answer', 'null'],
   correct: 'null',
   isDecisive: isNote('a client reads'),
-  answer:
-    'null. The fastest server to reply is n3 itself, and it was not among the two of the put.',
+  answer: "null. The first server to reply is n3 itself, which didn't receive the put.",
   focus: { hide: [...DETAILS, 'send'] },
   async run(story) {
     await story.startServers('register', 3);
@@ -50,13 +50,13 @@ const clockTags = definePlay({
   step: 'A7',
   misreading: 'time-from-clock',
   opening:
-    "Each put takes its time from its server's clock. The clock of n2 has been slow. A client " +
-    'puts "old" at n1. When that is done, a client puts "new" at n2. No message is lost.',
-  question: 'All servers have acknowledged both puts. What does a get find?',
+    "Each put takes its timestamp from its server's clock, and n2's clock is behind. A client " +
+    'puts "old" at n1. Afterward, a client puts "new" at n2. No messages are lost.',
+  question: 'All servers have acknowledged both puts. What does a get return?',
   choices: ['old', 'new', 'null'],
   correct: 'old',
   isDecisive: isNote('a client reads'),
-  answer: '"old". The later put has the lower time, so each server has kept the copy that it had.',
+  answer: '"old". The later put has the lower timestamp, so every server kept its existing value.',
   focus: { hide: [...DETAILS, 'durable', 'send'], keep: [isSendOf('Store', 'n3')] },
   async run(story) {
     await story.startServers('register', 3);
@@ -76,13 +76,13 @@ const writeBack = definePlay({
   opening:
     'A get asks a majority, and returns the newest copy immediately. A put of "tea" reaches only ' +
     'n1 itself. A get at n2 hears from n1. Then n1 dies.',
-  question: 'One get has returned "tea". What does the next one find, at n3?',
+  question: 'One get has returned "tea". What does the next get, at n3, return?',
   choices: ['tea', 'null', 'It gets no answer'],
   correct: 'null',
   isDecisive: isNote('a client reads'),
   answer:
-    'null. Both gets have asked a majority, but "tea" was never on one. The first get has shown ' +
-    'a value, and has done nothing to keep it.',
+    'null. Both gets queried a majority, but "tea" was never stored on a majority. The first ' +
+    'get returned the value without writing it back.',
   focus: { hide: [...DETAILS, 'send'], keep: [(event) => event.type === 'send' && event.at >= 15] },
   async run(story) {
     await story.startServers('register', 3);
@@ -103,11 +103,11 @@ const forgottenWrite = definePlay({
   opening:
     'The servers keep their copies only in memory. A put of "tea" reaches n1 and n2. Then n2 ' +
     'restarts. A get at n3 hears from n2, but not from n1.',
-  question: 'n2 is in the majority of the put, and in that of the get. What does the get find?',
+  question: "n2 is in both the put's majority and the get's majority. What does the get return?",
   choices: ['null', 'tea', 'It gets no answer'],
   correct: 'null',
   isDecisive: isNote('a client reads'),
-  answer: 'null. The two majorities meet in n2, but n2 has forgotten what it has acknowledged.',
+  answer: 'null. The two majorities overlap in n2, but n2 lost the write that it acknowledged.',
   focus: { hide: DETAILS, skip: [{ after: isSendOf('Query'), before: isSendOf('Store') }] },
   async run(story) {
     await story.startServers('register', 3);
@@ -124,15 +124,15 @@ const sloppyQuorum = definePlay({
   program: 'the program of plays/sloppy.ts',
   ignoredRules: ['linearizable'],
   opening:
-    'The key lives on n1, n2 and n3, with R = W = 2. If one of them does not reply, n4 stands ' +
-    'in. A partition separates n1 and n4 from n2 and n3. A client puts "tea" at n1.',
-  question: 'The put is done, and R + W > N. What does a get at n2 find?',
+    "The key is stored on n1, n2 and n3, with R = W = 2. If one of them doesn't reply, n4 " +
+    'stands in. A partition separates n1 and n4 from n2 and n3. A client puts "tea" at n1.',
+  question: 'The put is done, and R + W > N. What does a get at n2 return?',
   choices: ['tea', 'It gets no answer', 'null'],
   correct: 'null',
   isDecisive: isNote('a client reads'),
   answer:
-    'null, which is not linearizable. The put has used n1 and n4, and the get n2 and n3. After ' +
-    'the partition, n4 hands the value over, and the next get finds it.',
+    "null, which isn't linearizable. The put used n1 and n4, while the get used n2 and n3. " +
+    'After the partition heals, n4 hands off the value, and the next get sees it.',
   async run(story) {
     await story.startServers('register', 4, { program: startSloppy });
     const groups = [
@@ -160,8 +160,8 @@ const lostUpdate = definePlay({
   correct: 'Both',
   isDecisive: ({ type }) => type === 'return',
   answer:
-    'Both, and no rule is broken: each single call is linearizable. But nothing keeps the other ' +
-    'client from coming between a get and its put.',
+    'Both, and no rule is violated, because each individual call is linearizable. Nothing ' +
+    'prevents the other client from running between a get and the put that follows it.',
   focus: { hide: [...DETAILS, 'durable', 'send'] },
   async run(story) {
     await story.startServers('register', 3);

@@ -28,7 +28,7 @@ export const startSloppy: Start = (env: Env<Protocol>) => {
     return true;
   });
 
-  // The server that is called has one of the two copies, so each call needs one more reply.
+  // The server that receives the call holds one of the two copies, so it needs one more reply.
   return {
     claim: { survives: [] },
     async get() {

@@ -1,6 +1,6 @@
 /**
- * A sketch of primary-backup for one key. Clients must call the primary. It has no ids for calls
- * and no disk, and a view can change before its backup has the state, so it would not pass part C.
+ * A sketch of primary-backup for one key. Clients must call the primary. It has no call IDs and no
+ * disk, and a view can change before its backup has the state, so it wouldn't pass part C.
  */
 import type { Env, NodeId } from '#harness';
 import type { Register, Start, Text, Value } from '../types.ts';
@@ -37,7 +37,7 @@ function createServer(env: Env<Protocol>, readsAlone: boolean): Register {
   let current = FIRST_VIEW;
   let state: Value = null;
 
-  /** Repeats a request until the backup has taken it. */
+  /** Retries a request until the backup accepts it. */
   async function tellBackup(send: () => Promise<boolean | undefined>): Promise<void> {
     while (!(await send())) await env.sleep(PING_PERIOD);
   }

@@ -4,7 +4,7 @@ import type { Store } from '../../../../labs/lab4-kv/types.ts';
 import { parts } from '../../../../solutions/lab4-kv/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The store removes a key when a `cas` writes an empty text.',
+  mistake: 'The store removes a key when a `cas` writes an empty string.',
   killers: ['4a-operations'],
   rule: 'tells-what-was-there',
 });

@@ -4,7 +4,7 @@ import { parts } from '../../../../solutions/lab4-kv/index.ts';
 import { execute, type Data } from '../../../../solutions/lab4-kv/store.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The store returns `null` for an empty text.',
+  mistake: 'The store returns `null` for an empty string.',
   killers: ['4a-operations'],
   rule: 'tells-what-was-there',
 });

@@ -4,7 +4,7 @@ import { parts } from '../../../../solutions/lab4-kv/index.ts';
 import { execute, type Data } from '../../../../solutions/lab4-kv/store.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The store ignores a write to a new key if it holds 1,000 keys already.',
+  mistake: 'The store ignores writes to new keys once it holds 1,000 keys.',
   killers: ['4a-operations'],
   rule: 'tells-what-was-there',
 });

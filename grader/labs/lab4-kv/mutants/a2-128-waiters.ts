@@ -5,7 +5,7 @@ import { LogReplica } from '../../../../solutions/lab4-kv/replica.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader replies `not-leader` to a request while 128 others wait for their entries.',
+  mistake: 'A leader replies `not-leader` to new requests while 128 others are pending.',
   killers: ['4a-many-at-once'],
   rule: 'leader-executes',
 });

@@ -6,7 +6,7 @@ import { createServerOf } from '../../../../solutions/lab4-kv/server.ts';
 import { createKv, KvSessions, type KvData } from '../../../../solutions/lab4-kv/sessions.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server answers a write with what the key holds after it, and not before it.',
+  mistake: "A server answers a write with the key's new value instead of its previous value.",
   killers: ['4a-first-writes'],
   rule: 'exactly-once',
 });

@@ -4,7 +4,7 @@ import { KvServer } from '../../../../solutions/lab4-kv/server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'Each command also carries the whole state of its leader, before and after it.',
+  mistake: "Each command includes the leader's entire state from before and after the command.",
   killers: ['4c-forgotten'],
   rule: 'wire-format',
 });

@@ -5,7 +5,7 @@ import { KvServer } from '../../../../solutions/lab4-kv/server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server saves its copy of the store in a cell of its own.',
+  mistake: 'A server saves its copy of the store to disk, outside of Raft.',
   killers: ['4a-swarm'],
   rule: 'wire-format',
 });

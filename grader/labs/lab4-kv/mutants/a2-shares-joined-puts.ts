@@ -4,8 +4,7 @@ import { KvServer } from '../../../../solutions/lab4-kv/server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A leader mistakes two open puts for copies of each other if `key:value` is the same text.',
+  mistake: 'A leader treats two pending puts as duplicates if their `key:value` strings are equal.',
   killers: ['4a-many-at-once'],
   rule: 'answers-after-commit',
 });

@@ -4,7 +4,7 @@ import { LogReplica, type TaggedCommand } from '../../../../solutions/lab4-kv/re
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A restarted server gives its commands the same tags again.',
+  mistake: 'A server reuses command tags after a restart.',
   killers: ['4a-old-entries'],
   rule: 'answers-for-its-entry',
 });

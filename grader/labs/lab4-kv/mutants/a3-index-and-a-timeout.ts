@@ -5,7 +5,7 @@ import { LogReplica } from '../../../../solutions/lab4-kv/replica.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A request takes the result at its index, unless it has waited for 100 ms.',
+  mistake: 'A request accepts any result at its log index, unless it has waited for 100 ms.',
   killers: ['4a-another-in-its-place'],
   rule: 'answers-after-commit',
 });

@@ -3,7 +3,7 @@ import { LogReplica } from '../../../../solutions/lab4-kv/replica.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server waits for a command at its index, even if it no longer leads.',
+  mistake: 'A server keeps waiting for a proposed command after it loses leadership.',
   killers: ['4a-nobody-waits'],
   rule: 'answers-requests',
 });

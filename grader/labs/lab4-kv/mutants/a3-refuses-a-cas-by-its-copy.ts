@@ -4,7 +4,7 @@ import { ServerWithRaft } from './a3-leader-reads-its-copy.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader answers a `cas` from its own copy if that does not hold the expected value.',
+  mistake: "A leader answers a `cas` from its local copy if the expected value doesn't match.",
   killers: ['4a-deposed-reader'],
   rule: 'fresh-answers',
 });

@@ -5,7 +5,7 @@ import { ForwardingServer } from './shared/forwarding-server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower that waits for the reply to a read uses it for later reads, too.',
+  mistake: 'A follower reuses the reply to a pending read for reads that arrive later.',
   killers: ['4a-asked-follower'],
   rule: 'fresh-answers',
 });

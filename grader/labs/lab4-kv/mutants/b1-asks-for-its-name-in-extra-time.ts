@@ -9,7 +9,7 @@ import { KvClerk } from '../../../../solutions/lab4-kv/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk starts the deadline of a call only when it has a name.',
+  mistake: "A clerk doesn't count registration time toward a call's deadline.",
   killers: ['4b-nobody-there'],
   rule: 'ends-by-deadline',
 });

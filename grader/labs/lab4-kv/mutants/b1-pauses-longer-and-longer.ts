@@ -4,7 +4,7 @@ import { KvClerk } from '../../../../solutions/lab4-kv/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk doubles its pause after each round, without a limit.',
+  mistake: 'A clerk uses exponential backoff with no upper limit.',
   killers: ['4b-nobody-there'],
   rule: 'calls-succeed',
 });

@@ -3,7 +3,7 @@ import { KvClerk } from '../../../../solutions/lab4-kv/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk asks the same server twenty times before it asks another.',
+  mistake: 'A clerk retries the same server twenty times before it tries a different one.',
   killers: ['4b-finds-the-leader'],
   rule: 'calls-succeed',
 });

@@ -4,7 +4,7 @@ import { KvClerk } from '../../../../solutions/lab4-kv/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk takes a new number for each request instead of each call.',
+  mistake: 'A clerk uses a new sequence number for each retry instead of each call.',
   killers: ['4b-lost-reply'],
   rule: 'one-number-per-call',
 });

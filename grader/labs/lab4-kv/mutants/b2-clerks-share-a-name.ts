@@ -4,7 +4,7 @@ import { KvClerk } from '../../../../solutions/lab4-kv/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'All clerks on one machine share a name and a counter.',
+  mistake: 'All clerks on one machine share a client ID and a sequence counter.',
   killers: ['4b-clerks-of-one-node'],
   rule: 'one-name-per-clerk',
 });

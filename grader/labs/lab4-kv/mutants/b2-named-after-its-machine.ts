@@ -7,7 +7,7 @@ import { createServerOf } from '../../../../solutions/lab4-kv/server.ts';
 import { createKv, KvSessions, type KvData } from '../../../../solutions/lab4-kv/sessions.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk uses the name of its machine.',
+  mistake: "A clerk uses its machine's ID as its client ID.",
   killers: ['4b-clerks-of-one-node'],
   rule: 'one-name-per-clerk',
 });

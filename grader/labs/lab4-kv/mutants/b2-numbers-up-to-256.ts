@@ -3,7 +3,7 @@ import { KvClerk } from '../../../../solutions/lab4-kv/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk numbers its calls from 1 again after call 256.',
+  mistake: "A clerk's sequence numbers wrap around to 1 after call 256.",
   killers: ['4b-ghost'],
   rule: 'one-number-per-call',
 });

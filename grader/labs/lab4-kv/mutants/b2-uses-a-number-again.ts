@@ -4,7 +4,7 @@ import { KvClerk } from '../../../../solutions/lab4-kv/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk uses a number again if its call ended with `unknown`.',
+  mistake: 'A clerk reuses a sequence number after a call ends with `unknown`.',
   killers: ['4b-clerks-of-one-node'],
   rule: 'one-number-per-call',
 });

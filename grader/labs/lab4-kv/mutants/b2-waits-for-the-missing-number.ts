@@ -4,7 +4,7 @@ import { KvSessions, type SessionRecord } from '../../../../solutions/lab4-kv/se
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server executes the calls of a session only without gaps in their numbers.',
+  mistake: "A server executes a session's calls only if their sequence numbers have no gaps.",
   killers: ['4b-nobody-there'],
   rule: 'calls-succeed',
 });

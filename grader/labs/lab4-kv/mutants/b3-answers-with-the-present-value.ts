@@ -11,7 +11,7 @@ import {
 } from '../../../../solutions/lab4-kv/sessions.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server answers a duplicate with what the key holds now.',
+  mistake: "A server answers a duplicate with the key's current value.",
   killers: ['4b-lock'],
   rule: 'repeats-first-answer',
 });

@@ -7,7 +7,7 @@ import {
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The record of a session is changed in place.',
+  mistake: 'A server modifies session records in place.',
   killers: ['4c-many-clerks'],
   rule: 'no-throw',
 });

@@ -4,7 +4,7 @@ import { KvServer } from '../../../../solutions/lab4-kv/server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server answers a copy of a request before the first request is committed.',
+  mistake: 'A server answers a duplicate before the original request is committed.',
   killers: ['4b-two-copies'],
   rule: 'answers-after-commit',
 });

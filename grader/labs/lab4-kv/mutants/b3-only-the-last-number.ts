@@ -3,7 +3,7 @@ import { KvSessions } from '../../../../solutions/lab4-kv/sessions.ts';
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server recognizes only the last number of a clerk, and executes older copies again.',
+  mistake: "A server detects duplicates only of a clerk's latest call, and re-executes older ones.",
   killers: ['4b-ghost'],
   rule: 'exactly-once',
 });

@@ -4,7 +4,7 @@ import { KvSessions, type SessionRecord } from '../../../../solutions/lab4-kv/se
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server answers a duplicate with `null` if the first answer was an empty text.',
+  mistake: 'A server answers a duplicate with `null` if the original result was an empty string.',
   killers: ['4b-lost-reply'],
   rule: 'repeats-first-answer',
 });

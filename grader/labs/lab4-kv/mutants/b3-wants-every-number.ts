@@ -4,7 +4,7 @@ import { KvSessions, type SessionRecord } from '../../../../solutions/lab4-kv/se
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server does not execute a call if it has not seen the number before it.',
+  mistake: "A server doesn't execute a call unless it has seen the previous sequence number.",
   killers: ['4b-nobody-there'],
   rule: 'calls-succeed',
 });

@@ -4,7 +4,8 @@ import { LogReplica } from '../../../../solutions/lab4-kv/replica.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server replies not-leader to a waiting request whose index a snapshot covers.',
+  mistake:
+    'A server replies `not-leader` to a pending request whose index is covered by a snapshot.',
   killers: ['4c-installed'],
   rule: 'refusal-is-final',
 });

@@ -5,7 +5,7 @@ import type { KvData } from '../../../../solutions/lab4-kv/sessions.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A snapshot leaves out the keys that hold an empty text.',
+  mistake: 'A snapshot omits keys whose value is an empty string.',
   killers: ['4c-restart'],
   rule: 'restores-its-state',
 });

@@ -4,7 +4,7 @@ import { LogReplica } from '../../../../solutions/lab4-kv/replica.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The index of a snapshot is one lower than that of its state.',
+  mistake: "A snapshot's index is one less than the index of the last entry it reflects.",
   killers: ['4c-restart'],
   rule: 'restores-its-state',
 });

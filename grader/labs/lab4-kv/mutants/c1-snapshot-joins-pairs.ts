@@ -5,7 +5,7 @@ import type { KvData } from '../../../../solutions/lab4-kv/sessions.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A snapshot keeps only one of two pairs for which `key=value` is the same text.',
+  mistake: 'A snapshot drops one of two pairs whose `key=value` strings are equal.',
   killers: ['4c-restart'],
   rule: 'restores-its-state',
 });

@@ -5,7 +5,7 @@ import { LogReplica, type TaggedCommand } from '../../../../solutions/lab4-kv/re
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server stores the state from before the last entry of a snapshot.',
+  mistake: "A snapshot's state doesn't reflect the entry at the snapshot's index.",
   killers: ['4c-restart'],
   rule: 'restores-its-state',
 });

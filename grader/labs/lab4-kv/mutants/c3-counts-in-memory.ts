@@ -6,7 +6,8 @@ import { KvServer, type KvCommand } from '../../../../solutions/lab4-kv/server.t
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server numbers the clients that register with it, and restarts at 1 after a crash.',
+  mistake:
+    'A server assigns client IDs from an in-memory counter, which restarts at 1 after a crash.',
   killers: ['4c-one-name-each'],
   rule: 'one-name-per-clerk',
 });

@@ -4,7 +4,7 @@ import { KvServer } from '../../../../solutions/lab4-kv/server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server numbers its clients, but does not store the last number in a snapshot.',
+  mistake: 'A server assigns client IDs from a counter, but omits the counter from snapshots.',
   killers: ['4c-restart'],
   rule: 'one-name-per-clerk',
 });

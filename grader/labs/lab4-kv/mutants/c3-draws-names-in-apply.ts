@@ -5,7 +5,7 @@ import { KvServer } from '../../../../solutions/lab4-kv/server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'Each server draws the name of a client when it applies the registration.',
+  mistake: 'Each server picks a random client ID when it applies a registration.',
   killers: ['4c-restart'],
   rule: 'replicas-agree',
 });

@@ -6,7 +6,7 @@ import type { KvData } from '../../../../solutions/lab4-kv/sessions.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server forgets a session after two seconds by its own clock.',
+  mistake: 'A server expires a session after two seconds on its local clock.',
   killers: ['4c-forgets-alike'],
   rule: 'keeps-recent-sessions',
 });

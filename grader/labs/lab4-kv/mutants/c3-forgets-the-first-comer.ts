@@ -7,7 +7,7 @@ import {
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server forgets the session that was opened first, even if it is still in use.',
+  mistake: 'A server evicts the session that was opened first, even if it is still in use.',
   killers: ['4c-forgotten'],
   rule: 'keeps-recent-sessions',
 });

@@ -4,8 +4,7 @@ import { ServerWithRaft } from './a3-leader-reads-its-copy.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A leader checks in its own copy whether a session has expired, before it applies its log.',
+  mistake: 'A leader checks for session expiry in its local state before it has applied its log.',
   killers: ['4c-late-retry'],
   rule: 'keeps-recent-sessions',
 });

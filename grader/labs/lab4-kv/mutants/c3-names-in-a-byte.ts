@@ -5,7 +5,7 @@ import { KvServer } from '../../../../solutions/lab4-kv/server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server names a client after the lowest byte of the index of its registration.',
+  mistake: "A server uses only the lowest byte of the registration's log index as the client ID.",
   killers: ['4c-many-clerks'],
   rule: 'one-name-per-clerk',
 });

@@ -3,7 +3,7 @@ import { KvClerk } from '../../../../solutions/lab4-kv/clerk.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk invents its name instead of registering.',
+  mistake: 'A clerk picks its own client ID instead of registering.',
   killers: ['4c-one-name-each', '4c-forgets-alike', '4c-swarm'],
   rule: 'uses-given-name',
 });

@@ -3,7 +3,7 @@ import { KvSessions, type SessionRecord } from '../../../../solutions/lab4-kv/se
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server never forgets a session.',
+  mistake: 'A server never evicts a session.',
   killers: ['4c-forgotten'],
   rule: 'snapshot-is-small',
 });

@@ -9,7 +9,7 @@ import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A server opens a session for any request with number 1, even if the session has expired.',
+    'A server opens a session for any request with sequence number 1, even an expired session.',
   killers: ['4c-forgotten'],
   rule: 'exactly-once',
 });

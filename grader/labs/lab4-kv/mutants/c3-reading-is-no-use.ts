@@ -4,7 +4,7 @@ import { KvSessions, type KvData } from '../../../../solutions/lab4-kv/sessions.
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server does not count a read as use of a session.',
+  mistake: "A server doesn't count a read as using a session.",
   killers: ['4c-forgotten'],
   rule: 'keeps-recent-sessions',
 });

@@ -5,7 +5,7 @@ import type { KvData } from '../../../../solutions/lab4-kv/sessions.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A snapshot keeps the sessions in an object, which sorts them by their names.',
+  mistake: 'A snapshot stores the sessions in an object, which reorders them by client ID.',
   killers: ['4c-forgotten'],
   rule: 'keeps-recent-sessions',
 });

@@ -4,7 +4,7 @@ import { KvSessions, type KvData } from '../../../../solutions/lab4-kv/sessions.
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server treats a client that it has forgotten as a new one.',
+  mistake: 'A server treats a client whose session has expired as a new client.',
   killers: ['4c-forgotten'],
   rule: 'repeats-first-answer',
 });

@@ -4,7 +4,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader commits an empty command before each read.',
+  mistake: 'A leader commits a no-op before each read.',
   killers: ['4d-reads-write-nothing'],
   rule: 'reads-write-nothing',
 });

@@ -4,7 +4,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader asks its Raft for an index once, and uses it for all reads.',
+  mistake: 'A leader gets a read index once and uses it for all reads.',
   killers: ['4d-deposed-reader'],
   rule: 'fresh-answers',
 });

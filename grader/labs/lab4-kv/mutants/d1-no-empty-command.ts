@@ -4,7 +4,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A new leader waits until a client writes, instead of proposing an empty command.',
+  mistake: 'A new leader waits for a client to write instead of proposing a no-op.',
   killers: ['4d-new-leader'],
   rule: 'calls-succeed',
 });

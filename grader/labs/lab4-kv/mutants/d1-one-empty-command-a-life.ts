@@ -4,7 +4,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server that leads a second time commits no empty command.',
+  mistake: "A server doesn't commit a no-op when it becomes leader for the second time.",
   killers: ['4d-new-leader'],
   rule: 'calls-succeed',
 });

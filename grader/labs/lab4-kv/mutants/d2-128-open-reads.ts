@@ -4,7 +4,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server replies `unknown` to a read while 128 others wait for their index.',
+  mistake: 'A server replies `unknown` to new reads while 128 others are waiting for a read index.',
   killers: ['4d-any-server'],
   rule: 'every-server-reads',
 });

@@ -5,7 +5,7 @@ import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A server answers a read as soon as it has an index, even if it has not applied that far.',
+    'A server answers a read as soon as it has a read index, before applying up to that index.',
   killers: ['4d-any-server'],
   rule: 'fresh-answers',
 });

@@ -4,7 +4,8 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A read waits 200 ms for its index, and then reads the copy as it is.',
+  mistake:
+    'A read waits only 200 ms for its read index, and then uses the possibly stale local copy.',
   killers: ['4d-left-behind'],
   rule: 'fresh-answers',
 });

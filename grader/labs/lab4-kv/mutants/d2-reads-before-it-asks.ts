@@ -4,7 +4,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server reads its copy first, and then asks for the index.',
+  mistake: 'A server reads its local copy before it requests the read index.',
   killers: ['4d-any-server'],
   rule: 'fresh-answers',
 });

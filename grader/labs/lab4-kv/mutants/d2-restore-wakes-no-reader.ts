@@ -7,7 +7,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { LogReplica } from '../../../../solutions/lab4-kv/replica.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A snapshot does not wake the reads that wait for an index.',
+  mistake: "Restoring a snapshot doesn't wake reads that are waiting for an index to be applied.",
   killers: ['4d-left-behind'],
   rule: 'answers-requests',
 });

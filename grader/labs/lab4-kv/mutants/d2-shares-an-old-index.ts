@@ -4,7 +4,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server that waits for an index uses it for reads that begin later, too.',
+  mistake: 'A server reuses a pending read index request for reads that arrive later.',
   killers: ['4d-any-server'],
   rule: 'fresh-answers',
 });

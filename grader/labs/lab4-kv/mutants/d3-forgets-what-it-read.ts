@@ -4,7 +4,7 @@ import { SessionClerk } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk remembers how much it has written, but not what it has read.',
+  mistake: 'A clerk tracks the log index of its writes, but not of its reads.',
   killers: ['4d-own-writes'],
   rule: 'own-writes',
 });

@@ -4,7 +4,7 @@ import { SessionClerk } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk remembers how much it has read, but not what it has written.',
+  mistake: 'A clerk tracks the log index of its reads, but not of its writes.',
   killers: ['4d-own-writes'],
   rule: 'own-writes',
 });

@@ -4,7 +4,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server asks for an index before it answers a session read.',
+  mistake: 'A server requests a read index before it answers a session read.',
   killers: ['4d-own-writes'],
   rule: 'answers-session-reads',
 });

@@ -5,7 +5,7 @@ import { ReadIndexServer } from '../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A clerk that has seen nothing yet makes no session read.',
+  mistake: "A clerk treats a session read as a normal read if it hasn't seen any log index yet.",
   killers: ['4d-old-copies'],
   rule: 'answers-session-reads',
 });

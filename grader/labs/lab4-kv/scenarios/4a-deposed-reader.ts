@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab4';
 export default defineScenario({
   steps: ['A2'],
   points: 3,
-  title: 'a deposed leader does not answer a read from its old data.',
+  title: 'a deposed leader does not answer a read with stale data.',
   note: '17-consistency#stale-reads',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',

@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab4';
 export default defineScenario({
   steps: ['A2'],
   points: 3,
-  title: 'a client finds what another client has written.',
+  title: 'a client can read what another client has written.',
   note: '18-replicated-kv#wait-for-the-log',
   shape: 'story',
   witnesses: { leader: 'the leader executed three requests' },

@@ -15,7 +15,7 @@ async function sendBurst(story: KvStory, leader: string): Promise<void> {
 export default defineScenario({
   steps: ['A2'],
   points: 2,
-  title: 'of twenty requests that arrive together, each gets its own answer.',
+  title: 'twenty concurrent requests each get their own result.',
   note: '18-replicated-kv#wait-for-the-log',
   shape: 'story',
   witnesses: { together: 'twenty requests were pending at the same time' },

@@ -23,7 +23,7 @@ async function fillStore(story: KvStory): Promise<void> {
 export default defineScenario({
   steps: ['A1'],
   points: 3,
-  title: 'each operation returns what its key held before the operation.',
+  title: "each operation returns the key's previous value.",
   note: '17-consistency#the-operations',
   shape: 'story',
   witnesses: { all: 'all operations were answered' },

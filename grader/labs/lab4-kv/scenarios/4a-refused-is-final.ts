@@ -4,7 +4,7 @@ import { defineScenario, pickOperation } from '#kit/lab4';
 export default defineScenario({
   steps: ['A2', 'A3'],
   points: 3,
-  title: 'a request that was refused with `not-leader` is never executed.',
+  title: 'a request that was rejected with `not-leader` is never executed.',
   note: '18-replicated-kv#the-waiter',
   shape: 'story',
   witnesses: { later: "a new leader committed its predecessor's command" },

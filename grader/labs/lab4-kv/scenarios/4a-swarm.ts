@@ -13,7 +13,7 @@ const BUSY = 1500;
 export default defineScenario({
   steps: ['A3'],
   points: 2,
-  title: 'whichever server is asked, it answers for the request that it got.',
+  title: 'every server replies with the result of the request that it received.',
   note: '18-replicated-kv#the-waiter',
   shape: 'swarm',
   seeds: 8,

@@ -3,7 +3,7 @@ import { defineScenario, matchClientReplies } from '#kit/lab4';
 export default defineScenario({
   steps: ['B2'],
   points: 4,
-  title: 'each clerk has its own name, and a new name after a restart.',
+  title: 'each clerk has a unique client ID, and a new one after a restart.',
   note: '18-replicated-kv#a-name-and-a-number',
   shape: 'story',
   witnesses: { restarted: 'a clerk wrote after its node had restarted' },

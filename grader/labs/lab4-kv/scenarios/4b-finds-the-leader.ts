@@ -4,7 +4,7 @@ import { defineScenario, type KvStory } from '#kit/lab4';
 export default defineScenario({
   steps: ['B1'],
   points: 3,
-  title: 'a clerk finds the new leader, and then stays with it.',
+  title: 'a clerk finds the new leader and keeps using it.',
   note: '18-replicated-kv#ask-again',
   shape: 'story',
   extraRules: ['answers-soon'],

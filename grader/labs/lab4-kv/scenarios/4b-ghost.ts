@@ -4,7 +4,7 @@ import { drawCount, OVER_256, isNthSeed, seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['B3'],
   points: 4,
-  title: 'a copy of a request changes nothing, even if it arrives many calls later.',
+  title: 'a duplicate request has no effect, even if it arrives many calls later.',
   note: '18-replicated-kv#duplicates-in-the-log',
   shape: 'story',
   witnesses: { late: 'a duplicate request reached the leader after at least three later calls' },

@@ -3,7 +3,7 @@ import { defineScenario, matchClientReplies, matchClientRequests } from '#kit/la
 export default defineScenario({
   steps: ['B3'],
   points: 4,
-  title: 'a client learns that it has a lock, even if a reply was lost.',
+  title: 'a client learns that it acquired a lock, even if a reply was lost.',
   note: '18-replicated-kv#the-first-answer',
   shape: 'story',
   witnesses: { lost: 'the reply to the client that took the lock was lost' },

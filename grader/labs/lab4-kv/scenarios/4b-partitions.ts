@@ -5,7 +5,7 @@ const BUSY = 2500;
 export default defineScenario({
   steps: ['B4'],
   points: 3,
-  title: 'clients on both sides of a split network see one history.',
+  title: 'clients on both sides of a partition see a single history.',
   note: '17-consistency#one-order',
   shape: 'swarm',
   witnesses: { both: 'both the old and the new leader received requests during a partition' },

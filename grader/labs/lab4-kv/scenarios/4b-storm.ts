@@ -5,7 +5,7 @@ const BUSY = 2000;
 export default defineScenario({
   steps: ['B4'],
   points: 4,
-  title: 'no write is lost or repeated if leaders crash as they answer.',
+  title: 'no write is lost or repeated when leaders crash while replying.',
   note: '18-replicated-kv#duplicates-in-the-log',
   shape: 'swarm',
   witnesses: {

@@ -17,7 +17,7 @@ const BUSY = 2500;
 export default defineScenario({
   steps: ['B4'],
   points: 6,
-  title: 'whatever fails, all operations seem to run one after another.',
+  title: 'operations are linearizable under random faults.',
   note: '17-consistency#one-order',
   shape: 'swarm',
   witnesses: { answered: 'thirty calls were answered', unknown: 'a call returned unknown' },

@@ -5,7 +5,7 @@ import { seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['C2'],
   points: 4,
-  title: 'a server that got a snapshot answers a repeated request as the others do.',
+  title: 'a server that installed a snapshot answers duplicates like the other servers.',
   note: '18-replicated-kv#the-state-is-more-than-the-data',
   shape: 'story',
   witnesses: {

@@ -5,7 +5,7 @@ const CLERKS = 8;
 export default defineScenario({
   steps: ['C3'],
   points: 2,
-  title: 'no two clients get the same name, even if all servers restart.',
+  title: 'no two clients get the same ID, even if all servers restart.',
   note: '18-replicated-kv#forget',
   shape: 'story',
   witnesses: {

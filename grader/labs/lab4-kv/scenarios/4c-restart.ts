@@ -25,7 +25,7 @@ async function writeUnusualData(story: KvStory, leader: string): Promise<void> {
 export default defineScenario({
   steps: ['C1'],
   points: 4,
-  title: 'after all servers crash, the store holds every confirmed write.',
+  title: 'after all servers crash, the store still has every acknowledged write.',
   note: '18-replicated-kv#a-short-log',
   shape: 'story',
   witnesses: { restored: 'a server restarted from a snapshot' },

@@ -15,7 +15,7 @@ const PATIENCE = 7000;
 export default defineScenario({
   steps: ['D3'],
   points: 2,
-  title: 'a `session` read never goes back in time, whichever server answers it.',
+  title: 'a `session` read never returns older data than its clerk has already seen.',
   note: '18-replicated-kv#session-reads',
   cites: 'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994)',
   shape: 'swarm',

@@ -4,7 +4,7 @@ import { Paxos, type Proposal } from '../../../../solutions/lab7-project/consens
 import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'An acceptor accepts a ballot that is lower than the one that it has promised.',
+  mistake: 'An acceptor accepts a ballot lower than the one it has promised.',
   killers: ['7b-rivals'],
   rule: 'agreement',
 });

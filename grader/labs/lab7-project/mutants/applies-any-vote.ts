@@ -3,8 +3,7 @@ import { MultiPaxos } from '../../../../solutions/lab7-project/replicated-store.
 import { startWith } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A follower applies its vote of a chosen slot, even if the vote is from an earlier ballot.',
+  mistake: 'A follower applies its own vote for a chosen slot, even one from an earlier ballot.',
   killers: ['7c-half-done'],
   rule: 'linearizable',
 });

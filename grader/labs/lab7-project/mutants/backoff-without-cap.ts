@@ -4,7 +4,7 @@ import { Quorum } from '../../../../solutions/lab7-project/quorum.ts';
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The pause before a request is repeated doubles for ever.',
+  mistake: 'Retries use exponential backoff with no upper limit.',
   killers: ['7a-late-replies'],
   rule: 'majority-answers',
 });

@@ -5,7 +5,7 @@ import { Paxos } from '../../../../solutions/lab7-project/consensus.ts';
 import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A proposer ignores the ballot in a refusal, and climbs one round with each try.',
+  mistake: 'A proposer ignores the ballot in a rejection, and advances only one round per attempt.',
   killers: ['7b-two-sides'],
   rule: 'majority-answers',
 });

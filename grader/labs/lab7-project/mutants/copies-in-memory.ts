@@ -4,7 +4,7 @@ import { QuorumRegister, type Copy, NOTHING } from '../../../../solutions/lab7-p
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server of the register keeps its copies only in memory.',
+  mistake: 'A register server keeps its values only in memory.',
   killers: ['7a-short-lives'],
   rule: 'linearizable',
 });

@@ -4,7 +4,7 @@ import { Quorum, type Round } from '../../../../solutions/lab7-project/quorum.ts
 import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A proposer counts replies, not the servers that have replied.',
+  mistake: 'A proposer counts duplicate replies from one server toward its majority.',
   killers: ['7b-two-sides'],
   rule: 'agreement',
 });

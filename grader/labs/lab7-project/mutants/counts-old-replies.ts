@@ -5,7 +5,7 @@ import { Quorum, type Round } from '../../../../solutions/lab7-project/quorum.ts
 import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A proposer counts a reply to an earlier ballot for its present one.',
+  mistake: 'A proposer counts a reply to an earlier ballot toward its current ballot.',
   killers: ['7b-late-replies'],
   rule: 'agreement',
 });

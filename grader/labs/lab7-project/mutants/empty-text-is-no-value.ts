@@ -4,7 +4,7 @@ import { Paxos, type Proposal } from '../../../../solutions/lab7-project/consens
 import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A proposer mistakes an accepted empty text for no value.',
+  mistake: 'A proposer treats an accepted empty string as no value.',
   killers: ['7b-half-done'],
   rule: 'agreement',
 });

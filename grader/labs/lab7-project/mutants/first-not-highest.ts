@@ -5,7 +5,7 @@ import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A proposer takes the first accepted value that it hears of, not that of the highest ballot.',
+    'A proposer adopts the first accepted value it sees, not the one with the highest ballot.',
   killers: ['7b-half-done'],
   rule: 'agreement',
 });

@@ -4,8 +4,7 @@ import { isRefusal, Quorum } from '../../../../solutions/lab7-project/quorum.ts'
 import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'A proposer takes a refusal of its Prepare for a promise, and goes on without a majority.',
+  mistake: 'A proposer treats a rejected Prepare as a promise, and continues without a majority.',
   killers: ['7b-late-replies'],
   rule: 'agreement',
 });

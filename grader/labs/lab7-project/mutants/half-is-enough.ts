@@ -4,7 +4,7 @@ import { Quorum } from '../../../../solutions/lab7-project/quorum.ts';
 import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A proposer takes half of the servers for a majority.',
+  mistake: 'A proposer treats exactly half of the servers as a majority.',
   killers: ['7b-two-sides'],
   rule: 'agreement',
 });

@@ -3,7 +3,7 @@ import { MultiPaxos } from '../../../../solutions/lab7-project/replicated-store.
 import { startWith } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server that has restarted gives its calls the ids of earlier calls.',
+  mistake: 'A server reuses call IDs after a restart.',
   killers: ['7c-short-lives'],
   rule: 'linearizable',
 });

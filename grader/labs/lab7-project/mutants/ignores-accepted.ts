@@ -4,7 +4,7 @@ import { Paxos, type Proposal } from '../../../../solutions/lab7-project/consens
 import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A proposer asks for its own value, although a promise names an accepted one.',
+  mistake: 'A proposer uses its own value even when a promise reports an accepted value.',
   killers: ['7b-half-done'],
   rule: 'agreement',
 });

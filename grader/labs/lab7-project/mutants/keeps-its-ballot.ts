@@ -7,8 +7,8 @@ import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake:
-    'A proposer keeps its ballot until it is refused, so a second call on its server sends ' +
-    'another value under the same ballot.',
+    'A proposer reuses its ballot until it is rejected, so a second call on the same server ' +
+    'sends a different value with the same ballot.',
   killers: ['7b-half-done'],
   rule: 'agreement',
 });

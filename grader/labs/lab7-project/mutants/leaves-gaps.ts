@@ -5,7 +5,7 @@ import type { Entry } from '../../../../solutions/lab7-project/state-machine.ts'
 import { startWith } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A new leader does not fill the slots for which it has found no vote.',
+  mistake: "A new leader doesn't fill slots for which it found no vote.",
   killers: ['7c-open-calls'],
   rule: 'majority-answers',
 });

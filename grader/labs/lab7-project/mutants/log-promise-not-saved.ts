@@ -5,7 +5,7 @@ import { MultiPaxos } from '../../../../solutions/lab7-project/replicated-store.
 import { startWith } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'An acceptor of the log keeps a promise only in memory.',
+  mistake: 'A Multi-Paxos acceptor keeps its promise only in memory.',
   killers: ['7c-short-lives'],
   rule: 'linearizable',
 });

@@ -3,7 +3,7 @@ import { QuorumRegister, type Copy } from '../../../../solutions/lab7-project/re
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'Of two copies with the same time, neither is the newer one.',
+  mistake: "Tags omit the writer's ID, so writes with equal timestamps are unordered.",
   killers: ['7a-rivals'],
   rule: 'linearizable',
 });

@@ -11,7 +11,7 @@ import type { Entry } from '../../../../solutions/lab7-project/state-machine.ts'
 import { startWith } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'An acceptor ends its log at the last entry of each Accept, even of an old copy.',
+  mistake: 'An acceptor truncates its log after the last entry of each Accept, even a stale one.',
   killers: ['7c-late-replies'],
   rule: 'linearizable',
 });

@@ -4,7 +4,7 @@ import { QuorumRegister, type Copy } from '../../../../solutions/lab7-project/re
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server acknowledges a copy first, and saves it a moment later.',
+  mistake: 'A server acknowledges a write before saving it to disk.',
   killers: ['7a-short-lives'],
   rule: 'linearizable',
 });

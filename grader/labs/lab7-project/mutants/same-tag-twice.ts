@@ -4,7 +4,7 @@ import { QuorumRegister, type Copy } from '../../../../solutions/lab7-project/re
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'Two puts that overlap on one server choose the same tag.',
+  mistake: 'Two concurrent puts on one server choose the same tag.',
   killers: ['7a-rivals'],
   rule: 'linearizable',
 });

@@ -4,7 +4,7 @@ import { Paxos, type Proposal } from '../../../../solutions/lab7-project/consens
 import { startWithPaxos } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'An acceptor that is sent the value that it holds keeps the old ballot of this value.',
+  mistake: "An acceptor doesn't update its accepted ballot when it accepts the same value again.",
   killers: ['7b-half-done'],
   rule: 'agreement',
 });

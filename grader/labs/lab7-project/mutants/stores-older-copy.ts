@@ -3,7 +3,7 @@ import { QuorumRegister } from '../../../../solutions/lab7-project/register.ts';
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server stores each copy that it is sent, even if it has a newer one.',
+  mistake: 'A server stores every value it receives, even if it already has a newer one.',
   killers: ['7a-loss'],
   rule: 'linearizable',
 });

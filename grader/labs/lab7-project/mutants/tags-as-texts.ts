@@ -3,7 +3,7 @@ import { QuorumRegister, type Copy } from '../../../../solutions/lab7-project/re
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server compares the times of two tags as texts.',
+  mistake: 'A server compares tag timestamps as strings.',
   killers: ['7a-any-text'],
   rule: 'linearizable',
 });

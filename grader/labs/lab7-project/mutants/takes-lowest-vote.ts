@@ -4,7 +4,7 @@ import { MultiPaxos } from '../../../../solutions/lab7-project/replicated-store.
 import { startWith } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A new leader proposes the vote with the lowest ballot of a slot.',
+  mistake: 'A new leader proposes the vote with the lowest ballot for each slot.',
   killers: ['7c-half-done'],
   rule: 'linearizable',
 });

@@ -3,7 +3,7 @@ import { QuorumRegister } from '../../../../solutions/lab7-project/register.ts';
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A put takes the time of its tag from the clock of its server.',
+  mistake: "A put takes its tag's timestamp from the server's clock.",
   killers: ['7a-clocks'],
   rule: 'linearizable',
 });

@@ -4,7 +4,8 @@ import { QuorumRegister } from '../../../../solutions/lab7-project/register.ts';
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A get skips the write-back if all replies have the same value, whatever their tags.',
+  mistake:
+    'A get skips the write-back if all replies have the same value, even with different tags.',
   killers: ['7a-half-done'],
   rule: 'linearizable',
 });

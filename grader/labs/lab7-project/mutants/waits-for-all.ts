@@ -4,7 +4,7 @@ import { Quorum } from '../../../../solutions/lab7-project/quorum.ts';
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A request waits for the replies of all servers.',
+  mistake: 'A request waits for replies from all servers.',
   killers: ['7a-failover'],
   rule: 'majority-answers',
 });

@@ -22,7 +22,7 @@ export const ruleTexts: readonly Rule[] = [
   },
   {
     id: 'nothing-invented',
-    sentence: 'A server answers only with a value that a call has brought for this key.',
+    sentence: 'A server returns only values that some call supplied for that key.',
     from: 'A',
     note: '17-consistency#linearizability',
     question:
@@ -31,7 +31,7 @@ export const ruleTexts: readonly Rule[] = [
   },
   {
     id: 'linearizable',
-    sentence: 'One order of all calls explains all answers, and respects real time.',
+    sentence: 'Calls appear to execute one at a time, consistent with real-time order.',
     from: 'A',
     note: '17-consistency#linearizability',
     cites: 'Herlihy and Wing, Linearizability (1990)',
@@ -40,7 +40,7 @@ export const ruleTexts: readonly Rule[] = [
   },
   {
     id: 'agreement',
-    sentence: 'All calls of propose for one key return the same value.',
+    sentence: 'All propose calls for a key return the same value.',
     from: 'B',
     note: '28-consensus#what-consensus-promises',
     cites: 'Lamport, Paxos Made Simple (2001), §2.1',
