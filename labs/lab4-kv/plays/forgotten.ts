@@ -44,10 +44,10 @@ const forgottenSession = defineExperiment<KvStory>({
   ],
   correct: 'Its first answer, then "unknown"; x holds v1 once',
   answer:
-    "As long as the servers have c1's session, c1 gets the original result. After 20 other " +
-    "clients have written, the session is evicted, and the servers can't tell whether the " +
-    'request is new. They don\'t execute it, and c1\'s call ends with "unknown". In every row, v1 ' +
-    'appears in x once.',
+    "While the servers have c1's session, c1 gets the original result. After 20 other clients " +
+    "have written, the session is evicted, and the servers can't tell whether the request is " +
+    'new. They do not execute it, and the call ends with "unknown". In every row, v1 appears in ' +
+    'x once.',
   async measure(runStory) {
     const rows: (readonly string[])[] = [['others', 'c1 is told', 'x holds']];
     for (const others of [0, 10, 19, 20, 30])

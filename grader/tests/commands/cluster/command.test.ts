@@ -133,7 +133,7 @@ test('in Lab 6, both sides of a cut take writes, and merge them when it heals', 
 test('in Lab 7, one part runs, and a server that is cut off waits until the cut ends', async () => {
   const command = startCommand('lab7b', '--solution');
   try {
-    await command.find(/^Running Part B: one decision\.[^]*claims to survive loss, /);
+    await command.find(/^Running Part B: consensus\.[^]*claims to survive loss, /);
     command.child.stdin.write('p');
     await command.find(/n1 cannot reach/);
     // On a busy machine it may have waited before the cut, and only changes are printed.
