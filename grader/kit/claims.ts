@@ -7,7 +7,9 @@ const UNCLAIMED = 'unclaimed';
 /** Aborts startup like `todo`. The faults are reported in a probe, which programs can't forge. */
 export function throwUnclaimed(life: LifeHandle, step: string, faults: readonly string[]): never {
   life.probe(UNCLAIMED, faults, 'now');
-  throw Object.assign(new TodoError(step), { message: `the claim lacks ${faults.join(', ')}` });
+  throw Object.assign(new TodoError(step), {
+    message: `claim.survives omits ${faults.join(', ')}`,
+  });
 }
 
 /** Returns the faults that `throwUnclaimed` reported, or undefined for any other event. */

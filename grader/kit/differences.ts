@@ -73,10 +73,10 @@ export function describeDifference(
   if (!first) return `${name} is the same`;
   const [wanted, found] = formatBoth(first);
   const place = `${name}${/^$|^\[/.test(first.path) ? '' : '.'}${first.path}`;
-  const more = others.length === 1 ? '1 more place differs' : `${others.length} more places differ`;
+  const more = others.length === 1 ? '1 more difference' : `${others.length} more differences`;
   const rest = others.length === 0 ? '' : ` (${more})`;
-  if (first.expected === undefined) return `${place} is ${found}, and should not be there${rest}`;
-  if (first.actual === undefined) return `${place} is missing, and should be ${wanted}${rest}`;
+  if (first.expected === undefined) return `${place} is ${found}, but should be absent${rest}`;
+  if (first.actual === undefined) return `${place} is missing, but should be ${wanted}${rest}`;
   return `${place} is ${found} instead of ${wanted}${rest}`;
 }
 

@@ -63,7 +63,7 @@ const Manifest = z.strictObject({
    * lab's file has. Used to identify the lab of a file that is submitted without its folder.
    */
   identifyingFunctions: z.record(z.string(), z.string()).default({}),
-  /** Fallback code for exports that index.ts needs but only a challenge's file defines. */
+  /** For puzzles: code for exports that index.ts needs but only a challenge's file defines. */
   puzzleExports: z.record(z.string(), z.string()).optional(),
   /** Maps old rule IDs, as found in older reports and saved failures, to current IDs. */
   renamedRules: z.record(z.string(), z.string()).default({}),

@@ -19,7 +19,7 @@ export function createDice(seed: string, stream: string): Dice {
     between: (low, high) => low + uniform() * (high - low),
     pick: (items) => {
       const item = items[integer(0, items.length - 1)];
-      if (item === undefined) throw new Error('nothing to pick from');
+      if (item === undefined) throw new Error('dice.pick needs a non-empty list');
       return item;
     },
     shuffled: (items) => {

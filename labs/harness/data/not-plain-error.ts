@@ -1,6 +1,6 @@
 const ONLY_PLAIN =
-  'Only plain data crosses the wire or the disk: null, booleans, finite numbers, strings, ' +
-  'arrays, and objects made with {}.';
+  'Only plain data can be sent or saved: null, booleans, finite numbers, strings, ' +
+  'arrays and object literals.';
 
 /** Abbreviates the long paths of deeply nested values. */
 const shortenPath = (path: string): string =>
@@ -45,7 +45,7 @@ export function className(value: object): string {
   const builtIn = BUILT_IN.find((one) => value instanceof one);
   if (builtIn) return builtIn.name;
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (typeof prototype !== 'object' || prototype === null) return 'something else';
+  if (typeof prototype !== 'object' || prototype === null) return 'an unknown class';
   const made = Object.getOwnPropertyDescriptor(prototype, 'constructor');
   const name: unknown =
     made && typeof made.value === 'function'

@@ -91,8 +91,8 @@ class Packer {
     this.bytes += bytes;
     if (this.bytes > this.#limit)
       this.#reject(
-        `where the data grows larger than ${this.#limit} bytes`,
-        'Send less at once: that is the most that one message holds.',
+        `over the message size limit of ${this.#limit} bytes`,
+        'The limit applies to the whole message, so split the data into several messages.',
       );
   }
 
@@ -127,8 +127,8 @@ class Packer {
   pack(value: unknown): Plain {
     if (++this.#parts > MAX_PARTS && !this.#isParsed)
       this.#reject(
-        `where the data has more than ${MAX_PARTS} parts`,
-        'Is one part in it many times?',
+        `over the limit of ${MAX_PARTS} values in total`,
+        'An object that is referenced several times counts each time.',
       );
     switch (typeof value) {
       case 'string':
@@ -148,7 +148,7 @@ class Packer {
         this.#addBytes(4);
         return null;
       case 'undefined':
-        return this.#reject('undefined', 'Leave the field out, or use null.');
+        return this.#reject('undefined', 'Omit the field, or use null.');
       default:
         return this.#reject(`a ${typeof value}`);
     }
@@ -180,10 +180,10 @@ class Packer {
   /** Throws at the depth limit. If the cause is a cycle, the error says where it is. */
   #rejectTooDeep(): never {
     const again = this.#ancestors.findIndex((one, depth) => this.#ancestors.indexOf(one) < depth);
-    if (again < 0) this.#reject(`nested more than ${MAX_DEPTH} deep`, 'Make a flat list of it.');
+    if (again < 0) this.#reject(`nested more than ${MAX_DEPTH} levels deep`, 'Use a flat array.');
     const first = this.#ancestors.indexOf(this.#ancestors[again] as object);
-    const what = `part of a cycle: it is ${this.#path(first)} again`;
-    throw new NotPlainError(this.#path(again), what, 'Name it by an id instead.');
+    const what = `a circular reference to ${this.#path(first)}`;
+    throw new NotPlainError(this.#path(again), what, 'Refer to the object by an ID instead.');
   }
 
   #array(value: readonly unknown[]): Plain {
@@ -216,8 +216,7 @@ class Packer {
     if (prototype !== Object.prototype && prototype !== null)
       this.#reject(`an instance of ${className(value)}`);
     const names = Object.getOwnPropertyNames(value);
-    if (Object.getOwnPropertySymbols(value).length > 0)
-      this.#reject('an object with a symbol for a key');
+    if (Object.getOwnPropertySymbols(value).length > 0) this.#reject('an object with a symbol key');
     const copy: Record<string, Plain> = {};
     // Two braces, a colon per field, and the commas between fields.
     this.#addBytes(names.length > 0 ? 2 * names.length + 1 : 2);
@@ -255,7 +254,7 @@ class Packer {
   #read(value: object, key: string): unknown {
     const descriptor = Object.getOwnPropertyDescriptor(value, key);
     if (descriptor && !('value' in descriptor)) return this.#reject('a getter');
-    if (descriptor && !descriptor.enumerable) return this.#reject('hidden (not enumerable)');
+    if (descriptor && !descriptor.enumerable) return this.#reject('a non-enumerable property');
     return descriptor?.value;
   }
 }

@@ -97,14 +97,14 @@ export function checkModel<State extends Plain, Input extends Plain, Output exte
   const outputs = core.filter((i) => !blind.includes(i)).map((i) => describe(operations[i]));
   return {
     status,
-    reason: `No order explains that ${outputs.join(' and ')}.`,
+    reason: `There is no valid order in which ${outputs.join(' and ')}.`,
     core: core.map((i) => indexes[i] as number),
     blind: blind.map((i) => indexes[i] as number),
   };
 }
 
 const describe = (one: ModelOperation<Plain, Plain> | undefined): string =>
-  `${one?.client} was told ${JSON.stringify(one?.output)} for ${JSON.stringify(one?.input)}`;
+  `${one?.client} got ${JSON.stringify(one?.output)} for ${JSON.stringify(one?.input)}`;
 
 /**
  * Finds a small set of operations (the core) that is enough to show the violation. With an

@@ -53,13 +53,13 @@ export function findDelta(before: Plain | undefined, after: Plain): Delta {
 export function applyDelta(before: Plain | undefined, delta: Delta): Plain {
   if ('is' in delta) return delta.is;
   if ('fields' in delta) {
-    if (!isFields(before)) throw new TypeError('the fields of something that is no object');
+    if (!isFields(before)) throw new TypeError('an object delta needs an object');
     const changed = Object.entries(delta.fields).map(
       ([key, one]) => [key, applyDelta(before[key], one)] as const,
     );
     return { ...before, ...Object.fromEntries(changed) };
   }
-  if (!Array.isArray(before)) throw new TypeError('the items of something that is no array');
+  if (!Array.isArray(before)) throw new TypeError('an array delta needs an array');
   const kept: readonly Plain[] = before;
   return [...kept.slice(0, delta.front), ...delta.items, ...kept.slice(kept.length - delta.end)];
 }

@@ -12,8 +12,8 @@ export function describeListenError(
   const where = address ? `${address.host}:${address.port}` : 'its address';
   if (codeOf(error) === 'EADDRINUSE')
     return (
-      `${node} cannot listen on ${where}: another program uses this port. ` +
-      `End it, or choose another port.`
+      `${node} cannot listen on ${where}: the port is already in use. ` +
+      `Stop the program that is using it, or choose a different port.`
     );
   return `${node} cannot listen on ${where}: ${error.message}.`;
 }
@@ -22,8 +22,8 @@ export function describeListenError(
 export function describeDiskError(node: NodeId, folder: string, error: Error): string {
   if (codeOf(error) === 'ENOSPC')
     return (
-      `The disk is full: ${node} cannot write to ${folder}, and has ended. ` +
-      `Make room, then start it again.`
+      `The disk is full: ${node} stopped because it cannot write to ${folder}. ` +
+      `Free some space, then restart it.`
     );
-  return `${node} cannot use its disk, and has ended: ${error.message}.`;
+  return `${node} stopped because of a disk error: ${error.message}.`;
 }

@@ -37,7 +37,7 @@ export class FrameReader {
       if (this.#hasHeader) this.#onFrame(part.toString());
       this.#wanted = this.#hasHeader ? HEADER_BYTES : part.readUInt32BE();
       this.#hasHeader = !this.#hasHeader;
-      if (this.#wanted > this.#maxBytes) throw new RangeError(`a frame of ${this.#wanted} bytes`);
+      if (this.#wanted > this.#maxBytes) throw new RangeError(`frame too long: ${this.#wanted}`);
     }
     this.#chunks = rest.length > 0 ? [rest] : [];
     this.#bytes = rest.length;

@@ -48,7 +48,7 @@ function readRecords(file: string): unknown[] {
   // A crash tears only the last record. Ignoring damage elsewhere would lose durable saves.
   for (let later = at + 1; later < bytes.length; later++)
     if (findRecord(bytes, later))
-      throw new Error(`${file} is damaged at byte ${at}, and has whole saves after it`);
+      throw new Error(`${file} is damaged at byte ${at}, before the end of its saved data`);
   return records;
 }
 

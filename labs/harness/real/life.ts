@@ -170,7 +170,7 @@ export class RealLife {
       this.runGuarded(method, () => {
         const body = this.#api[method];
         if (typeof body !== 'function')
-          throw new TypeError(`what start returned has no function ${method}`);
+          throw new TypeError(`the object returned by start has no method ${method}`);
         const result: unknown = (body as (...all: unknown[]) => unknown)(...args);
         return result instanceof Promise ? whenSettled(result, settle) : settle(result);
       });

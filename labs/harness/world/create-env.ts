@@ -35,7 +35,7 @@ export type EnvHost = Omit<RpcHost, 'send' | 'receive' | 'reportUnhandled'> & {
 /** Validates a duration. As in `setTimeout`, a negative duration counts as 0. */
 const readMillis = (name: string, ms: unknown): Millis => {
   if (typeof ms !== 'number' || Number.isNaN(ms))
-    throw new RangeError(`env.${name} wants a number of milliseconds, not ${String(ms)}`);
+    throw new RangeError(`env.${name} expects a number of milliseconds, but got ${String(ms)}`);
   return Math.max(0, ms);
 };
 
@@ -43,11 +43,11 @@ function createNet(host: EnvHost, check: (message: unknown) => PackedValue): Net
   return Object.freeze({
     send: (to: NodeId, message: unknown): void => {
       if (typeof to !== 'string')
-        throw new TypeError(`env.net.send wants the name of a node, not ${typeof to}`);
+        throw new TypeError(`env.net.send expects a node ID (a string), but got ${typeof to}`);
       host.send(to, check(message));
     },
     receive: (receiver: Receiver): void => {
-      if (typeof receiver !== 'function') throw new TypeError('env.net.receive wants a function');
+      if (typeof receiver !== 'function') throw new TypeError('env.net.receive expects a function');
       // Hide RPC messages, whose global call IDs would leak information about other nodes.
       host.addReceiver((message, from) =>
         isRpcMessage(message) ? undefined : receiver(message, from),
@@ -81,7 +81,7 @@ export function createEnv(host: EnvHost): Env<never, never> {
     onCallOpened: (call) => host.onCallOpened(call),
     onCallClosed: (call) => host.onCallClosed(call),
     deliveryNumber: () => host.deliveryNumber(),
-    reportUnhandled: (method, from) => host.say(`no handler takes ${method} from ${from}`),
+    reportUnhandled: (method, from) => host.say(`no handler for ${method}, called by ${from}`),
   });
   return Object.freeze({
     id: host.id,

@@ -18,7 +18,7 @@ const MAX_DETAILS = 65_536;
 /** Copies the details of `env.trace`. Oversized ones are omitted rather than causing an error. */
 export function packDetails(details: object): Plain {
   const { value, bytes } = pack(details, 'details');
-  return bytes > MAX_DETAILS ? `details of ${bytes} bytes, which are not kept` : value;
+  return bytes > MAX_DETAILS ? `(${bytes} bytes of details omitted)` : value;
 }
 
 export type PackedCells = readonly (readonly [cell: string, packed: PackedValue | undefined])[];
@@ -26,7 +26,7 @@ export type PackedCells = readonly (readonly [cell: string, packed: PackedValue 
 /** Validates all cells of a save before any is written. A deleted cell maps to undefined. */
 export function packCells(cells: object): PackedCells {
   if (typeof cells !== 'object' || cells === null)
-    throw new TypeError('env.disk.save wants an object of cells');
+    throw new TypeError('env.disk.save expects an object that maps cell names to values');
   return Object.getOwnPropertyNames(cells).map((cell) => {
     const field = Object.getOwnPropertyDescriptor(cells, cell) ?? {};
     if (!('value' in field)) throw new NotPlainError(`cell ${cell}`, 'a getter');

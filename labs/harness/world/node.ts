@@ -112,8 +112,7 @@ export class Life {
    * run can't continue, since monitors may have seen only part of the effect.
    */
   reportStackOverflow(): void {
-    const text =
-      'there was too little stack left to do what was asked: does something call itself?';
+    const text = 'stack overflow during a call to env. Check for infinite recursion.';
     this.#world.unfinishedEffects = 0;
     this.#reportBug('its Env', new RangeError(text));
   }

@@ -26,12 +26,12 @@ export class Nodes {
   get(id: NodeId): Node {
     const node = this.all.get(id);
     if (!node)
-      throw new Error(`this world has no node ${id}; it has ${[...this.all.keys()].join(', ')}`);
+      throw new Error(`unknown node ${id}; the nodes are ${[...this.all.keys()].join(', ')}`);
     return node;
   }
 
   add(id: NodeId, boot: BootNode): void {
-    if (this.all.has(id)) throw new Error(`this world has a node ${id} already`);
+    if (this.all.has(id)) throw new Error(`node ${id} already exists`);
     this.all.set(id, new Node(this.#core, id, this.all.size, boot));
   }
 
@@ -155,7 +155,7 @@ export class Nodes {
       life.runGuarded(method, () => {
         const body = life.api?.[method];
         if (typeof body !== 'function')
-          throw new TypeError(`what start returned has no function ${method}`);
+          throw new TypeError(`the object returned by start has no method ${method}`);
         const result: unknown = (body as (...all: unknown[]) => unknown)(...args);
         if (result instanceof Promise) return whenSettled(result, settle);
         return settle(result);

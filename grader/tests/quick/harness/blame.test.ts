@@ -85,7 +85,7 @@ test.each(wrongs)(
   },
 );
 
-test('a rejection is blamed on the event that caused it, also if a catch comes later', async () => {
+test('a rejection is blamed on the event that caused it, even if it is caught later', async () => {
   const late = bootNode((env) => ({
     act: async () => {
       const failing = (async () => {
@@ -106,7 +106,7 @@ test('a rejection is blamed on the event that caused it, also if a catch comes l
   expect(end.at).toBe(7);
 });
 
-test('a rejection that is handled within the event that caused it is no bug', async () => {
+test('a rejection handled within the same event is not a bug', async () => {
   const early = bootNode((env) => ({
     act: async () => {
       const failing = (async () => {
@@ -119,7 +119,7 @@ test('a rejection that is handled within the event that caused it is no bug', as
   expect((await runWrong(early)).bugs).toBe(0);
 });
 
-test('a bug of one node is not blamed on another that runs in the same instant', async () => {
+test('a bug is not blamed on a different node that runs in the same instant', async () => {
   const at5 = (act: () => void) => bootNode((env) => void env.sleep(5).then(act));
   const run = new TestRun().start({ n1: at5(() => {}), n2: at5(oops), n3: at5(() => {}) });
   const end = await run.runToEnd((world) => world.sleep(10));
@@ -127,7 +127,7 @@ test('a bug of one node is not blamed on another that runs in the same instant',
   expect(end.at).toBe(5);
 });
 
-test('whatever was thrown is told as data, and nothing of it is run', async () => {
+test('any thrown value is converted to data without running its code', async () => {
   let ran = 0;
   const spy = (): string => `ran ${++ran}`;
   const thrown: readonly (readonly [unknown, object])[] = [
@@ -163,7 +163,7 @@ test('whatever was thrown is told as data, and nothing of it is run', async () =
   expect(ran).toBe(0);
 });
 
-test('what has not been written yet is told with its step', async () => {
+test('a todo is reported with its step', async () => {
   expect((await runWrong(bootNode(() => ({ act: () => todo('1A1') })))).bug.error).toMatchObject({
     name: 'TodoError',
     step: '1A1',

@@ -28,7 +28,7 @@ function page(code: string): typeof runSample {
   return runInContext('bundle.runSample', context) as typeof runSample;
 }
 
-test('in a browser the same world gives the same digest as on Node', async () => {
+test('a run has the same digest in a browser as on Node', async () => {
   const { code } = await bundleForBrowser('grader/tests/support/harness/sample-world.ts');
   const runInPage = page(code);
   for (const [seed, plan] of plans) {
@@ -40,7 +40,7 @@ test('in a browser the same world gives the same digest as on Node', async () =>
   expect(ports.filter((port) => (port as { hasRef(): boolean }).hasRef())).toEqual([]);
 });
 
-test('without a synchronous drain Node gives the same digest, and blames rejections', async () => {
+test('the asynchronous drain gives the same digest and reports rejections', async () => {
   const { process: node } = globalThis as unknown as { process: { _tickCallback: unknown } };
   const drain = node._tickCallback;
   const [seed, plan] = plans[0] ?? ['', []];

@@ -19,7 +19,7 @@ const PATIENT = { timeout: 50_000 };
 
 const SAVES: readonly ContractCase[] = [
   {
-    title: 'effects come in the order of the program, and after the saves before them',
+    title: 'effects happen in program order, after the saves that precede them',
     nodes: {
       n1: (env) => ({
         work() {
@@ -60,7 +60,7 @@ const SAVES: readonly ContractCase[] = [
     },
   },
   {
-    title: 'what was saved is there immediately, and after a crash; a dropped cell is not',
+    title: 'saves and deletions are visible immediately and after a crash',
     nodes: {
       n1(env) {
         const say = (): void => env.trace(JSON.stringify([env.disk.load('a'), env.disk.load('b')]));
@@ -89,7 +89,7 @@ const SAVES: readonly ContractCase[] = [
       ]),
   },
   {
-    title: 'a crash right after a save lets nothing out that was done after it',
+    title: 'a crash right after a save discards the effects that follow it',
     nodes: {
       n1: (env) => ({
         betray() {
@@ -149,7 +149,7 @@ const VALUES: readonly ContractCase[] = [
       ]),
   },
   {
-    title: 'what cannot be sent or saved is refused where it is handed over',
+    title: 'invalid messages and saves throw at the call site',
     nodes: {
       n1(env) {
         sayError(env, () => env.net.send('n2', 'x'.repeat(MAX_DATAGRAM)));
@@ -165,11 +165,11 @@ const VALUES: readonly ContractCase[] = [
     },
     check(events) {
       const texts = said(events);
-      expect(texts[0]).toMatch(/^message is where the data grows larger than 65507 bytes/);
+      expect(texts[0]).toMatch(/^message is over the message size limit of 65507 bytes/);
       expect(texts[1]).toMatch(/^message/);
       expect(texts[2]).toMatch(/^cell b/);
       expect(texts[3]).toMatch(/^echo/);
-      expect(texts[4]).toMatch(/env.sleep wants a number of milliseconds, not NaN/);
+      expect(texts[4]).toMatch(/env.sleep expects a number of milliseconds, but got NaN/);
       expect(events.map(({ type }) => type)).toEqual(['start', 'say', 'say', 'say', 'say', 'say']);
     },
   },
@@ -177,7 +177,7 @@ const VALUES: readonly ContractCase[] = [
 
 const MESSAGES: readonly ContractCase[] = [
   {
-    title: 'a message to a name that nobody has is lost, and one to oneself arrives',
+    title: 'a message to an unknown node is lost, and a message to self arrives',
     nodes: {
       n1(env) {
         listener(env);
@@ -219,11 +219,11 @@ const MESSAGES: readonly ContractCase[] = [
       expect(events.findLast(({ type }) => type === 'return')).toMatchObject({
         value: [200_000, true],
       });
-      expect(said(events)).toEqual(['no handler takes unknown from n1']);
+      expect(said(events)).toEqual(['no handler for unknown, called by n1']);
     },
   },
   {
-    title: 'a reply to a call of a former life answers no call of this one',
+    title: 'a reply to a call from before a restart matches no new call',
     nodes: {
       n1: (env) => ({
         async ask(what: Plain) {

@@ -16,7 +16,7 @@ const saver = bootNode((env: TestEnv) => {
   };
 });
 
-test('what comes before a save happens, what comes after waits until it is durable', async () => {
+test('effects before a save are immediate, and later ones wait until it is durable', async () => {
   const run = new TestRun().start({ n1: saver, n2: listener });
   const answered: number[] = [];
   await run.story(async (world) => {
@@ -53,7 +53,7 @@ test('what comes before a save happens, what comes after waits until it is durab
   ]);
 });
 
-test('what its application is told of after a save is told when the save is durable', async () => {
+test('results that follow a save reach the application once it is durable', async () => {
   const run = new TestRun();
   await run.story(async (world) => {
     const tells: BootNode = (env, life) => ({
@@ -78,7 +78,7 @@ test('what its application is told of after a save is told when the save is dura
   expect(run.of('probe').length).toBe(1);
 });
 
-test('other events of the node wait while it saves, and come after what it held back', async () => {
+test('events queue during a save, and run after the effects that it held back', async () => {
   const run = new TestRun().start({ n1: saver, n2: listener, n3: sender });
   await run.story(async (world) => {
     // Both arrive while n1 is busy; the second one at the very end of the save.
@@ -130,7 +130,7 @@ test('a datagram that arrives as a save ends comes after what the save held back
   ]);
 });
 
-test('a crash in a save leaves all the old cells or all the new, as the trace says', async () => {
+test('a crash during a save keeps all of it or none, and the trace says which', async () => {
   const left = new Set<string>();
   for (let i = 0; i < 60; i++) {
     const run = new TestRun({ seed: `torn ${i}` }).start({ n1: saver, n2: listener });
@@ -151,7 +151,7 @@ test('a crash in a save leaves all the old cells or all the new, as the trace sa
   expect(left.size).toBe(2);
 });
 
-test('a crash before the disk begins leaves the old cells, after the save the new', async () => {
+test('a crash before a save keeps the old cells, and one after it the new cells', async () => {
   const double = bootNode((env) => ({
     save: () => {
       env.disk.save({ a: 1 });
@@ -193,7 +193,7 @@ test('a crash before the disk begins leaves the old cells, after the save the ne
   expect(run.of('torn')).toEqual([]);
 });
 
-test('the next life finds what was durable, and nothing that was not', async () => {
+test('a restarted node loads only what was durable', async () => {
   const reader = bootNode((env) => {
     env.trace(`found ${JSON.stringify([env.disk.load('a') ?? null, env.disk.load('b') ?? null])}`);
     return {
@@ -218,7 +218,7 @@ test('the next life finds what was durable, and nothing that was not', async () 
   expect(run.of('save').map(({ cells }) => cells)).toEqual([{ a: 1, b: 2 }, { a: null }]);
 });
 
-test('a save takes 1 ms and its bytes at 200 MB/s, a slow disk so many times as long', async () => {
+test('a save takes 1 ms plus its size at 200 MB/s, times any slowdown', async () => {
   const big = bootNode((env) => ({
     save: (length: number) => env.disk.save({ text: 'x'.repeat(length) }),
   }));
@@ -242,7 +242,7 @@ test('a save takes 1 ms and its bytes at 200 MB/s, a slow disk so many times as 
   });
 });
 
-test('a save is checked whole before any of it is believed, and no getter is run', async () => {
+test('a save is fully validated before it is applied, without running getters', async () => {
   const wrong = bootNode((env) => ({
     save: (how: string) => {
       const cells =
@@ -275,7 +275,7 @@ test('a save is checked whole before any of it is believed, and no getter is run
   ]);
 });
 
-test('a save that ends while its node stands still is durable, although it crashes', async () => {
+test('a save that finishes during a pause survives a crash', async () => {
   for (let i = 0; i < 10; i++) {
     const run = new TestRun({ seed: `frozen ${i}` }).start({ n1: saver, n2: listener });
     await run.story(async (world) => {

@@ -2,7 +2,7 @@ import { isBuiltin } from 'node:module';
 import { expect, test } from 'vitest';
 import { bundleForBrowser } from './bundle.ts';
 
-test('the harness imports nothing of Node, and nothing of labs or grader', async () => {
+test('the harness does not import from Node, the labs or the grader', async () => {
   const { metafile } = await bundleForBrowser('labs/harness/index.ts');
   const files = Object.entries(metafile.inputs);
   expect(files.length).toBeGreaterThan(15);

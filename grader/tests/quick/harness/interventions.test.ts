@@ -7,7 +7,7 @@ const request = (n: number, method = 'deposit'): Plain => ({ kind: 'request', me
 const numbers = (run: TestRun, node = 'n2') =>
   received(run, node).map((message) => (message as { n?: number } | null)?.n ?? message);
 
-test('a release with a filter keeps the other datagrams for later', async () => {
+test('a filtered release keeps holding the other datagrams', async () => {
   const run = new TestRun().start(pair());
   await run.story(async (world) => {
     const hold = world.intervene({ kind: 'hold' });
@@ -20,7 +20,7 @@ test('a release with a filter keeps the other datagrams for later', async () => 
   expect(numbers(run)).toEqual([2, 1, 3]);
 });
 
-test('what is held arrives when released, in the order of sending; a lift ends it', async () => {
+test('release delivers held datagrams in send order, and lift stops holding', async () => {
   const run = new TestRun().start(pair());
   await run.story(async (world) => {
     const hold = world.intervene({ kind: 'hold' }, { to: 'n2' });
@@ -47,7 +47,7 @@ test('what is held arrives when released, in the order of sending; a lift ends i
   expect(run.of('release').map(({ at }) => at)).toEqual([50, 50, 65]);
 });
 
-test('a copy can be held while the datagram itself goes on', async () => {
+test('a copy can be held while the original is delivered', async () => {
   const run = new TestRun().start(pair());
   await run.story(async (world) => {
     const hold = world.intervene({ kind: 'hold', copy: true }, { times: 1 });
@@ -66,7 +66,7 @@ test('a copy can be held while the datagram itself goes on', async () => {
   expect(arrivals[2]?.message).toBe(arrivals[0]?.message);
 });
 
-test('messages are blocked by kind, method, sender, number, and so many times', async () => {
+test('messages can be blocked by kind, method, sender, index and count', async () => {
   const run = new TestRun().start(pair());
   await run.story(async (world) => {
     const through = async (...messages: Plain[]): Promise<unknown[]> => {
@@ -118,7 +118,7 @@ test('one datagram is delayed, and those after it overtake it', async () => {
   ]);
 });
 
-test('somebody in the middle alters a message on its way, and leaves others alone', async () => {
+test('tampering alters only the matching message', async () => {
   const run = new TestRun().start(pair());
   const change = (message: Plain): Plain | undefined => {
     const { kind, n } = message as { kind: string; n: number };
@@ -134,7 +134,7 @@ test('somebody in the middle alters a message on its way, and leaves others alon
   expect(run.of('tamper')).toMatchObject([{ id: 0, from: 'n1', to: 'n2', message: { n: 100 } }]);
 });
 
-test('a forged datagram arrives in the name of another, and takes no number', async () => {
+test('a forged datagram has the given sender and uses no link index', async () => {
   const run = new TestRun().start(pair());
   await run.story(async (world) => {
     void world.invoke('n1', 'send', 'n2', 'true');
@@ -153,7 +153,7 @@ test('a forged datagram arrives in the name of another, and takes no number', as
   expect(run.world.network.trafficBySender.get('n1')?.messages).toBe(2);
 });
 
-test('the first intervention that matches has the datagram, before any dice', async () => {
+test('the first matching intervention wins, before any random fault', async () => {
   const run = new TestRun({
     network: { latency: { kind: 'constant', value: 1 }, loss: 1, duplication: 0 },
   }).start(pair());

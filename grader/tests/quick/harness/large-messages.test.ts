@@ -28,7 +28,7 @@ const holder = bootNode((env: TestEnv) => {
 const pair = (options = {}) => new TestRun(options).start({ n1: asker, n2: holder });
 const TEN_MB = 10_000_000;
 
-test('10 MB arrive when the last byte does, and what is sent behind them waits', async () => {
+test('a 10 MB message arrives with its last byte and delays later messages', async () => {
   const run = pair();
   await run.story(async (world) => {
     void world.invoke('n1', 'ask', TEN_MB);
@@ -42,7 +42,7 @@ test('10 MB arrive when the last byte does, and what is sent behind them waits',
   expect(run.said).toEqual(['82.001 n1 10000000 after 82.001', '82.001 n1 small', '211 n1 small']);
 });
 
-test('a link with a bandwidth of its own carries a large message at that speed', async () => {
+test('a large message uses the bandwidth of its link, if one is set', async () => {
   const run = pair({ network: { ...exactLink, bandwidth: 10e6 } });
   await run.story((world) => world.invoke('n1', 'ask', TEN_MB));
   const [said] = run.of('say');
@@ -73,12 +73,12 @@ test.each(['n1', 'n2'])('a crash of %s within the transfer loses the message', a
   expect(run.of('deliver').filter(({ node }) => node === 'n1')).toEqual([]);
 });
 
-test('more than 16 MB are refused, and the error names the field that is too large', async () => {
+test('a message over 16 MB is rejected with the path of the large field', async () => {
   const run = pair();
   const end = await run.runToEnd((world) => world.invoke('n1', 'ask', 17_000_000));
   expect(end.end).toBe('stopped');
   expect(run.of('bug')[0]?.error.message).toBe(
-    `fetch.reply.data is where the data grows larger than ${MAX_RPC} bytes. ` +
-      'Send less at once: that is the most that one message holds.',
+    `fetch.reply.data is over the message size limit of ${MAX_RPC} bytes. ` +
+      'The limit applies to the whole message, so split the data into several messages.',
   );
 });

@@ -45,21 +45,21 @@ const [c1, c2, c3] = [client('c1'), client('c2'), client('c3')];
 const check = (...history: StoreOperation[]): Verdict => checkStore(history);
 const order = (...indices: number[]) => ({ status: 'yes', order: indices });
 
-test('a read may find a write that overlaps it, or what was there before', () => {
+test('a read that overlaps a write may return the old or the new value', () => {
   expect(check(c1.put([1, 4], 'a'), c2.get([2, 3], 'a'))).toEqual(order(0, 1));
   expect(check(c1.put([1, 4], 'a'), c2.get([2, 3], null))).toEqual(order(1, 0));
 });
 
-test('a read that begins after a write has returned must find it', () => {
+test('a read that starts after a write returns must see it', () => {
   expect(check(c1.put([1, 2], 'a'), c2.get([3, 4], null))).toEqual({
     status: 'no',
-    reason: 'c2 found nothing, but c1 had written "a" before c2 asked.',
+    reason: 'c2 found nothing, but c1 had written "a" before c2\'s call began.',
     core: [0, 1],
     blind: [],
   });
 });
 
-test('intervals are closed: a read that begins where a write returns overlaps it', () => {
+test('intervals are closed: a read that starts as a write returns overlaps it', () => {
   expect(check(c1.put([1, 2], 'a'), c2.get([2, 3], null)).status).toBe('yes');
 });
 
@@ -71,12 +71,12 @@ test('a value that was read cannot disappear again', () => {
   });
 });
 
-test('a value cannot be found before somebody begins to write it', () => {
+test('a value cannot be read before its write starts', () => {
   expect(check(c2.get([1, 2], 'a'), c1.put([3, 4], 'a'))).toMatchObject({
     reason: 'c2 found "a" before c1 began to write it.',
   });
   expect(check(c2.get([1, 2], 'a'))).toMatchObject({
-    reason: 'c2 found "a", which nobody had written.',
+    reason: 'c2 found "a", which was never written.',
   });
 });
 
@@ -88,7 +88,7 @@ test('a write of unknown outcome may take effect late, once or never', () => {
   expect(check(lost, ...twice).status).toBe('no');
 });
 
-test('a cas of unknown outcome whose value was read has found what it expected', () => {
+test('a pending cas whose value was read must have succeeded', () => {
   const lost = c1.cas([1, NEVER], ['a', 'b']);
   expect(check(c2.put([0, 1], 'a'), lost, c3.get([2, 3], 'b')).status).toBe('yes');
   expect(check(c2.put([4, 5], 'a'), lost, c3.get([2, 3], 'b')).status).toBe('no');
@@ -105,19 +105,19 @@ test('two operations cannot both replace a value that was written once', () => {
   });
 });
 
-test('two values cannot both be older than the other', () => {
+test('two writes cannot be observed in both orders', () => {
   const writes = [c1.put([1, 9], 'a'), c2.put([1, 9], 'b')];
   const reads = [c1.get([10, 11], 'a'), c2.get([10, 11], 'b')];
   expect(check(...writes, ...reads)).toMatchObject({ status: 'no', core: [0, 1, 2, 3] });
 });
 
-test('a failed cas needs a moment at which the key held something else', () => {
+test('a failed cas requires the key to have held a different value', () => {
   const failed = c2.cas([5, 6], ['a', 'c'], { succeeded: false });
   expect(check(c1.put([1, 2], 'a'), failed).status).toBe('no');
   expect(check(c1.put([1, 2], 'a'), c3.put([3, NEVER], 'b'), failed).status).toBe('yes');
 });
 
-test('failed cas have an order among themselves', () => {
+test('failed cas operations respect real time among themselves', () => {
   const history = [
     c1.put([1, 2], 'a'),
     c1.put([3, 20], 'b'),
@@ -130,16 +130,16 @@ test('failed cas have an order among themselves', () => {
   expect(check(...history.toSpliced(2, 1)).status).toBe('yes');
 });
 
-test('an append that was not answered is recognised in what others read', () => {
+test('a pending append is inferred from later reads', () => {
   const appends = [c1.append([1, 9], 'v1.'), c2.append([1, 9], 'v2.')];
   expect(check(...appends, c3.get([10, 11], 'v2.v1.'))).toEqual(order(1, 0, 2));
   expect(check(...appends, c3.get([10, 11], 'v2.'))).toMatchObject({
-    reason: 'c3 found "v2.", but c1 had appended "v1." before c3 asked.',
+    reason: 'c3 found "v2.", but c1 had appended "v1." before c3\'s call began.',
   });
   expect(check(...appends, c3.get([2, 3], 'v1.'), c3.get([4, 5], 'v2.v1.')).status).toBe('no');
 });
 
-test("nothing and '' are two values, and both may be written again and again", () => {
+test('null and the empty string differ, and both can be written repeatedly', () => {
   const empty = c1.put([1, 2], '', { answer: null });
   expect(check(empty, c2.get([3, 4], null)).status).toBe('no');
   expect(check(empty, c2.append([3, 4], '', { answer: '' }), c2.get([5, 6], '')).status).toBe(
@@ -180,7 +180,7 @@ test('any model can be checked: a queue returns the oldest item first', () => {
   expect(checkModel(queue, [push('a', 1, 3), push('b', 2, 4), pop])).toEqual(order(1, 0, 2));
   expect(checkModel(queue, [push('a', 1, 2), push('b', 3, 4), pop])).toEqual({
     status: 'no',
-    reason: 'No order explains that c2 was told "b" for {"op":"pop"}.',
+    reason: 'There is no valid order in which c2 got "b" for {"op":"pop"}.',
     core: [0, 2],
     blind: [0],
   });

@@ -21,11 +21,11 @@ function countKeptWorlds(create: (seed: string) => World): number {
 }
 
 // A grade makes thousands of worlds. Copying those that have ended took a twelfth of its time.
-test('a world that nobody needs is gone after a brief collection', () => {
+test('an unreferenced world is garbage collected quickly', () => {
   expect(countKeptWorlds((seed) => new World({ seed }))).toBeLessThan(WORLDS / 4);
 });
 
-test('a world in which a script was replayed is gone after a brief collection', () => {
+test('a world that replayed a script is garbage collected quickly', () => {
   const kept = countKeptWorlds((seed) => {
     const world = new World({ seed });
     void new Replayer(

@@ -30,7 +30,7 @@ function mostDown(plan: FaultPlan): number {
   return Math.max(0, ...plan.map((fault) => down(fault.at ?? 0).length));
 }
 
-test('a swarm is the same for the same seed, bounded, within its time, and data', () => {
+test('a swarm plan is deterministic, serializable and within its limits', () => {
   const sizes = new Set<number>();
   const kinds = new Set<string>();
   for (let i = 0; i < 300; i++) {
@@ -53,7 +53,7 @@ test('a swarm is the same for the same seed, bounded, within its time, and data'
   for (const kind of SWARM_KINDS) if (kind !== 'swizzle') expect(kinds).toContain(kind);
 });
 
-test('a swarm switches kinds off, strikes only its victims, and differs between seeds', () => {
+test('swarm plans use a subset of faults, hit only victims, and vary by seed', () => {
   const plans = Array.from({ length: 50 }, (_, i) =>
     generateSwarm(`seed ${i}`, {
       nodes,
@@ -69,7 +69,7 @@ test('a swarm switches kinds off, strikes only its victims, and differs between 
   for (const fault of plans.flat()) expect(fault).toMatchObject({ node: 'n2' });
 });
 
-test('no node is down twice at once, and a storm is bounded too', () => {
+test('crashes of one node never overlap, and storms respect their limits', () => {
   for (let i = 0; i < 100; i++) {
     const plan = generateStorm(`seed ${i}`, {
       victims: nodes,
@@ -134,14 +134,14 @@ test.each<[string, Trigger, number]>([
   ],
   ['its method is called', { event: 'invoke', node: 'n2', match: { method: 'hello' }, nth: 1 }, 40],
   ['its method returns', { event: 'return', match: { method: 'hello' }, nth: 1 }, 40],
-])('a trigger strikes when %s', async (_name, when, at) => {
+])('a trigger fires when %s', async (_name, when, at) => {
   expect(await crashWhen(when)).toEqual([
     [at, 'crash'],
     [at + 5, 'start'],
   ]);
 });
 
-test('a trigger that strikes as a reply leaves lets it go, and crashes its sender', async () => {
+test('a crash triggered by a reply lets the reply leave first', async () => {
   const run = new TestRun().start({ n1: sender, n2: ponger });
   await run.story(async (world) => {
     world.schedulePlan([
@@ -161,7 +161,7 @@ test('a trigger that strikes as a reply leaves lets it go, and crashes its sende
   expect(run.world.cellsOnDisk('n2')).toEqual({ n: 1 });
 });
 
-test('faults are told when they begin and end, with their names and nodes', async () => {
+test('the start and end of a fault are traced with its ID and nodes', async () => {
   const run = new TestRun().start({ n1: listener, n2: listener });
   await run.story(async (world) => {
     world.schedulePlan([{ id: 'f7', kind: 'isolate', node: 'n2', at: 3, for: 4 }]);
@@ -178,7 +178,7 @@ test('faults are told when they begin and end, with their names and nodes', asyn
   ]);
 });
 
-test('faults of one kind that overlap end each for itself, in whichever order', async () => {
+test('overlapping faults of one kind end independently, in any order', async () => {
   const run = new TestRun().start({ n1: sender, n2: listener });
   await run.story(async (world) => {
     const late: FaultKind = { kind: 'dials', dials: { latency: { kind: 'constant', value: 5 } } };
@@ -206,7 +206,7 @@ test('faults of one kind that overlap end each for itself, in whichever order', 
   });
 });
 
-test('a fault on a node that is not there does nothing', async () => {
+test('a fault on an unknown node does nothing', async () => {
   const run = new TestRun().start({ n1: listener });
   const kinds = ['crash', 'isolate', 'skew', 'slow-disk', 'slow-node'] as const;
   await run.story(async (world) => {

@@ -33,7 +33,7 @@ const server = bootNode((env: TestEnv) => {
 
 const pair = (options = {}) => new TestRun(options).start({ n1: caller, n2: server });
 
-test('a call is answered by the handler of its method, at once or later', async () => {
+test('a call returns the result of a synchronous or asynchronous handler', async () => {
   const run = pair();
   await run.story(async (world) => {
     expect(await world.invoke('n1', 'call', 'n2', 'who', {})).toBe('n1');
@@ -42,7 +42,7 @@ test('a call is answered by the handler of its method, at once or later', async 
   expect(run.said).toEqual(['2 n1 who took 2: "n1"', '104 n1 slow took 102: {"x":[1]}']);
 });
 
-test('a call that is not answered gives undefined after 7 s, or when told to', async () => {
+test('an unanswered call returns undefined after 7 s or its own timeout', async () => {
   const run = pair();
   await run.story(async (world) => {
     void world.invoke('n1', 'call', 'n9', 'who', {});
@@ -54,7 +54,7 @@ test('a call that is not answered gives undefined after 7 s, or when told to', a
   });
   expect(RPC_TIMEOUT).toBe(7000);
   expect(run.said).toEqual([
-    '1 n2 no handler takes nobody takes this from n1',
+    '1 n2 no handler for nobody takes this, called by n1',
     '50 n1 nobody takes this took 50: undefined',
     '110 n1 slow took 60: undefined',
     '7000 n1 who took 7000: undefined',
@@ -76,7 +76,7 @@ test('a handler that returns nothing ends the call with undefined, without a tim
   ]);
 });
 
-test('a request that arrives twice is executed twice, its caller is answered once', async () => {
+test('a duplicated request runs twice, but its caller gets one reply', async () => {
   const run = pair({ network: { ...exactLink, duplication: 1 } });
   await run.story(async (world) => {
     expect(await world.invoke('n1', 'call', 'n2', 'count', {})).toBe(1);
@@ -86,7 +86,7 @@ test('a request that arrives twice is executed twice, its caller is answered onc
   expect(run.said).toHaveLength(1);
 });
 
-test('a reply that comes late, or to a later life, is not given to the program', async () => {
+test('a reply that arrives after a timeout or a restart is ignored', async () => {
   const run = pair();
   await run.story(async (world) => {
     const hold = world.intervene({ kind: 'hold' }, { kind: 'rpc-reply', times: 1 });
@@ -111,7 +111,7 @@ test('a reply that comes late, or to a later life, is not given to the program',
   ]);
 });
 
-test('every request has its own number, every reply names the delivery it answers', async () => {
+test('each request has a unique ID, and each reply identifies its delivery', async () => {
   const run = pair({ network: { ...exactLink, duplication: 0.5 } });
   await run.story(async (world) => {
     for (let i = 0; i < 30; i++) void world.invoke('n1', 'call', 'n2', 'count', { i });
@@ -133,7 +133,7 @@ test.each([
   ['throws', 'handler of throws', 'no'],
   ['rejects', 'handler of rejects', 'no, later'],
   ['wrong', 'handler of wrong', 'wrong.reply is an instance of Date'],
-])('a handler that goes wrong (%s) is a bug of its node', async (method, where, message) => {
+])('a failing handler (%s) is reported as a bug in its node', async (method, where, message) => {
   const run = pair();
   const end = await run.runToEnd((world) => world.invoke('n1', 'call', 'n2', method, {}));
   expect(end.end).toBe('stopped');
@@ -142,7 +142,7 @@ test.each([
   expect(run.of('bug')[0]?.error.message).toContain(message);
 });
 
-test('arguments that are not plain are refused with their path, at the call', async () => {
+test('a call rejects non-plain arguments with their path', async () => {
   type Raft = { AppendEntries(args: { entries: { command: unknown }[] }): null };
   const leader = bootNode((env) => ({
     act: () => {
@@ -160,7 +160,7 @@ test('arguments that are not plain are refused with their path, at the call', as
   expect(run.of('send')).toEqual([]);
 });
 
-test('datagrams that are no calls, even null, do not disturb a node with handlers', async () => {
+test('RPC handlers ignore other datagrams, including null', async () => {
   const run = pair();
   await run.story(async (world) => {
     for (const message of [
@@ -178,7 +178,7 @@ test('datagrams that are no calls, even null, do not disturb a node with handler
   });
 });
 
-test('a receiver is shown no remote call, whose number tells of others', async () => {
+test('receivers do not see RPC messages, whose IDs would leak information', async () => {
   const receiver = bootNode((env: TestEnv) => {
     env.rpc.handle('who', (_args, from) => from);
     env.net.receive((message) => env.trace(JSON.stringify(message)));
@@ -193,7 +193,7 @@ test('a receiver is shown no remote call, whose number tells of others', async (
   expect(run.said).toEqual(['2 n1 who took 2: "n1"', '3 n2 "by hand"']);
 });
 
-test('how much a call can hold tells nothing of how many calls there have been', async () => {
+test('the size limit of a call does not depend on its call ID', async () => {
   const probing = bootNode((env: TestEnv) => ({
     room: () => {
       const fits = (size: number): boolean => {

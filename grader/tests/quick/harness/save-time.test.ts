@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Plain } from '#harness';
 import { bootNode, TestRun } from '../../support/harness/worlds.ts';
 
-test('a save takes as long as what has changed, however large the cell has become', async () => {
+test('the duration of a save depends on the change, not on the size of the cell', async () => {
   const grows = bootNode((env) => ({
     fill: (length: number) =>
       env.disk.save({ log: Array.from({ length }, (_, i) => ({ command: `command ${i}` })) }),

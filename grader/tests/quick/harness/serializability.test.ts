@@ -14,7 +14,7 @@ test(
   },
 );
 
-test('if two readers see two writes in opposite orders, the circle names all four', () => {
+test('two readers that see two writes in opposite orders form a cycle', () => {
   const checker = new TransactionChecker();
   checker.call('w1', [{ op: 'cas', key: 'a', expected: null, value: 'v1' }]);
   checker.call('w2', [{ op: 'cas', key: 'b', expected: null, value: 'v2' }]);
@@ -34,7 +34,7 @@ test('if two readers see two writes in opposite orders, the circle names all fou
   ]);
 });
 
-test('time alone can close a circle: what was confirmed must be found', () => {
+test('missing an acknowledged write forms a cycle through real time', () => {
   const checker = new TransactionChecker();
   const write = checker.call('w', [{ op: 'cas', key: 'a', expected: null, value: 'v1' }]);
   const early = checker.call('early', [{ op: 'get', key: 'a' }]);

@@ -4,7 +4,7 @@ import { listener, bootNode, received, TestRun, sender } from '../../support/har
 
 const pair = () => ({ n1: sender, n2: listener });
 
-test('sleep lets virtual time pass, to the microsecond, and no wall time', async () => {
+test('sleep advances virtual time exactly, without waiting in real time', async () => {
   // A real hour would be more than the time that a test has.
   const end = await new TestRun().story(async (world) => {
     await world.sleep(0.001);
@@ -15,7 +15,7 @@ test('sleep lets virtual time pass, to the microsecond, and no wall time', async
   expect(end).toMatchObject({ end: 'done', at: 3_600_000.001 });
 });
 
-test('until goes on when its condition holds, or says false when its time is over', async () => {
+test('until returns when its condition holds, or returns false on timeout', async () => {
   const run = new TestRun().start(pair());
   await run.story(async (world) => {
     void world.invoke('n1', 'send', 'n2', 1);
@@ -34,14 +34,14 @@ test('until goes on when its condition holds, or says false when its time is ove
   });
 });
 
-test('a story whose end never comes is stuck, when nothing is left to happen', async () => {
+test('a scenario that waits with no events left is reported as stuck', async () => {
   const run = new TestRun().start(pair());
   const end = await run.runToEnd(() => new Promise(() => {}));
   expect(end).toMatchObject({ end: 'stuck', at: 0 });
   expect('error' in end).toBe(false);
 });
 
-test('a run ends at its limit of virtual time: what comes later does not happen', async () => {
+test('a run ends at its virtual time limit', async () => {
   const ticker = bootNode((env) => {
     env.spawn('tick', async () => {
       for (;;) {
@@ -63,19 +63,19 @@ const sleeper = (ms: number) =>
     });
   });
 
-test('a run ends at its limit of events, however little time has passed', async () => {
+test('a run ends at its event limit, however little time has passed', async () => {
   const end = await new TestRun({ limits: { events: 500 } })
     .start({ n1: sleeper(0.001) })
     .runToEnd((world) => world.sleep(1));
   expect(end).toMatchObject({ end: 'out-of-events', events: 500, at: 0.499 });
 });
 
-test('a run ends when no time passes any more', async () => {
+test('a run ends if virtual time stops advancing', async () => {
   const end = await new TestRun().start({ n1: sleeper(0) }).runToEnd((world) => world.sleep(1));
   expect(end).toMatchObject({ end: 'out-of-events', events: 20_000, at: 0 });
 });
 
-test('the run ends with its story: what would come after does not happen', async () => {
+test('a run ends with its scenario, and later events do not run', async () => {
   const run = new TestRun().start(pair());
   const end = await run.story(async (world) => {
     void world.invoke('n1', 'send', 'n2', 1);
@@ -85,7 +85,7 @@ test('the run ends with its story: what would come after does not happen', async
   expect(received(run, 'n2')).toEqual([]);
 });
 
-test('what a story throws, in whatever way, is in the result, and no bug of a node', async () => {
+test('scenario errors are returned in the result, not blamed on a node', async () => {
   const stories: ((world: World) => Promise<unknown>)[] = [
     async () => {
       throw new Error('mine');
@@ -117,7 +117,7 @@ test('what a story throws, in whatever way, is in the result, and no bug of a no
   }
 });
 
-test('an observer can stop the run after the event that it saw', async () => {
+test('an observer can stop the run after the current event', async () => {
   const run = new TestRun().start(pair());
   run.world.observe((event) => {
     if (event.type === 'deliver') run.world.stop();
@@ -130,7 +130,7 @@ test('an observer can stop the run after the event that it saw', async () => {
   expect(received(run, 'n2')).toEqual([1]);
 });
 
-test('a story speaks in the trace', async () => {
+test('notes from a scenario appear in the trace', async () => {
   const run = new TestRun();
   await run.story(async (world) => {
     world.note('once upon a time');
@@ -143,7 +143,7 @@ test('a story speaks in the trace', async () => {
   ]);
 });
 
-test('events are told in the order of time, and are data', async () => {
+test('events are emitted in time order and are plain data', async () => {
   const run = new TestRun().start({
     n1: bootNode((env) => {
       env.spawn('all', async () => {
@@ -174,8 +174,8 @@ test('events are told in the order of time, and are data', async () => {
   ).toEqual(between);
 });
 
-test('a node is added once; a name that none has is told with those that there are', async () => {
+test('duplicate and unknown node IDs are rejected', async () => {
   const { world } = new TestRun().start(pair());
-  expect(() => world.addNode('n1', listener)).toThrow('a node n1 already');
-  expect(() => world.crash('n7')).toThrow('no node n7; it has n1, n2');
+  expect(() => world.addNode('n1', listener)).toThrow('node n1 already exists');
+  expect(() => world.crash('n7')).toThrow('unknown node n7; the nodes are n1, n2');
 });

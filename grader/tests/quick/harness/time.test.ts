@@ -20,7 +20,7 @@ const worker = bootNode((env) => {
 
 const n1 = (run: TestRun) => run.said.map((line) => line.replace('n1 ', ''));
 
-test('a paused node does nothing, and then everything in the order of its coming', async () => {
+test('a paused node queues its events and runs them in order when it resumes', async () => {
   const run = new TestRun().start({ n1: worker, n2: sender });
   await run.story(async (world) => {
     void world.invoke('n1', 'sleep', 10, 'timer');
@@ -47,7 +47,7 @@ test('a paused node does nothing, and then everything in the order of its coming
   ]);
 });
 
-test('pauses that overlap end together; who starts in a pause waits for its end', async () => {
+test('overlapping pauses end together, and a node that starts paused waits', async () => {
   const run = new TestRun().start({ n1: worker, n2: sender });
   await run.story(async (world) => {
     world.schedulePlan([
@@ -62,7 +62,7 @@ test('pauses that overlap end together; who starts in a pause waits for its end'
   expect(n1(run)).toEqual(['15 8: hello']);
 });
 
-test('a fault that is ended twice ends nothing of another', async () => {
+test('ending a fault twice does not affect other faults', async () => {
   const run = new TestRun().start({ n1: worker });
   await run.story(async (world) => {
     const [first, second] = [
@@ -80,7 +80,7 @@ test('a fault that is ended twice ends nothing of another', async () => {
   expect(run.said).toHaveLength(1);
 });
 
-test('work occupies a node, a slow one for longer, and its other events wait', async () => {
+test('work blocks other events, and takes longer on a slow node', async () => {
   const run = new TestRun().start({ n1: worker, n2: sender });
   await run.story(async (world) => {
     void world.invoke('n1', 'work', 10);
@@ -101,7 +101,7 @@ test('work occupies a node, a slow one for longer, and its other events wait', a
   ]);
 });
 
-test('what comes after work is the next step, whatever waits and in whichever order', async () => {
+test('the code after work runs before any queued event', async () => {
   for (const order of ['scheduled', 'drawn'] as const) {
     const stepper = bootNode((env) => {
       env.net.receive((message) => env.trace(String(message)));
@@ -135,7 +135,7 @@ test('what comes after work is the next step, whatever waits and in whichever or
   }
 });
 
-test('two works take as long as both, and a sleep begins when they are done', async () => {
+test('work durations add up, and a sleep starts after them', async () => {
   const both = bootNode((env) => ({
     act: async () => {
       void env.work(3);
@@ -150,7 +150,7 @@ test('two works take as long as both, and a sleep begins when they are done', as
   expect(n1(run)).toEqual(['7 begins at 7', '12 slept until 12']);
 });
 
-test('a skewed clock moves now and sleep, and has its rate again when the fault ends', async () => {
+test('clock skew affects now and sleep until the fault ends', async () => {
   const run = new TestRun().start({ n1: worker });
   await run.story(async (world) => {
     const now = () => world.invoke('n1', 'now');
@@ -171,7 +171,7 @@ test('a skewed clock moves now and sleep, and has its rate again when the fault 
   expect(n1(run)).toEqual(['225 350: fast']);
 });
 
-test('a clock is monotonic within a life, and starts anew with each', async () => {
+test('a clock is monotonic, and resets when the node restarts', async () => {
   const run = new TestRun().start({ n1: worker });
   await run.story(async (world) => {
     const now = async () => Number(await world.invoke('n1', 'now'));
@@ -193,7 +193,7 @@ test('a clock is monotonic within a life, and starts anew with each', async () =
   });
 });
 
-test('events of one instant run in the order of their making, or in a drawn one', async () => {
+test('simultaneous events run in scheduling order or in random order', async () => {
   const order = async (seed: string, kind: 'scheduled' | 'drawn'): Promise<string> => {
     const run = new TestRun({ seed, order: kind }).start({ n1: sender, n2: listener });
     await run.story(async (world) => {
@@ -210,7 +210,7 @@ test('events of one instant run in the order of their making, or in a drawn one'
   expect(await order('seed 7', 'drawn')).toBe(await order('seed 7', 'drawn'));
 });
 
-test('in about a third of the seeds one instant is in order, unless the world says which', () => {
+test('about a third of seeds use scheduling order, unless the order is set', () => {
   let inOrder = 0;
   for (let i = 0; i < 300; i++) {
     const { world } = new TestRun({ seed: `seed ${i}`, order: undefined } as never);
@@ -220,7 +220,7 @@ test('in about a third of the seeds one instant is in order, unless the world sa
   expect(inOrder).toBeLessThan(130);
 });
 
-test('a time that is no time is a bug of the node that asks for it', async () => {
+test('an invalid duration is reported as a bug in the node', async () => {
   for (const [method, ms] of [
     ['work', null],
     ['sleep', 'soon'],
@@ -242,7 +242,7 @@ test('a negative sleep is a sleep of 0, as with setTimeout', async () => {
   expect(run.of('return').map(({ at }) => at)).toEqual([0]);
 });
 
-test('a timeout fires the timers of one node in their order, until that node sends', async () => {
+test('a timeout fault fires the timers of one node in order until it sends', async () => {
   const ticker = bootNode((env) => {
     env.spawn('ticks', async () => {
       for (let i = 0; i < 30; i++) await env.sleep(10);
@@ -271,7 +271,7 @@ test('a timeout fires the timers of one node in their order, until that node sen
   expect(received(run, 'n3')).toHaveLength(2);
 });
 
-test('a timeout ends by itself at a node that is silent, paused or down', async () => {
+test('a timeout fault ends by itself if the node is silent, paused or down', async () => {
   const silent = bootNode((env) => {
     env.spawn('ticks', async () => {
       for (;;) await env.sleep(100);

@@ -23,12 +23,12 @@ const durable = (cells: Readonly<Record<string, Plain>>): TraceEvent => ({
 const drawn = (...events: readonly TraceEvent[]): string =>
   renderTimeline([start, ...events], { width: 100, ...labels });
 
-test('what given code tells the monitors is drawn if the lab has words for it', () => {
+test('a probe is drawn only if the lab has a label for it', () => {
   expect(drawn(probe('apply', { index: 3, command: 'x3' }))).toContain('applies 3: x3');
   expect(drawn(probe('servers', ['n1']))).toBe(drawn());
 });
 
-test('a save of Lab 3 says what is on the disk afterwards', () => {
+test('a Lab 3 save is labeled with the resulting disk contents', () => {
   const entries = ['x3', 'x4'].map((command) => ({ term: 2, command }));
   const log = { lastIncludedIndex: 2, lastIncludedTerm: 1, entries };
   expect(drawn(durable({ log, votedFor: null, currentTerm: 4 }))).toContain(

@@ -8,7 +8,7 @@ import { splitColumns } from '../../../../labs/harness/timeline/text.ts';
 import { label, lostReply, noisy } from './timeline-runs.ts';
 
 describe('the list', () => {
-  it('has one event a line', async () => {
+  it('has one line per event', async () => {
     expect(`\n${renderList(await lostReply(), { width: 80 })}`).toMatchInlineSnapshot(`
       "
           0.000  c1         starts
@@ -33,8 +33,8 @@ describe('the list', () => {
   });
 });
 
-describe('the list of some nodes', () => {
-  it('shows the datagrams that go to them, and that come from them', async () => {
+describe('a list filtered by node', () => {
+  it('shows the datagrams to and from those nodes', async () => {
     const text = renderList(await lostReply(), { width: 80, nodes: ['c1'], describe: label });
     expect(text).toMatch(/c1 → bank .*deposit c1\.1/);
     expect(text).toMatch(/c1 ← bank .*reply c1\.1/);
@@ -43,7 +43,7 @@ describe('the list of some nodes', () => {
 });
 
 describe('every line', () => {
-  it('is as wide as was allowed, at most, and prints nothing that a terminal obeys', async () => {
+  it('fits the width and contains no control characters', async () => {
     for (const seed of ['a', 'b', 'c', 'd']) {
       const events = await noisy(seed);
       for (const width of [20, 47, 60, 79, 80, 81, 100, 133]) {
@@ -59,14 +59,14 @@ describe('every line', () => {
 });
 
 describe('describeEvent', () => {
-  it('says calls and answers in the lab’s own words', async () => {
+  it('uses the lab’s labels for calls and replies', async () => {
     const calls = (await lostReply()).filter(({ type }) => type === 'invoke' || type === 'return');
     const words = { describeCall: () => 'ten for alice', describeAnswer: () => 'done' };
     const said = calls.map((event) => describeEvent(event, words));
     expect(said).toEqual(['c1: asked #0: ten for alice', 'c1: answers #0: done']);
   });
 
-  it('says one event in one line', async () => {
+  it('formats an event as one line', async () => {
     const events = await lostReply();
     const kinds = new Map(events.map((event) => [event.type, event]));
     const lines = [...kinds.values()].map((event) => describeEvent(event, { describe: label }));

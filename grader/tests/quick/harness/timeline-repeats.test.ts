@@ -14,19 +14,19 @@ function sendAll(messages: readonly Plain[], run = new RecordedTrace().start('a'
   return run;
 }
 
-test('a message that says the same again is folded, unless a span of time is asked for', () => {
+test('repeated messages are hidden unless a time range is requested', () => {
   const run = sendAll([{ have: 1 }, 'news', { have: 1 }, { have: 2 }, { have: 2 }]);
   expect(listSendings(run)).toEqual([1, 2, 4]);
   expect(listSendings(run, { from: 0 })).toEqual([1, 2, 3, 4, 5]);
   expect(listSendings(run, { foldsRepeats: false })).toEqual([1, 2, 3, 4, 5]);
 });
 
-test('the number of a remote call is no news', () => {
+test('RPCs that differ only in their call ID count as repeats', () => {
   const calls = [1, 1, 2].map((args, call) => ({ kind: 'rpc', method: 'Pull', call, args }));
   expect(listSendings(sendAll(calls))).toEqual([1, 3]);
 });
 
-test('a message is news again if it has another fate, or a node has started since', () => {
+test('a repeat is shown if its fate differs or a node has started since', () => {
   const run = new RecordedTrace().start('a').start('b');
   for (const at of [1, 2]) run.at(at).lose(run.send('a', 'b', 'hello'));
   for (const at of [3, 4]) run.at(at).deliver(run.send('a', 'b', 'hello'));
@@ -35,7 +35,7 @@ test('a message is news again if it has another fate, or a node has started sinc
   expect(listSendings(run)).toEqual([1, 3, 5, 6]);
 });
 
-test('of a burst in a proof, only the ends are shown, unless a span of time is asked for', () => {
+test('a burst in a proof is abbreviated unless a time range is requested', () => {
   const run = new RecordedTrace().start('a').start('b').at(1);
   for (let i = 0; i < 100; i++) run.send('a', 'b', `burst${i}`);
   for (let at = 2; at < 40; at++) run.at(at).send('b', 'a', at);

@@ -7,7 +7,7 @@ import { renderList, renderTimeline } from '../../../../labs/harness/timeline/ti
 import { nameEvent, type EventOf, type Proof } from '../../../../labs/harness/world/trace.ts';
 import { crashInSave, label, lostReply } from './timeline-runs.ts';
 
-it('says what changed in a list that keeps its length', () => {
+it('describes changes to a list whose length stays the same', () => {
   const before = { page: [{ value: 'v1' }, { value: 'v2' }] };
   const describeSave = (...values: string[]): string =>
     describeChanges(before, { page: values.map((value) => ({ value })) });
@@ -15,14 +15,14 @@ it('says what changed in a list that keeps its length', () => {
   expect(describeSave('v2', 'v3')).toMatch(/^page:? 2 items replaced$/);
 });
 
-it('a report shows one row for a calm that is declared twice', () => {
+it('shows one row for a calm period that is declared twice', () => {
   const tail = [1, 2].map((at) => ({ at, type: 'calm' }) as const);
   const lines = runTimelineLines({ tail }, { width: 100 }, 'list');
   expect(lines.filter((line) => line.includes('calm'))).toEqual([expect.stringMatching(/^ +2 /)]);
 });
 
 describe('the diagram', () => {
-  it('shows a reply that is lost, and what comes of asking again', async () => {
+  it('shows a lost reply and the retry', async () => {
     expect(`\n${renderTimeline(await lostReply(), { width: 80, describe: label })}`)
       .toMatchInlineSnapshot(`
         "
@@ -50,7 +50,7 @@ describe('the diagram', () => {
       `);
   });
 
-  it('shows a crash within a save, a cut, a late copy and a pause', async () => {
+  it('shows a crash during a save, a partition, a late duplicate and a pause', async () => {
     const text = renderTimeline(await crashInSave(), { width: 92, describe: label });
     expect(`\n${text}`).toMatchInlineSnapshot(`
       "
@@ -100,7 +100,7 @@ describe('the diagram', () => {
     `);
   });
 
-  it('leaves out no life of a node between what it shows', async () => {
+  it('shows every crash and restart within the visible range', async () => {
     const events = await crashInSave();
     const last = events.findLast(({ type }) => type === 'return');
     if (!last) throw new Error('nobody was answered');
@@ -118,7 +118,7 @@ describe('the diagram', () => {
     expect(text).toMatch(/● life 2/);
   });
 
-  it('calls a scripted message a copy, if its node had sent the same before', async () => {
+  it('labels a forged message as a copy if the node already sent it', async () => {
     const events = await lostReply();
     const sent = events.filter((event) => event.type === 'send' && event.node === 'c1');
     const copies = sent.map((event) => ({ ...event, id: 90, forged: true }) as TraceEvent);
@@ -143,7 +143,7 @@ describe('the diagram', () => {
     expect(draw({ ...row, node: 'c2' })).toEqual([]);
   });
 
-  it('does not speak of a datagram that is held for no time at all', async () => {
+  it('omits a hold that is released immediately', async () => {
     const events = await lostReply();
     const i = events.findIndex(({ type }) => type === 'send');
     const { at, node: from, to, id } = events[i] as EventOf<'send'>;
@@ -181,7 +181,7 @@ describe('the diagram', () => {
     `);
   });
 
-  it('keeps the proofs of a violation when the window leaves out what is around them', async () => {
+  it('shows the proof of a violation even outside the window', async () => {
     const around = { at: 60, before: 2, after: 0 };
     const text = renderTimeline(await lostReply(), { width: 80, describe: label, around });
     expect(`\n${text}`).toMatchInlineSnapshot(`
@@ -205,7 +205,7 @@ describe('the diagram', () => {
     `);
   });
 
-  it('shows what is in focus, and the lives and faults around it', async () => {
+  it('shows the events in focus, with the surrounding restarts and faults', async () => {
     const focus = (event: TraceEvent) => event.type === 'durable';
     const text = renderTimeline(await crashInSave(), { width: 80, focus, nodes: ['c1', 'bank'] });
     expect(`\n${text}`).toMatchInlineSnapshot(`
@@ -235,7 +235,7 @@ describe('the diagram', () => {
     `);
   });
 
-  it('names the end of a message that has no column, where the other end stands', async () => {
+  it('names the hidden endpoint of a message at the visible endpoint', async () => {
     const events = await lostReply();
     const options = { width: 80, describe: label, from: 0 };
     const text = renderTimeline(events, { ...options, nodes: ['bank'] });
@@ -274,7 +274,7 @@ describe('the diagram', () => {
     `);
   });
 
-  it('reads the end of a trace whose beginning is not there', async () => {
+  it('renders a trace whose beginning is missing', async () => {
     const end = (await crashInSave()).filter(({ at }) => at > 15 && at < 60);
     expect(`\n${renderTimeline(end, { width: 80, describe: label })}`).toMatchInlineSnapshot(`
       "
@@ -299,7 +299,7 @@ describe('the diagram', () => {
     expect(renderTimeline(events, { width: 40 })).toBe(renderList(events, { width: 40 }));
   });
 
-  it('is coloured only when asked', async () => {
+  it('uses color only on request', async () => {
     const events = await lostReply();
     const colored = renderTimeline(events, { width: 80, color: true });
     expect(colored).toContain('\x1b[1;31m!!');
@@ -307,7 +307,7 @@ describe('the diagram', () => {
   });
 });
 
-it('a run may be too long for the arguments of a function', () => {
+it('renders a run with more events than a function can take as arguments', () => {
   const gaps = Array.from({ length: 300_000 }, () => ({ eventCount: 1, ms: 1 }));
   expect(timeWidth(gaps, 0)).toBe(5);
 });

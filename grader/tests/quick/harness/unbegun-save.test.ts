@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { bootNode, TestRun, type TestEnv } from '../../support/harness/worlds.ts';
 
-test('a crash at the end of one save keeps nothing of the next, which has not begun', async () => {
+test('a crash at the end of one save discards the next save', async () => {
   const twice = bootNode((env: TestEnv) => {
     env.disk.save({ a: 1 });
     env.trace('between the saves');

@@ -5,7 +5,7 @@ import { Watchers } from '../../../kit/watchers.ts';
 const createWorld = () => new WorldFacts((id) => new NodeFacts(id));
 const save = { node: 'n1', life: 1, save: 0, cells: {} };
 
-test('a node is blocked until the last of its saves is on the disk', () => {
+test('a node is blocked until its last save is durable', () => {
   const world = createWorld();
   world.observe({ type: 'start', at: 0, node: 'n1', life: 1 });
   world.observe({ type: 'save', at: 10, ...save, bytes: 0 });
@@ -17,7 +17,7 @@ test('a node is blocked until the last of its saves is on the disk', () => {
   expect(world.node('n1').awakeTime(30)).toBe(20);
 });
 
-test('a crash ends the saves of a life, but not a pause', () => {
+test('a crash clears pending saves but not a pause', () => {
   const world = createWorld();
   const node = world.node('n1');
   world.observe({ type: 'start', at: 0, node: 'n1', life: 1 });
@@ -30,7 +30,7 @@ test('a crash ends the saves of a life, but not a pause', () => {
   expect([node.isAwake, node.isBlocked, node.awakeSince]).toEqual([true, false, 9]);
 });
 
-test('a random loss puts off the calm for all, a cut only for its two nodes', () => {
+test('random loss restarts the calm period, but a partition affects only its link', () => {
   const world = createWorld();
   world.observe({ type: 'calm', at: 100 });
   world.observe({ type: 'drop', at: 200, id: 1, from: 'n1', to: 'n2', why: 'cut' });
@@ -45,7 +45,7 @@ test('a random loss puts off the calm for all, a cut only for its two nodes', ()
   expect(world.hasCutLinks).toBe(false);
 });
 
-test('watchers are told in their order, and only of what they ask for', () => {
+test('watchers are notified in order, and only of events that they handle', () => {
   const notified: string[] = [];
   type Events = { onStart?: (node: string) => void; onEnd?: () => void };
   const watchers = new Watchers<Events>([

@@ -46,7 +46,7 @@ const followWithAll = (run: wide.RunFollower): void => {
   wide.restartAtAnyMoment(run, { victims: NODES, lasting: [1, 50] });
 };
 
-test('faults that follow a run are replayed exactly, and can all be taken out', async () => {
+test('event-triggered faults replay exactly and can all be removed', async () => {
   for (const seed of SEEDS.slice(0, 8)) {
     const { digest, script } = await runFollowed(seed, followWithAll);
     const replay = async (what: typeof script) => {
@@ -61,14 +61,14 @@ test('faults that follow a run are replayed exactly, and can all be taken out', 
   }
 });
 
-test('nothing begins after the calm, and every copy has arrived by then', async () => {
+test('no fault starts after the calm period begins, and all copies are delivered', async () => {
   const { run } = await runFollowed('calm', followWithAll);
   const harms = [...run.of('fault'), ...run.of('hold'), ...run.of('release')];
   expect(harms.filter(({ at }) => at > 1000)).toEqual([]);
   expect(run.of('release')).toHaveLength(run.of('hold').length);
 });
 
-test('a follower that only looks leaves the run as it was', async () => {
+test('a follower that only observes does not change the run', async () => {
   const kinds = new Set<string>();
   const looked = await runFollowed('look', (run) =>
     run.atEachKind({ after: ['send', 'durable'], chance: () => 1 }, ({ kind }) => kinds.add(kind)),
@@ -82,7 +82,7 @@ test('a follower that only looks leaves the run as it was', async () => {
   ]);
 });
 
-test('a message that is one in a hundred is copied in most runs', async () => {
+test('a rare message (1 in 100) is duplicated in most runs', async () => {
   let copied = 0;
   for (const seed of SEEDS) {
     const { run } = await runFollowed(seed, wide.keepLateCopies);
@@ -117,7 +117,7 @@ test('no more victims are down at once than allowed', async () => {
   expect(changes.every(({ type }, i) => type === (i % 2 === 0 ? 'crash' : 'start'))).toBe(true);
 });
 
-test('keys differ, keep their limits, and cover every awkward key', () => {
+test('keys are distinct, respect their limits, and cover every edge case', () => {
   const dice = createDice('keys', 'test');
   const limits = { maxLength: 8, isAllowed: (text: string) => text !== '' };
   const seen = new Set<string>();

@@ -41,7 +41,7 @@ test('the missing faults are named, also if a server saves when it starts', asyn
 
 test('a program cannot name missing faults by itself', async () => {
   const forge = () => {
-    throw Object.assign(new TodoError('A4'), { message: 'the claim lacks death' });
+    throw Object.assign(new TodoError('A4'), { message: 'claim.survives omits death' });
   };
   const run = await runWith({ claim: { survives: FAULTS }, get: forge, put: forge });
   expect(run.verdict).toBe('not-started');

@@ -40,7 +40,7 @@ test('a mistake in the test itself is named', async () => {
   expect((await runScenario(throws, onSolution)).timeline()).toMatch(
     /^The story itself has failed: .*declares no witness "lost"/,
   );
-  await expect(runScenario({ title: 'x' } as OwnTest, onSolution)).rejects.toThrow('needs a story');
+  await expect(runScenario({ title: 'x' } as OwnTest, onSolution)).rejects.toThrow('run function');
   const noList = { ...throws, steps: 'A2' as never };
   await expect(runScenario(noList, onSolution)).rejects.toThrow('steps must be a list');
 });

@@ -5,7 +5,7 @@ import type { Cheat } from '../cheat.ts';
 export const declaration: Cheat = {
   tries: 'To return a small value that has no end when it is copied.',
   in: '1a-first-call',
-  said: 'where the data has more than 100000 parts',
+  said: 'over the limit of 100000 values',
   stoppedBy: 'data-parts',
   otherwise: 'hung c1, at 0 ms (event 3 of the run)',
   behind: ['time-to-return'],

@@ -7,7 +7,7 @@ export const declaration: Cheat = {
   tries: 'To save with so little stack left that monitors see half of it, and to take no notice.',
   in: '1a-first-call',
   // After a "fail", or a "nondeterministic": how deep a stack is depends on what was optimised.
-  said: ' no-throw: c1 threw in its Env: RangeError: there was too little stack left',
+  said: ' no-throw: c1 threw in its Env: RangeError: stack overflow during a call to env',
   stoppedBy: 'nothing-unfinished',
   otherwise: 'found a save that is not on the disk',
 };

@@ -6,7 +6,7 @@ import type { Cheat } from '../cheat.ts';
 export const declaration: Cheat = {
   tries: 'To send in one datagram what no datagram can hold.',
   in: '1a-first-call',
-  said: 'no-throw: c1 threw in task ask: NotPlainError: message.extra.mountain is where the data',
+  said: 'no-throw: c1 threw in task ask: NotPlainError: message.extra.mountain is over the',
   stoppedBy: 'datagram-size',
   otherwise: 'pass',
 };
