@@ -144,8 +144,8 @@ export type Changed = { status: 'ok'; num: number };
 export interface Controller {
   /**
    * Changes the shard map. Resolves with the number of a configuration that includes the change and
-   * wasn't already outdated when the call began. It may resolve as soon as that configuration is in
-   * the directory, or after its shards have migrated. It has no deadline. Calls never overlap.
+   * wasn't outdated when the call began, either as soon as it is in the directory or after its
+   * shards have migrated. There is no deadline. Calls to the same controller never overlap.
    */
   change(change: Change): Promise<Changed>;
 }
