@@ -1,24 +1,21 @@
-/** How many seeds fit into a budget. The reference is timed for that, and never the submission. */
+/** Chooses seed counts that fit a time budget by timing the reference, never the submission. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { finishGrade, grade, type GradeOptions, type OpenSuite } from './grade.ts';
 import { solutionEntry } from './paths.ts';
 
-/** The number of seeds, by the id of the scenario. */
+/** Seed counts by scenario ID. */
 export type SeedCounts = Readonly<Record<string, number>>;
 
-/** What a seed of a scenario costs, and how many seeds it has without a budget. */
+/** `ms` is a scenario's time per seed, and `most` is its seed count without a budget. */
 export type SeedCost = { readonly id: string; readonly ms: number; readonly most: number };
 
-/** A program may take so many times as long as the reference, and still ends in time. */
+/** A program may be this many times slower than the reference and still finish in time. */
 const MAX_SLOWDOWN = 3;
-/** The runs of the reference may take this part of the budget. */
+/** The fraction of the budget that may be spent on timing the reference. */
 const PART_FOR_TIMING = 0.2;
 
-/**
- * Divides time among scenarios: each gets the same share of the seeds that it would have, and at
- * least one.
- */
+/** Scales all seed counts by the same factor to fit the budget, keeping at least one seed each. */
 export function planSeeds(costs: readonly SeedCost[], budgetMs: number): SeedCounts {
   const plan = (share: number): [id: string, seeds: number][] =>
     costs.map(({ id, most }) => [id, Math.max(1, Math.floor(share * most))]);
@@ -34,7 +31,7 @@ export function planSeeds(costs: readonly SeedCost[], budgetMs: number): SeedCou
   return Object.fromEntries(plan(fits));
 }
 
-/** @returns the ms of one seed of each scenario that has ended within `maxMs`, and their sum */
+/** Returns the ms per seed of each scenario that finishes within `maxMs`, and the total spent. */
 async function timeReference(
   seeds: SeedCounts,
   maxMs: number,
@@ -62,8 +59,8 @@ async function timeReference(
 }
 
 /**
- * @param usual the seeds without a budget, which all count if there is no reference to time
- * @param end the deadline, as a time of `performance.now()`
+ * Returns how many seeds of each scenario to run before `end`, a `performance.now()` time.
+ * @param usual the default seed counts, which are used if there is no reference solution to time
  */
 export async function fitSeeds(
   usual: SeedCounts,
@@ -84,7 +81,7 @@ export async function fitSeeds(
     all.map(([id, most]) => ({ id, most, ms: known.get(id) ?? 0 }));
   const isWhole = (seeds: SeedCounts): boolean => all.every(([id, most]) => seeds[id] === most);
   let allowed = findTimeLeft() * PART_FOR_TIMING;
-  // The first runs of a host are far slower than later ones, so each sample corrects the last.
+  // A host is much slower until it has warmed up, so each sample refines the previous one.
   for (let sample: SeedCounts = fewest; ; sample = planSeeds(listCosts(), allowed / 2)) {
     const { times, spent } = await timeReference(sample, allowed, options, pool);
     for (const [id, ms] of times) known.set(id, ms);

@@ -8,12 +8,12 @@ import { chooseSeeds } from './grading/run-scenarios.ts';
 import { fitSeeds, type SeedCounts } from './fit-seeds.ts';
 import { chooseScenarios } from './suites/choose-scenarios.ts';
 
-/** A grade that is told to end does so within this time, unless it waits for the bundler. */
+/** An aborted grading run stops within this time, unless it's waiting for the bundler. */
 const GRACE_MS = 200;
 /** A longer timer would fire immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
-/** Says which scenarios have passed with fewer seeds than they have without a budget. */
+/** Adds a remark if some scenarios passed with fewer seeds because of the budget. */
 function describeCut(result: Grade, usual: SeedCounts, budget: string): Grade {
   const short = result.rows.filter(
     ({ id, verdict, seeds }) => verdict === 'pass' && seeds.asked < (usual[id] ?? 0),
@@ -27,9 +27,9 @@ function describeCut(result: Grade, usual: SeedCounts, budget: string): Grade {
 }
 
 /**
- * Grades until a deadline of the wall clock. The number of seeds is fixed before the program is
- * read, so a slow program faces as many as a quick one. A scenario that has neither failed nor
- * passed all of them by the deadline is not graded.
+ * Grades within a wall-clock budget. Seed counts are fixed before the submission is read, so slow
+ * and fast programs get the same seeds. A scenario that has neither failed nor passed all its seeds
+ * by the deadline isn't graded.
  */
 export function gradeWithinBudget(
   options: GradeOptions,

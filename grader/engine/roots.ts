@@ -2,12 +2,12 @@ import path from 'node:path';
 import { findPackage } from './install/find-package-problem.mjs';
 import { findWorkspace } from './install/places.mjs';
 
-/** Where the course lies: a clone, or an installed package. It may be read-only. */
+/** The course's root folder: a clone or an installed package. It may be read-only. */
 export const ROOT = path.resolve(import.meta.dirname, '../..');
 
-/** Where the student works: the folder with their `labs/` and `.grades/`. A clone is both. */
+/** The folder that contains the student's `labs/` and `.grades/`. In a clone, it's `ROOT`. */
 export const WORKSPACE = findWorkspace(ROOT);
 
-/** Where npm has put a package of the course. */
+/** Returns the folder in which npm installed one of the course's dependencies. */
 export const packageFolder = (name: string): string =>
   findPackage(name, ROOT) ?? path.join(ROOT, 'node_modules', name);

@@ -1,7 +1,7 @@
-/** Puts `text` at a place, and takes away what stands from there to `end`. */
+/** Replaces the text from offset `at` to `end` with `text`. Without `end`, it only inserts. */
 export type TextEdit = { readonly at: number; readonly end?: number; readonly text: string };
 
-/** Edits at the same place are made in the order in which they are given. */
+/** Applies non-overlapping edits. Edits at the same offset are applied in the order given. */
 export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   const pieces: string[] = [];
   let copied = 0;

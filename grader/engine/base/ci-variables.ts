@@ -1,2 +1,2 @@
-/** Variables that services for continuous integration set. */
+/** Environment variables that CI services set. */
 export const CI_VARIABLES = ['CI', 'TF_BUILD', 'JENKINS_URL'];

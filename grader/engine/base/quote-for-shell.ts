@@ -1,6 +1,6 @@
 const PLAIN_WORD = /^[\w./@:+=,-]+$/;
 
-/** A word of a command that is printed to be pasted, so that a shell takes it for one word. */
+/** Quotes an argument of a suggested command, so that a shell reads it as one word. */
 export function quoteForShell(word: string, platform: string = process.platform): string {
   if (PLAIN_WORD.test(word)) return word;
   return platform === 'win32'

@@ -1,4 +1,4 @@
-/** Does something with each item, so many at once: whoever is free takes the next. */
+/** Calls `work` on each item in order, with at most `atOnce` calls in progress. */
 export async function runConcurrently<T>(
   items: readonly T[],
   atOnce: number,

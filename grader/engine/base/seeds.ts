@@ -1,6 +1,6 @@
-/** Part of every seed: with another version of the course, other runs. */
+/** Part of every seed, so changing it changes every run. */
 export const COURSE_VERSION = '1';
 
-/** The seed of a scenario's run number i, from 1: the same on every machine. */
+/** Returns the seed of a scenario's i-th run, counting from 1. It's the same on every machine. */
 export const createSeed = (scenario: string, i: number, salt = ''): string =>
   `${COURSE_VERSION}/${scenario}/${i}${salt && `/${salt}`}`;

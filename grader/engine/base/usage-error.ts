@@ -1,2 +1,2 @@
-/** What the user typed cannot be done: the sentence says what to type instead. */
+/** An error in the user's command or input. The message says how to correct it. */
 export class UsageError extends Error {}

@@ -2,23 +2,23 @@ import type { DatagramName, Fate, NodeId, Script, ScriptStep, TraceEvent } from 
 import type { FaultKind } from '../../kit/scenario.ts';
 import { addedNodes } from '../shrink/script-pieces.ts';
 
-/** One thing that can go wrong in a short story. */
+/** A single fault that exploration can inject into a recorded run. */
 export type SmallFault =
   | { readonly kind: MessageFault; readonly datagram: DatagramName }
-  /** The message that the storyteller sends in this step. */
+  /** Affects the message that the scenario forges in this step of the script. */
   | { readonly kind: MessageFault; readonly step: number }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly at: number };
 type MessageFault = Exclude<FaultKind, 'crash'>;
 
 const MESSAGE_FAULTS: readonly MessageFault[] = ['lost', 'again', 'late'];
 const MICROS_PER_MS = 1000;
-/** A node is down for so many ms. */
+/** How long a crashed node stays down. */
 const DOWN_MS = 5;
 
 const findEnd = ({ steps, until = 0 }: Script): number =>
   steps.find(({ action }) => action.do === 'finish')?.at ?? until;
 
-/** The moments just after each node has received something, or saved it. */
+/** Lists a crash just after each message delivery and each completed save. */
 function listCrashes(
   script: Script,
   events: readonly TraceEvent[],
@@ -34,7 +34,7 @@ function listCrashes(
   return moments.filter((_, i) => keys.indexOf(keys[i] ?? '') === i);
 }
 
-/** All that can go wrong once: each message is lost, repeated or late; each node crashes. */
+/** Lists every single fault: losing, duplicating or delaying a message, or crashing a node. */
 export function listSmallFaults(
   script: Script,
   events: readonly TraceEvent[],
@@ -49,10 +49,10 @@ export function listSmallFaults(
   ];
 }
 
-/** How many plans there are of at most two of these faults. */
+/** The number of plans that consist of one or two of `faults` faults. */
 export const countPlans = (faults: number): number => faults + (faults * (faults - 1)) / 2;
 
-/** The plan of a number: each fault alone, then each pair. */
+/** Returns the plan with the given number. Single faults are numbered first, then pairs. */
 export function findPlan(faults: readonly SmallFault[], number: number): readonly SmallFault[] {
   const single = faults[number];
   if (single) return [single];
@@ -66,7 +66,7 @@ export function findPlan(faults: readonly SmallFault[], number: number): readonl
   throw new RangeError(`there is no plan ${number}`);
 }
 
-/** What becomes of a datagram; `by` is how much later a late one arrives, in µs. */
+/** Applies a fault to a datagram's fate (its delivery record). `by` is the delay in µs. */
 function changeFate(fate: Fate, kind: MessageFault, by: number): Fate {
   if (kind === 'lost') return { lost: 'loss' };
   if (fate.lost) return fate;
@@ -81,10 +81,7 @@ function changeStep(step: ScriptStep, kind: MessageFault, by: number): ScriptSte
   return kind === 'late' ? [later] : [step, later];
 }
 
-/**
- * The script with these faults. A late message comes half a story later: so the story ends later
- * too, by as much.
- */
+/** Injects a plan's faults. Delays last half the run's duration, so the run is extended too. */
 export function addFaults(script: Script, plan: readonly SmallFault[]): Script {
   const end = findEnd(script);
   const by = end / 2;

@@ -3,9 +3,9 @@ const TICK_MS = 500;
 export type AwakeTimer = { restart(): void; cancel(): void };
 
 /**
- * A timer that counts only the time in which this process runs. The clock goes on while a laptop
- * sleeps or a process is paused, but the ticks that were missed are not made up for.
- * @param holdsProcess the process does not end while this timer runs
+ * Starts a timer that doesn't count time during which the machine sleeps or the process is
+ * suspended. It counts interval ticks, and Node doesn't make up for missed ticks.
+ * @param holdsProcess whether the timer keeps the process alive
  */
 export function startAwakeTimer(ms: number, onLate: () => void, holdsProcess = false): AwakeTimer {
   let passed = 0;

@@ -1,14 +1,14 @@
 import { UsageError } from '../base/usage-error.ts';
 
 /**
- * The grader or its machine has failed in a way that was foreseen. That says nothing of the
- * submission, and the next grade may succeed. It is printed as a sentence, with exit code 2.
+ * An anticipated failure of the grader or the machine. The submission isn't at fault, and a retry
+ * may succeed. The CLI prints the message and exits with code 2.
  */
 export class GraderFault extends UsageError {}
 
-/** How often something of ours is tried, each time in a fresh process, before we give up. */
+/** The maximum number of attempts after a grader failure, each in a fresh process. */
 export const MAX_TRIES = 3;
 
-/** Errors of a machine, which say nothing of the file that was being read. */
+/** Error codes that indicate a problem with the machine rather than with the file being read. */
 export const MACHINE_ERRORS =
   /\b(EMFILE|ENFILE|EIO|ENOMEM|ENOSPC|EDQUOT|EAGAIN|ESTALE|ETIMEDOUT)\b/;

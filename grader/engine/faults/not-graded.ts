@@ -12,7 +12,7 @@ const CAUSES: readonly (readonly [Cause, string])[] = [
   ],
 ];
 
-/** Why a score is no grade, if it is none. The exit code and every format follow this. */
+/** Explains why a score isn't a valid grade, if so. The exit code and all formats rely on this. */
 export function explainNotGraded({ rows, stopped, notGraded }: Grade): string | undefined {
   if (notGraded !== undefined) return notGraded;
   if (stopped) return 'Not graded: the grade was stopped, so scenarios are missing.';

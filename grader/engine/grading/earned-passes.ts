@@ -1,17 +1,17 @@
-/** A pass belongs to the code that earned it. A stamp is a short text that names that code. */
+/** Tracks which version of the code passed each scenario. A stamp is a hash of that code. */
 import type { GradeTarget, Lab, Part } from '../../kit/manifest.ts';
 import { usualSeeds, type SuiteEntry } from '../suites/choose-scenarios.ts';
 import type { Grade } from './grade-result.ts';
 import { isPassed } from './part-state.ts';
 import { findStanding } from './standing.ts';
 
-/** For each scenario, the stamp of the code that passed it last. */
+/** For each scenario, the stamp of the code that last passed it. */
 export type Stamps = ReadonlyMap<string, string>;
 
-/** In the place of a stamp, after a failure. */
+/** Replaces a scenario's stamp after a failure. */
 export const NO_STAMP = '-';
 
-/** What a grade changes in the stamps. A pass with fewer seeds than usual earns none. */
+/** Lists the stamps to record after grading. A pass with fewer seeds than the default gets none. */
 export function listNewStamps(
   { lab, rows, unreadable, stopped }: Grade,
   suite: readonly SuiteEntry[],
@@ -34,7 +34,7 @@ const listScenarios = (suite: readonly SuiteEntry[], step: string): string[] =>
 const listSteps = ({ parts }: Lab): string[] =>
   parts.flatMap(({ steps }) => steps.map(({ id }) => id));
 
-/** The steps of which one and the same code has passed all scenarios, each with its stamp. */
+/** Maps each step to the stamp that all its scenarios passed with, if they share one. */
 export const findStepStamps = (lab: Lab, suite: readonly SuiteEntry[], stamps: Stamps): Stamps =>
   new Map(
     listSteps(lab).flatMap((step) => {
@@ -45,22 +45,22 @@ export const findStepStamps = (lab: Lab, suite: readonly SuiteEntry[], stamps: S
     }),
   );
 
-/** What is known of the steps of a lab, and the stamp of the present code. */
+/** A lab's recorded progress. `stamp` is the stamp of the current code. */
 export type Passes = {
   readonly suite: readonly SuiteEntry[];
-  /** The steps that were complete once. */
+  /** The steps that were complete at some point. */
   readonly record: ReadonlyMap<string, string>;
   readonly stamps: Stamps;
   readonly stamp: string;
 };
 
-/** The steps that were complete once, and that the present code has not passed. */
+/** Lists the steps that were complete at some point but that the current code hasn't passed. */
 export function listUnprovenSteps(lab: Lab, { suite, record, stamps, stamp }: Passes): string[] {
   const earned = findStepStamps(lab, suite, stamps);
   return listSteps(lab).filter((step) => record.has(step) && earned.get(step) !== stamp);
 }
 
-/** Earlier steps, and those of their scenarios that the present code has not passed. */
+/** Earlier steps to grade again, and their scenarios that the current code hasn't passed. */
 export type Recheck = { readonly steps: readonly string[]; readonly scenarios: readonly string[] };
 
 /**
@@ -86,7 +86,7 @@ export function planRecheck(
   return scenarios.length > 0 ? { steps, scenarios } : undefined;
 }
 
-/** A part of which the present code has passed all. It is new if that was not so before a grade. */
+/** A part that the current code passes in full. `isNew` if it didn't before this grading run. */
 export type GreenPart = { readonly part: Part; readonly isNew: boolean };
 
 export function listGreenParts(
@@ -102,8 +102,8 @@ export function listGreenParts(
 }
 
 /**
- * The ids of those that deserve a second look. A student who works on another part of the grade
- * passes the finished ones after every edit, so these get their look only the first time.
+ * Returns the IDs of the parts that get a second look (extra seeds). While the student works on a
+ * different part, finished parts pass after every edit, so they get one only the first time.
  */
 export function choosePartsToLookAt(
   graded: Pick<Grade, 'lab' | 'rows'> & { target: GradeTarget; completed: readonly Part[] },

@@ -6,9 +6,8 @@ import type { ResultRow } from './score.ts';
 const MAX_CPU_MS = 4000;
 
 /**
- * Repeats a run whose host was ended, as far as that costs little: up to the event that hangs, or
- * for the first twentieth of a slow run.
- * @returns the row, with the last events until then
+ * Reruns a run whose host was killed, and adds its last events to the row. To keep this cheap, the
+ * rerun stops before the event that hangs, or after the first twentieth of a slow run.
  */
 export async function addEventsBeforeStop(
   row: ResultRow,

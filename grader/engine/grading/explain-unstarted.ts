@@ -3,8 +3,8 @@ import type { Submission } from '../programs/submission.ts';
 import type { ResultRow } from './score.ts';
 
 /**
- * Says why a scenario of an independent part is not started. A skeleton claims nothing, but what it
- * lacks is its first step.
+ * Adds the reason why a scenario of an independent part is `not-started`. An unedited skeleton
+ * claims no faults either, but its row should point to the first step rather than to the claims.
  */
 export function explainUnstarted(row: ResultRow, part: Part, submission: Submission): ResultRow {
   if (row.verdict !== 'not-started' || !part.independent) return row;
@@ -19,7 +19,7 @@ export function explainUnstarted(row: ResultRow, part: Part, submission: Submiss
   const known = { ...rest, ...(isEdited && { isEdited }) };
   if (!unclaimed) return known;
   const { file, text } = submission.readFile(part.files[0] ?? '');
-  // The file may only pass on what another one exports.
+  // The file may only re-export the claim from a different file.
   const hasClaim = /^[^/*\n]*\bsurvives\b/m.test(text);
   return { ...known, unclaimed: { ...unclaimed, ...(hasClaim && { file }) } };
 }

@@ -1,9 +1,9 @@
 import type { ResultRow } from './score.ts';
 
 /**
- * A scenario whose situation never happened has lost its points already. If a rule can name the
- * mistake behind that, the row gets this rule and its run. Its score and its digests stay.
- * @param runAgain runs the scenario with the rules of `withExplainingRules`
+ * Looks for a rule violation that explains a `vacuous` row (one that missed a coverage condition).
+ * If there is one, the row reports that rule and its run. The score and digests don't change.
+ * @param runAgain runs the scenario with the rules from `withExplainingRules`
  */
 export async function findBrokenRule(
   row: ResultRow,

@@ -3,19 +3,19 @@ import type { ReadLabFile } from '../programs/submission.ts';
 import type { ResultRow } from './score.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** `export function may(`, `export const may = `. */
+/** Matches `export function may(` and `export const may = `. */
 const FUNCTION = /^(?:export )?(?:async )?(?:function|const) (\w+)/;
-/** `  async may(`, `  may<T extends Term>(`, `  may(ballot: Ballot): boolean {`. */
+/** Matches `  async may(`, `  may<T extends Term>(` and `  may(ballot: Ballot): boolean {`. */
 const METHOD =
   /^ +async (\w+)[<(]|^ +(?!(?:if|for|while|switch)\()(\w+)(?:<\w+ extends|\(.*(?<!=>) \{$)/;
 
 const findDeclaredName = (line: string): string | undefined =>
   (FUNCTION.exec(line) ?? METHOD.exec(line))?.slice(1).find(Boolean);
 
-/** `above` is the code of its function before it, without the first line and without comments. */
+/** `above` is the enclosing function's body up to the `todo`, without comments. */
 type Todo = Omit<SourcePlace, 'file'> & { readonly above: string };
 
-/** Finds each `todo` of a step in a file's text, and the function that it stands in. */
+/** Finds each `todo` of a step in a file's text, along with its enclosing function. */
 export function findTodos(text: string, step: string): Todo[] {
   const lines = text.split(/\r?\n/);
   return lines.flatMap((line, at) => {
@@ -29,8 +29,8 @@ export function findTodos(text: string, step: string): Todo[] {
 }
 
 /**
- * A run reaches the functions of a step in the order of its calls. They are to be written in the
- * order of the part's files, but a function that calls another of them comes last.
+ * Adds the locations of a step's `todo`s to a row, in the order to implement them rather than the
+ * order a run reaches them: by the part's file order, with functions that call the others last.
  */
 export function addFirstTodo(row: ResultRow, lab: Lab, readFile: ReadLabFile): ResultRow {
   const step = row.failure?.step;

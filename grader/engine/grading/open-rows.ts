@@ -1,22 +1,21 @@
-/** What is left to do in a grade, for a student who may leave out parts and steps. */
+/** Works out which scenarios are left to pass, given that some parts and steps are optional. */
 import type { Lab, Part } from '../../kit/manifest.ts';
 import type { ResultRow } from './score.ts';
 
-/** A row of a grade, or of a stored report. */
+/** The fields of a result row that a stored report also has. */
 export type RowState = Pick<ResultRow, 'steps' | 'verdict' | 'unclaimed' | 'isEdited'> & {
   readonly failure?: { readonly step?: string | undefined } | undefined;
 };
 
-/** What grades have found, whether `.grades` has kept it or a browser. */
+/** A lab's grading history, from `.grades` or from browser storage. */
 export type LabFacts = {
   readonly lab: Pick<Lab, 'folder' | 'parts'>;
-  /** The last grade. */
+  /** The rows of the last grading run. */
   readonly rows?: readonly RowState[] | undefined;
-  /** The steps that were complete once. Without it, only the last grade is known. */
+  /** The steps that were complete at some point. If absent, only `rows` is known. */
   readonly record?: ReadonlyMap<string, 'complete' | 'broken'> | undefined;
-  /** The steps of the record that the present code has not passed. */
+  /** The steps in `record` that the current code hasn't passed. */
   readonly unproven?: readonly string[] | undefined;
-  /** The latest verdict of each scenario. */
   readonly verdicts?: ReadonlyMap<string, string> | undefined;
   readonly claims?: ReadonlyMap<string, boolean> | undefined;
 };
@@ -29,7 +28,7 @@ export const findPartId = ({ steps: [step = ''] }: RowState): string => step.cha
 const showsCode = (verdict = 'not-started'): boolean =>
   verdict !== 'not-started' && verdict !== 'broken';
 
-/** A part is begun if a grade has found code of the student's in it, and a lab if a part is. */
+/** Lists the parts in which grading has found code written by the student. */
 export const listBegunParts = ({ lab, rows = [], record, verdicts }: LabFacts): Part[] =>
   lab.parts.filter(
     ({ id, steps, scenarios }) =>
@@ -42,9 +41,9 @@ const rankRow = ({ verdict, unclaimed }: RowState): number =>
   verdict !== 'not-started' ? 0 : unclaimed ? 2 : 1;
 
 /**
- * The rows that have not passed, in the order in which to turn to them. Where parts are
- * independent, a failure comes before a `todo`, and both come before a step that is not claimed.
- * Parts that are not begun are left out there, unless none is begun.
+ * Lists the rows that haven't passed, in the order to work on them. In a lab with independent
+ * parts, failures come first, then `todo`s, then unclaimed steps, and parts that the student hasn't
+ * started are omitted unless none has been started.
  */
 export function listOpenRows<T extends RowState>(lab: LabFacts['lab'], rows: readonly T[]): T[] {
   const open = rows.filter(({ verdict }) => verdict !== 'pass');

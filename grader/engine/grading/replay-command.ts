@@ -1,11 +1,10 @@
-/** The command that a report suggests, to see a failing run again. */
 import { escapeControlChars } from '../base/escape-control-chars.ts';
 import type { ResultRow } from './score.ts';
 
-/** Reports go to students, and a salt is secret: its reader writes it in the place of the dots. */
+/** The salt is secret and students see reports, so the instructor fills in this placeholder. */
 const HIDDEN_SALT = '--salt …';
 
-/** Says with each failure what to type to see that very run again. */
+/** Adds the `npm run replay` command that reproduces a row's failure. */
 export function addReplayCommand(
   row: ResultRow,
   programFlags: readonly string[],

@@ -8,7 +8,7 @@ const MAX_EXPLAINED_SEEDS = 2;
 /** Fixed, so that neither results nor cache keys depend on the number of cores. */
 const BATCH_SIZE = 20;
 
-/** What one task would have returned for the seeds of both. */
+/** Merges the results of two batches, as if one task had run all their seeds. */
 function joinResults(first: ScenarioResult, rest: ScenarioResult): ScenarioResult {
   // Only the first failure is shown, so the others don't need their traces.
   const failures = rest.failures.map((one) =>
@@ -116,7 +116,7 @@ export class ScenarioRun {
     };
   }
 
-  /** The first seeds once more, with the rules that explain why the situation never happened. */
+  /** Reruns the first seeds with extra rules that may explain a missed coverage condition. */
   explainVacuous(): Promise<TaskOutcome> {
     const seeds = this.#task.seeds.slice(0, MAX_EXPLAINED_SEEDS);
     return this.#run({

@@ -1,16 +1,16 @@
-/** Which of the course's wrong programs fail like a student's. Nothing is run for this. Pure. */
+/** Finds the course's mutants that fail like a student's program, without running anything. */
 import type { Lab } from '../../kit/manifest.ts';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
 import type { ResultRow } from './score.ts';
 
-/** What a mutant declares, and from which step on a program can make its mistake. */
+/** A mutant's declaration, and the first step in which a program can make its mistake. */
 export type KnownMistake = Omit<MutantDeclaration, 'bug'> & {
   readonly step: string;
-  /** The name of the mutant, if `npm run fix` offers it. */
+  /** The mutant's name, if `npm run fix` offers it as a puzzle. */
   readonly puzzle?: string;
 };
 
-/** What a grade has shown of one scenario. */
+/** One scenario's verdict and violated rule. */
 export type Symptom = Pick<ResultRow, 'id' | 'steps' | 'verdict'> & {
   readonly rule: string | undefined;
 };
@@ -18,22 +18,22 @@ export type Symptom = Pick<ResultRow, 'id' | 'steps' | 'verdict'> & {
 export type FailingProgram = {
   readonly lab: Pick<Lab, 'parts'>;
   readonly rows: readonly Symptom[];
-  /** The failure that the student asks about, and the step in which to fix it. */
+  /** The failing scenario that the student is asking about. */
   readonly scenario: string;
   readonly step: string;
-  /** The steps that were complete in earlier grades. */
+  /** The steps that were complete in earlier grading runs. */
   readonly formerSteps: readonly string[];
   readonly solvedPuzzles: ReadonlySet<string>;
 };
 
 const MAX_MISTAKES = 3;
 
-/** A mutant that breaks no rule declares its verdict instead. */
+/** A mutant that violates no rule declares its verdict instead. */
 const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
 
 /**
- * A later step counts if it is written: one of its scenarios passes, and none meets a `todo`. It
- * also counts if the student is past it: a step after it is complete, with no `todo` on the way.
+ * Whether the student has reached a step. A later step counts if one of its scenarios passes and
+ * none hits a `todo`, or if a step after it is complete and no earlier step hits a `todo`.
  */
 function hasReached({ rows, step: current, formerSteps }: FailingProgram, step: string): boolean {
   if (step <= current || formerSteps.includes(step)) return true;
@@ -52,7 +52,7 @@ function hasReached({ rows, step: current, formerSteps }: FailingProgram, step: 
     );
 }
 
-/** `npm run fix` offers the puzzles of a part once it is passed, and the mistake is the answer. */
+/** Whether this mistake would give away a puzzle that is unlocked but not yet solved. */
 function isOpenPuzzle({ puzzle, step }: KnownMistake, program: FailingProgram): boolean {
   if (puzzle === undefined || program.solvedPuzzles.has(puzzle)) return false;
   const steps = program.lab.parts.find(({ id }) => step.startsWith(id))?.steps ?? [];
@@ -60,8 +60,8 @@ function isOpenPuzzle({ puzzle, step }: KnownMistake, program: FailingProgram): 
 }
 
 /**
- * How alike two programs fail, the weightiest figure first. A mutant fails each of its killers, so
- * a killer that passes here shows that the mistakes differ.
+ * Scores how similarly a mutant and the program fail, most significant number first. A mutant fails
+ * all its `killers` (scenarios), so if the program passes one, their mistakes differ.
  */
 function measureLikeness({ killers, rule, step }: KnownMistake, program: FailingProgram): number[] {
   const { rows, scenario } = program;
@@ -79,19 +79,19 @@ function measureLikeness({ killers, rule, step }: KnownMistake, program: Failing
 const compareLikeness = (a: readonly number[], b: readonly number[]): number =>
   b.map((value, i) => value - (a[i] ?? 0)).find((difference) => difference !== 0) ?? 0;
 
-/** The mistakes of programs that fail the same scenario, and break a rule that this one breaks. */
+/** Lists the mistakes of mutants that fail the same scenario and share a violated rule. */
 export function findSimilarMistakes(
   known: readonly KnownMistake[],
   program: FailingProgram,
 ): string[] {
   const { rows, scenario } = program;
-  // An independent part is a program of its own.
+  // Each independent part is a separate program.
   const parts = program.lab.parts.filter(
     ({ id, independent }) => !independent || program.step.startsWith(id),
   );
   const steps = parts.flatMap((part) => part.steps.map(({ id }) => id));
   const reached = steps.filter((step) => hasReached(program, step));
-  // What fails in a step that is not written says nothing about the mistake in question.
+  // Failures in unimplemented steps are irrelevant to this mistake.
   const shown = rows.filter((row) => row.id === scenario || reached.includes(row.steps[0] ?? ''));
   const failures = new Set(shown.map(nameFailure));
   const ranked = known
@@ -103,7 +103,7 @@ export function findSimilarMistakes(
   return [...new Set(ranked.map(({ mistake }) => mistake))].slice(0, MAX_MISTAKES);
 }
 
-/** The words of the hint, for a terminal and for the editor. */
+/** The text of the hint, shared by the terminal and the editor. */
 export const SIMILAR_HINT = {
   title: 'Programs that failed like this one',
   opening: 'The course has programs with one known mistake each. These fail this scenario, too:',

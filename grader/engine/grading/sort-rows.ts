@@ -2,8 +2,8 @@ import type { GradeEvent } from './grade-events.ts';
 import type { ResultRow } from './score.ts';
 
 /**
- * Yields events as they come, but each row only after those before it in `ids`. Rows that still
- * wait at the end are yielded then. Returns all rows.
+ * Passes events through, but reorders `row` events to match `ids`. Rows that are still buffered
+ * when the stream ends are yielded last. Returns all rows.
  */
 export async function* sortRows(
   ids: readonly string[],

@@ -1,4 +1,4 @@
-/** Where a student is, and what comes next. Grade, hint, progress, site and editor ask here. */
+/** Computes a student's progress and next step, for the CLI commands, the site and the editor. */
 import type { Unclaimed } from '../../kit/claims.ts';
 import type { Part, Step } from '../../kit/manifest.ts';
 import {
@@ -13,29 +13,29 @@ export type { LabFacts };
 
 export type StepStanding = Step & {
   readonly part: Part;
-  /** An `old` step has passed with earlier code. A `broken` one has passed, and failed since. */
+  /** `old` means passed with earlier code. `broken` means passed once and failed since. */
   readonly state: 'complete' | 'old' | 'broken' | 'open';
-  /** What the last grade has found, if it has run the step. */
+  /** The step's result in the last grading run, if that included the step. */
   readonly found: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
   readonly unclaimed: Unclaimed | undefined;
 };
 
 export type Standing = {
   readonly steps: readonly StepStanding[];
-  /** The parts in which a grade has found code of the student's. */
+  /** The parts in which grading has found code written by the student. */
   readonly begun: readonly Part[];
-  /** The parts to finish: neither a challenge, nor an independent part that is left out. */
+  /** The parts to finish: all except challenges and skipped independent parts. */
   readonly due: readonly Part[];
-  /** The step to work on. There is none if all due steps have passed, with whatever code. */
+  /** The step to work on. Undefined if every due step has passed, even with earlier code. */
   readonly next: StepStanding | undefined;
-  /** The present code has passed all due steps. */
+  /** Whether the current code has passed every due step. */
   readonly isComplete: boolean;
 };
 
 export const hasPassed = ({ state }: StepStanding): boolean =>
   state === 'complete' || state === 'old';
 
-/** What a step lacks, if an earlier grade has found one of its faults not claimed. */
+/** Returns a step's unclaimed faults, if an earlier grading run recorded any. */
 function recallUnclaimed(
   facts: LabFacts,
   part: Part,
@@ -58,7 +58,7 @@ function judgeStep(
   const ofPart = rows.filter((row) => findPartId(row) === part.id);
   const open = own.filter(({ verdict }) => verdict !== 'pass');
   const todos = open.filter(({ verdict }) => verdict === 'not-started');
-  // If nothing of a part works and its first step has a todo, its failures say only that.
+  // If nothing in a part passes and its first step has a todo, failures just mean "unwritten".
   const isUnwritten =
     open.length === todos.length ||
     (!ofPart.some(({ verdict }) => verdict === 'pass') &&
@@ -69,7 +69,7 @@ function judgeStep(
   const lack = todos.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
   const failure = isUnwritten ? lack : 'failure';
   const found = open.length > 0 ? failure : own.length > 0 ? 'pass' : undefined;
-  // A grade may have run only some scenarios of a step: the record knows whether all have passed.
+  // The last run may have covered only part of the step, so prefer the record.
   const before = record ? record.get(step.id) : found === 'pass' ? 'complete' : undefined;
   const passed = unproven?.includes(step.id) ? 'old' : 'complete';
   const isBroken = before !== undefined && (found === 'failure' || open.length === 0);
@@ -77,7 +77,7 @@ function judgeStep(
   return { ...step, part, state, found, unclaimed };
 }
 
-/** Of independent parts, those that are begun; if none is, those that were graded, or all. */
+/** Independent parts are due if started. If none is, the graded ones are due, or else all. */
 function listDueParts({ lab }: LabFacts, begun: readonly Part[], graded: readonly Part[]): Part[] {
   const chosen = [begun, graded].find((parts) => parts.length > 0) ?? lab.parts;
   return lab.parts.filter(
@@ -86,9 +86,9 @@ function listDueParts({ lab }: LabFacts, begun: readonly Part[], graded: readonl
 }
 
 /**
- * First what the last grade has left open. Then a step that broke, or the steps from that grade on,
- * since nobody knows whether an earlier one that was never graded is open. A step that may not be
- * claimed comes last.
+ * Chooses the next step. Steps that didn't pass the last grading run come first. Next come
+ * regressed steps and steps from that run onward, since an earlier step that was never graded may
+ * already be done. Steps that the program may not claim come last.
  */
 function chooseNext(
   facts: LabFacts,
@@ -108,7 +108,7 @@ function chooseNext(
   const open = steps.filter((step) => parts.includes(step.part) && !hasPassed(step));
   const [next] = open.toSorted((a, b) => rank(a) - rank(b));
   if (next?.found !== 'todo') return next;
-  // The todo at which a scenario has ended may be that of another step.
+  // The scenario may have stopped at the todo of a different step.
   const row = listOpenRows(facts.lab, facts.rows ?? []).find(
     (one) => one.verdict === 'not-started' && one.steps.includes(next.id),
   );
@@ -118,7 +118,7 @@ function chooseNext(
 
 export function findStanding(facts: LabFacts): Standing {
   const { lab } = facts;
-  // A scenario that could not be run says nothing about the program.
+  // A scenario that couldn't be run says nothing about the program.
   const rows = (facts.rows ?? []).filter(({ verdict }) => verdict !== 'broken');
   const steps = lab.parts.flatMap((part) =>
     part.steps.map((step) => judgeStep(facts, rows, part, step)),
@@ -126,7 +126,7 @@ export function findStanding(facts: LabFacts): Standing {
   const begun = listBegunParts(facts);
   const graded = lab.parts.filter(({ id }) => rows.some((row) => findPartId(row) === id));
   const due = listDueParts(facts, begun, graded);
-  // A student who grades a challenge alone wants to know where they are in it.
+  // If the student graded only a challenge, show their progress in that challenge.
   const isInChallenge =
     graded.every(({ challenge }) => challenge) && rows.some(({ verdict }) => verdict !== 'pass');
   const next = chooseNext(facts, steps, isInChallenge ? graded : due);
@@ -134,10 +134,7 @@ export function findStanding(facts: LabFacts): Standing {
   return { steps, begun, due, next, isComplete };
 }
 
-/**
- * The lab to go on with: the first one that has work left, from the current one on. After the last
- * lab, the search continues with the first one.
- */
+/** Returns the first lab that has work left, starting at `current` and wrapping around. */
 export function findOpenLab<T extends { readonly standing: Standing }>(
   labs: readonly T[],
   current: T | undefined,
@@ -148,6 +145,6 @@ export function findOpenLab<T extends { readonly standing: Standing }>(
   );
 }
 
-/** Where a link into a lab leads: to its next step, or else to the first pass that is old. */
+/** The step that a link to a lab opens: the next step, or else the first with an outdated pass. */
 export const findStepToOpen = ({ next, steps }: Standing): string =>
   (next ?? steps.find(({ state }) => state === 'old'))?.id ?? 'A1';

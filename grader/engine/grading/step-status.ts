@@ -1,21 +1,21 @@
-/** What a grade changes in the status of scenarios and steps, wherever that is kept. */
+/** Computes how a grading run changes scenario and step status, independently of storage. */
 import type { Lab } from '../../kit/manifest.ts';
 import type { SuiteEntry } from '../suites/choose-scenarios.ts';
 import type { Grade } from './grade-result.ts';
 import type { RowState } from './open-rows.ts';
 import { stepProgress, type ResultRow, type StepProgress } from './score.ts';
 
-/** The latest verdict of a scenario. */
+/** Returns a scenario's latest verdict. */
 type FindVerdict = (id: string) => string | undefined;
 
-/** The rows that take the place of their scenario's latest result. */
+/** Lists the rows that should replace their scenario's latest recorded result. */
 export function listNews(
   { rows, unreadable, stopped }: Grade,
   findEarlier: FindVerdict,
   hasUsualSeeds: boolean,
 ): ResultRow[] {
   if (unreadable || stopped) return [];
-  // With other seeds, a failure is news; a pass only where the usual seeds have not failed.
+  // With non-default seeds, always record a failure, but never let a pass overwrite a failure.
   const hasFailed = (id: string): boolean =>
     !['pass', 'not-started', undefined].includes(findEarlier(id));
   return rows.filter(
@@ -25,8 +25,8 @@ export function listNews(
 }
 
 /**
- * One scenario that fails shows that its step is not complete. One that passes does not show the
- * opposite: the others of the step must have passed too, in this grade or in earlier ones.
+ * Returns the step results to record. One failing scenario makes a step incomplete, but a step is
+ * complete only if all its scenarios have passed, in this grading run or in earlier ones.
  */
 export function judgeSteps(
   { lab, rows }: Pick<Grade, 'lab' | 'rows'>,
@@ -40,7 +40,7 @@ export function judgeSteps(
   return stepProgress(lab, rows).filter(({ step, done }) => !done || isComplete(step));
 }
 
-/** How a step's state changes, if it does. A step that begins again was never complete. */
+/** Returns a step's new state, if it changed. `unwritten` clears the step from the record. */
 export function findNewStepState(
   record: ReadonlyMap<string, string>,
   { step, done, isUnwritten }: StepProgress,
@@ -50,7 +50,7 @@ export function findNewStepState(
   return done !== undefined && isNews ? state : undefined;
 }
 
-/** A scenario that has run shows that all faults of its step are claimed. */
+/** Maps "PART FAULT" to whether it's claimed. A scenario runs only if its faults are claimed. */
 export function listClaims(lab: Lab, rows: readonly RowState[]): ReadonlyMap<string, boolean> {
   const steps = lab.parts.flatMap((part) => part.steps);
   const found = new Map<string, boolean>();

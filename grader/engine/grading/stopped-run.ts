@@ -1,4 +1,4 @@
-/** What is known of a run that has made too many events, or whose host was ended. */
+/** Helpers for explaining a run that produced too many events or whose host was killed. */
 import type { MessageCount, Stretch } from '../../kit/lab-kit.ts';
 import type { Alarm } from '../host/protocol.ts';
 import type { FindPlaces, SourcePlace } from '../loader/stack-mapper.ts';
@@ -18,10 +18,10 @@ export const placeStretch = (stretch: Stretch, findPlaces: FindPlaces): PlacedSt
   })),
 });
 
-/** Time and memory are used up in many events; the other limits in one. */
+/** Time and memory run out over many events. The other limits are exceeded in a single event. */
 export const isGradual = ({ kind }: Alarm): boolean => kind === 'slow' || kind === 'memory';
 
-/** With fewer events than this in half a minute, it is each event that takes long. */
+/** With fewer events than this in 30 s, the problem is slow events rather than a message storm. */
 const MIN_STORM_EVENTS = 40_000;
 
 export const isEndedByStorm = (alarm: Alarm, stretch: Stretch | undefined): boolean =>

@@ -11,10 +11,9 @@ const lacksTrace = ({ verdict, failure }: ResultRow): boolean =>
     : verdict === 'hung' && !failure?.eventsBeforeStop;
 
 /**
- * A run that makes events without end, or very many, takes as long as several scenarios, so a grade
- * runs it only once, without a trace. A run whose host was ended has none either. This repeats
- * the one that will be shown.
- * @returns the rows, that one with its trace
+ * Adds a trace to the row that the report will show, by rerunning it if necessary. Grading doesn't
+ * trace endless or very long runs, because each takes as long as several scenarios, and a run whose
+ * host was killed has no trace either.
  */
 export async function traceEndlessRun(
   rows: readonly ResultRow[],

@@ -4,30 +4,30 @@ import type { Readable } from 'node:stream';
 import type { HostMessage } from './protocol.ts';
 
 /**
- * The pipe on which a host answers its parent, one message a line. It is not Node's own channel:
- * that one reads a message whole, however long it is, before anybody can refuse it.
+ * The file descriptor on which a host sends messages to its parent, one per line. Node's IPC
+ * channel won't do: it buffers a message of any size before the receiver can reject it.
  */
 export const ANSWER_PIPE = 5;
 
-/** More than a run has to tell that a person would look at, in bytes. */
+/** Far larger than any result that a person would read. */
 const MAX_ANSWER_BYTES = 1 << 25;
 
 const NEWLINE = 10;
 const TOO_LONG: HostMessage = { type: 'too-long' };
 
-/** A message as one line; in place of one that is too long, the line that says so. */
+/** Serializes a message as one line. An oversized message becomes a `too-long` message. */
 export function serializeAnswer(message: HostMessage): string {
   let text = '';
   try {
     text = JSON.stringify(message);
   } catch (error) {
-    // The engine has no room for a text of that length.
+    // A RangeError means that the JSON exceeds V8's maximum string length.
     if (!(error instanceof RangeError)) throw error;
   }
   return `${text === '' || text.length > MAX_ANSWER_BYTES ? JSON.stringify(TOO_LONG) : text}\n`;
 }
 
-/** Says something to the parent. Only a host has the pipe. */
+/** Sends a message to the parent. Call it only in a host. */
 export function sendAnswer(message: HostMessage): void {
   const line = Buffer.from(serializeAnswer(message));
   for (let sent = 0; sent < line.length;) sent += fs.writeSync(ANSWER_PIPE, line, sent);
@@ -41,7 +41,7 @@ function parseJson(line: string): unknown {
   }
 }
 
-/** Reads the answers of a host, whatever they are; one that is too long is not read to its end. */
+/** Reads a host's unvalidated messages. Closes the pipe if a message exceeds the size limit. */
 export function readAnswers({ stdio }: ChildProcess, onAnswer: (message: unknown) => void): void {
   const pipe = stdio.at(ANSWER_PIPE) as Readable;
   let parts: Buffer[] = [];

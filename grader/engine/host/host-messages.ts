@@ -2,11 +2,11 @@ import { HostMessage, WatchdogAlarm, type Alarm } from './protocol.ts';
 
 const INVALID_MESSAGE: HostMessage = { type: 'broken', error: 'the host said what no host says' };
 
-/** A message of a host; what is none is that of a broken host. */
+/** Validates a message from a host. An invalid message becomes a `broken` message. */
 export const parseHostMessage = (message: unknown): HostMessage =>
   HostMessage.safeParse(message).data ?? INVALID_MESSAGE;
 
-/** An alarm, from a line of the pipe; undefined if it is none. */
+/** Parses a line from the watchdog's pipe. Returns undefined if it isn't a valid alarm. */
 export function parseAlarm(line: string): Alarm | undefined {
   try {
     return WatchdogAlarm.safeParse(JSON.parse(line)).data;

@@ -4,21 +4,20 @@ import { EndlessLoops, type RunCode } from './loops/endless-loops.ts';
 import type { Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
 
-/** Runs one task at a time, apart from the grader: a child process on Node, a worker in a page. */
+/** A sandboxed worker that runs one task at a time: a child process, or a browser's web worker. */
 export type Host = {
-  /** Resolves when it is ready, or with why it is not. */
+  /** Resolves when the host is ready, or with the reason why it failed to start. */
   start(): Promise<TaskOutcome<Task> | { kind: 'ready' }>;
   readonly run: RunCode;
   end(): void;
   readonly hasEnded: boolean;
-  /** How many tasks it has been given. */
   readonly taskCount: number;
   onProgress: (scenario: string, done: number) => void;
 };
 
-/** The way to get a host. */
+/** A factory for hosts. */
 export type HostSource = {
-  /** @returns a host that is still to be started, or why there is none */
+  /** Returns a host that hasn't been started yet, or the reason why none could be created. */
   createHost(): Promise<Host | TaskOutcome<Task>>;
   onFailedStart?(): void;
 };
@@ -29,25 +28,25 @@ type Job = {
   readonly code: string;
   readonly task: Task;
   readonly settle: (settled: TaskOutcome<Task>) => void;
-  /** Nobody waits for it any more. */
+  /** The job was canceled by `forgetTasks`. */
   isForgotten?: true;
 };
 
-/** Whether an outcome is what a program does, and not what has happened to its host. */
+/** Whether an outcome is due to the program rather than its host, so a retry won't change it. */
 function isCertain(settled: TaskOutcome<Task>, isFresh: boolean, tries: number): boolean {
   if (settled.kind === 'broken') return settled.interruptedBy === undefined;
   if (settled.kind !== 'hung') return true;
-  // Earlier tasks may have filled the host, and an engine also gives up if its machine is full.
-  // A storm fills any host, and takes minutes to do so.
+  // Earlier tasks may have used up the host's memory, and V8 also dies if the machine runs out. A
+  // message storm exhausts any host, and retrying it would take minutes.
   if (settled.alarm.kind === 'memory')
     return isFresh || isEndedByStorm(settled.alarm, settled.stretch);
   return settled.alarm.kind !== 'died' || tries > 1;
 }
 
-/** What runs tasks: a pool of hosts, or something that stands before one. */
+/** Runs tasks: a pool of hosts, or a wrapper around one. */
 export type TaskRunner = Pick<HostPool, 'run' | 'jobs'>;
 
-/** A few hosts, and a queue of tasks for them. The task of a host that dies goes to a fresh one. */
+/** A pool of hosts with a task queue. If a host dies, its task is retried on a fresh host. */
 export class HostPool {
   readonly #source: HostSource;
   readonly jobs: number;
@@ -55,7 +54,7 @@ export class HostPool {
   readonly #queue: Job[] = [];
   readonly #hosts = new Set<Host>();
   readonly #idle: Host[] = [];
-  /** The tasks that have begun, each with its host once there is one. */
+  /** The running jobs, each with its host once it has one. */
   readonly #begun = new Map<Job, Host | undefined>();
   #busyCount = 0;
   #ended = false;
@@ -66,7 +65,7 @@ export class HostPool {
     this.jobs = jobs;
   }
 
-  /** Starts the hosts for so many tasks before there are any: starting takes most of a second. */
+  /** Starts hosts for `tasks` tasks in advance, because starting one takes most of a second. */
   startHosts(tasks = this.jobs): void {
     for (let i = 0; i < Math.min(tasks, this.jobs); i++)
       this.#startingHosts.push(this.#startHost());
@@ -77,7 +76,7 @@ export class HostPool {
   async #startHost(): Promise<Host | TaskOutcome<Task>> {
     const host = await this.#source.createHost();
     if (!isHost(host)) return host;
-    // A pool may end while a host is made, which then has nobody to end it.
+    // If the pool ended while the host was being created, nothing else would stop the host.
     if (this.#ended) {
       host.end();
       return { kind: 'broken', error: 'the pool has ended' };
@@ -93,14 +92,14 @@ export class HostPool {
 
   run<T extends Task>(bundle: { readonly code: string }, task: T): Promise<TaskOutcome<T>> {
     return new Promise((resolve) => {
-      // A host answers what it was asked.
+      // The cast is safe because a host's result matches the type of its task.
       const settle = (settled: TaskOutcome<Task>): void => resolve(settled as TaskOutcome<T>);
       this.#queue.push({ code: bundle.code, task, settle });
       if (this.#busyCount < this.jobs) void this.#runJobs();
     });
   }
 
-  /** One worker: takes jobs until there are none. */
+  /** A worker loop that runs jobs until the queue is empty. */
   async #runJobs(): Promise<void> {
     this.#busyCount++;
     for (let job = this.#queue.shift(); job && !this.#ended; job = this.#queue.shift()) {
@@ -134,9 +133,9 @@ export class HostPool {
   }
 
   async #takeHost(mustBeNew: boolean): Promise<Host | TaskOutcome<Task>> {
-    // What has ended one host may have ended those that were started with it.
+    // Whatever killed one host may also have killed those started at the same time.
     if (mustBeNew) return this.#startHost();
-    // An alarm may have come when a host had answered.
+    // A late alarm may have killed a host after it replied.
     while (this.#idle.at(-1)?.hasEnded) this.#idle.pop();
     return this.#idle.pop() ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
   }
@@ -145,7 +144,7 @@ export class HostPool {
     this.#begun.set(job, host);
     const settled = await host.run(...order);
     this.#begun.set(job, undefined);
-    // Whatever it was about to say must not be taken for an answer to the next question.
+    // Otherwise a late reply could be mistaken for the result of the next task.
     if (settled.kind === 'broken') host.end();
     this.#putBack(host);
     return settled;
@@ -157,8 +156,8 @@ export class HostPool {
   }
 
   /**
-   * Makes room for other tasks: those that wait or run never settle. Nobody knows how long a run
-   * takes, so its host is ended, and a fresh one takes the next task.
+   * Cancels all queued and running tasks, whose promises never settle. A run can take arbitrarily
+   * long, so busy hosts are killed and fresh ones take the next tasks.
    */
   forgetTasks(): void {
     this.#queue.length = 0;
@@ -169,12 +168,12 @@ export class HostPool {
     }
   }
 
-  /** Keeps a fresh host at hand, besides those that work. */
+  /** Keeps one started host in reserve, in addition to the busy ones. */
   keepSpareHost(): void {
     if (this.#startingHosts.length === 0) this.startHosts(1);
   }
 
-  /** Ends all hosts. Tasks that have not settled never will. */
+  /** Stops all hosts. Pending tasks never settle. */
   end(): void {
     this.#ended = true;
     for (const host of this.#hosts) host.end();

@@ -1,17 +1,16 @@
 import { UsageError } from '../base/usage-error.ts';
 
-/** What a host may use, in MiB, and what is left of that in the smallest box of Gradescope. */
+/** The bounds of a host's memory limit. The minimum fits Gradescope's smallest container. */
 const MAX_MEMORY_MIB = 1024;
 const MIN_MEMORY_MIB = 512;
-/** The parent and the bundler live in the same container. */
+/** Reserved for the parent process and the bundler, which share the container. */
 const PARENT_MIB = 256;
 
 const VARIABLE = 'PARTIAL_FAILURE_MEMORY_MIB';
 
 /**
- * The memory of a host, in MiB. In a small container it is less, so that the watchdog ends a leak
- * and names it before the container ends the grader.
- * @throws UsageError
+ * Returns a host's memory limit in MiB. The limit is lower in a small container, so that the
+ * watchdog reports a leak before the container kills the grader. @throws UsageError
  */
 export function findMemoryLimit(
   typed: string | undefined = process.env[VARIABLE],

@@ -1,18 +1,19 @@
 import type { Stretch } from '../../kit/lab-kit.ts';
 import type { Alarm, ResultOf, RunTask, Task } from './protocol.ts';
 
-/** What came of a task: a result, or why there is none. */
+/** The outcome of a host's task: a result, or the reason why there is none. */
 export type TaskOutcome<T extends Task = RunTask> =
   | { readonly kind: 'result'; readonly result: ResultOf<T> }
-  /** The host was ended while it ran this. */
+  /** The program exceeded a limit during the task. */
   | {
       readonly kind: 'hung';
       readonly alarm: Alarm;
-      /** Seeds that it had finished. */ readonly done: number;
-      /** The last one of the run that it was in, if that had become very long. */
+      /** The number of seeds that had finished. */
+      readonly done: number;
+      /** The latest event sample from the interrupted run, if that run was very long. */
       readonly stretch?: Stretch | undefined;
     }
-  /** The submission's text was not accepted. */
+  /** The host rejected the submission's code. */
   | { readonly kind: 'refused'; readonly error: string }
-  /** Ours. */
+  /** The grader failed, and the submission isn't at fault. */
   | { readonly kind: 'broken'; readonly error: string; readonly interruptedBy?: 'host' | 'budget' };

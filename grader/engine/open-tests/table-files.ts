@@ -1,4 +1,4 @@
-/** Finds the open tests that call the student's functions directly, and makes programs of them. */
+/** Finds and bundles the table-driven open tests, which call the student's functions directly. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
@@ -8,7 +8,7 @@ import { labFolder, ROOT } from '../paths.ts';
 
 export const TABLE_RUNNER = 'grader/engine/open-tests/table-runner.ts';
 
-/** The files of open tests that import something of the student's, by their paths. */
+/** Returns the paths of the open test files that import the student's code. */
 export function findTableFiles(lab: Lab, parts = lab.parts): string[] {
   const folder = labFolder(lab);
   const isOfPart = (name: string): boolean =>
@@ -19,7 +19,7 @@ export function findTableFiles(lab: Lab, parts = lab.parts): string[] {
     .filter((file) => readPlainFile(file).text?.includes("from './"));
 }
 
-/** Makes a test file the entry of a program, with nothing in the place of the kit. */
+/** Returns a bundler plugin that makes a test file the entry point, with `#kit` stubbed out. */
 export function useTestAsEntry(file: string, folder: string): Plugin {
   const withoutKit = (readPlainFile(file).text ?? '').replaceAll(
     /^import \{([^}]*)\} from '#kit.*/gm,

@@ -1,4 +1,4 @@
-/** The notes ask students to edit plays. The texts of a play then still tell of the original. */
+/** Detects edits to a play (a demo from the notes), after which its conclusion may be wrong. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../../kit/manifest.ts';
@@ -9,10 +9,10 @@ import { checksumText } from './provided-files.ts';
 /** Maintained by `npm run check originals`. `init` writes a new one for a packed course. */
 export const PLAY_CHECKSUMS_FILE = 'grader/engine/programs/plays.sha256';
 
-/** By their paths from the top of the course. */
+/** File contents, by path relative to the course root. */
 type Texts = ReadonlyMap<string, string>;
 
-/** The files in `plays/` of a lab, as the student has them. */
+/** Reads the student's copy of a lab's `plays/` folder. */
 export function readPlayTexts({ folder }: Lab): Texts {
   const plays = `labs/${folder}/plays`;
   const place = path.join(WORKSPACE, plays);
@@ -26,8 +26,8 @@ const DEFINITION =
   /^(?:export )?const \w+ = define(?:Play|Experiment)\b\S*\n +id: '(.+?)'[^]*?^\}\);$/gm;
 
 /**
- * The parts of a file: `FILE#ID` for the definition of each play, and `FILE` for all the rest. An
- * edit of one definition leaves the other plays of the file as they were.
+ * Splits a file into one `FILE#ID` entry per play definition and a `FILE` entry for the rest, so
+ * that editing one definition doesn't mark the file's other plays as edited.
  */
 function splitIntoParts(file: string, source: string): Texts {
   const text = normalizeLineEnds(source);
@@ -39,7 +39,7 @@ function splitIntoParts(file: string, source: string): Texts {
 
 const formatChecksum = (part: string, text: string): string => `${checksumText(text)} ${part}\n`;
 
-/** The list of checksums, for those of these files that are plays. */
+/** Formats the checksum list for the play files among `files`. */
 export const formatPlayChecksums = (files: Iterable<readonly [string, string | Buffer]>): string =>
   [...files]
     .filter(([file]) => /^labs\/[^/]+\/plays\/[^/]+\.ts$/.test(file))
@@ -48,12 +48,12 @@ export const formatPlayChecksums = (files: Iterable<readonly [string, string | B
     .map(([part, text]) => formatChecksum(part, text))
     .join('');
 
-/** The files that name a play or an experiment, and all that these import from their folder. */
+/** Lists the files that mention a play or experiment, and the sibling files that they import. */
 export function listFilesOfPlay(id: string, texts: Texts): string[] {
   const namesPlay = (text: string): boolean =>
     [`'${id}'`, `"${id}"`].some((name) => text.includes(name));
   const files = new Set([...texts].flatMap(([file, text]) => (namesPlay(text) ? file : [])));
-  // The set grows while it is read.
+  // Iteration also visits the files that are added along the way.
   for (const file of files)
     for (const [name] of texts.get(file)?.matchAll(/(?<=from ['"]\.\/)[^'"]+/g) ?? [])
       files.add(path.posix.join(path.posix.dirname(file), name));
@@ -63,10 +63,7 @@ export function listFilesOfPlay(id: string, texts: Texts): string[] {
 const readChecksums = (): string =>
   normalizeLineEnds(fs.readFileSync(path.join(ROOT, PLAY_CHECKSUMS_FILE), 'utf8'));
 
-/**
- * What the reader of a play must know if it has been edited. A play or a file that the student
- * has added has no original.
- */
+/** Returns a notice if a play was edited. Plays and files that the student added don't count. */
 export function describePlayEdits(
   id: string,
   texts: Texts,

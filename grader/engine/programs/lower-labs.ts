@@ -1,4 +1,4 @@
-/** Which programs stand below a submission: the labs that its own lab is built on. */
+/** Chooses the code to use for a submission's lower labs, the labs that its lab depends on. */
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
@@ -11,8 +11,8 @@ import { resolveDisplayPath, solutionEntry, studentEntry, ROOT } from '../paths.
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /**
- * What was asked to stand below: the reference, the student's own labs, or one program, by its
- * path from the course's folder.
+ * The `--base` option: the reference solution, the student's own labs, or the path of one program,
+ * relative to the course folder.
  */
 export const BaseSchema = z.union([
   z.literal(['solution', 'mine']),
@@ -20,17 +20,12 @@ export const BaseSchema = z.union([
 ]);
 export type Base = z.infer<typeof BaseSchema>;
 
-/** The labs that a lab stands on. */
 export const lowerLabs = ({ lower }: Lab): Lab[] => [...lower];
 
-/** A folder of the course has the name of each lab. */
 const isLabFolder = (name: string): boolean =>
   /^lab\d-/.test(name) && fs.existsSync(path.join(ROOT, 'grader/labs', name));
 
-/**
- * Whether a file belongs to a lab, whoever wrote it. If no folder has the name of a lab, the files
- * beside it tell.
- */
+/** Whether a file belongs to a lab, judging by its folder names or else by its sibling files. */
 export function isFileOf(lab: Lab, file: string): boolean {
   const folders = file.split(/[\\/]/);
   if (folders.some(isLabFolder)) return folders.includes(lab.folder);
@@ -41,14 +36,14 @@ export function isFileOf(lab: Lab, file: string): boolean {
   );
 }
 
-/** The files that the course has for a lab, and those that students write. */
+/** Lists a lab's given files and the files that students write. */
 export const listLabFiles = ({ folder, given, parts }: Lab): Required<ProvidedFiles> => ({
   folder,
   files: given,
   written: [...new Set(parts.flatMap(({ files }) => files))],
 });
 
-/** The program of a lower lab. Unless said, it is the one that stands beside the submission. */
+/** Returns a lower lab's entry file. The default is the folder next to the submission. */
 function findLowerEntry(lower: Lab, entry: string, base: Base | undefined): string {
   if (base === 'mine') return studentEntry(lower);
   if (base !== undefined && isFileOf(lower, base)) return resolveDisplayPath(base);
@@ -57,7 +52,7 @@ function findLowerEntry(lower: Lab, entry: string, base: Base | undefined): stri
   return hasOwn ? beside : solutionEntry(lower);
 }
 
-/** The programs below a submission, as they were asked for. */
+/** Returns the program to use for each lower lab, according to `base`. */
 export const chooseLowerPrograms = (lab: Lab, entry: string, base?: Base): LowerPrograms =>
   Object.fromEntries(
     lowerLabs(lab).map((lower) => {
@@ -66,18 +61,20 @@ export const chooseLowerPrograms = (lab: Lab, entry: string, base?: Base): Lower
     }),
   );
 
-/** The lower labs whose program is not the reference. */
+/** Lists the lower labs that don't use the reference solution. */
 export const ownLowerLabs = (lab: Lab, programs: LowerPrograms): Lab[] =>
   lowerLabs(lab).filter((lower) => programs[lower.id]?.entry !== solutionEntry(lower));
 
-/** A step of a lower lab that has no code yet, and the line that says so, if there is one. */
+/** An unimplemented step of a lower lab, with the location of its `todo` if it has one. */
 export type MissingStep = {
   readonly lab: Lab;
   readonly step: string;
   readonly place?: SourcePlace;
 };
 
-/** Finds the steps that a lower lab lacks. Its text decides, so that it is the same everywhere. */
+/**
+ * Finds a lower lab's unimplemented steps from its source, so the result is machine-independent.
+ */
 export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): MissingStep[] {
   const mapper = new StackMapper(map);
   const isWritten = (place: SourcePlace | undefined): place is SourcePlace =>
@@ -95,7 +92,7 @@ export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): Mis
   return [...left, ...added].toSorted((a, b) => (a.step < b.step ? -1 : 1));
 }
 
-/** The first step that a part needs of each lower lab, and that is missing there. */
+/** Returns, for each lower lab, the first unimplemented step that a part needs. */
 export function findObstacles({ needs }: Part, missing: readonly MissingStep[]): MissingStep[] {
   const needed = missing.filter(({ lab, step }) =>
     needs[lab.id]?.some((one) => step.startsWith(one)),
@@ -103,11 +100,11 @@ export function findObstacles({ needs }: Part, missing: readonly MissingStep[]):
   return needed.filter(({ lab }, i) => needed.findIndex((one) => one.lab === lab) === i);
 }
 
-/** "Lab 3", or "Lab 3 and Lab 4", as reports name labs by their ids. */
+/** Formats lab IDs as "Lab 3" or "Lab 3 and Lab 4". */
 export const formatLabNames = (ids: readonly string[]): string =>
   joinNames(ids.map((id) => `Lab ${id.slice(3)}`));
 
-/** Says which labs were looked for beside a submission that was handed in without them. */
+/** Describes each lower lab that was expected next to the submission but wasn't there. */
 export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
   absent.map(
     ({ id, folder }) =>
@@ -115,7 +112,7 @@ export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
       `so it ran on the reference ${formatLabNames([id])}.`,
   );
 
-/** Says why the reference stands below some of these parts: a sentence for each step. */
+/** Explains why some parts ran on the reference solution, with one sentence per missing step. */
 export function describeObstacles(
   obstacles: ReadonlyMap<Part, readonly MissingStep[]>,
   parts: readonly Part[],

@@ -4,7 +4,7 @@ import { DIALECTS } from '../loader/dialects.ts';
 import { displayPath, solutionEntry } from '../paths.ts';
 import type { Base } from './lower-labs.ts';
 
-/** The flags that name a program again, for a command that a report suggests. */
+/** Returns the command-line flags that select a program, for commands that a report suggests. */
 export const programFlags = (lab: Lab, entry: string | undefined, base?: Base): string[] => [
   ...(entry === undefined ? [] : [entryFlag(lab, entry)]),
   ...(DIALECTS.has(entry ?? '') ? ['--like-node'] : []),

@@ -15,7 +15,7 @@ const readChecksums = (): string =>
 
 const HARNESS = 'labs/harness';
 
-/** Files that the course gives, and nobody need change: those of the labs, and the harness. */
+/** Lists the files that students shouldn't edit: the labs' given files and the harness. */
 function listProvidedFiles(labs: readonly Lab[]): string[] {
   const given = labs.flatMap((lab) => lab.given.map((file) => `labs/${lab.folder}/${file}`));
   const harness = fs
@@ -25,7 +25,7 @@ function listProvidedFiles(labs: readonly Lab[]): string[] {
   return [...given, ...harness].toSorted();
 }
 
-/** Files that students write. */
+/** Lists the files that students write. */
 export const listWrittenFiles = (labs: readonly Lab[]): string[] =>
   labs.flatMap((lab) => listLabFiles(lab).written.map((file) => `labs/${lab.folder}/${file}`));
 
@@ -40,13 +40,13 @@ function checksum(file: string): string {
   return checksumText(text);
 }
 
-/** The list as it would be written of the files that now stand there. */
+/** Formats the checksum list for the files as they are now. */
 export const currentChecksums = (labs: readonly Lab[]): string =>
   listProvidedFiles(labs)
     .map((file) => `${checksum(file)} ${file}\n`)
     .join('');
 
-/** Files of a folder that are not as they were given, or were not given at all. */
+/** Lists the files in a folder that don't match their listed checksum, or aren't listed. */
 function findModifiedFiles(folder: string, listed: string, labs: readonly Lab[]): string[] {
   const all = new Set([...listProvidedFiles(labs), ...(listed.match(/\S+$/gm) ?? [])]);
   const files = [...all].filter((file) => file.startsWith(`${folder}/`));
@@ -59,28 +59,30 @@ export const listModifiedGivenFiles = (labs: readonly Lab[], listed = readChecks
     .flatMap((lab) => findModifiedFiles(`labs/${lab.folder}`, listed, [lab]))
     .filter((file) => !listReleasedTexts(file).map(checksumText).includes(checksum(file)));
 
-/** Files of the harness that are changed, added or gone. */
+/** Lists the harness files that were changed, added or deleted. */
 export const listModifiedHarnessFiles = (listed = readChecksums()): string[] =>
   findModifiedFiles(HARNESS, listed, []);
 
-/** Whether this is the text that the course gives; without a text, whether it gives any. */
+/**
+ * Whether `file` is a provided file and, if `text` is passed, whether that is its original text.
+ */
 export const isProvided = (file: string, text?: string): boolean =>
   readChecksums().includes(`${text === undefined ? '' : checksumText(text)} ${file}\n`);
 
 export const RESTORE_COMMAND = 'npm run reset -- --given';
 
-/** Why a lab is not graded: what is wrong with the given files that it stands on. */
+/** Returns the error lines that block grading if a lab's given files were modified. */
 export function modifiedProvidedFiles(lab: Lab, listed = readChecksums()): string[] {
   const files = listModifiedGivenFiles([lab], listed);
   if (files.length === 0) return [];
   const are = files.length === 1 ? 'is a given file, and has' : 'are given files, and have';
   const advice = 'Write what you need in a file of your own.';
   const changed = `${files.join(', ')} ${are} been changed. ${advice}`;
-  // On a line of its own, to be copied.
+  // The command gets its own line, so that it's easy to copy.
   return [`${changed} Then restore the text that the course gives:`, RESTORE_COMMAND];
 }
 
-/** Said beside a grade whose world is not the course's. */
+/** Returns a warning for the report if the harness differs from the course's. */
 export function modifiedHarnessFiles(listed = readChecksums()): string[] {
   const files = listModifiedHarnessFiles(listed);
   if (files.length === 0) return [];

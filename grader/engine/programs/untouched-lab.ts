@@ -1,4 +1,4 @@
-/** A lab that nobody has written into yet: no scenario can pass, so they need not all be run. */
+/** Detects unedited skeletons, which can't pass any scenario and so needn't be run on all. */
 import path from 'node:path';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { readPlainFile } from '../loader/plain-file.ts';
@@ -7,8 +7,8 @@ import { listLabFiles } from './lower-labs.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /**
- * Whether every file that students write is still the course's skeleton, letter for letter. A
- * `todo` alone says nothing: most programs have some left, in steps that come later.
+ * Whether every file that students write is identical to its skeleton. Looking for a `todo` isn't
+ * enough, because most programs still have some in later steps.
  */
 export const isUntouchedLab = (lab: Lab, entry: string): boolean =>
   path.basename(entry) === 'index.ts' &&
@@ -16,10 +16,10 @@ export const isUntouchedLab = (lab: Lab, entry: string): boolean =>
     isSkeleton(path.join(path.dirname(entry), file), `labs/${lab.folder}/${file}`),
   );
 
-/** What no formatter changes. */
+/** Strips whitespace and punctuation, so that reformatting doesn't count as an edit. */
 const keepWords = (text: string): string => text.replaceAll(/\W/g, '');
 
-/** Whether a part's files differ from their skeletons; undefined if the program has others. */
+/** Whether a part's files differ from their skeletons. Undefined if the layout is different. */
 export function isEditedPart(
   lab: Lab,
   { files }: Part,

@@ -4,14 +4,14 @@ import type { FailureBase, ResultRow } from '../grading/score.ts';
 import type { Program, Submission } from '../programs/submission.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 
-/** As many as the default grade runs: `--seeds 5000` need not be answered twice. */
+/** The default seed count, so that `--seeds 5000` doesn't run 5,000 seeds twice. */
 const MAX_SEEDS = 40;
-/** The most processor time for one scenario: nearly all take less than a second. */
+/** The CPU time limit for one scenario. Nearly all take less than a second. */
 const MAX_CPU_MS = 3000;
-/** After so much wall time no other scenario is begun: a grade waits for this. */
+/** No new scenario starts after this much wall time, because grading waits for the comparison. */
 const MAX_WAIT_MS = 4000;
 
-/** So many seeds, with the one that failed among them. */
+/** Returns up to `MAX_SEEDS` seeds, including the one that failed. */
 export function chooseComparedSeeds(
   seeds: RunTask['seeds'],
   failed: number | undefined,
@@ -22,9 +22,8 @@ export function chooseComparedSeeds(
 }
 
 /**
- * Runs each scenario that failed on the student's own lower labs once more, with the reference
- * below, so that the report can say whose mistake it is.
- * @returns the rows, each such failure with what came of that
+ * Reruns each scenario that failed on the student's own lower labs, this time on the reference
+ * ones, so that the report can say which lab has the bug. Adds the results to the rows.
  */
 export async function compareWithReference(
   rows: readonly ResultRow[],
@@ -37,7 +36,7 @@ export async function compareWithReference(
   if (!program) return [...rows];
   const found = new Map<string, FailureBase['reference']>();
   const until = performance.now() + MAX_WAIT_MS;
-  // Stories have fewer seeds than swarms, and show a mistake as well.
+  // Run scripted scenarios first: they have fewer seeds, and reveal a bug just as well.
   const ordered = failed.toSorted((a, b) => a.seeds.asked - b.seeds.asked);
   await runConcurrently(ordered, runner.jobs, async ({ id, failure }) => {
     if (performance.now() > until) return;
@@ -51,7 +50,7 @@ export async function compareWithReference(
   });
 }
 
-/** Undefined if it did not end. */
+/** Returns undefined if the task didn't finish. */
 async function runOnReference(
   scenario: string,
   seeds: RunTask['seeds'],

@@ -1,6 +1,6 @@
 /**
- * A scenario whose situation never happened has lost its points. Another rule of the lab may name
- * the mistake behind that, even one of a later step.
+ * Finds a rule that explains why a scenario missed a coverage condition. A rule that the scenario
+ * doesn't normally check, even one from a later step, may identify the underlying bug.
  */
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import type { Rule } from '../../kit/monitor.ts';
@@ -15,7 +15,7 @@ const MAX_TRIED_SCENARIOS = 3;
 const hasShownAll = ({ verdict, witnessed }: RunOutcome, { witnesses }: Scenario): boolean =>
   verdict === 'pass' && Object.keys(witnesses).every((name) => witnessed.includes(name));
 
-/** Until a step is written, its rules are broken for that reason, and explain nothing. */
+/** Whether a step is implemented. If it isn't, violations of its rules explain nothing. */
 async function isWritten(
   step: string,
   setup: Setup,
@@ -31,9 +31,9 @@ async function isWritten(
 }
 
 /**
- * The scenario with each rule that may explain its failure: those made for that, and the rules of
- * safety of each later step that the program has written.
- * @returns the same scenario if there are none
+ * Returns the scenario with extra rules that may explain its failure: the rules meant for that
+ * purpose, and the safety rules of later steps that the program implements. Returns the same object
+ * if there are none.
  */
 export async function withExplainingRules(
   setup: Setup,

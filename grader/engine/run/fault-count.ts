@@ -1,10 +1,10 @@
-/** What runs have done to a program. */
+/** Counts the faults that runs have injected. */
 import type { FaultKind, TraceEvent } from '#harness';
 
 export type FaultCount = {
   readonly crashes: number;
   readonly partitions: number;
-  /** Messages that the network has lost, or that a partition has stopped. */
+  /** Messages that the network dropped or a partition blocked. */
   readonly lost: number;
 };
 

@@ -7,17 +7,17 @@ import {
   type WorldOptions,
 } from '#harness';
 
-/** Far more than our own code ever needs. */
+/** Far more stack frames than the course's code ever needs. */
 const SPARE_FRAMES = 2000;
 
 const descend = (frames: number): number => (frames === 0 ? 0 : 1 + descend(frames - 1));
 
 /**
- * A world in which an exception of the course's code never reaches a program. Monitors, stories and
- * their filters run inside `env.net.send` and its like: the program would seem to have thrown.
+ * A simulator that keeps exceptions in the course's code from reaching the program. Monitors,
+ * scenarios and filters run inside calls such as `env.net.send`, so the program would be blamed.
  */
 export class GuardedWorld extends World {
-  /** What our code threw first. The run ends after that event, and nobody is to blame for it. */
+  /** The first error thrown by the course's code. The run stops after that event. */
   ownError: { readonly error: unknown } | undefined;
 
   constructor({ observers = [], ...options }: WorldOptions) {
@@ -25,7 +25,7 @@ export class GuardedWorld extends World {
     for (const observer of observers) this.observe(observer);
   }
 
-  /** The same function, which returns undefined instead of throwing. */
+  /** Wraps a function so that an exception stops the run and the call returns undefined. */
   guard<A, B, C, R>(ours: (a: A, b: B, c: C) => R): (a?: A, b?: B, c?: C) => R | undefined {
     return (a, b, c) => {
       try {
@@ -34,7 +34,7 @@ export class GuardedWorld extends World {
         if (result instanceof Promise) result.catch((error: unknown) => this.#fail(error));
         return result;
       } catch (error) {
-        // If it is the program that has used up the stack, this throws at the program.
+        // If the program has used up the stack, this overflows too, and the program gets the error.
         descend(SPARE_FRAMES);
         this.#fail(error);
         return undefined;

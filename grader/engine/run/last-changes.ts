@@ -1,6 +1,6 @@
 /**
- * A rule proves the symptom. The event that spoiled the state often came earlier, and on another
- * node: this finds it in the history of a run that has failed. No verdict depends on it.
+ * Finds the events that last changed the state involved in a violation. A rule only detects the
+ * symptom, and the cause is often earlier and on a different node. Verdicts don't depend on this.
  */
 import {
   describeMessage,
@@ -23,10 +23,10 @@ import { cite } from '../../kit/values.ts';
 import { linkEvents } from './link-events.ts';
 import { describeStimulus, isStimulus, markCrashFree } from './proof-context.ts';
 
-/** More rows would bury the proof itself. */
+/** More rows would distract from the proof itself. */
 const MAX_NODES_OF_STATE = 2;
 const MAX_CHANGES = 3;
-/** Names and values in a row are the program's. */
+/** Rows contain names and values from the program, which can be arbitrarily long. */
 const MAX_TEXT_LENGTH = 140;
 
 type Kit = Pick<LabKit, 'findStates' | 'labels' | 'lowerLayer' | 'rules'>;
@@ -39,13 +39,13 @@ type Change = Omit<Proof, 'event'> & {
 export const isAtOneOf = (rows: readonly Moment[], event: TraceEvent): boolean =>
   'node' in event && rows.some(({ node, at }) => event.at === at && event.node === node);
 
-/** Plain data has no NaN, so this word must be one of the workload's strings, and needs quotes. */
+/** Truncates a row's text. Plain data has no NaN, so "NaN" must be a string and gets quotes. */
 function fitInRow(words: string): string {
   const text = words.replaceAll(/(?<!")\bNaN\b/g, '"NaN"');
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text;
 }
 
-/** The nodes of the proof, those that they heard from in it, and those that the text names. */
+/** Matches the nodes in the proof, the senders of its messages, and the nodes its text names. */
 function createInvolvedTest(
   { violation, proving }: FailedRun,
   lowerLayer: LowerLayer | undefined,
@@ -57,7 +57,7 @@ function createInvolvedTest(
   return (node) => nodes.has(node) || isNamedIn(violation.text, node);
 }
 
-/** The last change before the violation on the blamed node and some others, the latest first. */
+/** Finds the last change before the violation on the blamed node and a few others, latest first. */
 function findChanges(
   { history, violation }: FailedRun,
   state: StateInQuestion,
@@ -81,7 +81,7 @@ function findChanges(
   return [...changes.values()];
 }
 
-/** The message for which a node saved: it arrived as the save began, or is answered as it ends. */
+/** Finds the message that caused a save: answered as the save ends, or delivered as it begins. */
 function findTrigger(
   history: readonly LinkedEvent[],
   { node, at, save }: EventOf<'durable'>,
@@ -122,10 +122,10 @@ function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proo
   return [toProof(cite(sent, text)), ...rows];
 }
 
-/** Other errors name their line. A result is refused only after its function has returned. */
+/** Other errors have a source line, but a result is rejected after its function has returned. */
 const REFUSED_RESULT = /NotPlainError: \w+\.result\b/;
 
-/** Shows the message or the call that the node was handling. */
+/** Adds the message or call that the node was handling to the proof. */
 function addStimulus(
   violation: Violation,
   events: readonly TraceEvent[],

@@ -11,7 +11,9 @@ export function nameCall(client: NodeId, server: NodeId, message: Plain): string
 export const isReply = (message: Plain): boolean =>
   isFields(message) && (message['kind'] === 'rpc-reply' || message['kind'] === 'reply');
 
-/** Gives each reply its request, each answer its call, and each save the disk before it. */
+/**
+ * Links each reply to its request, each return to its call, and each save to the previous cells.
+ */
 export function linkEvents(events: readonly TraceEvent[]): LinkedEvent[] {
   const sends = new Map<MessageId, LinkedEvent & { readonly event: EventOf<'send'> }>();
   const arrived = new Map<string, EventOf<'send'> | undefined>();

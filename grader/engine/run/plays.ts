@@ -3,14 +3,16 @@ import { courseProgramName, type Experiment, type Play } from '../../kit/plays.t
 import { gradingFolder, mutantFolder, solutionEntry } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** The entry of the program that a play runs, unless that is the student's. */
+/** Returns the entry file of the course's program for a play (a demo from the notes). */
 export function courseEntry(lab: Lab, { misreading, startingPoint }: Play): string {
   if (misreading !== undefined) return path.join(mutantFolder(lab), `${misreading}.ts`);
   if (startingPoint === undefined) return solutionEntry(lab);
   return path.join(gradingFolder(lab), 'starting-points', `${startingPoint}.ts`);
 }
 
-/** The reference of a lab, and the other programs that its plays run, by their names. */
+/**
+ * Maps names to entry files for a lab's reference solution and the other programs its plays run.
+ */
 export const findCoursePrograms = async (lab: Lab): Promise<ReadonlyMap<string, string>> =>
   new Map([
     ['reference', solutionEntry(lab)],
@@ -24,7 +26,7 @@ export type PlayFile = {
   readonly experiments?: readonly Experiment[];
 };
 
-/** A path of this form is one that the bundler can follow. */
+/** Loads a lab's plays. The import path must keep this form so that the bundler can resolve it. */
 export const loadPlayFile = ({ folder }: Lab): Promise<PlayFile> =>
   import(`../../../labs/${folder}/play.ts`) as Promise<PlayFile>;
 

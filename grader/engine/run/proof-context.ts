@@ -12,14 +12,14 @@ import type { LabKit } from '../../kit/lab-kit.ts';
 import { toProof, type Rule, type Violation } from '../../kit/monitor.ts';
 import { cite } from '../../kit/values.ts';
 
-/** What a node does this soon after a message is most likely a reaction to it. */
+/** An action this soon after a message is probably a reaction to it. */
 const MAX_REACTION_TIME: Millis = 50;
-/** Nobody reads a longer proof. */
+/** A proof with this many rows is long enough without the restart. */
 const MAX_PROOF_ROWS = 5;
 
 /**
- * Remembers what may have led a node to break a rule. A rule proves that it was broken; why the
- * program did so often shows in the message before, or in a restart.
+ * Tracks each node's last restart and last message or call. A proof shows that a rule was violated,
+ * but these preceding events often show why.
  */
 export class ProofContext {
   readonly #restarts = new Map<NodeId, EventOf<'start'>>();

@@ -3,7 +3,7 @@ import type { LabKit, RunOutcome } from '../../kit/lab-kit.ts';
 import { addLastChanges, isAtOneOf } from './last-changes.ts';
 import { shortenEvent } from './shorten-event.ts';
 
-/** A history holds this much at most, and at least half of it. An event counts for 300 bytes. */
+/** The history keeps between half of this size and all of it. */
 const MAX_BYTES = 30_000_000;
 const EVENT_BYTES = 300;
 
@@ -15,7 +15,7 @@ const isEndOfSave = ({ type }: TraceEvent): boolean => type === 'durable' || typ
 
 type RunWithTail = { readonly run: RunOutcome; readonly tail: readonly TraceEvent[] };
 
-/** Keeps far more of a failing run than a report does, until the causes are found in it. */
+/** Buffers far more of a failing run than a report keeps, to search for the violation's causes. */
 export class RecentHistory {
   #older: TraceEvent[] = [];
   #newer: TraceEvent[] = [];
@@ -27,7 +27,7 @@ export class RecentHistory {
     if (this.#bytes > MAX_BYTES / 2) [this.#older, this.#newer, this.#bytes] = [this.#newer, [], 0];
   };
 
-  /** The run with the causes in its proof, and its last events with those of the whole proof. */
+  /** Adds the causes to the run's proof, and adds every event in the proof to the tail. */
   explain({ run, tail }: RunWithTail, kit: LabKit): RunWithTail {
     if (!run.violation) return { run, tail };
     const events = [...this.#older, ...this.#newer];
@@ -36,7 +36,7 @@ export class RecentHistory {
     const earlier = events.filter(
       (event) => event.type !== 'violation' && isAtOneOf(lacking, event),
     );
-    // A save without its end would be drawn as lasting for the rest of the run.
+    // Without its end event, a save would be drawn as lasting for the rest of the run.
     const ends = new Set([...earlier, ...tail].filter(({ type }) => type === 'save').map(nameSave));
     for (const event of [...earlier, ...tail]) if (isEndOfSave(event)) ends.delete(nameSave(event));
     earlier.push(...events.filter((event) => isEndOfSave(event) && ends.has(nameSave(event))));

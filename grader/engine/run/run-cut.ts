@@ -1,9 +1,9 @@
 import type { Millis, World } from '#harness';
 
-/** A run ends at this time, unless it comes to its own end within so many more events. */
+/** Stops a run early: at virtual time `at`, plus up to `spareEvents` more events to finish. */
 export type RunCut = { readonly at: Millis; readonly spareEvents: number };
 
-/** @returns whether the run has been cut */
+/** Arranges to stop the run. Returns a function that reports whether it was stopped. */
 export function scheduleCut({ kernel }: World, { at, spareEvents }: RunCut): () => boolean {
   const { afterEvent } = kernel.hooks;
   let spare = spareEvents;

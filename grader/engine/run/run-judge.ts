@@ -13,13 +13,13 @@ import {
 import { markCrashFree, ProofContext } from './proof-context.ts';
 import { describeThrown } from '../grading/verdict.ts';
 
-/** Where the events come from. */
+/** The judge's interface to the run that it observes. */
 export type JudgedRun = Omit<MonitorContext, 'report'> & {
-  /** A rule is broken: what comes after this event does not count. */
+  /** Stops the run after a violation. Later events don't count. */
   stop(): void;
 };
 
-/** Watches the events of a run with the monitors of a lab; the first that breaks a rule ends it. */
+/** Feeds a run's events to a lab's monitors, and stops the run at the first rule violation. */
 export class RunJudge {
   readonly #kit: Pick<LabKit, 'rules' | 'labels'>;
   readonly #order: readonly string[];
@@ -60,7 +60,7 @@ export class RunJudge {
     else this.#tellMonitors(event, 0);
   }
 
-  /** If one throws at data of a wrong form, a later one may know the rule that this data breaks. */
+  /** If a monitor throws on malformed data, the rest still run: one may report the violation. */
   #tellMonitors(event: TraceEvent, from: number): void {
     let next = from;
     try {
@@ -71,12 +71,12 @@ export class RunJudge {
     }
   }
 
-  /** The run has come to its end: some rules look at all of it. */
+  /** Call this when the run ends, for the rules that check the whole run. */
   finish(): void {
     if (this.#violations.length === 0) for (const monitor of this.#monitors) monitor.finish?.();
   }
 
-  /** Of several in one event, the one that stands first in the rule list. */
+  /** The run's violation. If one event violated several rules, the first in the rule list wins. */
   get violation(): Violation | undefined {
     const rank = ({ rule }: Violation) => this.#order.indexOf(rule);
     const first = this.#violations.toSorted((a, b) => rank(a) - rank(b))[0];

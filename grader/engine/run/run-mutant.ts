@@ -5,15 +5,15 @@ import { UsageError } from '../base/usage-error.ts';
 import type { ResultRow } from '../grading/score.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** What became of a mutant. */
+/** The result of grading a mutant (the solution with one deliberate bug). */
 export type MutantResult = {
   readonly name: string;
   readonly declaration: MutantDeclaration;
-  /** Scenarios that failed, in the manifest's order, with the rule that each named. */
+  /** The scenarios that the mutant failed, in manifest order, each with the violated rule. */
   readonly killers: readonly {
     readonly id: string;
     readonly rule: string;
-    /** What the report says of it. */
+    /** The text of the violation and of each row in its proof. */
     readonly texts: readonly string[];
     readonly seed: number;
   }[];
@@ -27,7 +27,7 @@ function textsOf({ failure }: ResultRow): string[] {
   return [text, ...proof.map((one) => one.text)];
 }
 
-/** Runs a mutant against one scenario, or against all, at the default number of seeds. */
+/** Runs a mutant against the given scenarios, or all of them, with the default seeds. */
 export async function runMutant(
   pool: OpenSuite,
   lab: Lab,
@@ -51,7 +51,7 @@ export async function runMutant(
   return { name: mutant.name, declaration: mutant.declaration, killers };
 }
 
-/** Whether all declared killers killed it, and the first of them named the declared rule. */
+/** Checks that the mutant failed every declared scenario, and the first with the declared rule. */
 export function compareWithDeclaration({ declaration, killers }: MutantResult): {
   killed: boolean;
   named: boolean;

@@ -1,7 +1,6 @@
 /**
- * What a script must look like when it is read from a file, or comes from a host. The harness has
- * its types, and no packages; a kind of action or fault that is missing here does not compile where
- * scripts are recorded.
+ * Validates scripts (recorded runs) from files and hosts. The types are in the harness, which can't
+ * depend on packages. A missing action or fault kind is a compile error in the recording code.
  */
 import * as z from 'zod';
 import type {
@@ -19,7 +18,7 @@ import type {
   Trigger,
 } from '#harness';
 
-/** A schema for each field of a type: one that is missing does not compile, optional or not. */
+/** A schema for each field of a type. Omitting a field, even an optional one, is a type error. */
 export type FieldSchemas<T> = { readonly [Field in keyof T]-?: z.ZodType<T[Field]> };
 
 const count = z.int().nonnegative();

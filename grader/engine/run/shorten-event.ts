@@ -1,6 +1,6 @@
 import { MAX_DATAGRAM, pack, type Plain, type TraceEvent } from '#harness';
 
-/** The most letters of one text, and items of one list, that are kept of a large message. */
+/** How many characters per string, and items per array or object, to keep of a large message. */
 const MAX_TEXT_LENGTH = 200;
 const MAX_ITEMS = 100;
 
@@ -23,8 +23,8 @@ function shortenValue(value: Plain): Plain {
 }
 
 /**
- * An event as a report keeps it. A message that is larger than a datagram is shortened:
- * hundreds of them, whole, would need more memory than the run itself.
+ * Returns an event for a report, truncating its message if that is larger than a datagram. Keeping
+ * hundreds of such messages in full would take more memory than the run itself.
  */
 export function shortenEvent(event: TraceEvent): TraceEvent {
   if (!('message' in event) || pack(event.message, 'message').bytes <= MAX_DATAGRAM) return event;

@@ -1,4 +1,4 @@
-/** A run that is stopped is too long to repeat. A stretch of it shows its loop. */
+/** Samples a stretch (a window of events) of a run too long to repeat, to show what it loops on. */
 import {
   defaultMessageName,
   type Millis,
@@ -10,19 +10,19 @@ import type { MessageCount, Stretch } from '../../kit/lab-kit.ts';
 import { formatInteger, formatMs } from '../../kit/values.ts';
 import { TraceTail } from './trace-tail.ts';
 
-/** So many events of a run show what it repeats, and a timeline shows so many of them. */
+/** The number of events in a sample. A timeline shows the last `STRETCH_ROWS` of them. */
 const STRETCH_EVENTS = 1000;
 export const STRETCH_ROWS = 20;
-/** The first stretch ends after so many events, and each other after twice as many as the last. */
+/** The event count at which the first sample ends. It doubles for each later sample. */
 const FIRST_END = { usual: 20_000, traced: 4000 };
 const MIN_REPEATS = 10;
 const MAX_KINDS = 4;
 const MAX_NAME_LENGTH = 60;
 
-/** No call is answered, but a message is repeated more often than any heartbeat. */
+/** A storm: no call returns, and a message repeats faster than any heartbeat would. */
 export const isStorm = ({ period, answers }: Stretch): boolean => period < 8 && answers === 0;
 
-/** What the sampler reads of a world. */
+/** The sampler's view of the simulator. */
 export type SampledRun = { countEvents(): number; countEventsLeft(): number; now(): Millis };
 
 type Tally = {
@@ -30,12 +30,12 @@ type Tally = {
   readonly name: string;
   readonly node: NodeId;
   readonly to: NodeId;
-  /** Writing out a stack takes time, so only a few are ever read. */
+  /** Holds the stack as an Error, because formatting it is slow and few are ever read. */
   readonly place: Error;
   readonly ms: Millis;
 };
 
-/** What one node did most often, and where its program was the last time. */
+/** The node with the most frequent action, a description, and the stack of its last occurrence. */
 export type BusiestNode = { readonly node: NodeId; readonly text: string; readonly stack: string };
 
 const nameMessage = (message: Plain): string =>
@@ -44,7 +44,7 @@ const nameMessage = (message: Plain): string =>
     .replace(/^rpc /, '')
     .slice(0, MAX_NAME_LENGTH);
 
-/** The largest group first. */
+/** Groups tallies by key, largest group first. */
 function groupBy(tallies: readonly Tally[], key: (tally: Tally) => string): [Tally, ...Tally[]][] {
   const groups = new Map<string, [Tally, ...Tally[]]>();
   for (const tally of tallies)
@@ -53,7 +53,7 @@ function groupBy(tallies: readonly Tally[], key: (tally: Tally) => string): [Tal
 }
 
 export class StretchSampler {
-  /** The last stretch that has ended. */
+  /** The most recent completed sample. */
   latest: Stretch | undefined;
   readonly #run: SampledRun;
   readonly #onStretch: ((stretch: Stretch) => void) | undefined;
@@ -62,10 +62,10 @@ export class StretchSampler {
   #from: Millis | undefined;
   #events: TraceEvent[] = [];
   #tallies: Tally[] = [];
-  /** Where the program has asked for the effect that takes place now: it may have had to wait. */
+  /** Where the program requested the current effect, which may have been deferred. */
   #asked: Error | undefined;
 
-  /** @param isTraced the run is repeated for a report, so sampling may cost more */
+  /** @param isTraced whether this is a rerun for a report, in which sampling may cost more */
   constructor(run: SampledRun, isTraced: boolean, onStretch?: (stretch: Stretch) => void) {
     this.#end = FIRST_END[isTraced ? 'traced' : 'usual'];
     this.#run = run;
@@ -79,7 +79,7 @@ export class StretchSampler {
       const ended = this.#from !== undefined && this.close();
       if (ended) this.#onStretch?.(ended);
     }
-    // Shortly before the limit, only the last events count.
+    // Near the event limit, only the last events matter.
     if (
       left >= STRETCH_EVENTS &&
       (left < 2 * STRETCH_EVENTS || count <= this.#end - STRETCH_EVENTS)
@@ -132,9 +132,9 @@ export class StretchSampler {
     });
   }
 
-  /** Of the stretch that is open. Undefined: no node did anything. */
+  /** The busiest node in the current sample, or undefined if no node did anything. */
   get busiestNode(): BusiestNode | undefined {
-    // If a node sends and sleeps equally often, its messages say more.
+    // If a node sends and sleeps equally often, its messages are more informative.
     const tallies = this.#tallies.toSorted((a, b) => +(b.kind === 'sent') - +(a.kind === 'sent'));
     const [most] = groupBy(tallies, ({ kind, node }) => `${kind} ${node}`);
     const last = most?.at(-1);
@@ -148,7 +148,7 @@ export class StretchSampler {
     return { node, text, stack: place.stack ?? '' };
   }
 
-  /** Ends the stretch that is open. */
+  /** Ends the current sample and returns it. */
   close(): Stretch {
     const first = this.#events.length - STRETCH_ROWS;
     for (const [i, event] of this.#events.entries())

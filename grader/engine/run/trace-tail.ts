@@ -2,7 +2,9 @@ import { hashText, pack, type Proof, type TraceEvent } from '#harness';
 import type { ReplayDivergence, Divergence } from '../host/protocol.ts';
 import { shortenEvent } from './shorten-event.ts';
 
-/** An event without the fields that the marks of a saved failure of format 1 do not cover. */
+/**
+ * Removes the fields that the event hashes in version 1 of the saved-failure format don't cover.
+ */
 function markedPart(event: TraceEvent): object {
   if (event.type === 'fault') return { ...event, kind: undefined };
   if (event.type === 'invoke') return { ...event, waitsSince: undefined };
@@ -11,25 +13,25 @@ function markedPart(event: TraceEvent): object {
   return event;
 }
 
-/** A number for an event: the same for the same event, in every release. */
+/** Hashes an event. The hash must stay the same across releases. */
 export const eventHash = (event: TraceEvent): number => hashText(JSON.stringify(markedPart(event)));
 
-/** What students print changes nothing of a run, and may differ. */
+/** A student's debug output doesn't affect a run, so it may differ between runs. */
 const isCompared = ({ type }: TraceEvent): boolean => type !== 'say';
 
-/** What data takes as text, in bytes. */
+/** Returns the serialized size of `data` in bytes. */
 export const byteSize = (data: unknown): number => pack(data, 'data').bytes;
 
-/** What an event of a trace may take, on average, and a whole trace, in bytes. */
+/** The size limits for a trace: per event on average, and in total. */
 const AVERAGE_EVENT_BYTES = 5000;
 const MAX_TRACE_BYTES = 20_000_000;
 
-/** Events of a failing run that a report keeps. */
+/** How many events of a failing run a report keeps. */
 export const MAX_TRACE_EVENTS = 400;
 
 /**
- * Keeps the last events of a run, those of a proof, those that are pinned, and the beginning of
- * each fault that lasts into the last events. It also counts all events.
+ * Counts a run's events and keeps the last ones. It also keeps the events in a proof, pinned
+ * events, and the start of each fault that is still active during the last events.
  */
 export class TraceTail {
   count = 0;
@@ -59,7 +61,7 @@ export class TraceTail {
       this.#events = this.#events.slice(-this.#maxEvents);
   };
 
-  /** As many as were asked for, and as there is room for: a program may save what it likes. */
+  /** The kept events, limited by size as well as count, since a program can save large values. */
   get events(): TraceEvent[] {
     const last = this.#events.slice(-this.#maxEvents);
     let room = Math.min(MAX_TRACE_BYTES, this.#maxEvents * AVERAGE_EVENT_BYTES);
@@ -79,7 +81,7 @@ function omitEndedFaults(events: readonly TraceEvent[]): TraceEvent[] {
   );
 }
 
-/** Where two traces part, if they do. */
+/** Returns the first event at which two traces differ, if any. */
 export function findDivergence(
   ones: readonly TraceEvent[],
   others: readonly TraceEvent[],
@@ -93,7 +95,7 @@ export function findDivergence(
   return undefined;
 }
 
-/** Whether somebody outside the nodes decided something: a fault, a call, a datagram's fate. */
+/** Whether an event was decided outside the nodes: a fault, a call, or a network action. */
 function isDecision(event: TraceEvent): boolean {
   switch (event.type) {
     case 'fault':
@@ -107,7 +109,7 @@ function isDecision(event: TraceEvent): boolean {
   }
 }
 
-/** Compares a run with the marks of another, while it goes on. */
+/** Compares a replay with the event hashes of the original run, as the events occur. */
 export class ReplayComparison {
   readonly hashes: number[] = [];
   decisions = 0;
@@ -136,7 +138,7 @@ export class ReplayComparison {
     this.divergence ??= { event, decisions: this.decisions, ...after, ...(one && { one }) };
   }
 
-  /** Called when the run has ended: it may have ended early. */
+  /** Call this when the run ends, to detect a replay that ended early. */
   finish(): void {
     if (this.hashes.length < this.#recordedHashes.length) this.#recordDivergence();
   }

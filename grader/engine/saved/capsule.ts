@@ -1,3 +1,4 @@
+/** The file format of a saved failure, which the code calls a capsule. */
 import path from 'node:path';
 import * as z from 'zod';
 import type { ReplayResult } from '../host/protocol.ts';
@@ -16,51 +17,48 @@ const CapsuleFile = z.object({
   format: z.literal('partial-failure/capsule'),
   version: z.literal(CAPSULE_VERSION),
   course: z.string(),
-  /** The version of the package that has saved it; 1.0.0 did not write this. */
+  /** The package version that saved the file. Absent in files from 1.0.0. */
   release: z.string().optional(),
   lab: z.string(),
   scenario: z.string(),
   title: z.string(),
-  /** The note to read. */
+  /** The lecture note that covers the scenario. */
   note: z.string(),
   points: z.number(),
   seed: z.object({ number: z.int(), text: z.string() }),
-  /** The index.ts that was graded, from the repository's folder. */
+  /** The path of the graded index.ts, relative to the workspace. */
   entry: z.string(),
-  /** It was graded with `--like-node`. */
+  /** Whether it was graded with `--like-node`. */
   isLikeNode: z.boolean().optional(),
-  /** What was asked to stand below it. */
+  /** The `--base` option that it was graded with. */
   base: BaseSchema.optional(),
-  /** The folder of the suite that has found it, and whose rules judge it. */
+  /** The folder of the suite that found the failure, whose rules apply to the replay. */
   suite: z.string().optional(),
   rules: z.array(z.string()).readonly(),
   options: z.record(z.string(), PlainSchema),
-  /** Which rule it breaks. */
+  /** The ID of the violated rule. */
   rule: z.string(),
   digest: z.string(),
   decisions: z.number(),
-  /** A number for each event of the run. */
+  /** A hash of each event in the run. */
   marks: z.array(z.number()).readonly(),
-  /** Nodes of the scenario that the run does without. */
+  /** The scenario's nodes that this run omits. */
   removedNodes: z.array(z.string()).readonly().default([]),
-  /** The grade did not show it, and has not searched for a shorter run. */
+  /** The report didn't show this failure, so it hasn't been shrunk yet. */
   isUnshrunk: z.boolean().optional(),
-  /** What was done to the world, and when; and what became of each datagram. */
+  /** The run's recorded inputs and faults, including what happened to each datagram. */
   script: ScriptSchema,
 });
 
-/** A failing run as its decisions: enough to run it again without the scenario that found it. */
+/** A saved failure: everything needed to replay a failing run without its scenario. */
 export type Capsule = Omit<z.infer<typeof CapsuleFile>, 'format' | 'version' | 'course'>;
 
-/** A capsule that cannot be replayed: what is wrong with it, and what to do. */
+/** A saved failure can't be replayed. The message says why, and what to do. */
 export class CapsuleError extends Error {}
 
 const GRADE_AGAIN = 'Grade again: if the scenario fails, its failure is saved again.';
 
-/**
- * @param labs give the present ids of rules that have been renamed
- * @throws StoredFileError
- */
+/** Parses a saved failure, using `labs` to update renamed rule IDs. @throws StoredFileError */
 export function parseStoredCapsule(text: string, labs: readonly Lab[]): Capsule {
   const capsule = parseStoredJson(text, {
     what: 'a saved failure',
@@ -87,15 +85,15 @@ function explainFailure(name: string, read: () => Capsule): Capsule {
   }
 }
 
-/** Reads a capsule from its text. @throws CapsuleError */
+/** Parses a saved failure, using `name` in error messages. @throws CapsuleError */
 export const parseCapsule = (text: string, name: string, labs: readonly Lab[]): Capsule =>
   explainFailure(name, () => parseStoredCapsule(text, labs));
 
-/** Reads a capsule. @throws CapsuleError */
+/** Reads a saved failure from a file. @throws CapsuleError */
 export const readCapsule = (file: string, labs: readonly Lab[]): Capsule =>
   explainFailure(path.basename(file), () => parseStoredCapsule(readStoredText(file), labs));
 
-/** A capsule as it is written. */
+/** Adds the format and version fields for writing a saved failure to a file. */
 export const serializeCapsule = (capsule: Capsule): unknown => ({
   format: 'partial-failure/capsule',
   version: CAPSULE_VERSION,
@@ -104,10 +102,10 @@ export const serializeCapsule = (capsule: Capsule): unknown => ({
   release: readCourseVersion(),
 });
 
-/** What has become of a failure since. */
+/** The result of replaying a saved failure against the current code. */
 export type RecheckedFailure = {
   readonly capsule: Capsule;
-  /** Undefined: there was no time to tell it to its end, or the grader could not run it. */
+  /** Undefined if the replay ran out of time or the grader couldn't run it. */
   readonly replay: ReplayResult | undefined;
   readonly isBroken: boolean;
 };

@@ -1,12 +1,12 @@
-/** What each of the student's programs has spent in the scenarios that it has passed. */
+/** Records the costs that the student's code incurred in the scenarios that it passed. */
 import type { Measurements } from '../../kit/costs.ts';
 import type { ResultRow } from '../grading/score.ts';
 import { addToRecord, readRecord } from './record-file.ts';
 
-/** By the id of the scenario, oldest first. */
+/** Measurements by scenario ID, oldest first. */
 export type CostRecord = ReadonlyMap<string, readonly Measurements[]>;
 
-/** A line for each change, `lab6 6d-few-messages messages=8.1 median=301`. */
+/** One line per change, such as `lab6 6d-few-messages messages=8.1 median=301`. */
 const RECORD = 'costs.txt';
 const LINE = /^\S+ \S+( [^\s=]+=-?\d+(\.\d+)?(e\+\d+)?)+\s*$/;
 
@@ -23,7 +23,7 @@ export function readCostRecord(lab: string): CostRecord {
   return record;
 }
 
-/** Keeps what has changed, of passes only: a program that fails may be cheap for that reason. */
+/** Appends changed costs of passing scenarios. A program may be cheap only because it's wrong. */
 export function recordCosts(
   lab: string,
   rows: readonly Pick<ResultRow, 'id' | 'verdict' | 'costs'>[],

@@ -2,15 +2,14 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '../paths.ts';
 
-/** As `package.json` has it. */
+/** Returns the course's version from `package.json`. */
 export const readCourseVersion = (): string =>
   (JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as { version: string })
     .version;
 
 /**
- * Why a run can differ from a stored one although the program is the same.
- * @param saved the version that has stored it, if the file names one
- * @returns undefined if this version has stored it
+ * Warns that results may differ because the course version changed. Undefined if it hasn't.
+ * @param saved the version that wrote the stored file, if the file says
  */
 export function describeCourseChange(saved: string | undefined): string | undefined {
   const now = readCourseVersion();

@@ -1,4 +1,4 @@
-/** The first release kept a report for each lab, but no record of steps and parts. */
+/** Migrates progress from the first release, which saved reports but no step or part records. */
 import { stepProgress } from '../grading/score.ts';
 import { readLastReport, saveBestScore } from './grade-reports.ts';
 import { readStepRecord, recordSteps } from './step-record.ts';
@@ -9,19 +9,19 @@ function recordProgress(lab: Lab): void {
   const report = readLastReport(lab);
   if (!report || Object.hasOwn(report, 'course')) return;
   const { scenarios, parts } = report;
-  // One scenario, or one seed, does not show what is complete.
+  // A single scenario or a single seed doesn't show what is complete.
   if (scenarios.length < 2 || scenarios.every(({ seeds }) => seeds.asked < 2)) return;
   if (readStepRecord(lab.id).size === 0) recordSteps(lab.id, stepProgress(lab, scenarios));
   for (const { part, score } of parts) saveBestScore(lab.id + part, score);
 }
 
-/** Adds what such reports show to the records, before a grade replaces them. */
+/** Copies progress from first-release reports into the records, before grading overwrites them. */
 export function recordFirstReleaseProgress(labs: readonly Lab[]): void {
   try {
     labs.forEach(recordProgress);
   } catch {
-    // A grade says that .grades cannot be written.
+    // Grading will report that .grades isn't writable.
   }
-  // A command speaks only of the files that it needs itself.
+  // Discard the warnings: a command should warn only about the files that it uses.
   takeNotices();
 }

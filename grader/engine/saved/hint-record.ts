@@ -1,10 +1,10 @@
-/** How many hints a student has read about each failure. */
+/** Records how many hints the student has seen for each failure. */
 import { addToRecord, readRecord } from './record-file.ts';
 
-/** A line for each hint that was shown: `3a-one-vote one-vote 2`. */
+/** One line per hint shown, such as `3a-one-vote one-vote 2`. */
 const RECORD = 'hints.txt';
 
-/** Counts one more hint, of so many; after the last one the first comes again. */
+/** Records and returns the number of the next hint, from 1 to `of`, wrapping around. */
 export function takeNextHint(scenario: string, rule: string, of: number): number {
   const name = `${scenario} ${rule} `;
   const last = readRecord(RECORD, /^\S+ \S+ \d+$/).findLast((line) => line.startsWith(name)) ?? '';

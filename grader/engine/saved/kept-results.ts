@@ -1,6 +1,6 @@
 /**
- * A run is a function of its program and its seed, so a host need not be asked the same question
- * twice. Anybody who can write these files can forge a score: a grade that counts never reads them.
+ * The result cache. A run is determined by its program and seed, so a task needs to run only once.
+ * Anyone who can write these files can forge a score, so official grades never read them.
  */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -12,13 +12,13 @@ import { GRADES_FOLDER, ROOT, WORKSPACE } from '../paths.ts';
 
 export type KeptResultLimits = { readonly programs: number; readonly bytesPerProgram: number };
 
-/** The programs that were graded last; together they take at most 64 MiB. */
+/** The cache holds the most recently graded programs, and at most 64 MiB. */
 const LIMITS: KeptResultLimits = { programs: 8, bytesPerProgram: 8 * 2 ** 20 };
 
 const hashTexts = (...texts: readonly string[]): string =>
   createHash('sha256').update(JSON.stringify(texts)).digest('hex').slice(0, 32);
 
-/** A file of kept results only saves time: a grade goes on without what it cannot read or write. */
+/** Ignores errors: the cache only saves time, so grading continues without it. */
 function attempt<T>(work: () => T): T | undefined {
   try {
     return work();
@@ -27,7 +27,7 @@ function attempt<T>(work: () => T): T | undefined {
   }
 }
 
-/** The results of one program, each in a line: `QUESTION CHECKSUM JSON`. Lines are only added. */
+/** One program's cached results: an append-only file of `KEY CHECKSUM JSON` lines. */
 class ResultFile {
   readonly #file: string;
   readonly #limits: KeptResultLimits;
@@ -52,7 +52,7 @@ class ResultFile {
     }
   }
 
-  /** The name counts too: a line is worth nothing in the file of another program. */
+  /** Includes the file name, so that a line is invalid in a different program's file. */
   #checksum(question: string, answer: string): string {
     return hashTexts(path.basename(this.#file), question, answer);
   }
@@ -62,7 +62,7 @@ class ResultFile {
   }
 
   add(question: string, answer: string): void {
-    // The line before it may have been torn.
+    // Start with a newline, in case the previous write was incomplete.
     const line = `\n${question} ${this.#checksum(question, answer)} ${answer}`;
     const bytes = Buffer.byteLength(line);
     if (this.#bytes + bytes > this.#limits.bytesPerProgram) return;
@@ -73,7 +73,7 @@ class ResultFile {
     });
   }
 
-  /** Deletes the files that were used longest ago. */
+  /** Deletes the least recently used files. */
   #makeRoom(): void {
     const folder = path.dirname(this.#file);
     fs.mkdirSync(folder, { recursive: true });
@@ -89,8 +89,8 @@ class ResultFile {
 }
 
 /**
- * Only what would be the same the next time is kept. A hang depends on the machine, a failure of
- * the grader may pass, and a program that is not deterministic must show that again.
+ * Whether an outcome can be cached. A hang depends on the machine, a grader failure may be
+ * transient, and nondeterminism must be detected afresh.
  */
 function isRepeatable(settled: TaskOutcome<Task>): boolean {
   if (settled.kind !== 'result') return false;
@@ -101,7 +101,7 @@ function isRepeatable(settled: TaskOutcome<Task>): boolean {
   );
 }
 
-/** What a host loads besides its own program: Node, and the installed packages. */
+/** Hashes what a host depends on besides its own program: Node and the installed packages. */
 const describeRuntime = (): string =>
   hashTexts(
     JSON.stringify([process.versions, process.platform, process.arch]),
@@ -113,8 +113,8 @@ const describeRuntime = (): string =>
   );
 
 /**
- * Answers from the results of earlier grades where it can, and keeps the new ones.
- * @param hosts names the program of the hosts: the harness, the rules and the scenarios
+ * Wraps a runner so that it returns cached results when possible and caches new ones.
+ * @param hosts the ID of the host program, which covers the harness, rules and scenarios
  */
 export function useKeptResults(
   runner: TaskRunner,

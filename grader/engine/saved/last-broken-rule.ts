@@ -5,13 +5,13 @@ export type BrokenRule = {
   readonly lab: Lab;
   readonly rule: string;
   readonly scenario: string;
-  /** The step to look at. */
+  /** The step in which to fix the violation. */
   readonly step: string;
-  /** The file that keeps the run. */
+  /** The path of the saved failure. */
   readonly capsule?: string;
 };
 
-/** The first broken rule that a report shows, or that it shows of one scenario. */
+/** Returns the first violated rule in a report, optionally only for scenario `id`. */
 export function findFirstBroken(
   { scenarios, failures }: Pick<GradeReport, 'scenarios' | 'failures'>,
   id?: string,
@@ -19,7 +19,7 @@ export function findFirstBroken(
   const shown = (failures ?? []).flatMap(({ scenario, step }) =>
     scenarios.filter((one) => one.id === scenario).map((one) => ({ ...one, step })),
   );
-  // A report does not show every failure of a challenge, but a student can ask about each.
+  // A report omits some challenge failures, but the student can still ask about them by ID.
   const mayBeHidden = id !== undefined || failures === undefined;
   const others = mayBeHidden ? scenarios.map((one) => ({ ...one, step: one.steps[0] ?? '' })) : [];
   for (const { id: scenario, step, failure } of [...shown, ...others]) {
@@ -30,7 +30,7 @@ export function findFirstBroken(
   return undefined;
 }
 
-/** The rule that the last grade of these labs has shown first. */
+/** Returns the first violated rule in the newest report for these labs. */
 export function findLastBroken(labs: readonly Lab[], id?: string): BrokenRule | undefined {
   const report = readNewestReport(labs);
   const lab = labs.find((one) => one.id === report?.lab);

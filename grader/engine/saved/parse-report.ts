@@ -1,4 +1,4 @@
-/** Reads a report of any release, as `--json` prints it and as `.grades` keeps it. */
+/** Parses a JSON report from any release, as printed by `--json` or saved in `.grades`. */
 import * as z from 'zod';
 import { toPresentRuleId } from './renamed-rules.ts';
 import { parseStoredJson } from './stored-file.ts';
@@ -11,10 +11,10 @@ const Failure = z.looseObject({
   seed: z.looseObject({ number: z.int().positive(), digest: z.string().optional() }).optional(),
 });
 
-/** The fields that the course itself reads again. */
+/** The fields that the course reads back from a report. */
 const StoredReport = z.looseObject({
   lab: z.string(),
-  /** The first release did not write its version. */
+  /** Absent in reports from the first release. */
   course: z.string().optional(),
   node: z.string().optional(),
   score: z.number(),

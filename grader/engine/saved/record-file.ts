@@ -1,13 +1,13 @@
 /**
- * What is remembered from one grade to the next, in files of `.grades`. Lines are only ever added,
- * so that of two grades that end at once none can take away what the other knew.
+ * Reads and writes the progress records in `.grades`. The files are append-only, so concurrent
+ * grading runs can't overwrite each other's results.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import { GRADES_FOLDER } from '../paths.ts';
 import { addNotice, readStored } from './stored-file.ts';
 
-/** @param form what a line looks like: other lines get a sentence, and are left out */
+/** Reads a record's lines. Lines that don't match `form` are skipped with a warning. */
 export function readRecord(name: string, form?: RegExp): string[] {
   const file = path.join(GRADES_FOLDER, name);
   const lines = readStored(file, (text) => text.split(/\r?\n/)) ?? [];
@@ -27,7 +27,7 @@ export function addToRecord(name: string, lines: readonly string[]): void {
   fs.mkdirSync(path.dirname(file), { recursive: true });
   const before = fs.existsSync(file) ? fs.readFileSync(file) : Buffer.alloc(0);
   const encoding = before[0] === 0xff && before[1] === 0xfe ? 'utf16le' : 'utf8';
-  // A last line without its end, as a kill or an editor leaves it, must not spoil the next one.
+  // A killed process or an editor may have left the last line without a newline.
   const isOpen = before.length > 0 && !before.toString(encoding).endsWith('\n');
   fs.appendFileSync(file, `${isOpen ? '\n' : ''}${lines.join('\n')}\n`, encoding);
 }

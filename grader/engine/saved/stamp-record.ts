@@ -1,4 +1,4 @@
-/** Which code has passed each scenario. */
+/** Records which version of the code passed each scenario, as a stamp (a hash of the code). */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -10,11 +10,11 @@ import { lowerLabs } from '../programs/lower-labs.ts';
 import { addToRecord, readRecord } from './record-file.ts';
 import type { StepRecord } from './step-record.ts';
 
-/** A line for each change, `lab1 1b-ghost 1f0c…`. The last one counts. */
+/** One line per change, such as `lab1 1b-ghost 1f0c…`. A scenario's last line wins. */
 const RECORD = 'stamps.txt';
 const LINE = /^(\S+) (\S+) ([\da-f]{16}|-)\s*$/;
 
-/** Tests, plays and the files of tools do not run in a grade. */
+/** Tests, plays and tool files don't affect grading, so they aren't hashed. */
 const BESIDE_PROGRAM = /^(\..*|node_modules|plays|play\.ts|worked-example\.ts|.*\.test\.ts)$/;
 
 function listProgramFiles(folder: string): string[] {
@@ -22,7 +22,7 @@ function listProgramFiles(folder: string): string[] {
   try {
     entries = fs.readdirSync(folder, { withFileTypes: true });
   } catch {
-    // A grade says what cannot be read.
+    // Grading reports unreadable folders.
     return [];
   }
   return entries.flatMap((entry) => {
@@ -41,7 +41,7 @@ function readText(file: string): string {
   }
 }
 
-/** The stamp of the student's code of a lab and of the labs below it, as it is now. */
+/** Hashes the student's current code for a lab and the labs that it depends on. */
 export function stampCode(lab: Lab): string {
   const hash = createHash('sha256');
   for (const folder of [lab, ...lowerLabs(lab)].map(labFolder))
@@ -69,7 +69,7 @@ export function recordStamps(lab: Lab, news: readonly (readonly [string, string]
   addToRecord(RECORD, lines);
 }
 
-/** The parts with a complete step and a pass that other code has earned, or unknown code. */
+/** Lists the parts that have a complete step but passed with older or unknown code. */
 export function findOutdatedParts(lab: Lab, steps: StepRecord): Part[] {
   const begun = lab.parts.filter((part) =>
     part.steps.some(({ id }) => steps.get(id) === 'complete'),

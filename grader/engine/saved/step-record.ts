@@ -1,12 +1,12 @@
-/** What earlier grades have said of each step: a later mistake takes nobody's place away. */
+/** Records each step's status, so that a later regression doesn't erase the student's progress. */
 import { addToRecord, readRecord } from './record-file.ts';
 import type { StepProgress } from '../grading/score.ts';
 import { findNewStepState } from '../grading/step-status.ts';
 
-/** The steps that were complete once, and whether they still are. */
+/** The steps that were complete at some point, and whether they still are. */
 export type StepRecord = ReadonlyMap<string, 'complete' | 'broken'>;
 
-/** A line for each change, `lab1 A2 complete`. */
+/** One line per change, such as `lab1 A2 complete`. */
 const RECORD = 'steps.txt';
 
 export function readStepRecord(lab: string): StepRecord {
@@ -20,7 +20,7 @@ export function readStepRecord(lab: string): StepRecord {
   return record;
 }
 
-/** Keeps what has changed since the last grade. */
+/** Appends the step states that have changed since the last grading run. */
 export function recordSteps(lab: string, steps: readonly StepProgress[]): void {
   const record = readStepRecord(lab);
   const lines = steps.flatMap((one) => {

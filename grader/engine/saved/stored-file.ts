@@ -1,13 +1,13 @@
-/** A file of `.grades` that cannot be read gets a sentence, and is never overwritten or deleted. */
+/** Reads files in `.grades`. An unreadable file causes a warning, and is never overwritten. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
 import { displayPath } from '../paths.ts';
 import { renamePatiently } from '../install/rename-patiently.mjs';
 
-/** Its message says what is wrong, as the rest of a sentence that begins with the file's name. */
+/** The message is a predicate to put after the file's name, such as "is not a report." */
 export class StoredFileError extends Error {
-  /** A later version of the course has written it, and can still read it. */
+  /** The file was written by a newer version of the course, which can still read it. */
   readonly isNewer: boolean;
 
   constructor(message: string, isNewer = false) {
@@ -19,20 +19,20 @@ export class StoredFileError extends Error {
 /** @throws StoredFileError */
 export type ParseStored<T> = (text: string) => T;
 
-/** File → the latest sentence about it. */
+/** The latest warning for each file. */
 const notices = new Map<string, string>();
 
 export const addNotice = (file: string, text: string): void =>
   void notices.set(file, `${displayPath(file)} ${text}`);
 
-/** The sentences about files that could not be read, since this was last asked. */
+/** Returns and clears the warnings about unreadable files. */
 export function takeNotices(): string[] {
   const all = [...notices.values()];
   notices.clear();
   return all;
 }
 
-/** An editor may add a byte order mark, and the `>` of PowerShell writes UTF-16. */
+/** Reads a file, allowing for a byte order mark and for the UTF-16 that PowerShell's `>` writes. */
 export function readStoredText(file: string): string {
   let bytes: Buffer;
   try {
@@ -44,14 +44,14 @@ export function readStoredText(file: string): string {
   return bytes.toString(isWide ? 'utf16le' : 'utf8').replace(/^\uFEFF/, '');
 }
 
-/** What a file of JSON is expected to be. */
+/** The expected format of a JSON file. */
 export type JsonFormat<T> = {
-  /** Such as "a report". */
+  /** A noun phrase for error messages, such as "a report". */
   readonly what: string;
   /** The newest `version` that this course reads. */
   readonly version: number;
   readonly schema: z.ZodType<T>;
-  /** Whether a value was meant to be such a file, however damaged. */
+  /** Whether a value looks like this kind of file, even if it's damaged. */
   isMeant(fields: Readonly<Record<string, unknown>>): boolean;
 };
 
@@ -92,7 +92,7 @@ function tryReading<T>(file: string, parse: ParseStored<T>): T | StoredFileError
   }
 }
 
-/** What a file holds; undefined if it is missing, or cannot be read. */
+/** Reads and parses a file. Returns undefined if it's missing or unreadable. */
 export function readStored<T>(file: string, parse: ParseStored<T>): T | undefined {
   const read = tryReading(file, parse);
   if (!(read instanceof StoredFileError)) return read;
@@ -101,9 +101,9 @@ export function readStored<T>(file: string, parse: ParseStored<T>): T | undefine
 }
 
 /**
- * Makes sure that writing to this name destroys nothing unknown: a damaged file gets another name.
- * @returns false if the file is of a newer format: it stays where the newer course looks for it
- * @throws what renaming a file throws
+ * Prepares to overwrite a file. If the existing file is damaged, it's renamed rather than lost.
+ * @returns false if the file has a newer format, and so must be left in place
+ * @throws any error from renaming the file
  */
 export function makeRoomFor<T>(file: string, parse: ParseStored<T>): boolean {
   const read = tryReading(file, parse);

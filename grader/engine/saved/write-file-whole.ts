@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { renamePatiently } from '../install/rename-patiently.mjs';
 
-/** Writes a file whole or not at all: two commands may write it at once, or one may be killed. */
+/** Writes a file atomically, because commands may write it concurrently or be killed midway. */
 export function writeFileWhole(file: string, text: string | Uint8Array): void {
   fs.mkdirSync(path.dirname(file), { recursive: true });
   const part = `${file}.${process.pid}.part`;

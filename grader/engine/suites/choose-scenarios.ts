@@ -2,25 +2,25 @@ import type { GradeTarget, Lab, Part } from '../../kit/manifest.ts';
 import type { Scenario } from '../../kit/scenario.ts';
 import { UsageError } from '../base/usage-error.ts';
 
-/** A scenario with its place in the manifest. */
+/** A scenario, along with its ID, part and file. */
 export type SuiteEntry = {
   readonly id: string;
   readonly part: Part;
   readonly scenario: Scenario;
   readonly file: string;
-  /** The same as a report names it. */
+  /** The path of `file` as a report shows it. */
   readonly shownFile?: string;
-  /** A scenario of the course, in a suite that extends it. */
+  /** Marks a built-in scenario in a suite that extends the course's. */
   readonly isBuiltIn?: true;
-  /** Why its file cannot be used: the rest of the suite is graded all the same. */
+  /** Why the scenario's file failed to load. The rest of the suite is still graded. */
   readonly loadError?: string;
 };
 
-/** The seeds that a scenario is run with in a whole grade. */
+/** Returns a scenario's default number of seeds. */
 export const usualSeeds = (lab: Lab, { seeds, shape }: Scenario): number =>
   seeds ?? lab.seeds[shape];
 
-/** Those of a suite that a target and `--only` choose. @throws UsageError */
+/** Returns the scenarios that a target and `--only` select. @throws UsageError if none */
 export function chooseScenarios(
   suite: readonly SuiteEntry[],
   { lab, part, step }: GradeTarget,
@@ -44,7 +44,7 @@ export function chooseScenarios(
   return chosen;
 }
 
-/** Those that several targets choose. */
+/** Returns the scenarios that any of the targets selects. */
 export const chooseAllScenarios = (
   suite: readonly SuiteEntry[],
   targets: readonly GradeTarget[],

@@ -13,7 +13,7 @@ function readInlineMap(file: string): TraceMap | undefined {
   return encoded ? new TraceMap(Buffer.from(encoded, 'base64').toString()) : undefined;
 }
 
-/** The innermost line of a folder's own files in a stack of a program that we have bundled. */
+/** Finds the innermost frame of a bundle's stack trace whose source file is inside `folder`. */
 export function findSourceLine(stack: string, folder: string): SourceLine | undefined {
   const maps = new Map<string, TraceMap | undefined>();
   for (const [, url = '', line, column] of stack.matchAll(

@@ -5,18 +5,18 @@ import type { Grade } from '../grading/grade-result.ts';
 
 export type HidingSuite = { readonly manifest: Pick<SuiteManifest, 'shows' | 'showsFor'> };
 
-/** What students may see of a scenario. */
+/** Returns how much of a scenario students may see. */
 export const visibilityOf = ({ manifest }: HidingSuite, id: string): Visibility =>
   (Object.hasOwn(manifest.showsFor, id) && manifest.showsFor[id]) || manifest.shows;
 
-/** To replay it needs the suite, which readers of the report do not have. */
+/** Removes the replay command, which needs the suite that students don't have. */
 function withoutReplay(row: ResultRow): ResultRow {
   if (!row.failure) return row;
   const { replay: _, ...failure } = row.failure;
   return { ...row, failure };
 }
 
-/** For a person at a terminal, who has the suite. */
+/** Adds the suite's flag to the replay command, for a user who has the suite. */
 export function withSuiteFlag(row: ResultRow, flag: string): ResultRow {
   const { failure } = row;
   if (failure?.replay === undefined) return row;
@@ -24,7 +24,7 @@ export function withSuiteFlag(row: ResultRow, flag: string): ResultRow {
   return { ...row, failure: { ...failure, replay } };
 }
 
-/** The claim, and whether it held: no rule, no seed, no run. A new field is hidden, too. */
+/** Keeps the title and verdict but no rule, seed or run. New fields are hidden by default. */
 function showClaimAlone(row: ResultRow): ResultRow {
   const { id, part, steps, title, note, points, score, verdict, seeds } = row;
   const { digests, unclaimed, isEdited } = row;
@@ -48,9 +48,9 @@ function showClaimAlone(row: ResultRow): ResultRow {
 }
 
 /**
- * Leaves in a grade what students may see. Points of hidden scenarios stay in the sums, so that a
- * score is the same for whoever reads it.
- * @param flag names the suite in a command, if the reader has it
+ * Removes from a grade whatever students may not see. Hidden scenarios still count toward the
+ * totals, so every reader sees the same score.
+ * @param flag the command-line flag that selects the suite, if the reader has the suite
  */
 export function hideScenarios(grade: Grade, suite: HidingSuite, flag?: string): Grade {
   const show = (rows: readonly ResultRow[]): ResultRow[] =>

@@ -6,10 +6,10 @@ import { ROOT } from '../paths.ts';
 import { courseImports } from './course-imports.ts';
 import { findSourceLine } from './find-source-line.ts';
 
-/** What a file of a suite exports, or a sentence that says what is wrong with it, and where. */
+/** A suite file's exports, or an error message that includes the location. */
 export type SuiteModule = { readonly exports: object } | { readonly problem: string };
 
-/** "scenarios/3a-mine.ts:12", from the folder of the suite. */
+/** Formats a location relative to the suite's folder, such as "scenarios/3a-mine.ts:12". */
 export const formatPlace = (folder: string, file: string, line?: number): string =>
   path.relative(folder, file).split(path.sep).join('/') + (line === undefined ? '' : `:${line}`);
 
@@ -25,7 +25,7 @@ function describeThrown(folder: string, file: string, error: unknown): string {
   return `${formatPlace(folder, at?.file ?? file, at?.line)}: ${String(error)}`;
 }
 
-/** Loads of each file what it exports. One that cannot be read does not stop the others. */
+/** Bundles and imports a suite's files. A file that fails to load doesn't affect the others. */
 export async function readModules(
   folder: string,
   files: readonly string[],
@@ -43,7 +43,7 @@ export async function readModules(
       one.location !== null && path.resolve(ROOT, one.location.file) === file;
     const wrong = files.filter((file) => errors.some(isOf(file)));
     if (errors.length === 0) throw error;
-    // A mistake in a file that others import is theirs: nobody can tell whose it is.
+    // If the error is in an imported file, we can't tell which files import it, so all fail.
     for (const file of wrong.length > 0 ? wrong : files) {
       const first = errors.find(isOf(file)) ?? errors[0];
       modules.set(file, { problem: first ? describeBuildError(folder, first) : String(error) });

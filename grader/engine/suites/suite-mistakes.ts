@@ -1,4 +1,4 @@
-/** What a grade tells the author of a suite about the suite itself. */
+/** Adds errors in a suite's own code to a grading report, for the suite's author. */
 import type { Grade } from '../grading/grade-result.ts';
 import type { ResultRow } from '../grading/score.ts';
 import { SUBMISSION_FILE } from '../loader/evaluate.ts';
@@ -7,7 +7,7 @@ import { findSourceLine } from './find-source-line.ts';
 import { visibilityOf } from './hide-scenarios.ts';
 import type { OutsideSuite } from './load-suite.ts';
 
-/** Rules run inside `env.net.send` and its like, so a loop in one looks like the program's. */
+/** Attributes a hang to the suite. Rules run inside `env` calls, so it looks like the program's. */
 function placeSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
   const { alarm, seed } = row.failure ?? {};
   if (alarm?.kind !== 'hung' || !alarm.isTraceStill) return undefined;
@@ -20,7 +20,7 @@ function placeSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
   return { ...row, verdict: 'broken', failure: { text, places: [], ...(seed && { seed }) } };
 }
 
-/** A row blames the file of its scenario, or the program, but a rule may have thrown or looped. */
+/** Points a row at the suite's line that threw or looped, which may be in a rule. */
 export function placeSuiteError(row: ResultRow, { folder }: OutsideSuite): ResultRow {
   const { failure } = row;
   if (failure?.alarm) return placeSuiteLoop(row, folder) ?? row;
@@ -32,7 +32,7 @@ export function placeSuiteError(row: ResultRow, { folder }: OutsideSuite): Resul
   return { ...row, failure: { ...failure, text, places: [] } };
 }
 
-/** A rule that is never checked looks like one that holds. */
+/** Warns about rules that are never checked, which would otherwise appear to hold. */
 function listUncheckedRules({ ownRules, lab }: OutsideSuite): string[] {
   const steps = lab.parts.flatMap((part) => [part.id, ...part.steps.map(({ id }) => id)]);
   const watched = ownRules?.monitors.flatMap((monitor) => monitor.rules) ?? [];
@@ -45,7 +45,7 @@ function listUncheckedRules({ ownRules, lab }: OutsideSuite): string[] {
   });
 }
 
-/** For a person at a terminal, who has the suite. It says nothing of what a suite hides. */
+/** Adds the suite's warnings and errors for a user who has it, without revealing hidden details. */
 export function addSuiteMistakes(graded: Grade, suite: OutsideSuite): Grade {
   const warnings = graded.rows
     .filter(({ id }) => visibilityOf(suite, id) !== 'nothing')

@@ -7,7 +7,7 @@ import { scenarioIds, type Lab, type Part } from '../../kit/manifest.ts';
 
 export type { SuiteEntry };
 
-/** Stands in the place of a scenario that cannot be read. */
+/** Creates a placeholder for a scenario that failed to load. */
 export const createPlaceholder = (part: Part): Scenario => ({
   steps: [`${part.id}1`],
   points: 0,
@@ -22,7 +22,7 @@ async function loadScenario({ folder }: Lab, file: string): Promise<Scenario | s
   if (!existsSync(file)) return 'the manifest names it, and there is no such file';
   const id = path.basename(file, '.ts');
   try {
-    // A path of this form is one that the bundler can follow.
+    // The import path must keep this form so that the bundler can resolve it.
     const { default: scenario } = (await import(`../../labs/${folder}/scenarios/${id}.ts`)) as {
       default?: Scenario;
     };
@@ -34,7 +34,7 @@ async function loadScenario({ folder }: Lab, file: string): Promise<Scenario | s
   }
 }
 
-/** A compiler's message names the file with its whole path, and lines of it; the first says all. */
+/** Reduces a load error to its location and first message, without the path or code excerpt. */
 function describeLoadError({ message, name, stack = '' }: Error, file: string): string {
   const [first = '', second] = message.split('\n');
   const placed = /:(\d+):(\d+): ERROR: (.*)$/.exec(second ?? '');
@@ -43,11 +43,11 @@ function describeLoadError({ message, name, stack = '' }: Error, file: string): 
   return `${line === undefined ? '' : `line ${line}: `}${name}: ${first}`;
 }
 
-/** Where a lab's scenarios should be, by id. */
+/** Maps each of a lab's scenario IDs to its expected file. */
 export const scenarioFiles = (lab: Lab): Readonly<Record<string, string>> =>
   Object.fromEntries(scenarioIds(lab).map((id) => [id, path.join(suiteFolder(lab), `${id}.ts`)]));
 
-/** Reads a lab's scenarios, in the manifest's order. */
+/** Loads a lab's built-in scenarios, in manifest order. */
 export async function readSuite(lab: Lab): Promise<SuiteEntry[]> {
   const folder = suiteFolder(lab);
   const entries = lab.parts.flatMap((part) => part.scenarios.map((id) => ({ id, part })));

@@ -1,7 +1,7 @@
 /**
- * A loop without end usually holds up many scenarios. The first time it gets the whole time of an
- * event, and costs its host. After that its rounds are counted, which takes milliseconds. So every
- * scenario is run, and a program that never hangs is never changed.
+ * Speeds up grading of programs with an infinite loop, which usually hangs many scenarios. The
+ * first hang uses the full event timeout and kills its host. The loop is then instrumented to count
+ * iterations, so later hangs take milliseconds. A program that never hangs isn't modified.
  */
 import { deferred } from '#harness';
 import { SUBMISSION_FILE } from '../../loader/evaluate.ts';
@@ -9,29 +9,29 @@ import type { RunTask, Task } from '../protocol.ts';
 import type { TaskOutcome } from '../task-outcome.ts';
 import type { Loop } from './guard-loops.ts';
 
-/** @param onStall an event takes long: if this returns true, the host is given up */
+/** Runs a task. `onStall` is called when an event is slow; returning true abandons the host. */
 export type RunCode = (
   code: string,
   task: Task,
   onStall?: () => boolean,
 ) => Promise<TaskOutcome<Task>>;
 
-/** Of the loops on a stack, the endless one is that which goes on for so many ms more. */
+/** A loop on the stack is considered infinite if it runs this long past the iteration limit. */
 const PROBE_MS = 150;
-/** A loop whose rounds are too slow to be counted in this time is left to the watchdog. */
+/** A loop that doesn't reach the iteration limit in this time is left to the watchdog. */
 const MAX_PROBE_CPU_MS = 3000;
 
 type Hang = Extract<TaskOutcome<Task>, { kind: 'hung' }>;
 
-/** What is known of a program of which an event has taken long. */
+/** The state kept for a program that has had a slow event. */
 type Suspect = {
-  /** Its text with guards in the endless loops. */
+  /** The program's code, with guards added to its infinite loops. */
   code: string;
   readonly endless: Loop[];
   loops?: readonly Loop[];
-  /** Sets of loops among which a probe has found nothing. */
+  /** The sets of loops in which a probe found no infinite loop. */
   readonly probed: Set<string>;
-  /** Resolves when the task that stands still now has ended, and its loop has been looked for. */
+  /** Resolves once the currently stalled task has ended and has been probed for its loop. */
   trial?: Promise<void> | undefined;
 };
 
@@ -48,7 +48,7 @@ export class EndlessLoops {
     this.#suspects.clear();
   }
 
-  /** @param mayWait if another host stands still too, it may wait for what that one finds */
+  /** Runs a task. With `mayWait`, a stalled task waits for the probe of another stalled task. */
   async run(
     code: string,
     task: Task,
@@ -84,11 +84,11 @@ export class EndlessLoops {
     return suspect;
   }
 
-  /** Finds out which loop on the stack of a hang is endless. @returns the hang, placed in it */
+  /** Finds which loop on a hang's stack is infinite, and points the hang's stack at that loop. */
   async #probe(code: string, task: RunTask, hang: Hang, runCode: RunCode): Promise<Hang> {
     const { alarm, done } = hang;
     if (!['hung', 'memory', 'growing'].includes(alarm.kind)) return hang;
-    // Most grades never need the parser, and without it a grade is only slower.
+    // The parser is rarely needed, and if it fails to load, grading is only slower.
     const parser = await import('./guard-loops.ts').catch(() => undefined);
     if (!parser) return hang;
     const { findLoops, guardLoops } = parser;
@@ -102,7 +102,7 @@ export class EndlessLoops {
     const seeds = task.seeds.slice(done, done + 1);
     const probe = { ...task, seeds, enough: 1, probeMs: PROBE_MS, maxCpuMs: MAX_PROBE_CPU_MS };
     const outcome = await runCode(guardLoops(code, loops), probe);
-    // A long loop that ends may have run in an earlier event.
+    // Ignore a long but finite loop that ran in an earlier event.
     const found = outcome.kind === 'hung' && outcome.alarm.events === alarm.events && outcome.alarm;
     const loop = found && loops.find(({ start }) => start === found.loop);
     if (!found || !loop) {
@@ -111,7 +111,7 @@ export class EndlessLoops {
     }
     if (!suspect.endless.includes(loop)) suspect.endless.push(loop);
     suspect.code = guardLoops(code, suspect.endless);
-    // The debugger stops anywhere in a loop, but a guard always at its head.
+    // The watchdog can pause anywhere in a loop, but a guard always stops at the loop's head.
     return { ...hang, alarm: { ...alarm, stack: found.stack } };
   }
 }

@@ -7,7 +7,7 @@ type Failure = Error & { expected?: unknown; actual?: unknown; showDiff?: boolea
 
 const MAX_CHARS = 1500;
 
-/** Goes by class rather than by name: the course and students have an AssertionError too. */
+/** Checks the class, not the name: the course and students have an AssertionError too. */
 function isFailure(error: unknown): error is Failure {
   // `.resolves` wraps any rejection, including a bug in the suite.
   if (error instanceof chai.AssertionError) return !('cause' in error) || isFailure(error.cause);
