@@ -13,7 +13,7 @@ export type SeedCost = { readonly id: string; readonly ms: number; readonly most
 /** A program may be this many times slower than the reference and still finish in time. */
 const MAX_SLOWDOWN = 3;
 /** The fraction of the budget that may be spent on timing the reference. */
-const PART_FOR_TIMING = 0.2;
+const TIMING_FRACTION = 0.2;
 
 /** Scales all seed counts by the same factor to fit the budget, keeping at least one seed each. */
 export function planSeeds(costs: readonly SeedCost[], budgetMs: number): SeedCounts {
@@ -79,8 +79,8 @@ export async function fitSeeds(
   const known = new Map<string, number>();
   const listCosts = (): SeedCost[] =>
     all.map(([id, most]) => ({ id, most, ms: known.get(id) ?? 0 }));
-  const isWhole = (seeds: SeedCounts): boolean => all.every(([id, most]) => seeds[id] === most);
-  let allowed = findTimeLeft() * PART_FOR_TIMING;
+  const hasAllSeeds = (seeds: SeedCounts): boolean => all.every(([id, most]) => seeds[id] === most);
+  let allowed = findTimeLeft() * TIMING_FRACTION;
   // A host is much slower until it has warmed up, so each sample refines the previous one.
   for (let sample: SeedCounts = fewest; ; sample = planSeeds(listCosts(), allowed / 2)) {
     const { times, spent } = await timeReference(sample, allowed, options, pool);
@@ -88,7 +88,7 @@ export async function fitSeeds(
     allowed -= spent;
     if (allowed < 0 && known.size < all.length) return fewest;
     const plan = planSeeds(listCosts(), findTimeLeft() / MAX_SLOWDOWN);
-    const isSettled = isWhole(plan) || isWhole(sample) || spent === 0 || spent > allowed;
+    const isSettled = hasAllSeeds(plan) || hasAllSeeds(sample) || spent === 0 || spent > allowed;
     if (isSettled || options.signal?.aborted) return plan;
   }
 }

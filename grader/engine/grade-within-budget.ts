@@ -14,7 +14,7 @@ const GRACE_MS = 200;
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Adds a remark if some scenarios passed with fewer seeds because of the budget. */
-function describeCut(result: Grade, usual: SeedCounts, budget: string): Grade {
+function addBudgetRemark(result: Grade, usual: SeedCounts, budget: string): Grade {
   const short = result.rows.filter(
     ({ id, verdict, seeds }) => verdict === 'pass' && seeds.asked < (usual[id] ?? 0),
   );
@@ -72,7 +72,7 @@ export function gradeWithinBudget(
         return row;
       });
       const parts = scoreParts(lab, rows, pool.suite);
-      return describeCut({ ...result, rows, parts }, usual, budget);
+      return addBudgetRemark({ ...result, rows, parts }, usual, budget);
     } finally {
       clearTimeout(timer);
       pool.supervisor.forgetTasks();

@@ -5,20 +5,20 @@ export async function* streamEvents<Event, Result>(
   work: (emit: (event: Event) => void) => Promise<Result>,
 ): AsyncGenerator<Event, Result> {
   const events: Event[] = [];
-  let news = deferred<void>();
+  let wakeUp = deferred<void>();
   let isRunning = true;
   const result = work((event) => {
     events.push(event);
-    news.resolve();
+    wakeUp.resolve();
   });
   const stop = (): void => {
     isRunning = false;
-    news.resolve();
+    wakeUp.resolve();
   };
   result.then(stop, stop);
   while (isRunning) {
-    await news.promise;
-    news = deferred();
+    await wakeUp.promise;
+    wakeUp = deferred();
     for (let event = events.shift(); event !== undefined; event = events.shift()) yield event;
   }
   return result;

@@ -13,7 +13,7 @@ type MessageFault = Exclude<FaultKind, 'crash'>;
 const MESSAGE_FAULTS: readonly MessageFault[] = ['lost', 'again', 'late'];
 const MICROS_PER_MS = 1000;
 /** How long a crashed node stays down. */
-const DOWN_MS = 5;
+const DOWNTIME_MS = 5;
 
 const findEnd = ({ steps, until = 0 }: Script): number =>
   steps.find(({ action }) => action.do === 'finish')?.at ?? until;
@@ -110,7 +110,7 @@ export function addFaults(script: Script, plan: readonly SmallFault[]): Script {
       do: 'begin',
       id: `x${i}`,
       fault: { kind: 'crash', node },
-      for: DOWN_MS,
+      for: DOWNTIME_MS,
     } as const;
     return [{ at, after: 0, action }];
   });

@@ -94,11 +94,11 @@ export function listGreenParts(
   [before, after]: readonly [Stamps, Stamps],
   stamp: string,
 ): GreenPart[] {
-  const isGreen = ({ scenarios }: Part, stamps: Stamps): boolean =>
+  const passesAll = ({ scenarios }: Part, stamps: Stamps): boolean =>
     scenarios.every((id) => stamps.get(id) === stamp);
   return parts
-    .filter(({ part }) => isGreen(part, after))
-    .map(({ part }) => ({ part, isNew: !isGreen(part, before) }));
+    .filter(({ part }) => passesAll(part, after))
+    .map(({ part }) => ({ part, isNew: !passesAll(part, before) }));
 }
 
 /**
@@ -110,9 +110,9 @@ export function choosePartsToLookAt(
   green: readonly GreenPart[],
 ): string[] {
   const { next } = findStanding(graded);
-  const isAtWork = (next?.found ?? 'pass') !== 'pass';
+  const hasUnfinishedStep = (next?.found ?? 'pass') !== 'pass';
   return (graded.target.part ? [graded.target.part] : graded.lab.parts)
     .filter((part) => green.some((one) => one.part === part))
-    .filter((part) => !isAtWork || graded.completed.includes(part))
+    .filter((part) => !hasUnfinishedStep || graded.completed.includes(part))
     .map(({ id }) => id);
 }

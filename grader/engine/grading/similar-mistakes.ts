@@ -63,7 +63,7 @@ function isOpenPuzzle({ puzzle, step }: KnownMistake, program: FailingProgram): 
  * Scores how similarly a mutant and the program fail, most significant number first. A mutant fails
  * all its `killers` (scenarios), so if the program passes one, their mistakes differ.
  */
-function measureLikeness({ killers, rule, step }: KnownMistake, program: FailingProgram): number[] {
+function scoreSimilarity({ killers, rule, step }: KnownMistake, program: FailingProgram): number[] {
   const { rows, scenario } = program;
   const graded = rows.filter(({ id, verdict }) => killers.includes(id) && verdict !== 'broken');
   const failed = graded.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'not-started');
@@ -76,7 +76,7 @@ function measureLikeness({ killers, rule, step }: KnownMistake, program: Failing
   ];
 }
 
-const compareLikeness = (a: readonly number[], b: readonly number[]): number =>
+const compareSimilarity = (a: readonly number[], b: readonly number[]): number =>
   b.map((value, i) => value - (a[i] ?? 0)).find((difference) => difference !== 0) ?? 0;
 
 /** Lists the mistakes of mutants that fail the same scenario and share a violated rule. */
@@ -98,8 +98,8 @@ export function findSimilarMistakes(
     .filter((one) => failures.has(one.rule) && reached.includes(one.step))
     .filter(({ killers }) => killers.includes(scenario))
     .filter((one) => !isOpenPuzzle(one, program))
-    .map((one) => ({ mistake: one.mistake, likeness: measureLikeness(one, program) }))
-    .toSorted((a, b) => compareLikeness(a.likeness, b.likeness));
+    .map((one) => ({ mistake: one.mistake, similarity: scoreSimilarity(one, program) }))
+    .toSorted((a, b) => compareSimilarity(a.similarity, b.similarity));
   return [...new Set(ranked.map(({ mistake }) => mistake))].slice(0, MAX_MISTAKES);
 }
 

@@ -46,8 +46,8 @@ export function findNewStepState(
   { step, done, isUnwritten }: StepProgress,
 ): 'complete' | 'unwritten' | 'broken' | undefined {
   const state = done ? 'complete' : isUnwritten ? 'unwritten' : 'broken';
-  const isNews = record.get(step) !== state && (done || record.has(step));
-  return done !== undefined && isNews ? state : undefined;
+  const hasChanged = record.get(step) !== state && (done || record.has(step));
+  return done !== undefined && hasChanged ? state : undefined;
 }
 
 /** Maps "PART FAULT" to whether it's claimed. A scenario runs only if its faults are claimed. */

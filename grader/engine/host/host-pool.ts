@@ -33,7 +33,7 @@ type Job = {
 };
 
 /** Whether an outcome is due to the program rather than its host, so a retry won't change it. */
-function isCertain(settled: TaskOutcome<Task>, isFresh: boolean, tries: number): boolean {
+function isConclusive(settled: TaskOutcome<Task>, isFresh: boolean, tries: number): boolean {
   if (settled.kind === 'broken') return settled.interruptedBy === undefined;
   if (settled.kind !== 'hung') return true;
   // Earlier tasks may have used up the host's memory, and V8 also dies if the machine runs out. A
@@ -112,12 +112,12 @@ export class HostPool {
 
   async #runJob(job: Job): Promise<void> {
     const settled = await this.#loops.run(job.code, job.task, (...order) =>
-      this.#runUntilCertain(job, order),
+      this.#runWithRetries(job, order),
     );
     if (!job.isForgotten && !this.#ended) job.settle(settled);
   }
 
-  async #runUntilCertain(job: Job, order: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
+  async #runWithRetries(job: Job, order: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
     const isUnwanted = (): boolean => job.isForgotten === true || this.#ended;
     for (let tries = 1; !isUnwanted(); tries++) {
       const host = await this.#takeHost(tries > 1);
@@ -127,7 +127,7 @@ export class HostPool {
         break;
       }
       const settled = isHost(host) ? await this.#runOn(host, job, order) : host;
-      if (tries === MAX_TRIES || isCertain(settled, isFresh, tries)) return settled;
+      if (tries === MAX_TRIES || isConclusive(settled, isFresh, tries)) return settled;
     }
     return { kind: 'broken', error: 'nobody waits for the task' };
   }

@@ -72,9 +72,7 @@ export type MissingStep = {
   readonly place?: SourcePlace;
 };
 
-/**
- * Finds a lower lab's unimplemented steps from its source, so the result is machine-independent.
- */
+/** Finds a lower lab's unimplemented steps from its source, which is the same on any machine. */
 export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): MissingStep[] {
   const mapper = new StackMapper(map);
   const isWritten = (place: SourcePlace | undefined): place is SourcePlace =>

@@ -63,9 +63,7 @@ export const listModifiedGivenFiles = (labs: readonly Lab[], listed = readChecks
 export const listModifiedHarnessFiles = (listed = readChecksums()): string[] =>
   findModifiedFiles(HARNESS, listed, []);
 
-/**
- * Whether `file` is a provided file and, if `text` is passed, whether that is its original text.
- */
+/** Whether `file` is a provided file and, if `text` is passed, whether the text is unmodified. */
 export const isProvided = (file: string, text?: string): boolean =>
   readChecksums().includes(`${text === undefined ? '' : checksumText(text)} ${file}\n`);
 

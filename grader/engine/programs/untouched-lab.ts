@@ -17,7 +17,7 @@ export const isUntouchedLab = (lab: Lab, entry: string): boolean =>
   );
 
 /** Strips whitespace and punctuation, so that reformatting doesn't count as an edit. */
-const keepWords = (text: string): string => text.replaceAll(/\W/g, '');
+const stripFormatting = (text: string): string => text.replaceAll(/\W/g, '');
 
 /** Whether a part's files differ from their skeletons. Undefined if the layout is different. */
 export function isEditedPart(
@@ -32,7 +32,7 @@ export function isEditedPart(
     const { text } = readPlainFile(path.join(path.dirname(entry), name));
     const skeletons = listOriginalTexts(`labs/${lab.folder}/${name}`);
     if (text === undefined || skeletons.length === 0) return undefined;
-    return !skeletons.map(keepWords).includes(keepWords(text));
+    return !skeletons.map(stripFormatting).includes(stripFormatting(text));
   });
   return answers.includes(undefined) ? undefined : answers.includes(true);
 }

@@ -12,7 +12,10 @@ type Setup = Omit<RunOptions, 'seed'>;
 
 const MAX_TRIED_SCENARIOS = 3;
 
-const hasShownAll = ({ verdict, witnessed }: RunOutcome, { witnesses }: Scenario): boolean =>
+const passesWithAllWitnesses = (
+  { verdict, witnessed }: RunOutcome,
+  { witnesses }: Scenario,
+): boolean =>
   verdict === 'pass' && Object.keys(witnesses).every((name) => witnessed.includes(name));
 
 /** Whether a step is implemented. If it isn't, violations of its rules explain nothing. */
@@ -25,7 +28,12 @@ async function isWritten(
     ([, { steps, shape }]) => steps[0].startsWith(step) && shape === 'story',
   );
   for (const [id, scenario] of ofStep.slice(0, MAX_TRIED_SCENARIOS))
-    if (hasShownAll(await runOnce({ ...setup, scenario, seed: createSeed(id, 1) }), scenario))
+    if (
+      passesWithAllWitnesses(
+        await runOnce({ ...setup, scenario, seed: createSeed(id, 1) }),
+        scenario,
+      )
+    )
       return true;
   return false;
 }

@@ -26,10 +26,10 @@ export class GuardedWorld extends World {
   }
 
   /** Wraps a function so that an exception stops the run and the call returns undefined. */
-  guard<A, B, C, R>(ours: (a: A, b: B, c: C) => R): (a?: A, b?: B, c?: C) => R | undefined {
+  guard<A, B, C, R>(callback: (a: A, b: B, c: C) => R): (a?: A, b?: B, c?: C) => R | undefined {
     return (a, b, c) => {
       try {
-        const result = ours(a as A, b as B, c as C);
+        const result = callback(a as A, b as B, c as C);
         // Left unhandled, an async callback's rejection would be blamed on the running node.
         if (result instanceof Promise) result.catch((error: unknown) => this.#fail(error));
         return result;

@@ -11,9 +11,7 @@ export function nameCall(client: NodeId, server: NodeId, message: Plain): string
 export const isReply = (message: Plain): boolean =>
   isFields(message) && (message['kind'] === 'rpc-reply' || message['kind'] === 'reply');
 
-/**
- * Links each reply to its request, each return to its call, and each save to the previous cells.
- */
+/** Links each reply to its request, each return to its call, and each save to the old cells. */
 export function linkEvents(events: readonly TraceEvent[]): LinkedEvent[] {
   const sends = new Map<MessageId, LinkedEvent & { readonly event: EventOf<'send'> }>();
   const arrived = new Map<string, EventOf<'send'> | undefined>();

@@ -10,9 +10,7 @@ export function courseEntry(lab: Lab, { misreading, startingPoint }: Play): stri
   return path.join(gradingFolder(lab), 'starting-points', `${startingPoint}.ts`);
 }
 
-/**
- * Maps names to entry files for a lab's reference solution and the other programs its plays run.
- */
+/** Maps names to entry files for a lab's reference solution and the programs that its plays run. */
 export const findCoursePrograms = async (lab: Lab): Promise<ReadonlyMap<string, string>> =>
   new Map([
     ['reference', solutionEntry(lab)],

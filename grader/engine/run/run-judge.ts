@@ -33,7 +33,7 @@ export class RunJudge {
     this.#order = rules.map(({ id }) => id);
     this.#run = run;
     const checked = new Set(this.#order);
-    const report: ReportViolation = (...said) => this.#report(...said);
+    const report: ReportViolation = (...args) => this.#report(...args);
     const context: MonitorContext = {
       report: Object.assign(report, { ignores: (rule: string) => !checked.has(rule) }),
       now: () => run.now(),
@@ -57,16 +57,16 @@ export class RunJudge {
   observe(event: TraceEvent): void {
     this.#before.observe(event);
     if (event.type === 'bug') this.#report(NO_THROW, event.node, describeThrown(event), []);
-    else this.#tellMonitors(event, 0);
+    else this.#notifyMonitors(event, 0);
   }
 
   /** If a monitor throws on malformed data, the rest still run: one may report the violation. */
-  #tellMonitors(event: TraceEvent, from: number): void {
+  #notifyMonitors(event: TraceEvent, from: number): void {
     let next = from;
     try {
       while (next < this.#monitors.length) this.#monitors[next++]?.observe(event);
     } catch (error) {
-      this.#tellMonitors(event, next);
+      this.#notifyMonitors(event, next);
       throw error;
     }
   }

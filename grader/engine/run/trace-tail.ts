@@ -2,10 +2,8 @@ import { hashText, pack, type Proof, type TraceEvent } from '#harness';
 import type { ReplayDivergence, Divergence } from '../host/protocol.ts';
 import { shortenEvent } from './shorten-event.ts';
 
-/**
- * Removes the fields that the event hashes in version 1 of the saved-failure format don't cover.
- */
-function markedPart(event: TraceEvent): object {
+/** Removes the fields that aren't hashed in version 1 of the saved-failure format. */
+function omitUnhashedFields(event: TraceEvent): object {
   if (event.type === 'fault') return { ...event, kind: undefined };
   if (event.type === 'invoke') return { ...event, waitsSince: undefined };
   if (event.type === 'probe' && Object.hasOwn(Object(event.data) as object, 'think'))
@@ -14,7 +12,8 @@ function markedPart(event: TraceEvent): object {
 }
 
 /** Hashes an event. The hash must stay the same across releases. */
-export const eventHash = (event: TraceEvent): number => hashText(JSON.stringify(markedPart(event)));
+export const eventHash = (event: TraceEvent): number =>
+  hashText(JSON.stringify(omitUnhashedFields(event)));
 
 /** A student's debug output doesn't affect a run, so it may differ between runs. */
 const isCompared = ({ type }: TraceEvent): boolean => type !== 'say';
@@ -41,9 +40,13 @@ export class TraceTail {
   readonly #proof: readonly Proof[];
   readonly #isPinned: (event: TraceEvent) => boolean;
 
-  constructor(most: number, proof: readonly Proof[] = [], isPinned = (_: TraceEvent) => false) {
+  constructor(
+    maxEvents: number,
+    proof: readonly Proof[] = [],
+    isPinned = (_: TraceEvent) => false,
+  ) {
     this.#isPinned = isPinned;
-    this.#maxEvents = most;
+    this.#maxEvents = maxEvents;
     this.#proof = proof;
   }
 
@@ -117,8 +120,8 @@ export class ReplayComparison {
   #lastDecision: TraceEvent | undefined;
   readonly #recordedHashes: readonly number[];
 
-  constructor(then: readonly number[]) {
-    this.#recordedHashes = then;
+  constructor(recordedHashes: readonly number[]) {
+    this.#recordedHashes = recordedHashes;
   }
 
   readonly observe = (event: TraceEvent): void => {

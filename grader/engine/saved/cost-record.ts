@@ -31,9 +31,9 @@ export function recordCosts(
   const passed = rows.filter(({ verdict, costs }) => verdict === 'pass' && costs);
   if (passed.length === 0) return;
   const known = readLines();
-  const news = passed.flatMap(({ id, costs = [] }) => {
+  const changed = passed.flatMap(({ id, costs = [] }) => {
     const line = [lab, id, ...costs.map(({ name, value }) => `${name}=${value}`)].join(' ');
     return known.findLast((one) => one.startsWith(`${lab} ${id} `)) === line ? [] : [line];
   });
-  addToRecord(RECORD, news);
+  addToRecord(RECORD, changed);
 }

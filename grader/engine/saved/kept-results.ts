@@ -46,24 +46,24 @@ class ResultFile {
     this.#bytes = stat.size;
     attempt(() => fs.utimesSync(file, new Date(), new Date()));
     for (const line of attempt(() => fs.readFileSync(file, 'utf8'))?.split('\n') ?? []) {
-      const [question = '', checksum = ''] = line.split(' ', 2);
-      const answer = line.slice(question.length + checksum.length + 2);
-      if (checksum === this.#checksum(question, answer)) this.#answers.set(question, answer);
+      const [key = '', checksum = ''] = line.split(' ', 2);
+      const answer = line.slice(key.length + checksum.length + 2);
+      if (checksum === this.#checksum(key, answer)) this.#answers.set(key, answer);
     }
   }
 
   /** Includes the file name, so that a line is invalid in a different program's file. */
-  #checksum(question: string, answer: string): string {
-    return hashTexts(path.basename(this.#file), question, answer);
+  #checksum(key: string, answer: string): string {
+    return hashTexts(path.basename(this.#file), key, answer);
   }
 
-  find(question: string): string | undefined {
-    return this.#answers.get(question);
+  find(key: string): string | undefined {
+    return this.#answers.get(key);
   }
 
-  add(question: string, answer: string): void {
+  add(key: string, answer: string): void {
     // Start with a newline, in case the previous write was incomplete.
-    const line = `\n${question} ${this.#checksum(question, answer)} ${answer}`;
+    const line = `\n${key} ${this.#checksum(key, answer)} ${answer}`;
     const bytes = Buffer.byteLength(line);
     if (this.#bytes + bytes > this.#limits.bytesPerProgram) return;
     attempt(() => {
@@ -138,12 +138,12 @@ export function useKeptResults(
     },
     async run<T extends Task>(bundle: { readonly code: string }, task: T) {
       const file = openFile(bundle.code);
-      const question = hashTexts(JSON.stringify(task));
-      const kept = file.find(question);
+      const key = hashTexts(JSON.stringify(task));
+      const kept = file.find(key);
       hasUsedAny ||= kept !== undefined;
       if (kept !== undefined) return JSON.parse(kept) as TaskOutcome<T>;
       const settled = await runner.run(bundle, task);
-      if (isRepeatable(settled)) file.add(question, JSON.stringify(settled));
+      if (isRepeatable(settled)) file.add(key, JSON.stringify(settled));
       return settled;
     },
   };

@@ -12,11 +12,14 @@ export function readRecord(name: string, form?: RegExp): string[] {
   const file = path.join(GRADES_FOLDER, name);
   const lines = readStored(file, (text) => text.split(/\r?\n/)) ?? [];
   if (!form) return lines;
-  const odd = lines.flatMap((line, index) =>
+  const invalid = lines.flatMap((line, index) =>
     line.trim() === '' || form.test(line) ? [] : index + 1,
   );
-  const which = odd.length === 1 ? `line ${odd[0]}` : `${odd.length} lines, first line ${odd[0]}`;
-  if (odd.length > 0)
+  const which =
+    invalid.length === 1
+      ? `line ${invalid[0]}`
+      : `${invalid.length} lines, first line ${invalid[0]}`;
+  if (invalid.length > 0)
     addNotice(file, `is damaged, or of a newer course (${which}). Its other lines are used.`);
   return lines.filter((line) => form.test(line));
 }
@@ -28,6 +31,6 @@ export function addToRecord(name: string, lines: readonly string[]): void {
   const before = fs.existsSync(file) ? fs.readFileSync(file) : Buffer.alloc(0);
   const encoding = before[0] === 0xff && before[1] === 0xfe ? 'utf16le' : 'utf8';
   // A killed process or an editor may have left the last line without a newline.
-  const isOpen = before.length > 0 && !before.toString(encoding).endsWith('\n');
-  fs.appendFileSync(file, `${isOpen ? '\n' : ''}${lines.join('\n')}\n`, encoding);
+  const lacksNewline = before.length > 0 && !before.toString(encoding).endsWith('\n');
+  fs.appendFileSync(file, `${lacksNewline ? '\n' : ''}${lines.join('\n')}\n`, encoding);
 }

@@ -15,7 +15,7 @@ const RECORD = 'stamps.txt';
 const LINE = /^(\S+) (\S+) ([\da-f]{16}|-)\s*$/;
 
 /** Tests, plays and tool files don't affect grading, so they aren't hashed. */
-const BESIDE_PROGRAM = /^(\..*|node_modules|plays|play\.ts|worked-example\.ts|.*\.test\.ts)$/;
+const NON_PROGRAM_FILES = /^(\..*|node_modules|plays|play\.ts|worked-example\.ts|.*\.test\.ts)$/;
 
 function listProgramFiles(folder: string): string[] {
   let entries: fs.Dirent[];
@@ -27,7 +27,7 @@ function listProgramFiles(folder: string): string[] {
   }
   return entries.flatMap((entry) => {
     const file = path.join(folder, entry.name);
-    if (BESIDE_PROGRAM.test(entry.name)) return [];
+    if (NON_PROGRAM_FILES.test(entry.name)) return [];
     if (entry.isDirectory()) return listProgramFiles(file);
     return /\.([cm]?[jt]s|json)$/.test(entry.name) ? [file] : [];
   });
@@ -61,9 +61,9 @@ export function readStamps({ id: lab }: Lab): Stamps {
   return stamps;
 }
 
-export function recordStamps(lab: Lab, news: readonly (readonly [string, string])[]): void {
+export function recordStamps(lab: Lab, updates: readonly (readonly [string, string])[]): void {
   const known = readStamps(lab);
-  const lines = news.flatMap(([id, stamp]) =>
+  const lines = updates.flatMap(([id, stamp]) =>
     (known.get(id) ?? NO_STAMP) === stamp ? [] : `${lab.id} ${id} ${stamp}`,
   );
   addToRecord(RECORD, lines);

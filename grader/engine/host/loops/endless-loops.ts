@@ -67,8 +67,8 @@ export class EndlessLoops {
     });
     if (ahead) return ahead.then(() => this.run(code, task, runCode, false));
     try {
-      const isNews = outcome.kind === 'hung' && outcome.alarm.kind !== 'looping';
-      return isNews && task.type === 'run'
+      const isNewHang = outcome.kind === 'hung' && outcome.alarm.kind !== 'looping';
+      return isNewHang && task.type === 'run'
         ? await this.#probe(code, task, outcome, runCode)
         : outcome;
     } finally {

@@ -42,8 +42,8 @@ export const RUNNING_DEFENCES = {
   'visible-text': defence(
     'A report shows control characters, and does not send them to the terminal.',
     'grader/engine/grading/score.ts',
-    '...escapeControlChars(said)',
-    '...said',
+    '...escapeControlChars(details)',
+    '...details',
   ),
   'short-errors': defence(
     'A report has room for so many letters of an error.',
@@ -72,7 +72,7 @@ export const RUNNING_DEFENCES = {
   'blame-for-the-engine': defence(
     'An engine that gives up is the fault of the program that it ran.',
     'grader/engine/host/host-process.ts',
-    'ENGINE_GAVE_UP.test(this.#stderr)',
+    'ENGINE_CRASH.test(this.#stderr)',
     'false',
   ),
   'blame-by-event': defence(
@@ -132,8 +132,8 @@ export const RUNNING_DEFENCES = {
   recheck: defence(
     'Some passing runs are run twice, and must be the same.',
     'grader/engine/grading/run-scenarios.ts',
-    'const RECHECKED_PART = 0.05;',
-    'const RECHECKED_PART = 0;',
+    'const RECHECK_FRACTION = 0.05;',
+    'const RECHECK_FRACTION = 0;',
   ),
   'wire-format': defence(
     'Monitors know the wire by a shape of their own.',
@@ -192,7 +192,7 @@ export const RUNNING_DEFENCES = {
   'blame-for-long-texts': defence(
     'A text for which the engine has no room is the fault of the program, whoever throws.',
     'grader/engine/grading/score.ts',
-    'blameLongText(found)',
+    'blameLongString(found)',
     'found',
   ),
   'processor-time': defence(
