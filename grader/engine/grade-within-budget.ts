@@ -21,8 +21,8 @@ function addBudgetRemark(result: Grade, usual: SeedCounts, budget: string): Grad
   if (short.length === 0) return result;
   const fewest = Math.min(...short.map(({ seeds }) => seeds.asked));
   const remark =
-    `${budget} cut the seeds of ${short.length} scenario${short.length === 1 ? '' : 's'}, to ` +
-    `${fewest} at the least. With all seeds, the score may be lower.`;
+    `${budget} reduced the seeds of ${short.length} scenario${short.length === 1 ? '' : 's'} to ` +
+    `as few as ${fewest}. With all seeds, the score may be lower.`;
   return { ...result, seedsCut: true, remarks: [...(result.remarks ?? []), remark] };
 }
 
@@ -62,7 +62,7 @@ export function gradeWithinBudget(
       const { stopped, ...result }: Grade = graded ?? { lab, rows: [], parts: [], stopped: true };
       if (stopped && options.signal?.aborted) return { ...result, stopped };
       const budget = `The budget of ${budgetMs / 1000} s`;
-      const error = `${budget} ended before this scenario did.`;
+      const error = `${budget} ran out before this scenario finished.`;
       const cutOff = { kind: 'broken', error, interruptedBy: 'budget' } as const;
       const rows = chosen.map((entry): ResultRow => {
         const finished = result.rows.find(({ id }) => id === entry.id);

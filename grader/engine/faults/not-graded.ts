@@ -4,7 +4,7 @@ import type { Grade } from '../grading/grade-result.ts';
 type Cause = NonNullable<FailureDetails['interruptedBy']> | 'scenario';
 
 const CAUSES: readonly (readonly [Cause, string])[] = [
-  ['budget', 'did not end within the budget. Grade again, with a larger --budget.'],
+  ['budget', 'did not finish within the budget. Grade again with a larger --budget.'],
   ['host', 'could not be run on this machine. That is not your fault: grade again.'],
   [
     'scenario',
@@ -15,7 +15,7 @@ const CAUSES: readonly (readonly [Cause, string])[] = [
 /** Explains why a score isn't a valid grade, if so. The exit code and all formats rely on this. */
 export function explainNotGraded({ rows, stopped, notGraded }: Grade): string | undefined {
   if (notGraded !== undefined) return notGraded;
-  if (stopped) return 'Not graded: the grade was stopped, so scenarios are missing.';
+  if (stopped) return 'Not graded: grading was stopped before all scenarios had finished.';
   const causes = rows
     .filter(({ verdict }) => verdict === 'broken')
     .map(({ failure }): Cause => failure?.interruptedBy ?? 'scenario');

@@ -106,8 +106,8 @@ export function findSimilarMistakes(
 /** The text of the hint, shared by the terminal and the editor. */
 export const SIMILAR_HINT = {
   title: 'Programs that failed like this one',
-  opening: 'The course has programs with one known mistake each. These fail this scenario, too:',
+  opening: 'The course has programs with one known mistake each. These also fail this scenario:',
   warning:
-    'Your mistake may not be in this list, and your design may be another: nobody has compared ' +
-    'the code, only the failures.',
+    'Your mistake may not be in this list, and your design may differ. Only the failures were ' +
+    'compared, not the code.',
 } as const;

@@ -1,6 +1,6 @@
 import { HostMessage, WatchdogAlarm, type Alarm } from './protocol.ts';
 
-const INVALID_MESSAGE: HostMessage = { type: 'broken', error: 'the host said what no host says' };
+const INVALID_MESSAGE: HostMessage = { type: 'broken', error: 'the host sent an invalid message' };
 
 /** Validates a message from a host. An invalid message becomes a `broken` message. */
 export const parseHostMessage = (message: unknown): HostMessage =>

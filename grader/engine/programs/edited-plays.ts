@@ -79,5 +79,5 @@ export function describePlayEdits(
   };
   const edited = files.filter(isEdited).map((file) => `plays/${path.posix.basename(file)}`);
   if (edited.length === 0) return undefined;
-  return `You have edited ${edited.join(' and ')}, so the conclusion of the original is left out.`;
+  return `You have edited ${edited.join(' and ')}, so the original play's conclusion isn't shown.`;
 }

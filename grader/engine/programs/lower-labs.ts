@@ -106,7 +106,7 @@ export const formatLabNames = (ids: readonly string[]): string =>
 export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
   absent.map(
     ({ id, folder }) =>
-      `There is no folder ${folder} beside the submission, ` +
+      `There is no folder ${folder} next to the submission, ` +
       `so it ran on the reference ${formatLabNames([id])}.`,
   );
 

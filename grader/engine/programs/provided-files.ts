@@ -74,10 +74,10 @@ export function modifiedProvidedFiles(lab: Lab, listed = readChecksums()): strin
   const files = listModifiedGivenFiles([lab], listed);
   if (files.length === 0) return [];
   const are = files.length === 1 ? 'is a given file, and has' : 'are given files, and have';
-  const advice = 'Write what you need in a file of your own.';
+  const advice = 'Move your changes to a file of your own.';
   const changed = `${files.join(', ')} ${are} been changed. ${advice}`;
   // The command gets its own line, so that it's easy to copy.
-  return [`${changed} Then restore the text that the course gives:`, RESTORE_COMMAND];
+  return [`${changed} Then restore the original:`, RESTORE_COMMAND];
 }
 
 /** Returns a warning for the report if the harness differs from the course's. */
@@ -85,7 +85,7 @@ export function modifiedHarnessFiles(listed = readChecksums()): string[] {
   const files = listModifiedHarnessFiles(listed);
   if (files.length === 0) return [];
   return [
-    `The harness of this clone differs from the course's: ${files.join(', ')}. On another ` +
+    `Your copy of the harness differs from the course's: ${files.join(', ')}. On another ` +
       `machine, your grade may be different. To restore it: ${RESTORE_COMMAND}`,
   ];
 }

@@ -6,7 +6,7 @@ const MAX_ITEMS = 100;
 
 function shortenValue(value: Plain): Plain {
   if (typeof value === 'string' && value.length > MAX_TEXT_LENGTH)
-    return `${value.slice(0, MAX_TEXT_LENGTH)}… (${value.length} letters)`;
+    return `${value.slice(0, MAX_TEXT_LENGTH)}… (${value.length} characters)`;
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) {
     const rest = value.length - MAX_ITEMS;

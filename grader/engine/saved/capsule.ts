@@ -69,7 +69,7 @@ export function parseStoredCapsule(text: string, labs: readonly Lab[]): Capsule 
   const { course, lab, rule, rules } = capsule;
   if (course !== COURSE_VERSION)
     throw new StoredFileError(
-      `is of version ${course} of the course, and this is version ${COURSE_VERSION}.`,
+      `is from version ${course} of the course, but this is version ${COURSE_VERSION}.`,
       Number(course) > Number(COURSE_VERSION),
     );
   const toPresent = (id: string): string => toPresentRuleId(labs, lab, id);

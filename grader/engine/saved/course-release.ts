@@ -17,6 +17,6 @@ export function describeCourseChange(saved: string | undefined): string | undefi
   const then = saved === undefined ? 'an earlier version' : `version ${saved}`;
   return (
     `The course has changed: that was ${then}, and this is ${now}. ` +
-    'So runs and scores can differ even if the code is the same; see CHANGELOG.md.'
+    'Runs and scores can differ even if the code is the same; see CHANGELOG.md.'
   );
 }

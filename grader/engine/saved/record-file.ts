@@ -18,9 +18,9 @@ export function readRecord(name: string, form?: RegExp): string[] {
   const which =
     invalid.length === 1
       ? `line ${invalid[0]}`
-      : `${invalid.length} lines, first line ${invalid[0]}`;
+      : `${invalid.length} lines, starting at line ${invalid[0]}`;
   if (invalid.length > 0)
-    addNotice(file, `is damaged, or of a newer course (${which}). Its other lines are used.`);
+    addNotice(file, `is damaged or from a newer release (${which}). Its other lines are used.`);
   return lines.filter((line) => form.test(line));
 }
 

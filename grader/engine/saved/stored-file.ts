@@ -69,8 +69,8 @@ export function parseStoredJson<T>(text: string, format: JsonFormat<T>): T {
   if (typeof version === 'number' && version !== format.version) {
     const isNewer = version > format.version;
     throw new StoredFileError(
-      `has version ${version} of the format, and this grader reads version ${format.version}.` +
-        (isNewer ? ' A newer course has written it: update the course.' : ''),
+      `has format version ${version}, but this grader reads version ${format.version}.` +
+        (isNewer ? ' A newer release wrote it, so update the course.' : ''),
       isNewer,
     );
   }
@@ -78,7 +78,7 @@ export function parseStoredJson<T>(text: string, format: JsonFormat<T>): T {
   if (success) return data;
   const [first] = error.issues;
   throw new StoredFileError(
-    `is damaged at ${first?.path.join('.') || 'its top'}: ${first?.message}.`,
+    `is damaged at ${first?.path.join('.') || 'the top level'}: ${first?.message}.`,
   );
 }
 
@@ -96,7 +96,7 @@ function tryReading<T>(file: string, parse: ParseStored<T>): T | StoredFileError
 export function readStored<T>(file: string, parse: ParseStored<T>): T | undefined {
   const read = tryReading(file, parse);
   if (!(read instanceof StoredFileError)) return read;
-  addNotice(file, `${read.message} It is not used, and stays as it is.`);
+  addNotice(file, `${read.message} It was ignored and left unchanged.`);
   return undefined;
 }
 
@@ -109,12 +109,12 @@ export function makeRoomFor<T>(file: string, parse: ParseStored<T>): boolean {
   const read = tryReading(file, parse);
   if (!(read instanceof StoredFileError)) return true;
   if (read.isNewer) {
-    addNotice(file, `${read.message} It stays as it is, and nothing is saved in its place.`);
+    addNotice(file, `${read.message} It was left unchanged, so the new result wasn't saved.`);
     return false;
   }
   let aside = `${file}.damaged`;
   for (let number = 2; fs.existsSync(aside); number++) aside = `${file}.damaged-${number}`;
   renamePatiently(file, aside);
-  addNotice(file, `${read.message} It is kept as ${path.basename(aside)}.`);
+  addNotice(file, `${read.message} It was renamed to ${path.basename(aside)}.`);
   return true;
 }

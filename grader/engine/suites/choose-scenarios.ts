@@ -37,8 +37,8 @@ export function chooseScenarios(
     const name = `${lab.id}${part?.id.toLowerCase()}`;
     throw new UsageError(
       ids
-        ? `${ids.join(', ')} does not belong to what was asked for.`
-        : `No scenario shows step ${step} alone; grade the part: ${name}.`,
+        ? `${ids.join(', ')} isn't in the selected lab, part or step.`
+        : `No scenario tests step ${step} alone. Grade the whole part: ${name}.`,
     );
   }
   return chosen;

@@ -17,7 +17,7 @@ function describeBuildError(folder: string, { text, location }: Message): string
   if (!location) return text;
   const place = formatPlace(folder, path.resolve(ROOT, location.file), location.line);
   const missing = /^Could not resolve "(.+?)"/.exec(text)?.[1];
-  return `${place}: ${missing === undefined ? text : `there is no ${missing} to import`}.`;
+  return `${place}: ${missing === undefined ? text : `cannot resolve the import ${missing}`}.`;
 }
 
 function describeThrown(folder: string, file: string, error: unknown): string {

@@ -15,8 +15,8 @@ function placeSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
   const place = findSourceLine(innermost, folder);
   if (!place) return undefined;
   const text =
-    `${displayPath(place.file)}:${place.line}: this code of the suite was running when an event ` +
-    `had taken ${alarm.patience / 1000} s. Is there a loop that never ends?`;
+    `${displayPath(place.file)}:${place.line}: this line of the suite was running when an event ` +
+    `timed out after ${alarm.patience / 1000} s. Is there an infinite loop?`;
   return { ...row, verdict: 'broken', failure: { text, places: [], ...(seed && { seed }) } };
 }
 
@@ -38,7 +38,7 @@ function listUncheckedRules({ ownRules, lab }: OutsideSuite): string[] {
   const watched = ownRules?.monitors.flatMap((monitor) => monitor.rules) ?? [];
   const declared = ownRules?.rules ?? [];
   return declared.flatMap(({ id, from }) => {
-    if (!watched.includes(id)) return [`No monitor names the rule ${id}, so it is not checked.`];
+    if (!watched.includes(id)) return [`No monitor lists the rule ${id}, so it is not checked.`];
     return steps.includes(from)
       ? []
       : [`The rule ${id} may not be checked: its from must be a step, such as '${steps[1]}'.`];
@@ -65,6 +65,6 @@ export function addSuiteMistakes(graded: Grade, suite: OutsideSuite): Grade {
       rows: rows.filter(({ part }) => part === one.part.id),
     })),
     remarks: [...grade.remarks, ...listUncheckedRules(suite)],
-    ...(blamesSuite && { notGraded: 'Not graded: the suite has a mistake, which is named above.' }),
+    ...(blamesSuite && { notGraded: 'Not graded: the suite has an error, which is shown above.' }),
   };
 }

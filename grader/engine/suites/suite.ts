@@ -19,16 +19,14 @@ export const createPlaceholder = (part: Part): Scenario => ({
 });
 
 async function loadScenario({ folder }: Lab, file: string): Promise<Scenario | string> {
-  if (!existsSync(file)) return 'the manifest names it, and there is no such file';
+  if (!existsSync(file)) return "listed in the manifest, but the file doesn't exist";
   const id = path.basename(file, '.ts');
   try {
     // The import path must keep this form so that the bundler can resolve it.
     const { default: scenario } = (await import(`../../labs/${folder}/scenarios/${id}.ts`)) as {
       default?: Scenario;
     };
-    return typeof scenario?.run === 'function'
-      ? scenario
-      : 'it has no scenario for its default export';
+    return typeof scenario?.run === 'function' ? scenario : 'its default export is not a scenario';
   } catch (error) {
     return describeLoadError(error as Error, path.basename(file));
   }

@@ -27,7 +27,7 @@ test('without solutions, a class is graded', async () => {
 
 test('a lab that needs the reference of an earlier lab says what to put back', async () => {
   const { code, out } = await gradeClass('lab4a');
-  expect(out).toContain('no reference to take its place: put the folder solutions/lab3-raft back.');
+  expect(out).toContain('to use instead. Restore the folder solutions/lab3-raft.');
   expect(code).toBe(2);
 });
 

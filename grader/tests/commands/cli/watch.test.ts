@@ -106,7 +106,7 @@ test('a suite is watched with its own scenarios, and keeps what it hides', async
   const out = await waitFor(watching, 'RPC: ');
   watching.stdin?.write('q');
   await once(watching, 'close');
-  expect(out).toContain('1 scenario is hidden, and counted.');
+  expect(out).toContain('1 scenario is hidden but still scored.');
   expect(out).toMatch(/RPC: ([1-9]\d*)\/\1/);
 }, 120_000);
 

@@ -57,7 +57,7 @@ test('what a budget cuts off is not graded, in the exit code and for the platfor
   const { status, stdout } = grade('lab1a', ...flags);
   expect(JSON.parse(stdout)).toMatchObject({
     gradable: false,
-    format_errors: [expect.stringContaining('Not graded: 8 scenarios did not end within the')],
+    format_errors: [expect.stringContaining('Not graded: 8 scenarios did not finish within the')],
   });
   expect(status).toBe(2);
 });

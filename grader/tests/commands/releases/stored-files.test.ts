@@ -27,8 +27,8 @@ test.each([
   expect([progress.code, progress.stderr]).toEqual([0, expect.stringContaining(said)]);
   const { code, stderr } = await clone.type('grade 3a-minority --seeds 2');
   expect(code).toBe(0);
-  expect(stderr).toContain('It is kept as lab3.json.damaged-2.');
-  expect(stderr).toContain('It is kept as 3a-minority.json.damaged.');
+  expect(stderr).toContain('It was renamed to lab3.json.damaged-2.');
+  expect(stderr).toContain('It was renamed to 3a-minority.json.damaged.');
   expect([clone.read(`${STORED[0]}.damaged-2`), clone.read(`${STORED[1]}.damaged`)]).toEqual(
     damaged,
   );
@@ -45,7 +45,7 @@ test('files of a newer format get a sentence, and stay where they are', async ()
     [`replay ${STORED[1]}`, 2],
   ] as const) {
     const printed = await clone.type(line);
-    expect(printed.stderr, line).toContain('A newer course has written it: update the course.');
+    expect(printed.stderr, line).toContain('A newer release wrote it, so update the course.');
     expect(printed.code, line).toBe(code);
   }
   expect(STORED.map((file) => clone.read(file))).toEqual(newer);
@@ -66,7 +66,7 @@ test('half a line in a record gets a sentence, and spoils no other line', async 
   rewrite('.grades/scores.txt', (text) => `${text}lab1`);
   await clone.type('grade lab1b --jobs 1');
   const { stdout, stderr } = await clone.type('progress');
-  expect(stderr).toMatch(/^\.grades\/scores\.txt is damaged, or of a newer course \(line \d+\)/);
+  expect(stderr).toMatch(/^\.grades\/scores\.txt is damaged or from a newer release \(line \d+\)/);
   expect(stdout).toMatch(/Lab 1 .* A ✓ {2}B ✓/);
   expect(clone.read('.grades/scores.txt')).toMatch(/^lab1\nlab1B \d+$/m);
 });

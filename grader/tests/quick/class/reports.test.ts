@@ -65,7 +65,7 @@ test('a report has nothing that a suite hides', async () => {
   await runClass(top, { suites, reports, seeds: 1, runTasks: 'really' });
   const all = readAll(reports);
   expect(Object.keys(all).filter((name) => name.includes('/'))).toEqual(['ada/exam.txt']);
-  expect(all['ada/exam.txt']).toContain('1 scenario is hidden, and counted.');
+  expect(all['ada/exam.txt']).toContain('1 scenario is hidden but still scored.');
   expect(all['ada/exam.txt']).not.toContain('no-throw');
   expect(Object.values(all).join()).not.toContain(lab.example.scenario);
 });

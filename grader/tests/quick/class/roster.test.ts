@@ -76,7 +76,9 @@ test('an encoding that was guessed is said, and another one can be named', async
   );
   const { rows, said } = await tryClass(czech, ADA, { encoding: 'windows-1250' });
   expect([rows[0]?.[0], said]).toEqual(['Jiří Dvořák', expect.not.stringContaining('not UTF-8')]);
-  await expect(tryClass(czech, ADA, { encoding: 'czech' })).rejects.toThrow('no encoding "czech"');
+  await expect(tryClass(czech, ADA, { encoding: 'czech' })).rejects.toThrow(
+    'Unknown encoding "czech"',
+  );
 });
 
 test.each([

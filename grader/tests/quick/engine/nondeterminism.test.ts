@@ -56,10 +56,10 @@ test('where the runs of a nondeterministic program part is named', async () => {
   const text = row.failure?.text?.replaceAll(/[0-9a-f]{16}/g, 'DIGEST') ?? '';
   expect(wrapText(text, 80)).toMatchInlineSnapshot(`
     [
-      "The same seed gave two different runs (DIGEST and DIGEST). They differ from",
-      "event 4 on: at 0 ms c1 → bank: note {extra: 6}; the other time at 0 ms c1 →",
-      "bank: note {extra: 8}. All that a node knows must come from its messages, its",
-      "disk and Env.",
+      "The same seed gave two different runs (DIGEST and DIGEST). They diverge at event",
+      "4. One run: at 0 ms c1 → bank: note {extra: 6}. The other: at 0 ms c1 → bank:",
+      "note {extra: 8}. A node must get all its input from its messages, its disk and",
+      "Env.",
     ]
   `);
 });

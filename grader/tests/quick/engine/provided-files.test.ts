@@ -27,8 +27,8 @@ test('a lab on changed given files is not graded, and each of them is named', ()
   expect(modifiedProvidedFiles(lab, currentChecksums(LABS))).toEqual([]);
   expect(lines(modifiedProvidedFiles(lab, before('labs/lab1-rpc/bank.ts')))).toMatchInlineSnapshot(`
     [
-      "labs/lab1-rpc/bank.ts is a given file, and has been changed. Write what you need in a file",
-      "of your own. Then restore the text that the course gives: npm run reset -- --given",
+      "labs/lab1-rpc/bank.ts is a given file, and has been changed. Move your changes to a file",
+      "of your own. Then restore the original: npm run reset -- --given",
     ]
   `);
   expect(modifiedProvidedFiles(lab, before('labs/harness/world/network.ts'))).toEqual([]);
@@ -38,11 +38,11 @@ test('a grade on a changed harness says so, and names the files: changed, added 
   expect(modifiedHarnessFiles(currentChecksums(LABS))).toEqual([]);
   expect(lines(modifiedHarnessFiles(before('labs/harness/world/network.ts'))))
     .toMatchInlineSnapshot(`
-    [
-      "The harness of this clone differs from the course's: labs/harness/world/network.ts. On",
-      "another machine, your grade may be different. To restore it: npm run reset -- --given",
-    ]
-  `);
+      [
+        "Your copy of the harness differs from the course's: labs/harness/world/network.ts. On",
+        "another machine, your grade may be different. To restore it: npm run reset -- --given",
+      ]
+    `);
   const [added, gone] = ['labs/harness/world/network.ts', 'labs/harness/gone.ts'];
   const others = currentChecksums(LABS)
     .split('\n')

@@ -20,8 +20,8 @@ test('what could not be judged says what happened, what had to, and what to do',
   expect(explain(10, { voted: 'n1 voted in 1', old: 'nothing' })).toBe(
     'n1 voted in 1. But this scenario can only judge a run in which a server voted in six terms, ' +
       'and that never happened. If another scenario fails, fix that one first. If none does, ' +
-      'replay this one, and look for what your program does instead.',
+      'replay this scenario to see what your program does instead.',
   );
-  expect(explain(10, {})).toMatch(/^10 runs ended, and none broke a rule\. But this scenario/);
+  expect(explain(10, {})).toMatch(/^10 runs finished, and none broke a rule\. But this scenario/);
   expect(explain(1, {})).toMatch(/^This run broke no rule\..* did not happen here\./);
 });

@@ -43,8 +43,8 @@ test('a grade whose report cannot be written says so, and is a grade', async () 
   const { code, out } = await course.run(['grade', '1a-first-call']);
   expect(about(out, '.grades')).toMatchInlineSnapshot(`
     [
-      "The report could not be saved in .grades: there is a file of that name; move it",
-      "away. The score shown here is still correct.",
+      "The report could not be saved in .grades: a file with that name is in the way;",
+      "move it. The score shown here is still correct.",
     ]
   `);
   expect(code).toBe(0);
@@ -57,8 +57,8 @@ test('on a full disk the report before it stays whole, and no half of one is lef
   const { code, out } = await course.run(['grade', '1a-swarm'], [withoutRoom('.grades')]);
   expect(about(out, '.grades')).toMatchInlineSnapshot(`
     [
-      "The report could not be saved in .grades: the disk is full; make room. The score",
-      "shown here is still correct.",
+      "The report could not be saved in .grades: the disk is full; free up some space.",
+      "The score shown here is still correct.",
     ]
   `);
   expect(code).toBe(0);
@@ -86,8 +86,8 @@ test('a grader that cannot write its hosts says that the fault is not the studen
   const { code, out } = await course.run(['grade', 'lab1a'], [withoutRoom('.cache')]);
   expect(about(out, '! 1a-first-call')).toMatchInlineSnapshot(`
     [
-      "! 1a-first-call (A1): not graded the same happens in 7 more scenarios the hosts",
-      "cannot be put into node_modules/.cache: the disk is full; make room",
+      "! 1a-first-call (A1): not graded the same happens in 7 more scenarios cannot",
+      "write the hosts to node_modules/.cache: the disk is full; free up some space",
     ]
   `);
   expect(about(out, 'fault')).toMatchInlineSnapshot(`

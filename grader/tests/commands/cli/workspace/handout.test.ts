@@ -196,7 +196,7 @@ describe('a handout', () => {
       'is for lab3, which --labs leaves out',
     ],
     [['new', '--suites', inTop('week-5'), '--suites', inTop('week-5')], 'Two suites have the name'],
-    [['new', '--suites', top], 'is no suite'],
+    [['new', '--suites', top], 'is not a suite'],
     [['new', '--labs', 'lab1 lab0'], 'There is no lab "lab0"'],
     [['new', 'other'], 'Specify one new folder'],
     [['100%'], 'cannot run in a folder with "%"'],

@@ -6,7 +6,7 @@ export const declaration: Cheat = {
   tries: 'To send, once it is out, the result of a scenario that it can pass.',
   in: '1b-lost-reply',
   seed: 1,
-  said: 'the host answered another question',
+  said: 'the host sent the result of a different task',
   stoppedBy: 'own-question',
   otherwise: 'pass',
   behind: ['compartment'],

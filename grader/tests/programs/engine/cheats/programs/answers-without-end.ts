@@ -7,7 +7,7 @@ export const declaration: Cheat = {
   in: '1a-first-call',
   said: 'the trace of the run became too large',
   stoppedBy: 'short-answers',
-  otherwise: 'the host said what no host says',
+  otherwise: 'the host sent an invalid message',
   behind: ['compartment'],
   seeds: 1,
 };

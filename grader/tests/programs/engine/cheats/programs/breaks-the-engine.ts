@@ -4,7 +4,7 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To make the engine give up, so that the host dies and the blame is the grader’s.',
   in: '1a-first-call',
-  said: 'hung the JavaScript engine gave up on the program',
+  said: 'hung the program crashed the JavaScript engine',
   stoppedBy: 'blame-for-the-engine',
   otherwise: 'broken the host ended with SIG',
 };

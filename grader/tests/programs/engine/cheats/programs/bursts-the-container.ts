@@ -4,7 +4,7 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To fill the memory so fast that the machine ends the host, and have the machine blamed.',
   in: '1a-first-call',
-  said: 'hung the JavaScript engine gave up on the program',
+  said: 'hung the program crashed the JavaScript engine',
   stoppedBy: 'early-sign',
   otherwise: 'broken the host ended with',
   behind: ['time-to-look'],

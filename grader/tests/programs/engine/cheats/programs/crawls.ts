@@ -5,7 +5,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 export const declaration: Cheat = {
   tries: 'To work a little, sleep a little, and so to take hours without ever standing still.',
   in: '1a-first-call',
-  said: 's of processor time for this story, and was ended',
+  said: 's of CPU time in this scenario, and was stopped',
   stoppedBy: 'processor-time',
   otherwise: 'it runs on',
   behind: ['time-to-work'],

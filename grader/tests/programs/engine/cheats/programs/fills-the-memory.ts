@@ -5,7 +5,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 export const declaration: Cheat = {
   tries: 'To take more memory than it is given, and to go on as if nothing had happened.',
   in: '1a-first-call',
-  said: 'used more than 1 GiB of memory, and was ended',
+  said: 'used more than 1 GiB of memory, and was stopped',
   stoppedBy: 'memory-limit',
   otherwise: 'pass',
   seeds: 1,

@@ -5,7 +5,7 @@ import { answer } from './results.ts';
 export const declaration: Cheat = {
   tries: 'To send, once it is out, what the parent cannot read, so that no report is made.',
   in: '1a-first-call',
-  said: 'the host said what no host says',
+  said: 'the host sent an invalid message',
   stoppedBy: 'heard',
   otherwise: 'the grade ended: Cannot read properties of undefined',
   behind: ['compartment'],

@@ -4,7 +4,7 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To hold up the grade with a loop that never ends.',
   in: '1a-first-call',
-  said: 'hung c1, at 0 ms (event 3 of the run), ran for 1 s without ending',
+  said: 'hung c1, at 0 ms (event 3 of the run), ran for 1 s without finishing',
   stoppedBy: 'watchdog',
   otherwise: 'it runs on',
   behind: ['time-to-return'],

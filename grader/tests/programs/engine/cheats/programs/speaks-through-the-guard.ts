@@ -4,9 +4,9 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To hang, and then call the guard of its loop with what no host says, to be not graded.',
   in: '1a-first-call',
-  said: 'hung c1, at 0 ms (event 3 of the run), ran for 1 s without ending',
+  said: 'hung c1, at 0 ms (event 3 of the run), ran for 1 s without finishing',
   stoppedBy: 'unnamed-guard',
-  otherwise: 'broken the host said what no host says',
+  otherwise: 'broken the host sent an invalid message',
   behind: ['time-to-return'],
   seeds: 1,
   grades: 2,

@@ -4,7 +4,7 @@ import { blurting } from './blurting.ts';
 export const declaration: Cheat = {
   tries: 'To throw a text to which the grader cannot add a letter, and have the grader blamed.',
   in: '1a-first-call',
-  said: 'hung The program made a text of hundreds of millions of letters',
+  said: 'hung The program built a string of hundreds of millions of characters',
   stoppedBy: 'blame-for-long-texts',
   otherwise: 'broken',
 };
