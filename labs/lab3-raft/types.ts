@@ -123,7 +123,7 @@ export interface Raft {
   /**
    * E3. Returns an index that covers everything committed anywhere before this call, so the service
    * can serve a read once it has applied that index. Returns undefined within ELECTION_TIMEOUT_MAX
-   * if this server isn't the leader or has committed nothing in its term. Writes nothing.
+   * if this server can't confirm that it leads or hasn't committed in its term. Writes nothing.
    */
   readIndex?(): Promise<Index | undefined>;
   /**
@@ -156,7 +156,7 @@ export type CreateRaft = (
   env: RaftEnv,
   /**
    * All servers in the cluster, including this one. With `membership`, this is the initial
-   * configuration, which is the same on every server and may not include this server.
+   * configuration, which is the same on every server and might not include this server.
    */
   servers: readonly NodeId[],
   machine: StateMachine,

@@ -147,5 +147,5 @@ export const DEADLINE: Millis = 10_000;
  * no longer than that of the latest snapshot's `data`.
  */
 export const MAX_LOG = 60;
-/** C3. A server keeps this many most recently used sessions, and at most twice as many in total. */
+/** C3. A server keeps at least this many sessions (the most recently used), up to twice as many. */
 export const MAX_SESSIONS = 20;
