@@ -186,7 +186,7 @@ test('a challenge that fails before its time does not hide the next step', () =>
 test('a lab that is complete says what comes next', () => {
   expect(nextStepLines(gradeWith(['pass', 'pass', 'pass', 'pass']), style)).toEqual([
     'Lab 1 is complete. Read "When you are done" in labs/lab1-rpc/README.md.',
-    'There is a challenge left, part E: somebody in the middle.',
+    'There is a challenge left, part E: a network attacker.',
     'Grade it alone: npm run grade lab1e',
     'The next lab is MapReduce: labs/lab2-mapreduce/README.md',
   ]);
