@@ -78,7 +78,7 @@ function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
       : listRows(people.findId(number).filter(({ column }) => column === Canvas));
   if (rows.length === 0 && label.kind === 'unknown') return label;
   if (rows.length === 0) {
-    const why = `The roster has this name, but its ID there isn't ${number}.`;
+    const why = `This name is on the roster, but not with the ID ${number}.`;
     return { kind: 'doubt', rows: label.rows, why };
   }
   const isOfOther = label.kind !== 'unknown' && !label.rows.some((row) => rows.includes(row));
@@ -109,7 +109,7 @@ function matchSubmitter(people: People, { name, sid, email }: Submitter): Match 
   const hasNames = people.roster.columns.names.length > 0;
   if (isProven || isNameAlone || !hasNames || all.length === 0)
     return checkBeside(people, splitPlainWords(name), judgeRows(people, agreed));
-  return { kind: 'doubt', rows: agreed, why: `The roster does not have ${quote(email)}.` };
+  return { kind: 'doubt', rows: agreed, why: `${quote(email)} isn't on the roster.` };
 }
 
 function matchSubmitters(people: People, submitters: readonly Submitter[]): Match {

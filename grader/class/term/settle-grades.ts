@@ -44,7 +44,7 @@ function applyChanges(
     if (!change) continue;
     if (score === undefined && !change.isTotal) {
       problems.push(
-        `${place} adjusts a score, but the student has none. To set a score, enter "to ` +
+        `${place} adjusts a score, but the student has no score. To set a score, enter "to ` +
           `${Math.abs(change.amount)}".`,
       );
       continue;

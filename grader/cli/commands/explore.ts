@@ -43,8 +43,8 @@ export function describeExploration(
   const runs = `${formatCount(planCount)} runs`;
   const how =
     faultsPerPlan === 2
-      ? 'We tried each fault alone, and each pair.'
-      : 'We tried each fault alone; the scenario is too long to try pairs.';
+      ? 'Each fault was tried alone and in pairs.'
+      : 'Each fault was tried alone; the scenario is too long to try pairs.';
   if (!failure) return `All ${runs} passed. ${ways}. ${how}`;
   return `At least one of ${runs} failed. This is the smallest failing run with seed 1:`;
 }

@@ -69,7 +69,7 @@ export function readWorkspaceRecord(folder: string): WorkspaceRecord | undefined
   const isNewer = z.object({ format: z.number().gt(RECORD_FORMAT) }).safeParse(written).success;
   throw new UsageError(
     isNewer
-      ? `${file} was written by a newer course. Run this command with that course.`
+      ? `${file} was written by a newer version of the course. Use that version.`
       : `${file} is damaged. Restore it from git, or from the handout.`,
   );
 }

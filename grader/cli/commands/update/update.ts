@@ -119,7 +119,7 @@ export async function updateCommand({ words, flags }: CommandLine<'update'>): Pr
     throw refuseUpdate(`${root} is neither a workspace nor a clone of the course.`);
   const print = createPrinter(detectStyle());
   if (fs.existsSync(path.join(root, PREPARED_FOLDER, 'plan.json')))
-    print('An interrupted update is now finished.', ...finish(root));
+    print('Finished an update that had been interrupted.', ...finish(root));
   // When run from a different copy of the course, default to that copy as the source.
   const offered =
     ROOT === root || isInside(ROOT, path.join(root, 'node_modules')) ? undefined : ROOT;

@@ -4,7 +4,7 @@ import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.
 import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client ends the correct call, but with the latest result of the same method.',
+  mistake: 'A client completes the right call, but returns the latest result for that method.',
   killers: ['1a-crossed-replies'],
   rule: 'own-reply',
 });

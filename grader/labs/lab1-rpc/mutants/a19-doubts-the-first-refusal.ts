@@ -8,8 +8,8 @@ export const declaration = defineMutant({
   killers: ['1a-nobody-there'],
   rule: 'quiet-after-end',
   curedByWaits: {
-    start: 'The first refusal then comes after the second request.',
-    message: 'The first refusal then comes after the second request.',
+    start: 'With the delay, the first refusal arrives after the second request.',
+    message: 'With the delay, the first refusal arrives after the second request.',
   },
 });
 

@@ -3,7 +3,7 @@ import { AtMostOnceServer, type Call } from '../../../../solutions/lab1-rpc/serv
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server forgets after a minute that a call is in progress.',
+  mistake: 'After a minute, the server forgets that a call is in progress.',
   killers: ['1b-in-progress'],
   rule: 'at-most-once',
 });

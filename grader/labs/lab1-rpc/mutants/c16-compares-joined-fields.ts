@@ -4,7 +4,7 @@ import { Payments, type PaidPayment } from '../../../../solutions/lab1-rpc/payme
 import { startWithPayments } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server compares two payments by their fields, joined with commas.',
+  mistake: 'The server compares two payments by joining their fields with commas.',
   killers: ['1c-put-payment'],
   rule: 'put-is-idempotent',
 });

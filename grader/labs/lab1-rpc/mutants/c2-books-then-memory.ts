@@ -4,7 +4,7 @@ import { AtMostOnceServer, type Memory } from '../../../../solutions/lab1-rpc/se
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server saves the ledger first and the results in a second save.',
+  mistake: 'The server saves the ledger first, and then saves the results separately.',
   killers: ['1c-torn-moment', '1c-storm'],
   rule: 'at-most-once',
 });

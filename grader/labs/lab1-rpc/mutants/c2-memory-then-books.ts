@@ -4,7 +4,7 @@ import { AtMostOnceServer, type Memory } from '../../../../solutions/lab1-rpc/se
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server saves the results first and the ledger in a second save.',
+  mistake: 'The server saves the results first, and then saves the ledger separately.',
   killers: ['1c-torn-moment', '1c-storm'],
   rule: 'saves-before-replying',
 });

@@ -9,7 +9,7 @@ import {
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server saves which calls it has executed, but keeps their results in a variable.',
+  mistake: 'The server saves the IDs of executed calls, but keeps their results in a variable.',
   killers: ['1c-next-life', '1c-torn-moment', '1c-storm'],
   rule: 'correct-result',
 });

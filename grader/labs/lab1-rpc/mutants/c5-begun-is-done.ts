@@ -4,7 +4,7 @@ import { AtMostOnceServer, type Call } from '../../../../solutions/lab1-rpc/serv
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server saves that a call has begun, and ignores that call after a crash.',
+  mistake: 'The server records on disk that a call has begun, and ignores that call after a crash.',
   killers: ['1c-next-life', '1c-torn-moment', '1c-storm'],
   rule: 'answers-eventually',
 });

@@ -4,7 +4,7 @@ import { Payments, type PaidPayment } from '../../../../solutions/lab1-rpc/payme
 import { startWithPayments } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server pays a different payment that reuses an ID, and overwrites the first one.',
+  mistake: 'The server executes a new payment that reuses an ID, and overwrites the first one.',
   killers: ['1c-put-payment', '1c-storm'],
   rule: 'paid-once',
 });

@@ -4,7 +4,7 @@ import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.
 import { startWithDurableClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A client sends every server the watermark of the server of its latest intent.',
+  mistake: 'A client sends the watermark for the server of its latest intent to all servers.',
   killers: ['1d-two-banks'],
   rule: 'intent-is-kept',
 });

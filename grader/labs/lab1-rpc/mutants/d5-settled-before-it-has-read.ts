@@ -8,7 +8,7 @@ export const declaration = defineMutant({
     'After a restart, a client reports that its old intents have ended before it resumes them.',
   killers: ['1d-same-name'],
   rule: 'answers-eventually',
-  curedByWaits: { start: 'The old intents are then continued before a new one is made.' },
+  curedByWaits: { start: 'The delay lets old intents resume before a new one starts.' },
 });
 
 class Mutant extends DurableRpcClient {

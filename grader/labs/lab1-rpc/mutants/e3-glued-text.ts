@@ -5,7 +5,7 @@ import { SealedNet } from '../../../../solutions/lab1-rpc/sealed-net.ts';
 import { startWithSealedNet } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A node seals all fields without separators, so two messages can have the same seal.',
+  mistake: 'A node joins fields without separators, so two messages can have the same seal.',
   killers: ['1e-forger'],
   rule: 'ignores-forgeries',
 });

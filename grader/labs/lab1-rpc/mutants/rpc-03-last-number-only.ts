@@ -4,7 +4,7 @@ import { AtMostOnceServer, type ClientRecord } from '../../../../solutions/lab1-
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'The server recognizes duplicates only of the last call that it executed.',
+  mistake: 'The server detects a duplicate only if it repeats the last executed call.',
   killers: ['1b-overtaken', '1b-ghost', '1b-swarm'],
   rule: 'at-most-once',
 });

@@ -60,7 +60,7 @@ describe('put-is-idempotent', () => {
     const run = say(pay(puts(rent, rent), 'm1'), 'm2', { status: 'conflict', receipt: 2 });
     expect(run.brokenRules).toEqual(['put-is-idempotent']);
     expect(run.violations[0]?.text).toBe(
-      'm2 puts rent again, with the same details. The correct result is paid with receipt 2; ' +
+      'm2 resubmits rent with the same details. The correct result is paid with receipt 2; ' +
         'bank returned conflict.',
     );
   });
@@ -79,7 +79,7 @@ describe('put-is-idempotent', () => {
     });
     expect(run.brokenRules).toEqual(['put-is-idempotent']);
     expect(run.violations[0]?.text).toBe(
-      'm2 puts rent again, with 5; rent was paid with 4. The correct result is conflict with ' +
+      'm2 resubmits rent with 5; rent was paid with 4. The correct result is conflict with ' +
         'receipt 2; bank returned paid.',
     );
   });

@@ -86,9 +86,9 @@ function explainPut(server: BankLedger, { memo, paidBefore }: LedgerEntry): stri
   const args = callArguments(server, memo);
   const id = formatName(String(args['payment']));
   const paid = paidBefore === undefined ? undefined : server.paid.get(String(args['payment']));
-  if (!paid) return `${memo} puts ${id}.`;
+  if (!paid) return `${memo} submits ${id}.`;
   const other = (['amount', 'from', 'to'] as const).filter((name) => args[name] !== paid[name]);
-  if (other.length === 0) return `${memo} puts ${id} again, with the same details.`;
+  if (other.length === 0) return `${memo} resubmits ${id} with the same details.`;
   const say = (from: { readonly [name: string]: unknown }): string =>
     other
       .map((name) =>
@@ -97,7 +97,7 @@ function explainPut(server: BankLedger, { memo, paidBefore }: LedgerEntry): stri
           : `${name} ${formatName(String(from[name]))}`,
       )
       .join(' ');
-  return `${memo} puts ${id} again, ${say(args)}; ${id} was paid ${say(paid)}.`;
+  return `${memo} resubmits ${id} ${say(args)}; ${id} was paid ${say(paid)}.`;
 }
 
 /**

@@ -14,7 +14,7 @@ const table = [
     sentence: 'Nodes send only messages that types.ts defines.',
     from: 'A',
     note: `${RPC}#match-replies`,
-    question: 'Which line of your code fills the field that the report names?',
+    question: 'Which line of your code sets the field shown in the report?',
   },
   {
     id: 'no-throw',
@@ -225,7 +225,7 @@ const table = [
     note: `${ONCE}#forgetting`,
     cites: 'Liskov et al., Efficient At-Most-Once Messages Based on Synchronized Clocks (1991)',
     question:
-      'Which stored results will no client ask for again, and how does your server find out? ' +
+      'Which stored results will never be requested again, and how can your server tell? ' +
       'Include calls that ended with `unknown`.',
   },
   {
@@ -270,8 +270,7 @@ const table = [
     from: 'D2',
     note: `${ONCE}#intents`,
     question:
-      'Which code carries an intent through to its outcome, including after a restart? What ' +
-      'can stop it?',
+      'Which code runs an intent to completion, including after a restart? What ' + 'can stop it?',
     withoutCrash: {
       question:
         'Which task retries an intent until it has an outcome? What can end that ' +

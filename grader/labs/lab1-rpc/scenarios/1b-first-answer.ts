@@ -29,7 +29,7 @@ export default defineScenario({
     await story.until(() => lost.count > 0);
     const cut = nemesis.cut('c1', 'bank');
 
-    story.note('A second client makes a deposit, which may or may not cover the same transfer.');
+    story.note('A second client makes a deposit, which may or may not cover the transfer.');
     await story.deposit('c2', dice.chance(0.5) ? amount : amount - dice.integer(1, 9));
 
     story.note('The partition heals, so the first client can retry.');

@@ -11,7 +11,7 @@ import {
 
 /** Pays under every awkward id, and puts each again when the last page of the books has lost it. */
 async function payUnderAllNames(story: BankStory): Promise<void> {
-  story.note('Payments with all kinds of names are put, and later put again.');
+  story.note('Payments with unusual IDs are submitted, and later resubmitted.');
   const { dice } = story;
   const payments = drawNames(dice, AWKWARD_KEYS.length - 1).map((payment, i) => {
     // If the fields are joined, the two accounts read the same with the separator moved.
@@ -46,7 +46,7 @@ async function payBetweenSplitNames(story: BankStory): Promise<void> {
 }
 
 async function payHundredsOfTimes(story: BankStory): Promise<void> {
-  story.note(`${OVER_256} payments are made. Then the first ones and the last are put again.`);
+  story.note(`${OVER_256} payments are made. The first few and the last are then resubmitted.`);
   const put = (i: number) =>
     story.call('c1', 'putPayment', { payment: `p${i}`, from: 'a', to: 'b', amount: 1 });
   await story.deposit('c1', 2 * OVER_256, { account: 'a' });

@@ -126,14 +126,14 @@ export default defineScenario({
     await intendTwice(story, memos[0], 0);
     await intendTwice(story, memos[1], dice.between(0, 2));
 
-    story.note('A new intent follows right after a reply, and then the client crashes.');
+    story.note('A new intent starts right after a reply, and then the client crashes.');
     await nextAtOnce(story, answered, next);
     for (const memo of [...memos, answered, next]) await story.forget('c1', memo);
 
     story.note('An intent is forgotten while the bank cannot be reached.');
     await forgottenFirst(story, unwanted);
 
-    story.note(`${SHORT * TOGETHER} intents finish and are forgotten, between crashes.`);
+    story.note(`${SHORT * TOGETHER} intents finish and are forgotten between crashes.`);
     const crashes = dice.shuffled([0, 1, 2, 3, 4]).slice(0, 2);
     for (let n = 0; n < SHORT; n++) {
       await batch(story, { late: crashes.includes(n) ? dice.integer(1, TOGETHER) : 0 });
@@ -145,7 +145,7 @@ export default defineScenario({
     nemesis.endAllFaults();
     await story.sleep(5000);
 
-    story.note('Two long intents are forgotten while the bank cannot be reached.');
+    story.note('Two large intents are forgotten while the bank cannot be reached.');
     await forgottenFirst(story, story.nextMemo(), LENGTH);
   },
 });

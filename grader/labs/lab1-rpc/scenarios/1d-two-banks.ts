@@ -2,7 +2,7 @@ import type { NodeId } from '#harness';
 import { defineScenario, isLongRun, type BankStory } from '#kit/lab1';
 
 async function askedTwiceInOneLife(story: BankStory, bank: NodeId): Promise<void> {
-  story.note('The first request for one more intent is lost.');
+  story.note('Another intent starts, and its first request is lost.');
   const memo = story.nextMemo();
   story.nemesis.drop({ from: 'c1', where: story.matchCalls(memo), times: 1 });
   await story.intend('c1', 'food', 'deposit', { memo, account: 'bob', amount: 10 }, bank);

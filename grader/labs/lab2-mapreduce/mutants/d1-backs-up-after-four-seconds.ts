@@ -7,7 +7,7 @@ export const declaration = defineMutant({
     'The coordinator starts backup tasks only after four seconds, however short the tasks are.',
   killers: ['2d-slow-map', '2d-slow-reduce'],
   rule: 'backs-up-stragglers',
-  curedByWaits: { message: 'A slow worker then seems silent, so its task is given to another.' },
+  curedByWaits: { message: 'A slow worker then times out, so its task is reassigned.' },
 });
 
 class Mutant extends Coordinator {

@@ -6,7 +6,7 @@ export const declaration = defineMutant({
   mistake: 'The coordinator starts no backup until another task of the same kind has completed.',
   killers: ['2d-slow-reduce'],
   rule: 'backs-up-stragglers',
-  curedByWaits: { message: 'A slow worker then seems silent, so its task is given to another.' },
+  curedByWaits: { message: 'A slow worker then times out, so its task is reassigned.' },
 });
 
 class Mutant extends Coordinator {

@@ -4,8 +4,7 @@ import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coo
 import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake:
-    'The coordinator mistakes a late map result for that of the reduce task with the same index.',
+  mistake: 'The coordinator credits a late map result to the reduce task with the same index.',
   killers: ['2d-late-loser'],
   rule: 'done-means-done',
 });

@@ -47,7 +47,7 @@ export function findWhyMissing(
   return (
     findLostOutput(facts, inputs, at) ??
     findLostMessage(facts, inputs, at, reducer) ?? {
-      text: facts.firstFaultAt === undefined ? 'Nothing had crashed or been lost. ' : '',
+      text: facts.firstFaultAt === undefined ? 'There had been no crash or loss. ' : '',
       proof: [],
     }
   );

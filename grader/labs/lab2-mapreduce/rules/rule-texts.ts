@@ -109,7 +109,7 @@ const table = [
     sentence: 'A restarted coordinator does not repeat completed map tasks.',
     from: 'E',
     note: `${NOTE}#the-journal`,
-    question: 'Right after a restart, how does your coordinator know which tasks are completed?',
+    question: 'Right after a restart, how does your coordinator know which tasks have completed?',
   },
   {
     id: 'keeps-workers-busy',

@@ -3,7 +3,7 @@ import { defineScenario, parseWrite } from '#kit/lab2';
 export default defineScenario({
   steps: ['C3'],
   points: 3,
-  title: 'late writes of a crashed worker do not damage the output.',
+  title: 'late writes from a crashed worker do not damage the output.',
   note: '09-mapreduce#atomic-commit',
   shape: 'story',
   witnesses: {

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server saves its vote first, and its term in a separate save.',
+  mistake: 'A server saves its vote first, and then saves its term separately.',
   killers: ['3a-torn-vote'],
   rule: 'one-vote',
 });

@@ -6,7 +6,7 @@ export const declaration = defineMutant({
   mistake: 'A server starts an election immediately at startup.',
   killers: ['3a-lost-votes'],
   rule: 'election-timeout',
-  curedByWaits: { start: 'The wait then takes the place of the first timeout.' },
+  curedByWaits: { start: 'The startup delay acts as the first election timeout.' },
 });
 
 class Mutant extends RaftServer {

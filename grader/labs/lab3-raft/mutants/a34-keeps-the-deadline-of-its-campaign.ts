@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A candidate that follows the winner of its term does not reset its election timer.',
+  mistake: "A candidate doesn't reset its election timer when it steps down for the winner.",
   killers: ['3a-one-heartbeat'],
   rule: 'election-timeout',
 });

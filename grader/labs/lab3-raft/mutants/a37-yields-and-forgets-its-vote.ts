@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A candidate that follows the winner of its term clears its own vote.',
+  mistake: 'A candidate clears its own vote when it steps down for the winner of its term.',
   killers: ['3a-new-life'],
   rule: 'keeps-vote',
 });

@@ -7,7 +7,7 @@ export const declaration = defineMutant({
   mistake: 'A leader sends all unacknowledged entries again with each new proposal.',
   killers: ['3b-nobody-answers'],
   rule: 'few-messages',
-  curedByWaits: { call: 'Proposals then come no faster than heartbeats may.' },
+  curedByWaits: { call: 'The delay keeps proposals within the allowed heartbeat rate.' },
 });
 
 class Leads extends Leadership {

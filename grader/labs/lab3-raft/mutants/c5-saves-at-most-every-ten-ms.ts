@@ -7,7 +7,7 @@ export const declaration = defineMutant({
   mistake: 'A server skips a save if the last one was less than 10 ms ago.',
   killers: ['3c-triggered'],
   rule: 'ack-durable',
-  curedByWaits: { message: 'The saves of a follower are then more than 10 ms apart.' },
+  curedByWaits: { message: 'The delay keeps the saves on a follower more than 10 ms apart.' },
 });
 
 class Mutant extends RaftServer {

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server skips every second save.',
+  mistake: 'A server skips every other save.',
   killers: ['3a-swarm'],
   rule: 'term-durable',
 });

@@ -5,7 +5,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft-server.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server ignores a snapshot that covers only one entry more than its last one.',
+  mistake: 'A server ignores a snapshot that covers only one more entry than its last one.',
   killers: ['3d-edge'],
   rule: 'takes-snapshots',
 });

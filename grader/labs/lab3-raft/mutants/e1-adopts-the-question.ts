@@ -4,7 +4,7 @@ import type { RequestVoteArgs, RequestVoteReply } from '../../../../labs/lab3-ra
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server adopts the term of a pre-vote.',
+  mistake: 'A server adopts the term in a pre-vote request.',
   killers: ['3e-comes-back'],
   rule: 'pre-vote-changes-nothing',
 });

@@ -6,7 +6,7 @@ import {
 } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server uses a new configuration only when it is committed.',
+  mistake: "A server doesn't use a new configuration until it is committed.",
   killers: ['3e-grows'],
   rule: 'counts-by-newest',
 });

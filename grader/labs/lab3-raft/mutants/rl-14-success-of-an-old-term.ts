@@ -15,7 +15,7 @@ import { startWithServer } from './shared/start-with.ts';
 import { UncheckedLeadership } from './shared/unchecked-leadership.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A leader counts replies to requests of an earlier term.',
+  mistake: 'A leader counts replies to requests from an earlier term.',
   killers: ['3b-phantom-replicas'],
   rule: 'names-own-entry',
 });

@@ -4,7 +4,7 @@ import { raftDecisions } from '../../../../solutions/lab3-raft/raft-decisions.ts
 import { startWithDecisions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A follower applies one entry more than `leaderCommit` allows.',
+  mistake: 'A follower applies one more entry than `leaderCommit` allows.',
   killers: ['3b-no-majority'],
   rule: 'apply-committed',
 });

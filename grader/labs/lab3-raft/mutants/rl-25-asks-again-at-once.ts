@@ -7,7 +7,7 @@ export const declaration = defineMutant({
   mistake: 'A leader repeats a request every 5 ms until the follower replies.',
   killers: ['3b-nobody-answers'],
   rule: 'few-messages',
-  curedByWaits: { call: 'A leader that is stalled repeats its requests less often.' },
+  curedByWaits: { call: 'A stalled leader resends its requests less often.' },
 });
 
 class Leads extends Leadership {

@@ -4,7 +4,7 @@ import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server saves the trimmed log first, and the snapshot in a separate save.',
+  mistake: 'A server saves the trimmed log first, and then saves the snapshot separately.',
   killers: ['3d-between-saves'],
   rule: 'no-gap-on-disk',
 });

@@ -3,7 +3,7 @@ import { defineScenario, PuppetVoter } from '#kit/lab3';
 export default defineScenario({
   steps: ['A3'],
   points: 1,
-  title: 'a vote counts only in the term in which it was given.',
+  title: 'a vote counts only in the term in which it was cast.',
   note: '11-raft-elections#terms',
   cites: 'Raft §5.1, §5.2',
   shape: 'story',

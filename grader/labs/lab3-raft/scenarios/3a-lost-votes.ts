@@ -24,7 +24,7 @@ export default defineScenario({
       if (request?.method === 'RequestVote') terms.get(node)?.add(request.args.term);
     });
     const asked = (): boolean => [...terms.values()].every(({ size }) => size >= TERMS);
-    story.note(`Every request for a vote is lost, until each server has asked in ${TERMS} terms.`);
+    story.note(`Every vote request is lost until each server has campaigned in ${TERMS} terms.`);
     nemesis.drop(matchRequests('RequestVote'));
     const all = await story.until(asked, 14_000);
     const fewest = Math.min(...[...terms.values()].map(({ size }) => size));

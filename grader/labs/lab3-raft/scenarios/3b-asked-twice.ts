@@ -17,7 +17,7 @@ export default defineScenario({
     await reachAgreement(story);
     const old = (await story.waitForLeader()) ?? '';
     const above = story.leaderTerm();
-    story.note(`${old} is cut off. It and its successor get the same proposals.`);
+    story.note(`${old} is cut off. The same commands are proposed to it and its successor.`);
     const cut = nemesis.isolate(old);
     const lost: AcceptedCommand[] = [];
     for (let n = dice.integer(2, 5); n > 0; n--) lost.push(...some(await story.propose(old)));

@@ -53,7 +53,7 @@ export default defineScenario({
     story.witness('parted', apart && theirs > MANY);
     story.witness('behind', apart && theirs < MANY);
 
-    story.note(`The network heals, but ${leader} is cut off: its successor has a long log.`);
+    story.note(`The network heals, but ${leader} is cut off. Its successor has a long log.`);
     nemesis.endAllFaults();
     nemesis.isolate(leader ?? '');
     const rest = story.otherServers(leader ?? '');

@@ -3,7 +3,7 @@ import { startWithPuppets, PuppetLeader, defineScenario, repeatTerm } from '#kit
 export default defineScenario({
   steps: ['B1'],
   points: 1,
-  title: 'a late AppendEntries message removes no entries from the log.',
+  title: 'a late AppendEntries message does not remove entries from the log.',
   note: '12-raft-log#truncate-only-on-conflict',
   cites: 'Raft, Figure 2: AppendEntries 3 and 4',
   shape: 'story',

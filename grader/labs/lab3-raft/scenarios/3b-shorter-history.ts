@@ -25,7 +25,7 @@ export default defineScenario({
     const second = dice.integer(2, 4);
     story.note(
       'n2 is the leader of term 1, and n1 gets part of its log. n4, the leader of term 2, ' +
-        'has that part.',
+        'has the same part.',
     );
     await new PuppetLeader(story, 'n2', 1, repeatTerm(first + 9, 1)).append(0, first);
     const log = [...repeatTerm(first, 1), ...repeatTerm(second, 2)];

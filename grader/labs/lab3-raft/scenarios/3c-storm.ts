@@ -6,7 +6,7 @@ const BUSY = 1500;
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: 'servers lose no committed command, even if all of them crash.',
+  title: 'no committed command is lost, even if all servers crash.',
   note: '14-raft-persistence#a-new-life',
   shape: 'swarm',
   seeds: 10,

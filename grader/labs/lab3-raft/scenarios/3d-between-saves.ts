@@ -67,7 +67,7 @@ export default defineScenario({
       for (let n = dice.integer(2, 5); n > 0; n--) await reachAgreement(story);
       const leader = (await story.waitForLeader()) ?? 'n1';
       const victim = cause === 'trimming' ? dice.pick(ids) : dice.pick(story.otherServers(leader));
-      story.note(`${victim} crashes at a save: ${cause}.`);
+      story.note(`${victim} crashes during a save (${cause}).`);
       let trap: ReturnType<typeof crashAtSave>;
       if (cause === 'trimming') {
         await story.sleep(80);

@@ -31,7 +31,7 @@ export default defineScenario({
     const cut = nemesis.isolate(away);
     for (let n = dice.integer(8, 10); n > 0; n--) await reachAgreement(story, 2);
 
-    story.note(`${away} receives a snapshot. Its reply is delayed, and nothing more reaches it.`);
+    story.note(`${away} receives a snapshot. Its reply is delayed, and it hears nothing more.`);
     const answer = nemesis.hold(matchReplies('InstallSnapshot', { from: away }));
     const more = nemesis.drop(matchRequests('InstallSnapshot', { to: away, skip: 1 }));
     cut.end();

@@ -9,7 +9,7 @@ const isQuestion = (message: Plain): boolean => {
 export default defineScenario({
   steps: ['E1'],
   points: 1,
-  title: 'a server that lacks a committed entry wins no pre-vote.',
+  title: 'a server that lacks a committed entry cannot win a pre-vote.',
   note: '23-raft-challenges#pre-vote',
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',

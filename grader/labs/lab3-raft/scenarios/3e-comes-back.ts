@@ -45,7 +45,7 @@ export default defineScenario({
     await story.sleep(dice.between(500, 1000));
     story.witness('away', story.isLeader(leader));
     story.note(
-      `${other} is cut off again, but misses no entry. Its pre-vote precedes the next heartbeat.`,
+      `${other} is cut off again, but misses no entries. Its pre-vote precedes the next heartbeat.`,
     );
     const unheard = nemesis.drop({ from: leader, to: other, kind: 'rpc' });
     const again = nemesis.isolate(other);

@@ -20,7 +20,7 @@ async function stopOne(story: RaftStory): Promise<void> {
 export default defineScenario({
   steps: ['E4'],
   points: 1,
-  title: 'membership changes lose no committed command, under any mix of faults.',
+  title: 'committed commands survive membership changes under any mix of faults.',
   note: '16-membership#one-at-a-time',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'swarm',

@@ -29,9 +29,7 @@ export default defineScenario({
     const last = await story.proposeToLeader();
     const newcomers = all.slice(3);
     await story.until(() => last !== undefined && story.isApplied(last.index, newcomers), 1000);
-    story.note(
-      `${leader} and ${other} stay down. Only a new member can win, and it needs ${away}.`,
-    );
+    story.note(`${leader} and ${other} stay down. Only a new member can win, with ${away}'s vote.`);
     for (const node of [leader, other]) story.world.beginFault({ kind: 'crash', node });
     nemesis.endAllFaults();
     story.witness('led', (await story.waitForLeader({ among: newcomers })) !== undefined);

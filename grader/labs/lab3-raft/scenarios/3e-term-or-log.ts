@@ -18,7 +18,7 @@ export default defineScenario({
     const [newer = '', longer = ''] = dice.shuffled(story.otherServers(leader));
     await story.sleep(20);
     const term = story.leaderTerm();
-    story.note(`${newer} wins the pre-vote of ${longer}, but its requests for votes are lost.`);
+    story.note(`${newer} wins the pre-vote of ${longer}, but its vote requests are lost.`);
     nemesis.drop({ from: leader, to: newer });
     nemesis.drop({ from: longer, kind: 'rpc', method: 'PreVote' });
     nemesis.drop({ from: newer, kind: 'rpc', method: 'RequestVote' });

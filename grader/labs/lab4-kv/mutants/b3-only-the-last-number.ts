@@ -3,7 +3,7 @@ import { KvSessions } from '../../../../solutions/lab4-kv/sessions.ts';
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: "A server detects duplicates only of a clerk's latest call, and re-executes older ones.",
+  mistake: "A server deduplicates only a clerk's latest call, and re-executes older ones.",
   killers: ['4b-ghost'],
   rule: 'exactly-once',
 });

@@ -4,7 +4,7 @@ import { KvSessions, type KvData } from '../../../../solutions/lab4-kv/sessions.
 import { startWithSessions } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server executes a repeated `cas` again.',
+  mistake: 'A server re-executes a duplicate `cas`.',
   killers: ['4b-lock'],
   rule: 'repeats-first-answer',
 });

@@ -3,7 +3,7 @@ import { defineScenario, pickOperation } from '#kit/lab4';
 export default defineScenario({
   steps: ['A2'],
   points: 3,
-  title: 'a leader acknowledges no write without a majority.',
+  title: 'a leader never acknowledges a write without a majority.',
   note: '18-replicated-kv#wait-for-the-log',
   shape: 'story',
   witnesses: { meanwhile: 'a write was requested while three of five servers were down' },

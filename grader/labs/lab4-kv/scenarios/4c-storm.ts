@@ -15,7 +15,7 @@ const BUSY = 2000;
 export default defineScenario({
   steps: ['C3'],
   points: 1,
-  title: 'the store loses no write, even if servers keep crashing.',
+  title: 'no write is lost, even if servers keep crashing.',
   note: '18-replicated-kv#a-short-log',
   shape: 'swarm',
   witnesses: { restored: 'a server restarted from a snapshot' },

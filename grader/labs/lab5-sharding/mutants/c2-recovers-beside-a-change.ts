@@ -7,7 +7,7 @@ export const declaration = defineMutant({
     'A controller runs `change` concurrently with its recovery, and both use the same clerk.',
   killers: ['5a-old-map'],
   rule: 'one-call-at-a-time',
-  curedByWaits: { call: 'The recovery then ends before the change begins.' },
+  curedByWaits: { call: 'The delay lets recovery finish before the change begins.' },
 });
 
 class Mutant extends ShardController {

@@ -3,7 +3,7 @@ import { ShardController } from '../../../../solutions/lab5-sharding/controller.
 import { startWithController } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller retries forever against a group that has left and been shut down.',
+  mistake: 'A controller keeps retrying requests to a group that has left and been shut down.',
   killers: ['5c-switched-off'],
   rule: 'changes-succeed',
 });

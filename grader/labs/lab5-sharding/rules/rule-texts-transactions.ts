@@ -81,7 +81,7 @@ export const transactionRuleTexts = [
   {
     id: 'tx/unlocks-its-keys',
     sentence:
-      'On a calm network, a client sends its decision to every shard in which it locked keys.',
+      'On a fault-free network, a client sends its decision to every shard where it locked keys.',
     from: 'D1',
     isPacing: true,
     judgesSpeed: true,
@@ -90,7 +90,7 @@ export const transactionRuleTexts = [
   },
   {
     id: 'transactions-succeed',
-    sentence: 'On a calm network, a transaction is answered within 6 seconds.',
+    sentence: 'On a fault-free network, a transaction is answered within 6 seconds.',
     from: 'D1',
     judgesSpeed: true,
     note: `${TRANSACTIONS}#it-blocks`,

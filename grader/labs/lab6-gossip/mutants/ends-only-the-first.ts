@@ -4,7 +4,7 @@ import { Copy, idOf, type WriteId } from '../../../../solutions/lab6-gossip/merg
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A put or remove supersedes only one of the writes that it should.',
+  mistake: 'A put or remove supersedes only one write, even if it should supersede several.',
   killers: ['6b-siblings', '6b-add-wins'],
   rule: 'removed-stays-removed',
 });

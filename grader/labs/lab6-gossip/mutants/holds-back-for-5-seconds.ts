@@ -6,7 +6,7 @@ import { TombstoneCopy } from './shared/per-writer-order.ts';
 import { startWithReplica } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A replica shows a write without its causes after waiting 5 s for them.',
+  mistake: 'A replica waits only 5 s for the dependencies of a write before showing it.',
   killers: ['6c-reply-first'],
   rule: 'causes-first',
 });

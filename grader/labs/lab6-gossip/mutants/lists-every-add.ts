@@ -4,7 +4,7 @@ import { Copy } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A read lists an item once for each of its adds.',
+  mistake: 'A read lists an item once for each time it was added.',
   killers: ['6a-any-text'],
   rule: 'nothing-invented',
 });

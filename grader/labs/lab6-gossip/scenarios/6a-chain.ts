@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab6';
 export default defineScenario({
   steps: ['A2'],
   points: 3,
-  title: 'an add crosses a chain of five replicas that can reach only their neighbors.',
+  title: 'an add travels along a chain of five replicas that can reach only their neighbors.',
   note: '25-gossip#compare-and-repair',
   shape: 'story',
   witnesses: { crossed: 'an add reached the other end of the chain' },

@@ -20,7 +20,7 @@ export default defineScenario({
     await story.untilWitnessed('lost');
     await story.healAndRead();
 
-    story.note(`${replicas[0]} is cut off during one add. During the next, it can only send.`);
+    story.note(`${replicas[0]} is cut off during one add. During the next one, it can only send.`);
     const isolation = nemesis.isolate(replicas[0]);
     await story.add(replicas[0], 'basket', 'lost');
     await story.sleep(1);

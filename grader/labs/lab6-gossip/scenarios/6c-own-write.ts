@@ -4,7 +4,7 @@ import { seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['C1'],
   points: 5,
-  title: 'a session that crosses a partition either reads its own write or is told to wait.',
+  title: 'a session that moves across a partition either reads its own write or is told to wait.',
   note: '26-merging#tokens',
   shape: 'story',
   witnesses: { stale: 'a session moved to a replica that lacked its write, and was served later' },

@@ -3,7 +3,7 @@ import { defineScenario, limitCosts, measureCosts } from '#kit/lab6';
 export default defineScenario({
   steps: ['D1'],
   points: 5,
-  title: 'new writes to a large store cost few bytes to replicate.',
+  title: 'replicating new writes takes few bytes, even if the store is large.',
   note: '25-gossip#send-only-news',
   shape: 'story',
   witnesses: { counted: 'the bytes of 100 writes were counted' },

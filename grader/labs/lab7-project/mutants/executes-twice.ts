@@ -4,7 +4,7 @@ import { StateMachine } from '../../../../solutions/lab7-project/state-machine.t
 import { startWith } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A command that a retry has put into two slots is executed twice.',
+  mistake: 'If a retry puts a command into two slots, the command is executed twice.',
   killers: ['7c-late-replies'],
   rule: 'linearizable',
 });

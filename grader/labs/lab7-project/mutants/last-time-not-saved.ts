@@ -5,7 +5,7 @@ import { AsksItselfRemotely } from './shared/asks-itself-remotely.ts';
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A server keeps the last timestamp that it assigned to a put only in memory.',
+  mistake: "A server doesn't save the last timestamp that it assigned to a put.",
   killers: ['7a-short-lives'],
   rule: 'linearizable',
 });

@@ -4,7 +4,7 @@ import { QuorumRegister, type Copy } from '../../../../solutions/lab7-project/re
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A query waits for too few servers: R + W is only N.',
+  mistake: 'A query waits for too few servers, so R + W equals N instead of exceeding it.',
   killers: ['7a-two-sides'],
   rule: 'linearizable',
 });

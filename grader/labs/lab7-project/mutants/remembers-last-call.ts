@@ -4,7 +4,7 @@ import { StateMachine, type Command } from '../../../../solutions/lab7-project/s
 import { startWith } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
-  mistake: 'Only the last call of each server is remembered, so an older one is executed again.',
+  mistake: 'Only the last call from each server is remembered, so an older one is executed again.',
   killers: ['7c-late-replies'],
   rule: 'linearizable',
 });

@@ -79,7 +79,7 @@ export function createOutcome(level: Level, ending: Ending): HTMLElement[] {
     html(
       'p',
       { title: harm?.text },
-      html('b', {}, harm?.headline ?? 'The same moves do no harm.'),
+      html('b', {}, harm?.headline ?? 'The same moves are now harmless.'),
       ` ${level.lesson} `,
       note,
       ' ',

@@ -137,7 +137,7 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     if (!wrong || wrong.request.method !== 'AppendEntries') return;
     const text =
       `${id} accepts entries that belong after ${position(previousPosition(wrong.request))}, but ` +
-      `doesn't have that entry. It stored the first of them at index ${fresh}.`;
+      `doesn't have that entry. It stored the first one at index ${fresh}.`;
     const now = cite(event, `saves ${describeLogEnd(view)}`);
     this.report('consistency-check', id, text, [citeArrival(wrong), now]);
   }

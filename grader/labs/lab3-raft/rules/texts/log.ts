@@ -64,7 +64,7 @@ export const logRuleTexts = [
   },
   {
     id: 'entry-origin',
-    sentence: 'Only the leader of a term creates entries of that term.',
+    sentence: 'Only the leader of a term creates entries in that term.',
     from: 'B1',
     note: `${NOTE}#propose`,
     cites: 'Raft §5.3',

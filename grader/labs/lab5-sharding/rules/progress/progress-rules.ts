@@ -210,7 +210,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
         node,
         text:
           `${text} Configuration ${num} was written ${formatMs(now - at)} ago. The limit on a ` +
-          `calm network is ${formatMs(MAX_TIME)}.`,
+          `fault-free network is ${formatMs(MAX_TIME)}.`,
         events: [cite(event, `holds configuration ${num}`), ...events],
       });
     };

@@ -43,7 +43,7 @@ test.each(listReleases())(
     // .gitignore names only folders, and the shared formatter is a symlink.
     student.write({ '.git/info/exclude': '/grader/engine/install/formatter/node_modules\n' });
     const { code, out } = type(student, 'grade', '1b-ghost', '--seeds', '1', '--jobs', '1');
-    expect(out).toMatch(/^An interrupted update is now finished/);
+    expect(out).toMatch(/^Finished an update that had been interrupted/);
     expect([code, out]).toEqual([0, expect.stringContaining('✓')]);
     expect(student.readAll()).toEqual({ ...course.readAll(), ...work });
     expect(student.git('status', '--porcelain')).toBe(` M ${WRITTEN[0]}`);
