@@ -226,7 +226,7 @@ export class KvStory extends RaftStory {
     return (reply as ClientRequestReply | null) ?? undefined;
   }
 
-  /** @internal Makes `ask` wait as long as the contract allows a server to take. */
+  /** Makes `ask` wait as long as the contract allows a server to take. */
   allowSlowReplies(): void {
     this.#replyTimeout = MAX_REPLY_TIME;
   }

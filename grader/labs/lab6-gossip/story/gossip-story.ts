@@ -196,7 +196,7 @@ export class GossipStory extends Story {
     return true;
   }
 
-  /** @internal Waits for a witness that needs a message: a correct replica may be long silent. */
+  /** Waits until a witness is reached, allowing for replicas that rarely send messages. */
   untilWitnessed(name: string): Promise<boolean> {
     return this.until(() => this.witnessed.has(name), PATIENCE);
   }

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { formatMoment, parseDeadline } from '../../../class/download/parse-time.ts';
-import { findSkeleton } from '../../../engine/loader/skeletons.ts';
+import { findSkeleton, listReleasedTexts } from '../../../engine/loader/skeletons.ts';
 import {
   CLIENT,
   makeFolder,
@@ -25,6 +25,7 @@ const roster = { 'roster.csv': ROSTERS.plain() };
 
 test.each([
   [{ [CLIENT]: findSkeleton(CLIENT) ?? '' }, '72', /80 → 72/],
+  [{ [CLIENT]: listReleasedTexts(CLIENT)[0] ?? '' }, '72', /80 → 72/],
   [{ 'server.ts': '5' }, '72', /80 → 72/],
   [{ 'server.ts': '75' }, '75', /on-time attempt counts/],
   [{ [CLIENT]: '5' }, '5', /would score 72 after its penalty/],
@@ -40,7 +41,7 @@ test.each([
 test('a 1.2.0 ledger detects an on-time skeleton and reports no changed flags', async () => {
   const top = makeFolder({
     'roster.csv': 'Login,Lab 1\nibrand,\n',
-    [`in/${at('04')}`]: zip({ [CLIENT]: findSkeleton(CLIENT) ?? '' }),
+    [`in/${at('04')}`]: zip({ [CLIENT]: listReleasedTexts(CLIENT)[0] ?? '' }),
     [`two/${at('05')}`]: work(80),
   });
   await runClass(top, { ...LATE, column: 'Lab 1' });

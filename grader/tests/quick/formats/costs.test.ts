@@ -103,5 +103,5 @@ test('in the plot, a program at both limits stands at the corner of what is allo
   const [, top, right] = /class="allowed" d="M\d+ (\d+)H(\d+)/.exec(text) ?? [];
   expect(text).toContain(`class="latest" cx="${right}" cy="${top}"`);
   expect(text.match(/<circle/g)).toHaveLength(3);
-  expect(text).toContain('passed: messages per write 15, median delay (ms) 1,200.');
+  expect(text).toContain('passing version: messages per write 15, median delay (ms) 1,200.');
 });
