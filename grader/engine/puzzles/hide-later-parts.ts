@@ -1,7 +1,6 @@
 /**
- * Keeps a puzzle from revealing the solutions to later parts of the lab. That code still runs, but
- * is minified into the `rest` folder. If later parts also change a class, the visible class extends
- * a hidden one in that folder.
+ * Keeps a puzzle (a find-the-bug exercise) from revealing later parts of the lab, by minifying
+ * their code into the `rest` folder. A partly visible class extends a hidden one in that folder.
  */
 import { transform } from 'esbuild';
 import { formatCode } from '../install/formatter.ts';
@@ -15,7 +14,6 @@ import {
 } from './puzzle-source.ts';
 import type { Visibility } from './shown-files.ts';
 
-/** A puzzle, plus the hidden files for its `rest` folder. */
 export type PartialPuzzle = Puzzle & { readonly hidden: SourceFiles };
 
 export type ShownProgram = {
@@ -40,14 +38,14 @@ const DECLARATION = new RegExp(
 );
 
 const listDeclarations = (text: string): Declaration[] =>
-  [...text.matchAll(DECLARATION)].map(([found, name = '']) => ({ name, text: found }));
+  [...text.matchAll(DECLARATION)].map(([match, name = '']) => ({ name, text: match }));
 
 /** Returns the declarations that `text` uses, directly or indirectly. */
 function addNeeded(all: readonly Declaration[], text: string): Declaration[] {
   const needed = all.filter(({ name }) => mentions(text, name));
-  const more = [text, ...needed.map((one) => one.text)].join('\n');
-  return all.some((one) => !needed.includes(one) && mentions(more, one.name))
-    ? addNeeded(all, more)
+  const combined = [text, ...needed.map((decl) => decl.text)].join('\n');
+  return all.some((decl) => !needed.includes(decl) && mentions(combined, decl.name))
+    ? addNeeded(all, combined)
     : needed;
 }
 
@@ -59,8 +57,8 @@ function writeImports(module: string, text: string): string {
     .map(([, type = '', names = '', from = '']) => {
       const used = names
         .split(',')
-        .filter((one) => mentions(text, one.trim().split(' ').at(-1) ?? ''));
-      return used.some((one) => one.trim() !== '')
+        .filter((name) => mentions(text, name.trim().split(' ').at(-1) ?? ''));
+      return used.some((name) => name.trim() !== '')
         ? `import ${type}{${used.join(',')}} from '${from}';\n`
         : '';
     })
@@ -68,14 +66,13 @@ function writeImports(module: string, text: string): string {
   return assertions + named;
 }
 
-/** Returns a method's source, including its doc comment. */
 function readMethod(text: string, { from, to }: Method): string {
   const [comment = ''] = / {2}\/\*\*(?:(?!\*\/)[\s\S])*\*\/\n$/.exec(text.slice(0, from)) ?? [];
   return comment + text.slice(from, to);
 }
 
 /** The solution marks methods of later parts with a doc comment that starts like "Part D." */
-const isOfLaterPart = (method: string, parts: readonly string[]): boolean => {
+const isFromLaterPart = (method: string, parts: readonly string[]): boolean => {
   const [, part] = /^ {2}\/\*\*\s+(?:\* )?Part ([A-E])\./.exec(method) ?? [];
   return part !== undefined && !parts.includes(part);
 };
@@ -86,10 +83,10 @@ function findShownMethods(file: string, text: string, { parts, methods }: ShownP
     ([, name = '']) => ({
       name,
       methods: listMethods(text, name)
-        .filter((one) => methods.has(`${file}#${one.name}`))
-        .map((one) => readMethod(text, one))
+        .filter((method) => methods.has(`${file}#${method.name}`))
+        .map((method) => readMethod(text, method))
         // A subclass can't access its base class's private fields.
-        .filter((method) => !method.includes('.#') && !isOfLaterPart(method, parts)),
+        .filter((method) => !method.includes('.#') && !isFromLaterPart(method, parts)),
     }),
   );
   return classes.toSorted((a, b) => b.methods.length - a.methods.length)[0];
@@ -102,19 +99,19 @@ async function writePartialClass(
   program: ShownProgram,
 ): Promise<string | undefined> {
   const text = files.get(file) ?? '';
-  const found = findShownMethods(file, text, program);
-  if (!found || found.methods.length === 0) return undefined;
-  const { name, methods } = found;
-  const written = `/** The code for later parts is inherited, and has no bugs. */
+  const shownClass = findShownMethods(file, text, program);
+  if (!shownClass || shownClass.methods.length === 0) return undefined;
+  const { name, methods } = shownClass;
+  const classCode = `/** The code for later parts is inherited, and has no bugs. */
 export class ${name} extends Rest {\n${methods.join('\n\n')}\n}`;
   const declarations = listDeclarations(text);
-  const exported = declarations.filter((one) =>
-    program.wanted.some(([of, what]) => of === file && what === one.name),
+  const exported = declarations.filter((decl) =>
+    program.wanted.some(([from, imported]) => from === file && imported === decl.name),
   );
-  const body = [written, ...exported.map((one) => one.text)].join('\n\n');
+  const body = [classCode, ...exported.map((decl) => decl.text)].join('\n\n');
   // Also include what the original code uses, because the student's fix may need it.
-  const needed = addNeeded(declarations, body + original).filter((one) => !exported.includes(one));
-  const code = [...needed.map((one) => one.text), body].join('\n\n');
+  const needed = addNeeded(declarations, body + original).filter((d) => !exported.includes(d));
+  const code = [...needed.map((decl) => decl.text), body].join('\n\n');
   const rest = toRestPath(file);
   const isImported = [...files.values()].some((other) => other.includes(` from './${file}'`));
   const imports = [
@@ -130,10 +127,10 @@ async function writeVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promise<S
   const visible = new Map<string, string>();
   for (const [file, text] of puzzle.files) {
     const visibility = shown.visibilityOf(file);
-    const part = visibility === 'partly' ? await writePartialClass(file, puzzle, shown) : undefined;
+    const stub = visibility === 'partly' ? await writePartialClass(file, puzzle, shown) : undefined;
     if (visibility === 'whole') visible.set(file, text);
-    else if (part !== undefined) visible.set(file, part);
-    else if (shown.wanted.some(([of]) => of === file))
+    else if (stub !== undefined) visible.set(file, stub);
+    else if (shown.wanted.some(([from]) => from === file))
       visible.set(file, `export * from '${toRestPath(file)}';\n`);
   }
   return visible;
@@ -161,16 +158,16 @@ export async function hideLaterParts(
   shown: ShownProgram,
 ): Promise<PartialPuzzle | undefined> {
   const { files, place } = puzzle;
-  const written = await writeVisibleFiles(puzzle, shown);
-  const redirect = (some: readonly (readonly [string, string])[], isRest: boolean): SourceFiles =>
-    new Map(some.map(([file, text]) => [file, redirectImports(text, puzzle, written, isRest)]));
+  const output = await writeVisibleFiles(puzzle, shown);
+  const redirect = (list: readonly (readonly [string, string])[], isRest: boolean): SourceFiles =>
+    new Map(list.map(([file, text]) => [file, redirectImports(text, puzzle, output, isRest)]));
   const isWhole = ([file]: readonly [string, string]): boolean =>
     shown.visibilityOf(file) === 'whole';
   const hidden = redirect(
-    [...files].filter((one) => !isWhole(one)),
+    [...files].filter((entry) => !isWhole(entry)),
     true,
   );
-  const visible = redirect([...written], false);
+  const visible = redirect([...output], false);
   const lines = (files.get(place.file) ?? '').split('\n').slice(place.first - 1, place.last);
   const [before = '', ...after] = visible.get(place.file)?.split(lines.join('\n')) ?? [];
   if (after.length !== 1) return undefined;

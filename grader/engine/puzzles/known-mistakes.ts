@@ -1,4 +1,4 @@
-/** Reads the mistakes that a lab's mutants declare, for use in hints. */
+/** Reads the mistakes that a lab's mutants (solutions with a planted bug) declare, for hints. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../../kit/manifest.ts';
@@ -9,13 +9,14 @@ import { mutantFolder } from '../paths.ts';
 import { readSuite } from '../suites/suite.ts';
 import { listPuzzleNames } from './puzzles.ts';
 
-const TEXT = String.raw`(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|\`(?:[^\`\\]|\\.)*\`)`;
+/** A string literal in any kind of quotes. */
+const STRING = String.raw`(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|\`(?:[^\`\\]|\\.)*\`)`;
 
 /** Returns the string literals in a field's value: one string, a concatenation, or an array. */
 function readStrings(source: string, field: string): string[] {
-  const found = new RegExp(String.raw`[{,]\s*${field}:\s*\[?((?:[\s,+]*${TEXT})+)`).exec(source);
-  const texts = found?.[1]?.match(new RegExp(TEXT, 'g')) ?? [];
-  return texts.map((text) => text.slice(1, -1).replaceAll(/\\(.)/g, '$1'));
+  const match = new RegExp(String.raw`[{,]\s*${field}:\s*\[?((?:[\s,+]*${STRING})+)`).exec(source);
+  const literals = match?.[1]?.match(new RegExp(STRING, 'g')) ?? [];
+  return literals.map((text) => text.slice(1, -1).replaceAll(/\\(.)/g, '$1'));
 }
 
 /**
@@ -24,10 +25,10 @@ function readStrings(source: string, field: string): string[] {
  */
 export function parseDeclaration(source: string): Omit<MutantDeclaration, 'bug'> | undefined {
   const code = source.replaceAll(/^\s*\/\/.*$/gm, '');
-  const declared = code.slice(Math.max(0, code.search(/[{,]\s*mistake:/)));
-  const mistake = readStrings(declared, 'mistake').join('');
-  const [first, ...others] = readStrings(declared, 'killers');
-  const [rule] = readStrings(declared, 'rule');
+  const fields = code.slice(Math.max(0, code.search(/[{,]\s*mistake:/)));
+  const mistake = readStrings(fields, 'mistake').join('');
+  const [first, ...others] = readStrings(fields, 'killers');
+  const [rule] = readStrings(fields, 'rule');
   return mistake && first && rule ? { mistake, killers: [first, ...others], rule } : undefined;
 }
 
@@ -40,11 +41,11 @@ export async function readKnownMistakes(lab: Lab): Promise<KnownMistake[]> {
   return files
     .filter((file) => file.endsWith('.ts'))
     .flatMap((file) => {
-      const declared = parseDeclaration(fs.readFileSync(path.join(folder, file), 'utf8'));
-      const killer = suite.find(({ id }) => id === declared?.killers[0]);
-      if (!declared || !killer || killer.loadError !== undefined) return [];
+      const declaration = parseDeclaration(fs.readFileSync(path.join(folder, file), 'utf8'));
+      const killer = suite.find(({ id }) => id === declaration?.killers[0]);
+      if (!declaration || !killer || killer.loadError !== undefined) return [];
       const name = path.basename(file, '.ts');
       const puzzle = puzzles.includes(name) && { puzzle: name };
-      return [{ ...declared, step: lastStepOf(killer.scenario), ...puzzle }];
+      return [{ ...declaration, step: lastStepOf(killer.scenario), ...puzzle }];
     });
 }

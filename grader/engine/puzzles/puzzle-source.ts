@@ -1,6 +1,6 @@
 /**
- * Generates a puzzle's source: the reference solution, laid out like a submission, with one bug. A
- * mutant's faulty method is written directly into the solution, so nothing reveals its location.
+ * Generates a puzzle: the reference solution with one bug for students to find. The bug comes from
+ * a mutant (a module that overrides one method), and is inlined so that nothing gives it away.
  */
 
 import { readDecision, writeDecision } from './decision.ts';
@@ -23,17 +23,16 @@ const toStudentImports = (text: string): string =>
 const withoutComments = (text: string): string =>
   text.replaceAll(/^ *(?:\/\/.*|\/\*[\s\S]*?\*\/)\n/gm, '');
 
+/** These match a class method by its two-space indent, and capture its name. */
 const METHOD = /^ {2}(?:(?:protected|public|override|async) )*(\w+)\([\s\S]*?^ {2}(?:\}$|.*\{\}$)/m;
 const METHOD_ON_ONE_LINE = /^ {2}(?:(?:protected|public|override|async) )*(\w+)\(.*\{.*\}$/m;
 
-/** Matches the first method in a class body. */
 function findMethod(body: string): RegExpExecArray | null {
   const [short, long] = [METHOD_ON_ONE_LINE.exec(body), METHOD.exec(body)];
   return short && (!long || short.index <= long.index) ? short : long;
 }
 
-/** Lists the names that a module imports or declares at the top level. */
-function listOwnNames(text: string): string[] {
+function listTopLevelNames(text: string): string[] {
   const imported = [...text.matchAll(/^import (?:type )?\{([^}]*)\}/gm)].flatMap(([, names = '']) =>
     names.split(',').map((name) => name.replace(/^\s*type /, '').trim()),
   );
@@ -49,23 +48,23 @@ export function readOverride(mutant: string): Override | undefined {
   const [, base = '', body = ''] =
     /^class \w+ extends (\w+) \{\n([\s\S]*?)\n\}$/m.exec(mutant) ?? [];
   const code = withoutComments(`${body}\n`).trimEnd();
-  const found = findMethod(code);
-  if (!found || found[0] !== code || /\bsuper\b/.test(code)) return undefined;
+  const match = findMethod(code);
+  if (!match || match[0] !== code || /\bsuper\b/.test(code)) return undefined;
   // An empty method would be too easy to spot.
   if (code.endsWith('{}')) return undefined;
   // Any other class must be a wrapper that instantiates the first one.
   const [first = [], ...others] = listClasses(mutant);
   if (!others.every(([, , , inner = '']) => inner.includes(`new ${first[1]}(`))) return undefined;
-  return { base, method: found[1] ?? '', text: code.replace(/\boverride /, '') };
+  return { base, method: match[1] ?? '', text: code.replace(/\boverride /, '') };
 }
 
 const listClasses = (mutant: string): RegExpExecArray[] => [
   ...mutant.matchAll(/^(?:export )?class (\w+) extends (\w+) \{([\s\S]*?)^\}/gm),
 ];
 
-type Place = { readonly file: string; readonly from: number; readonly to: number };
+type Span = { readonly file: string; readonly from: number; readonly to: number };
 /** An edit: the replacement text, and the name of the method or function that it declares. */
-type Change = Place & { readonly text: string; readonly name: string };
+type Change = Span & { readonly text: string; readonly name: string };
 
 /** A method's name and its character offsets in the module's source. */
 export type Method = { readonly name: string; readonly from: number; readonly to: number };
@@ -76,20 +75,20 @@ export function listMethods(text: string, className: string): Method[] {
   const end = start < 0 ? -1 : text.indexOf('\n}\n', start);
   const methods: Method[] = [];
   for (let from = start; from >= 0 && from < end;) {
-    const found = findMethod(text.slice(from, end));
-    if (!found) break;
-    const at = from + found.index;
-    from = at + found[0].length;
-    methods.push({ name: found[1] ?? '', from: at, to: from });
+    const match = findMethod(text.slice(from, end));
+    if (!match) break;
+    const at = from + match.index;
+    from = at + match[0].length;
+    methods.push({ name: match[1] ?? '', from: at, to: from });
   }
   return methods;
 }
 
 /** Locates the solution's version of an overridden method. */
-function findOriginal(files: SourceFiles, { base, method }: Override): Place | undefined {
+function findOriginal(files: SourceFiles, { base, method }: Override): Span | undefined {
   for (const [file, text] of files) {
-    const found = listMethods(text, base).find(({ name }) => name === method);
-    if (found) return { file, from: found.from, to: found.to };
+    const original = listMethods(text, base).find(({ name }) => name === method);
+    if (original) return { file, from: original.from, to: original.to };
   }
   return undefined;
 }
@@ -102,8 +101,8 @@ async function findChange(files: SourceFiles, mutant: string): Promise<Change | 
   const decision = readDecision(mutant);
   if (!decision) return undefined;
   for (const [file, text] of files) {
-    const found = await writeDecision(text, decision);
-    if (found) return { file, ...found, name: decision.name };
+    const edit = await writeDecision(text, decision);
+    if (edit) return { file, ...edit, name: decision.name };
   }
   return undefined;
 }
@@ -154,32 +153,32 @@ export async function makePuzzle(
   exports: Readonly<Record<string, string>> = {},
 ): Promise<Puzzle | undefined> {
   const change = await findChange(solution, mutant);
-  const before = change && solution.get(change.file);
-  if (!change || before === undefined) return undefined;
-  const { file, from, to, text: wrong, name } = change;
-  const needed = listOwnNames(mutant).filter((one) => mentions(wrong, one));
-  if (!needed.every((one) => mentions(before, one))) return undefined;
-  const files = new Map([...solution].map(([one, text]) => [one, toStudentImports(text)]));
-  const head = toStudentImports(before.slice(0, from));
-  files.set(file, head + wrong + toStudentImports(before.slice(to)));
-  const wanted = listWantedNames(index).filter(([one]) => files.has(one));
-  for (const [one, part] of wanted) {
-    const text = files.get(one) ?? '';
-    if (hasExport(text, part)) continue;
-    const started = exports[part];
-    if (started === undefined) return undefined;
-    const typed = text.replace(/^import /m, "import type { Parts } from './node.ts';\nimport ");
-    files.set(one, `${typed}\nexport const ${part}: Parts['${part}'] = ${started};\n`);
+  const correctFile = change && solution.get(change.file);
+  if (!change || correctFile === undefined) return undefined;
+  const { file, from, to, text: buggyCode, name } = change;
+  const needed = listTopLevelNames(mutant).filter((id) => mentions(buggyCode, id));
+  if (!needed.every((id) => mentions(correctFile, id))) return undefined;
+  const files = new Map([...solution].map(([path, text]) => [path, toStudentImports(text)]));
+  const head = toStudentImports(correctFile.slice(0, from));
+  files.set(file, head + buggyCode + toStudentImports(correctFile.slice(to)));
+  const wanted = listWantedNames(index).filter(([path]) => files.has(path));
+  for (const [path, key] of wanted) {
+    const text = files.get(path) ?? '';
+    if (hasExport(text, key)) continue;
+    const value = exports[key];
+    if (value === undefined) return undefined;
+    const source = text.replace(/^import /m, "import type { Parts } from './node.ts';\nimport ");
+    files.set(path, `${source}\nexport const ${key}: Parts['${key}'] = ${value};\n`);
   }
-  const written = files.get(file) ?? '';
-  const first = countLines(written.slice(0, written.indexOf(wrong)));
+  const buggyFile = files.get(file) ?? '';
+  const first = countLines(buggyFile.slice(0, buggyFile.indexOf(buggyCode)));
   return {
     files: keepReachable(
       files,
-      wanted.map(([one]) => one),
+      wanted.map(([path]) => path),
     ),
-    place: { file, first, last: first + countLines(wrong) - 1 },
+    place: { file, first, last: first + countLines(buggyCode) - 1 },
     decision: name,
-    original: before.slice(from, to),
+    original: correctFile.slice(from, to),
   };
 }

@@ -1,4 +1,4 @@
-/** Lists, creates and grades puzzles: programs with one bug each for students to find. */
+/** Lists, creates and grades puzzles: mutants (solutions with one bug) for students to debug. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
@@ -43,12 +43,12 @@ function readSolution(lab: Lab): SourceFiles {
   const all = readCourseSources(solutionFolder(lab));
   const sources = new Map([...all].filter(([file]) => /^(?!index\.).*\.ts$/.test(file)));
   for (const [file, text] of sources) {
-    const [, gathered] = /^export \* from '\.\/(.+)';$/m.exec(text) ?? [];
-    if (gathered === undefined) continue;
-    sources.set(file, all.get(gathered) ?? '');
-    sources.delete(gathered);
+    const [, target] = /^export \* from '\.\/(.+)';$/m.exec(text) ?? [];
+    if (target === undefined) continue;
+    sources.set(file, all.get(target) ?? '');
+    sources.delete(target);
     for (const [other, code] of sources)
-      sources.set(other, code.replaceAll(` from './${gathered}'`, ` from './${file}'`));
+      sources.set(other, code.replaceAll(` from './${target}'`, ` from './${file}'`));
   }
   return sources;
 }
@@ -66,29 +66,29 @@ export const listPuzzleNames = (lab: Lab): string[] =>
 /** For an independent part, drops the other parts' files. Skeletons replace them. */
 function chooseFiles(solution: SourceFiles, { parts }: Lab, part: Part): SourceFiles {
   if (!part.independent) return solution;
-  const others = parts.flatMap((one) => (one === part ? [] : one.files));
+  const others = parts.flatMap((other) => (other === part ? [] : other.files));
   return new Map([...solution].filter(([file]) => !others.includes(file)));
 }
 
-type Exercise = { readonly mutant: Mutant; readonly part: Part; readonly puzzle: Puzzle };
+type Candidate = { readonly mutant: Mutant; readonly part: Part; readonly puzzle: Puzzle };
 
 /** Lists the mutants that can be turned into puzzles, ordered by part. */
-async function listExercises(lab: Lab, index: string): Promise<Exercise[]> {
+async function listCandidates(lab: Lab, index: string): Promise<Candidate[]> {
   const solution = readSolution(lab);
   const all = await loadMutants(lab);
-  const texts = readCourseSources(mutantFolder(lab));
-  const mutants = listPuzzleNames(lab).flatMap((name) => all.filter((one) => one.name === name));
-  const exercises = lab.parts.flatMap((part) =>
+  const sources = readCourseSources(mutantFolder(lab));
+  const mutants = listPuzzleNames(lab).flatMap((name) => all.filter((m) => m.name === name));
+  const candidates = lab.parts.flatMap((part) =>
     mutants
       .filter(({ declaration }) => part.scenarios.includes(declaration.killers[0]))
       .map(async (mutant) => {
         const files = chooseFiles(solution, lab, part);
-        const text = texts.get(`${mutant.name}.ts`) ?? '';
+        const text = sources.get(`${mutant.name}.ts`) ?? '';
         const puzzle = await makePuzzle(files, text, index, lab.puzzleExports);
         return puzzle ? [{ mutant, part, puzzle }] : [];
       }),
   );
-  return (await Promise.all(exercises)).flat();
+  return (await Promise.all(candidates)).flat();
 }
 
 /**
@@ -97,25 +97,25 @@ async function listExercises(lab: Lab, index: string): Promise<Exercise[]> {
  */
 export async function listPuzzles(lab: Lab, parts: readonly Part[]): Promise<NamedPuzzle[]> {
   const index = fs.readFileSync(path.join(labFolder(lab), 'index.ts'), 'utf8');
-  const exercises = await listExercises(lab, index);
+  const candidates = await listCandidates(lab, index);
   const puzzles = parts.flatMap((part) => {
-    const written = findPartsUpTo(lab, part);
+    const shownParts = findPartsUpTo(lab, part);
     const shown: ShownProgram = {
       visibilityOf: (file) => chooseVisibility(lab, part, file),
-      parts: written.map(({ id }) => id),
+      parts: shownParts.map(({ id }) => id),
       methods: new Set(
-        exercises
-          .filter((one) => written.includes(one.part))
+        candidates
+          .filter((other) => shownParts.includes(other.part))
           .map(({ puzzle }) => `${puzzle.place.file}#${puzzle.decision}`),
       ),
       wanted: listWantedNames(index),
     };
-    return exercises
-      .filter((one) => one.part === part)
+    return candidates
+      .filter((other) => other.part === part)
       .map(async ({ puzzle, mutant: { name, declaration } }) => {
         const partial = await hideLaterParts(puzzle, shown);
         const killers = declaration.killers.filter((id) =>
-          written.some(({ scenarios }) => scenarios.includes(id)),
+          shownParts.some(({ scenarios }) => scenarios.includes(id)),
         );
         return partial ? [{ ...partial, name, declaration, killers }] : [];
       });
@@ -150,20 +150,20 @@ export async function gradePuzzle(
   { killers }: NamedPuzzle,
 ): Promise<Grade> {
   const { supervisor, suite } = await openSupervisor(lab);
-  const asked = suite.filter(({ id }) => killers.includes(id));
+  const scenarios = suite.filter(({ id }) => killers.includes(id));
   const entry = path.join(folder, 'index.ts');
   try {
     const base = lowerLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};
     const options = { target: { lab }, entry, shrinkWith: kit, ...base };
-    return await finishGrade(grade(options, { supervisor, suite: asked }));
+    return await finishGrade(grade(options, { supervisor, suite: scenarios }));
   } finally {
     supervisor.end();
   }
 }
 
 export function readSolvedPuzzles(lab: Lab): ReadonlySet<string> {
-  const own = readRecord(SOLVED, /^lab\d+ \S+$/).filter((line) => line.startsWith(`${lab.id} `));
-  return new Set(own.map((line) => line.slice(lab.id.length + 1)));
+  const lines = readRecord(SOLVED, /^lab\d+ \S+$/).filter((line) => line.startsWith(`${lab.id} `));
+  return new Set(lines.map((line) => line.slice(lab.id.length + 1)));
 }
 
 export function recordSolvedPuzzle(lab: Lab, { name }: NamedPuzzle): void {

@@ -1,4 +1,4 @@
-/** Decides which solution files a puzzle may show without giving away later parts of the lab. */
+/** Decides which solution files a puzzle (a find-the-bug exercise) may show without spoilers. */
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /** `partly`: later parts also change the file, so only the earlier parts' code is shown. */
@@ -15,16 +15,16 @@ export const findPartsUpTo = ({ parts }: Lab, part: Part): Part[] => [
 
 /** Returns the parts that a student still has to pass to see the puzzles for `part`. */
 export const findPartsToPass = (lab: Lab, passed: readonly Part[], part: Part): Part[] =>
-  findPartsUpTo(lab, part).filter((one) => !passed.includes(one));
+  findPartsUpTo(lab, part).filter((other) => !passed.includes(other));
 
 export function chooseVisibility(lab: Lab, part: Part, file: string): Visibility {
   // The puzzles of an independent part contain no files from other parts.
   if (part.independent) return 'whole';
-  const written = findPartsUpTo(lab, part);
-  const all = lab.parts.filter(({ files }) => files.includes(file));
-  const regular = withoutChallenges(all.length > 0 ? all : lab.parts);
+  const shownParts = findPartsUpTo(lab, part);
+  const editors = lab.parts.filter(({ files }) => files.includes(file));
+  const required = withoutChallenges(editors.length > 0 ? editors : lab.parts);
   // Ignore challenges that share a file with regular parts: their code is in separate files.
-  const owners = regular.length > 0 ? regular : all;
-  if (owners.every((one) => written.includes(one))) return 'whole';
-  return all.some((one) => written.includes(one)) ? 'partly' : 'hidden';
+  const owners = required.length > 0 ? required : editors;
+  if (owners.every((owner) => shownParts.includes(owner))) return 'whole';
+  return editors.some((editor) => shownParts.includes(editor)) ? 'partly' : 'hidden';
 }

@@ -8,7 +8,6 @@ import { findProofPlaces } from './proof-code.ts';
 import { recordCode, type Extent } from './record-code.ts';
 import type { RunCode } from './run-code.ts';
 
-/** Adds the proof's source lines, the most relevant function and the failed calls to a row. */
 export function addProofPlaces(row: ResultRow, code: RunCode | undefined): ResultRow {
   const { failure } = row;
   const violation = failure?.story ? failure.story.run.violation : failure?.violation;
@@ -28,9 +27,10 @@ export async function addCode(
   runner: Pick<TaskRunner, 'run'>,
   extent: Exclude<Extent, 'whole'>,
 ): Promise<ResultRow> {
+  // `story` is the shrunk run, and `trace` is the original one.
   const { story, trace, violation } = row.failure ?? {};
   if (row.verdict !== 'fail' || !violation || !trace || trace.isUntraced) return row;
-  const recordStory = async (): Promise<RunCode | undefined> => {
+  const recordShrunk = async (): Promise<RunCode | undefined> => {
     if (!story) return undefined;
     const { script, rules, options, run } = story;
     return recordCode(runner, program, { script, rules, options }, run, extent);
@@ -38,11 +38,11 @@ export async function addCode(
   const ownLabs = program.ownLabs.map(({ id }) => id);
   const rerun = { scenario: row.id, seed: trace.seed, ownLabs };
   const isTraceShown = extent === 'tail' || !story;
-  const [ofStory, ofTrace] = await Promise.all([
-    recordStory(),
+  const [shrunk, full] = await Promise.all([
+    recordShrunk(),
     isTraceShown ? recordCode(runner, program, rerun, trace.run, extent) : undefined,
   ]);
-  const placed = addProofPlaces(row, story ? ofStory : ofTrace);
-  if (extent === 'proof' || !placed.failure) return placed;
-  return { ...placed, failure: { ...placed.failure, code: { story: ofStory, trace: ofTrace } } };
+  const result = addProofPlaces(row, story ? shrunk : full);
+  if (extent === 'proof' || !result.failure) return result;
+  return { ...result, failure: { ...result.failure, code: { story: shrunk, trace: full } } };
 }

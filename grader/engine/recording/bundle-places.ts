@@ -27,9 +27,9 @@ export class BundlePlaces {
   }
 
   #find(line: number, column: number, bias: Bias = GREATEST_LOWER_BOUND): WrittenPlace | undefined {
-    const found = originalPositionFor(this.#map, { line, column, bias });
-    const file = this.#files[Number(found.source ?? -1)];
-    return file && found.line !== null ? { ...file, line: found.line } : undefined;
+    const position = originalPositionFor(this.#map, { line, column, bias });
+    const file = this.#files[Number(position.source ?? -1)];
+    return file && position.line !== null ? { ...file, line: position.line } : undefined;
   }
 
   /**
@@ -75,7 +75,7 @@ export class BundlePlaces {
         return owner === undefined ? [column + shift] : [column + shift, owner, line + 1];
       });
       return places.filter(
-        (one, i) => one[1] !== places[i - 1]?.[1] || one[2] !== places[i - 1]?.[2],
+        (place, i) => place[1] !== places[i - 1]?.[1] || place[2] !== places[i - 1]?.[2],
       );
     });
   }

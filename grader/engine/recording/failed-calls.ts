@@ -1,4 +1,4 @@
-/** Tracks the calls that were refused, timed out, or got a late reply. Runs in a host process. */
+/** Tracks the calls that were refused, timed out, or got a late reply. Runs in the sandbox. */
 import { describeMessage, type EventOf, type MessageId, type TraceEvent } from '#harness';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { isFields } from '../../kit/values.ts';
@@ -8,7 +8,7 @@ import { isReply, nameCall } from '../run/link-events.ts';
 type Call = {
   readonly request: EventOf<'send'>;
   /** Where the program made the call. Formatting a stack is slow, so it's only read on failure. */
-  readonly here: Error | undefined;
+  readonly origin: Error | undefined;
   outcome: RecordedCalls['outcome'] | 'pending' | 'succeeded';
   /** The lab's label for a refusal, or why the network dropped the request or its reply. */
   reason?: string;
@@ -27,9 +27,9 @@ export class FailedCalls {
     this.#kit = kit;
   }
 
-  /** @param here holds the program's stack at the time it caused the event */
-  observe(event: TraceEvent, here?: Error): void {
-    if (event.type === 'send' && !event.forged) this.#observeSend(event, here);
+  /** @param origin holds the program's stack at the time it caused the event */
+  observe(event: TraceEvent, origin?: Error): void {
+    if (event.type === 'send' && !event.forged) this.#observeSend(event, origin);
     if (event.type === 'drop') {
       const call = this.#byMessage.get(event.id);
       if (call && call.outcome !== 'refused') call.reason = event.why;
@@ -45,18 +45,18 @@ export class FailedCalls {
     [call.outcome, call.reason] = refusal ? ['refused', refusal] : ['succeeded', ''];
   }
 
-  #observeSend(request: EventOf<'send'>, here: Error | undefined): void {
+  #observeSend(request: EventOf<'send'>, origin: Error | undefined): void {
     const { id, node, to, message } = request;
     if (!isFields(message) || this.#kit.reliableNodes?.includes(to)) return;
     const name = isReply(message) ? nameCall(to, node, message) : nameCall(node, to, message);
     if (message['kind'] === 'rpc') {
-      const call: Call = { request, here, outcome: 'pending' };
+      const call: Call = { request, origin, outcome: 'pending' };
       this.#calls.set(name, call);
       this.#byNumber.set(message['call'], call);
     }
     // Lab 1 implements its own timeouts, so all that the simulator sees is a missing reply.
     if (message['kind'] === 'request')
-      this.#calls.set(name, { request, here, outcome: 'unanswered' });
+      this.#calls.set(name, { request, origin, outcome: 'unanswered' });
     const call = this.#calls.get(name);
     if (call) this.#byMessage.set(id, call);
   }
@@ -74,11 +74,11 @@ export class FailedCalls {
   ): RecordedCalls[] {
     const { describe = describeMessage } = this.#kit.labels;
     const groups = new Map<string, RecordedCalls>();
-    for (const { request, here, outcome, reason = '' } of this.#calls.values()) {
+    for (const { request, origin, outcome, reason = '' } of this.#calls.values()) {
       if (outcome === 'pending' || outcome === 'succeeded' || isIgnored(request)) continue;
       const { node, to, at, message } = request;
       const method = String(isFields(message) && message['method']).slice(0, MAX_TEXT_LENGTH);
-      const group = { method, outcome, reason, node, to, frames: listFrames(here?.stack) };
+      const group = { method, outcome, reason, node, to, frames: listFrames(origin?.stack) };
       const key = JSON.stringify(group);
       const count = (groups.get(key)?.count ?? 0) + 1;
       const text = describe(message).replace(new RegExp(`(?<=^.{${MAX_TEXT_LENGTH}}).+`, 's'), '…');

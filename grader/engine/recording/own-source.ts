@@ -25,25 +25,25 @@ export function openOwnSource(
   programs: readonly LabProgram[],
 ): OwnSource {
   const folders = programs.filter(({ entry }) => !isCourseFile(entry)).map(findProgramFolder);
-  const given = folders.flatMap(({ own, given: { files = [] } = {} }) =>
+  const givenFiles = folders.flatMap(({ own, given: { files = [] } = {} }) =>
     files.map((file) => path.join(own, file)),
   );
   const isOwn = (file: string): boolean =>
     (supplied
       ? !supplied.includes(displayPath(file))
       : folders.some(({ own }) => isInside(file, own))) &&
-    !given.includes(file) &&
+    !givenFiles.includes(file) &&
     !isCourseFile(file) &&
     !isHiddenByPuzzle(file);
   const { sources, sourcesContent, mappings } = JSON.parse(map) as EncodedSourceMap;
   const files = sources.map((source, i) => {
-    const shown = toShownFile(source ?? '');
-    const file = path.resolve(WORKSPACE, shown);
+    const shownPath = toShownFile(source ?? '');
+    const file = path.resolve(WORKSPACE, shownPath);
     // Prefer the source map's copy, because the file may have been edited since it was bundled.
     const text = isOwn(file) ? (sourcesContent?.[i] ?? readPlainFile(file).text) : undefined;
     const lines = text?.split(/\r\n|[\n\r\u2028\u2029]/).map(tidyLine);
     const isBelow = !supplied && !isInside(file, folders[0]?.own ?? '');
-    return lines ? { file: shown, lines, ...(isBelow && { isBelow }) } : null;
+    return lines ? { file: shownPath, lines, ...(isBelow && { isBelow }) } : null;
   });
   return { mappings, files };
 }

@@ -18,10 +18,10 @@ export type ProvenMoment = Moment & { readonly proof: readonly Proof[] };
 
 const MAX_NAMES = 3;
 const MAX_WAITING_NODES = 3;
-const MAX_TURNS_OF_ROW = 2;
+const MAX_ROW_TURNS = 2;
 /** How many turns to show in addition to those in the proof. */
 const MAX_EARLIER_TURNS = 3;
-const MAX_TURNS_OF_STUCK_RUN = 8;
+const MAX_STALL_TURNS = 8;
 
 const listTurnsAt = ({ turns }: RunCode, { node, at }: Moment): Turn[] =>
   turns
@@ -30,14 +30,14 @@ const listTurnsAt = ({ turns }: RunCode, { node, at }: Moment): Turn[] =>
 
 /** Returns the node's last turns that ran, or had an effect, at the given time. */
 export const findTurnsAt = (code: RunCode, moment: Moment): Turn[] =>
-  listTurnsAt(code, moment).slice(-MAX_TURNS_OF_ROW);
+  listTurnsAt(code, moment).slice(-MAX_ROW_TURNS);
 
 /** Returns the turn that handled or caused the row's event, or else the turns at the row's time. */
-const findTurnsOfRow = (code: RunCode, row: Proof): Turn[] =>
+const findRowTurns = (code: RunCode, row: Proof): Turn[] =>
   row.event === undefined
     ? findTurnsAt(code, row)
     : code.turns.filter(({ cause, effects }) =>
-        [cause, ...effects].some((one) => one?.event === row.event),
+        [cause, ...effects].some((item) => item?.event === row.event),
       );
 
 /** The first line of a turn, skipping one-line wrappers. */
@@ -50,7 +50,7 @@ export function findEntrance(
 }
 
 function findProofPlace(code: RunCode, row: Proof): ProofPlace | undefined {
-  const [turn] = row.event === undefined ? [] : findTurnsOfRow(code, row);
+  const [turn] = row.event === undefined ? [] : findRowTurns(code, row);
   if (!turn) return undefined;
   const effect = turn.effects.find(({ event }) => event === row.event);
   const { verb = 'handled', places = [findEntrance(code, turn) ?? []].flat() } = effect ?? {};
@@ -66,8 +66,8 @@ export const findProofPlaces = (code: RunCode, proof: readonly Proof[]): ProofPl
   proof.flatMap((row) => findProofPlace(code, row) ?? []);
 
 export const findPlaceOfRow = (places: readonly ProofPlace[], row: Proof): ProofPlace | undefined =>
-  places.find((one) =>
-    (['at', 'node', 'text', 'event'] as const).every((key) => one[key] === row[key]),
+  places.find((place) =>
+    (['at', 'node', 'text', 'event'] as const).every((key) => place[key] === row[key]),
   );
 
 /** Walks backward and keeps each turn that ran code that no later turn ran. */
@@ -80,23 +80,23 @@ function findNovelTurns(
   const seen = new Set(shown.flatMap(listKeys));
   return candidates.toReversed().filter((turn) => {
     const { size } = seen;
-    for (const one of listKeys(turn)) seen.add(one);
+    for (const key of listKeys(turn)) seen.add(key);
     return seen.size > size;
   });
 }
 
 /** Whether the violation is about something that didn't happen in time. */
-const isAboutWaiting = (code: RunCode, violation: Moment): boolean =>
+const isStall = (code: RunCode, violation: Moment): boolean =>
   code.isStuck || findTurnsAt(code, violation).length === 0;
 
 /** The nodes whose waiting tasks may explain a stall, starting with the blamed node. */
 export function listWaitingNodes(code: RunCode, violation: ProvenMoment): NodeId[] {
-  if (!isAboutWaiting(code, violation)) return [];
+  if (!isStall(code, violation)) return [];
   const waiting = new Set(code.waits.map(({ node }) => node));
   const named = new Set([violation, ...violation.proof].map(({ node }) => node));
-  const found = [...named].filter((node) => waiting.has(node));
+  const suspects = [...named].filter((node) => waiting.has(node));
   // A rule may blame no node at all, or a node that runs no student code.
-  return (found.length > 0 ? found : [...waiting]).slice(0, MAX_WAITING_NODES);
+  return (suspects.length > 0 ? suspects : [...waiting]).slice(0, MAX_WAITING_NODES);
 }
 
 /**
@@ -109,17 +109,17 @@ export function findProofTurns(
 ): { readonly proving: Turn[]; readonly earlier: Turn[] } {
   const { turns, sites } = code;
   const proving = [
-    ...violation.proof.flatMap((row) => findTurnsOfRow(code, row)),
+    ...violation.proof.flatMap((row) => findRowTurns(code, row)),
     ...findTurnsAt(code, violation),
   ];
-  const isOwn = ({ node }: Turn): boolean => node === violation.node;
-  const [own, others] = [turns.filter(isOwn), turns.filter((turn) => !isOwn(turn))];
-  const shown = proving.filter(isOwn);
-  const last = isAboutWaiting(code, violation)
-    ? findNovelTurns([...others, ...own], shown, (site) => site).slice(0, MAX_TURNS_OF_STUCK_RUN)
-    : findNovelTurns(own, shown, (site) => sites[site]?.owner).slice(0, MAX_EARLIER_TURNS);
+  const isBlamed = ({ node }: Turn): boolean => node === violation.node;
+  const [blamedTurns, others] = [turns.filter(isBlamed), turns.filter((turn) => !isBlamed(turn))];
+  const shown = proving.filter(isBlamed);
+  const extra = isStall(code, violation)
+    ? findNovelTurns([...others, ...blamedTurns], shown, (site) => site).slice(0, MAX_STALL_TURNS)
+    : findNovelTurns(blamedTurns, shown, (site) => sites[site]?.owner).slice(0, MAX_EARLIER_TURNS);
   return {
     proving: turns.filter((turn) => proving.includes(turn)),
-    earlier: turns.filter((turn) => last.includes(turn) && !proving.includes(turn)),
+    earlier: turns.filter((turn) => extra.includes(turn) && !proving.includes(turn)),
   };
 }

@@ -1,4 +1,4 @@
-/** Asks a host to repeat a run with the student's code instrumented. Never affects the score. */
+/** Repeats a run in the sandbox with the student's code instrumented. Never affects the score. */
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import { NO_THROW } from '../../kit/monitor.ts';
 import { escapeControlChars } from '../base/escape-control-chars.ts';
@@ -24,23 +24,23 @@ type Runner = Pick<TaskRunner, 'run'>;
 
 const probedPrograms = new WeakMap<Program['openOwnSource'], Promise<ProbedProgram | NoCode>>();
 
-const nameFailure = ({ kind }: TaskOutcome<Task>, ifStopped: NoCode): NoCode =>
-  kind === 'hung' ? ifStopped : 'broken';
+const toNoCode = ({ kind }: TaskOutcome<Task>, ifHung: NoCode): NoCode =>
+  kind === 'hung' ? ifHung : 'broken';
 
 async function probeProgram(runner: Runner, program: Program): Promise<ProbedProgram | NoCode> {
   const { code } = program;
   if (code.length > MAX_CODE_LENGTH) return 'too-large';
   const source = program.openOwnSource();
   if (!source.files.some(Boolean)) return 'not-own';
-  const settled = await runner.run(program, {
+  const outcome = await runner.run(program, {
     type: 'probe',
     code,
     source,
     maxCpuMs: MAX_PROBING_MS,
   });
-  if (settled.kind !== 'result' || !('sites' in settled.result))
-    return nameFailure(settled, 'too-large');
-  return settled.result.sites.length > 0 ? openProbedText(settled.result) : 'not-own';
+  if (outcome.kind !== 'result' || !('sites' in outcome.result))
+    return toNoCode(outcome, 'too-large');
+  return outcome.result.sites.length > 0 ? openProbedText(outcome.result) : 'not-own';
 }
 
 /** Converts a recording for display. Drops unknown sites, which the program could have forged. */
@@ -50,16 +50,16 @@ function toRunCode(
   error: string | undefined,
 ): RunCode {
   const { sites, functions } = probed;
-  const found = new Map<string, CodePlace | undefined>();
+  const lineCache = new Map<string, CodePlace | undefined>();
   const findLine = (frame: RecordedEffect['frames'][number]): CodePlace | [] => {
     const key = frame.join();
-    if (!found.has(key)) found.set(key, probed.findLine(...frame));
-    return found.get(key) ?? [];
+    if (!lineCache.has(key)) lineCache.set(key, probed.findLine(...frame));
+    return lineCache.get(key) ?? [];
   };
   const isKnown = ({ site }: { readonly site: number }): boolean => site < sites.length;
   const toEffect = ({ site, frames, ...effect }: RecordedEffect): Effect => {
-    const made = site === undefined ? undefined : sites[site];
-    const places = made ? [{ owner: made.owner, line: made.line }] : frames.flatMap(findLine);
+    const origin = site === undefined ? undefined : sites[site];
+    const places = origin ? [{ owner: origin.owner, line: origin.line }] : frames.flatMap(findLine);
     const isNew = ({ owner }: CodePlace, i: number): boolean => owner !== places[i - 1]?.owner;
     // JavaScript engines quote code in error messages, which would expose the probes.
     const text = effect.type === 'bug' ? (error ?? 'throws an error') : effect.text;
@@ -73,7 +73,7 @@ function toRunCode(
   const failedCalls = recording.failedCalls.map(({ frames, ...call }): FailedCall => {
     const places = frames.flatMap(findLine);
     const { owner = -1, line = 0 } =
-      places.find((one) => !functions[one.owner]?.isBelow) ?? places[0] ?? {};
+      places.find((place) => !functions[place.owner]?.isBelow) ?? places[0] ?? {};
     const caller = functions[owner];
     return caller ? { ...call, place: { file: caller.file, line, name: caller.name } } : call;
   });
@@ -104,7 +104,7 @@ export async function tryRecording(
   const probed = await probing;
   if (typeof probed === 'string') return probed;
   const rows = violation ? [...violation.proof, violation] : [];
-  const settled = await runner.run(probed, {
+  const outcome = await runner.run(probed, {
     type: 'record',
     run,
     digest,
@@ -113,13 +113,12 @@ export async function tryRecording(
     maxTurns: MAX_TURNS[extent],
     maxCpuMs: MAX_CPU_MS[extent],
   });
-  if (settled.kind !== 'result' || !('turns' in settled.result))
-    return nameFailure(settled, 'too-long');
+  if (outcome.kind !== 'result' || !('turns' in outcome.result))
+    return toNoCode(outcome, 'too-long');
   const error = violation?.rule === NO_THROW ? violation.text : undefined;
-  return settled.result.digest === digest ? toRunCode(probed, settled.result, error) : 'differs';
+  return outcome.result.digest === digest ? toRunCode(probed, outcome.result, error) : 'differs';
 }
 
-/** Like `tryRecording`, but returns undefined instead of the reason for a failure. */
 export async function recordCode(
   ...request: Parameters<typeof tryRecording>
 ): Promise<RunCode | undefined> {

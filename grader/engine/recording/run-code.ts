@@ -1,7 +1,6 @@
 /** Plain data that describes the student code a run executed, for terminal and web reports. */
 import type { Millis, NodeId } from '#harness';
 
-/** One of the student's functions, with its source. */
 export type CodeFunction = {
   readonly name: string;
   readonly file: string;
@@ -125,5 +124,4 @@ export type RunCode = {
   readonly blamesGivenCode?: boolean;
 };
 
-/** The reason that a run couldn't be recorded. */
 export type NoCode = 'not-own' | 'too-large' | 'too-long' | 'differs' | 'broken';

@@ -1,4 +1,4 @@
-/** Follows a violation backwards through the turns of a run. */
+/** Follows a violation backwards through a run's turns (one node's handling of one event). */
 import { findProofTurns, findTurnsAt, type ProvenMoment } from './proof-code.ts';
 import type { RunCode, Turn } from './run-code.ts';
 
@@ -8,7 +8,7 @@ const TO_SOURCE = 0.25;
 const TO_EARLIER_TURN = 1.5;
 const TO_ANY_TURN = 4;
 
-const listSources = ({ sender, resumes = [] }: Turn): number[] => [sender ?? [], resumes].flat();
+const listCauses = ({ sender, resumes = [] }: Turn): number[] => [sender ?? [], resumes].flat();
 
 /**
  * Each turn's causal distance from a violation. A turn leads back to the sender of its message, to
@@ -20,13 +20,13 @@ export function measureDistances(code: RunCode, violation: ProvenMoment): number
   const distances = code.turns.map((turn): number =>
     last.has(turn) ? 0 : proving.has(turn) ? TO_PROOF : TO_ANY_TURN,
   );
-  const ofNodes = new Map([[violation.node, TO_EARLIER_TURN]]);
+  const nodeDistances = new Map([[violation.node, TO_EARLIER_TURN]]);
   for (const [i, turn] of [...code.turns.entries()].toReversed()) {
-    const ofNode = ofNodes.get(turn.node) ?? TO_ANY_TURN;
-    const distance = (distances[i] = Math.min(distances[i] ?? ofNode, ofNode));
-    ofNodes.set(turn.node, Math.min(ofNode, distance + TO_EARLIER_TURN));
-    for (const source of listSources(turn).filter((one) => one < i))
-      distances[source] = Math.min(distances[source] ?? 0, distance + TO_SOURCE);
+    const nodeDistance = nodeDistances.get(turn.node) ?? TO_ANY_TURN;
+    const distance = (distances[i] = Math.min(distances[i] ?? nodeDistance, nodeDistance));
+    nodeDistances.set(turn.node, Math.min(nodeDistance, distance + TO_EARLIER_TURN));
+    for (const cause of listCauses(turn).filter((index) => index < i))
+      distances[cause] = Math.min(distances[cause] ?? 0, distance + TO_SOURCE);
   }
   return distances;
 }

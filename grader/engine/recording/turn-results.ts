@@ -1,4 +1,4 @@
-/** Tracks the values returned during one turn, to find the line that produced a reply. */
+/** Tracks the values returned while a node handles an event, to find the line behind a reply. */
 import { isCopyOf } from './preview-value.ts';
 
 export type Result = { readonly site: number; readonly value: unknown };
@@ -17,28 +17,28 @@ export class TurnResults {
   add(site: number, value: unknown, isPassedOn: boolean, isAsync: boolean): void {
     // Credit the line that first returned an object. Primitives could be equal by coincidence.
     const isObject = typeof value === 'object' && value !== null;
-    const maker = isPassedOn && isObject && this.last?.value === value ? this.last.site : site;
-    this.last = { site: maker, value };
+    const origin = isPassedOn && isObject && this.last?.value === value ? this.last.site : site;
+    this.last = { site: origin, value };
     if (isAsync && this.#promised.length < MAX_RESULTS) this.#promised.push({ ...this.last });
   }
 
   noteAwaited(value: unknown): void {
-    const taken = this.#promised.find((one) => !one.isAwaited && one.value === value);
-    if (taken) taken.isAwaited = true;
+    const awaited = this.#promised.find((result) => !result.isAwaited && result.value === value);
+    if (awaited) awaited.isAwaited = true;
   }
 
   /**
-   * Returns the site of the `return` that resolved a call's promise with `answer`. Returns
+   * Returns the site of the `return` that resolved a call's promise with `reply`. Returns
    * undefined if that's ambiguous, or if the program called `resolve` itself.
-   * @param answers all the replies sent during the turn
+   * @param replies all the replies sent during the turn
    */
-  findPromisedSite(answer: unknown, answers: readonly unknown[]): number | undefined {
-    const alike = this.#promised.filter((one) => !one.isAwaited && isCopyOf(answer, one.value));
-    const [first] = alike;
+  findPromisedSite(reply: unknown, replies: readonly unknown[]): number | undefined {
+    const matches = this.#promised.filter((r) => !r.isAwaited && isCopyOf(reply, r.value));
+    const [first] = matches;
     const isCertain =
       this.#promised.length < MAX_RESULTS &&
-      alike.every(({ site }) => site === first?.site) &&
-      answers.filter((one) => isCopyOf(one, first?.value)).length === alike.length;
+      matches.every(({ site }) => site === first?.site) &&
+      replies.filter((other) => isCopyOf(other, first?.value)).length === matches.length;
     return isCertain ? first?.site : undefined;
   }
 }

@@ -72,8 +72,8 @@ export function parseStoredCapsule(text: string, labs: readonly Lab[]): Capsule 
       `is from version ${course} of the course, but this is version ${COURSE_VERSION}.`,
       Number(course) > Number(COURSE_VERSION),
     );
-  const toPresent = (id: string): string => toPresentRuleId(labs, lab, id);
-  return { ...capsule, rule: toPresent(rule), rules: rules.map(toPresent) };
+  const toCurrentId = (id: string): string => toPresentRuleId(labs, lab, id);
+  return { ...capsule, rule: toCurrentId(rule), rules: rules.map(toCurrentId) };
 }
 
 function explainFailure(name: string, read: () => Capsule): Capsule {
@@ -89,11 +89,10 @@ function explainFailure(name: string, read: () => Capsule): Capsule {
 export const parseCapsule = (text: string, name: string, labs: readonly Lab[]): Capsule =>
   explainFailure(name, () => parseStoredCapsule(text, labs));
 
-/** Reads a saved failure from a file. @throws CapsuleError */
+/** @throws CapsuleError */
 export const readCapsule = (file: string, labs: readonly Lab[]): Capsule =>
   explainFailure(path.basename(file), () => parseStoredCapsule(readStoredText(file), labs));
 
-/** Adds the format and version fields for writing a saved failure to a file. */
 export const serializeCapsule = (capsule: Capsule): unknown => ({
   format: 'partial-failure/capsule',
   version: CAPSULE_VERSION,

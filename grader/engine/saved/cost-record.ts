@@ -15,8 +15,8 @@ const readLines = (): string[] => readRecord(RECORD, LINE).map((line) => line.tr
 export function readCostRecord(lab: string): CostRecord {
   const record = new Map<string, Measurements[]>();
   for (const line of readLines()) {
-    const [of, id = '', ...pairs] = line.split(' ');
-    if (of !== lab) continue;
+    const [labId, id = '', ...pairs] = line.split(' ');
+    if (labId !== lab) continue;
     const values = pairs.map((pair) => pair.split('=')).map(([name, n]) => [name, Number(n)]);
     record.set(id, [...(record.get(id) ?? []), Object.fromEntries(values) as Measurements]);
   }
@@ -30,10 +30,10 @@ export function recordCosts(
 ): void {
   const passed = rows.filter(({ verdict, costs }) => verdict === 'pass' && costs);
   if (passed.length === 0) return;
-  const known = readLines();
+  const saved = readLines();
   const changed = passed.flatMap(({ id, costs = [] }) => {
     const line = [lab, id, ...costs.map(({ name, value }) => `${name}=${value}`)].join(' ');
-    return known.findLast((one) => one.startsWith(`${lab} ${id} `)) === line ? [] : [line];
+    return saved.findLast((old) => old.startsWith(`${lab} ${id} `)) === line ? [] : [line];
   });
   addToRecord(RECORD, changed);
 }

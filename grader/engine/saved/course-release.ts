@@ -2,7 +2,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '../paths.ts';
 
-/** Returns the course's version from `package.json`. */
 export const readCourseVersion = (): string =>
   (JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as { version: string })
     .version;
@@ -12,11 +11,11 @@ export const readCourseVersion = (): string =>
  * @param saved the version that wrote the stored file, if the file says
  */
 export function describeCourseChange(saved: string | undefined): string | undefined {
-  const now = readCourseVersion();
-  if (saved === now) return undefined;
-  const then = saved === undefined ? 'an earlier version' : `version ${saved}`;
+  const current = readCourseVersion();
+  if (saved === current) return undefined;
+  const previous = saved === undefined ? 'an earlier version' : `version ${saved}`;
   return (
-    `The course has changed: that was ${then}, and this is ${now}. ` +
+    `The course has changed: that was ${previous}, and this is ${current}. ` +
     'Runs and scores can differ even if the code is the same; see CHANGELOG.md.'
   );
 }

@@ -31,7 +31,7 @@ function attempt<T>(work: () => T): T | undefined {
 class ResultFile {
   readonly #file: string;
   readonly #limits: KeptResultLimits;
-  readonly #answers = new Map<string, string>();
+  readonly #outcomes = new Map<string, string>();
   #bytes = 0;
 
   constructor(file: string, limits: KeptResultLimits) {
@@ -47,34 +47,33 @@ class ResultFile {
     attempt(() => fs.utimesSync(file, new Date(), new Date()));
     for (const line of attempt(() => fs.readFileSync(file, 'utf8'))?.split('\n') ?? []) {
       const [key = '', checksum = ''] = line.split(' ', 2);
-      const answer = line.slice(key.length + checksum.length + 2);
-      if (checksum === this.#checksum(key, answer)) this.#answers.set(key, answer);
+      const json = line.slice(key.length + checksum.length + 2);
+      if (checksum === this.#checksum(key, json)) this.#outcomes.set(key, json);
     }
   }
 
   /** Includes the file name, so that a line is invalid in a different program's file. */
-  #checksum(key: string, answer: string): string {
-    return hashTexts(path.basename(this.#file), key, answer);
+  #checksum(key: string, json: string): string {
+    return hashTexts(path.basename(this.#file), key, json);
   }
 
   find(key: string): string | undefined {
-    return this.#answers.get(key);
+    return this.#outcomes.get(key);
   }
 
-  add(key: string, answer: string): void {
+  add(key: string, json: string): void {
     // Start with a newline, in case the previous write was incomplete.
-    const line = `\n${key} ${this.#checksum(key, answer)} ${answer}`;
+    const line = `\n${key} ${this.#checksum(key, json)} ${json}`;
     const bytes = Buffer.byteLength(line);
     if (this.#bytes + bytes > this.#limits.bytesPerProgram) return;
     attempt(() => {
-      if (this.#bytes === 0) this.#makeRoom();
+      if (this.#bytes === 0) this.#evictLeastRecent();
       fs.appendFileSync(this.#file, line);
       this.#bytes += bytes;
     });
   }
 
-  /** Deletes the least recently used files. */
-  #makeRoom(): void {
+  #evictLeastRecent(): void {
     const folder = path.dirname(this.#file);
     fs.mkdirSync(folder, { recursive: true });
     const others = fs
@@ -92,17 +91,17 @@ class ResultFile {
  * Whether an outcome can be cached. A hang depends on the machine, a grader failure may be
  * transient, and nondeterminism must be detected afresh.
  */
-function isRepeatable(settled: TaskOutcome<Task>): boolean {
-  if (settled.kind !== 'result') return false;
-  const { result } = settled;
+function isRepeatable(outcome: TaskOutcome<Task>): boolean {
+  if (outcome.kind !== 'result') return false;
+  const { result } = outcome;
   if (!('failures' in result)) return true;
   return result.failures.every(
     ({ run, nondeterministic }) => !nondeterministic && run.verdict !== 'broken',
   );
 }
 
-/** Hashes what a host depends on besides its own program: Node and the installed packages. */
-const describeRuntime = (): string =>
+/** Hashes what a worker depends on besides its own program: Node and the installed packages. */
+const hashRuntime = (): string =>
   hashTexts(
     JSON.stringify([process.versions, process.platform, process.arch]),
     ...[
@@ -114,20 +113,20 @@ const describeRuntime = (): string =>
 
 /**
  * Wraps a runner so that it returns cached results when possible and caches new ones.
- * @param hosts the ID of the host program, which covers the harness, rules and scenarios
+ * @param build the ID of the worker's bundle, which covers the harness, rules and scenarios
  */
 export function useKeptResults(
   runner: TaskRunner,
-  hosts: string,
+  build: string,
   folder = path.join(GRADES_FOLDER, 'results'),
   limits = LIMITS,
 ): TaskRunner & { readonly hasUsedAny: boolean } {
   let hasUsedAny = false;
-  const runtime = describeRuntime();
+  const runtime = hashRuntime();
   const files = new Map<string, ResultFile>();
   const openFile = (code: string): ResultFile => {
     const file =
-      files.get(code) ?? new ResultFile(path.join(folder, hashTexts(runtime, hosts, code)), limits);
+      files.get(code) ?? new ResultFile(path.join(folder, hashTexts(runtime, build, code)), limits);
     files.set(code, file);
     return file;
   };
@@ -139,12 +138,12 @@ export function useKeptResults(
     async run<T extends Task>(bundle: { readonly code: string }, task: T) {
       const file = openFile(bundle.code);
       const key = hashTexts(JSON.stringify(task));
-      const kept = file.find(key);
-      hasUsedAny ||= kept !== undefined;
-      if (kept !== undefined) return JSON.parse(kept) as TaskOutcome<T>;
-      const settled = await runner.run(bundle, task);
-      if (isRepeatable(settled)) file.add(key, JSON.stringify(settled));
-      return settled;
+      const cached = file.find(key);
+      hasUsedAny ||= cached !== undefined;
+      if (cached !== undefined) return JSON.parse(cached) as TaskOutcome<T>;
+      const outcome = await runner.run(bundle, task);
+      if (isRepeatable(outcome)) file.add(key, JSON.stringify(outcome));
+      return outcome;
     },
   };
 }

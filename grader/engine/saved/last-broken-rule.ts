@@ -17,11 +17,11 @@ export function findFirstBroken(
   id?: string,
 ): Omit<BrokenRule, 'lab'> | undefined {
   const shown = (failures ?? []).flatMap(({ scenario, step }) =>
-    scenarios.filter((one) => one.id === scenario).map((one) => ({ ...one, step })),
+    scenarios.filter((row) => row.id === scenario).map((row) => ({ ...row, step })),
   );
   // A report omits some challenge failures, but the student can still ask about them by ID.
   const mayBeHidden = id !== undefined || failures === undefined;
-  const others = mayBeHidden ? scenarios.map((one) => ({ ...one, step: one.steps[0] ?? '' })) : [];
+  const others = mayBeHidden ? scenarios.map((row) => ({ ...row, step: row.steps[0] ?? '' })) : [];
   for (const { id: scenario, step, failure } of [...shown, ...others]) {
     const { rule, capsule } = failure ?? {};
     if (rule !== undefined && (id === undefined || id === scenario))
@@ -33,7 +33,7 @@ export function findFirstBroken(
 /** Returns the first violated rule in the newest report for these labs. */
 export function findLastBroken(labs: readonly Lab[], id?: string): BrokenRule | undefined {
   const report = readNewestReport(labs);
-  const lab = labs.find((one) => one.id === report?.lab);
+  const lab = labs.find((other) => other.id === report?.lab);
   const broken = report && findFirstBroken(report, id);
   return lab && broken && { lab, ...broken };
 }

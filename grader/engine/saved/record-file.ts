@@ -7,13 +7,13 @@ import path from 'node:path';
 import { GRADES_FOLDER } from '../paths.ts';
 import { addNotice, readStored } from './stored-file.ts';
 
-/** Reads a record's lines. Lines that don't match `form` are skipped with a warning. */
-export function readRecord(name: string, form?: RegExp): string[] {
+/** Reads a record's lines. Lines that don't match `pattern` are skipped with a warning. */
+export function readRecord(name: string, pattern?: RegExp): string[] {
   const file = path.join(GRADES_FOLDER, name);
   const lines = readStored(file, (text) => text.split(/\r?\n/)) ?? [];
-  if (!form) return lines;
+  if (!pattern) return lines;
   const invalid = lines.flatMap((line, index) =>
-    line.trim() === '' || form.test(line) ? [] : index + 1,
+    line.trim() === '' || pattern.test(line) ? [] : index + 1,
   );
   const which =
     invalid.length === 1
@@ -21,7 +21,7 @@ export function readRecord(name: string, form?: RegExp): string[] {
       : `${invalid.length} lines, starting at line ${invalid[0]}`;
   if (invalid.length > 0)
     addNotice(file, `is damaged or from a newer release (${which}). Its other lines are used.`);
-  return lines.filter((line) => form.test(line));
+  return lines.filter((line) => pattern.test(line));
 }
 
 export function addToRecord(name: string, lines: readonly string[]): void {

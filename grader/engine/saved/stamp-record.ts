@@ -55,31 +55,31 @@ export function stampCode(lab: Lab): string {
 export function readStamps({ id: lab }: Lab): Stamps {
   const stamps = new Map<string, string>();
   for (const line of readRecord(RECORD, LINE)) {
-    const [, of, id = '', stamp = ''] = LINE.exec(line) ?? [];
-    if (of === lab) stamps.set(id, stamp);
+    const [, labId, id = '', stamp = ''] = LINE.exec(line) ?? [];
+    if (labId === lab) stamps.set(id, stamp);
   }
   return stamps;
 }
 
 export function recordStamps(lab: Lab, updates: readonly (readonly [string, string])[]): void {
-  const known = readStamps(lab);
+  const saved = readStamps(lab);
   const lines = updates.flatMap(([id, stamp]) =>
-    (known.get(id) ?? NO_STAMP) === stamp ? [] : `${lab.id} ${id} ${stamp}`,
+    (saved.get(id) ?? NO_STAMP) === stamp ? [] : `${lab.id} ${id} ${stamp}`,
   );
   addToRecord(RECORD, lines);
 }
 
 /** Lists the parts that have a complete step but passed with older or unknown code. */
 export function findOutdatedParts(lab: Lab, steps: StepRecord): Part[] {
-  const begun = lab.parts.filter((part) =>
+  const started = lab.parts.filter((part) =>
     part.steps.some(({ id }) => steps.get(id) === 'complete'),
   );
-  if (begun.length === 0) return [];
-  const [now, stamps] = [stampCode(lab), readStamps(lab)];
-  return begun.filter((part) => {
+  if (started.length === 0) return [];
+  const [current, stamps] = [stampCode(lab), readStamps(lab)];
+  return started.filter((part) => {
     const all = part.scenarios.map((id) => stamps.get(id) ?? NO_STAMP);
-    const isWhole = part.steps.every(({ id }) => steps.get(id) === 'complete');
-    const earned = isWhole ? all : all.filter((stamp) => stamp !== NO_STAMP);
-    return earned.length === 0 || earned.some((stamp) => stamp !== now);
+    const isComplete = part.steps.every(({ id }) => steps.get(id) === 'complete');
+    const earned = isComplete ? all : all.filter((stamp) => stamp !== NO_STAMP);
+    return earned.length === 0 || earned.some((stamp) => stamp !== current);
   });
 }

@@ -12,20 +12,19 @@ const RECORD = 'steps.txt';
 export function readStepRecord(lab: string): StepRecord {
   const record = new Map<string, 'complete' | 'broken'>();
   for (const line of readRecord(RECORD, /^\S+ \S+ (complete|broken|unwritten)$/)) {
-    const [of, step = '', state] = line.split(' ');
-    if (of !== lab) continue;
+    const [labId, step = '', state] = line.split(' ');
+    if (labId !== lab) continue;
     if (state === 'complete' || state === 'broken') record.set(step, state);
     else record.delete(step);
   }
   return record;
 }
 
-/** Appends the step states that have changed since the last grading run. */
 export function recordSteps(lab: string, steps: readonly StepProgress[]): void {
   const record = readStepRecord(lab);
-  const lines = steps.flatMap((one) => {
-    const state = findNewStepState(record, one);
-    return state ? [`${lab} ${one.step} ${state}`] : [];
+  const lines = steps.flatMap((progress) => {
+    const state = findNewStepState(record, progress);
+    return state ? [`${lab} ${progress.step} ${state}`] : [];
   });
   addToRecord(RECORD, lines);
 }

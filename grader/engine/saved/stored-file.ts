@@ -40,11 +40,10 @@ export function readStoredText(file: string): string {
   } catch (error) {
     throw new StoredFileError(`cannot be read (${(error as NodeJS.ErrnoException).code}).`);
   }
-  const isWide = bytes[0] === 0xff && bytes[1] === 0xfe;
-  return bytes.toString(isWide ? 'utf16le' : 'utf8').replace(/^\uFEFF/, '');
+  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
+  return bytes.toString(isUtf16 ? 'utf16le' : 'utf8').replace(/^\uFEFF/, '');
 }
 
-/** The expected format of a JSON file. */
 export type JsonFormat<T> = {
   /** A noun phrase for error messages, such as "a report". */
   readonly what: string;
@@ -94,9 +93,9 @@ function tryReading<T>(file: string, parse: ParseStored<T>): T | StoredFileError
 
 /** Reads and parses a file. Returns undefined if it's missing or unreadable. */
 export function readStored<T>(file: string, parse: ParseStored<T>): T | undefined {
-  const read = tryReading(file, parse);
-  if (!(read instanceof StoredFileError)) return read;
-  addNotice(file, `${read.message} It was ignored and left unchanged.`);
+  const result = tryReading(file, parse);
+  if (!(result instanceof StoredFileError)) return result;
+  addNotice(file, `${result.message} It was ignored and left unchanged.`);
   return undefined;
 }
 
@@ -106,15 +105,15 @@ export function readStored<T>(file: string, parse: ParseStored<T>): T | undefine
  * @throws any error from renaming the file
  */
 export function makeRoomFor<T>(file: string, parse: ParseStored<T>): boolean {
-  const read = tryReading(file, parse);
-  if (!(read instanceof StoredFileError)) return true;
-  if (read.isNewer) {
-    addNotice(file, `${read.message} It was left unchanged, so the new result wasn't saved.`);
+  const result = tryReading(file, parse);
+  if (!(result instanceof StoredFileError)) return true;
+  if (result.isNewer) {
+    addNotice(file, `${result.message} It was left unchanged, so the new result wasn't saved.`);
     return false;
   }
-  let aside = `${file}.damaged`;
-  for (let number = 2; fs.existsSync(aside); number++) aside = `${file}.damaged-${number}`;
-  renamePatiently(file, aside);
-  addNotice(file, `${read.message} It was renamed to ${path.basename(aside)}.`);
+  let backup = `${file}.damaged`;
+  for (let n = 2; fs.existsSync(backup); n++) backup = `${file}.damaged-${n}`;
+  renamePatiently(file, backup);
+  addNotice(file, `${result.message} It was renamed to ${path.basename(backup)}.`);
   return true;
 }

@@ -5,12 +5,12 @@ import { renamePatiently } from '../install/rename-patiently.mjs';
 /** Writes a file atomically, because commands may write it concurrently or be killed midway. */
 export function writeFileWhole(file: string, text: string | Uint8Array): void {
   fs.mkdirSync(path.dirname(file), { recursive: true });
-  const part = `${file}.${process.pid}.part`;
+  const temp = `${file}.${process.pid}.part`;
   try {
-    fs.writeFileSync(part, text);
-    renamePatiently(part, file);
+    fs.writeFileSync(temp, text);
+    renamePatiently(temp, file);
   } catch (error) {
-    fs.rmSync(part, { force: true });
+    fs.rmSync(temp, { force: true });
     throw error;
   }
 }

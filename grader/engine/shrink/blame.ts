@@ -67,7 +67,7 @@ function isReleasedAtOnce(name: string, { steps }: Script, { events }: ShrunkEve
 }
 
 /** Classifies a datagram fault by its visible effect. Holding a copy looks like a duplicate. */
-function nameMishap(
+function classifyMishap(
   { kind, datagram }: Extract<ScriptPiece, { datagram: string }>,
   script: Script,
   shrunkEvents: ShrunkEvents,
@@ -80,7 +80,7 @@ function nameMishap(
 
 function faultKind(piece: ScriptPiece, script: Script, shrunkEvents: ShrunkEvents): string {
   if (piece.kind === 'fault') return piece.fault.kind;
-  if (piece.kind === 'held') return nameMishap(piece, script, shrunkEvents);
+  if (piece.kind === 'held') return classifyMishap(piece, script, shrunkEvents);
   const action = piece.kind === 'forged' ? script.steps[piece.step]?.action : undefined;
   return action?.do === 'forge' && isCopy(action, shrunkEvents) ? 'again' : piece.kind;
 }
@@ -111,7 +111,7 @@ export function describePiece(
     case 'latencies':
       return piece.kind;
     default: {
-      const text = MISHAP_TEXTS[nameMishap(piece, script, shrunkEvents)];
+      const text = MISHAP_TEXTS[classifyMishap(piece, script, shrunkEvents)];
       return `${describeDatagram(piece.datagram)} ${text}`;
     }
   }
@@ -125,9 +125,9 @@ export function findRemainingFaults(
   return faultPieces(script).map((piece, i) => {
     const kind = faultKind(piece, script, shrunkEvents);
     const fault = describePiece(piece, script, shrunkEvents);
-    const other = without[i];
-    return other
-      ? { kind, fault, ruleWithoutIt: other.violation?.rule }
+    const outcome = without[i];
+    return outcome
+      ? { kind, fault, ruleWithoutIt: outcome.violation?.rule }
       : { kind, fault, isUntested: true };
   });
 }

@@ -1,16 +1,16 @@
 /** Tests whether a subset still fails. Costs one run. Returns false once the budget is spent. */
-export type StillFails<T> = (left: readonly T[]) => Promise<boolean>;
+export type StillFails<T> = (kept: readonly T[]) => Promise<boolean>;
 
-export function exclude<T>(items: readonly T[], taken: readonly T[]): T[] {
-  const gone = new Set(taken);
-  return items.filter((item) => !gone.has(item));
+export function exclude<T>(items: readonly T[], removed: readonly T[]): T[] {
+  const excluded = new Set(removed);
+  return items.filter((item) => !excluded.has(item));
 }
 
 function splitIntoParts<T>(items: readonly T[], count: number): T[][] {
   const size = Math.ceil(items.length / count);
-  const found: T[][] = [];
-  for (let i = 0; i < items.length; i += size) found.push(items.slice(i, i + size));
-  return found;
+  const parts: T[][] = [];
+  for (let i = 0; i < items.length; i += size) parts.push(items.slice(i, i + size));
+  return parts;
 }
 
 /**
@@ -20,27 +20,27 @@ function splitIntoParts<T>(items: readonly T[], count: number): T[][] {
  */
 export async function ddmin<T>(items: readonly T[], fails: StillFails<T>): Promise<readonly T[]> {
   if (items.length === 0 || (await fails([]))) return [];
-  let left = items;
+  let kept = items;
   let count = 2;
-  while (left.length > 1) {
-    const smaller = await removeOnePart(left, splitIntoParts(left, count), fails);
+  while (kept.length > 1) {
+    const smaller = await removeOnePart(kept, splitIntoParts(kept, count), fails);
     if (smaller) {
-      left = smaller;
+      kept = smaller;
       count = Math.max(count - 1, 2);
-    } else if (count >= left.length) return left;
-    else count = Math.min(left.length, 2 * count);
+    } else if (count >= kept.length) return kept;
+    else count = Math.min(kept.length, 2 * count);
   }
-  return left;
+  return kept;
 }
 
 /** Removes the first part whose removal preserves the failure, and returns the remaining items. */
 async function removeOnePart<T>(
-  left: readonly T[],
-  among: readonly (readonly T[])[],
+  kept: readonly T[],
+  parts: readonly (readonly T[])[],
   fails: StillFails<T>,
 ): Promise<readonly T[] | undefined> {
-  for (const part of among) {
-    const rest = exclude(left, part);
+  for (const part of parts) {
+    const rest = exclude(kept, part);
     if (rest.length > 0 && (await fails(rest))) return rest;
   }
   return undefined;

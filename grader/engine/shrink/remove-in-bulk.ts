@@ -5,14 +5,15 @@ import type { ShrinkTrials } from './shrink-trials.ts';
 
 type FailingRun = { readonly script: Script; readonly sent: SentDatagrams };
 
+/** `mishaps` are faults that affect one datagram. */
 const KINDS = ['operations', 'faults', 'mishaps'] as const;
 
 async function runMatched(
   script: Script,
-  before: SentDatagrams,
+  previous: SentDatagrams,
   trials: ShrinkTrials,
 ): Promise<FailingRun | undefined> {
-  const matcher = new DatagramMatcher(before);
+  const matcher = new DatagramMatcher(previous);
   const failing = await trials.runIfFailing(script, matcher.match);
   return failing && { script: matcher.rename(failing), sent: matcher.sent };
 }
@@ -41,12 +42,12 @@ async function sweep(
  */
 async function sweepAllSizes(run: FailingRun, trials: ShrinkTrials): Promise<FailingRun> {
   let best = run;
-  const open = new Set(KINDS);
-  for (let parts = 1; open.size > 0 && !trials.stop; parts *= 2)
-    for (const kind of open) {
+  const kindsLeft = new Set(KINDS);
+  for (let parts = 1; kindsLeft.size > 0 && !trials.stop; parts *= 2)
+    for (const kind of kindsLeft) {
       const size = Math.ceil(splitIntoPieces(best.script)[kind].length / parts);
       best = await sweep(best, kind, size, trials);
-      if (size <= 1) open.delete(kind);
+      if (size <= 1) kindsLeft.delete(kind);
     }
   return best;
 }

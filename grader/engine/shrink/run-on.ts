@@ -1,6 +1,6 @@
 /**
- * Tests whether each fault in a shrunk script is necessary. A script ends at its violation, which
- * might just happen later without the fault, so each test runs past the original end.
+ * Tests whether each fault in a shrunk script (a recorded run) is necessary. Without the fault, the
+ * violation might just happen later, so each test runs past the original end.
  */
 import type { Millis, Script } from '#harness';
 import type { RunOutcome } from '../../kit/lab-kit.ts';
@@ -50,8 +50,8 @@ export async function testFaults(
     const rest = removePieces(script, [fault]);
     const run = await trials.runOn(extendScript(rest));
     if (run && trials.isSameFailure(run) && run.events <= 1.5 * events + EVENTS_PER_FAULT) {
-      const later = trials.accept(rest, run);
-      return testFaults(await reduce(later), trials, reduce);
+      const accepted = trials.accept(rest, run);
+      return testFaults(await reduce(accepted), trials, reduce);
     }
     // Stop here, because the runs without the other faults would be just as long.
     if (!run || !isConclusive(run)) break;

@@ -9,8 +9,8 @@ import {
 } from '#harness';
 
 /**
- * A part of a script that can be removed on its own. Nodes can't: a missing node is an outage that
- * the scenario never injected, and it can trigger a different bug.
+ * A part of a script (a recorded run) that can be removed on its own. Nodes can't: a missing node
+ * is an outage that the scenario never injected, and it can trigger a different bug.
  */
 export type ScriptPiece =
   /** A planned fault, or one that the scenario started directly. */
@@ -21,7 +21,6 @@ export type ScriptPiece =
       readonly nth: number;
     }
   | { readonly kind: 'forged'; readonly step: number }
-  /** A fault that affects one datagram. */
   | { readonly kind: DatagramMishap; readonly datagram: DatagramName }
   /** The run's initial network settings. */
   | { readonly kind: 'network' }
@@ -30,7 +29,7 @@ export type ScriptPiece =
   /** A call from the application. */
   | { readonly kind: 'operation'; readonly step: number };
 
-/** The faults that can affect one datagram. */
+/** The faults in a datagram's *fate* (what the network did to it). `again` is a duplicate. */
 export const DATAGRAM_MISHAPS = ['lost', 'held', 'altered', 'late', 'again'] as const;
 export type DatagramMishap = (typeof DATAGRAM_MISHAPS)[number];
 
@@ -63,11 +62,9 @@ export function splitIntoPieces({ steps, fates, network }: Script): ScriptPieces
   };
 }
 
-/** The nodes that run a program in a script. */
 export const addedNodes = ({ steps }: Script): NodeId[] =>
   steps.flatMap(({ action }) => (action.do === 'add' ? [action.node] : []));
 
-/** Identifies a piece within its script. */
 function pieceKey(piece: ScriptPiece): string {
   switch (piece.kind) {
     case 'fault':
@@ -84,32 +81,32 @@ function pieceKey(piece: ScriptPiece): string {
 }
 
 function fateWithout(fate: Fate, isRemoved: (kind: keyof Fate) => boolean): Fate {
-  const left = Object.entries(fate).filter(([key]) => !isRemoved(key as keyof Fate));
-  return Object.fromEntries(left) as Fate;
+  const kept = Object.entries(fate).filter(([key]) => !isRemoved(key as keyof Fate));
+  return Object.fromEntries(kept) as Fate;
 }
 
 export function removePieces(script: Script, pieces: readonly ScriptPiece[]): Script {
   const keys = new Set(pieces.map(pieceKey));
-  const has = (...words: (string | number)[]): boolean => keys.has(words.join(' '));
+  const hasKey = (...words: (string | number)[]): boolean => keys.has(words.join(' '));
   const steps = script.steps.flatMap((step, i): ScriptStep[] => {
     const { action } = step;
     if (action.do === 'plan') {
-      const plan = action.plan.filter((fault, nth) => !has('step', i, nth));
+      const plan = action.plan.filter((fault, nth) => !hasKey('step', i, nth));
       return [{ ...step, action: { ...action, plan } }];
     }
-    return has('step', i, 0) ? [] : [step];
+    return hasKey('step', i, 0) ? [] : [step];
   });
-  const noLatency = has('latencies');
+  const noLatency = hasKey('latencies');
   const touched = new Set(pieces.map((piece) => ('datagram' in piece ? piece.datagram : '')));
   const isRemoved = (name: DatagramName) => (kind: keyof Fate) =>
-    kind === 'latency' ? noLatency : has(kind, name);
-  const fates = script.fates.map((one) => {
-    const [name, fate] = one;
+    kind === 'latency' ? noLatency : hasKey(kind, name);
+  const fates = script.fates.map((entry) => {
+    const [name, fate] = entry;
     return noLatency || touched.has(name)
       ? ([name, fateWithout(fate, isRemoved(name))] as const)
-      : one;
+      : entry;
   });
-  return { ...script, ...(has('network') && { network: reliableLink }), steps, fates };
+  return { ...script, ...(hasKey('network') && { network: reliableLink }), steps, fates };
 }
 
 /** Truncates a script at time `at`, usually the time of the violation. */
@@ -124,9 +121,9 @@ export function cutScriptAt(script: Script, at: number): Script {
   return { ...script, until: at, steps };
 }
 
-export const limitEvents = (script: Script, most: number): Script => ({
+export const limitEvents = (script: Script, max: number): Script => ({
   ...script,
-  limits: { ...script.limits, events: Math.min(script.limits.events, most) },
+  limits: { ...script.limits, events: Math.min(script.limits.events, max) },
 });
 
 /** Drops the scenario's notes, which may describe pieces that were removed. */

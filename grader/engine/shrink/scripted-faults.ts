@@ -1,4 +1,4 @@
-/** Identifies the trace events that show a script's faults. */
+/** Identifies the trace events that show the faults in a script (a recorded run). */
 import { EventNames, type DatagramName, type Script, type TraceEvent } from '#harness';
 import { guardNamer } from '../../kit/guard-labels.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
@@ -23,7 +23,7 @@ export class ScriptedFaults {
   constructor(script: Script, kit: Pick<LabKit, 'createMessageNamer'>) {
     const faults = faultPieces(script);
     this.#names = new EventNames(guardNamer(kit.createMessageNamer()));
-    this.#datagrams = new Set(faults.flatMap((one) => ('datagram' in one ? one.datagram : [])));
+    this.#datagrams = new Set(faults.flatMap((f) => ('datagram' in f ? f.datagram : [])));
     this.#messages = faults.length <= MAX_SHOWN_FAULTS ? [] : undefined;
   }
 

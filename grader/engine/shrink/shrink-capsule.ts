@@ -33,9 +33,9 @@ export async function shrinkCapsule(
       supervisor.run(program, task),
     );
     if (!story) return capsule;
-    const short = withStory(capsule, story);
-    replaceSavedFailure(capsule, short);
-    return short;
+    const shrunk = withStory(capsule, story);
+    replaceSavedFailure(capsule, shrunk);
+    return shrunk;
   } finally {
     supervisor.end();
   }

@@ -2,7 +2,6 @@ import type { GradeTarget, Lab, Part } from '../../kit/manifest.ts';
 import type { Scenario } from '../../kit/scenario.ts';
 import { UsageError } from '../base/usage-error.ts';
 
-/** A scenario, along with its ID, part and file. */
 export type SuiteEntry = {
   readonly id: string;
   readonly part: Part;
@@ -44,7 +43,6 @@ export function chooseScenarios(
   return chosen;
 }
 
-/** Returns the scenarios that any of the targets selects. */
 export const chooseAllScenarios = (
   suite: readonly SuiteEntry[],
   targets: readonly GradeTarget[],

@@ -24,9 +24,9 @@ export function findSourceLine(stack: string, folder: string): SourceLine | unde
     const map = maps.get(file);
     const [, index = -1, row = 0] =
       (map && traceSegment(map, Number(line) - 1, Number(column) - 1)) ?? [];
-    const written = map?.sources[index];
-    if (!written) continue;
-    const source = resolveSource(written);
+    const mapped = map?.sources[index];
+    if (!mapped) continue;
+    const source = resolveSource(mapped);
     if (isInside(source, folder)) return { file: source, line: row + 1 };
   }
   return undefined;

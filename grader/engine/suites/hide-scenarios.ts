@@ -5,7 +5,6 @@ import type { Grade } from '../grading/grade-result.ts';
 
 export type HidingSuite = { readonly manifest: Pick<SuiteManifest, 'shows' | 'showsFor'> };
 
-/** Returns how much of a scenario students may see. */
 export const visibilityOf = ({ manifest }: HidingSuite, id: string): Visibility =>
   (Object.hasOwn(manifest.showsFor, id) && manifest.showsFor[id]) || manifest.shows;
 
@@ -25,7 +24,7 @@ export function withSuiteFlag(row: ResultRow, flag: string): ResultRow {
 }
 
 /** Keeps the title and verdict but no rule, seed or run. New fields are hidden by default. */
-function showClaimAlone(row: ResultRow): ResultRow {
+function showVerdictOnly(row: ResultRow): ResultRow {
   const { id, part, steps, title, note, points, score, verdict, seeds } = row;
   const { digests, unclaimed, isEdited } = row;
   return {
@@ -58,7 +57,7 @@ export function hideScenarios(grade: Grade, suite: HidingSuite, flag?: string): 
       const visibility = visibilityOf(suite, row.id);
       if (visibility === 'everything')
         return [flag === undefined ? withoutReplay(row) : withSuiteFlag(row, flag)];
-      return visibility === 'claim' ? [showClaimAlone(row)] : [];
+      return visibility === 'claim' ? [showVerdictOnly(row)] : [];
     });
   const rows = show(grade.rows);
   const hidden = grade.rows.length - rows.length;
@@ -68,7 +67,7 @@ export function hideScenarios(grade: Grade, suite: HidingSuite, flag?: string): 
     ...grade,
     ...(notGraded !== undefined && { notGraded }),
     rows,
-    parts: grade.parts.map((one): PartScore => ({ ...one, rows: show(one.rows) })),
+    parts: grade.parts.map((score): PartScore => ({ ...score, rows: show(score.rows) })),
     remarks: [...(grade.remarks ?? []), ...(hidden > 0 ? [remark] : [])],
   };
 }

@@ -21,8 +21,8 @@ function describeBuildError(folder: string, { text, location }: Message): string
 }
 
 function describeThrown(folder: string, file: string, error: unknown): string {
-  const at = findSourceLine(String((error as Error)?.stack), folder);
-  return `${formatPlace(folder, at?.file ?? file, at?.line)}: ${String(error)}`;
+  const place = findSourceLine(String((error as Error)?.stack), folder);
+  return `${formatPlace(folder, place?.file ?? file, place?.line)}: ${String(error)}`;
 }
 
 /** Bundles and imports a suite's files. A file that fails to load doesn't affect the others. */
@@ -39,13 +39,13 @@ export async function readModules(
     bundle = await bundlePrograms({ suite: program }, [courseImports(folder)]);
   } catch (error) {
     const { errors = [] } = error as { readonly errors?: readonly Message[] };
-    const isOf = (file: string) => (one: Message) =>
-      one.location !== null && path.resolve(ROOT, one.location.file) === file;
-    const wrong = files.filter((file) => errors.some(isOf(file)));
+    const isIn = (file: string) => (message: Message) =>
+      message.location !== null && path.resolve(ROOT, message.location.file) === file;
+    const failed = files.filter((file) => errors.some(isIn(file)));
     if (errors.length === 0) throw error;
     // If the error is in an imported file, we can't tell which files import it, so all fail.
-    for (const file of wrong.length > 0 ? wrong : files) {
-      const first = errors.find(isOf(file)) ?? errors[0];
+    for (const file of failed.length > 0 ? failed : files) {
+      const first = errors.find(isIn(file)) ?? errors[0];
       modules.set(file, { problem: first ? describeBuildError(folder, first) : String(error) });
     }
     const others = files.filter((file) => !modules.has(file));

@@ -8,7 +8,7 @@ import { visibilityOf } from './hide-scenarios.ts';
 import type { OutsideSuite } from './load-suite.ts';
 
 /** Attributes a hang to the suite. Rules run inside `env` calls, so it looks like the program's. */
-function placeSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
+function locateSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
   const { alarm, seed } = row.failure ?? {};
   if (alarm?.kind !== 'hung' || !alarm.isTraceStill) return undefined;
   const [innermost = ''] = alarm.stack.split(`(${SUBMISSION_FILE}:`);
@@ -23,7 +23,7 @@ function placeSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
 /** Points a row at the suite's line that threw or looped, which may be in a rule. */
 export function placeSuiteError(row: ResultRow, { folder }: OutsideSuite): ResultRow {
   const { failure } = row;
-  if (failure?.alarm) return placeSuiteLoop(row, folder) ?? row;
+  if (failure?.alarm) return locateSuiteLoop(row, folder) ?? row;
   if (row.verdict !== 'broken' || failure?.text === undefined) return row;
   const place = findSourceLine(failure.trace?.run.stack ?? '', folder);
   if (!place) return row;
@@ -35,10 +35,10 @@ export function placeSuiteError(row: ResultRow, { folder }: OutsideSuite): Resul
 /** Warns about rules that are never checked, which would otherwise appear to hold. */
 function listUncheckedRules({ ownRules, lab }: OutsideSuite): string[] {
   const steps = lab.parts.flatMap((part) => [part.id, ...part.steps.map(({ id }) => id)]);
-  const watched = ownRules?.monitors.flatMap((monitor) => monitor.rules) ?? [];
+  const monitored = ownRules?.monitors.flatMap((monitor) => monitor.rules) ?? [];
   const declared = ownRules?.rules ?? [];
   return declared.flatMap(({ id, from }) => {
-    if (!watched.includes(id)) return [`No monitor lists the rule ${id}, so it is not checked.`];
+    if (!monitored.includes(id)) return [`No monitor lists the rule ${id}, so it is not checked.`];
     return steps.includes(from)
       ? []
       : [`The rule ${id} may not be checked: its from must be a step, such as '${steps[1]}'.`];
@@ -54,15 +54,16 @@ export function addSuiteMistakes(graded: Grade, suite: OutsideSuite): Grade {
   if (suite.entries.some(({ id }) => visibilityOf(suite, id) !== 'everything')) return grade;
   const rows = grade.rows.map((row) => placeSuiteError(row, suite));
   const broken = rows.filter(({ verdict }) => verdict === 'broken');
-  const isOfSuite = (row: ResultRow): boolean =>
-    !grade.rows.includes(row) || suite.entries.some((one) => one.id === row.id && one.loadError);
-  const blamesSuite = !grade.stopped && broken.length > 0 && broken.every(isOfSuite);
+  const isSuiteError = (row: ResultRow): boolean =>
+    !grade.rows.includes(row) ||
+    suite.entries.some((entry) => entry.id === row.id && entry.loadError);
+  const blamesSuite = !grade.stopped && broken.length > 0 && broken.every(isSuiteError);
   return {
     ...grade,
     rows,
-    parts: grade.parts.map((one) => ({
-      ...one,
-      rows: rows.filter(({ part }) => part === one.part.id),
+    parts: grade.parts.map((score) => ({
+      ...score,
+      rows: rows.filter(({ part }) => part === score.part.id),
     })),
     remarks: [...grade.remarks, ...listUncheckedRules(suite)],
     ...(blamesSuite && { notGraded: 'Not graded: the suite has an error, which is shown above.' }),

@@ -7,7 +7,6 @@ import { scenarioIds, type Lab, type Part } from '../../kit/manifest.ts';
 
 export type { SuiteEntry };
 
-/** Creates a placeholder for a scenario that failed to load. */
 export const createPlaceholder = (part: Part): Scenario => ({
   steps: [`${part.id}1`],
   points: 0,
@@ -35,13 +34,13 @@ async function loadScenario({ folder }: Lab, file: string): Promise<Scenario | s
 /** Reduces a load error to its location and first message, without the path or code excerpt. */
 function describeLoadError({ message, name, stack = '' }: Error, file: string): string {
   const [first = '', second] = message.split('\n');
-  const placed = /:(\d+):(\d+): ERROR: (.*)$/.exec(second ?? '');
-  if (placed) return `line ${placed[1]}, column ${placed[2]}: ${placed[3]}`;
+  // esbuild's format: `file.ts:12:3: ERROR: message`.
+  const position = /:(\d+):(\d+): ERROR: (.*)$/.exec(second ?? '');
+  if (position) return `line ${position[1]}, column ${position[2]}: ${position[3]}`;
   const line = new RegExp(`/${file}:(\\d+)`).exec(stack)?.[1];
   return `${line === undefined ? '' : `line ${line}: `}${name}: ${first}`;
 }
 
-/** Maps each of a lab's scenario IDs to its expected file. */
 export const scenarioFiles = (lab: Lab): Readonly<Record<string, string>> =>
   Object.fromEntries(scenarioIds(lab).map((id) => [id, path.join(suiteFolder(lab), `${id}.ts`)]));
 
@@ -53,10 +52,10 @@ export async function readSuite(lab: Lab): Promise<SuiteEntry[]> {
     entries.map(async ({ id, part }) => {
       const file = path.join(folder, `${id}.ts`);
       const scenario = await loadScenario(lab, file);
-      const place = { id, part, file, shownFile: displayPath(file) };
+      const common = { id, part, file, shownFile: displayPath(file) };
       return typeof scenario === 'string'
-        ? { ...place, scenario: createPlaceholder(part), loadError: scenario }
-        : { ...place, scenario };
+        ? { ...common, scenario: createPlaceholder(part), loadError: scenario }
+        : { ...common, scenario };
     }),
   );
 }

@@ -21,16 +21,16 @@ const format = (value: unknown): string => cutText(chai.util.inspect(value, fals
 /** Returns the report text for a suite's failed assertion, or undefined for any other error. */
 export function describeAssertion(error: unknown): string | undefined {
   if (!isFailure(error)) return undefined;
-  const ofNode = error instanceof AssertionError ? error : undefined;
+  const nodeError = error instanceof AssertionError ? error : undefined;
   // Node's own messages vary by version, and can quote the suite's source code.
-  const message = ofNode?.generatedMessage
-    ? `Assertion failed (${ofNode.operator})`
+  const message = nodeError?.generatedMessage
+    ? `Assertion failed (${nodeError.operator})`
     : stripVTControlCharacters(error.message).replace(' // Object.is equality', '');
   const text = cutText(message.trim(), MAX_CHARS).replace(/(?<![.!?])$/, '.');
   const [expected, actual] = [format(error.expected), format(error.actual)];
-  const not = /^(not|doesNot|!)/.test(ofNode?.operator ?? '') ? 'not ' : '';
+  const not = /^(not|doesNot|!)/.test(nodeError?.operator ?? '') ? 'not ' : '';
   // vitest's message usually quotes both values, and abbreviates only long ones.
-  const isQuoted = !ofNode && text.includes(expected) && text.includes(actual);
+  const isQuoted = !nodeError && text.includes(expected) && text.includes(actual);
   if (error.showDiff === false || isQuoted || not + expected === actual) return text;
   return `${text} Expected: ${not}${expected}. Actual: ${actual}.`;
 }

@@ -6,6 +6,7 @@ import type { TaskContext } from '../../host/task-context.ts';
 /** A filter is identified by the line that creates it, because its fields can vary by seed. */
 const findCaller = (): string => new Error('caller').stack?.split('\n')[3] ?? '';
 
+/** Patches a scenario's fault injector (`nemesis`) to record whether each filter ever matches. */
 function watchNemesis(story: Story, filters: Record<string, boolean>): void {
   const { nemesis } = story;
   for (const name of ['drop', 'hold', 'holdCopy', 'delay', 'tamper'] as const) {

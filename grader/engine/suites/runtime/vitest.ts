@@ -41,7 +41,7 @@ for (const name of TYPED_MATCHERS) {
     } catch (error) {
       if (!(error instanceof TypeError)) throw error;
       const { flag, inspect } = chai.util;
-      const call = `${name}(${args.map((one) => inspect(one)).join(', ')})`;
+      const call = `${name}(${args.map((arg) => inspect(arg)).join(', ')})`;
       const text = `${call} can't be applied to ${inspect(flag(this, 'object'))}`;
       throw new chai.AssertionError([flag(this, 'message'), text].filter(Boolean).join(': '));
     }
