@@ -22,8 +22,8 @@ function addToCache<T>(values: Map<string, T>, key: string, value: T, capacity: 
 }
 
 function findKey(key: string): KeyCache {
-  const known = keyCaches.get(key);
-  if (known) return known;
+  const cached = keyCaches.get(key);
+  if (cached) return cached;
   const schedule = hmac.create(sha256, utf8ToBytes(key));
   return addToCache(keyCaches, key, { schedule, codes: new Map() }, MAX_KEYS);
 }
@@ -34,8 +34,8 @@ function findKey(key: string): KeyCache {
  */
 export function mac(key: string, text: string): string {
   const { schedule, codes } = findKey(key);
-  const known = codes.get(text);
-  if (known !== undefined) return known;
+  const cached = codes.get(text);
+  if (cached !== undefined) return cached;
   const code = bytesToHex(schedule.clone().update(utf8ToBytes(text)).digest());
   return addToCache(codes, text, code, MAX_CODES);
 }

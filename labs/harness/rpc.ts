@@ -61,10 +61,10 @@ class Endpoint {
     if (this.#listening) return;
     this.#listening = true;
     this.#host.receive((message, from) => {
-      const one = message as RpcMessage | null;
-      if (one?.kind === 'rpc') this.#serve(one, from);
-      else if (one?.kind === 'rpc-reply')
-        this.#settle(one.call, one.isVoid ? undefined : one.reply);
+      const rpc = message as RpcMessage | null;
+      if (rpc?.kind === 'rpc') this.#serve(rpc, from);
+      else if (rpc?.kind === 'rpc-reply')
+        this.#settle(rpc.call, rpc.isVoid ? undefined : rpc.reply);
     });
   }
 
@@ -72,15 +72,15 @@ class Endpoint {
     const handler = this.#handlers.get(method);
     if (!handler) return this.#host.reportUnhandled(method, from);
     const delivery = this.#host.deliveryNumber();
-    const answer = (result: unknown): void => {
+    const sendReply = (result: unknown): void => {
       const reply = pack(result ?? null, `${method}.reply`, MAX_RPC).value;
       const message = { kind: 'rpc-reply', method, call, delivery, reply };
       this.#host.send(from, result === undefined ? { ...message, isVoid: true } : message);
     };
     this.#host.runGuarded(`handler of ${method}`, () => {
       const result = handler(args, from);
-      if (!(result instanceof Promise)) return answer(result);
-      return whenSettled(result, answer);
+      if (!(result instanceof Promise)) return sendReply(result);
+      return whenSettled(result, sendReply);
     });
   }
 

@@ -20,8 +20,8 @@ export function addAliases<T extends object, const N extends Names<T>>(
         return this[current];
       },
       set(this: T, value: unknown) {
-        const own = { value, writable: true, enumerable: true, configurable: true };
-        Object.defineProperty(this, former, own);
+        const descriptor = { value, writable: true, enumerable: true, configurable: true };
+        Object.defineProperty(this, former, descriptor);
       },
     });
   }

@@ -42,14 +42,14 @@ const BUILT_IN = [
 
 /** Returns the name of an object's class without running any of the object's code. */
 export function className(value: object): string {
-  const builtIn = BUILT_IN.find((one) => value instanceof one);
+  const builtIn = BUILT_IN.find((type) => value instanceof type);
   if (builtIn) return builtIn.name;
   const prototype: unknown = Object.getPrototypeOf(value);
   if (typeof prototype !== 'object' || prototype === null) return 'an unknown class';
-  const made = Object.getOwnPropertyDescriptor(prototype, 'constructor');
+  const descriptor = Object.getOwnPropertyDescriptor(prototype, 'constructor');
   const name: unknown =
-    made && typeof made.value === 'function'
-      ? Object.getOwnPropertyDescriptor(made.value, 'name')?.value
+    descriptor && typeof descriptor.value === 'function'
+      ? Object.getOwnPropertyDescriptor(descriptor.value, 'name')?.value
       : undefined;
   return typeof name === 'string' && name !== '' ? name : 'a class';
 }

@@ -155,11 +155,11 @@ class Packer {
   }
 
   #packStructure(value: object): Plain {
-    const before = PackedStamp.of(value);
-    if (before) {
-      this.#addToHash(before.hash);
-      this.#addBytes(before.bytes);
-      return before.value;
+    const cached = PackedStamp.of(value);
+    if (cached) {
+      this.#addToHash(cached.hash);
+      this.#addBytes(cached.bytes);
+      return cached.value;
     }
     if (this.#ancestors.length >= MAX_DEPTH && !this.#isParsed) this.#rejectTooDeep();
     this.#ancestors.push(value);
@@ -179,11 +179,11 @@ class Packer {
 
   /** Throws at the depth limit. If the cause is a cycle, the error says where it is. */
   #rejectTooDeep(): never {
-    const again = this.#ancestors.findIndex((one, depth) => this.#ancestors.indexOf(one) < depth);
-    if (again < 0) this.#reject(`nested more than ${MAX_DEPTH} levels deep`, 'Use a flat array.');
-    const first = this.#ancestors.indexOf(this.#ancestors[again] as object);
+    const cycle = this.#ancestors.findIndex((obj, depth) => this.#ancestors.indexOf(obj) < depth);
+    if (cycle < 0) this.#reject(`nested more than ${MAX_DEPTH} levels deep`, 'Use a flat array.');
+    const first = this.#ancestors.indexOf(this.#ancestors[cycle] as object);
     const what = `a circular reference to ${this.#path(first)}`;
-    throw new NotPlainError(this.#path(again), what, 'Refer to the object by an ID instead.');
+    throw new NotPlainError(this.#path(cycle), what, 'Refer to the object by an ID instead.');
   }
 
   #array(value: readonly unknown[]): Plain {
@@ -197,11 +197,11 @@ class Packer {
     for (let i = 0; i < length; i++) {
       const item = this.#readAt(value, i);
       // Fast path for long arrays of already packed items, such as logs.
-      const before = typeof item === 'object' && item !== null ? PackedStamp.of(item) : undefined;
-      if (before) {
-        copy.push(before.value);
-        this.#addToHash(before.hash);
-        this.#addBytes(before.bytes);
+      const cached = typeof item === 'object' && item !== null ? PackedStamp.of(item) : undefined;
+      if (cached) {
+        copy.push(cached.value);
+        this.#addToHash(cached.hash);
+        this.#addBytes(cached.bytes);
       } else {
         this.#keys.push(i);
         copy.push(this.pack(item));
@@ -268,8 +268,8 @@ class Packer {
  */
 export function pack(value: unknown, path: string, limit = Number.MAX_SAFE_INTEGER): PackedValue {
   if (typeof value === 'object' && value !== null) {
-    const before = PackedStamp.of(value);
-    if (before && before.bytes <= limit) return before;
+    const cached = PackedStamp.of(value);
+    if (cached && cached.bytes <= limit) return cached;
   }
   try {
     const packer = new Packer(path, limit);

@@ -2,12 +2,15 @@ import type { Plain } from '../env.ts';
 import type { LinkDials } from '../data/datagram.ts';
 import { sampleDistribution, type RandomStream } from '../data/random.ts';
 
-/** The random streams that decide what happens to the datagrams on one link. */
+/** One link's random streams, indexed by datagram. `tie` orders simultaneous arrivals. */
 export type LinkRandomStreams = {
-  readonly [kind in 'loss' | 'copy' | 'latency' | 'late' | 'lateness' | 'tie']: RandomStream;
+  readonly [kind in 'loss' | 'duplicate' | 'latency' | 'reorder' | 'delay' | 'tie']: RandomStream;
 };
 
-/** What the network does with one datagram. Times are in whole µs. */
+/**
+ * What the network does with one datagram. Times are in whole µs. An *intervention* is a rule by
+ * which a scenario or fault intercepts datagrams.
+ */
 export type Fate = {
   /** Dropped at random (`loss`) or by an intervention (`blocked`). */
   readonly lost?: 'loss' | 'blocked';
@@ -25,29 +28,32 @@ export type Fate = {
 /** Set in a datagram's index so that its duplicate gets different random numbers. */
 const COPY_BIT = 0x40000000;
 
-export const tieBreaker = (draws: LinkRandomStreams, number: number, copy: 0 | 1): number =>
-  draws.tie.uint32(copy === 0 ? number : number | COPY_BIT);
+export const tieBreaker = (rng: LinkRandomStreams, index: number, copy: 0 | 1): number =>
+  rng.tie.uint32(copy === 0 ? index : index | COPY_BIT);
 
 const toMicros = (ms: number): number => Math.round(ms * 1000);
 
-export const drawLatency = (dials: LinkDials, draws: LinkRandomStreams, n: number): number =>
-  toMicros(sampleDistribution(dials.latency, draws.latency.uniform(n)));
+export const drawLatency = (dials: LinkDials, rng: LinkRandomStreams, index: number): number =>
+  toMicros(sampleDistribution(dials.latency, rng.latency.uniform(index)));
 
-function drawLateness({ reorder }: LinkDials, draws: LinkRandomStreams, n: number): number {
-  if (!reorder || draws.late.uniform(n) >= reorder.part) return 0;
-  return toMicros(sampleDistribution(reorder.later, draws.lateness.uniform(n)));
+/** Picks an extra delay from `reorder.later` with probability `reorder.part`, or else 0. */
+function drawReorderDelay({ reorder }: LinkDials, rng: LinkRandomStreams, index: number): number {
+  if (!reorder || rng.reorder.uniform(index) >= reorder.part) return 0;
+  return toMicros(sampleDistribution(reorder.later, rng.delay.uniform(index)));
 }
 
-/** Randomly decides the fate of the datagram with this index on its link. */
-export function drawFate(dials: LinkDials, draws: LinkRandomStreams, number: number): Fate {
-  if (dials.loss > 0 && draws.loss.uniform(number) < dials.loss) return { lost: 'loss' };
-  const latency = drawLatency(dials, draws, number);
-  const late = drawLateness(dials, draws, number);
-  const twice = dials.duplication > 0 && draws.copy.uniform(number) < dials.duplication;
-  const n = number | COPY_BIT;
-  const again = twice ? drawLatency(dials, draws, n) + drawLateness(dials, draws, n) : 0;
-  if (late === 0) return twice ? { latency, again } : { latency };
-  return twice ? { latency, late, again } : { latency, late };
+/** Randomly decides the fate of a link's nth datagram. `dials` are the link's settings. */
+export function drawFate(dials: LinkDials, rng: LinkRandomStreams, index: number): Fate {
+  if (dials.loss > 0 && rng.loss.uniform(index) < dials.loss) return { lost: 'loss' };
+  const latency = drawLatency(dials, rng, index);
+  const late = drawReorderDelay(dials, rng, index);
+  const isCopied = dials.duplication > 0 && rng.duplicate.uniform(index) < dials.duplication;
+  const copyIndex = index | COPY_BIT;
+  const again = isCopied
+    ? drawLatency(dials, rng, copyIndex) + drawReorderDelay(dials, rng, copyIndex)
+    : 0;
+  if (late === 0) return isCopied ? { latency, again } : { latency };
+  return isCopied ? { latency, late, again } : { latency, late };
 }
 
 /** Delays a datagram, and its duplicate, by `by` µs. */

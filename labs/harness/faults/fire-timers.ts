@@ -22,7 +22,7 @@ export function fireTimers(
   const life = node?.life;
   const countSent = (): number => network.trafficBySender.get(node?.id ?? '')?.messages ?? 0;
   const sent = countSent();
-  let left = life?.clock.virtualDuration(MAX_JUMP) ?? 0;
+  let microsLeft = life?.clock.virtualDuration(MAX_JUMP) ?? 0;
   let timersLeft = MAX_TIMERS;
   const scheduleJump = (): void =>
     kernel.schedule((life?.processor.idleAt ?? kernel.now) + 1, 0, () => (jump(), false));
@@ -31,10 +31,10 @@ export function fireTimers(
       return onEnd();
     // The node is busy, and may have a message waiting for a save to finish.
     if (life.processor.busyUntil >= kernel.now) return scheduleJump();
-    const skipped = kernel.advanceTimers(life.clock, left);
+    const skipped = kernel.advanceTimers(life.clock, microsLeft);
     if (skipped === undefined) return onEnd();
     life.clock.skip(skipped);
-    left -= skipped;
+    microsLeft -= skipped;
     scheduleJump();
   }
   scheduleJump();

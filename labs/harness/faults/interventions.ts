@@ -43,8 +43,8 @@ export type DatagramActions = {
   replace(datagram: Datagram, message: Plain): void;
 };
 
-const includesNode = (name: NodeId, wanted: NodeId | readonly NodeId[] | undefined): boolean =>
-  wanted === undefined || (typeof wanted === 'string' ? wanted === name : wanted.includes(name));
+const includesNode = (name: NodeId, filter: NodeId | readonly NodeId[] | undefined): boolean =>
+  filter === undefined || (typeof filter === 'string' ? filter === name : filter.includes(name));
 
 const readField = (message: Plain, name: string): unknown =>
   isFields(message) ? message[name] : undefined;
@@ -128,10 +128,10 @@ export const interventionFactories: InterventionFactories = {
       actions.hold(datagram, copy ?? false);
       if (copy) actions.forward(datagram);
     };
-    return new Intervention(match, act, (wanted) => {
+    return new Intervention(match, act, (filter) => {
       const all = held;
       const released = new Set(
-        all.filter(({ from, to, packed }) => matchesDatagram(wanted, from, to, packed.value)),
+        all.filter(({ from, to, packed }) => matchesDatagram(filter, from, to, packed.value)),
       );
       held = all.filter((datagram) => !released.has(datagram));
       for (const datagram of released) actions.release(datagram, copy ? 2 : 0);

@@ -46,8 +46,8 @@ function makeFault(
   victims: readonly NodeId[],
 ): FaultKind[] {
   const order = dice.shuffled(nodes);
-  const half = 1 + Math.floor(dice.uniform() * Math.max(1, nodes.length - 1));
-  const groups = [order.slice(0, half), order.slice(half)] as const;
+  const split = 1 + Math.floor(dice.uniform() * Math.max(1, nodes.length - 1));
+  const groups = [order.slice(0, split), order.slice(split)] as const;
   switch (kind) {
     case 'halves':
       return [{ kind, groups }];
@@ -56,7 +56,7 @@ function makeFault(
         {
           kind,
           node: order[0] as NodeId,
-          groups: [order.slice(1, Math.max(half, 2)), order.slice(Math.max(half, 2))],
+          groups: [order.slice(1, Math.max(split, 2)), order.slice(Math.max(split, 2))],
         },
       ];
     case 'one-way':
@@ -82,12 +82,12 @@ function makeFault(
 function limitNodesDown(plan: Fault[], maxDown: number): Fault[] {
   const kept: Fault[] = [];
   for (const fault of plan) {
-    const stops = (one: Fault) => one.kind === 'crash' || one.kind === 'pause';
+    const stopsNode = ({ kind }: Fault) => kind === 'crash' || kind === 'pause';
     const overlapping = kept.filter(
-      (one) => stops(one) && (one.at ?? 0) + one.for > (fault.at ?? 0),
+      (prior) => stopsNode(prior) && (prior.at ?? 0) + prior.for > (fault.at ?? 0),
     );
-    const again = overlapping.some((one) => affectedNodes(one)[0] === affectedNodes(fault)[0]);
-    if (!stops(fault) || (overlapping.length < maxDown && !again)) kept.push(fault);
+    const isDown = overlapping.some((prior) => affectedNodes(prior)[0] === affectedNodes(fault)[0]);
+    if (!stopsNode(fault) || (overlapping.length < maxDown && !isDown)) kept.push(fault);
   }
   return kept;
 }
@@ -110,23 +110,21 @@ export function generateSwarm(seed: string, options: SwarmOptions): FaultPlan {
     at < until;
     at += exponential(dice.uniform()) * gap, n++
   ) {
-    const made = makeFault(dice.pick(kinds), dice, nodes, victims);
-    for (const [i, fault] of made.entries()) {
-      const begin = made.length > 1 ? at + dice.uniform() * gap : at;
+    const faults = makeFault(dice.pick(kinds), dice, nodes, victims);
+    for (const [i, fault] of faults.entries()) {
+      const begin = faults.length > 1 ? at + dice.uniform() * gap : at;
       if (begin >= until) continue;
       const length = Math.min(dice.between(0.2, 2) * gap, until - begin);
       plan.push({
         ...fault,
-        id: made.length > 1 ? `f${n}.${i + 1}` : `f${n}`,
+        id: faults.length > 1 ? `f${n}.${i + 1}` : `f${n}`,
         at: roundToMicros(begin),
         for: roundToMicros(length),
       });
     }
   }
-  return limitNodesDown(
-    plan.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0)),
-    maxDown,
-  );
+  const byStart = plan.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  return limitNodesDown(byStart, maxDown);
 }
 
 export type StormOptions = {

@@ -119,17 +119,14 @@ export function linksCutBy(
   fault: FaultKind,
   nodes: readonly NodeId[],
 ): readonly (readonly [NodeId, NodeId])[] {
-  const both = (a: readonly NodeId[], b: readonly NodeId[]) =>
+  const bothWays = (a: readonly NodeId[], b: readonly NodeId[]) =>
     a.flatMap((x) => b.flatMap((y) => [[x, y] as const, [y, x] as const]));
   switch (fault.kind) {
     case 'isolate':
-      return both(
-        [fault.node],
-        nodes.filter((node) => node !== fault.node),
-      );
+      return nodes.flatMap((node) => (node === fault.node ? [] : bothWays([fault.node], [node])));
     case 'halves':
     case 'bridge':
-      return both(fault.groups[0], fault.groups[1]);
+      return bothWays(fault.groups[0], fault.groups[1]);
     case 'one-way':
       return fault.from.flatMap((a) => fault.to.map((b) => [a, b] as const));
     case 'ring':

@@ -1,10 +1,13 @@
-import { isRequired } from './event-list.ts';
+import { hasReturned } from './event-list.ts';
 import { findForcedOrder } from './forced-order.ts';
 import { ANYTHING, NOTHING, type KeyHistory } from './key-history.ts';
 import { KeyMachine } from './key-machine.ts';
 import { Search } from './search.ts';
 
-/** Checks one key for linearizability, using a search only if its replies don't force an order. */
+/**
+ * Checks one key for linearizability. The constructor tries a fast check, which works if the
+ * replies force an order. If `status` is still 'unknown', call `run` to search for an order.
+ */
 export class KeyCheck {
   readonly history: KeyHistory;
   readonly #search: Search | undefined;
@@ -12,22 +15,22 @@ export class KeyCheck {
   status: 'yes' | 'no' | 'unknown' = 'unknown';
 
   constructor(history: KeyHistory) {
-    const forced = findForcedOrder(history);
-    this.history = forced === 'unclear' ? dropUnseen(history) : history;
-    if (forced === 'unclear') this.#search = new Search(new KeyMachine(this.history));
-    else if (forced === 'no') this.status = 'no';
+    const result = findForcedOrder(history);
+    this.history = result === 'unclear' ? dropUnobservedWrites(history) : history;
+    if (result === 'unclear') this.#search = new Search(new KeyMachine(this.history));
+    else if (result === 'no') this.status = 'no';
     else {
       this.status = 'yes';
-      this.#order = forced;
+      this.#order = result;
     }
   }
 
-  /** Continues the search, and returns the number of configurations visited. */
+  /** Visits up to `budget` more search states, and returns how many it visited. */
   run(budget: number): number {
     if (!this.#search || this.status !== 'unknown') return 0;
-    const before = this.#search.visited;
+    const visitedBefore = this.#search.visited;
     this.status = this.#search.run(budget);
-    return this.#search.visited - before;
+    return this.#search.visited - visitedBefore;
   }
 
   /** The linearization that was found, as indexes into the key's operations. */
@@ -38,22 +41,21 @@ export class KeyCheck {
 
 /**
  * Removes pending operations whose value was never observed, since a linearization never needs
- * them. The exception is a history with a failed cas, which any write might explain.
+ * them. Keeps them all if a compare-and-swap failed ('refusal') or may have failed ('maybe'),
+ * because any write might explain that.
  */
-function dropUnseen({ operations, values }: KeyHistory): KeyHistory {
-  const required = operations.filter((one) => isRequired(one));
-  const canNeedAnyWrite = required.some(({ effect }) => effect === 'refusal' || effect === 'maybe');
-  if (required.length === operations.length || canNeedAnyWrite) return { operations, values };
-  const found = new Set(operations.map((one) => one.found));
-  found.delete(ANYTHING);
-  // A written value may be observed as part of a longer value, after appends.
-  const texts = [...found].map((value) => values.valueOf(value)).join('\n');
+function dropUnobservedWrites({ operations, values }: KeyHistory): KeyHistory {
+  const completed = operations.filter(hasReturned);
+  const mayNeedAny = completed.some(({ effect }) => effect === 'refusal' || effect === 'maybe');
+  if (completed.length === operations.length || mayNeedAny) return { operations, values };
+  const observed = new Set(operations.map((op) => op.before));
+  observed.delete(ANYTHING);
+  // A written value may be observed inside a longer one, after appends. `NOTHING` is a deletion.
+  const observedText = [...observed].map((value) => values.valueOf(value)).join('\n');
   const canBeRead = (value: number): boolean =>
-    value === NOTHING || texts.includes(values.valueOf(value) as string);
-  return {
-    operations: operations.filter(
-      (one) => isRequired(one) || (one.effect !== 'read' && canBeRead(one.left)),
-    ),
-    values,
-  };
+    value === NOTHING || observedText.includes(values.valueOf(value) as string);
+  const kept = operations.filter(
+    (op) => hasReturned(op) || (op.effect !== 'read' && canBeRead(op.after)),
+  );
+  return { operations: kept, values };
 }

@@ -25,11 +25,11 @@ class ModelMachine<
   readonly initial: number;
   readonly operations: readonly ModelOperation<Input, Output>[];
   readonly #model: Model<State, Input, Output>;
-  readonly #numbers = new Map<string, number>();
+  readonly #stateIds = new Map<string, number>();
   readonly #states: State[] = [];
   /** Memoized transitions, indexed by state and then by operation. */
   readonly #steps: number[][] = [];
-  readonly #texts: readonly string[];
+  readonly #signatures: readonly string[];
 
   constructor(
     model: Model<State, Input, Output>,
@@ -37,21 +37,21 @@ class ModelMachine<
   ) {
     this.#model = model;
     this.operations = operations;
-    this.#texts = operations.map(({ input, output }) =>
+    this.#signatures = operations.map(({ input, output }) =>
       canonical(output === undefined ? [input] : [input, output]),
     );
-    this.initial = this.#numberOf(model.initial);
+    this.initial = this.#idOf(model.initial);
   }
 
-  #numberOf(state: State): number {
+  #idOf(state: State): number {
     const text = canonical(state);
-    let number = this.#numbers.get(text);
-    if (number === undefined) {
-      number = this.#states.push(state) - 1;
-      this.#numbers.set(text, number);
+    let id = this.#stateIds.get(text);
+    if (id === undefined) {
+      id = this.#states.push(state) - 1;
+      this.#stateIds.set(text, id);
       this.#steps.push([]);
     }
-    return number;
+    return id;
   }
 
   step(state: number, operation: number): number {
@@ -60,7 +60,7 @@ class ModelMachine<
     if (after === undefined) {
       const { input, output } = this.operations[operation] as ModelOperation<Input, Output>;
       const next = this.#model.step(this.#states[state] as State, input, output);
-      after = next === undefined ? REFUSED : this.#numberOf(next);
+      after = next === undefined ? REFUSED : this.#idOf(next);
       steps[operation] = after;
     }
     return after;
@@ -71,8 +71,8 @@ class ModelMachine<
     return this.#model.isRead?.(input) ?? false;
   }
 
-  areTwins(a: number, b: number): boolean {
-    return this.#texts[a] === this.#texts[b];
+  areEquivalent(a: number, b: number): boolean {
+    return this.#signatures[a] === this.#signatures[b];
   }
 }
 
@@ -103,8 +103,8 @@ export function checkModel<State extends Plain, Input extends Plain, Output exte
   };
 }
 
-const describe = (one: ModelOperation<Plain, Plain> | undefined): string =>
-  `${one?.client} got ${JSON.stringify(one?.output)} for ${JSON.stringify(one?.input)}`;
+const describe = (op: ModelOperation<Plain, Plain> | undefined): string =>
+  `${op?.client} got ${JSON.stringify(op?.output)} for ${JSON.stringify(op?.input)}`;
 
 /**
  * Finds a small set of operations (the core) that is enough to show the violation. With an
@@ -115,21 +115,21 @@ function findModelCore<Input, Output>(
   operations: readonly ModelOperation<Input, Output>[],
   isIllegal: (weaker: readonly ModelOperation<Input, Output>[]) => boolean,
 ): { core: readonly number[]; blind: readonly number[] } {
-  const all = operations
+  const completed = operations
     .map((_, i) => i)
     .filter((i) => (operations[i] as { return: number }).return < Infinity);
   const weaken = (core: readonly number[], known: readonly number[]) => {
     const [isInCore, isKnown] = [new Set(core), new Set(known)];
-    return operations.map((one, i) => ({
-      ...one,
-      output: isKnown.has(i) ? one.output : undefined,
-      return: isInCore.has(i) ? one.return : Infinity,
+    return operations.map((op, i) => ({
+      ...op,
+      output: isKnown.has(i) ? op.output : undefined,
+      return: isInCore.has(i) ? op.return : Infinity,
     }));
   };
-  const known = shrinkList(all, (rest) => isIllegal(weaken(all, rest)));
+  const known = shrinkList(completed, (rest) => isIllegal(weaken(completed, rest)));
   const isKnown = new Set(known);
   const others = shrinkList(
-    all.filter((i) => !isKnown.has(i)),
+    completed.filter((i) => !isKnown.has(i)),
     (rest) => isIllegal(weaken([...known, ...rest], known)),
   );
   return { core: [...known, ...others].toSorted((a, b) => a - b), blind: others };

@@ -41,15 +41,15 @@ export function decideStore(
     if (check.status === 'no') return { illegal: key };
     checks.push(check);
   }
-  let open = checks.filter(({ status }) => status === 'unknown');
-  let left = budget;
-  for (let round = FIRST_ROUND; open.length > 0; round *= 2) {
-    for (const check of open) {
-      if (left <= 0) return 'unknown';
-      left -= check.run(Math.min(round, left));
+  let undecided = checks.filter(({ status }) => status === 'unknown');
+  let remaining = budget;
+  for (let round = FIRST_ROUND; undecided.length > 0; round *= 2) {
+    for (const check of undecided) {
+      if (remaining <= 0) return 'unknown';
+      remaining -= check.run(Math.min(round, remaining));
       if (check.status === 'no') return { illegal: check.history };
     }
-    open = open.filter(({ status }) => status === 'unknown');
+    undecided = undecided.filter(({ status }) => status === 'unknown');
   }
   return checks;
 }
@@ -59,9 +59,9 @@ function splitByKey(history: readonly StoreOperation[]): KeyHistory[] {
   for (let index = 0; index < history.length; index++) {
     const source = history[index] as StoreOperation;
     const { key } = source.operation;
-    let one = keys.get(key);
-    if (!one) keys.set(key, (one = { operations: [], values: new ValueTable() }));
-    one.operations.push(readOperation(source, index, one.values));
+    let group = keys.get(key);
+    if (!group) keys.set(key, (group = { operations: [], values: new ValueTable() }));
+    group.operations.push(readOperation(source, index, group.values));
   }
   const histories = [...keys.values()];
   for (const { operations } of histories) sortByCall(operations);
@@ -82,9 +82,9 @@ function sortByCall(operations: KeyOperation[]): void {
 
 function explainViolation(key: KeyHistory, history: readonly StoreOperation[]): Verdict {
   const core = findCore(key);
-  const isBlind = ({ index, found }: KeyOperation): boolean => {
+  const isBlind = ({ index, before }: KeyOperation): boolean => {
     const { answer, succeeded } = history[index] as StoreOperation;
-    return found === ANYTHING && (answer !== undefined || succeeded === true);
+    return before === ANYTHING && (answer !== undefined || succeeded === true);
   };
   return {
     status: 'no',
@@ -99,15 +99,15 @@ function explainViolation(key: KeyHistory, history: readonly StoreOperation[]): 
  * so far in its key's order. That point is within its interval, so sorting respects real time.
  */
 function mergeOrders(checks: readonly KeyCheck[]): readonly number[] {
-  const moments: { index: number; moment: number }[] = [];
+  const points: { index: number; time: number }[] = [];
   for (const { order, history } of checks) {
-    let moment = -Infinity;
+    let time = -Infinity;
     for (const i of order) {
       const { index, call } = history.operations[i] as KeyOperation;
-      if (call > moment) moment = call;
-      moments.push({ index, moment });
+      if (call > time) time = call;
+      points.push({ index, time });
     }
   }
-  if (checks.length > 1) moments.sort((a, b) => a.moment - b.moment);
-  return moments.map(({ index }) => index);
+  if (checks.length > 1) points.sort((a, b) => a.time - b.time);
+  return points.map(({ index }) => index);
 }

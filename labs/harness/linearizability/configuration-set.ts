@@ -42,14 +42,14 @@ export class ConfigurationSet {
     const mask = this.#table.length - 1;
     let slot = this.#hash(row, 0) & mask;
     for (;;) {
-      const found = this.#table[slot] as number;
-      if (found === 0 || this.#isRow(found - 1, row)) return slot;
+      const entry = this.#table[slot] as number;
+      if (entry === 0 || this.#equalsRow(entry - 1, row)) return slot;
       slot = (slot + 1) & mask;
     }
   }
 
-  #isRow(number: number, row: Int32Array): boolean {
-    const start = number * this.#width;
+  #equalsRow(index: number, row: Int32Array): boolean {
+    const start = index * this.#width;
     for (let i = 0; i < this.#width; i++) if (this.#rows[start + i] !== row[i]) return false;
     return true;
   }
@@ -64,10 +64,10 @@ export class ConfigurationSet {
   #growTable(): void {
     const table = new Int32Array(2 * this.#table.length);
     const mask = table.length - 1;
-    for (let number = 0; number < this.#count; number++) {
-      let slot = this.#hash(this.#rows, number * this.#width) & mask;
+    for (let index = 0; index < this.#count; index++) {
+      let slot = this.#hash(this.#rows, index * this.#width) & mask;
       while (table[slot] !== 0) slot = (slot + 1) & mask;
-      table[slot] = number + 1;
+      table[slot] = index + 1;
     }
     this.#table = table;
   }

@@ -5,13 +5,13 @@ export type TimedOperation = {
   readonly return: number;
 };
 
-export const isRequired = (operation: TimedOperation): boolean => operation.return < Infinity;
+export const hasReturned = (operation: TimedOperation): boolean => operation.return < Infinity;
 
 /** Sorts indexes by ascending key. The input is usually sorted already, so check that first. */
-function sortIndices(indices: number[], numbers: (index: number) => number): readonly number[] {
+function sortIndices(indices: number[], keyOf: (index: number) => number): readonly number[] {
   for (let i = 1; i < indices.length; i++)
-    if (numbers(indices[i - 1] as number) > numbers(indices[i] as number))
-      return indices.toSorted((a, b) => numbers(a) - numbers(b));
+    if (keyOf(indices[i - 1] as number) > keyOf(indices[i] as number))
+      return indices.toSorted((a, b) => keyOf(a) - keyOf(b));
   return indices;
 }
 
@@ -44,7 +44,7 @@ export class EventList {
     const returns: number[] = [];
     for (let i = 0; i < size; i++) {
       calls.push(i);
-      if (isRequired(operations[i] as TimedOperation)) returns.push(i);
+      if (hasReturned(operations[i] as TimedOperation)) returns.push(i);
     }
     this.#link(
       sortIndices(calls, (i) => (operations[i] as TimedOperation).call),
@@ -58,37 +58,37 @@ export class EventList {
   }
 
   #link(calls: readonly number[], returns: readonly number[]): void {
-    const free: number[] = [];
+    const freeSlots: number[] = [];
     let last = this.head;
-    let called = 0;
+    let nextCall = 0;
     const append = (entry: number): void => {
       this.next[last] = entry;
       this.#previous[entry] = last;
       last = entry;
     };
     const appendCall = (): void => {
-      const operation = calls[called++] as number;
-      this.slots[operation] = free.pop() ?? this.slotCount++;
+      const operation = calls[nextCall++] as number;
+      this.slots[operation] = freeSlots.pop() ?? this.slotCount++;
       append(operation);
     };
     for (const operation of returns) {
       const end = (this.#operations[operation] as TimedOperation).return;
       // Intervals are closed, so a call comes before a return with the same timestamp.
       while (
-        called < calls.length &&
-        (this.#operations[calls[called] as number] as TimedOperation).call <= end
+        nextCall < calls.length &&
+        (this.#operations[calls[nextCall] as number] as TimedOperation).call <= end
       )
         appendCall();
       append(this.size + operation);
-      free.push(this.slots[operation] as number);
+      freeSlots.push(this.slots[operation] as number);
     }
-    while (called < calls.length) appendCall();
+    while (nextCall < calls.length) appendCall();
     append(this.head);
   }
 
   /** Unlinks the call last, so that its `next` still points to an entry in the list. */
   remove(operation: number): void {
-    if (isRequired(this.#operations[operation] as TimedOperation))
+    if (hasReturned(this.#operations[operation] as TimedOperation))
       this.#unlink(this.size + operation);
     this.#unlink(operation);
   }
@@ -96,7 +96,7 @@ export class EventList {
   /** Undoes `remove`. Operations must be restored in reverse order of removal. */
   restore(operation: number): void {
     this.#relink(operation);
-    if (isRequired(this.#operations[operation] as TimedOperation))
+    if (hasReturned(this.#operations[operation] as TimedOperation))
       this.#relink(this.size + operation);
   }
 

@@ -6,14 +6,14 @@ import { shrinkList } from './shrink-list.ts';
 const BUDGET_PER_CHECK = 2000;
 
 /** Whether the operation's reply constrains the value that the key held. */
-export function hasDemand({ effect, found, return: end }: KeyOperation): boolean {
+export function isConstraint({ effect, before, return: end }: KeyOperation): boolean {
   if (effect === 'maybe' || effect === 'refusal') return end < Infinity;
-  return found !== ANYTHING && end < Infinity;
+  return before !== ANYTHING && end < Infinity;
 }
 
 /** Discards an operation's reply, keeping only its write, if it has one. */
-function forgetAnswer(operation: KeyOperation): KeyOperation[] {
-  if (operation.effect === 'write') return [{ ...operation, found: ANYTHING }];
+function dropReply(operation: KeyOperation): KeyOperation[] {
+  if (operation.effect === 'write') return [{ ...operation, before: ANYTHING }];
   return operation.effect === 'read' || operation.effect === 'refusal' ? [] : [operation];
 }
 
@@ -30,24 +30,24 @@ export function findCore({ operations, values }: KeyHistory): readonly KeyOperat
     check.run(BUDGET_PER_CHECK);
     return check.status === 'no';
   };
-  const demands = new Set(
-    shrinkList(operations.filter(hasDemand), (rest) => {
+  const constraints = new Set(
+    shrinkList(operations.filter(isConstraint), (rest) => {
       const kept = new Set(rest);
-      return isIllegal(operations.flatMap((one) => (kept.has(one) ? [one] : forgetAnswer(one))));
+      return isIllegal(operations.flatMap((op) => (kept.has(op) ? [op] : dropReply(op))));
     }),
   );
-  const candidates = operations.flatMap((one) => (demands.has(one) ? [one] : forgetAnswer(one)));
+  const candidates = operations.flatMap((op) => (constraints.has(op) ? [op] : dropReply(op)));
   const isNeeded = findDependencies(candidates, values);
-  const needed = new Set(candidates.filter((one) => demands.has(one) || isNeeded(one)));
+  const needed = new Set(candidates.filter((op) => constraints.has(op) || isNeeded(op)));
   const others = shrinkList(
-    candidates.filter((one) => !needed.has(one)),
+    candidates.filter((op) => !needed.has(op)),
     (rest) => {
       const kept = new Set(rest);
-      return isIllegal(candidates.filter((one) => needed.has(one) || kept.has(one)));
+      return isIllegal(candidates.filter((op) => needed.has(op) || kept.has(op)));
     },
   );
   const kept = new Set(others);
-  return candidates.filter((one) => needed.has(one) || kept.has(one));
+  return candidates.filter((op) => needed.has(op) || kept.has(op));
 }
 
 /** Returns a predicate for whether any reply depends on a given write. */
@@ -55,26 +55,26 @@ function findDependencies(
   operations: readonly KeyOperation[],
   values: ValueTable,
 ): (write: KeyOperation) => boolean {
-  const demanding = operations.filter(hasDemand);
+  const replies = operations.filter(isConstraint);
   // A failed cas may depend on any write.
-  if (demanding.some(({ effect }) => effect === 'refusal' || effect === 'maybe')) return () => true;
+  if (replies.some(({ effect }) => effect === 'refusal' || effect === 'maybe')) return () => true;
   const hasAppends = operations.some(({ effect }) => effect === 'append');
-  const found = new Set(demanding.map((one) => one.found));
-  const isNeeded = ({ effect, left }: KeyOperation): boolean => {
-    if (!hasAppends) return found.has(left);
-    const text = values.valueOf(left);
+  const observed = new Set(replies.map((op) => op.before));
+  const isNeeded = ({ effect, after }: KeyOperation): boolean => {
+    if (!hasAppends) return observed.has(after);
+    const text = values.valueOf(after);
     // The observed value may include later appends.
-    return [...found].some((value) => {
+    return [...observed].some((value) => {
       const whole = values.valueOf(value);
       if (effect === 'append') return whole?.includes(text as string) ?? false;
       return text === null || (whole?.startsWith(text) ?? false);
     });
   };
   // A cas with an unknown outcome that wrote a needed value also needs the value it expected.
-  const unknown = operations.filter(({ effect }) => effect === 'maybe');
-  for (let size = -1; size !== found.size;) {
-    size = found.size;
-    for (const one of unknown) if (isNeeded(one)) found.add(one.found);
+  const uncertain = operations.filter(({ effect }) => effect === 'maybe');
+  for (let size = -1; size !== observed.size;) {
+    size = observed.size;
+    for (const op of uncertain) if (isNeeded(op)) observed.add(op.before);
   }
   return isNeeded;
 }

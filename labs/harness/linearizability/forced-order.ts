@@ -9,11 +9,11 @@ const NONE = -1;
  * result of the previous one. It starts with a blind write or with the key's initial value.
  */
 type Block = {
-  /** The block's index range in `laid`. */
+  /** The block's index range in `sequence`. */
   readonly start: number;
   readonly end: number;
   /** The sort key: the earlier of the block's first return and its last call. */
-  readonly place: number;
+  readonly rank: number;
   /** Whether one operation in the block returned before a different one was called. */
   readonly isForward: boolean;
 };
@@ -29,11 +29,11 @@ class BlockBuilder {
   /** Indexed by operation: the next reader of the same value. */
   readonly #nextReader: Int32Array;
   readonly #heads: number[] = [];
-  #chained = 0;
+  #chainedCount = 0;
   /** The operations of all blocks, concatenated. */
-  readonly laid: number[] = [];
+  readonly sequence: number[] = [];
   /** Failed cas operations and reads without a reply, which belong to no block. */
-  readonly refusals: number[] = [];
+  readonly failedCas: number[] = [];
 
   constructor({ operations }: KeyHistory, trace: WriterTrace) {
     this.#operations = operations;
@@ -48,54 +48,54 @@ class BlockBuilder {
   build(): Block[] | undefined {
     for (let i = 0; i < this.#operations.length; i++)
       if (this.#trace.happened[i] === 1 && !this.#chain(i)) return undefined;
-    const blocks = [{ ...this.#layBlock(NONE, NOTHING), place: -Infinity }];
+    const blocks = [{ ...this.#buildBlock(NONE, NOTHING), rank: -Infinity }];
     for (const head of this.#heads)
-      blocks.push(this.#layBlock(head, this.#trace.left[head] as number));
-    return this.laid.length === this.#chained ? blocks : undefined;
+      blocks.push(this.#buildBlock(head, this.#trace.after[head] as number));
+    return this.sequence.length === this.#chainedCount ? blocks : undefined;
   }
 
   #chain(i: number): boolean {
     const { effect } = this.#operations[i] as KeyOperation;
-    const found = this.#trace.found[i] as number;
-    if (effect === 'refusal' || (effect === 'read' && found === ANYTHING)) {
-      this.refusals.push(i);
+    const before = this.#trace.before[i] as number;
+    if (effect === 'refusal' || (effect === 'read' && before === ANYTHING)) {
+      this.failedCas.push(i);
       return true;
     }
-    this.#chained++;
+    this.#chainedCount++;
     if (effect === 'read') {
-      const last = this.#lastReader[found] as number;
-      if (last === NONE) this.#firstReader[found] = i;
+      const last = this.#lastReader[before] as number;
+      if (last === NONE) this.#firstReader[before] = i;
       else this.#nextReader[last] = i;
-      this.#lastReader[found] = i;
-    } else if (found === ANYTHING) this.#heads.push(i);
-    else if (this.#successor[found] !== NONE) return false;
-    else this.#successor[found] = i;
+      this.#lastReader[before] = i;
+    } else if (before === ANYTHING) this.#heads.push(i);
+    else if (this.#successor[before] !== NONE) return false;
+    else this.#successor[before] = i;
     return true;
   }
 
   /** Builds a block: a write, the readers of its value, the write that replaced it, and so on. */
-  #layBlock(head: number, first: number): Block {
-    const { laid } = this;
-    const start = laid.length;
-    if (head !== NONE) laid.push(head);
+  #buildBlock(head: number, first: number): Block {
+    const { sequence } = this;
+    const start = sequence.length;
+    if (head !== NONE) sequence.push(head);
     let value = first;
     while (value >= 0) {
       let reader = this.#firstReader[value] as number;
-      for (; reader !== NONE; reader = this.#nextReader[reader] as number) laid.push(reader);
+      for (; reader !== NONE; reader = this.#nextReader[reader] as number) sequence.push(reader);
       const successor = this.#successor[value] as number;
       if (successor === NONE) break;
-      laid.push(successor);
-      value = this.#trace.left[successor] as number;
+      sequence.push(successor);
+      value = this.#trace.after[successor] as number;
     }
     let firstReturn = Infinity;
     let lastCall = -Infinity;
-    for (let i = start; i < laid.length; i++) {
-      const { call, return: end } = this.#operations[laid[i] as number] as KeyOperation;
+    for (let i = start; i < sequence.length; i++) {
+      const { call, return: end } = this.#operations[sequence[i] as number] as KeyOperation;
       if (end < firstReturn) firstReturn = end;
       if (call > lastCall) lastCall = call;
     }
-    const place = Math.min(firstReturn, lastCall);
-    return { start, end: laid.length, place, isForward: firstReturn < lastCall };
+    const rank = Math.min(firstReturn, lastCall);
+    return { start, end: sequence.length, rank, isForward: firstReturn < lastCall };
   }
 }
 
@@ -111,21 +111,21 @@ export function findForcedOrder(history: KeyHistory): readonly number[] | 'no' |
   const trace = new WriterTrace(history);
   const status = trace.run();
   if (status === 'unclear') return 'unclear';
-  const refuse = () => (trace.isCertain() ? 'no' : 'unclear');
-  if (status === 'no') return refuse();
+  const reject = () => (trace.isCertain() ? 'no' : 'unclear');
+  if (status === 'no') return reject();
   const builder = new BlockBuilder(history, trace);
   const blocks = builder.build();
-  if (!blocks) return refuse();
+  if (!blocks) return reject();
   if (blocks.length > 1)
     blocks.sort((a, b) =>
-      a.place === b.place ? Number(a.isForward) - Number(b.isForward) : a.place < b.place ? -1 : 1,
+      a.rank === b.rank ? Number(a.isForward) - Number(b.isForward) : a.rank < b.rank ? -1 : 1,
     );
   const order: number[] = [];
   for (const { start, end } of blocks)
-    for (let i = start; i < end; i++) order.push(builder.laid[i] as number);
-  if (!obeysRealTime(history, order)) return refuse();
-  if (builder.refusals.length === 0) return order;
-  return placeRefusals(history, trace, order, builder.refusals) ?? 'unclear';
+    for (let i = start; i < end; i++) order.push(builder.sequence[i] as number);
+  if (!obeysRealTime(history, order)) return reject();
+  if (builder.failedCas.length === 0) return order;
+  return placeRefusals(history, trace, order, builder.failedCas) ?? 'unclear';
 }
 
 /** Checks that no operation returned before the call of one that precedes it in the order. */

@@ -1,7 +1,7 @@
 import type { TimedOperation } from './event-list.ts';
 import type { StoreOperation, StoreValue } from './history.ts';
 
-/** A value of `found` meaning that the operation may have observed any value. */
+/** A value of `before` meaning that the operation may have observed any value. */
 export const ANYTHING = -1;
 /** The ID of `null`, which is every key's initial value. */
 export const NOTHING = 0;
@@ -9,21 +9,21 @@ export const NOTHING = 0;
 /**
  * The normalized effect of an operation on its key, given its command and its reply.
  *
- * - `read`: observed `found` and wrote nothing.
- * - `write`: observed `found` and wrote `left`.
- * - `append`: appended `left` to an unknown value.
- * - `maybe`: a cas with an unknown outcome. It wrote `left` if the key held `found`.
- * - `refusal`: a failed cas. The key didn't hold `found`, and nothing was written.
+ * - `read`: observed `before` and wrote nothing.
+ * - `write`: observed `before` and wrote `after`.
+ * - `append`: appended `after` to an unknown value.
+ * - `maybe`: a compare-and-swap (cas) that wrote `after` only if the key held `before`.
+ * - `refusal`: a failed cas. The key didn't hold `before`, and nothing was written.
  */
 export type Effect = 'read' | 'write' | 'append' | 'maybe' | 'refusal';
 
-/** An operation on one key. `found` (before) and `left` (after) are IDs in a `ValueTable`. */
+/** An operation on one key. `before` and `after` are values, as IDs in a `ValueTable`. */
 export type KeyOperation = TimedOperation & {
   /** The operation's index in the original history. */
   readonly index: number;
   readonly effect: Effect;
-  readonly found: number;
-  readonly left: number;
+  readonly before: number;
+  readonly after: number;
 };
 
 /** The operations on one key, sorted by call time. */
@@ -34,7 +34,7 @@ export type KeyHistory = {
 
 /** Interns the values of one key as integer IDs. */
 export class ValueTable {
-  readonly #numbers = new Map<StoreValue, number>([[null, NOTHING]]);
+  readonly #ids = new Map<StoreValue, number>([[null, NOTHING]]);
   readonly #values: StoreValue[] = [null];
   readonly #appended = new Map<number, number>();
 
@@ -42,29 +42,30 @@ export class ValueTable {
     return this.#values.length;
   }
 
-  numberOf(value: StoreValue): number {
-    let number = this.#numbers.get(value);
-    if (number === undefined) {
-      number = this.#values.length;
-      this.#numbers.set(value, number);
+  idOf(value: StoreValue): number {
+    let id = this.#ids.get(value);
+    if (id === undefined) {
+      id = this.#values.length;
+      this.#ids.set(value, id);
       this.#values.push(value);
     }
-    return number;
+    return id;
   }
 
-  valueOf(number: number): StoreValue {
-    return this.#values[number] as StoreValue;
+  valueOf(id: number): StoreValue {
+    return this.#values[id] as StoreValue;
   }
 
   /** Returns the ID of the concatenation of two values. Memoized, since the search repeats it. */
-  append(found: number, token: number): number {
-    const pair = found * 2 ** 26 + token;
-    let number = this.#appended.get(pair);
-    if (number === undefined) {
-      number = this.numberOf((this.valueOf(found) ?? '') + (this.valueOf(token) as string));
-      this.#appended.set(pair, number);
+  append(before: number, suffix: number): number {
+    // Packs both IDs into one map key, assuming fewer than 2 ** 26 values.
+    const pair = before * 2 ** 26 + suffix;
+    let id = this.#appended.get(pair);
+    if (id === undefined) {
+      id = this.idOf((this.valueOf(before) ?? '') + (this.valueOf(suffix) as string));
+      this.#appended.set(pair, id);
     }
-    return number;
+    return id;
   }
 }
 
@@ -76,20 +77,20 @@ export function readOperation(
 ): KeyOperation {
   const { operation, answer, succeeded, call, return: end } = source;
   let effect: Effect = 'read';
-  let found = answer === undefined ? ANYTHING : values.numberOf(answer);
-  let left = found;
+  let before = answer === undefined ? ANYTHING : values.idOf(answer);
+  let after = before;
   if (operation.op === 'put') {
     effect = 'write';
-    left = values.numberOf(operation.value);
+    after = values.idOf(operation.value);
   } else if (operation.op === 'append') {
     effect = answer === undefined ? 'append' : 'write';
-    left = values.numberOf((answer ?? '') + operation.value);
+    after = values.idOf((answer ?? '') + operation.value);
   } else if (operation.op === 'cas' && (answer === undefined || answer === operation.expected)) {
-    found = values.numberOf(operation.expected);
-    const isRefused = answer === undefined && succeeded === false;
-    effect = isRefused ? 'refusal' : answer === undefined && !succeeded ? 'maybe' : 'write';
-    left = isRefused ? found : values.numberOf(operation.value);
+    before = values.idOf(operation.expected);
+    const hasFailed = answer === undefined && succeeded === false;
+    effect = hasFailed ? 'refusal' : answer === undefined && !succeeded ? 'maybe' : 'write';
+    after = hasFailed ? before : values.idOf(operation.value);
   }
-  if (effect === 'write' && found === left) effect = 'read';
-  return { call, return: end, index, effect, found, left };
+  if (effect === 'write' && before === after) effect = 'read';
+  return { call, return: end, index, effect, before, after };
 }

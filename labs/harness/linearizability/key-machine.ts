@@ -13,18 +13,18 @@ export class KeyMachine implements StateMachine {
   }
 
   step(state: number, operation: number): number {
-    const { effect, found, left } = this.operations[operation] as KeyOperation;
+    const { effect, before, after } = this.operations[operation] as KeyOperation;
     switch (effect) {
       case 'read':
-        return found === state || found === ANYTHING ? state : REFUSED;
+        return before === state || before === ANYTHING ? state : REFUSED;
       case 'write':
-        return found === state || found === ANYTHING ? left : REFUSED;
+        return before === state || before === ANYTHING ? after : REFUSED;
       case 'append':
-        return this.#history.values.append(state, left);
+        return this.#history.values.append(state, after);
       case 'maybe':
-        return found === state ? left : state;
+        return before === state ? after : state;
       case 'refusal':
-        return found === state ? REFUSED : state;
+        return before === state ? REFUSED : state;
     }
   }
 
@@ -33,9 +33,9 @@ export class KeyMachine implements StateMachine {
     return effect === 'read' || effect === 'refusal';
   }
 
-  areTwins(a: number, b: number): boolean {
-    const one = this.operations[a] as KeyOperation;
-    const other = this.operations[b] as KeyOperation;
-    return one.effect === other.effect && one.found === other.found && one.left === other.left;
+  areEquivalent(a: number, b: number): boolean {
+    const x = this.operations[a] as KeyOperation;
+    const y = this.operations[b] as KeyOperation;
+    return x.effect === y.effect && x.before === y.before && x.after === y.after;
   }
 }

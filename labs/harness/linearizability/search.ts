@@ -1,5 +1,5 @@
 import { ConfigurationSet } from './configuration-set.ts';
-import { EventList, isRequired, type TimedOperation } from './event-list.ts';
+import { EventList, hasReturned, type TimedOperation } from './event-list.ts';
 
 /** Returned by `step` if the operation's reply is impossible in the given state. */
 export const REFUSED = -1;
@@ -14,14 +14,14 @@ export interface StateMachine {
   /** True if the operation never changes the state. */
   isRead(operation: number): boolean;
   /** True if the two operations behave identically in every state. */
-  areTwins(a: number, b: number): boolean;
+  areEquivalent(a: number, b: number): boolean;
 }
 
 /** A backtracking point: a configuration and the choices not yet tried from it. */
 type Branch = {
   readonly state: number;
   /** The number of operations linearized so far. */
-  readonly placed: number;
+  readonly depth: number;
   /** The candidates for the next operation, with the most promising last. */
   readonly choices: Choice[];
 };
@@ -64,26 +64,26 @@ export class Search {
         this.#status = 'no';
         break;
       }
-      this.#backtrack(branch.placed);
+      this.#backtrack(branch.depth);
       const choice = branch.choices.pop();
       if (choice === undefined) {
         this.#deadEnds.add(this.#encodeConfiguration(branch.state));
         this.#branches.pop();
       } else {
-        this.#place(choice.operation);
+        this.#linearize(choice.operation);
         this.#visit(choice.state);
       }
     }
     return this.#status;
   }
 
-  #place(operation: number): void {
+  #linearize(operation: number): void {
     this.#events.remove(operation);
     this.#order.push(operation);
   }
 
-  #backtrack(placed: number): void {
-    while (this.#order.length > placed) this.#events.restore(this.#order.pop() as number);
+  #backtrack(depth: number): void {
+    while (this.#order.length > depth) this.#events.restore(this.#order.pop() as number);
   }
 
   /**
@@ -98,7 +98,7 @@ export class Search {
     while (event < size) {
       const after = this.#machine.step(state, event);
       if (after !== REFUSED) {
-        if (this.#machine.isRead(event)) this.#place(event);
+        if (this.#machine.isRead(event)) this.#linearize(event);
         else this.#addChoice(choices, event, after);
       }
       event = next[event] as number;
@@ -110,7 +110,7 @@ export class Search {
     if (this.#deadEnds.size > 0 && this.#deadEnds.has(this.#encodeConfiguration(state))) return;
     choices = choices.filter((choice) => choice.return < Infinity || this.#isUseful(state, choice));
     if (choices.length > 1) choices.sort((a, b) => (a.return < b.return ? 1 : -1));
-    this.#branches.push({ state, placed: this.#order.length, choices });
+    this.#branches.push({ state, depth: this.#order.length, choices });
   }
 
   /** Of two equivalent operations, only the one that returns first needs to be tried. */
@@ -120,11 +120,11 @@ export class Search {
       state,
       return: (this.#machine.operations[operation] as TimedOperation).return,
     };
-    const twin = choices.findIndex(
-      (one) => one.state === state && this.#machine.areTwins(one.operation, operation),
+    const equal = choices.findIndex(
+      (other) => other.state === state && this.#machine.areEquivalent(other.operation, operation),
     );
-    if (twin < 0) choices.push(choice);
-    else if (choice.return < (choices[twin] as Choice).return) choices[twin] = choice;
+    if (equal < 0) choices.push(choice);
+    else if (choice.return < (choices[equal] as Choice).return) choices[equal] = choice;
   }
 
   /**
@@ -141,7 +141,7 @@ export class Search {
       if (alone === both) continue;
       if (alone === REFUSED || this.#machine.step(alone, operation) !== both) return true;
       // If both are pending, break the tie by index so that they don't postpone each other.
-      if (event > operation && !isRequired(this.#machine.operations[event] as TimedOperation))
+      if (event > operation && !hasReturned(this.#machine.operations[event] as TimedOperation))
         return true;
     }
     return false;

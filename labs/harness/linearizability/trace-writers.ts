@@ -3,8 +3,8 @@ import { ANYTHING, NOTHING, type KeyHistory, type KeyOperation } from './key-his
 /** Sentinel values in `#writers`, used in place of an operation's index. */
 const NOBODY = -1;
 const SEVERAL = -2;
-const BEGINNING = -3;
-/** A value of `left` meaning that the result was never observed and has no ID. */
+const INITIAL = -3;
+/** A value of `after` meaning that the result was never observed and has no ID. */
 const UNSEEN = -2;
 
 /** The appends whose strings have a given length, keyed by the appended string. */
@@ -18,8 +18,9 @@ type AppendGroup = {
  * one possible writer. A value is observed if an operation that definitely took effect read it.
  */
 export class WriterTrace {
-  readonly found: Int32Array;
-  readonly left: Int32Array;
+  /** Indexed by operation: the IDs of the key's value before and after it. */
+  readonly before: Int32Array;
+  readonly after: Int32Array;
   /** 1 if the operation took effect, or 0 if it is pending and its write was never observed. */
   readonly happened: Uint8Array;
   readonly #history: KeyHistory;
@@ -32,13 +33,13 @@ export class WriterTrace {
   constructor(history: KeyHistory) {
     const { operations, values } = history;
     this.#history = history;
-    this.found = new Int32Array(operations.length);
-    this.left = new Int32Array(operations.length);
+    this.before = new Int32Array(operations.length);
+    this.after = new Int32Array(operations.length);
     this.happened = new Uint8Array(operations.length);
     // Each append may reveal one more value: the one that it appended to.
     this.valueCount = values.size + operations.length;
     this.#writers = new Int32Array(this.valueCount).fill(NOBODY);
-    this.#writers[NOTHING] = BEGINNING;
+    this.#writers[NOTHING] = INITIAL;
     this.#isObserved = new Uint8Array(this.valueCount);
   }
 
@@ -52,17 +53,17 @@ export class WriterTrace {
   run(): 'yes' | 'no' | 'unclear' {
     const { operations } = this.#history;
     for (let i = 0; i < operations.length; i++) {
-      const { effect, found, left, return: end } = operations[i] as KeyOperation;
+      const { effect, before, after, return: end } = operations[i] as KeyOperation;
       const hasHappened = end < Infinity;
       if (effect === 'maybe' && hasHappened) return 'unclear';
-      this.found[i] = found;
-      this.left[i] = effect === 'append' ? UNSEEN : left;
+      this.before[i] = before;
+      this.after[i] = effect === 'append' ? UNSEEN : after;
       if (effect === 'append') this.#appends.push(i);
-      else if (effect !== 'read' && effect !== 'refusal' && found !== left)
-        this.#writers[left] = this.#writers[left] === NOBODY ? i : SEVERAL;
+      else if (effect !== 'read' && effect !== 'refusal' && before !== after)
+        this.#writers[after] = this.#writers[after] === NOBODY ? i : SEVERAL;
       if (!hasHappened) continue;
       this.happened[i] = 1;
-      if (effect !== 'refusal') this.#observe(found);
+      if (effect !== 'refusal') this.#observe(before);
     }
     // `#traceWriter` appends to this list during the loop.
     for (const value of this.#observed) {
@@ -82,10 +83,10 @@ export class WriterTrace {
     const writer = this.#writers[value] as number;
     if (writer === SEVERAL) return 'unclear';
     if (writer === NOBODY) return this.#traceAppend(value);
-    if (writer === BEGINNING || this.happened[writer] === 1) return 'yes';
+    if (writer === INITIAL || this.happened[writer] === 1) return 'yes';
     // The writer is pending, but its value was observed, so it took effect.
     this.happened[writer] = 1;
-    this.#observe(this.found[writer] as number);
+    this.#observe(this.before[writer] as number);
     return 'yes';
   }
 
@@ -95,18 +96,18 @@ export class WriterTrace {
     if (writer === undefined) return 'no';
     if (other !== undefined) return 'unclear';
     // A single append can't have produced two different values.
-    if (this.left[writer] !== UNSEEN) return 'no';
+    if (this.after[writer] !== UNSEEN) return 'no';
     const { values, operations } = this.#history;
     const text = values.valueOf(value) as string;
-    const token = values.valueOf((operations[writer] as KeyOperation).left) as string;
-    const rest = text.slice(0, text.length - token.length);
+    const suffix = values.valueOf((operations[writer] as KeyOperation).after) as string;
+    const prefix = text.slice(0, text.length - suffix.length);
     // Appending to '' can't be distinguished from appending to an absent key.
-    if (rest === '' && this.#canBeEmpty()) return 'unclear';
-    const found = values.numberOf(rest === '' ? null : rest);
+    if (prefix === '' && this.#canBeEmpty()) return 'unclear';
+    const before = values.idOf(prefix === '' ? null : prefix);
     this.happened[writer] = 1;
-    this.found[writer] = found;
-    this.left[writer] = value;
-    this.#observe(found);
+    this.before[writer] = before;
+    this.after[writer] = value;
+    this.#observe(before);
     return 'yes';
   }
 
@@ -114,13 +115,13 @@ export class WriterTrace {
   #findAppends(value: number): readonly number[] {
     const text = this.#history.values.valueOf(value);
     if (text === null || this.#appends.length === 0) return [];
-    let found: readonly number[] = [];
+    let matches: readonly number[] = [];
     // There are few distinct lengths, so a lookup per length beats comparing every string.
     for (const { length, appends } of this.#groupAppends()) {
-      const fitting = length <= text.length && appends.get(text.slice(text.length - length));
-      if (fitting) found = found.length === 0 ? fitting : [...found, ...fitting];
+      const group = length <= text.length && appends.get(text.slice(text.length - length));
+      if (group) matches = matches.length === 0 ? group : [...matches, ...group];
     }
-    return found;
+    return matches;
   }
 
   #groupAppends(): readonly AppendGroup[] {
@@ -128,9 +129,9 @@ export class WriterTrace {
     const { values, operations } = this.#history;
     const groups = new Map<number, Map<string, number[]>>();
     for (const i of this.#appends) {
-      const token = values.valueOf((operations[i] as KeyOperation).left) as string;
-      const group = groups.get(token.length) ?? new Map<string, number[]>();
-      groups.set(token.length, group.set(token, [...(group.get(token) ?? []), i]));
+      const suffix = values.valueOf((operations[i] as KeyOperation).after) as string;
+      const group = groups.get(suffix.length) ?? new Map<string, number[]>();
+      groups.set(suffix.length, group.set(suffix, [...(group.get(suffix) ?? []), i]));
     }
     this.#appendGroups = Array.from(groups, ([length, appends]) => ({ length, appends }));
     return this.#appendGroups;
@@ -138,10 +139,10 @@ export class WriterTrace {
 
   #canBeEmpty(): boolean {
     const { values, operations } = this.#history;
-    const empty = values.numberOf('');
+    const empty = values.idOf('');
     return (
       this.#writers[empty] !== NOBODY ||
-      this.#appends.some((i) => (operations[i] as KeyOperation).left === empty)
+      this.#appends.some((i) => (operations[i] as KeyOperation).after === empty)
     );
   }
 

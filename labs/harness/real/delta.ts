@@ -1,4 +1,4 @@
-/** The difference between two values of a cell, so that a log append writes only the entry. */
+/** The difference between two values of a cell (a key on disk), so a save writes only that. */
 import type { Plain } from '../env.ts';
 import { isFields, type Fields } from '../data/fields.ts';
 import { pack } from '../data/plain.ts';
@@ -21,10 +21,10 @@ export function isEqual(a: Plain | undefined, b: Plain | undefined): boolean {
   if (!isStructure(a) || !isStructure(b) || Array.isArray(a) !== Array.isArray(b)) return false;
   if (pack(a, 'a').hash !== pack(b, 'b').hash) return false;
   const keys = Object.keys(a);
-  const [one, other] = [a as Fields, b as Fields];
+  const [fieldsA, fieldsB] = [a as Fields, b as Fields];
   return (
     keys.length === Object.keys(b).length &&
-    keys.every((key) => Object.hasOwn(b, key) && isEqual(one[key], other[key]))
+    keys.every((key) => Object.hasOwn(b, key) && isEqual(fieldsA[key], fieldsB[key]))
   );
 }
 
@@ -55,7 +55,7 @@ export function applyDelta(before: Plain | undefined, delta: Delta): Plain {
   if ('fields' in delta) {
     if (!isFields(before)) throw new TypeError('an object delta needs an object');
     const changed = Object.entries(delta.fields).map(
-      ([key, one]) => [key, applyDelta(before[key], one)] as const,
+      ([key, field]) => [key, applyDelta(before[key], field)] as const,
     );
     return { ...before, ...Object.fromEntries(changed) };
   }

@@ -17,7 +17,7 @@ export class FrameReader {
   #chunks: Buffer[] = [];
   #bytes = 0;
   /** The length of the next header or body, in bytes. */
-  #wanted = HEADER_BYTES;
+  #needed = HEADER_BYTES;
   #hasHeader = false;
 
   constructor(maxBytes: number, onFrame: (text: string) => void) {
@@ -29,15 +29,15 @@ export class FrameReader {
   read(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
-    if (this.#bytes < this.#wanted) return;
+    if (this.#bytes < this.#needed) return;
     let rest = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
-    while (rest.length >= this.#wanted) {
-      const part = rest.subarray(0, this.#wanted);
-      rest = rest.subarray(this.#wanted);
+    while (rest.length >= this.#needed) {
+      const part = rest.subarray(0, this.#needed);
+      rest = rest.subarray(this.#needed);
       if (this.#hasHeader) this.#onFrame(part.toString());
-      this.#wanted = this.#hasHeader ? HEADER_BYTES : part.readUInt32BE();
+      this.#needed = this.#hasHeader ? HEADER_BYTES : part.readUInt32BE();
       this.#hasHeader = !this.#hasHeader;
-      if (this.#wanted > this.#maxBytes) throw new RangeError(`frame too long: ${this.#wanted}`);
+      if (this.#needed > this.#maxBytes) throw new RangeError(`frame too long: ${this.#needed}`);
     }
     this.#chunks = rest.length > 0 ? [rest] : [];
     this.#bytes = rest.length;

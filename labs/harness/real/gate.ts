@@ -12,7 +12,7 @@ type Effect = {
 export class Gate {
   #durable: number;
   #waiting: Effect[] = [];
-  #isOpen = true;
+  #isRunning = true;
 
   constructor(saves: number) {
     this.#durable = saves;
@@ -29,7 +29,7 @@ export class Gate {
   }
 
   #add(effect: Effect): void {
-    if (!this.#isOpen) return;
+    if (!this.#isRunning) return;
     if (this.mustWait(effect.saves)) this.#waiting.push(effect);
     else effect.perform();
   }
@@ -46,14 +46,14 @@ export class Gate {
 
   setDurable(saves: number): void {
     this.#durable = saves;
-    const kept = this.#waiting.findIndex((effect) => effect.saves > saves);
-    const passing = this.#waiting.splice(0, kept < 0 ? this.#waiting.length : kept);
-    for (const { perform } of passing) if (this.#isOpen) perform();
+    const firstBlocked = this.#waiting.findIndex((effect) => effect.saves > saves);
+    const ready = this.#waiting.splice(0, firstBlocked < 0 ? this.#waiting.length : firstBlocked);
+    for (const { perform } of ready) if (this.#isRunning) perform();
   }
 
   /** Discards all waiting and future effects. Called when the node stops. */
   close(): void {
-    this.#isOpen = false;
+    this.#isRunning = false;
     this.#waiting = [];
   }
 }

@@ -20,11 +20,11 @@ const HEADER_BYTES = 8;
 const EMPTY: JournalStart = { life: 0, saves: 0, cells: {} };
 
 export function encodeRecord(content: JournalStart | CellChanges): Buffer {
-  const text = Buffer.from(JSON.stringify(content));
-  const record = Buffer.allocUnsafe(HEADER_BYTES + text.length);
-  record.writeUInt32BE(text.length, 0);
-  record.writeUInt32BE(crc32(text), 4);
-  text.copy(record, HEADER_BYTES);
+  const payload = Buffer.from(JSON.stringify(content));
+  const record = Buffer.allocUnsafe(HEADER_BYTES + payload.length);
+  record.writeUInt32BE(payload.length, 0);
+  record.writeUInt32BE(crc32(payload), 4);
+  payload.copy(record, HEADER_BYTES);
   return record;
 }
 
@@ -34,8 +34,8 @@ function findRecord(bytes: Buffer, at: number): Buffer | undefined {
   const end = at + HEADER_BYTES + bytes.readUInt32BE(at);
   // Reject empty records, since zeros left by a power failure would have a valid checksum.
   if (end === at + HEADER_BYTES || end > bytes.length) return undefined;
-  const text = bytes.subarray(at + HEADER_BYTES, end);
-  return crc32(text) === bytes.readUInt32BE(at + 4) ? text : undefined;
+  const payload = bytes.subarray(at + HEADER_BYTES, end);
+  return crc32(payload) === bytes.readUInt32BE(at + 4) ? payload : undefined;
 }
 
 /** Reads up to the first torn record. @throws Error if intact records follow it */
@@ -43,11 +43,11 @@ function readRecords(file: string): unknown[] {
   const bytes = fs.readFileSync(file);
   const records: unknown[] = [];
   let at = 0;
-  for (let text; (text = findRecord(bytes, at)); at += HEADER_BYTES + text.length)
-    records.push(JSON.parse(text.toString()));
+  for (let payload; (payload = findRecord(bytes, at)); at += HEADER_BYTES + payload.length)
+    records.push(JSON.parse(payload.toString()));
   // A crash tears only the last record. Ignoring damage elsewhere would lose durable saves.
-  for (let later = at + 1; later < bytes.length; later++)
-    if (findRecord(bytes, later))
+  for (let offset = at + 1; offset < bytes.length; offset++)
+    if (findRecord(bytes, offset))
       throw new Error(`${file} is damaged at byte ${at}, before the end of its saved data`);
   return records;
 }
@@ -97,10 +97,10 @@ export function readJournals(folder: string): JournalStart {
 /** Syncs a directory so that its entries are durable. Windows doesn't support or need this. */
 export function syncFolder(folder: string): void {
   if (process.platform === 'win32') return;
-  const opened = fs.openSync(folder, 'r');
+  const fd = fs.openSync(folder, 'r');
   try {
-    fs.fsyncSync(opened);
+    fs.fsyncSync(fd);
   } finally {
-    fs.closeSync(opened);
+    fs.closeSync(fd);
   }
 }

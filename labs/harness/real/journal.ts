@@ -42,10 +42,10 @@ export class Journal {
   /** When true, the disk stops writing, so later saves are lost when the node stops. */
   hangs = false;
   readonly #options: JournalOptions;
-  #number: number;
+  #fileNumber: number;
   #file: number;
   #bytes = 0;
-  #firstBytes = 0;
+  #snapshotBytes = 0;
   #staged: Buffer[] = [];
   #committing: Promise<void> | undefined;
 
@@ -58,22 +58,22 @@ export class Journal {
     this.life = life + 1;
     this.saves = saves;
     this.cells = cells;
-    this.#number = listJournals(folder)[0] ?? 0;
-    this.#file = this.#begin();
+    this.#fileNumber = listJournals(folder)[0] ?? 0;
+    this.#file = this.#startFile();
   }
 
   /** Starts a new journal with a snapshot of all cells, and deletes the older journals. */
-  #begin(): number {
+  #startFile(): number {
     const { folder } = this.#options;
     const older = listJournals(folder);
     const { life, saves, cells } = this;
     const record = encodeRecord({ life, saves, cells });
-    const file = fs.openSync(journalPath(folder, ++this.#number), 'wx');
+    const file = fs.openSync(journalPath(folder, ++this.#fileNumber), 'wx');
     fs.writeFileSync(file, record);
     fs.fsyncSync(file);
     syncFolder(folder);
     for (const number of older) fs.rmSync(journalPath(folder, number), { force: true });
-    this.#bytes = this.#firstBytes = record.length;
+    this.#bytes = this.#snapshotBytes = record.length;
     return file;
   }
 
@@ -125,10 +125,10 @@ export class Journal {
     const records = Buffer.concat(this.#staged);
     this.#staged = [];
     this.#options.onCommit();
-    const isLong = this.#bytes > Math.max(MIN_REWRITE, MAX_GROWTH * this.#firstBytes);
-    if (isLong) {
+    const shouldCompact = this.#bytes > Math.max(MIN_REWRITE, MAX_GROWTH * this.#snapshotBytes);
+    if (shouldCompact) {
       fs.closeSync(this.#file);
-      this.#file = this.#begin();
+      this.#file = this.#startFile();
     } else {
       await append(this.#file, records);
       this.#bytes += records.length;

@@ -39,7 +39,7 @@ const readSharedClock = (): number => Number(process.hrtime.bigint() / 1000n) / 
 /** One incarnation of a node, from start to crash, running as a real process. */
 export class RealLife {
   readonly #parts: LifeParts;
-  readonly #numbers: RunNumbers;
+  readonly #ids: RunNumbers;
   readonly #receivers: Receiver[] = [];
   readonly #openCalls = new OpenCalls();
   readonly #sentCounts = new Map<NodeId, number>();
@@ -49,7 +49,7 @@ export class RealLife {
 
   constructor(parts: LifeParts) {
     this.#parts = parts;
-    this.#numbers = new RunNumbers(parts.nodes, parts.id, parts.journal.life);
+    this.#ids = new RunNumbers(parts.nodes, parts.id, parts.journal.life);
   }
 
   get #identity(): { readonly node: NodeId; readonly life: number } {
@@ -71,9 +71,9 @@ export class RealLife {
   }
 
   #emit(event: LifeEvent): void {
-    const whole = { at: readSharedClock(), ...event } as TraceEvent;
-    this.#parts.trace.write(toTraceLine(whole));
-    this.#parts.onEvent(whole);
+    const stamped = { at: readSharedClock(), ...event } as TraceEvent;
+    this.#parts.trace.write(toTraceLine(stamped));
+    this.#parts.onEvent(stamped);
   }
 
   /** Performs an externally visible effect once all earlier saves are durable. */
@@ -96,7 +96,7 @@ export class RealLife {
   #send(to: NodeId, { value: message, bytes }: PackedValue): void {
     const { id: from, network, trace } = this.#parts;
     this.#performEffect(() => {
-      const id = this.#numbers.next();
+      const id = this.#ids.next();
       const number = this.#sentCounts.get(to) ?? 0;
       this.#sentCounts.set(to, number + 1);
       this.#emit({ type: 'send', ...this.#identity, to, id, number, message, bytes });
@@ -135,19 +135,11 @@ export class RealLife {
       const drop = { type: 'drop' as const, id, from, to: this.#parts.id };
       return this.#performEffect(() => this.#emit({ ...drop, why: 'no-receiver' }));
     }
-    this.#delivery = this.#numbers.next();
+    this.#delivery = this.#ids.next();
     const late = this.#openCalls.isLate(message, this) ? { late: true as const } : {};
     const delivery = this.#delivery;
-    const event = {
-      type: 'deliver' as const,
-      ...this.#identity,
-      from,
-      id,
-      copy: 0,
-      delivery,
-      message,
-    };
-    this.#recordInternal({ ...event, ...late });
+    const details = { from, id, copy: 0, delivery, message, ...late };
+    this.#recordInternal({ type: 'deliver', ...this.#identity, ...details });
     for (const receiver of this.#receivers)
       this.runGuarded('receiver', () => receiver(message, from));
   }
@@ -157,7 +149,7 @@ export class RealLife {
    * precede the result are durable, or never if the node crashes first.
    */
   invoke(method: string, args: readonly Plain[]): Promise<Plain> {
-    const call = this.#numbers.next();
+    const call = this.#ids.next();
     return new Promise((resolve) => {
       const settle = (result: unknown): void => {
         const value = copyPlain(result === undefined ? null : result, `${method}.result`);
@@ -224,7 +216,7 @@ export class RealLife {
       say: (text, details) => this.#say(text, details),
       load: (cell) => (Object.hasOwn(journal.cells, cell) ? journal.cells[cell] : undefined),
       save: (cells) => this.#save(cells),
-      nextCallNumber: () => this.#numbers.next(),
+      nextCallNumber: () => this.#ids.next(),
       onCallOpened: (call) => this.#openCalls.open(call, this),
       onCallClosed: (call) => this.#openCalls.close(call),
       deliveryNumber: () => this.#delivery,

@@ -8,7 +8,7 @@ import { TRACE_FILE, type TraceLine } from './trace-writer.ts';
 type Staged = {
   readonly at: Millis;
   readonly changes: CellChanges;
-  readonly begun?: EventOf<'save'>;
+  readonly saveEvent?: EventOf<'save'>;
 };
 
 /**
@@ -58,9 +58,9 @@ class TraceReader {
 
   #begin(line: Omit<EventOf<'save'>, 'cells'>): void {
     const { changes, at } = this.#staged.get(line.save) ?? { changes: {}, at: line.at };
-    const begun = { ...line, cells: this.#savedCells(changes) };
-    this.#staged.set(line.save, { at, changes, begun });
-    this.events.push(begun);
+    const saveEvent = { ...line, cells: this.#savedCells(changes) };
+    this.#staged.set(line.save, { at, changes, saveEvent });
+    this.events.push(saveEvent);
   }
 
   /** Applies a staged save to the disk, and returns the cells that it wrote. */
@@ -87,15 +87,15 @@ class TraceReader {
     // the last staged save as well as the last event.
     const at = Math.max(
       this.events.at(-1)?.at ?? life.at,
-      ...[...this.#staged.values()].map((one) => one.at),
+      ...[...this.#staged.values()].map((staged) => staged.at),
     );
     const who = { at, node: life.node, life: life.life };
-    for (const [save, { begun, changes }] of this.#staged) {
+    for (const [save, { saveEvent, changes }] of this.#staged) {
       const kept = save < saves;
-      if (!kept && !begun) continue;
+      if (!kept && !saveEvent) continue;
       if (kept) this.#releaseHeld(save, at);
-      const cells = begun?.cells ?? this.#savedCells(changes);
-      if (!begun) this.events.push({ ...who, type: 'save', save, cells, bytes: 0 });
+      const cells = saveEvent?.cells ?? this.#savedCells(changes);
+      if (!saveEvent) this.events.push({ ...who, type: 'save', save, cells, bytes: 0 });
       this.events.push({ ...who, type: 'torn', save, cells, kept });
       if (kept) this.#applySave(save);
     }

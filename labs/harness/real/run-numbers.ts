@@ -1,7 +1,8 @@
 import type { NodeId } from '../env.ts';
 
+/** A *life* is one incarnation of a node, from start to crash. */
 const MAX_LIVES = 2 ** 14;
-const MAX_NUMBERS = 2 ** 32;
+const IDS_PER_LIFE = 2 ** 32;
 
 /**
  * Generates message, call and delivery IDs that are unique across all nodes and restarts, so that a
@@ -13,7 +14,7 @@ export class RunNumbers {
   /** @param nodes all nodes in the cluster; each gets its own range of IDs */
   constructor(nodes: readonly NodeId[], node: NodeId, life: number) {
     const index = Math.max(0, nodes.toSorted().indexOf(node));
-    this.#next = (index * MAX_LIVES + (life % MAX_LIVES)) * MAX_NUMBERS;
+    this.#next = (index * MAX_LIVES + (life % MAX_LIVES)) * IDS_PER_LIFE;
   }
 
   next(): number {

@@ -13,13 +13,13 @@ const MAX_DELAY: Millis = 100;
  * machine, without the program noticing.
  */
 export class Timers {
-  readonly #slower: number;
-  readonly #begin = performance.now();
+  readonly #slowdown: number;
+  readonly #startedAt = performance.now();
   #isRunning = true;
   #watch: NodeJS.Timeout | undefined;
 
-  constructor(slower: number) {
-    this.#slower = slower;
+  constructor(slowdown: number) {
+    this.#slowdown = slowdown;
   }
 
   /** Calls `onDelay` whenever the event loop stalls for more than `MAX_DELAY`. */
@@ -34,12 +34,12 @@ export class Timers {
   }
 
   now(): Millis {
-    return (performance.now() - this.#begin) / this.#slower;
+    return (performance.now() - this.#startedAt) / this.#slowdown;
   }
 
   /** Calls `act` after at least `ms`. Rechecks the time, since Node's timers can fire early. */
   schedule(ms: Millis, act: () => void): void {
-    const due = performance.now() + ms * this.#slower;
+    const due = performance.now() + ms * this.#slowdown;
     const fireIfDue = (): void => {
       if (!this.#isRunning) return;
       const rest = due - performance.now();

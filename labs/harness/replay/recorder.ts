@@ -62,14 +62,7 @@ export class Recorder {
   get script(): Script {
     const { seed, disk, limits } = this.#world;
     const fates = [...this.#fates];
-    return {
-      seed,
-      network: this.#dials,
-      disk,
-      limits,
-      steps: this.#steps,
-      fired: this.#fired,
-      fates,
-    };
+    const network = this.#dials;
+    return { seed, network, disk, limits, steps: this.#steps, fired: this.#fired, fates };
   }
 }

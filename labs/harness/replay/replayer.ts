@@ -55,13 +55,13 @@ export class Replayer {
     }
     world.network.recordedFates = { find: (datagram) => this.#findFate(datagram) };
     world.observe((event) => {
-      const occasion = this.#eventNames.nameEvent(event);
-      for (const step of this.#stepsByEvent.get(occasion) ?? []) {
+      const eventName = this.#eventNames.nameEvent(event);
+      for (const step of this.#stepsByEvent.get(eventName) ?? []) {
         this.tiedSteps.set(step, event.at);
         this.#perform(step.action);
       }
       if (this.#waiting.length > 0)
-        this.#doWaitingSteps(occasion.slice(0, occasion.lastIndexOf(' #')));
+        this.#doWaitingSteps(eventName.slice(0, eventName.lastIndexOf(' #')));
     });
     const { kernel } = world;
     kernel.hooks = { ...kernel.hooks, afterEvent: () => this.#doDueSteps() };

@@ -42,7 +42,7 @@ export class Storyteller {
     this.#waiters.push(waiter);
     this.#kernel.scheduleStoryEvent(this.#kernel.now + Math.round(within * MICROS_PER_MS), () => {
       if (!this.#waiters.includes(waiter)) return false;
-      this.#waiters = this.#waiters.filter((one) => one !== waiter);
+      this.#waiters = this.#waiters.filter((other) => other !== waiter);
       this.#beforeCode();
       resolve(isReady());
       return true;

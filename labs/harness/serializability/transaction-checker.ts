@@ -1,9 +1,9 @@
 /**
  * Checks strict serializability: whether some serial order of the transactions is consistent with
  * every reply and with real time. In general this requires a search. Here, every write is a `cas`
- * of a unique value, so each value identifies its writer and the value that it replaced, even if
- * the client got no reply. That gives a dependency graph, and the history is valid unless the
- * graph, including its real-time edges, has a cycle.
+ * (compare-and-swap) of a unique value, so each value identifies its writer and the value that it
+ * overwrote, even without a reply. The history is valid unless the resulting dependency graph,
+ * including its real-time edges, has a cycle.
  */
 import type { StoreValue } from '../linearizability/history.ts';
 import { findCycle } from './find-cycle.ts';
@@ -14,8 +14,8 @@ type Version = {
   readonly key: string;
   readonly value: StoreValue;
   writer?: Transaction;
-  replacer?: Transaction;
-  readonly finders: Set<Transaction>;
+  overwriter?: Transaction;
+  readonly readers: Set<Transaction>;
 };
 
 /** Checks a history incrementally. Report each call and each reply as it happens. */
@@ -24,24 +24,24 @@ export class TransactionChecker {
   readonly #transactions: Transaction[] = [];
   readonly #versions = new Map<string, Version>();
   /** Transactions known to have taken effect, because they returned or their writes were read. */
-  readonly #certain = new Set<Transaction>();
+  readonly #effective = new Set<Transaction>();
   #logicalTime = 0;
 
   call(client: string, operations: readonly TransactionCommand[]): Transaction {
     const call = ++this.#logicalTime;
-    const one = { client, operations, call, return: Infinity, answers: undefined };
-    this.#transactions.push(one);
+    const txn = { client, operations, call, return: Infinity, answers: undefined };
+    this.#transactions.push(txn);
     for (const operation of operations)
-      if (operation.op === 'cas') this.#versionOf(operation.key, operation.value).writer = one;
-    return one;
+      if (operation.op === 'cas') this.#versionOf(operation.key, operation.value).writer = txn;
+    return txn;
   }
 
-  /** Records a transaction's reply, and returns the anomaly that it reveals, if any. */
-  answer(one: Transaction, answers: readonly StoreValue[]): TransactionError | undefined {
-    one.return = ++this.#logicalTime;
-    one.answers = answers;
+  /** Records a reply (`answers`: the value each operation read), and returns any anomaly. */
+  answer(txn: Transaction, answers: readonly StoreValue[]): TransactionError | undefined {
+    txn.return = ++this.#logicalTime;
+    txn.answers = answers;
     const added: Transaction[] = [];
-    const error = this.#findAbortedRead(one) ?? this.#add(one, added);
+    const error = this.#findAbortedRead(txn) ?? this.#add(txn, added);
     if (error) return error;
     // Only the added transactions have new edges, so any new cycle must pass through one of them.
     for (const start of added) {
@@ -52,9 +52,10 @@ export class TransactionChecker {
   }
 
   #versionOf(key: string, value: StoreValue): Version {
+    // The length prefix keeps the concatenation unambiguous.
     const id = value === null ? `null ${key}` : `${value.length} ${value}${key}`;
     let version = this.#versions.get(id);
-    if (!version) this.#versions.set(id, (version = { key, value, finders: new Set() }));
+    if (!version) this.#versions.set(id, (version = { key, value, readers: new Set() }));
     return version;
   }
 
@@ -63,31 +64,31 @@ export class TransactionChecker {
     if (hasWritten(writer)) return undefined;
     for (const operation of writer.operations) {
       if (operation.op !== 'cas') continue;
-      const { key, value, finders } = this.#versionOf(operation.key, operation.value);
-      for (const finder of finders) return { type: 'aborted', finder, writer, key, value };
+      const { key, value, readers } = this.#versionOf(operation.key, operation.value);
+      for (const reader of readers) return { type: 'aborted', finder: reader, writer, key, value };
     }
     return undefined;
   }
 
   /** Records a transaction's reads and overwrites, and recursively adds their writers. */
-  #add(one: Transaction, added: Transaction[]): TransactionError | undefined {
-    this.#certain.add(one);
-    added.push(one);
-    for (const [i, operation] of one.operations.entries()) {
-      const found = foundBy(one, i);
-      if (found === undefined) continue;
-      const version = this.#versionOf(operation.key, found);
-      const { key, value, writer, replacer } = version;
-      version.finders.add(one);
-      if (operation.op === 'cas' && hasWritten(one)) {
-        if (replacer && replacer !== one)
-          return { type: 'replaced-twice', writers: [replacer, one], key, value };
-        version.replacer = one;
+  #add(txn: Transaction, added: Transaction[]): TransactionError | undefined {
+    this.#effective.add(txn);
+    added.push(txn);
+    for (const [i, operation] of txn.operations.entries()) {
+      const seen = valueRead(txn, i);
+      if (seen === undefined) continue;
+      const version = this.#versionOf(operation.key, seen);
+      const { key, value, writer, overwriter } = version;
+      version.readers.add(txn);
+      if (operation.op === 'cas' && hasWritten(txn)) {
+        if (overwriter && overwriter !== txn)
+          return { type: 'replaced-twice', writers: [overwriter, txn], key, value };
+        version.overwriter = txn;
       }
       if (value === null) continue;
-      if (!writer) return { type: 'invented', finder: one, key, value };
-      if (!hasWritten(writer)) return { type: 'aborted', finder: one, writer, key, value };
-      const error = this.#certain.has(writer) ? undefined : this.#add(writer, added);
+      if (!writer) return { type: 'invented', finder: txn, key, value };
+      if (!hasWritten(writer)) return { type: 'aborted', finder: txn, writer, key, value };
+      const error = this.#effective.has(writer) ? undefined : this.#add(writer, added);
       if (error) return error;
     }
     return undefined;
@@ -98,12 +99,12 @@ export class TransactionChecker {
    * only once per search. In a valid history, all successors of a transaction that has just
    * returned overlap it, so the search is short.
    */
-  #createSuccessorList(): (one: Transaction) => Iterable<Dependency> {
+  #createSuccessorList(): (txn: Transaction) => Iterable<Dependency> {
     let end = this.#transactions.length;
     const transactions = this.#transactions;
-    const listByValue = (one: Transaction) => this.#listByValue(one);
+    const listDataEdges = (txn: Transaction) => this.#listDataEdges(txn);
     return function* list(before) {
-      yield* listByValue(before);
+      yield* listDataEdges(before);
       for (; end > 0; end--) {
         const after = transactions[end - 1];
         if (!after || after.call < before.return) return;
@@ -112,32 +113,32 @@ export class TransactionChecker {
     };
   }
 
-  *#listByValue(before: Transaction): Iterable<Dependency> {
-    if (!this.#certain.has(before)) return;
+  *#listDataEdges(before: Transaction): Iterable<Dependency> {
+    if (!this.#effective.has(before)) return;
     for (const [i, operation] of before.operations.entries()) {
       const { key } = operation;
-      const value = foundBy(before, i);
-      const after = value === undefined ? undefined : this.#versionOf(key, value).replacer;
+      const value = valueRead(before, i);
+      const after = value === undefined ? undefined : this.#versionOf(key, value).overwriter;
       if (value !== undefined && after && after !== before)
         yield { before, after, reason: { type: 'replaced', key, value } };
       if (operation.op === 'get') continue;
-      for (const finder of this.#versionOf(key, operation.value).finders) {
+      for (const reader of this.#versionOf(key, operation.value).readers) {
         const reason = { type: 'found', key, value: operation.value } as const;
-        yield { before, after: finder, reason };
+        yield { before, after: reader, reason };
       }
     }
   }
 }
 
-/** Whether a transaction commits, assuming that it takes effect: no `cas` is known to fail. */
+/** Whether no `cas` is known to have failed. Despite the name, true of pending transactions. */
 export const hasWritten = ({
   operations,
   answers,
 }: Pick<Transaction, 'operations' | 'answers'>): boolean =>
-  operations.every((one, i) => one.op === 'get' || !answers || answers[i] === one.expected);
+  operations.every((op, i) => op.op === 'get' || !answers || answers[i] === op.expected);
 
 /** The value that operation `i` read. Without a reply, only a committed `cas` reveals this. */
-function foundBy({ operations, answers }: Transaction, i: number): StoreValue | undefined {
+function valueRead({ operations, answers }: Transaction, i: number): StoreValue | undefined {
   const operation = operations[i];
   if (answers) return answers[i];
   return operation?.op === 'cas' ? operation.expected : undefined;

@@ -32,8 +32,9 @@ function shortenText(text: string): string {
   if (text.length > MAX_STRING) {
     return `${JSON.stringify(text.slice(0, MAX_STRING - 8))}… (${text.length} characters)`;
   }
-  const bare = /^[A-Za-z][\w.:@/#-]*$/.test(text) && !['true', 'false', 'null'].includes(text);
-  return bare ? text : JSON.stringify(text);
+  const isBareWord =
+    /^[A-Za-z][\w.:@/#-]*$/.test(text) && !['true', 'false', 'null'].includes(text);
+  return isBareWord ? text : JSON.stringify(text);
 }
 
 /** Formats plain data compactly, as in `{account: alice, amount: 10}`, down to `depth` levels. */
@@ -67,8 +68,8 @@ export function describeMessage(message: Plain): string {
 
 const isSameValue = (a: Plain, b: Plain): boolean => a === b || canonical(a) === canonical(b);
 
-/** Descriptions of changed values, and of changed arrays. */
-type FoundChanges = readonly [string[], string[]];
+/** Descriptions of changes. Arrays are listed last. */
+type Changes = readonly [values: string[], arrays: string[]];
 
 /** Number lists up to this length are shown in full, which covers a five-node version vector. */
 const MAX_NUMBERS = 5;
@@ -78,36 +79,36 @@ const isShortNumberList = (value: Plain): value is readonly number[] =>
   value.length <= MAX_NUMBERS &&
   value.every((item) => typeof item === 'number');
 
-/** Adds descriptions of the changes under `path` to `found`. */
+/** Adds descriptions of the changes under `path` to `changes`. */
 function collectChanges(
   path: string,
   before: Plain | undefined,
   after: Plain,
-  found: FoundChanges,
+  changes: Changes,
 ): void {
   const name = path === '' ? '' : `${path} `;
   if (before !== undefined && isSameValue(before, after)) return;
   if (isFields(after) && (before === undefined || isFields(before))) {
-    const below = (key: string): string => (path === '' ? key : `${path}.${key}`);
+    const pathTo = (key: string): string => (path === '' ? key : `${path}.${key}`);
     for (const [key, field] of Object.entries(after))
-      collectChanges(below(key), before?.[key], field, found);
+      collectChanges(pathTo(key), before?.[key], field, changes);
     for (const key of Object.keys(before ?? {}))
       // List deletions first, since they are easy to miss and long rows are truncated.
-      if (!(key in after)) found[0].unshift(`${below(key)} gone`);
+      if (!(key in after)) changes[0].unshift(`${pathTo(key)} gone`);
   } else if (Array.isArray(after) && (before === undefined || Array.isArray(before))) {
     const [old, now] = [(before ?? []) as readonly Plain[], after as readonly Plain[]];
-    const more = now.length - old.length;
-    const grown = more > 0 && old.every((item, i) => isSameValue(item, now[i] as Plain));
+    const growth = now.length - old.length;
+    const isAppend = growth > 0 && old.every((item, i) => isSameValue(item, now[i] as Plain));
     // Print number lists in full, because `+2` would look like a value rather than a count.
     if (now.length > 0 && isShortNumberList(now) && isShortNumberList(old)) {
-      const was = before === undefined ? '' : `[${old.join(', ')}]→`;
-      found[0].push(`${name}${was}[${now.join(', ')}]`);
-    } else if (grown) found[1].push(`${name}+${more}`);
-    else if (more === 0 && now.length > 0) collectItemChanges(path, old, now, found);
-    else if (more !== 0) found[1].push(`${name}${old.length}→${now.length} items`);
+      const prefix = before === undefined ? '' : `[${old.join(', ')}]→`;
+      changes[0].push(`${name}${prefix}[${now.join(', ')}]`);
+    } else if (isAppend) changes[1].push(`${name}+${growth}`);
+    else if (growth === 0 && now.length > 0) collectItemChanges(path, old, now, changes);
+    else if (growth !== 0) changes[1].push(`${name}${old.length}→${now.length} items`);
   } else {
-    const was = before === undefined ? '' : `${shorten(before)}→`;
-    found[0].push(`${name}${was}${shorten(after)}`);
+    const prefix = before === undefined ? '' : `${shorten(before)}→`;
+    changes[0].push(`${name}${prefix}${shorten(after)}`);
   }
 }
 
@@ -116,11 +117,11 @@ function collectItemChanges(
   path: string,
   before: readonly Plain[],
   after: readonly Plain[],
-  found: FoundChanges,
+  changes: Changes,
 ): void {
   const changed = [...after.entries()].filter(([i, now]) => !isSameValue(before[i] ?? null, now));
-  if (changed.length > 1) found[1].push(`${path} ${changed.length} items replaced`.trimStart());
-  else for (const [i, now] of changed) collectChanges(`${path}[${i}]`, before[i], now, found);
+  if (changed.length > 1) changes[1].push(`${path} ${changed.length} items replaced`.trimStart());
+  else for (const [i, now] of changed) collectChanges(`${path}[${i}]`, before[i], now, changes);
 }
 
 /** The approximate number of characters that fit in a diagram row. */
@@ -145,11 +146,11 @@ export function describeChanges(before: Cells | undefined, after: Cells): string
     if (!before) return cell;
     const old = before[cell];
     if (value === null) return `${cell} ${old === undefined ? 'as it was' : 'dropped'}`;
-    const found: FoundChanges = [[], []];
-    collectChanges('', old ?? undefined, value, found);
-    const changes = found.flat().join(', ');
-    if (changes === '') return `${cell} ${old === undefined ? 'empty' : 'as it was'}`;
-    return `${cell}${isFields(value) ? ':' : ''} ${changes}`;
+    const changes: Changes = [[], []];
+    collectChanges('', old ?? undefined, value, changes);
+    const summary = changes.flat().join(', ');
+    if (summary === '') return `${cell} ${old === undefined ? 'empty' : 'as it was'}`;
+    return `${cell}${isFields(value) ? ':' : ''} ${summary}`;
   });
   return fitInRow(cells).join(Object.values(after).some(isFields) ? '; ' : ', ');
 }
@@ -273,15 +274,15 @@ export function describeEvent(event: TraceEvent, labels: TimelineLabels = {}): s
 }
 
 /** Describes an event with its context, such as whether a message was dropped or duplicated. */
-export function describeTimelineEvent(moment: TimelineEvent, labels: TimelineLabels): string {
-  const { event, fates, isRepeated, cellsBefore } = moment;
+export function describeTimelineEvent(entry: TimelineEvent, labels: TimelineLabels): string {
+  const { event, fates, isRepeated, cellsBefore } = entry;
   const action = describeAction(event, labels, cellsBefore);
-  const what = moment.isCopy ? `network's copy, ${action.replace(/^scripted, /, '')}` : action;
+  const what = entry.isCopy ? `network's copy, ${action.replace(/^scripted, /, '')}` : action;
   if (event.type === 'deliver' && isRepeated) return `again, ${what}`;
   if (event.type !== 'send') return what;
   const altered = fates.find((fate) => fate.type === 'tamper');
   const dropped = fates.find((fate) => fate.type === 'drop');
-  const copy = moment.isCopyHeld || dropped ? 'a copy ' : '';
+  const copy = entry.isCopyHeld || dropped ? 'a copy ' : '';
   const held = fates.some((fate) => fate.type === 'hold') ? `${copy}held, ` : '';
   const words = `${held}${dropped ? `${describeAction(dropped, labels)}, ` : ''}`;
   return `${words}${what}${altered ? `, ${describeAction(altered, labels)}` : ''}`;

@@ -40,65 +40,65 @@ export class DiagramDrawing {
   }
 
   /** Draws events that span all columns. Returns undefined for other events. */
-  #fullWidthLines(moment: TimelineEvent): CanvasLine[] | undefined {
-    const text = describeTimelineEvent(moment, this.#layout.labels);
-    if (isEntryOf(moment, 'note', 'calm')) {
-      return fullWidthLines(this.#layout, moment, this.#glyphs.note, text, 'cyan');
+  #fullWidthLines(item: TimelineEvent): CanvasLine[] | undefined {
+    const text = describeTimelineEvent(item, this.#layout.labels);
+    if (isEntryOf(item, 'note', 'calm')) {
+      return fullWidthLines(this.#layout, item, this.#glyphs.note, text, 'cyan');
     }
-    if (isEntryOf(moment, 'say')) return this.#longTextLines(moment, text);
-    if (!isEntryOf(moment, 'bug', 'violation')) return undefined;
+    if (isEntryOf(item, 'say')) return this.#longTextLines(item, text);
+    if (!isEntryOf(item, 'bug', 'violation')) return undefined;
     const isMarked = this.#entries.some((entry) => !isGap(entry) && entry.isProof);
-    const proved = isEntryOf(moment, 'violation') && isMarked;
+    const proved = isEntryOf(item, 'violation') && isMarked;
     const where = proved ? ' (proof: the rows marked !)' : '';
-    const who = isEntryOf(moment, 'bug') ? `${moment.event.node}:` : moment.event.node;
-    return fullWidthLines(this.#layout, moment, '!!', `${who} ${text}${where}`.trim(), 'red');
+    const who = isEntryOf(item, 'bug') ? `${item.event.node}:` : item.event.node;
+    return fullWidthLines(this.#layout, item, '!!', `${who} ${text}${where}`.trim(), 'red');
   }
 
   /** Draws printed output at full width if it must be shown in full and doesn't fit its column. */
-  #longTextLines(moment: EntryOf<'say'>, text: string): CanvasLine[] | undefined {
+  #longTextLines(item: EntryOf<'say'>, text: string): CanvasLine[] | undefined {
     const { labels, lanes, right, unicode } = this.#layout;
-    const { node } = moment.event;
+    const { node } = item.event;
     const room = right - (lanes.get(node) ?? 0) - 2;
     if (!labels.showsWholeTexts || textWidth(text) <= room) return undefined;
     const mark = makePrintable(`${node}:`, unicode);
-    return fullWidthLines(this.#layout, moment, mark, text, 'plain', Infinity);
+    return fullWidthLines(this.#layout, item, mark, text, 'plain', Infinity);
   }
 
-  #rowLines(moment: TimelineEvent, i: number): CanvasLine[] {
+  #rowLines(item: TimelineEvent, i: number): CanvasLine[] {
     const [before, after] = [this.#entries[i - 1], this.#entries[i + 1]];
     // A cause and its immediate effect share a row, which is drawn for the effect.
     if (
-      isReleasedInNext(moment, after) ||
-      isCauseOfNext(moment, after) ||
-      isSimultaneousStart(before, moment)
+      isReleasedInNext(item, after) ||
+      isCauseOfNext(item, after) ||
+      isSimultaneousStart(before, item)
     )
       return [];
-    if (isEntryOf(moment, 'send') && this.#messages.isShownElsewhere(moment)) return [];
-    if (this.#messages.isCopy(before, moment)) return [];
+    if (isEntryOf(item, 'send') && this.#messages.isShownElsewhere(item)) return [];
+    if (this.#messages.isSameBroadcast(before, item)) return [];
     const others: string[] = [];
-    for (let j = i + 1; this.#messages.isCopy(moment, this.#entries[j]); j++)
+    for (let j = i + 1; this.#messages.isSameBroadcast(item, this.#entries[j]); j++)
       others.push((this.#entries[j] as EntryOf<'send'>).event.to);
-    const row = new DiagramRow(this.#layout, moment);
-    const text = describeTimelineEvent(moment, this.#layout.labels);
-    this.#drawFaults(row, moment, isCauseOfNext(before, moment) ? before : moment);
-    if (isEntryOf(moment, 'send')) this.#messages.drawSend(row, moment, text, others);
-    else if (isEntryOf(moment, 'deliver'))
-      this.#messages.drawDelivery(row, moment, text, isReleasedInNext(before, moment));
-    else if (isEntryOf(moment, 'drop', 'release')) {
-      const { from, to, id, type } = moment.event;
-      const words = isReleasedInNext(before, moment) ? `released, ${text}` : text;
+    const row = new DiagramRow(this.#layout, item);
+    const text = describeTimelineEvent(item, this.#layout.labels);
+    this.#drawFaults(row, item, isCauseOfNext(before, item) ? before : item);
+    if (isEntryOf(item, 'send')) this.#messages.drawSend(row, item, text, others);
+    else if (isEntryOf(item, 'deliver'))
+      this.#messages.drawDelivery(row, item, text, isReleasedInNext(before, item));
+    else if (isEntryOf(item, 'drop', 'release')) {
+      const { from, to, id, type } = item.event;
+      const words = isReleasedInNext(before, item) ? `released, ${text}` : text;
       this.#messages.drawArrival(row, from, to, id, words, type === 'drop');
-    } else this.#drawNodeEvent(row, moment, text);
-    for (let j = i + 1; isSimultaneousStart(moment, this.#entries[j]); j++) {
+    } else this.#drawNodeEvent(row, item, text);
+    for (let j = i + 1; isSimultaneousStart(item, this.#entries[j]); j++) {
       this.#drawNodeEvent(row, this.#entries[j] as TimelineEvent, text);
     }
     return row.lines;
   }
 
   /** Labels faults where they begin and end, or in the first rows if they began earlier. */
-  #drawFaults(row: DiagramRow, moment: TimelineEvent, cause: TimelineEvent): void {
+  #drawFaults(row: DiagramRow, item: TimelineEvent, cause: TimelineEvent): void {
     if (isEntryOf(cause, 'fault')) return this.#drawFault(row, cause);
-    const unlabeled = moment.activeFaults.find(({ id }) => !this.#namedFaults.has(id));
+    const unlabeled = item.activeFaults.find(({ id }) => !this.#namedFaults.has(id));
     if (!unlabeled) return;
     row.writeFault(unlabeled.text);
     this.#namedFaults.add(unlabeled.id);
@@ -106,9 +106,9 @@ export class DiagramDrawing {
 
   #drawFault(row: DiagramRow, { event, activeFaults }: EntryOf<'fault'>): void {
     const { id, text } = event;
-    const place = activeFaults.find((fault) => fault.id === id)?.column ?? 0;
+    const column = activeFaults.find((fault) => fault.id === id)?.column ?? 0;
     const begins = event.phase === 'begin';
-    row.drawFaultEnd(place, begins ? this.#glyphs.faultBegin : this.#glyphs.faultEnd);
+    row.drawFaultEnd(column, begins ? this.#glyphs.faultBegin : this.#glyphs.faultEnd);
     row.writeFault(begins ? text : this.#namedFaults.has(id) ? 'over' : `over: ${text}`);
     this.#namedFaults.add(id);
   }

@@ -2,6 +2,7 @@ import type { Millis, NodeId } from '../env.ts';
 import { pack } from '../data/plain.ts';
 import type { Cells, DropReason, EventOf, MessageId, TraceEvent } from '../world/trace.ts';
 
+/** The state of a node, shown by its *lane* (its vertical line in a diagram). */
 export type LaneState = 'down' | 'up' | 'paused' | 'saving';
 type FateEvent = EventOf<'drop'> | EventOf<'hold'> | EventOf<'tamper'>;
 /** An active fault, and the column in which its bar is drawn. */
@@ -41,8 +42,8 @@ const AT_ARRIVAL: readonly DropReason[] = [
 function initialLanes(events: readonly TraceEvent[]): Map<NodeId, LaneState> {
   const lanes = new Map<NodeId, LaneState>();
   for (const event of events) {
-    const missed = event.type === 'drop' && event.why === 'node-down' ? event.to : undefined;
-    if (missed !== undefined && !lanes.has(missed)) lanes.set(missed, 'down');
+    const downNode = event.type === 'drop' && event.why === 'node-down' ? event.to : undefined;
+    if (downNode !== undefined && !lanes.has(downNode)) lanes.set(downNode, 'down');
     if (!('node' in event) || event.type === 'violation') continue;
     if (event.type === 'send' && event.forged) continue;
     if (!lanes.has(event.node)) lanes.set(event.node, event.type === 'start' ? 'down' : 'up');
@@ -65,7 +66,7 @@ class TraceFollower {
   readonly #knownDisks = new Set<NodeId>();
   readonly #sends = new Map<MessageId, TimelineEvent>();
   /** The messages that nodes really sent, as opposed to forged ones. */
-  readonly #ownSends: EventOf<'send'>[] = [];
+  readonly #realSends: EventOf<'send'>[] = [];
   readonly #released = new Set<MessageId>();
   readonly #arrived = new Set<MessageId>();
 
@@ -82,8 +83,8 @@ class TraceFollower {
         return undefined;
       }
     }
-    const saves = event.type === 'save' || event.type === 'durable' || event.type === 'torn';
-    const cellsBefore = saves ? this.#cellsBefore(event.node, event.cells) : undefined;
+    const isSave = event.type === 'save' || event.type === 'durable' || event.type === 'torn';
+    const cellsBefore = isSave ? this.#cellsBefore(event.node, event.cells) : undefined;
     if (event.type === 'release') this.#released.add(event.id);
     // Don't show a hold that is released in the same instant.
     if (event.type === 'release' && sent?.event.at === event.at) {
@@ -94,7 +95,7 @@ class TraceFollower {
     const isRepeated = event.type === 'deliver' && this.#arrived.has(event.id);
     const ended = this.#updateState(event);
     const { lanes, activeFaults } = this;
-    const known = {
+    const context = {
       sentAt: sent?.event.at,
       isRepeated,
       cellsBefore,
@@ -105,20 +106,20 @@ class TraceFollower {
       event.type === 'send'
         ? this.#isCopy(event)
         : event.type === 'deliver' && sent?.isCopy === true;
-    const moment = { event, fates: [], ...known, isCopy, isCopyHeld: false, isProof: false };
-    if (event.type === 'send') this.#sends.set(event.id, moment);
-    return moment;
+    const entry = { event, fates: [], ...context, isCopy, isCopyHeld: false, isProof: false };
+    if (event.type === 'send') this.#sends.set(event.id, entry);
+    return entry;
   }
 
   #isCopy(event: EventOf<'send'>): boolean {
     const { node, to, message, forged } = event;
     if (!forged) {
-      this.#ownSends.push(event);
+      this.#realSends.push(event);
       return false;
     }
     const { hash } = pack(message, 'message');
-    return this.#ownSends.some(
-      (one) => one.node === node && one.to === to && pack(one.message, 'message').hash === hash,
+    return this.#realSends.some(
+      (send) => send.node === node && send.to === to && pack(send.message, 'message').hash === hash,
     );
   }
 
@@ -140,25 +141,25 @@ class TraceFollower {
       if (kept) this.#disks.set(event.node, { ...this.#disks.get(event.node), ...event.cells });
     }
     if (event.type !== 'fault') return undefined;
-    const was = this.activeFaults;
+    const previous = this.activeFaults;
     let column = 0;
-    while (was.some((fault) => fault.column === column)) column++;
-    const withNew = [...was, { id: event.id, column, text: event.text }];
+    while (previous.some((fault) => fault.column === column)) column++;
+    const withNew = [...previous, { id: event.id, column, text: event.text }];
     if (event.phase === 'begin') {
       this.activeFaults = withNew;
       return undefined;
     }
-    this.activeFaults = was.filter((fault) => fault.id !== event.id);
+    this.activeFaults = previous.filter((fault) => fault.id !== event.id);
     // A partial trace may contain only the end of a fault, which still needs a column.
-    return was.some((fault) => fault.id === event.id) ? was : withNew;
+    return previous.some((fault) => fault.id === event.id) ? previous : withNew;
   }
 
   /** Returns the cells before a save, or undefined if the trace doesn't reach back that far. */
   #cellsBefore(node: NodeId, saved: Cells): Cells | undefined {
     const cells = this.#disks.get(node);
-    const whole =
+    const isKnown =
       this.#knownDisks.has(node) || Object.keys(saved).every((cell) => cells && cell in cells);
-    return whole ? (cells ?? {}) : undefined;
+    return isKnown ? (cells ?? {}) : undefined;
   }
 
   #setLaneState(node: NodeId, state: LaneState): void {
@@ -176,19 +177,19 @@ export type TraceHistory = {
  * `no-such-node` drops although the scenario sees them. This matches those drops.
  */
 function isDeliveredToPuppet(events: readonly TraceEvent[]): (event: TraceEvent) => boolean {
-  const played = new Set(
+  const puppets = new Set(
     events.flatMap((event) => (event.type === 'send' && event.forged ? [event.node] : [])),
   );
-  return (event) => event.type === 'drop' && event.why === 'no-such-node' && played.has(event.to);
+  return (event) => event.type === 'drop' && event.why === 'no-such-node' && puppets.has(event.to);
 }
 
 /** Annotates all events of a trace, and lists its nodes. */
 export function followTrace(events: readonly TraceEvent[]): TraceHistory {
   const follower = new TraceFollower(initialLanes(events));
   const isForPuppet = isDeliveredToPuppet(events);
-  const moments = events
+  const entries = events
     .filter((event) => !isForPuppet(event))
     .map((event) => follower.follow(event))
-    .filter((moment) => moment !== undefined);
-  return { events: moments, nodes: [...follower.lanes.keys()] };
+    .filter((entry) => entry !== undefined);
+  return { events: entries, nodes: [...follower.lanes.keys()] };
 }

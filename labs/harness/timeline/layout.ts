@@ -37,7 +37,7 @@ export function countDecimals(entries: readonly TimelineEntry[]): number {
 }
 
 /** Like `Math.max`, but works on arrays with millions of items. */
-const findLargest = (values: readonly number[], least: number): number =>
+const findLargest = (values: readonly number[], least = 0): number =>
   values.reduce((largest, value) => Math.max(largest, value), least);
 
 export function timeWidth(entries: readonly TimelineEntry[], decimals: number): number {
@@ -55,23 +55,17 @@ export function createLayout(
   const { width } = options;
   const decimals = countDecimals(entries);
   const left = 2 + timeWidth(entries, decimals) + 2;
-  const forces = entries.flatMap((entry) => (isGap(entry) ? [] : entry.activeFaults));
-  const faultColumns = findLargest(
-    forces.map((force) => force.column + 1),
-    0,
-  );
-  const longest = findLargest(
-    forces.map((force) => textWidth(force.text)),
-    0,
-  );
-  const faults =
+  const faults = entries.flatMap((entry) => (isGap(entry) ? [] : entry.activeFaults));
+  const faultColumns = findLargest(faults.map((fault) => fault.column + 1));
+  const longestLabel = findLargest(faults.map((fault) => textWidth(fault.text)));
+  const faultWidth =
     faultColumns === 0
       ? 0
-      : faultColumns + 1 + Math.min(longest, Math.max(10, Math.floor(width / 8)));
-  const right = width - faults - (faultColumns === 0 ? 0 : 1);
-  const each = Math.floor((right - left) / Math.max(1, nodes.length));
-  if (each < MIN_COLUMN_WIDTH) return undefined;
-  const lanes = new Map(nodes.map((node, i) => [node, left + i * each]));
+      : faultColumns + 1 + Math.min(longestLabel, Math.max(10, Math.floor(width / 8)));
+  const right = width - faultWidth - (faultColumns === 0 ? 0 : 1);
+  const laneWidth = Math.floor((right - left) / Math.max(1, nodes.length));
+  if (laneWidth < MIN_COLUMN_WIDTH) return undefined;
+  const lanes = new Map(nodes.map((node, i) => [node, left + i * laneWidth]));
   return { ...options, left, decimals, lanes, right, faultColumns };
 }
 
@@ -86,33 +80,30 @@ export function headerLines(layout: DiagramLayout, { hiddenNodes }: SelectedTrac
   if (layout.faultColumns > 0) line.draw(layout.right + 1, 'faults', 'yellow');
   if (hiddenNodes.length === 0) return [line];
   const others = new CanvasLine(layout.width);
-  others.draw(
-    layout.left,
-    name(`not shown: ${hiddenNodes.join(', ')}`, layout.width - layout.left),
-    'dim',
-  );
+  const label = name(`not shown: ${hiddenNodes.join(', ')}`, layout.width - layout.left);
+  others.draw(layout.left, label, 'dim');
   return [others, line];
 }
 
 /** Draws the background of a line: its timestamp, the nodes' lines and the fault bars. */
 function drawLanesAndFaults(
   layout: DiagramLayout,
-  moment: TimelineEvent,
+  item: TimelineEvent,
   first: boolean,
 ): CanvasLine {
   const { glyphs } = layout;
-  const { event } = moment;
+  const { event } = item;
   const line = new CanvasLine(layout.width);
   if (first) {
     const time = event.at.toFixed(layout.decimals);
     line.draw(layout.left - 2 - time.length, time, 'dim');
-    if (moment.isProof) line.draw(0, '!', 'red');
+    if (item.isProof) line.draw(0, '!', 'red');
   }
   for (const [node, x] of layout.lanes)
-    line.draw(x, laneGlyph(moment.lanes.get(node), glyphs), 'dim');
-  for (const { id, column } of moment.activeFaults) {
-    const over = event.type === 'fault' && event.phase === 'end' && event.id === id;
-    if (first || !over) line.draw(layout.right + 1 + column, glyphs.fault, 'yellow');
+    line.draw(x, laneGlyph(item.lanes.get(node), glyphs), 'dim');
+  for (const { id, column } of item.activeFaults) {
+    const hasEnded = event.type === 'fault' && event.phase === 'end' && event.id === id;
+    if (first || !hasEnded) line.draw(layout.right + 1 + column, glyphs.fault, 'yellow');
   }
   return line;
 }
@@ -125,17 +116,17 @@ function laneGlyph(state: LaneState | undefined, glyphs: Glyphs): string {
 export class DiagramRow {
   readonly lines: CanvasLine[] = [];
   readonly #layout: DiagramLayout;
-  readonly #moment: TimelineEvent;
+  readonly #item: TimelineEvent;
 
-  constructor(layout: DiagramLayout, moment: TimelineEvent) {
+  constructor(layout: DiagramLayout, item: TimelineEvent) {
     this.#layout = layout;
-    this.#moment = moment;
+    this.#item = item;
     this.line(0);
   }
 
   line(i: number): CanvasLine {
     while (this.lines.length <= i) {
-      this.lines.push(drawLanesAndFaults(this.#layout, this.#moment, this.lines.length === 0));
+      this.lines.push(drawLanesAndFaults(this.#layout, this.#item, this.lines.length === 0));
     }
     return this.lines[i] as CanvasLine;
   }
@@ -154,12 +145,8 @@ export class DiagramRow {
     style: TextStyle = 'plain',
   ): void {
     const { glyphs, unicode } = this.#layout;
-    const lines = wrapText(
-      makePrintable(text, unicode),
-      Math.max(1, end - x),
-      maxLineCount,
-      glyphs.ellipsis,
-    );
+    const room = Math.max(1, end - x);
+    const lines = wrapText(makePrintable(text, unicode), room, maxLineCount, glyphs.ellipsis);
     for (const [i, part] of lines.entries()) this.line(i).draw(x, part, style);
   }
 
@@ -172,8 +159,8 @@ export class DiagramRow {
   }
 
   /** Draws the top or bottom of a fault's bar. */
-  drawFaultEnd(place: number, glyph: string): void {
-    this.draw(this.#layout.right + 1 + place, glyph, 'yellow');
+  drawFaultEnd(column: number, glyph: string): void {
+    this.draw(this.#layout.right + 1 + column, glyph, 'yellow');
   }
 
   /** Writes a fault's label next to its bar. */
@@ -186,7 +173,7 @@ export class DiagramRow {
 /** Draws text across all columns, for events that don't belong in one node's column. */
 export function fullWidthLines(
   layout: DiagramLayout,
-  moment: TimelineEvent,
+  item: TimelineEvent,
   mark: string,
   text: string,
   style: TextStyle,
@@ -194,16 +181,12 @@ export function fullWidthLines(
 ): CanvasLine[] {
   const { left, width, glyphs, unicode } = layout;
   const x = left + textWidth(mark) + 1;
-  const parts = wrapText(
-    makePrintable(text, unicode),
-    Math.max(1, width - x),
-    maxLineCount,
-    glyphs.ellipsis,
-  );
+  const room = Math.max(1, width - x);
+  const parts = wrapText(makePrintable(text, unicode), room, maxLineCount, glyphs.ellipsis);
   return parts.map((part, i) => {
     const line = new CanvasLine(width);
     if (i === 0) {
-      const time = moment.event.at.toFixed(layout.decimals);
+      const time = item.event.at.toFixed(layout.decimals);
       line.draw(left - 2 - time.length, time, 'dim');
       line.draw(left, mark, style);
     }

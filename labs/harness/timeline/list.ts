@@ -16,10 +16,10 @@ function chooseStyle({ event: { type } }: TimelineEvent): TextStyle {
 }
 
 /** Formats an event, with its message ID so that readers can match sends to deliveries. */
-function lineText(moment: TimelineEvent, labels: TimelineLabels): string {
-  const text = describeTimelineEvent(moment, labels);
-  return isEntryOf(moment, 'send', 'deliver', 'drop', 'release')
-    ? `(${moment.event.id}) ${text}`
+function lineText(item: TimelineEvent, labels: TimelineLabels): string {
+  const text = describeTimelineEvent(item, labels);
+  return isEntryOf(item, 'send', 'deliver', 'drop', 'release')
+    ? `(${item.event.id}) ${text}`
     : text;
 }
 
@@ -40,23 +40,23 @@ export function listLines({ entries }: SelectedTrace, options: ListOptions): Can
   );
   const column = Math.min(MAX_ACTOR_WIDTH, Math.max(...names.map(textWidth), textWidth(note)));
   const line = (x: number, text: string, style: TextStyle = 'plain'): CanvasLine => {
-    const one = new CanvasLine(width);
-    one.draw(x, text, style);
-    return one;
+    const canvas = new CanvasLine(width);
+    canvas.draw(x, text, style);
+    return canvas;
   };
   return entries.flatMap((entry, i) => {
     if (isGap(entry)) return [line(left - 3, `${gap}  ${formatGap(entry)}`, 'dim')];
-    const fails = isEntryOf(entry, 'bug', 'violation');
+    const isFailure = isEntryOf(entry, 'bug', 'violation');
     const time = entry.event.at.toFixed(decimals);
     const [x, style] = [left + column + 2, chooseStyle(entry)];
     const text = makePrintable(lineText(entry, options), unicode);
     const isWhole = options.showsWholeTexts && isEntryOf(entry, 'say');
-    const maxLineCount = isWhole ? Infinity : fails ? 12 : 1;
+    const maxLineCount = isWhole ? Infinity : isFailure ? 12 : 1;
     const parts = wrapText(text, Math.max(1, width - x), maxLineCount, ellipsis);
     const lines = parts.map((part) => line(x, part, style));
     lines[0]?.draw(left - 2 - time.length, time, 'dim');
     lines[0]?.draw(left, clipText(names[i] ?? '', column, ellipsis), style);
-    if (fails || entry.isProof) lines[0]?.draw(0, fails ? '!!' : '!', 'red');
+    if (isFailure || entry.isProof) lines[0]?.draw(0, isFailure ? '!!' : '!', 'red');
     return lines;
   });
 }

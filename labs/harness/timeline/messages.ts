@@ -26,33 +26,35 @@ export class MessageDrawing {
   }
 
   /** Whether two sends belong to the same broadcast and can share a row. */
-  isCopy(...pair: readonly [TimelineEntry | undefined, TimelineEntry | undefined]): boolean {
+  isSameBroadcast(
+    ...pair: readonly [TimelineEntry | undefined, TimelineEntry | undefined]
+  ): boolean {
     if (!this.#layout.labels.foldsBroadcasts) return false;
-    const [one, other] = pair.map((entry) => {
+    const [first, second] = pair.map((entry) => {
       if (!isEntryOf(entry, 'send') || entry.fates.length > 0) return undefined;
       const { id, node, at, message, forged } = entry.event;
       const isPaired = this.#letter(id) !== '' || this.#pairing.arrows.has(id);
       return isPaired || forged ? undefined : JSON.stringify([node, at, message]);
     });
-    return one !== undefined && one === other;
+    return first !== undefined && first === second;
   }
 
   /** @param others the other recipients, if this row shows a broadcast */
   drawSend(
     row: DiagramRow,
     { event, fates }: EntryOf<'send'>,
-    what: string,
+    label: string,
     others: readonly NodeId[] = [],
   ): void {
     const { lanes, glyphs } = this.#layout;
     const { node, to, id } = event;
     const [x, target] = [lanes.get(node), lanes.get(to)];
     const dropped = fates.some((fate) => fate.type === 'drop');
-    if (x === undefined) return this.drawArrival(row, node, to, id, what, true);
+    if (x === undefined) return this.drawArrival(row, node, to, id, label, true);
     if (this.#pairing.arrows.has(id) && target !== undefined)
-      return this.#drawArrowStart(row, x, target, id, what);
+      return this.#drawArrowStart(row, x, target, id, label);
     const style: TextStyle = dropped ? 'red' : 'plain';
-    const text = `${[to, ...others].join(', ')}: ${what}`;
+    const text = `${[to, ...others].join(', ')}: ${label}`;
     if (target !== undefined && target < x) {
       const stub = `${dropped ? glyphs.lost : glyphs.left}${this.#letter(id)}${glyphs.line}`;
       row.draw(x - textWidth(stub), stub + glyphs.outLeft, style);
@@ -67,7 +69,7 @@ export class MessageDrawing {
   drawDelivery(
     row: DiagramRow,
     { event, sentAt, isRepeated }: EntryOf<'deliver'>,
-    what: string,
+    label: string,
     released: boolean,
   ): void {
     const { lanes, glyphs, decimals } = this.#layout;
@@ -77,12 +79,12 @@ export class MessageDrawing {
     if (this.#pairing.arrows.has(id) && !isRepeated && source !== undefined) {
       if (source < x) row.draw(x - 2, glyphs.fromLeft + glyphs.right);
       else row.draw(x + 1, glyphs.left + glyphs.fromRight);
-      if (this.#fitsOnArrow(what, id, source, x)) return;
-      return row.writeAtNode(node, what, 'plain', source < x ? 2 : 4);
+      if (this.#fitsOnArrow(label, id, source, x)) return;
+      return row.writeAtNode(node, label, 'plain', source < x ? 2 : 4);
     }
-    const apart = source !== undefined && sentAt !== undefined && !this.#letter(id);
-    const sent = apart ? `from ${from} at ${sentAt.toFixed(decimals)}, ` : '';
-    this.drawArrival(row, from, node, id, `${sent}${released ? 'released, ' : ''}${what}`);
+    const isUnlinked = source !== undefined && sentAt !== undefined && !this.#letter(id);
+    const sent = isUnlinked ? `from ${from} at ${sentAt.toFixed(decimals)}, ` : '';
+    this.drawArrival(row, from, node, id, `${sent}${released ? 'released, ' : ''}${label}`);
   }
 
   /** Draws a delivery, or a drop on arrival, that isn't connected to its send by an arrow. */
@@ -99,7 +101,7 @@ export class MessageDrawing {
     const style: TextStyle = lost ? 'red' : 'plain';
     const letter = this.#letter(id);
     if (x === undefined) return row.writeAtNode(from, `${glyphs.lost}${letter} ${text}`, style);
-    const said = source === undefined ? `${from}: ${text}` : text;
+    const label = source === undefined ? `${from}: ${text}` : text;
     if (source !== undefined && source < x) {
       const stub = `${letter}${lost ? glyphs.lost : glyphs.right}`;
       row.draw(x - textWidth(stub), stub, style);
@@ -107,33 +109,31 @@ export class MessageDrawing {
     } else {
       const stub = `${lost ? glyphs.lost : glyphs.left}${letter}`;
       row.draw(x + 1, stub, style);
-      row.writeAtNode(to, said, style, textWidth(stub) + 2);
+      row.writeAtNode(to, label, style, textWidth(stub) + 2);
     }
   }
 
   /** Draws the first row of an arrow, in which the message is sent. */
-  #drawArrowStart(row: DiagramRow, x: number, target: number, id: MessageId, what: string): void {
+  #drawArrowStart(row: DiagramRow, x: number, target: number, id: MessageId, label: string): void {
     const { line, cross, outRight, outLeft, turnRight, turnLeft, ellipsis } = this.#layout.glyphs;
     const [a, b] = x < target ? [x, target - 2] : [target + 2, x];
     row.draw(a, line.repeat(b - a + 1));
     for (const lane of this.#layout.lanes.values()) if (lane > a && lane < b) row.draw(lane, cross);
     row.draw(x, x < target ? outRight : outLeft);
     row.draw(x < target ? b : a, x < target ? turnRight : turnLeft);
-    const text = this.#fitsOnArrow(what, id, x, target)
-      ? `${this.#letter(id)} ${what}`.trim()
+    const text = this.#fitsOnArrow(label, id, x, target)
+      ? `${this.#letter(id)} ${label}`.trim()
       : this.#letter(id);
     if (text === '') return;
-    row.draw(
-      a + 2,
-      ` ${clipText(makePrintable(text, this.#layout.unicode), b - a - 5, ellipsis)} `,
-    );
+    const clipped = clipText(makePrintable(text, this.#layout.unicode), b - a - 5, ellipsis);
+    row.draw(a + 2, ` ${clipped} `);
   }
 
   /** Whether to put the label on the arrow: it fits, or the arrowhead has no more room. */
-  #fitsOnArrow(what: string, id: MessageId, x: number, target: number): boolean {
+  #fitsOnArrow(label: string, id: MessageId, x: number, target: number): boolean {
     const letter = this.#letter(id);
     const room = Math.abs(target - x) - 7 - (letter === '' ? 0 : letter.length + 1);
-    const needs = textWidth(makePrintable(what, this.#layout.unicode));
-    return needs <= room || room >= this.#layout.right - target - 2;
+    const labelWidth = textWidth(makePrintable(label, this.#layout.unicode));
+    return labelWidth <= room || room >= this.#layout.right - target - 2;
   }
 }

@@ -40,16 +40,16 @@ export function pairDatagrams(
   lanes: ReadonlyMap<NodeId, number>,
 ): DatagramPairing {
   const arrows = new Set<MessageId>();
-  const deliveries = new Map<MessageId, number>();
+  const rowCounts = new Map<MessageId, number>();
   for (const [i, entry] of entries.entries()) {
     if (!isEntryOf(entry, 'send', 'deliver', 'drop', 'release')) continue;
     const { id } = entry.event;
-    deliveries.set(id, (deliveries.get(id) ?? 0) + 1);
+    rowCounts.set(id, (rowCounts.get(id) ?? 0) + 1);
     if (isEntryOf(entry, 'send') && isArrow(entry, entries[i + 1], lanes)) arrows.add(id);
   }
   const letters = new Map<MessageId, string>();
-  for (const [id, times] of deliveries) {
-    if (times > (arrows.has(id) ? 2 : 1)) letters.set(id, nthLetter(letters.size));
+  for (const [id, rowCount] of rowCounts) {
+    if (rowCount > (arrows.has(id) ? 2 : 1)) letters.set(id, nthLetter(letters.size));
   }
   return { arrows, letters };
 }

@@ -20,15 +20,15 @@ export function createNewsFilter(events: readonly TraceEvent[]): (event: TraceEv
   for (const event of events)
     if (event.type === 'deliver') fates.set(event.id, 'arrived');
     else if (event.type === 'drop' && !fates.has(event.id)) fates.set(event.id, event.why);
-  const said = new Set<string>();
+  const seen = new Set<string>();
   const repeats = new Set<number>();
   for (const event of events) {
-    if (event.type === 'start') said.clear();
+    if (event.type === 'start') seen.clear();
     if (event.type !== 'send') continue;
     const { node, to, id, message } = event;
-    const what = `${node} ${to} ${fates.get(id) ?? 'arrived'} ${formatContent(message)}`;
-    if (said.has(what)) repeats.add(id);
-    said.add(what);
+    const key = `${node} ${to} ${fates.get(id) ?? 'arrived'} ${formatContent(message)}`;
+    if (seen.has(key)) repeats.add(id);
+    seen.add(key);
   }
   return (event) => event.type === 'fault' || !('id' in event) || !repeats.has(event.id);
 }

@@ -67,28 +67,24 @@ function hasColumn({ event, fates }: TimelineEvent, nodes: readonly NodeId[]): b
 }
 
 /** Whether to show an event for these nodes. Failures and global events are always shown. */
-function concernsNodes(
-  moment: TimelineEvent,
-  nodes: readonly NodeId[],
-  form: TimelineForm,
-): boolean {
-  const { event } = moment;
+function concernsNodes(item: TimelineEvent, nodes: readonly NodeId[], form: TimelineForm): boolean {
+  const { event } = item;
   if (event.type === 'violation' || event.type === 'bug') return true;
-  const own = nodesInEvent(event);
-  const concerns = own.length === 0 || own.some((node) => nodes.includes(node));
-  return concerns && (form === 'list' || hasColumn(moment, nodes));
+  const involved = nodesInEvent(event);
+  const concerns = involved.length === 0 || involved.some((node) => nodes.includes(node));
+  return concerns && (form === 'list' || hasColumn(item, nodes));
 }
 
 const isFailure = ({ event }: TimelineEvent): boolean =>
   event.type === 'violation' || event.type === 'bug';
 
 /** Marks the events that proofs cite. A row without an event matches by node and time. */
-function markProofs(moments: readonly TimelineEvent[]): void {
-  const rows = moments.flatMap(({ event }) => (event.type === 'violation' ? event.proof : []));
-  for (const moment of moments) {
-    const { event } = moment;
+function markProofs(items: readonly TimelineEvent[]): void {
+  const rows = items.flatMap(({ event }) => (event.type === 'violation' ? event.proof : []));
+  for (const item of items) {
+    const { event } = item;
     const isFirstStart = event.type === 'start' && event.life === 1;
-    moment.isProof =
+    item.isProof =
       event.type !== 'violation' &&
       rows.some((row) => isEventOfRow(row, event) && (row.event !== undefined || !isFirstStart));
   }
@@ -98,34 +94,32 @@ function markProofs(moments: readonly TimelineEvent[]): void {
 const BURST_EDGE = 12;
 
 /** Returns the events in the selected window, plus proof events from anywhere in the trace. */
-function selectWindow(
-  moments: readonly TimelineEvent[],
-  selection: TraceSelection,
-): TimelineEvent[] {
+function selectWindow(items: readonly TimelineEvent[], selection: TraceSelection): TimelineEvent[] {
   const { from = 0, to = Number.POSITIVE_INFINITY } = selection;
-  const failure = moments.find(isFailure);
-  const whole = failure === undefined || selection.from !== undefined || selection.to !== undefined;
-  const defaultWindow = whole ? undefined : { at: failure.event.at, before: 25, after: 4 };
+  const failure = items.find(isFailure);
+  const showsAll =
+    failure === undefined || selection.from !== undefined || selection.to !== undefined;
+  const defaultWindow = showsAll ? undefined : { at: failure.event.at, before: 25, after: 4 };
   const around = selection.around ?? defaultWindow;
-  const wanted = moments.filter(
-    (moment) =>
-      moment.isProof ||
-      (moment.event.at >= from && moment.event.at <= to && isImportant(moment, selection)),
+  const wanted = items.filter(
+    (item) =>
+      item.isProof ||
+      (item.event.at >= from && item.event.at <= to && isImportant(item, selection)),
   );
   if (!around) return wanted;
   const after = wanted.findIndex(({ event }) => event.at > around.at);
   const middle = after < 0 ? wanted.length : after;
   const [first, last] = [middle - around.before, middle + around.after];
   const isInWindow = (i: number): boolean => i >= first && i < last;
-  const turns = wanted.map(({ event }) => `${'node' in event && event.node} ${event.at}`);
+  const burstKeys = wanted.map(({ event }) => `${'node' in event && event.node} ${event.at}`);
   const isAmidBurst = (i: number): boolean =>
-    turns[i - BURST_EDGE] === turns[i] && turns[i + BURST_EDGE] === turns[i];
+    burstKeys[i - BURST_EDGE] === burstKeys[i] && burstKeys[i + BURST_EDGE] === burstKeys[i];
   return wanted.filter(
-    (moment, i) =>
-      (moment.isProof && !isAmidBurst(i)) ||
-      isFailure(moment) ||
+    (item, i) =>
+      (item.isProof && !isAmidBurst(i)) ||
+      isFailure(item) ||
       isInWindow(i) ||
-      selection.pins?.(moment.event),
+      selection.pins?.(item.event),
   );
 }
 
@@ -137,11 +131,12 @@ function addLifeEvents(
   const [first, last] = [kept[0], kept.at(-1)];
   if (!first || !last) return kept;
   const [shown, from, to] = [new Set(kept), all.indexOf(first), all.lastIndexOf(last)];
-  const busy = new Set(kept.flatMap(({ event }) => nodesInEvent(event)));
-  return all.filter((moment, i) => {
-    const { event } = moment;
-    const lives = LIFE_EVENTS.includes(event.type) && 'node' in event && busy.has(event.node);
-    return shown.has(moment) || (lives && i > from && i < to);
+  const active = new Set(kept.flatMap(({ event }) => nodesInEvent(event)));
+  return all.filter((item, i) => {
+    const { event } = item;
+    const isLifeEvent =
+      LIFE_EVENTS.includes(event.type) && 'node' in event && active.has(event.node);
+    return shown.has(item) || (isLifeEvent && i > from && i < to);
   });
 }
 
@@ -155,26 +150,26 @@ function addGaps(
 ): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   const shown = new Set(kept);
-  let missing = 0;
+  let omitted = 0;
   let last = all[0]?.event.at ?? 0;
   const gap = (until: Millis): void => {
     const isPartial = last < completeFrom && until > last;
     // Use a threshold that is longer than the interval between the rows of one message.
-    if (missing > 0 || until - last >= (isPartial ? MIN_QUIET_GAP / 10 : MIN_QUIET_GAP))
-      entries.push({ eventCount: missing, ms: until - last, isPartial });
-    missing = 0;
+    if (omitted > 0 || until - last >= (isPartial ? MIN_QUIET_GAP / 10 : MIN_QUIET_GAP))
+      entries.push({ eventCount: omitted, ms: until - last, isPartial });
+    omitted = 0;
   };
-  for (const moment of all) {
-    const { at } = moment.event;
-    if (!shown.has(moment)) {
-      missing++;
+  for (const item of all) {
+    const { at } = item.event;
+    if (!shown.has(item)) {
+      omitted++;
       continue;
     }
     gap(at);
-    entries.push(moment);
+    entries.push(item);
     last = at;
   }
-  gap(missing > 0 ? (all.at(-1)?.event.at ?? last) : last);
+  gap(omitted > 0 ? (all.at(-1)?.event.at ?? last) : last);
   return entries;
 }
 
@@ -202,14 +197,18 @@ export function selectEntries(
   selection: TraceSelection,
   form: TimelineForm = 'diagram',
 ): SelectedTrace {
-  const { events: moments, nodes: known } = followTrace(events);
-  const asked = selection.nodes;
-  markProofs(moments);
-  const own = asked ? moments.filter((moment) => concernsNodes(moment, asked, form)) : moments;
-  const kept = addLifeEvents(own, selectWindow(own, selection));
-  const doing = kept.filter(({ event }) => event.type !== 'fault');
-  const busy = new Set(doing.flatMap(({ event }) => nodesInEvent(event)));
-  const nodes = asked ?? known.filter((node) => busy.has(node));
-  const hiddenNodes = asked ? known.filter((node) => !nodes.includes(node)) : [];
-  return { entries: mergeSaves(addGaps(own, kept, selection.completeFrom)), nodes, hiddenNodes };
+  const { events: items, nodes: allNodes } = followTrace(events);
+  const requested = selection.nodes;
+  markProofs(items);
+  const relevant = requested ? items.filter((item) => concernsNodes(item, requested, form)) : items;
+  const kept = addLifeEvents(relevant, selectWindow(relevant, selection));
+  const nonFaults = kept.filter(({ event }) => event.type !== 'fault');
+  const active = new Set(nonFaults.flatMap(({ event }) => nodesInEvent(event)));
+  const nodes = requested ?? allNodes.filter((node) => active.has(node));
+  const hiddenNodes = requested ? allNodes.filter((node) => !nodes.includes(node)) : [];
+  return {
+    entries: mergeSaves(addGaps(relevant, kept, selection.completeFrom)),
+    nodes,
+    hiddenNodes,
+  };
 }

@@ -12,6 +12,7 @@ export function splitColumns(text: string): string[] {
   segmenter ??= new Intl.Segmenter();
   const cells: string[] = [];
   // Segmenting is quadratic in the length of the text, so split it at spaces first.
+  // The pattern matches between a space and a printable ASCII character.
   for (const word of text.split(/(?<= )(?=[!-~])/)) {
     if (PLAIN_ASCII.test(word)) for (const char of word) cells.push(char);
     else for (const { segment } of segmenter.segment(word)) addCells(cells, segment);
@@ -39,12 +40,13 @@ export function clipText(text: string, room: number, ellipsis: string): string {
   const cells = splitColumns(text);
   if (cells.length <= room) return text;
   if (room < ellipsis.length) return takeColumns(cells, room);
-  const cut = takeColumns(cells, room - ellipsis.length);
+  const clipped = takeColumns(cells, room - ellipsis.length);
   // A truncated value is misleading, so drop it and its name unless it is most of the text.
-  const end = cells[room - ellipsis.length] === ' ' ? cut.length : cut.lastIndexOf(' ');
-  const whole = end > cut.length / 2 ? cut.slice(0, end).replace(/\s\S+:$/u, '') : cut;
+  const end = cells[room - ellipsis.length] === ' ' ? clipped.length : clipped.lastIndexOf(' ');
+  const trimmed =
+    end > clipped.length / 2 ? clipped.slice(0, end).replace(/\s\S+:$/u, '') : clipped;
   // Avoid a double ellipsis.
-  return whole.replace(/[….\s]+$/u, '') + ellipsis;
+  return trimmed.replace(/[….\s]+$/u, '') + ellipsis;
 }
 
 /** Wraps text at spaces into at most `maxLineCount` lines, and truncates the rest. */

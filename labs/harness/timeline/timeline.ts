@@ -54,8 +54,8 @@ const renderLines = (lines: readonly CanvasLine[], color = false): string =>
 
 function foldRepeats(events: readonly TraceEvent[], options: TimelineOptions): TraceSelection {
   const { foldsRepeats, focus, from, to } = options;
-  const isChosen = focus !== undefined || from !== undefined || to !== undefined;
-  return foldsRepeats && !isChosen ? { ...options, focus: createNewsFilter(events) } : options;
+  const hasSelection = focus !== undefined || from !== undefined || to !== undefined;
+  return foldsRepeats && !hasSelection ? { ...options, focus: createNewsFilter(events) } : options;
 }
 
 /** Renders a space-time diagram, or a list if there are too many nodes to fit. */

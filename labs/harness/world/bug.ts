@@ -5,10 +5,10 @@ import type { Bug } from './trace.ts';
 export const UNHANDLED_REJECTION = 'a rejection that nobody handled';
 
 /** Finds a property's descriptor on an object or its prototype chain. */
-function findProperty(thing: object, key: string): PropertyDescriptor | undefined {
-  for (let o: object | null = thing; o; o = Object.getPrototypeOf(o) as object | null) {
-    const found = Object.getOwnPropertyDescriptor(o, key);
-    if (found) return found;
+function findProperty(target: object, key: string): PropertyDescriptor | undefined {
+  for (let o: object | null = target; o; o = Object.getPrototypeOf(o) as object | null) {
+    const descriptor = Object.getOwnPropertyDescriptor(o, key);
+    if (descriptor) return descriptor;
   }
   return undefined;
 }
@@ -17,7 +17,7 @@ const BUILT_IN = [TypeError, RangeError, ReferenceError, SyntaxError, EvalError,
 
 /** Returns an error's name. In the sandbox, the names of built-in errors are behind getters. */
 function errorName(error: object): string {
-  const kind = BUILT_IN.find((one) => error instanceof one);
+  const kind = BUILT_IN.find((type) => error instanceof type);
   return readText(error, 'name', kind ? kind.name : 'Error');
 }
 
@@ -25,8 +25,8 @@ function errorName(error: object): string {
 const MAX_MESSAGE = 2000;
 const MAX_STACK = 20_000;
 
-function readText(thing: object, key: string, fallback: string): string {
-  const value: unknown = findProperty(thing, key)?.value;
+function readText(target: object, key: string, fallback: string): string {
+  const value: unknown = findProperty(target, key)?.value;
   return (typeof value === 'string' ? value : fallback).slice(0, MAX_MESSAGE);
 }
 
@@ -35,17 +35,18 @@ const inheritedStack = Object.getOwnPropertyDescriptor(Error.prototype, 'stack')
 
 /** Reads an error's stack trace, calling a getter only if it is the engine's own. */
 function errorStack(error: object): string {
-  const found = findProperty(error, 'stack');
-  const own = found?.get && found.get === findProperty(new Error('for its stack'), 'stack')?.get;
-  const stack: unknown = own
-    ? found.get?.call(error)
-    : (found?.value ?? inheritedStack?.call(error));
+  const descriptor = findProperty(error, 'stack');
+  const isNative =
+    descriptor?.get && descriptor.get === findProperty(new Error('for its stack'), 'stack')?.get;
+  const stack: unknown = isNative
+    ? descriptor.get?.call(error)
+    : (descriptor?.value ?? inheritedStack?.call(error));
   return typeof stack === 'string' ? stack.slice(0, MAX_STACK) : '';
 }
 
 /** Whether an object is an error, including one from a different realm. */
-const isError = (thing: object): boolean =>
-  thing instanceof Error || findProperty(thing, 'stack') !== undefined;
+const isError = (target: object): boolean =>
+  target instanceof Error || findProperty(target, 'stack') !== undefined;
 
 /** Converts any thrown value to plain data, without running any of its code. */
 export function toBug(error: unknown): Bug {

@@ -27,8 +27,8 @@ export class EventHeap {
   /** Removes and returns one clock's timers, earliest first. Scans the heap, but is rarely used. */
   takeTimers(clock: object): ScheduledEvent[] {
     const all = this.#items.splice(0);
-    for (const one of all) if (one.clock !== clock) this.push(one);
-    return all.filter((one) => one.clock === clock).toSorted((a, b) => a.at - b.at);
+    for (const event of all) if (event.clock !== clock) this.push(event);
+    return all.filter((event) => event.clock === clock).toSorted((a, b) => a.at - b.at);
   }
 
   push(item: ScheduledEvent): void {
@@ -36,11 +36,11 @@ export class EventHeap {
     let hole = items.length;
     items.push(item);
     while (hole > 0) {
-      const above = (hole - 1) >> 1;
-      const parent = items[above] as ScheduledEvent;
+      const parentIndex = (hole - 1) >> 1;
+      const parent = items[parentIndex] as ScheduledEvent;
       if (!isBefore(item, parent)) break;
       items[hole] = parent;
-      hole = above;
+      hole = parentIndex;
     }
     items[hole] = item;
   }

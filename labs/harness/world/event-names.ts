@@ -26,7 +26,7 @@ export class EventNames {
   readonly #countOf = createCounter();
   readonly #datagrams = new Map<MessageId, DatagramName>();
 
-  constructor(name: NameMessage, match: MatchDatagram = (own) => own) {
+  constructor(name: NameMessage, match: MatchDatagram = (same) => same) {
     this.#match = match;
     this.#nameMessage = name;
   }

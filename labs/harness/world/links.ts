@@ -13,6 +13,7 @@ export type Link = {
   /** A hash that identifies the link in the run's digest. */
   readonly key: number;
   sentCount: number;
+  /** Settings that override the network's. */
   dials: LinkDials | undefined;
   /** The number of faults blocking this link. It works again when all of them have ended. */
   cutCount: number;
@@ -26,10 +27,10 @@ function createLink(seed: string, from: NodeId, to: NodeId): Link {
   const draw = (kind: string) => new RandomStream(seed, kind, name);
   const draws = {
     loss: draw('loss'),
-    copy: draw('copy'),
+    duplicate: draw('copy'),
     latency: draw('latency'),
-    late: draw('late'),
-    lateness: draw('lateness'),
+    reorder: draw('late'),
+    delay: draw('lateness'),
     tie: draw('tie'),
   };
   const key = hashText(name);

@@ -46,7 +46,7 @@ export class Node {
 }
 
 export const product = (factors: readonly number[]): number =>
-  factors.reduce((all, one) => all * one, 1);
+  factors.reduce((total, factor) => total * factor, 1);
 
 /**
  * Overlapping slowdowns use the largest factor. If they were multiplied, four of them could stretch
@@ -167,11 +167,11 @@ export class Life {
     const node = this.#node;
     const world = this.#world;
     const after: { [cell: string]: Plain } = {};
-    let [bytes, written] = [0, 0];
+    let [bytes, bytesWritten] = [0, 0];
     for (const [cell, packed] of entries) {
       after[cell] = packed?.value ?? null;
       bytes += packed?.bytes ?? 0;
-      written += packed ? writtenBytes(this.#visibleCells[cell], packed) : 0;
+      bytesWritten += packed ? writtenBytes(this.#visibleCells[cell], packed) : 0;
       world.digest.add((packed?.hash ?? 9) ^ node.index);
       if (packed) this.#visibleCells[cell] = packed.value;
       else delete this.#visibleCells[cell];
@@ -192,7 +192,7 @@ export class Life {
     );
     const { latency, bandwidth } = world.disk;
     const duration =
-      (latency * MICROS_PER_MS + (written / bandwidth) * 1e6) * strongest(node.diskSlowdowns);
+      (latency * MICROS_PER_MS + (bytesWritten / bandwidth) * 1e6) * strongest(node.diskSlowdowns);
     this.processor.save(
       Math.round(duration),
       () => {

@@ -10,7 +10,7 @@ import { pack } from '../data/plain.ts';
 import type { Storyteller } from '../replay/storyteller.ts';
 import type { DropReason } from './trace.ts';
 
-/** Manages the simulated nodes: starts, crashes and pauses them, and delivers their input. */
+/** Starts, crashes and pauses nodes, and delivers their input. A `Life` is one incarnation. */
 export class Nodes {
   readonly all = new Map<NodeId, Node>();
   /** When each running node last started, in µs. */
@@ -58,12 +58,12 @@ export class Nodes {
     const { life } = node;
     node.shouldRun = false;
     if (!life) return;
-    const lose = life.processor.crash();
+    const dropQueued = life.processor.crash();
     node.life = undefined;
     this.#upSince.delete(id);
     core.digest.add(node.index ^ 0xdead);
     core.emit({ at: core.now(), type: 'crash', node: id, life: life.number });
-    lose();
+    dropQueued();
   }
 
   pause(id: NodeId): void {
@@ -137,7 +137,7 @@ export class Nodes {
     const call = core.callCount++;
     if (!life) return promise;
     const { number } = life;
-    const madeAt = core.now();
+    const calledAt = core.now();
     const settle = (result: unknown): void => {
       const { value, hash } = pack(result === undefined ? null : result, `${method}.result`);
       life.processor.whenIdle(() => {
@@ -150,7 +150,7 @@ export class Nodes {
     life.processor.schedule(core.kernel.now, 0, () => {
       core.digest.addText(`${call} ${method}`);
       const at = core.now();
-      const waited = at > madeAt && { waitsSince: madeAt };
+      const waited = at > calledAt && { waitsSince: calledAt };
       core.emit({ at, type: 'invoke', node, life: number, call, method, args, ...waited });
       life.runGuarded(method, () => {
         const body = life.api?.[method];

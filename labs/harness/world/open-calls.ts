@@ -3,20 +3,20 @@ import type { RpcMessage } from '../rpc.ts';
 
 /** Tracks the pending RPCs of a run, and which incarnation of a node made each one. */
 export class OpenCalls {
-  readonly #waiting = new Map<number, object>();
+  readonly #callers = new Map<number, object>();
 
   open(call: number, life: object): void {
-    this.#waiting.set(call, life);
+    this.#callers.set(call, life);
   }
 
   /** Called when a call gets its reply or times out. */
   close(call: number): void {
-    this.#waiting.delete(call);
+    this.#callers.delete(call);
   }
 
   /** Whether a message is an RPC reply that this incarnation isn't waiting for. */
   isLate(message: Plain, life: object): boolean {
-    const one = message as RpcMessage | null;
-    return one?.kind === 'rpc-reply' && this.#waiting.get(one.call) !== life;
+    const rpc = message as RpcMessage | null;
+    return rpc?.kind === 'rpc-reply' && this.#callers.get(rpc.call) !== life;
   }
 }

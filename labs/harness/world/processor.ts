@@ -29,8 +29,8 @@ export class Processor {
   readonly #kernel: Kernel;
   readonly #enter: () => void;
   readonly #bindEffect: BindEffect | undefined;
-  #backlog: PendingEffect[] = [];
-  #steps: (() => void)[] = [];
+  #heldEffects: PendingEffect[] = [];
+  #workSteps: (() => void)[] = [];
   #waiting: WaitingEvent[] = [];
   #next = 0;
 
@@ -68,8 +68,8 @@ export class Processor {
       this.#pausedAt !== undefined ||
       this.busyUntil > this.#kernel.now ||
       // When a save ends, the effects that it held back go before other events in that instant.
-      this.#backlog.length > 0 ||
-      this.#steps.length > 0 ||
+      this.#heldEffects.length > 0 ||
+      this.#workSteps.length > 0 ||
       this.#next < this.#waiting.length
     );
   }
@@ -100,7 +100,7 @@ export class Processor {
   work(duration: number, step: () => void): void {
     if (!this.#alive) return;
     this.#occupy(duration);
-    this.#steps.push(step);
+    this.#workSteps.push(step);
   }
 
   /** Simulates a save. Calls `done` when it is durable, or `torn` if a crash interrupts it. */
@@ -109,24 +109,25 @@ export class Processor {
     const from = this.idleAt;
     this.#occupy(duration);
     const perform = this.#bindEffect?.(done) ?? done;
-    this.#backlog.push({ at: this.busyUntil, perform, save: { from, torn } });
+    this.#heldEffects.push({ at: this.busyUntil, perform, save: { from, torn } });
   }
 
   /** Performs an effect once earlier work and saves finish, unless the node crashes first. */
   whenIdle(effect: () => void): void {
     if (!this.#alive) return;
     const perform = this.#bindEffect?.(effect) ?? effect;
-    if (this.#backlog.length === 0 && this.busyUntil <= this.#kernel.now) perform();
-    else this.#backlog.push({ at: this.busyUntil, perform });
+    if (this.#heldEffects.length === 0 && this.busyUntil <= this.#kernel.now) perform();
+    else this.#heldEffects.push({ at: this.busyUntil, perform });
   }
 
   #runNext(): boolean {
     if (!this.#alive || this.#pausedAt !== undefined) return false;
     const now = this.#kernel.now;
-    while (this.#backlog[0] && this.#backlog[0].at <= now) this.#backlog.shift()?.perform();
+    while (this.#heldEffects[0] && this.#heldEffects[0].at <= now)
+      this.#heldEffects.shift()?.perform();
     // An observer of those effects may have crashed or paused the node.
     if (!this.#alive || this.#pausedAt !== undefined || this.busyUntil > now) return false;
-    const event = this.#steps.shift() ?? this.#nextWaiting();
+    const event = this.#workSteps.shift() ?? this.#nextWaiting();
     if (!event) return false;
     if (this.#isBusy) this.#kernel.schedule(now, 0, () => this.#runNext());
     this.#enter();
@@ -163,14 +164,14 @@ export class Processor {
     this.#alive = false;
     const { now } = this.#kernel;
     // A save can be in progress only if no earlier effect is still waiting.
-    const [first] = this.#backlog;
+    const [first] = this.#heldEffects;
     if (first?.save && first.save.from <= (this.#pausedAt ?? now)) {
       if (first.at < now) first.perform();
       else first.save.torn();
     }
     const lost = this.#waiting.slice(this.#next);
-    this.#backlog = [];
-    this.#steps = [];
+    this.#heldEffects = [];
+    this.#workSteps = [];
     this.#waiting = [];
     return () => {
       for (const { lose } of lost) lose?.();

@@ -97,8 +97,8 @@ export class World extends WorldCore {
   /** Starts a fault now, lasting `for` ms if given. Returns a function that ends it. */
   beginFault(fault: FaultKind, options: { readonly id?: string; readonly for?: Millis } = {}) {
     const id = options.id ?? this.#faults.nextId();
-    const lasting = options.for === undefined ? {} : { for: options.for };
-    this.recorder?.recordAction({ do: 'begin', id, fault, ...lasting });
+    const duration = options.for === undefined ? {} : { for: options.for };
+    this.recorder?.recordAction({ do: 'begin', id, fault, ...duration });
     this.#faults.beginFault(fault, id, options.for);
     return (): void => this.endFault(id);
   }
