@@ -3,7 +3,7 @@ import { isFields, shorten, type Plain } from '#harness';
 
 /** Detects a small version vector (up to five numbers), which is printed in full. */
 const isVector = (value: Plain): value is readonly number[] =>
-  Array.isArray(value) && value.length <= 5 && value.every((one) => typeof one === 'number');
+  Array.isArray(value) && value.length <= 5 && value.every((item) => typeof item === 'number');
 
 /** Like `shorten`, but prints version vectors in full, and the first object of a list. */
 export function formatData(value: Plain, depth = 2): string {
@@ -14,7 +14,9 @@ export function formatData(value: Plain, depth = 2): string {
     return `[${formatData(value[0], 1)}${rest}]`;
   }
   if (!isFields(value) || depth === 0) return shorten(value, depth);
-  const fields = Object.entries(value).map(([key, one]) => `${key}: ${formatData(one, depth - 1)}`);
+  const fields = Object.entries(value).map(
+    ([key, item]) => `${key}: ${formatData(item, depth - 1)}`,
+  );
   return `{${fields.join(', ')}}`;
 }
 

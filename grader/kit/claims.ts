@@ -1,10 +1,10 @@
-/** Name of the probe that skips a step because the program doesn't claim to survive its faults. */
+/** Skips a step if the program's claim (the faults that it says it survives) doesn't cover it. */
 import { TodoError, type LifeHandle, type TraceEvent } from '#harness';
 import { joinNames } from './values.ts';
 
 const UNCLAIMED = 'unclaimed';
 
-/** Aborts startup like `todo`. The faults are reported in a probe, which programs can't forge. */
+/** Aborts startup like `todo`. Lists the faults in a probe event, which programs can't forge. */
 export function throwUnclaimed(life: LifeHandle, step: string, faults: readonly string[]): never {
   life.probe(UNCLAIMED, faults, 'now');
   throw Object.assign(new TodoError(step), {

@@ -1,6 +1,6 @@
 import type { Millis } from '#harness';
 
-const product = (rates: readonly number[]): number => rates.reduce((all, one) => all * one, 1);
+const product = (rates: readonly number[]): number => rates.reduce((a, b) => a * b, 1);
 
 /** Tracks the rate of a node's clock over time, so that rules can allow for clock skew. */
 export class ClockHistory {
@@ -27,7 +27,7 @@ export class ClockHistory {
 
   #ratesSince(since: Millis): readonly number[] {
     // Include rates that ended exactly at `since`: a sleep may have begun in the same instant.
-    const then = this.#pastRates.filter(({ until }) => until >= since).map(({ rate }) => rate);
-    return [...then, product(this.#rates)];
+    const past = this.#pastRates.filter(({ until }) => until >= since).map(({ rate }) => rate);
+    return [...past, product(this.#rates)];
   }
 }

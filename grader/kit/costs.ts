@@ -64,23 +64,23 @@ export type PartCosts = { readonly part: string; readonly costs: readonly Measur
 export const hasKnownProtocols = ({ known }: Cost): boolean => known !== undefined;
 
 /** Builds a table that lists, for each part, the student's costs and then the known protocols'. */
-export function compareWithKnown(own: readonly PartCosts[]): {
+export function compareWithKnown(student: readonly PartCosts[]): {
   readonly headings: readonly string[];
   readonly rows: readonly { readonly cells: readonly string[]; readonly isOwn: boolean }[];
 } {
-  const compared = own.filter(({ costs }) => costs.some(hasKnownProtocols));
+  const compared = student.filter(({ costs }) => costs.some(hasKnownProtocols));
   const columns = compared[0]?.costs.filter(hasKnownProtocols) ?? [];
   const createRow = (label: string, values: (number | undefined)[], claims = '') => ({
-    cells: [label, ...values.map((one) => (one === undefined ? '' : formatCostValue(one))), claims],
+    cells: [label, ...values.map((n) => (n === undefined ? '' : formatCostValue(n))), claims],
     isOwn: claims === '',
   });
   const yours = compared.map(({ part, costs }) => {
-    const values = columns.map(({ name }) => costs.find((one) => one.name === name)?.value);
+    const values = columns.map(({ name }) => costs.find((cost) => cost.name === name)?.value);
     return { part, ...createRow(`${part} yours`, values) };
   });
   const theirs = (columns[0]?.known ?? []).map(({ protocol, part, unclaimed }) => {
     const values = columns.map(
-      ({ known }) => known?.find((one) => one.protocol === protocol)?.value,
+      ({ known }) => known?.find((cost) => cost.protocol === protocol)?.value,
     );
     const claims = unclaimed.length === 0 ? 'all faults' : `all but ${unclaimed.join(', ')}`;
     return { part, ...createRow(`${part} ${protocol}`, values, claims) };

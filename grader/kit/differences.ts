@@ -34,9 +34,9 @@ export function listDifferences(
   }
   if (!isFields(expected) || !isFields(actual))
     return [{ keys, path: formatPath(keys), expected, actual }];
-  const [one, other]: Fields[] = [expected, actual];
+  const [a, b]: Fields[] = [expected, actual];
   return [...new Set([...Object.keys(expected), ...Object.keys(actual)])].flatMap((key) =>
-    listDifferences(findOwn(one, key), findOwn(other, key), [...keys, key]),
+    listDifferences(findOwn(a, key), findOwn(b, key), [...keys, key]),
   );
 }
 
@@ -46,14 +46,14 @@ const CONTEXT_CHARS = 15;
 
 /** Formats both values as JSON, so 1 and "1" differ. Long values are trimmed to the difference. */
 function formatBoth({ expected, actual }: Difference): string[] {
-  const texts = [expected, actual].map((one) =>
-    one === undefined ? 'missing' : JSON.stringify(one),
+  const texts = [expected, actual].map((value) =>
+    value === undefined ? 'missing' : JSON.stringify(value),
   );
-  const [one = '', other = ''] = texts;
-  let same = 0;
-  while (same < one.length && one[same] === other[same]) same++;
+  const [a = '', b = ''] = texts;
+  let common = 0;
+  while (common < a.length && a[common] === b[common]) common++;
   const isShort = texts.every(({ length }) => length <= MAX_VALUE_LENGTH);
-  const from = isShort ? 0 : Math.max(0, same - CONTEXT_CHARS);
+  const from = isShort ? 0 : Math.max(0, common - CONTEXT_CHARS);
   const to = from + MAX_VALUE_LENGTH;
   return texts.map(
     (text) => `${from > 0 ? '…' : ''}${text.slice(from, to)}${text.length > to ? '…' : ''}`,
@@ -71,13 +71,13 @@ export function describeDifference(
 ): string {
   const [first, ...others] = listDifferences(expected, actual);
   if (!first) return `${name} is the same`;
-  const [wanted, found] = formatBoth(first);
-  const place = `${name}${/^$|^\[/.test(first.path) ? '' : '.'}${first.path}`;
+  const [wanted, got] = formatBoth(first);
+  const path = `${name}${/^$|^\[/.test(first.path) ? '' : '.'}${first.path}`;
   const more = others.length === 1 ? '1 more difference' : `${others.length} more differences`;
   const rest = others.length === 0 ? '' : ` (${more})`;
-  if (first.expected === undefined) return `${place} is ${found}, but should be absent${rest}`;
-  if (first.actual === undefined) return `${place} is missing, but should be ${wanted}${rest}`;
-  return `${place} is ${found} instead of ${wanted}${rest}`;
+  if (first.expected === undefined) return `${path} is ${got}, but should be absent${rest}`;
+  if (first.actual === undefined) return `${path} is missing, but should be ${wanted}${rest}`;
+  return `${path} is ${got} instead of ${wanted}${rest}`;
 }
 
 /** Returns a sentence to append if `toText` prints both values identically, and '' otherwise. */

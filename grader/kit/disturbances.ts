@@ -1,4 +1,4 @@
-/** The kinds of event that interrupt a calm period, and so excuse a lack of progress. */
+/** The kinds of event that interrupt a fault-free period, and so excuse a lack of progress. */
 import type { DropReason, TraceEvent } from '#harness';
 
 export type Disturbance =

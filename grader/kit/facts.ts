@@ -4,7 +4,7 @@ import { ClockHistory } from './clock-history.ts';
 import { findDisturbance } from './disturbances.ts';
 
 /** Drop reasons that indicate a partitioned or blocked link. */
-const CUT_LOSSES: ReadonlySet<DropReason> = new Set(['cut', 'blocked']);
+const CUT_REASONS: ReadonlySet<DropReason> = new Set(['cut', 'blocked']);
 
 /** Tracks one node's restarts, pauses and saves. Labs subclass it to track more state. */
 export class NodeFacts {
@@ -20,7 +20,7 @@ export class NodeFacts {
   /** The number of saves that aren't durable yet. */
   openSaves = 0;
   #blockedSince: Millis | undefined;
-  #blockedBefore: Millis = 0;
+  #totalBlocked: Millis = 0;
 
   constructor(id: NodeId) {
     this.id = id;
@@ -37,7 +37,7 @@ export class NodeFacts {
 
   /** A clock that stops while the node is blocked. Subtract two readings to get its run time. */
   awakeTime(now: Millis): Millis {
-    return (this.#blockedSince ?? now) - this.#blockedBefore;
+    return (this.#blockedSince ?? now) - this.#totalBlocked;
   }
 
   startLife(life: number, at: Millis): void {
@@ -72,7 +72,7 @@ export class NodeFacts {
   #updateBlocked(at: Millis): void {
     if (this.isBlocked) this.#blockedSince ??= at;
     else if (this.#blockedSince !== undefined) {
-      this.#blockedBefore += at - this.#blockedSince;
+      this.#totalBlocked += at - this.#blockedSince;
       this.#blockedSince = undefined;
     }
   }
@@ -81,7 +81,7 @@ export class NodeFacts {
 /** Tracks the state of the nodes and the network that is common to all labs. */
 export class WorldFacts<N extends NodeFacts> {
   readonly nodes = new Map<NodeId, N>();
-  /** When the current calm period began, or undefined if there is none. */
+  /** When the current calm (fault-free) period began, if there is one. */
   calmSince: Millis | undefined;
   /** When each partitioned link last dropped a message. Drops are how partitions are detected. */
   readonly #cutLinks = new Map<string, Millis>();
@@ -139,7 +139,7 @@ export class WorldFacts<N extends NodeFacts> {
   /** A partition affects only its link, but random loss restarts the calm period for all nodes. */
   #observeLoss(event: EventOf<'drop'>): void {
     const { why, from, to, at } = event;
-    if (CUT_LOSSES.has(why)) this.#cutLinks.set(`${from} ${to}`, at);
+    if (CUT_REASONS.has(why)) this.#cutLinks.set(`${from} ${to}`, at);
     else if (findDisturbance(event) === 'loss' && this.calmSince !== undefined) this.calmSince = at;
   }
 }

@@ -1,4 +1,4 @@
-/** A step of an assignment. This file defines the schema of a lab's manifest. */
+/** The schema of a lab's manifest. A lab has parts (A to E), which have steps (A1, A2…). */
 import * as z from 'zod';
 
 export const Step = z.strictObject({
@@ -40,11 +40,11 @@ const Manifest = z.strictObject({
   elective: z.boolean().default(false),
   /** Students design the protocol, so runs of the reference solution aren't comparable. */
   hasOwnProtocol: z.boolean().default(false),
-  /** How many seeds each kind of scenario runs with by default. */
+  /** The default seed counts of scripted (`story`) and randomized (`swarm`) scenarios. */
   seeds: z.strictObject({ story: z.int().positive(), swarm: z.int().positive() }),
   /**
-   * The template for a new suite: a scenario and a mutant that it catches. In labs where students
-   * write rules, `start` is a subfolder of the lab's grading folder with files to copy on top.
+   * The template for a new suite: a scenario and a mutant (buggy solution) that it catches. If
+   * students write rules, `start` is a subfolder of the lab's grading folder to copy on top.
    */
   example: z.strictObject({
     scenario: z.string(),

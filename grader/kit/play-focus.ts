@@ -61,11 +61,11 @@ function createHideTest(
   { hide = [], keep = [] }: PlayFocus,
   events: readonly TraceEvent[],
 ): EventTest {
-  const isNews = hide.includes('repeat') ? createNewsFilter(events) : () => true;
+  const isFirst = hide.includes('repeat') ? createNewsFilter(events) : () => true;
   const isKept: EventTest = (event) => keep.some((test) => test(event));
   const isListed: EventTest = (event) =>
-    !isNews(event) ||
-    hide.some((one) => (typeof one === 'string' ? one === event.type : one(event)));
+    !isFirst(event) ||
+    hide.some((matcher) => (typeof matcher === 'string' ? matcher === event.type : matcher(event)));
   const hiddenMessages = new Set<unknown>(
     events.flatMap((event) =>
       event.type === 'send' && isListed(event) && !isKept(event) ? [event.id] : [],
@@ -75,7 +75,7 @@ function createHideTest(
     !isKept(event) && (isListed(event) || ('id' in event && hiddenMessages.has(event.id)));
 }
 
-/** Returns the events to show. `decisive` is the index of the play's decisive event, or -1. */
+/** Returns the events to show. `decisive` indexes the event that reveals the answer, or is -1. */
 export function applyFocus(
   focus: PlayFocus | undefined,
   events: readonly TraceEvent[],

@@ -22,7 +22,7 @@ export type Play = {
   readonly answerIfFixed?: string;
   /** The location of the program that the nodes run, if it isn't the lab's own. */
   readonly program?: string;
-  /** The name of a mutant to run instead of the reference solution. */
+  /** The name of a mutant (a buggy solution) to run instead of the reference solution. */
   readonly misreading?: string;
   /**
    * The name of a partial solution, from the lab's starting points, to run instead of the reference

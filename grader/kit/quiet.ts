@@ -10,7 +10,7 @@ import type { MonitorContext } from './monitor.ts';
 
 export class Quiet {
   readonly #areEnoughUp: () => boolean;
-  readonly #faults = new Set<string>();
+  readonly #activeFaults = new Set<string>();
   #disturbedAt: Millis = 0;
 
   constructor(areEnoughUp: () => boolean) {
@@ -21,8 +21,8 @@ export class Quiet {
     if (isDisturbance(event)) this.disturb(event.at);
     if (event.type !== 'fault') return;
     // Crashes are covered by `areEnoughUp`.
-    if (event.phase === 'begin' && event.kind !== 'crash') this.#faults.add(event.id);
-    else this.#faults.delete(event.id);
+    if (event.phase === 'begin' && event.kind !== 'crash') this.#activeFaults.add(event.id);
+    else this.#activeFaults.delete(event.id);
   }
 
   protected disturb(at: Millis): void {
@@ -31,7 +31,7 @@ export class Quiet {
 
   /** When the undisturbed period began, or undefined if the run is currently disturbed. */
   get since(): Millis | undefined {
-    return this.#faults.size > 0 || !this.#areEnoughUp() ? undefined : this.#disturbedAt;
+    return this.#activeFaults.size > 0 || !this.#areEnoughUp() ? undefined : this.#disturbedAt;
   }
 }
 
@@ -59,9 +59,9 @@ export function expectInQuiet(
     if (!isOpen() || (node && (!node.isUp || node.life !== life))) return;
     const now = context.now();
     const quietSince = (node?.isAwake === false ? undefined : quiet.since) ?? now;
-    const left = lasting - (now - Math.max(since, quietSince));
-    if (left <= 0.01) report(now);
-    else context.after(Math.max(left, MIN_RECHECK), check);
+    const remaining = lasting - (now - Math.max(since, quietSince));
+    if (remaining <= 0.01) report(now);
+    else context.after(Math.max(remaining, MIN_RECHECK), check);
   };
   context.after(lasting, check);
 }

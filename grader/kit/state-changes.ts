@@ -23,6 +23,7 @@ export type FailedRun = {
   readonly history: readonly LinkedEvent[];
 };
 
+/** State whose last change is added to the proof (the events that demonstrate a violation). */
 export type StateInQuestion = {
   /**
    * Explains why the row is in the proof, such as `its last change of shard 3`. If the state
@@ -34,7 +35,7 @@ export type StateInQuestion = {
   /** Whether to also show the message that caused a save, since its sender may have the bug. */
   readonly showsTrigger?: (message: Plain) => boolean;
   /** Describes the event if it changes the state, such as `applies 7: put x v1`. */
-  readonly describeChange: (one: LinkedEvent) => string | undefined;
+  readonly describeChange: (event: LinkedEvent) => string | undefined;
 };
 
 /** Lists the state involved in a violation, most relevant first. Affects only the report. */
@@ -44,7 +45,7 @@ export type FindStates = (run: FailedRun) => readonly StateInQuestion[];
 export type LowerLayer = {
   /** A capitalized plural noun phrase, such as `Raft's messages`. */
   readonly name: string;
-  readonly contains: (one: LinkedEvent) => boolean;
+  readonly contains: (event: LinkedEvent) => boolean;
 };
 
 /** Whether `text` contains `name` as a whole word, so `m1` doesn't match `m10`. */
@@ -65,8 +66,8 @@ const MAX_CHANGES = 2;
 
 function formatChange({ keys, path, expected: before, actual: after }: Difference): string {
   if (after === undefined || (after === null && keys.length === 1)) return `${path} gone`;
-  const was = before === undefined || before === null ? '' : `${shorten(before)}→`;
-  return `${path} ${was}${shorten(after)}`;
+  const prefix = before === undefined || before === null ? '' : `${shorten(before)}→`;
+  return `${path} ${prefix}${shorten(after)}`;
 }
 
 /**
@@ -80,9 +81,9 @@ export function describeSavedChange(
   // A save that survived being interrupted by a crash also has `cellsBefore`.
   if (!('cells' in event) || !cellsBefore) return undefined;
   const before = Object.fromEntries(
-    Object.entries(event.cells).map(([cell, now]) => [
+    Object.entries(event.cells).map(([cell, value]) => [
       cell,
-      cellsBefore[cell] ?? (isFields(now) ? {} : null),
+      cellsBefore[cell] ?? (isFields(value) ? {} : null),
     ]),
   );
   const changes = listDifferences(before, event.cells)

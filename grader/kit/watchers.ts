@@ -3,11 +3,11 @@ type AnyHandler = (a: unknown, b: unknown, c: unknown, d: unknown) => void;
 
 /** Dispatches a lab's events to its rule groups. `W` maps event names to handler types. */
 export class Watchers<W extends { readonly [E in keyof W]?: Handler }> {
-  readonly #all: readonly W[];
+  readonly #groups: readonly W[];
   readonly #handlers = new Map<keyof W, readonly Handler[]>();
 
-  constructor(all: readonly W[]) {
-    this.#all = all;
+  constructor(groups: readonly W[]) {
+    this.#groups = groups;
   }
 
   /** Calls each group's handler for an event, in order. */
@@ -22,7 +22,7 @@ export class Watchers<W extends { readonly [E in keyof W]?: Handler }> {
   /** Caches the handlers for an event, since most groups ignore most events. */
   #collectHandlers(event: keyof W): readonly Handler[] {
     const handlers: Handler[] = [];
-    for (const one of this.#all) if (one[event]) handlers.push(one[event]);
+    for (const group of this.#groups) if (group[event]) handlers.push(group[event]);
     this.#handlers.set(event, handlers);
     return handlers;
   }

@@ -6,9 +6,9 @@ import { isMessage, type Keys, type Message } from '../../labs/lab1-rpc/types.ts
 type SealedExtra = { readonly seal: string; readonly extra?: Plain };
 
 /**
- * A seal proves who sent a message, who it was for, and that it wasn't altered. It doesn't encrypt:
- * an eavesdropper learns every method, account, amount and balance. It doesn't prevent replays
- * either, but the duplicate detection from parts B and C makes those harmless.
+ * A seal (a MAC) proves who sent a message, who it was for, and that it wasn't altered. It doesn't
+ * encrypt: an eavesdropper learns every method, account, amount and balance. Nor does it prevent
+ * replays, but the duplicate detection from parts B and C makes those harmless.
  */
 export class SealedNet implements Net {
   readonly #net: Net;
@@ -23,9 +23,7 @@ export class SealedNet implements Net {
 
   // ---- Decisions ----
 
-  /**
-   * Each pair of nodes has its own key. With one shared key, any node could impersonate any other.
-   */
+  /** Each pair of nodes has its own key. With one shared key, nodes could impersonate others. */
   protected keyFor(peer: NodeId): string | undefined {
     return Object.hasOwn(this.keys, peer) ? this.keys[peer] : undefined;
   }

@@ -1,6 +1,6 @@
 /**
- * Builds a ledger for a table that has none. A cell that matches a score in the journal is treated
- * as computed, and any other cell as a manual grade.
+ * Builds a ledger (saved state) for a grade table that has none. A cell that matches a score in the
+ * journal (the log of grading results) counts as computed, and any other cell as a manual grade.
  */
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -17,25 +17,18 @@ import { isPlaceholder } from './marks.ts';
 import { listEntries, recallAttempt } from './recall-attempts.ts';
 
 /** Parses a submission name from the journal, which omits the file extension. */
-export function parseSavedName(saved: string): ParsedName {
-  const name = path.posix.basename(saved.replace(/\/\d$/, ''));
+export function parseSavedName(journalName: string): ParsedName {
+  const name = path.posix.basename(journalName.replace(/\/\d$/, ''));
   return parsePlatformName(`${name}.zip`) ?? parsePlainName(name, false);
 }
 
 function createEntry(ledger: Ledger, name: string, lab: string): Entry {
   const { sender, moment, order, isLate } = parseSavedName(name);
-  const place = { name, folder: '', paths: [name, `${name}.zip`], uploads: [], modified: 0 };
-  const attempt = { ...place, sender, moment, order, ...(isLate !== undefined && { isLate }) };
-  const unknown = { files: [], remarks: [], source: '', first: 0, last: 0, modified: 0 };
-  return {
-    number: ++ledger.count,
-    lab,
-    digest: `of ${name}`,
-    attempt,
-    ...unknown,
-    owners: [],
-    jobs: {},
-  };
+  const origin = { name, folder: '', paths: [name, `${name}.zip`], uploads: [], modified: 0 };
+  const attempt = { ...origin, sender, moment, order, ...(isLate !== undefined && { isLate }) };
+  const defaults = { files: [], remarks: [], source: '', first: 0, last: 0, modified: 0 };
+  const digest = `of ${name}`;
+  return { number: ++ledger.count, lab, digest, attempt, ...defaults, owners: [], jobs: {} };
 }
 
 export type OldTable = {
@@ -46,24 +39,22 @@ export type OldTable = {
   readonly findColumn: (name: string) => { lab: string; key: string } | undefined;
   readonly placeRecords: (
     attempts: readonly Attempt[],
-    isDecided: boolean,
-  ) => {
-    owners: readonly Owner[];
-    records: Records;
-  };
+    useDecisions: boolean,
+  ) => { owners: readonly Owner[]; records: Records };
 };
 
-const cellMatchesLine = ({ byHand }: StudentRecord, line: JournalLine, old: OldTable): boolean =>
-  readNumber(byHand[old.findColumn(line.column)?.key ?? '']) === line.result.score;
+const cellMatchesLine = ({ byHand }: StudentRecord, line: JournalLine, table: OldTable): boolean =>
+  readNumber(byHand[table.findColumn(line.column)?.key ?? '']) === line.result.score;
 
 /** Matches journal lines to students, listing each student's newest line first. */
 function matchLinesToStudents(
   lines: ReadonlyMap<Entry, JournalLine[]>,
-  old: OldTable,
-  isDecided: boolean,
+  table: OldTable,
+  useDecisions: boolean,
 ) {
   try {
-    const { owners, records } = old.placeRecords([...lines.keys()].map(recallAttempt), isDecided);
+    const recalled = [...lines.keys()].map(recallAttempt);
+    const { owners, records } = table.placeRecords(recalled, useDecisions);
     return owners.flatMap(({ place, attempts }) => {
       const record = records.get(place);
       if (!record) return [];
@@ -80,35 +71,28 @@ function matchLinesToStudents(
 }
 
 /** Records the student's cell as a computed grade if it shows this journal line's score. */
-function adoptLine(record: StudentRecord, entry: Entry, line: JournalLine, old: OldTable): void {
+function adoptLine(record: StudentRecord, entry: Entry, line: JournalLine, table: OldTable): void {
   const { column, key: job, result } = line;
-  const key = old.findColumn(column)?.key ?? '';
+  const key = table.findColumn(column)?.key ?? '';
   (record.written[key] ??= []).unshift(result.score);
-  const isShown = old.hasTable
-    ? cellMatchesLine(record, line, old)
-    : !record.grades.some((one) => one.column === column);
+  const isShown = table.hasTable
+    ? cellMatchesLine(record, line, table)
+    : !record.grades.some((grade) => grade.column === column);
   if (!isShown) return;
   delete record.byHand[key];
   if (isFalseZero(result)) return;
   const basis = { entry: entry.number, job, points: result.score, notes: [] };
-  record.grades.push({
-    column,
-    lab: entry.lab,
-    key,
-    rule: {},
-    basis,
-    score: result.score,
-    remarks: [],
-  });
+  const { lab } = entry;
+  record.grades.push({ column, lab, key, rule: {}, basis, score: result.score, remarks: [] });
   entry.jobs[column] = job;
 }
 
 /** Converts cells that match the journal into computed grades. All cells start out in `byHand`. */
-export function adoptOldTable(ledger: Ledger, old: OldTable): void {
+export function adoptOldTable(ledger: Ledger, table: OldTable): void {
   const entries = new Map<string, Entry>();
   const lines = new Map<Entry, JournalLine[]>();
-  for (const line of old.journal.history) {
-    const lab = old.findColumn(line.column)?.lab;
+  for (const line of table.journal.history) {
+    const lab = table.findColumn(line.column)?.lab;
     if (lab === undefined) continue;
     const entry = entries.get(`${lab} ${line.student}`) ?? createEntry(ledger, line.student, lab);
     entries.set(`${lab} ${line.student}`, entry);
@@ -124,11 +108,12 @@ export function adoptOldTable(ledger: Ledger, old: OldTable): void {
     record.id = keys.get(record.id) ?? record.id;
   }
   if (entries.size === 0) return;
-  for (const { record, entry, line } of matchLinesToStudents(lines, old, true))
-    adoptLine(record, entry, line, old);
+  for (const { record, entry, line } of matchLinesToStudents(lines, table, true))
+    adoptLine(record, entry, line, table);
   // If a decision is newer than the table, the grade is still in the previous owner's row.
-  for (const { record, entry, line } of old.hasTable ? matchLinesToStudents(lines, old, false) : [])
-    if (entry.jobs[line.column] === undefined && cellMatchesLine(record, line, old))
-      adoptLine(record, entry, line, old);
+  const formerMatches = table.hasTable ? matchLinesToStudents(lines, table, false) : [];
+  for (const { record, entry, line } of formerMatches)
+    if (entry.jobs[line.column] === undefined && cellMatchesLine(record, line, table))
+      adoptLine(record, entry, line, table);
   ledger.entries.push(...[...entries.values()].filter(({ jobs }) => Object.keys(jobs).length > 0));
 }

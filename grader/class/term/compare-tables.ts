@@ -28,9 +28,9 @@ export type GradedStudent = {
 function listFromLedger({ students, entries }: Ledger, journal: Journal): GradedStudent[] {
   const attempts = new Map(entries.map(({ number, attempt }) => [number, attempt]));
   return students.map((record) => {
-    const saved = record.grades.map((one) => ({
-      ...one,
-      name: attempts.get(one.basis?.entry ?? -1)?.name ?? '',
+    const saved = record.grades.map((grade) => ({
+      ...grade,
+      name: attempts.get(grade.basis?.entry ?? -1)?.name ?? '',
     }));
     const grades = saved.flatMap(({ column, name, basis, score }) => {
       const result = basis && journal.findResult(name, column, basis.job);
@@ -46,12 +46,12 @@ function listFromLedger({ students, entries }: Ledger, journal: Journal): Graded
 function readLabels(file: string): Map<string, string[]> {
   const rows = fs.existsSync(file) ? parseCsv(fs.readFileSync(file, 'utf8')).slice(1) : [];
   const labels = new Map<string, string[]>();
-  for (const [shown = '', students = ''] of rows.map((row) => row.map(readCell))) {
-    const name = path.posix.basename(shown);
+  for (const [filePath = '', students = ''] of rows.map((row) => row.map(readCell))) {
+    const name = path.posix.basename(filePath);
     const { attempt } = parsePlatformName(name) ?? parsePlainName(name, true);
     if (students)
-      for (const one of [withoutArchiveEnd(name), withoutArchiveEnd(shown), attempt])
-        labels.set(one, students.split(' + '));
+      for (const alias of [withoutArchiveEnd(name), withoutArchiveEnd(filePath), attempt])
+        labels.set(alias, students.split(' + '));
   }
   return labels;
 }
@@ -66,7 +66,7 @@ function listFromJournal(files: ClassFiles, journal: Journal): GradedStudent[] {
     for (const label of labels.get(student) ?? bySender.get(sender) ?? [undefined]) {
       const id = label === undefined ? sender : (/\(([^()]+)\)$/.exec(label)?.[1] ?? label);
       const { senders = [], grades = [] } = students.get(label ?? id) ?? {};
-      const others = grades.filter((one) => one.column !== column);
+      const others = grades.filter((grade) => grade.column !== column);
       students.set(label ?? id, {
         id,
         label,
@@ -97,33 +97,34 @@ export function alignStudents(
   const listKeys = ({ label, id, senders }: GradedStudent): string[] => [
     ...new Set([label ?? id, id, ...senders]),
   ];
-  for (const one of older) for (const key of listKeys(one)) addTo(byKey, key, one);
+  for (const old of older) for (const key of listKeys(old)) addTo(byKey, key, old);
   /** Matches by submission name only if at least one of the two students was never on a roster. */
-  const findOlder = (one: GradedStudent): GradedStudent | undefined =>
-    listKeys(one)
+  const findOlder = (target: GradedStudent): GradedStudent | undefined =>
+    listKeys(target)
       .flatMap((key) => byKey.get(key) ?? [])
       .find(
         (other) =>
-          !one.label ||
+          !target.label ||
           !other.label ||
-          (!(one.person && other.person) && (one.label === other.label || one.id === other.id)),
+          (!(target.person && other.person) &&
+            (target.label === other.label || target.id === other.id)),
       );
   const counts = new Map<string, number>();
-  const name = ({ id }: GradedStudent): string => {
+  const nameOf = ({ id }: GradedStudent): string => {
     counts.set(id, (counts.get(id) ?? 0) + 1);
     return counts.get(id) === 1 ? id : `${id} (${counts.get(id)})`;
   };
-  const paired = newer.map((one, i) => ({
-    one,
-    student: name(one),
-    old: older[pairs.get(i) ?? -1] ?? findOlder(one),
+  const paired = newer.map((latest, i) => ({
+    latest,
+    student: nameOf(latest),
+    old: older[pairs.get(i) ?? -1] ?? findOlder(latest),
   }));
   const taken = new Set(paired.map(({ old }) => old));
-  const gone = older.filter((old) => !taken.has(old)).map((old) => ({ student: name(old), old }));
-  const list = (student: string, one: GradedStudent | undefined): ComparedGrade[] =>
-    (one?.grades ?? []).map((grade) => ({ ...grade, student }));
+  const gone = older.filter((old) => !taken.has(old)).map((old) => ({ student: nameOf(old), old }));
+  const list = (student: string, graded: GradedStudent | undefined): ComparedGrade[] =>
+    (graded?.grades ?? []).map((grade) => ({ ...grade, student }));
   return [
     [...paired, ...gone].flatMap(({ student, old }) => list(student, old)),
-    paired.flatMap(({ student, one }) => list(student, one)),
+    paired.flatMap(({ student, latest }) => list(student, latest)),
   ];
 }

@@ -42,14 +42,13 @@ export function appliesTo(
   ].some((name) => simplifyColumn(name) === lab);
 }
 
-/** @throws UsageError */
 function findPlaces(change: Change, { people, owners }: Owners, memory: Memory): Place[] {
   const moved = memory.explainMove(change);
   if (moved) throw new UsageError(moved);
   if (people) return findDecidedStudents(people, change, memory.findFormer);
   return listDecidedNames(change).map((name) => {
     const [owner, other] = owners.filter(({ id, place }) =>
-      [id, String(place)].some((one) => normalizeId(one) === normalizeId(name)),
+      [id, String(place)].some((key) => normalizeId(key) === normalizeId(name)),
     );
     if (owner && !other) return owner.place;
     throw new UsageError(
@@ -67,11 +66,11 @@ export function findChanges(
   decisions: Decisions,
   columns: readonly TableColumn[],
   isOnlyColumn: boolean,
-  found: Owners,
+  owners: Owners,
   memory: Memory,
 ): Map<Place, Change[]> {
   const changes = new Map<Place, Change[]>();
-  const others = new Set<string>();
+  const ignoredLabs = new Set<string>();
   for (const change of decisions.changes) {
     if (change.lab === '' && !isOnlyColumn)
       throw new UsageError(
@@ -80,8 +79,8 @@ export function findChanges(
       );
     const part = columns.find((column) => appliesTo(change, column, false));
     if (columns.some((column) => appliesTo(change, column)))
-      for (const place of findPlaces(change, found, memory)) addTo(changes, place, change);
-    else if (!part) others.add(quote(change.lab));
+      for (const place of findPlaces(change, owners, memory)) addTo(changes, place, change);
+    else if (!part) ignoredLabs.add(quote(change.lab));
     else
       decisions.remarks.push(
         `${change.place} was ignored: a score adjustment must name a single column. To apply ` +
@@ -89,9 +88,9 @@ export function findChanges(
       );
   }
   const names = columns.map(({ name }) => name).join(', ');
-  if (others.size > 0)
+  if (ignoredLabs.size > 0)
     decisions.remarks.push(
-      `This run grades ${names}, so it ignores the decisions for ${[...others].join(', ')}.`,
+      `This run grades ${names}, so it ignores the decisions for ${[...ignoredLabs].join(', ')}.`,
     );
   return changes;
 }
@@ -108,16 +107,17 @@ export function explainExtension(
   grades: readonly SavedGrade[],
   { moment }: Partial<Lateness> = {},
 ): string[] {
-  const own = change.due;
-  if (!own || !due || !moment || !isBefore(due, moment)) return [];
+  const newDue = change.due;
+  if (!newDue || !due || !moment || !isBefore(due, moment)) return [];
   if (change.lab !== column.lab || column.name === column.lab) return [];
   if (change.typedLab !== column.lab && appliesTo(change, column, true)) return [];
-  const passed = grades
-    .flatMap((one) => (one.lab === column.lab && one.column !== column.name && one.rule.due) || [])
-    .filter((other) => other.time !== due.time && isBefore(other, own) && isBefore(due, own));
+  const extendedPast = grades
+    .filter((grade) => grade.lab === column.lab && grade.column !== column.name)
+    .flatMap(({ rule }) => rule.due ?? [])
+    .filter((other) => other.time !== due.time && isBefore(other, newDue) && isBefore(due, newDue));
   const text = `${change.place} could apply to several deadlines. Under "lab", enter a column.`;
-  if (passed.some((other) => isBefore(due, other))) throw new UsageError(text);
-  return passed.length > 0 ? [text] : [];
+  if (extendedPast.some((other) => isBefore(due, other))) throw new UsageError(text);
+  return extendedPast.length > 0 ? [text] : [];
 }
 
 /**
@@ -133,18 +133,19 @@ export function createTimeFinder(
 ): (attempt: Attempt) => Moment | undefined {
   const timed = lines.filter(({ handedIn }) => handedIn);
   const unnamed = timed.filter(({ submission, students }) => ['', students].includes(submission));
-  const listOwn = (attempt: Attempt): Change[] =>
-    timed.filter((one) => !unnamed.includes(one) && listNames(attempt).includes(one.submission));
-  const needsTime = (one: Attempt): boolean =>
-    one.read.labs[lab.id] !== undefined &&
-    one.isLate !== false &&
-    !(one.moment ?? parseMoment(one.past?.entries[lab.id]?.listed?.time ?? '')) &&
-    listOwn(one).length === 0;
-  const open = unnamed.length > 0 ? attempts.filter(needsTime) : [];
-  const isUnambiguous = new Set(open.map((one) => digestProgram(one, lab))).size < 2;
+  const listRows = (attempt: Attempt): Change[] =>
+    timed.filter((row) => !unnamed.includes(row) && listNames(attempt).includes(row.submission));
+  const needsTime = (attempt: Attempt): boolean =>
+    attempt.read.labs[lab.id] !== undefined &&
+    attempt.isLate !== false &&
+    !(attempt.moment ?? parseMoment(attempt.past?.entries[lab.id]?.listed?.time ?? '')) &&
+    listRows(attempt).length === 0;
+  const untimed = unnamed.length > 0 ? attempts.filter(needsTime) : [];
+  const isUnambiguous = new Set(untimed.map((attempt) => digestProgram(attempt, lab))).size < 2;
   return (attempt) => {
-    const own = listOwn(attempt);
-    return findDecidedTime(own.length === 0 && isUnambiguous ? unnamed : own, columns, 'handedIn');
+    const rows = listRows(attempt);
+    const applicable = rows.length === 0 && isUnambiguous ? unnamed : rows;
+    return findDecidedTime(applicable, columns, 'handedIn');
   };
 }
 
@@ -155,16 +156,16 @@ export function findDecidedTime(
   field: 'due' | 'handedIn',
 ): Moment | undefined {
   const [first, ...others] = changes.filter(
-    (one) => one[field] && columns.some((column) => appliesTo(one, column)),
+    (row) => row[field] && columns.some((column) => appliesTo(row, column)),
   );
   const time = first?.[field];
   if (!first || !time) return undefined;
-  const rival = others.find((one) => toInstant(one[field] ?? time) !== toInstant(time));
-  if (rival)
+  const clash = others.find((row) => toInstant(row[field] ?? time) !== toInstant(time));
+  if (clash)
     throw new UsageError(
-      `${rival.place} and ${first.place.replace('L', 'l')} give different times for one student.`,
+      `${clash.place} and ${first.place.replace('L', 'l')} give different times for one student.`,
     );
-  if (columns.every((column) => [first, ...others].some((one) => appliesTo(one, column))))
+  if (columns.every((column) => [first, ...others].some((row) => appliesTo(row, column))))
     return time;
   throw new UsageError(
     `${first.place} applies to only one of these parts. Grade each part in a separate run.`,

@@ -10,7 +10,7 @@ import { isAbsent, listEntries } from './recall-attempts.ts';
 
 export type Records = Map<Place, StudentRecord>;
 
-/** Indexes each record by its roster row, or by a string key if the student isn't on the roster. */
+/** Indexes records by `Place`: the roster row, or a string key for a student who has no row. */
 export function placeRecords(ledger: Ledger, people: readonly Person[]): Records {
   const pairs = pairPeople(
     ledger.students.map(({ person }) => person),
@@ -51,11 +51,11 @@ export function createFormerFinder(records: Records): Memory['findFormer'] {
   );
   return (name) => {
     const [id, words] = [normalizeId(name), splitName(name).toSorted().join(' ')];
-    const found = former.filter(
+    const matches = former.filter(
       ([, { person }]) =>
         Object.values(person.ids).includes(id) || (words !== '' && person.name === words),
     );
-    return found.length === 1 ? found.map(([place]) => place) : [];
+    return matches.length === 1 ? matches.map(([place]) => place) : [];
   };
 }
 
@@ -63,7 +63,7 @@ export function createFormerFinder(records: Records): Memory['findFormer'] {
 function takeUnlistedRecord(records: Records, { attempts }: Owner, taken: ReadonlySet<Place>) {
   const key = attempts
     .map(({ sender }) => sender.key)
-    .find((one) => records.has(one) && !taken.has(one));
+    .find((sender) => records.has(sender) && !taken.has(sender));
   const record = records.get(key ?? '');
   if (key === undefined || !record || wasListed(record)) return undefined;
   records.delete(key);
@@ -100,12 +100,14 @@ export function linkOwners(
 /** Stores the roster's timestamp, which belongs to the student's last attempt on the platform. */
 export function recordTimes(attempts: readonly Attempt[], listed: Listed) {
   const moodleAttempts = attempts.filter(({ sender }) => sender.platform === 'Moodle');
-  const all = attempts.flatMap(listEntries);
+  const entries = attempts.flatMap(listEntries);
   for (const attempt of moodleAttempts.length > 0 ? moodleAttempts : attempts)
     for (const entry of listEntries(attempt)) {
-      const belongsToOtherAttempt = all.some(
-        (one) =>
-          one.lab === entry.lab && one.digest !== entry.digest && one.listed?.time === listed.time,
+      const belongsToOtherAttempt = entries.some(
+        (other) =>
+          other.lab === entry.lab &&
+          other.digest !== entry.digest &&
+          other.listed?.time === listed.time,
       );
       const time =
         entry.listed?.time || (isAbsent(attempt) || belongsToOtherAttempt ? '' : listed.time);
@@ -120,30 +122,30 @@ export function recordTimes(attempts: readonly Attempt[], listed: Listed) {
 export function recordOwners(
   ledger: Ledger,
   records: Records,
-  found: Owners,
+  result: Owners,
   attempts: readonly Attempt[],
 ): void {
-  const { owners, questions, matched } = found;
+  const { owners, questions, matched } = result;
   const kinds = new Map(questions.map(({ attempt, kind }) => [attempt, kind]));
-  const settled = new Map(ledger.entries.map(({ number }) => [number, false]));
+  const isResolved = new Map(ledger.entries.map(({ number }) => [number, false]));
   for (const attempt of attempts)
     for (const entry of listEntries(attempt)) {
       const numbers = (matched.get(attempt) ?? []).flatMap((row) => records.get(row)?.number ?? []);
       if (!isAbsent(attempt) || entry.owners.length === 0)
         entry.owners = numbers.length > 0 ? numbers : entry.owners;
       entry.isStranger = kinds.get(attempt) === 'unknown';
-      settled.set(entry.number, kinds.get(attempt) !== 'doubt');
+      isResolved.set(entry.number, kinds.get(attempt) !== 'doubt');
     }
-  const byPlace = new Map(owners.map((one) => [one.place, one.attempts]));
+  const byPlace = new Map(owners.map((owner) => [owner.place, owner.attempts]));
   for (const [place, record] of records) {
-    const own = new Set(
+    const ownEntries = new Set(
       byPlace
         .get(place)
         ?.flatMap(listEntries)
         .map(({ number }) => number),
     );
     record.grades = record.grades.filter(
-      ({ basis }) => !basis || own.has(basis.entry) || settled.get(basis.entry) === false,
+      ({ basis }) => !basis || ownEntries.has(basis.entry) || isResolved.get(basis.entry) === false,
     );
   }
 }

@@ -6,11 +6,12 @@ import type { StudentRecord } from './ledger.ts';
 export const isPlaceholder = (text: string): boolean =>
   /^([-–—]?|needs grading|in progress)$/i.test(text);
 
-const findWritten = ({ written }: StudentRecord, key: string, text: string | undefined): number =>
+/** The index of `text` among the scores that earlier runs wrote to the cell, or -1. */
+const indexOfScore = ({ written }: StudentRecord, key: string, text: string | undefined): number =>
   written[key]?.indexOf(readNumber(text) ?? NaN) ?? -1;
 
 const isManualValue = (record: StudentRecord, key: string, text = ''): boolean =>
-  !isPlaceholder(text) && findWritten(record, key, text) < 0 && record.overwritten?.[key] !== text;
+  !isPlaceholder(text) && indexOfScore(record, key, text) < 0 && record.overwritten?.[key] !== text;
 
 /** Returns the manual grade in this cell, from the table or else from the gradebook. */
 export const findManualGrade = (record: StudentRecord, key: string): string | undefined =>
@@ -18,19 +19,20 @@ export const findManualGrade = (record: StudentRecord, key: string): string | un
   (isManualValue(record, key, record.given[key]) ? record.given[key] : undefined);
 
 export const findScore = ({ grades }: StudentRecord, key: string): number | undefined =>
-  grades.findLast((one) => one.key === key && one.score !== undefined)?.score;
+  grades.findLast((grade) => grade.key === key && grade.score !== undefined)?.score;
 
 /** Whether the gradebook has an older computed score: either a stale export or a manual revert. */
 export function hasEarlierScore(record: StudentRecord, key: string): boolean {
   const [given, score] = [record.given[key], findScore(record, key)];
-  const isOurs = findWritten(record, key, given) >= 0 && findManualGrade(record, key) === undefined;
-  return isOurs && score !== undefined && readNumber(given) !== score;
+  const isComputed =
+    indexOfScore(record, key, given) >= 0 && findManualGrade(record, key) === undefined;
+  return isComputed && score !== undefined && readNumber(given) !== score;
 }
 
 export function composeCell(record: StudentRecord, key: string): string {
   const given = record.given[key] ?? '';
-  const other = findWritten(record, key, given) < 0 || record.left?.includes(key) ? given : '';
-  return findManualGrade(record, key) ?? findScore(record, key)?.toString() ?? other;
+  const fallback = indexOfScore(record, key, given) < 0 || record.left?.includes(key) ? given : '';
+  return findManualGrade(record, key) ?? findScore(record, key)?.toString() ?? fallback;
 }
 
 /**
@@ -41,12 +43,12 @@ export function applyRosterRow(record: StudentRecord, row: Cells): string[] {
   const replaced = Object.keys(record.byHand).filter(
     (key) =>
       isManualValue(record, key, row[key]) &&
-      ![record.given[key], record.byHand[key]].some((one) => isSameCell(one, row[key])),
+      ![record.given[key], record.byHand[key]].some((cell) => isSameCell(cell, row[key])),
   );
   for (const key of replaced) delete record.byHand[key];
   // Once a score has been imported, forget older ones: they can only reappear by manual entry.
   for (const [key, scores] of Object.entries(record.written))
-    scores.splice(0, Math.max(0, findWritten(record, key, row[key])));
+    scores.splice(0, Math.max(0, indexOfScore(record, key, row[key])));
   for (const [key, text] of Object.entries(record.overwritten ?? {}))
     if (row[key] !== text) delete record.overwritten?.[key];
   record.given = row;

@@ -1,6 +1,6 @@
 /**
- * Builds the `Term`, the in-memory state of a grading run, by merging the download with the ledger,
- * the roster and the instructor's edits. Doesn't write any files.
+ * Builds the `Term`, the in-memory state of a grading run, from the downloaded submissions, the
+ * ledger (state saved by earlier runs), the roster and the instructor's edits. Writes no files.
  */
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -90,21 +90,21 @@ export const addedColumnKey = (roster: Roster | undefined, name: string): string
 export const relativeToTable = ({ table }: ClassFiles, file: string): string =>
   path.relative(path.dirname(table), file).split(path.sep).join('/');
 
-/** @throws UsageError */
 function pickStudent({ student, download, roster, decisions }: TermRequest) {
-  if (student === undefined) return { own: download.attempts, picked: undefined };
+  if (student === undefined) return { attempts: download.attempts, picked: undefined };
   const { owners, people } = findOwners(roster, download.attempts, decisions);
   const rows = people && findNamedStudents(people, student);
-  const own = owners.filter(
+  const selected = owners.filter(
     ({ row = -1, id, place }) => rows?.includes(row) ?? [id, place].includes(student),
   );
-  if (own.length === 0)
+  if (selected.length === 0)
     throw new UsageError(
       `${quote(student)} doesn't match exactly one student. Pass a login or ID to --student.`,
     );
-  const attempts = new Set(own.flatMap((one) => one.attempts));
-  if (attempts.size > 0) return { own: [...attempts], picked: own.map(({ place }) => place) };
-  throw new UsageError(`No submission in the download could be matched to ${own[0]?.label}.`);
+  const attempts = new Set(selected.flatMap((one) => one.attempts));
+  if (attempts.size > 0)
+    return { attempts: [...attempts], picked: selected.map(({ place }) => place) };
+  throw new UsageError(`No submission in the download could be matched to ${selected[0]?.label}.`);
 }
 
 /** Creates a ledger for a new table, or for one that lacks a ledger (version 1.1.0 or earlier). */
@@ -137,11 +137,11 @@ function initLedger(
       return columns.find((one) => one.name === name) ?? added;
     },
     placeRecords(attempts, isDecided) {
-      const [found, records] = [
+      const [matches, records] = [
         findOwners(roster, attempts, isDecided ? decisions : new Decisions(''), memory),
         placeRecords(ledger, people),
       ];
-      return { owners: linkOwners(ledger, records, found, people), records };
+      return { owners: linkOwners(ledger, records, matches, people), records };
     },
   });
   return ledger;
@@ -152,11 +152,11 @@ function applyRosterRows(records: Records, roster: Roster | undefined, layout: L
   return (roster?.rows ?? []).flatMap((cells, row) => {
     const record = records.get(row);
     if (!record) return [];
-    const marks = { ...record.byHand };
+    const oldGrades = { ...record.byHand };
     return applyRosterRow(record, readCells(layout.roster, cells)).map(
       (key) =>
         `${record.label}: in ${quote(showKey(key))}, the roster's ` +
-        `${quote(record.given[key] ?? '')} replaces ${quote(marks[key] ?? '')}.`,
+        `${quote(record.given[key] ?? '')} replaces ${quote(oldGrades[key] ?? '')}.`,
     );
   });
 }
@@ -195,26 +195,26 @@ function placeAttempts(
     explainMove: (one) => pins.explainMove(one),
   };
   const source = relativeToTable(files, request.source);
-  const { own, picked } = pickStudent(request);
+  const { attempts: selected, picked } = pickStudent(request);
   const columns = request.columns.map(({ name }) => name);
   const attempts = recallAttempts(ledger, {
-    attempts: own,
+    attempts: selected,
     wanted,
     columns,
     source,
     isWhole: !picked,
   });
   const unlinked = findOwners(roster, attempts, decisions, memory);
-  const found = { ...unlinked, owners: linkOwners(ledger, records, unlinked, people) };
-  recordOwners(ledger, records, found, attempts);
-  const owners = found.owners.map((owner) => ({
+  const matches = { ...unlinked, owners: linkOwners(ledger, records, unlinked, people) };
+  recordOwners(ledger, records, matches, attempts);
+  const owners = matches.owners.map((owner) => ({
     ...owner,
     attempts: owner.attempts.filter((one) => isForColumns(one, columns)),
   }));
   const readRow = roster && createRowReader(roster);
-  for (const { row, attempts: some } of owners)
-    if (readRow && row !== undefined) recordTimes(some, readRow(row));
-  return { memory, attempts, found: { ...found, owners }, picked };
+  for (const { row, attempts: submitted } of owners)
+    if (readRow && row !== undefined) recordTimes(submitted, readRow(row));
+  return { memory, attempts, matches: { ...matches, owners }, picked };
 }
 
 const findScore = (journal: Journal, { name, past }: Attempt, column: GradeColumn) =>
@@ -225,38 +225,39 @@ export function openTerm(request: TermRequest): Term {
   const { files, journal, decisions, roster, column, wanted, rule } = request;
   const table = readTable(request);
   const { layout, people, columns, ledger } = table;
-  const moved = moveGrades(ledger.students, columns, layout, roster);
+  const moveNotes = moveGrades(ledger.students, columns, layout, roster);
   const records = placeRecords(ledger, people);
   const rounding = roster ? explainRounding(roster) : [];
   const unplaced = new Set(people.flatMap(({ name }, row) => (records.has(row) ? [] : name)));
-  const lost = ledger.students.find((one) => one.stranger && unplaced.has(one.person.name));
-  if (rounding[0] && lost)
-    throw new UsageError(`${lost.label} no longer matches a roster row. ${rounding[0]}`);
-  const { memory, attempts, found, picked } = placeAttempts(request, table, records);
+  const unmatched = ledger.students.find((one) => one.stranger && unplaced.has(one.person.name));
+  if (rounding[0] && unmatched)
+    throw new UsageError(`${unmatched.label} no longer matches a roster row. ${rounding[0]}`);
+  const { memory, attempts, matches, picked } = placeAttempts(request, table, records);
   const replaced = applyRosterRows(records, roster, layout);
 
   const grades = ledger.students.flatMap((one) => one.grades);
   const names = new Set([...columns.map(({ name }) => name), ...grades.map((one) => one.column)]);
   const isOwnFile = files.decisions === nameClassFiles(files.table).decisions;
-  const changes = findChanges(decisions, columns, isOwnFile && names.size === 1, found, memory);
+  const changes = findChanges(decisions, columns, isOwnFile && names.size === 1, matches, memory);
   ledger.decisions = decisions.isEmpty ? undefined : relativeToTable(files, files.decisions);
-  const findRule: Term['findRule'] = ({ place, attempts: own }, { name }) => {
+  const findRule: Term['findRule'] = ({ place, attempts: submitted }, { name }) => {
     const saved = records.get(place)?.grades.find((one) => one.column === name)?.rule;
-    return saved && own.every(isAbsent) ? saved : { ...rule, due: rule.due ?? saved?.due };
+    return saved && submitted.every(isAbsent) ? saved : { ...rule, due: rule.due ?? saved?.due };
   };
   const findTerms: FindTerms = (owner, lab) => {
-    const own = columns.filter((one) => one.lab === lab.id);
-    const lines = changes.get(owner.place) ?? [];
-    const ownDue = findDecidedTime(lines, own, 'due');
-    const findTime = createTimeFinder(owner.attempts, lab, lines, own);
-    const findScores = (attempt: Attempt) => own.map((one) => findScore(journal, attempt, one));
-    return { ...(own[0] && findRule(owner, own[0])), ownDue, findTime, findScores };
+    const labColumns = columns.filter((one) => one.lab === lab.id);
+    const rows = changes.get(owner.place) ?? [];
+    const ownDue = findDecidedTime(rows, labColumns, 'due');
+    const findTime = createTimeFinder(owner.attempts, lab, rows, labColumns);
+    const findScores = (attempt: Attempt) =>
+      labColumns.map((one) => findScore(journal, attempt, one));
+    return { ...(labColumns[0] && findRule(owner, labColumns[0])), ownDue, findTime, findScores };
   };
-  const relist = () => listClass({ ...request.download, attempts }, wanted, found, findTerms);
+  const relist = () => listClass({ ...request.download, attempts }, wanted, matches, findTerms);
   const term = { ...table, files, column, changes, list: relist() };
   const remarks = [
     ...rounding,
-    ...moved,
+    ...moveNotes,
     ...(request.ledger ? replaced : []),
     ...explainDeadlines(request, term),
   ];

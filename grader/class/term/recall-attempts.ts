@@ -18,15 +18,15 @@ const listColumns = (entry: Entry | undefined): readonly string[] =>
 export const isForColumns = (attempt: Attempt, names: readonly string[]): boolean =>
   listEntries(attempt)
     .map(listColumns)
-    .some((own) => own.length === 0 || own.some((name) => names.includes(name)));
+    .some((columns) => columns.length === 0 || columns.some((name) => names.includes(name)));
 
 /** Two attempts with the same digest get the same grade. */
 export function digestProgram({ read, past }: Attempt, lab: Lab): string {
-  const own = read.labs[lab.id];
+  const program = read.labs[lab.id];
   const lower = lowerLabs(lab).map(({ id }) => read.labs[id]?.files);
   return (
     past?.entries[lab.id]?.digest ??
-    (own ? digestOf(JSON.stringify([own.files, own.refused, lower])) : '')
+    (program ? digestOf(JSON.stringify([program.files, program.refused, lower])) : '')
   );
 }
 
@@ -46,20 +46,20 @@ export function recallAttempt(entry: Entry): Attempt {
   const { lab, digest, refused, remarks, isUntouched = hasSkeletons(entry) } = entry;
   const files = Object.fromEntries(entry.files.map((name) => [name, '…']));
   const program = refused === undefined ? { files } : { refused };
-  const own = { ...program, paths: entry.attempt.paths, remarks, isUntouched };
+  const labFiles = { ...program, paths: entry.attempt.paths, remarks, isUntouched };
   const read = digest
-    ? { labs: { [lab]: own }, problems: [] }
+    ? { labs: { [lab]: labFiles }, problems: [] }
     : { labs: {}, problems: [{ path: '', text: refused ?? '' }] };
   return { ...entry.attempt, read, past: { entries: { [lab]: entry }, isAbsent: true } };
 }
 
-function describeAttempt(whole: Attempt, lab: Lab, wanted: readonly Lab[]) {
-  const { read, past: _, ...attempt } = whole;
-  const own = read.labs[lab.id];
+function describeAttempt(full: Attempt, lab: Lab, wanted: readonly Lab[]) {
+  const { read, past: _, ...attempt } = full;
+  const program = read.labs[lab.id];
   const remarks = [lab, ...lowerLabs(lab)].flatMap(({ id }) => read.labs[id]?.remarks ?? []);
-  const refused = own ? own.refused : explainAbsence(read, wanted);
-  const files = Object.keys(own?.files ?? {});
-  return { lab: lab.id, attempt, files, refused, remarks, isUntouched: own?.isUntouched };
+  const refused = program ? program.refused : explainAbsence(read, wanted);
+  const files = Object.keys(program?.files ?? {});
+  return { lab: lab.id, attempt, files, refused, remarks, isUntouched: program?.isUntouched };
 }
 
 export type CurrentDownload = {
@@ -81,29 +81,29 @@ export function recallAttempts(ledger: Ledger, download: CurrentDownload): Attem
     const digest = digestProgram(attempt, lab);
     const sameName = byName.get(`${lab.id} ${attempt.name}`) ?? [];
     const known = sameName.find(
-      (one) => one.digest === digest && one.attempt.sender.key === attempt.sender.key,
+      (other) => other.digest === digest && other.attempt.sender.key === attempt.sender.key,
     );
-    for (const one of sameName)
-      if (digest && one !== known && one.source === source) one.replacedIn = source;
+    for (const other of sameName)
+      if (digest && other !== known && other.source === source) other.replacedIn = source;
     const columns = [...new Set([...listColumns(known), ...download.columns])];
-    const now = { ...describeAttempt(attempt, lab, wanted), columns, source, last: run };
-    const begin = { first: run, modified: attempt.modified, replacedIn: undefined };
+    const fields = { ...describeAttempt(attempt, lab, wanted), columns, source, last: run };
+    const firstSeen = { first: run, modified: attempt.modified, replacedIn: undefined };
     // Old code counts as a new attempt only if it reappears in the download that replaced it.
-    if (known) return Object.assign(known, now, known.replacedIn === source && begin);
+    if (known) return Object.assign(known, fields, known.replacedIn === source && firstSeen);
     // An attempt that predates the ledger can only be matched by name.
     const old = digest ? sameName.find(({ last }) => last === 0) : undefined;
-    if (old) return Object.assign(old, now, begin, { digest, jobs: {} });
-    const entry = { number: ++ledger.count, digest, ...now, ...begin, owners: [], jobs: {} };
+    if (old) return Object.assign(old, fields, firstSeen, { digest, jobs: {} });
+    const entry = { number: ++ledger.count, digest, ...fields, ...firstSeen, owners: [], jobs: {} };
     ledger.entries.push(entry);
     return entry;
   };
-  const present = attempts.map((attempt): Attempt => {
+  const current = attempts.map((attempt): Attempt => {
     const labs = wanted.filter(({ id }) => attempt.read.labs[id]);
-    const entered = (labs.length > 0 ? labs : wanted.slice(0, 1)).map((lab) => [
+    const entries = (labs.length > 0 ? labs : wanted.slice(0, 1)).map((lab) => [
       lab.id,
       recordAttempt(attempt, lab),
     ]);
-    return { ...attempt, past: { entries: Object.fromEntries(entered), isAbsent: false } };
+    return { ...attempt, past: { entries: Object.fromEntries(entries), isAbsent: false } };
   });
   const isMissing = ({ lab, last }: Entry): boolean =>
     last < run && wanted.some(({ id }) => id === lab);
@@ -117,5 +117,5 @@ export function recallAttempts(ledger: Ledger, download: CurrentDownload): Attem
     (Object.keys(entry.jobs).length === 0 ||
       (entry.isStranger === true && added.has(describeFile(entry))));
   ledger.entries = ledger.entries.filter((entry) => !isWithdrawn(entry));
-  return [...present, ...ledger.entries.filter(isMissing).map(recallAttempt)];
+  return [...current, ...ledger.entries.filter(isMissing).map(recallAttempt)];
 }

@@ -36,7 +36,7 @@ export type ClassGrades = ReadonlyMap<Student, readonly StudentGrade[]>;
 function applyChanges(
   points: number | undefined,
   changes: readonly Change[],
-  of: number | undefined,
+  max: number | undefined,
 ) {
   let score = points;
   const [notes, problems]: [string[], string[]] = [[], []];
@@ -56,9 +56,9 @@ function applyChanges(
     );
     score = next;
   }
-  if (notes.length > 0 && score !== undefined && score > (of ?? Infinity))
+  if (notes.length > 0 && score !== undefined && score > (max ?? Infinity))
     problems.push(
-      `The adjusted score is ${score} out of ${of}. A number without "to" is added to the score.`,
+      `The adjusted score is ${score} out of ${max}. A number without "to" is added to the score.`,
     );
   return { score, notes, problems };
 }
@@ -85,8 +85,8 @@ type GradeContext = {
 function saveGrade(record: StudentRecord, saved: SavedGrade, problem: string | undefined): void {
   const { column, key, score } = saved;
   // A new score also replaces the grade of any other lab part that used the same table column.
-  const isOther = (one: SavedGrade): boolean =>
-    one.column !== column && (one.key !== key || score === undefined);
+  const isOther = (grade: SavedGrade): boolean =>
+    grade.column !== column && (grade.key !== key || score === undefined);
   record.grades = record.grades.filter(isOther);
   if ((score ?? problem) !== undefined) record.grades.push(saved);
 }
@@ -110,19 +110,19 @@ function settleGrade(
   { term, known, entries, overwrites }: GradeContext,
 ): StudentGrade {
   const { name, lab, key } = column;
-  const counting = student.counting.get(lab);
-  const entry = counting?.past?.entries[lab];
-  const isInDownload = counting !== undefined && !isAbsent(counting);
-  const job = isInDownload ? known.findJob(counting.name, name) : entry?.jobs[name];
-  const error = isInDownload ? known.findError(counting.name, name) : undefined;
-  const fresh =
+  const chosen = student.counting.get(lab);
+  const entry = chosen?.past?.entries[lab];
+  const isInDownload = chosen !== undefined && !isAbsent(chosen);
+  const job = isInDownload ? known.findJob(chosen.name, name) : entry?.jobs[name];
+  const error = isInDownload ? known.findError(chosen.name, name) : undefined;
+  const newResult =
     entry && job !== undefined ? term.journal.findResult(entry.attempt.name, name, job) : undefined;
   const rule = term.findRule(student, column);
-  let { basis } = record.grades.find((one) => one.column === name) ?? {};
-  const own = student.attempts.filter((one) => hasEntry(one, basis?.entry));
-  if (own.some((one) => isUnchosen(one, lab))) basis = undefined;
-  if (entry && job !== undefined && fresh) {
-    const { points, notes } = applyPenalty(fresh.score, student.times.get(lab), rule.late);
+  let { basis } = record.grades.find((grade) => grade.column === name) ?? {};
+  const gradedAttempts = student.attempts.filter((attempt) => hasEntry(attempt, basis?.entry));
+  if (gradedAttempts.some((attempt) => isUnchosen(attempt, lab))) basis = undefined;
+  if (entry && job !== undefined && newResult) {
+    const { points, notes } = applyPenalty(newResult.score, student.times.get(lab), rule.late);
     const messages = [...describeDeadline(student, lab), ...notes];
     basis = { entry: entry.number, job, points, notes: messages };
     const isPicked = term.picked?.includes(student.place);
@@ -131,25 +131,25 @@ function settleGrade(
   }
   const result =
     basis && term.journal.findResult(entries.get(basis.entry)?.attempt.name ?? '', name, basis.job);
-  const lines = (term.changes.get(student.place) ?? []).filter((one) => appliesTo(one, column));
-  const { score, ...changed } = applyChanges(basis?.points, lines, result?.of);
-  const notes = [...(basis?.notes ?? []), ...changed.notes];
+  const rows = (term.changes.get(student.place) ?? []).filter((row) => appliesTo(row, column));
+  const { score, ...adjusted } = applyChanges(basis?.points, rows, result?.of);
+  const notes = [...(basis?.notes ?? []), ...adjusted.notes];
   const isMissing =
-    counting && !isInDownload && entry?.refused === undefined && basis?.entry !== entry?.number;
-  const problems = [...(isMissing ? [describeMissing(counting)] : []), ...changed.problems];
+    chosen && !isInDownload && entry?.refused === undefined && basis?.entry !== entry?.number;
+  const problems = [...(isMissing ? [describeMissing(chosen)] : []), ...adjusted.problems];
   const messages = error === undefined ? (result?.remarks ?? []) : [`not graded: ${error}`];
   const remarks = [...messages, ...notes, ...problems].map((text) => `${name}: ${text}`);
   saveGrade(record, { column: name, lab, key, rule, basis, score, remarks }, error ?? problems[0]);
   const isWaiting = isInDownload && job !== undefined && error === undefined;
-  const isUnread = !isInDownload && student.refusals.length > 0;
+  const isUnreadable = !isInDownload && student.refusals.length > 0;
   const isKept =
     basis !== undefined &&
-    student.attempts.some((one) => !hasEntry(one, basis.entry)) &&
-    (fresh
-      ? error !== undefined || isUnread
+    student.attempts.some((attempt) => !hasEntry(attempt, basis.entry)) &&
+    (newResult
+      ? error !== undefined || isUnreadable
       : !isWaiting && (isInDownload || entry?.number !== basis.entry));
-  const found = findManualGrade(record, key);
-  const mark = isSameCell(found, score?.toString()) ? undefined : found;
+  const manualGrade = findManualGrade(record, key);
+  const mark = isSameCell(manualGrade, score?.toString()) ? undefined : manualGrade;
   return { column, result, score, notes, problems, mark, error, isKept };
 }
 
@@ -158,7 +158,7 @@ function settleGrade(
  * @param overwrites whether computed scores replace manual grades
  */
 export function settleGrades(term: Term, known: KnownGrades, overwrites: boolean): ClassGrades {
-  const entries = new Map(term.ledger.entries.map((one) => [one.number, one]));
+  const entries = new Map(term.ledger.entries.map((entry) => [entry.number, entry]));
   recordJobs(term, known);
   const context = { term, known, entries, overwrites };
   return new Map(
@@ -166,7 +166,7 @@ export function settleGrades(term: Term, known: KnownGrades, overwrites: boolean
       const record = term.records.get(student.place);
       return [
         student,
-        record ? term.columns.map((one) => settleGrade(student, record, one, context)) : [],
+        record ? term.columns.map((column) => settleGrade(student, record, column, context)) : [],
       ];
     }),
   );

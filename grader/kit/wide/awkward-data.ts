@@ -43,9 +43,9 @@ export function drawKeys(dice: Dice, count: number, limits: TextLimits = {}): st
   const families = dice
     .shuffled([...KEY_FAMILIES, ...longest])
     .map((family) => dice.shuffled(family.filter((key) => fits(key, limits))));
-  const first = families.flatMap((family) => family.splice(0, dice.integer(2, 3)));
+  const similar = families.flatMap((family) => family.splice(0, dice.integer(2, 3)));
   const ordinary = Array.from({ length: count }, (_, i) => `key${i}`);
-  return [...new Set([...first, ...dice.shuffled(families.flat()), ...ordinary])].slice(0, count);
+  return [...new Set([...similar, ...dice.shuffled(families.flat()), ...ordinary])].slice(0, count);
 }
 
 /** Picks an edge-case string. A quarter of the results are empty, if that is allowed. */

@@ -13,10 +13,10 @@ const isDigit = (char = ''): boolean => char >= '0' && char <= '9';
 
 /** Replaces each number with `#`. A regular expression would be much slower in the sandbox. */
 function hideNumbers(text: string): string {
-  let hidden = '';
+  let masked = '';
   for (let i = 0; i < text.length; i++)
-    hidden += isDigit(text[i]) ? (isDigit(text[i - 1]) ? '' : '#') : text.charAt(i);
-  return hidden;
+    masked += isDigit(text[i]) ? (isDigit(text[i - 1]) ? '' : '#') : text.charAt(i);
+  return masked;
 }
 
 function listFeatures(name: string, value: Plain | undefined, depth: number): string[] {

@@ -22,12 +22,12 @@ export type LateCopies = {
 /** Holds copies of each kind of message and delivers them later, or at `endAllFaults`. */
 export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}): LateCopies {
   const { dice, story } = run;
-  const { late = [5, 60_000], originals = 0, max = 200 } = options;
+  const { late: delays = [5, 60_000], originals = 0, max = 200 } = options;
   const { chance = (nth: number) => 3 / (nth + 3) } = options;
-  const waiting = new Set<Intervention>();
+  const held = new Set<Intervention>();
   let count = 0;
   const deliver = (copy: Intervention): void => {
-    if (waiting.delete(copy)) copy.release();
+    if (held.delete(copy)) copy.release();
   };
   run.atEachKind({ ...options, chance, after: ['send'] }, ({ event }) => {
     if (event.type !== 'send' || count >= max) return;
@@ -35,17 +35,17 @@ export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}):
     // Observers run before interventions, so this filter still catches the current message.
     const match = { from: event.node, to: event.to, number: event.number };
     const copy = story.nemesis[dice.chance(originals) ? 'hold' : 'holdCopy'](match);
-    waiting.add(copy);
-    void story.sleep(drawDuration(dice, ...late)).then(() => deliver(copy));
+    held.add(copy);
+    void story.sleep(drawDuration(dice, ...delays)).then(() => deliver(copy));
   });
   return {
     get count() {
       return count;
     },
-    release: (some = Infinity) =>
+    release: (limit = Infinity) =>
       dice
-        .shuffled([...waiting])
-        .slice(0, some)
+        .shuffled([...held])
+        .slice(0, limit)
         .forEach(deliver),
   };
 }

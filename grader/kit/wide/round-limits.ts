@@ -1,6 +1,6 @@
 /**
- * Helpers for large workloads. Programs often have hidden limits, such as a 100-entry cache or 256
- * retries, so these counts are just above common round numbers.
+ * Helpers for scenarios (`Story` is their API) with large workloads. The counts are just above the
+ * round numbers that programs often use as hidden limits, such as a 128-entry cache.
  */
 import type { Millis, NodeId } from '#harness';
 import type { Story } from '../story.ts';
@@ -11,35 +11,32 @@ export const OVER_128 = 130;
 export const OVER_256 = 260;
 export const OVER_1024 = 1030;
 
-/**
- * True for one seed in every ten. Use it to run an expensive workload once per grading run, and
- * many times in a soak test.
- */
+/** Whether the seed's index ends in the digit `nth`. Runs costly workloads on one seed in ten. */
 export const isNthSeed = (story: { readonly seed: string }, nth: number): boolean =>
   seedNumber(story) % 10 === nth;
 
-/** Calls `act` for 0 to `count - 1`, in concurrent batches of size `batchSize`. */
+/** Calls `task` for 0 to `count - 1`, in concurrent batches of size `batchSize`. */
 export async function repeatInBatches(
   count: number,
   batchSize: number,
-  act: (i: number) => Promise<unknown>,
+  task: (i: number) => Promise<unknown>,
 ): Promise<void> {
-  for (let first = 0; first < count; first += batchSize) {
-    const length = Math.min(batchSize, count - first);
-    await Promise.all(Array.from({ length }, (_, i) => act(first + i)));
+  for (let start = 0; start < count; start += batchSize) {
+    const length = Math.min(batchSize, count - start);
+    await Promise.all(Array.from({ length }, (_, i) => task(start + i)));
   }
 }
 
 /**
- * Waits until a large job is done, or until `progress` hasn't increased for `lull` ms. Declare the
- * calm period afterward, because the rules' deadlines don't allow for that much work.
+ * Waits until a large job is done, or until `progress` hasn't increased for `lull` ms. Call it
+ * before declaring a calm (fault-free) period, whose deadlines don't allow for that much work.
  */
 export async function waitWhileProgressing(
   story: Story,
   work: { readonly progress: () => number; readonly isDone: () => boolean; readonly lull: Millis },
 ): Promise<void> {
-  for (let seen = -Infinity; work.progress() > seen;) {
-    seen = work.progress();
+  for (let lastProgress = -Infinity; work.progress() > lastProgress;) {
+    lastProgress = work.progress();
     if (await story.until(work.isDone, work.lull)) return;
   }
 }
@@ -53,9 +50,9 @@ export async function restartAgainAndAgain(
   story.note(`${node} restarts ${times} times.`);
   for (let i = 0; i < times; i++) {
     story.nemesis.crash(node, { for: 1 });
-    const life = story.sleep(story.dice.between(2, 12));
-    // Wait until the node's startup work has taken effect before crashing it again.
+    const uptime = story.sleep(story.dice.between(2, 12));
+    // Sleep just past the 1 ms outage, then let the node finish its startup work.
     await story.sleep(1.001);
-    await Promise.all([life, story.sleep(story.busyFor(node))]);
+    await Promise.all([uptime, story.sleep(story.busyFor(node))]);
   }
 }

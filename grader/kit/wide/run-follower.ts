@@ -56,10 +56,10 @@ export class RunFollower {
   #isStopped = false;
 
   constructor(story: Story, lasting: Millis) {
-    const number = (followerCounts.get(story) ?? 0) + 1;
-    followerCounts.set(story, number);
+    const index = (followerCounts.get(story) ?? 0) + 1;
+    followerCounts.set(story, index);
     this.story = story;
-    this.dice = createDice(story.seed, `follower ${number}`);
+    this.dice = createDice(story.seed, `follower ${index}`);
     this.#until = story.now() + lasting;
     story.on('calm', () => this.stop());
   }
@@ -113,8 +113,8 @@ export class RunFollower {
     const counts = new Map<string, number>();
     const listener = (event: MomentEvent): void => {
       if (where?.(event) === false || (event.type === 'send' && event.forged)) return;
-      const form = 'cells' in event ? kindOfSave(event.cells) : kindOf(event.message);
-      const name = `${event.type} ${form}`;
+      const shape = 'cells' in event ? kindOfSave(event.cells) : kindOf(event.message);
+      const name = `${event.type} ${shape}`;
       const kind = counts.has(name) || counts.size < MAX_KINDS ? name : 'other';
       const nth = (counts.get(kind) ?? 0) + 1;
       counts.set(kind, nth);

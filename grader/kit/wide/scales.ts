@@ -18,8 +18,8 @@ export function drawCount(dice: Dice, min = 1, max = 130): number {
 }
 
 /**
- * Returns the 1-based index of a run's seed. Use it to run an expensive workload with only a few
- * seeds, while making sure that every grading run includes it.
+ * Returns the 1-based index of a run's seed: 3 for `…/3`. Use it to run an expensive workload with
+ * only a few seeds, but in every grading run.
  */
 export const seedNumber = ({ seed }: { readonly seed: string }): number =>
   Number(/\/(\d+)(\/|$)/.exec(seed)?.[1] ?? 1);

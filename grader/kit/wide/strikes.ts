@@ -53,7 +53,7 @@ function createStriker(run: RunFollower, options: VictimOptions & { maxDeaths?: 
   };
   const strike = (node: NodeId, harm: Harm, kind: string): void => {
     if (strikes.length >= max || isDown(node) || victims.filter(isDown).length >= maxDown) return;
-    if (harm === 'death' && strikes.filter((one) => one.harm === harm).length >= maxDeaths) return;
+    if (harm === 'death' && strikes.filter((old) => old.harm === harm).length >= maxDeaths) return;
     strikes.push({ node, harm, kind, at: world.now() });
     const fault = toFault(harm, node, [...world.nodes.keys()]);
     if (harm === 'death') return void world.beginFault(fault);

@@ -31,9 +31,9 @@ function writeMerge(
   repository.run(['read-tree', head], { env });
   repository.run(['update-index', '-z', '--index-info'], { env, input: entries });
   const tree = repository.run(['write-tree'], { env });
-  const isKnown = repository.tryRun(['var', 'GIT_COMMITTER_IDENT']) !== undefined;
+  const hasIdentity = repository.tryRun(['var', 'GIT_COMMITTER_IDENT']) !== undefined;
   const merge = ['commit-tree', tree, '-p', head, '-p', course, '-m', 'Update the course'];
-  return repository.run(merge, { env: isKnown ? {} : IDENTITY });
+  return repository.run(merge, { env: hasIdentity ? {} : IDENTITY });
 }
 
 /**
@@ -53,13 +53,13 @@ export function commitUpdate(
   const staged = new Set(
     repository.run(['diff-index', '--cached', '--name-only', '-z', from]).split('\0'),
   );
-  const taken = listDifferences(base, tree).filter(
+  const updated = listDifferences(base, tree).filter(
     (file) => head.get(file)?.blob === base.get(file)?.blob || overwritten.has(file),
   );
   const isBehind = repository.tryRun(['merge-base', '--is-ancestor', from, commit]) !== undefined;
   const to = isBehind
     ? commit
-    : writeMerge(repository, [from, commit], formatIndex(fetched, taken), scratch);
-  const unstaged = taken.filter((file) => !staged.has(file) || overwritten.has(file));
+    : writeMerge(repository, [from, commit], formatIndex(fetched, updated), scratch);
+  const unstaged = updated.filter((file) => !staged.has(file) || overwritten.has(file));
   return { from, to, index: formatIndex(fetched, unstaged) };
 }

@@ -41,18 +41,17 @@ function assertGitIsIdle(repository: Repository): void {
 /** The branch that the student tracks on this remote, if any, then the default branch. */
 function listBranchesToTry(repository: Repository, source: string): string[] {
   const branch = repository.tryRun(['symbolic-ref', '--short', 'HEAD']);
-  const isFollowed = repository.tryRun(['config', `branch.${branch}.remote`]) === source;
-  const followed = isFollowed ? repository.tryRun(['config', `branch.${branch}.merge`]) : undefined;
-  return [...(followed ? [followed] : []), 'HEAD', 'main'];
+  const isTracked = repository.tryRun(['config', `branch.${branch}.remote`]) === source;
+  const upstream = isTracked ? repository.tryRun(['config', `branch.${branch}.merge`]) : undefined;
+  return [...(upstream ? [upstream] : []), 'HEAD', 'main'];
 }
 
-/** @throws UsageError */
 function fetchCommit(repository: Repository, source: string, isRemote: boolean): string {
-  const tracked = isRemote ? [`+refs/heads/*:refs/remotes/${source}/*`] : [];
+  const refspecs = isRemote ? [`+refs/heads/*:refs/remotes/${source}/*`] : [];
   let gitError = '';
   for (const branch of listBranchesToTry(repository, source)) {
     const fetch = ['-c', 'gc.auto=0', 'fetch', '--quiet', '--no-tags', '--', source, branch];
-    const { status, stderr } = repository.start([...fetch, ...tracked]);
+    const { status, stderr } = repository.start([...fetch, ...refspecs]);
     const commit =
       status === 0 && repository.tryRun(['rev-parse', '--verify', 'FETCH_HEAD^{commit}']);
     if (commit) return commit;
@@ -69,25 +68,25 @@ function fetchCommit(repository: Repository, source: string, isRemote: boolean):
 
 /**
  * Fetches the course from a URL, or from the remote that is most likely to have it.
- * @param own the student's repository
+ * @param local the student's repository
  * @throws UsageError
  */
 export function fetchCourse(
-  own: Repository | undefined,
-  typed: string | undefined,
+  local: Repository | undefined,
+  sourceArg: string | undefined,
   scratch: string,
 ): FetchedCourse {
-  const remotes = own?.run(['remote']).split('\n') ?? [];
-  const source = typed ?? REMOTES.find((name) => remotes.includes(name));
+  const remotes = local?.run(['remote']).split('\n') ?? [];
+  const source = sourceArg ?? REMOTES.find((name) => remotes.includes(name));
   if (source === undefined)
     throw refuseUpdate('Specify where to get the newer course: npm run update SOURCE');
-  if (own) assertGitIsIdle(own);
-  const repository = own ?? Repository.create(path.join(scratch, 'fetched'));
+  if (local) assertGitIsIdle(local);
+  const repository = local ?? Repository.create(path.join(scratch, 'fetched'));
   const commit = fetchCommit(repository, source, remotes.includes(source));
   const tree = repository.readTree(commit);
   const [invalid] =
     [...tree].find(([file, { mode }]) => !isPlainPath(file) || !mode.startsWith('100')) ?? [];
   if (invalid !== undefined)
     throw refuseUpdate(`${source} is not a course: ${invalid} is not a regular file.`);
-  return { repository, isStudentRepository: own !== undefined, source, commit, tree };
+  return { repository, isStudentRepository: local !== undefined, source, commit, tree };
 }

@@ -48,6 +48,7 @@ export function findClosestCommit({ repository, commit }: FetchedCourse, folder:
     return hashes.length === 0 ? -1 : Number(hashes.includes(blob));
   };
   const commits: { id: string; score: number }[] = [];
+  // Matches a commit ID, or a changed file: `:MODE MODE OLD_BLOB NEW_BLOB STATUS\0PATH`.
   const entries = log.matchAll(/:\d+ \d+ (\w+) (\w+) \w+\0([^\0]+)|([0-9a-f]{40,})/g);
   for (const [, older = '', newer = '', file = '', id] of entries) {
     const last = commits.at(-1);

@@ -26,8 +26,8 @@ export function describeFile(file) {
 
 function removeEmptyFolders(root, file) {
   try {
-    for (let at = path.dirname(file); at !== '.'; at = path.dirname(at))
-      fs.rmdirSync(path.join(root, at));
+    for (let folder = path.dirname(file); folder !== '.'; folder = path.dirname(folder))
+      fs.rmdirSync(path.join(root, folder));
   } catch {
     // The folder isn't empty, so stop here.
   }
@@ -154,6 +154,6 @@ export function resumeUpdate(root) {
     console.error(error.message);
     process.exit(2);
   }
-  const again = spawnSync(process.execPath, process.argv.slice(1), { stdio: 'inherit' });
-  process.exit(again.status ?? 2);
+  const rerun = spawnSync(process.execPath, process.argv.slice(1), { stdio: 'inherit' });
+  process.exit(rerun.status ?? 2);
 }

@@ -39,8 +39,8 @@ export function recordEdits(root: string, edits: Edits): CourseChange {
 /** Reads `EDITS_FILE`. Returns undefined if the file is missing or invalid. */
 export function readEdits(root: string): Edits | undefined {
   try {
-    const written = Edits.parse(JSON.parse(String(readIfThere(path.join(root, EDITS_FILE)))));
-    return new Map(Object.entries(written));
+    const hashes = Edits.parse(JSON.parse(String(readIfThere(path.join(root, EDITS_FILE)))));
+    return new Map(Object.entries(hashes));
   } catch {
     return undefined;
   }
@@ -62,12 +62,12 @@ function listInstallTimes(
     return content && hashFile(content) === sha256 ? [file] : [];
   });
   const folders = updates.map((name) => `${COPIES_FOLDER}/${name}`);
-  return [RECORD_FILE, ...unmodified, ...folders].map((one) =>
-    readChangeTime(path.join(root, one)),
+  return [RECORD_FILE, ...unmodified, ...folders].map((file) =>
+    readChangeTime(path.join(root, file)),
   );
 }
 
-/** Whether the file's latest change in git, committed or not, left the record unmodifiedHashes. */
+/** Whether the file's latest change in git, committed or not, left `RECORD_FILE` alone. */
 function isChangedInGit(repository: Repository | undefined, file: string): boolean {
   const list = (...args: string[]): string[] =>
     repository?.tryRun(['--literal-pathspecs', ...args])?.split('\0') ?? [];
@@ -75,9 +75,9 @@ function isChangedInGit(repository: Repository | undefined, file: string): boole
     ...list('diff', '--name-only', '-z', 'HEAD', '--', file, RECORD_FILE),
     ...list('ls-files', '--others', '-z', '--', file, RECORD_FILE),
   ];
-  const last = ['log', '-1', '--format=', '--name-only', '--full-diff', '-z', '--', file];
-  const together = uncommitted.includes(file) ? uncommitted : list(...last);
-  return together.includes(file) && !together.includes(RECORD_FILE);
+  const lastCommit = ['log', '-1', '--format=', '--name-only', '--full-diff', '-z', '--', file];
+  const changeSet = uncommitted.includes(file) ? uncommitted : list(...lastCommit);
+  return changeSet.includes(file) && !changeSet.includes(RECORD_FILE);
 }
 
 /**
@@ -93,7 +93,7 @@ export function createEditDetector(root: string, record: WorkspaceRecord) {
     if (isChangedInGit(repository, file)) return true;
     // The first update adds any files the handout lacked, so after that the student deleted it.
     if (!fs.existsSync(path.join(root, file))) return updates.length > 0;
-    const changed = readChangeTime(path.join(root, file));
-    return installTimes.every((time) => Math.abs(changed - time) > SAME_BATCH_MS);
+    const changedAt = readChangeTime(path.join(root, file));
+    return installTimes.every((time) => Math.abs(changedAt - time) > SAME_BATCH_MS);
   };
 }

@@ -7,8 +7,8 @@ function hasOwnWork({ repository, source, commit }: FetchedCourse, file: string)
   const list = (...args: string[]): string[] =>
     repository.tryRun(args)?.split('\n').filter(Boolean) ?? [];
   if (source === 'origin' && isProgramFile(file)) return true;
-  const moves = list('log', '--walk-reflogs', '--format=%gs', `--remotes=${source}`);
-  if (moves.includes('update by push')) return true;
+  const reflog = list('log', '--walk-reflogs', '--format=%gs', `--remotes=${source}`);
+  if (reflog.includes('update by push')) return true;
   const log = ['--literal-pathspecs', 'log', '--format=%an%n%ae'];
   const student = new Set([
     ...list('config', 'user.name'),
@@ -25,7 +25,7 @@ function hasOwnWork({ repository, source, commit }: FetchedCourse, file: string)
  * @throws UsageError
  */
 export function assertNoOwnWork(fetched: FetchedCourse, kept: readonly string[]): void {
-  const file = kept.find((one) => hasOwnWork(fetched, one));
+  const file = kept.find((name) => hasOwnWork(fetched, name));
   if (file === undefined) return;
   const why = `contains your work: ${file} has changed both there and here. Merge it with git pull`;
   throw refuseSource(fetched.source, why);

@@ -45,21 +45,23 @@ const RESUMING_FILES = ['package.json', START_FILE, 'grader/cli/commands/update/
 export function prepareUpdate(
   root: string,
   scratch: string,
-  all: readonly UpdateStep[],
+  steps: readonly UpdateStep[],
   branch: BranchMove | undefined,
 ): void {
   const folder = path.join(scratch, 'prepared');
   fs.mkdirSync(folder);
   const rank = ({ file }: UpdateStep): number => -RESUMING_FILES.indexOf(file);
-  const taken = all.filter(({ action }) => action !== 'keep').toSorted((a, b) => rank(a) - rank(b));
-  for (const [index, { after, isExecutable }] of taken.entries()) {
+  const applied = steps
+    .filter(({ action }) => action !== 'keep')
+    .toSorted((a, b) => rank(a) - rank(b));
+  for (const [index, { after, isExecutable }] of applied.entries()) {
     const mode = isExecutable ? 0o777 : 0o666;
     if (after) fs.writeFileSync(path.join(folder, `${index}`), after, { mode });
   }
   if (branch) fs.writeFileSync(path.join(folder, 'index'), branch.index);
   const plan = {
     format: 1,
-    steps: taken.map(({ file, found, after }) => ({ file, found, isRemoved: !after })),
+    steps: applied.map(({ file, found, after }) => ({ file, found, isRemoved: !after })),
     branch: branch && { from: branch.from, to: branch.to },
   };
   fs.writeFileSync(path.join(folder, 'plan.json'), JSON.stringify(plan));

@@ -72,10 +72,8 @@ export class Repository {
   }
 
   readTree(commit: string): Tree {
-    const listed = this.run(['ls-tree', '-r', '-z', commit]).matchAll(/(\d+) \w+ (\w+)\t([^\0]+)/g);
-    return new Map(
-      [...listed].map(([, mode = '', blob = '', file = '']) => [file, { mode, blob }]),
-    );
+    const rows = this.run(['ls-tree', '-r', '-z', commit]).matchAll(/(\d+) \w+ (\w+)\t([^\0]+)/g);
+    return new Map([...rows].map(([, mode = '', blob = '', file = '']) => [file, { mode, blob }]));
   }
 
   /** Reads the contents of the wanted files, skipping any that aren't in the tree. */
@@ -83,23 +81,21 @@ export class Repository {
     const files = [...wanted].filter((file) => tree.has(file));
     const input = files.map((file) => `${tree.get(file)?.blob}\n`).join('');
     const output = this.#read(['cat-file', '--batch=%(objectsize)'], { input });
-    const texts = new Map<string, Buffer>();
-    let at = 0;
+    const contents = new Map<string, Buffer>();
+    let offset = 0;
     for (const file of files) {
-      const start = output.indexOf('\n', at) + 1;
-      const size = Number(output.toString('utf8', at, start));
+      const start = output.indexOf('\n', offset) + 1;
+      const size = Number(output.toString('utf8', offset, start));
       if (!Number.isInteger(size)) throw refuseUpdate(`git cannot read the contents of ${file}.`);
-      texts.set(file, output.subarray(start, start + size));
-      at = start + size + 1;
+      contents.set(file, output.subarray(start, start + size));
+      offset = start + size + 1;
     }
-    return texts;
+    return contents;
   }
 }
 
 /** The paths at which two trees differ. */
-export const listDifferences = (one: Tree, other: Tree): string[] =>
-  [...new Set([...one.keys(), ...other.keys()])].filter(
-    (file) =>
-      one.get(file)?.blob !== other.get(file)?.blob ||
-      one.get(file)?.mode !== other.get(file)?.mode,
+export const listDifferences = (a: Tree, b: Tree): string[] =>
+  [...new Set([...a.keys(), ...b.keys()])].filter(
+    (file) => a.get(file)?.blob !== b.get(file)?.blob || a.get(file)?.mode !== b.get(file)?.mode,
   );

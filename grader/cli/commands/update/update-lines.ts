@@ -11,7 +11,9 @@ const CONTEXT_LINES = 2;
 /** A diff between the old and new versions of a skeleton. */
 function differenceLines({ before, after }: UpdateStep): string[] {
   if (!before || !after) return [];
-  const [older = '', newer = ''] = [before, after].map((one) => `${one}`.replaceAll('\r\n', '\n'));
+  const [older = '', newer = ''] = [before, after].map((text) =>
+    `${text}`.replaceAll('\r\n', '\n'),
+  );
   const { hunks } = structuredPatch('', '', older, newer, '', '', { context: CONTEXT_LINES });
   return hunks.flatMap(({ newStart, lines }) => [
     `  @@ line ${newStart}`,
@@ -22,19 +24,19 @@ function differenceLines({ before, after }: UpdateStep): string[] {
 function keptLines(step: UpdateStep, copies: string): string[] {
   const { file, kind, after, unmodifiedHashes, found } = step;
   const how = step.mayBeInstructorEdit ? 'as it is' : 'as you wrote it';
-  const stays = `${file} stays ${found === 'missing' ? 'deleted' : how}`;
-  if (!after) return [`${stays}. The course no longer has this file.`];
+  const outcome = `${file} stays ${found === 'missing' ? 'deleted' : how}`;
+  if (!after) return [`${outcome}. The course no longer has this file.`];
   if (kind === 'given')
     return [
-      `${stays}.`,
+      `${outcome}.`,
       "  It is a given file, so its lab won't be graded until you run:",
       `  ${RESTORE_COMMAND}`,
     ];
   if (kind === 'skeleton' && step.before)
-    return [`${stays}. Its skeleton has changed:`, ...differenceLines(step)];
-  const whose =
+    return [`${outcome}. Its skeleton has changed:`, ...differenceLines(step)];
+  const label =
     unmodifiedHashes.length === 0 ? 'The course now has a file with this name' : 'The new version';
-  const lines = [`${stays}. ${whose}:`, `  ${copies}/new/${file}`];
+  const lines = [`${outcome}. ${label}:`, `  ${copies}/new/${file}`];
   if (file !== 'package.json') return lines;
   return [
     ...lines,
@@ -53,14 +55,8 @@ function instructorLines(step: UpdateStep, copies: string): string[] {
 }
 
 /** Reports an instructor's earlier files and edits that the new handout reverts. */
-function revertedLines({
-  file,
-  kind,
-  action,
-  after,
-  unmodifiedHashes,
-  isFromInstructor,
-}: UpdateStep): string[] {
+function revertedLines(step: UpdateStep): string[] {
+  const { file, kind, action, after, unmodifiedHashes, isFromInstructor } = step;
   if (kind === 'course' || action !== 'take') return [];
   if (!after) return [`${file} was removed.`];
   const wasEdited = new Set(unmodifiedHashes).size > 1 && !isFromInstructor;
@@ -68,10 +64,10 @@ function revertedLines({
 }
 
 function countLine(steps: readonly UpdateStep[]): string {
-  const taken = steps.filter(({ action, file }) => action !== 'keep' && file !== EDITS_FILE);
-  const added = taken.filter(({ found }) => found === 'missing').length;
-  const removed = taken.filter(({ after }) => !after).length;
-  const replaced = formatCount(taken.length - added - removed, 'file');
+  const applied = steps.filter(({ action, file }) => action !== 'keep' && file !== EDITS_FILE);
+  const added = applied.filter(({ found }) => found === 'missing').length;
+  const removed = applied.filter(({ after }) => !after).length;
+  const replaced = formatCount(applied.length - added - removed, 'file');
   return `${replaced} replaced, ${added} added, ${removed} removed.`;
 }
 
@@ -94,7 +90,7 @@ export function updateLines(
   return [
     ...steps
       .filter(({ action }) => action === 'keep')
-      .flatMap((one) => [...keptLines(one, copies), '']),
+      .flatMap((step) => [...keptLines(step, copies), '']),
     ...steps
       .filter(({ action }) => action === 'overwrite')
       .flatMap(({ file }) => [
@@ -102,7 +98,7 @@ export function updateLines(
         `  ${copies}/yours/${file}`,
         '',
       ]),
-    ...steps.flatMap((one) => instructorLines(one, copies)),
+    ...steps.flatMap((step) => instructorLines(step, copies)),
     ...(hasFolder(RECORD_FILE) ? steps.flatMap(revertedLines) : []),
     before === after
       ? `Updated within version ${after}: ${countLine(steps)}`

@@ -30,17 +30,16 @@ import { Repository } from './repository.ts';
 import { updateLines } from './update-lines.ts';
 
 /** Makes a path absolute, and passes URLs and remote names through. @throws UsageError */
-function readSource(typed: string, root: string): string {
-  const file = resolveTypedPath(typed);
+function readSource(arg: string, root: string): string {
+  const file = resolveTypedPath(arg);
   const remotes = Repository.find(root)?.run(['remote']).split('\n') ?? [];
-  if (remotes.includes(typed)) return typed;
+  if (remotes.includes(arg)) return arg;
   if (fs.existsSync(file)) return file;
   // Accept npm-style git URLs, such as git+https://…
-  if (/^[^/\\]{2,}:/.test(typed)) return typed.replace(/^git\+/, '');
-  throw refuseUpdate(`There is no folder or archive ${typed}.`);
+  if (/^[^/\\]{2,}:/.test(arg)) return arg.replace(/^git\+/, '');
+  throw refuseUpdate(`There is no folder or archive ${arg}.`);
 }
 
-/** @throws UsageError */
 async function compare(root: string, source: string | undefined, scratch: string) {
   const record = readWorkspaceRecord(root);
   if (record) return compareWorkspace(root, record, source, scratch);
@@ -58,7 +57,6 @@ const isGenerated = (file: string): boolean => file === LOCK_FILE || file.starts
 
 const MAX_NAMED_FILES = 10;
 
-/** @throws UsageError */
 function assertNothingEdited(overwritten: readonly string[]): void {
   const edited = overwritten.filter((file) => !isGenerated(file));
   if (edited.length === 0) return;
@@ -77,19 +75,18 @@ function assertNothingEdited(overwritten: readonly string[]): void {
 function prepare(root: string, scratch: string, update: CourseUpdate, mayOverwrite: boolean) {
   const steps: UpdateStep[] = planUpdate(root, update.changes);
   const listFiles = (action: UpdateStep['action']): string[] =>
-    steps.filter((one) => one.action === action).map(({ file }) => file);
+    steps.filter((step) => step.action === action).map(({ file }) => file);
   if (!mayOverwrite) assertNothingEdited(listFiles('overwrite'));
   const branch = update.commit?.(new Set(listFiles('overwrite')), listFiles('keep'));
   if (steps.length === 0 && !branch) return undefined;
   const copies = `${COPIES_FOLDER}/${new Date().toISOString().replaceAll(':', '-')}`;
-  const lines = updateLines(update, steps, copies, (one) => fs.existsSync(path.join(root, one)));
+  const lines = updateLines(update, steps, copies, (dir) => fs.existsSync(path.join(root, dir)));
   saveCopies(root, copies, steps);
   writeFileWhole(path.join(root, copies, 'summary.txt'), `${lines.join('\n')}\n`);
   prepareUpdate(root, scratch, steps, branch);
   return lines;
 }
 
-/** @throws UsageError */
 function finish(root: string): string[] {
   try {
     return finishUpdate(root);
@@ -112,8 +109,8 @@ async function updateFolder(root: string, source: string | undefined, mayOverwri
 
 /** `npm run update [SOURCE]`: updates the course without changing the student's work. */
 export async function updateCommand({ words, flags }: CommandLine<'update'>): Promise<number> {
-  const [typed, other] = words;
-  if (other !== undefined) throw new UsageError(`Specify only one source: npm run update ${typed}`);
+  const [arg, other] = words;
+  if (other !== undefined) throw new UsageError(`Specify only one source: npm run update ${arg}`);
   const root = flags.into === undefined ? WORKSPACE : resolveTypedPath(flags.into);
   if (!readWorkspaceRecord(root) && !fs.existsSync(path.join(root, START_FILE)))
     throw refuseUpdate(`${root} is neither a workspace nor a clone of the course.`);
@@ -121,10 +118,10 @@ export async function updateCommand({ words, flags }: CommandLine<'update'>): Pr
   if (fs.existsSync(path.join(root, PREPARED_FOLDER, 'plan.json')))
     print('Finished an update that had been interrupted.', ...finish(root));
   // When run from a different copy of the course, default to that copy as the source.
-  const offered =
+  const fallback =
     ROOT === root || isInside(ROOT, path.join(root, 'node_modules')) ? undefined : ROOT;
   try {
-    const source = typed === undefined ? offered : readSource(typed, root);
+    const source = arg === undefined ? fallback : readSource(arg, root);
     print(...(await updateFolder(root, source, flags.overwrite ?? false)));
     return 0;
   } catch (error) {
