@@ -13,15 +13,14 @@ const GRACE_MS = 200;
 /** A longer timer would fire immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
-/** Adds a remark if some scenarios passed with fewer seeds because of the budget. */
-function addBudgetRemark(result: Grade, usual: SeedCounts, budget: string): Grade {
-  const short = result.rows.filter(
-    ({ id, verdict, seeds }) => verdict === 'pass' && seeds.asked < (usual[id] ?? 0),
+function addBudgetRemark(result: Grade, defaults: SeedCounts, budget: string): Grade {
+  const cut = result.rows.filter(
+    ({ id, verdict, seeds }) => verdict === 'pass' && seeds.asked < (defaults[id] ?? 0),
   );
-  if (short.length === 0) return result;
-  const fewest = Math.min(...short.map(({ seeds }) => seeds.asked));
+  if (cut.length === 0) return result;
+  const fewest = Math.min(...cut.map(({ seeds }) => seeds.asked));
   const remark =
-    `${budget} reduced the seeds of ${short.length} scenario${short.length === 1 ? '' : 's'} to ` +
+    `${budget} reduced the seeds of ${cut.length} scenario${cut.length === 1 ? '' : 's'} to ` +
     `as few as ${fewest}. With all seeds, the score may be lower.`;
   return { ...result, seedsCut: true, remarks: [...(result.remarks ?? []), remark] };
 }
@@ -48,11 +47,11 @@ export function gradeWithinBudget(
     );
     try {
       const chosen = chooseScenarios(pool.suite, options.target, options.only);
-      const usual = Object.fromEntries(
+      const defaults = Object.fromEntries(
         chosen.map((entry) => [entry.id, chooseSeeds(entry, options).enough]),
       );
-      const fitted = fitSeeds(usual, end, { ...options, signal }, pool);
-      const seeds = (await Promise.race([fitted, grace])) ?? usual;
+      const fitted = fitSeeds(defaults, end, { ...options, signal }, pool);
+      const seeds = (await Promise.race([fitted, grace])) ?? defaults;
       const graded = signal.aborted
         ? undefined
         : await Promise.race([
@@ -72,7 +71,7 @@ export function gradeWithinBudget(
         return row;
       });
       const parts = scoreParts(lab, rows, pool.suite);
-      return addBudgetRemark({ ...result, rows, parts }, usual, budget);
+      return addBudgetRemark({ ...result, rows, parts }, defaults, budget);
     } finally {
       clearTimeout(timer);
       pool.supervisor.forgetTasks();

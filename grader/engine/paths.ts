@@ -9,7 +9,7 @@ export { packageFolder, ROOT, WORKSPACE } from './roots.ts';
 /** The local folder for reports and progress records. Nothing in it is uploaded. */
 export const GRADES_FOLDER = path.join(WORKSPACE, '.grades');
 
-/** The student's copies of the puzzles. */
+/** The student's copies of the puzzles (buggy programs to fix). */
 export const PUZZLES_FOLDER = path.join(GRADES_FOLDER, 'fix');
 
 /** Converts an absolute path to the workspace-relative form that reports show. */
@@ -17,10 +17,10 @@ export const displayPath = (file: string): string =>
   path.relative(WORKSPACE, file).split(path.sep).join('/');
 
 /** The inverse of `displayPath`. Paths in grader/ and solutions/ fall back to the course root. */
-export function resolveDisplayPath(shown: string): string {
-  const [own, ofCourse] = [path.resolve(WORKSPACE, shown), path.resolve(ROOT, shown)];
-  const isOfCourse = /^(grader|solutions)\//.test(shown) && !fs.existsSync(own);
-  return isOfCourse ? ofCourse : own;
+export function resolveDisplayPath(file: string): string {
+  const [inWorkspace, inCourse] = [path.resolve(WORKSPACE, file), path.resolve(ROOT, file)];
+  const isInCourse = /^(grader|solutions)\//.test(file) && !fs.existsSync(inWorkspace);
+  return isInCourse ? inCourse : inWorkspace;
 }
 
 export const labFolder = (lab: Lab): string => path.join(WORKSPACE, 'labs', lab.folder);

@@ -8,6 +8,5 @@ export const ROOT = path.resolve(import.meta.dirname, '../..');
 /** The folder that contains the student's `labs/` and `.grades/`. In a clone, it's `ROOT`. */
 export const WORKSPACE = findWorkspace(ROOT);
 
-/** Returns the folder in which npm installed one of the course's dependencies. */
 export const packageFolder = (name: string): string =>
   findPackage(name, ROOT) ?? path.join(ROOT, 'node_modules', name);

@@ -8,7 +8,7 @@ const CONTROL_CHARS =
 /** Makes a line safe to print by replacing all control characters except our color codes. */
 export const escapeLine = (line: string): string =>
   line
-    // oxlint-disable-next-line no-control-regex -- these are our own colours
+    // oxlint-disable-next-line no-control-regex -- these are our colors, such as ESC[31m
     .split(/(\u001B\[(?:[012]|3[123])m)/u)
     .map((part, i) => (i % 2 === 1 ? part : part.replace(CONTROL_CHARS, '·')))
     .join('');
@@ -25,12 +25,12 @@ export function escapeControlChars<T>(value: T, key = ''): T {
     const escaped = value.replace(CONTROL_CHARS, '·');
     return (MULTILINE_FIELDS.has(key) ? escaped : escaped.replaceAll('\n', ' ')) as T;
   }
-  if (Array.isArray(value)) return value.map((one: unknown) => escapeControlChars(one)) as T;
+  if (Array.isArray(value)) return value.map((item: unknown) => escapeControlChars(item)) as T;
   // A script must replay exactly, and is never printed.
   if (typeof value !== 'object' || value === null || key === 'script') return value;
-  const fields = Object.entries(value).map(([name, one]) => [
+  const fields = Object.entries(value).map(([name, field]) => [
     escapeControlChars(name),
-    escapeControlChars(one, name),
+    escapeControlChars(field, name),
   ]);
   return Object.fromEntries(fields) as T;
 }

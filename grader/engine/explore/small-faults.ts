@@ -25,13 +25,13 @@ function listCrashes(
   reliableNodes: readonly NodeId[],
 ): SmallFault[] {
   const nodes = addedNodes(script).filter((node) => !reliableNodes.includes(node));
-  const moments = events.flatMap((event) =>
+  const crashes = events.flatMap((event) =>
     (event.type === 'deliver' || event.type === 'durable') && nodes.includes(event.node)
       ? [{ kind: 'crash', node: event.node, at: event.at + 1 / MICROS_PER_MS } as const]
       : [],
   );
-  const keys = moments.map(({ node, at }) => `${node} ${at}`);
-  return moments.filter((_, i) => keys.indexOf(keys[i] ?? '') === i);
+  const keys = crashes.map(({ node, at }) => `${node} ${at}`);
+  return crashes.filter((_, i) => keys.indexOf(keys[i] ?? '') === i);
 }
 
 /** Lists every single fault: losing, duplicating or delaying a message, or crashing a node. */
@@ -41,10 +41,10 @@ export function listSmallFaults(
   reliableNodes: readonly NodeId[] = [],
 ): SmallFault[] {
   const arriving = script.fates.filter(([, { lost, held }]) => !lost && !held);
-  const sent = script.steps.flatMap(({ action }, step) => (action.do === 'forge' ? [step] : []));
+  const forged = script.steps.flatMap(({ action }, step) => (action.do === 'forge' ? [step] : []));
   return [
     ...arriving.flatMap(([datagram]) => MESSAGE_FAULTS.map((kind) => ({ kind, datagram }))),
-    ...sent.flatMap((step) => MESSAGE_FAULTS.map((kind) => ({ kind, step }))),
+    ...forged.flatMap((step) => MESSAGE_FAULTS.map((kind) => ({ kind, step }))),
     ...listCrashes(script, events, reliableNodes),
   ];
 }
@@ -52,54 +52,55 @@ export function listSmallFaults(
 /** The number of plans that consist of one or two of `faults` faults. */
 export const countPlans = (faults: number): number => faults + (faults * (faults - 1)) / 2;
 
-/** Returns the plan with the given number. Single faults are numbered first, then pairs. */
-export function findPlan(faults: readonly SmallFault[], number: number): readonly SmallFault[] {
-  const single = faults[number];
+/** Returns the plan (set of faults) at an index. Single faults come first, then pairs. */
+export function findPlan(faults: readonly SmallFault[], index: number): readonly SmallFault[] {
+  const single = faults[index];
   if (single) return [single];
-  let rest = number - faults.length;
+  let rest = index - faults.length;
   for (const [i, first] of faults.entries()) {
     const partners = faults.length - 1 - i;
     const second = rest < partners ? faults[i + 1 + rest] : undefined;
     if (second) return [first, second];
     rest -= partners;
   }
-  throw new RangeError(`there is no plan ${number}`);
+  throw new RangeError(`there is no plan ${index}`);
 }
 
-/** Applies a fault to a datagram's fate (its delivery record). `by` is the delay in µs. */
-function changeFate(fate: Fate, kind: MessageFault, by: number): Fate {
+/** Applies a fault to a datagram's fate (its delivery record). `us` is the delay in µs. */
+function changeFate(fate: Fate, kind: MessageFault, us: number): Fate {
   if (kind === 'lost') return { lost: 'loss' };
   if (fate.lost) return fate;
   const { latency = 0, late = 0 } = fate;
-  return kind === 'late' ? { ...fate, late: late + by } : { ...fate, again: latency + late + by };
+  return kind === 'late' ? { ...fate, late: late + us } : { ...fate, again: latency + late + us };
 }
 
-function changeStep(step: ScriptStep, kind: MessageFault, by: number): ScriptStep[] {
+function changeStep(step: ScriptStep, kind: MessageFault, delay: number): ScriptStep[] {
   const { action } = step;
   if (action.do !== 'forge' || kind === 'lost') return [];
-  const later = { ...step, action: { ...action, after: action.after + by } };
-  return kind === 'late' ? [later] : [step, later];
+  const delayed = { ...step, action: { ...action, after: action.after + delay } };
+  return kind === 'late' ? [delayed] : [step, delayed];
 }
 
 /** Injects a plan's faults. Delays last half the run's duration, so the run is extended too. */
 export function addFaults(script: Script, plan: readonly SmallFault[]): Script {
   const end = findEnd(script);
-  const by = end / 2;
+  const delay = end / 2;
   const fates = script.fates.map(([name, fate]) => {
     const faults = plan.filter((fault) => 'datagram' in fault && fault.datagram === name);
     const changed = faults.reduce(
-      (one, { kind }) => (kind === 'crash' ? one : changeFate(one, kind, by * MICROS_PER_MS)),
+      (prior, { kind }) =>
+        kind === 'crash' ? prior : changeFate(prior, kind, delay * MICROS_PER_MS),
       fate,
     );
     return [name, changed] as const;
   });
   const steps = script.steps.flatMap((step, i): ScriptStep[] => {
-    if (step.action.do === 'finish') return [{ ...step, at: end + by }];
+    if (step.action.do === 'finish') return [{ ...step, at: end + delay }];
     return plan.reduce<ScriptStep[]>(
-      (all, fault) =>
+      (copies, fault) =>
         'step' in fault && fault.step === i
-          ? all.flatMap((one) => changeStep(one, fault.kind, by))
-          : all,
+          ? copies.flatMap((copy) => changeStep(copy, fault.kind, delay))
+          : copies,
       [step],
     );
   });
@@ -115,5 +116,5 @@ export function addFaults(script: Script, plan: readonly SmallFault[]): Script {
     return [{ at, after: 0, action }];
   });
   const ordered = [...steps, ...crashes].toSorted((a, b) => a.at - b.at);
-  return { ...script, fates, steps: ordered, until: end + by + 1 };
+  return { ...script, fates, steps: ordered, until: end + delay + 1 };
 }

@@ -20,7 +20,7 @@ export function explainNotGraded({ rows, stopped, notGraded }: Grade): string | 
     .filter(({ verdict }) => verdict === 'broken')
     .map(({ failure }): Cause => failure?.interruptedBy ?? 'scenario');
   const sentences = CAUSES.flatMap(([cause, text]) => {
-    const count = causes.filter((one) => one === cause).length;
+    const count = causes.filter((other) => other === cause).length;
     return count === 0 ? [] : [`${count} scenario${count === 1 ? '' : 's'} ${text}`];
   });
   return sentences.length === 0 ? undefined : `Not graded: ${sentences.join(' ')}`;

@@ -1,18 +1,23 @@
 import type { Rule } from '../../kit/monitor.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** Returns a phrase such as "in every scenario of lab1, from step B4 (cache results) on". */
+/**
+ * Says when a rule is checked: "in every scenario of lab1, from step B4 (cache results) on". A
+ * coverage condition is a situation that a scenario must reach in order to test anything.
+ */
 export function describeWhereChecked(rule: Rule, lab: Lab): string {
-  const { onRequest, isPacing, explainsVacuous, lab: lower, from } = rule;
-  if (explainsVacuous)
-    return `only to explain a scenario that missed a coverage condition, from step ${from} on`;
-  const scenarios =
-    onRequest || isPacing
-      ? `in the scenarios of ${lab.id} that test it`
-      : `in every scenario of ${lab.id}${lower === undefined ? '' : ` that runs on your ${lower}`}`;
-  const part = lab.parts.find(({ id }) => from.startsWith(id));
-  if (!part) return scenarios;
-  const step = part.steps.find(({ id }) => id === from);
-  const where = step ? `step ${step.id} (${step.title})` : `part ${part.id} (${part.title})`;
-  return `${scenarios}, from ${where} on`;
+  const { lab: dependency, from: firstStep } = rule;
+  if (rule.explainsVacuous)
+    return `only to explain a scenario that missed a coverage condition, from step ${firstStep} on`;
+  const isOptIn = rule.onRequest || rule.isPacing;
+  const onBase = dependency === undefined ? '' : ` that runs on your ${dependency}`;
+  const scope = isOptIn
+    ? `in the scenarios of ${lab.id} that test it`
+    : `in every scenario of ${lab.id}${onBase}`;
+  // A step ID such as B4 starts with the ID of its part.
+  const part = lab.parts.find(({ id }) => firstStep.startsWith(id));
+  if (!part) return scope;
+  const step = part.steps.find(({ id }) => id === firstStep);
+  const start = step ? `step ${step.id} (${step.title})` : `part ${part.id} (${part.title})`;
+  return `${scope}, from ${start} on`;
 }

@@ -19,7 +19,7 @@ export function listNewStamps(
 ): [scenario: string, stamp: string][] {
   if (unreadable || stopped) return [];
   return suite.flatMap(({ id, scenario }): [string, string][] => {
-    const row = rows.find((one) => one.id === id);
+    const row = rows.find((result) => result.id === id);
     if (!row || row.verdict === 'broken') return [];
     if (!isPassed(row)) return [[id, NO_STAMP]];
     return row.seeds.asked >= usualSeeds(lab, scenario) ? [[id, stamp]] : [];
@@ -41,7 +41,7 @@ export const findStepStamps = (lab: Lab, suite: readonly SuiteEntry[], stamps: S
       const [first = NO_STAMP, ...others] = listScenarios(suite, step).map(
         (id) => stamps.get(id) ?? NO_STAMP,
       );
-      return first !== NO_STAMP && others.every((one) => one === first) ? [[step, first]] : [];
+      return first !== NO_STAMP && others.every((other) => other === first) ? [[step, first]] : [];
     }),
   );
 
@@ -56,8 +56,8 @@ export type Passes = {
 
 /** Lists the steps that were complete at some point but that the current code hasn't passed. */
 export function listUnprovenSteps(lab: Lab, { suite, record, stamps, stamp }: Passes): string[] {
-  const earned = findStepStamps(lab, suite, stamps);
-  return listSteps(lab).filter((step) => record.has(step) && earned.get(step) !== stamp);
+  const stepStamps = findStepStamps(lab, suite, stamps);
+  return listSteps(lab).filter((step) => record.has(step) && stepStamps.get(step) !== stamp);
 }
 
 /** Earlier steps to grade again, and their scenarios that the current code hasn't passed. */
@@ -75,14 +75,14 @@ export function planRecheck(
   if (step === undefined || stopped || !rows.every(isPassed)) return undefined;
   const unproven = listUnprovenSteps(lab, passes);
   const required = lab.parts.filter(({ challenge, independent }) => !challenge && !independent);
-  const isUnresolved = (one: string): boolean =>
-    required.some(({ id }) => one.startsWith(id)) &&
-    listScenarios(passes.suite, one).some((id) => passes.stamps.get(id) === NO_STAMP);
+  const isUnresolved = (stepId: string): boolean =>
+    required.some(({ id }) => stepId.startsWith(id)) &&
+    listScenarios(passes.suite, stepId).some((id) => passes.stamps.get(id) === NO_STAMP);
   const steps = listSteps(lab).filter(
-    (one) => one < step && (unproven.includes(one) || isUnresolved(one)),
+    (stepId) => stepId < step && (unproven.includes(stepId) || isUnresolved(stepId)),
   );
-  const all = new Set(steps.flatMap((one) => listScenarios(passes.suite, one)));
-  const scenarios = [...all].filter((id) => passes.stamps.get(id) !== passes.stamp);
+  const candidates = new Set(steps.flatMap((stepId) => listScenarios(passes.suite, stepId)));
+  const scenarios = [...candidates].filter((id) => passes.stamps.get(id) !== passes.stamp);
   return scenarios.length > 0 ? { steps, scenarios } : undefined;
 }
 
@@ -107,12 +107,12 @@ export function listGreenParts(
  */
 export function choosePartsToLookAt(
   graded: Pick<Grade, 'lab' | 'rows'> & { target: GradeTarget; completed: readonly Part[] },
-  green: readonly GreenPart[],
+  passingParts: readonly GreenPart[],
 ): string[] {
   const { next } = findStanding(graded);
   const hasUnfinishedStep = (next?.found ?? 'pass') !== 'pass';
   return (graded.target.part ? [graded.target.part] : graded.lab.parts)
-    .filter((part) => green.some((one) => one.part === part))
+    .filter((part) => passingParts.some((passing) => passing.part === part))
     .filter((part) => !hasUnfinishedStep || graded.completed.includes(part))
     .map(({ id }) => id);
 }

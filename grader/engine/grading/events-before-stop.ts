@@ -17,7 +17,7 @@ export async function addEventsBeforeStop(
   const { id, failure } = row;
   const { alarm, seed } = failure ?? {};
   if (!failure || failure.eventsBeforeStop || !seed || !alarm?.at) return row;
-  const settled = await runner.run(program, {
+  const rerun = await runner.run(program, {
     type: 'run',
     scenario: id,
     seeds: [{ number: seed.number, seed: seed.text }],
@@ -29,6 +29,6 @@ export async function addEventsBeforeStop(
     cut: { at: alarm.kind === 'slow' ? alarm.at / 20 : alarm.at - 0.001, spareEvents: 0 },
     maxCpuMs: MAX_CPU_MS,
   });
-  const tail = settled.kind === 'result' && settled.result.passing?.tail;
+  const tail = rerun.kind === 'result' && rerun.result.passing?.tail;
   return tail ? { ...row, failure: { ...failure, eventsBeforeStop: tail } } : row;
 }

@@ -16,10 +16,10 @@ export function explainUnstarted(row: ResultRow, part: Part, submission: Submiss
       isEdited,
       failure: { places: [], ...row.failure, step: part.steps[0]?.id ?? '' },
     };
-  const known = { ...rest, ...(isEdited && { isEdited }) };
-  if (!unclaimed) return known;
+  const baseRow = { ...rest, ...(isEdited && { isEdited }) };
+  if (!unclaimed) return baseRow;
   const { file, text } = submission.readFile(part.files[0] ?? '');
   // The file may only re-export the claim from a different file.
   const hasClaim = /^[^/*\n]*\bsurvives\b/m.test(text);
-  return { ...known, unclaimed: { ...unclaimed, ...(hasClaim && { file }) } };
+  return { ...baseRow, unclaimed: { ...unclaimed, ...(hasClaim && { file }) } };
 }

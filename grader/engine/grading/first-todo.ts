@@ -18,13 +18,13 @@ type Todo = Omit<SourcePlace, 'file'> & { readonly above: string };
 /** Finds each `todo` of a step in a file's text, along with its enclosing function. */
 export function findTodos(text: string, step: string): Todo[] {
   const lines = text.split(/\r?\n/);
-  return lines.flatMap((line, at) => {
+  return lines.flatMap((line, index) => {
     if (!/^[^/]*\btodo\(/.test(line) || !line.includes(`'${step}'`)) return [];
-    const start = lines.slice(0, at + 1).findLastIndex(findDeclaredName);
-    const above = lines.slice(start + 1, at).join('\n');
+    const start = lines.slice(0, index + 1).findLastIndex(findDeclaredName);
+    const above = lines.slice(start + 1, index).join('\n');
     const name = findDeclaredName(lines[start] ?? '') ?? '';
     const column = line.indexOf('todo(') + 1;
-    return { line: at + 1, column, name, above: above.replaceAll(/\/\/.*/g, '') };
+    return { line: index + 1, column, name, above: above.replaceAll(/\/\/.*/g, '') };
   });
 }
 
@@ -36,16 +36,16 @@ export function addFirstTodo(row: ResultRow, lab: Lab, readFile: ReadLabFile): R
   const step = row.failure?.step;
   if (!row.failure || step === undefined) return row;
   const { files = [] } = lab.parts.find(({ steps }) => steps.some(({ id }) => id === step)) ?? {};
-  const found = files
+  const hits = files
     .map((name) => readFile(name))
     .flatMap(({ file, text }) =>
       findTodos(text, step).map(({ above, ...todo }) => ({ above, place: { file, ...todo } })),
     );
-  const [first] = found;
+  const [first] = hits;
   if (!first) return row;
   const callsAnother = ({ above }: { above: string }): number =>
-    Number(found.some(({ place }) => place.name !== '' && above.includes(`${place.name}(`)));
-  const todos = found.toSorted((a, b) => callsAnother(a) - callsAnother(b)).map((one) => one.place);
+    Number(hits.some(({ place }) => place.name !== '' && above.includes(`${place.name}(`)));
+  const todos = hits.toSorted((a, b) => callsAnother(a) - callsAnother(b)).map((hit) => hit.place);
   const places = [first.place, ...row.failure.places];
   return { ...row, failure: { ...row.failure, places, todos } };
 }

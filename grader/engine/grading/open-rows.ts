@@ -1,4 +1,4 @@
-/** Works out which scenarios are left to pass, given that some parts and steps are optional. */
+/** Finds the *open* rows: scenarios left to pass, given that some parts and steps are optional. */
 import type { Lab, Part } from '../../kit/manifest.ts';
 import type { ResultRow } from './score.ts';
 
@@ -46,10 +46,10 @@ const rankRow = ({ verdict, unclaimed }: RowState): number =>
  * started are omitted unless none has been started.
  */
 export function listOpenRows<T extends RowState>(lab: LabFacts['lab'], rows: readonly T[]): T[] {
-  const open = rows.filter(({ verdict }) => verdict !== 'pass');
-  if (!hasIndependentParts(lab)) return open;
+  const notPassed = rows.filter(({ verdict }) => verdict !== 'pass');
+  if (!hasIndependentParts(lab)) return notPassed;
   const begun = listBegunParts({ lab, rows }).map(({ id }) => id);
-  return open
+  return notPassed
     .filter((row) => begun.length === 0 || begun.includes(findPartId(row)) || rankRow(row) === 0)
     .toSorted((a, b) => rankRow(a) - rankRow(b));
 }

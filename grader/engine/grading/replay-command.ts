@@ -12,9 +12,9 @@ export function addReplayCommand(
 ): ResultRow {
   const { failure } = row;
   if (!failure?.seed && row.verdict !== 'vacuous') return row;
-  const number = failure?.seed?.number ?? 1;
+  const seed = failure?.seed?.number ?? 1;
   const flags = [
-    ...(number === 1 ? [] : [`--seed ${number}`]),
+    ...(seed === 1 ? [] : [`--seed ${seed}`]),
     ...(salt ? [HIDDEN_SALT] : []),
     ...programFlags,
   ];

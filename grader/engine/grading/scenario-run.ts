@@ -11,8 +11,8 @@ const BATCH_SIZE = 20;
 /** Merges the results of two batches, as if one task had run all their seeds. */
 function joinResults(first: ScenarioResult, rest: ScenarioResult): ScenarioResult {
   // Only the first failure is shown, so the others don't need their traces.
-  const failures = rest.failures.map((one) =>
-    first.failures.length > 0 ? { ...one, tail: [] } : one,
+  const failures = rest.failures.map((failure) =>
+    first.failures.length > 0 ? { ...failure, tail: [] } : failure,
   );
   return {
     ...rest,
@@ -58,7 +58,7 @@ export class ScenarioRun {
   /** The combined result of the batches before `#next`. */
   #joined: ScenarioResult | undefined;
   #next = 0;
-  #isLastDue = false;
+  #isLastWaiting = false;
   #isSettled = false;
   #progress = 0;
 
@@ -85,20 +85,20 @@ export class ScenarioRun {
     // The last batch needs the witnesses of all the others. Waiting for them would leave a host
     // idle, so the call that finishes them runs it instead.
     if (batch === last && this.#next < last) {
-      this.#isLastDue = true;
+      this.#isLastWaiting = true;
       return undefined;
     }
     this.#finished.set(batch, await this.#run(this.#createTask(batch)));
-    for (let one; !this.#isSettled && (one = this.#finished.get(this.#next)); this.#next++) {
+    for (let next; !this.#isSettled && (next = this.#finished.get(this.#next)); this.#next++) {
       this.#finished.delete(this.#next);
-      const outcome = joinOutcomes(this.#joined, one);
+      const outcome = joinOutcomes(this.#joined, next);
       this.#joined = outcome.kind === 'result' ? outcome.result : undefined;
       const hasFailed =
         !this.#joined || (this.#joined.failures.length > 0 && !this.#task.keepGoing);
       this.#isSettled = hasFailed || this.#next === last;
       if (this.#isSettled) return outcome;
     }
-    return this.#isLastDue ? this.runBatch(last) : undefined;
+    return this.#isLastWaiting ? this.runBatch(last) : undefined;
   }
 
   #createTask(batch: number): RunTask {

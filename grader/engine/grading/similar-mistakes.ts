@@ -1,4 +1,4 @@
-/** Finds the course's mutants that fail like a student's program, without running anything. */
+/** Finds mutants (solutions with one deliberate bug) that fail like a student's program. */
 import type { Lab } from '../../kit/manifest.ts';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
 import type { ResultRow } from './score.ts';
@@ -6,7 +6,7 @@ import type { ResultRow } from './score.ts';
 /** A mutant's declaration, and the first step in which a program can make its mistake. */
 export type KnownMistake = Omit<MutantDeclaration, 'bug'> & {
   readonly step: string;
-  /** The mutant's name, if `npm run fix` offers it as a puzzle. */
+  /** The mutant's name, if `npm run fix` offers it as a puzzle (a debugging exercise). */
   readonly puzzle?: string;
 };
 
@@ -38,17 +38,17 @@ const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
 function hasReached({ rows, step: current, formerSteps }: FailingProgram, step: string): boolean {
   if (step <= current || formerSteps.includes(step)) return true;
   const stepOf = ({ steps: [first = ''] }: Symptom): string => first;
-  const listVerdicts = (fits: (one: string) => boolean): string[] =>
+  const listVerdicts = (fits: (id: string) => boolean): string[] =>
     rows.filter((row) => fits(stepOf(row))).map(({ verdict }) => verdict);
-  const own = listVerdicts((one) => one === step);
-  if (own.includes('pass') && !own.includes('not-started')) return true;
+  const verdicts = listVerdicts((id) => id === step);
+  if (verdicts.includes('pass') && !verdicts.includes('not-started')) return true;
   return rows
     .map(stepOf)
     .some(
       (later) =>
         later > step &&
-        listVerdicts((one) => one === later).every((verdict) => verdict === 'pass') &&
-        !listVerdicts((one) => one < later).includes('not-started'),
+        listVerdicts((id) => id === later).every((verdict) => verdict === 'pass') &&
+        !listVerdicts((id) => id < later).includes('not-started'),
     );
 }
 
@@ -67,10 +67,10 @@ function scoreSimilarity({ killers, rule, step }: KnownMistake, program: Failing
   const { rows, scenario } = program;
   const graded = rows.filter(({ id, verdict }) => killers.includes(id) && verdict !== 'broken');
   const failed = graded.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'not-started');
-  const asked = rows.find(({ id }) => id === scenario);
+  const target = rows.find(({ id }) => id === scenario);
   return [
     Number(failed.length === graded.length),
-    Number(asked !== undefined && nameFailure(asked) === rule),
+    Number(target !== undefined && nameFailure(target) === rule),
     failed.length,
     Number(step === program.step),
   ];
@@ -92,13 +92,15 @@ export function findSimilarMistakes(
   const steps = parts.flatMap((part) => part.steps.map(({ id }) => id));
   const reached = steps.filter((step) => hasReached(program, step));
   // Failures in unimplemented steps are irrelevant to this mistake.
-  const shown = rows.filter((row) => row.id === scenario || reached.includes(row.steps[0] ?? ''));
-  const failures = new Set(shown.map(nameFailure));
+  const relevant = rows.filter(
+    (row) => row.id === scenario || reached.includes(row.steps[0] ?? ''),
+  );
+  const failures = new Set(relevant.map(nameFailure));
   const ranked = known
-    .filter((one) => failures.has(one.rule) && reached.includes(one.step))
+    .filter((mutant) => failures.has(mutant.rule) && reached.includes(mutant.step))
     .filter(({ killers }) => killers.includes(scenario))
-    .filter((one) => !isOpenPuzzle(one, program))
-    .map((one) => ({ mistake: one.mistake, similarity: scoreSimilarity(one, program) }))
+    .filter((mutant) => !isOpenPuzzle(mutant, program))
+    .map((mutant) => ({ mistake: mutant.mistake, similarity: scoreSimilarity(mutant, program) }))
     .toSorted((a, b) => compareSimilarity(a.similarity, b.similarity));
   return [...new Set(ranked.map(({ mistake }) => mistake))].slice(0, MAX_MISTAKES);
 }

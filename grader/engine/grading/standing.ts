@@ -54,26 +54,27 @@ function judgeStep(
   step: Step,
 ): StepStanding {
   const { record, unproven } = facts;
-  const own = rows.filter(({ steps }) => steps.includes(step.id));
-  const ofPart = rows.filter((row) => findPartId(row) === part.id);
-  const open = own.filter(({ verdict }) => verdict !== 'pass');
-  const todos = open.filter(({ verdict }) => verdict === 'not-started');
+  const stepRows = rows.filter(({ steps }) => steps.includes(step.id));
+  const partRows = rows.filter((row) => findPartId(row) === part.id);
+  const notPassed = stepRows.filter(({ verdict }) => verdict !== 'pass');
+  const todos = notPassed.filter(({ verdict }) => verdict === 'not-started');
   // If nothing in a part passes and its first step has a todo, failures just mean "unwritten".
   const isUnwritten =
-    open.length === todos.length ||
-    (!ofPart.some(({ verdict }) => verdict === 'pass') &&
+    notPassed.length === todos.length ||
+    (!partRows.some(({ verdict }) => verdict === 'pass') &&
       step === part.steps[0] &&
-      ofPart.some((row) => row.verdict === 'not-started' && row.failure?.step === step.id));
+      partRows.some((row) => row.verdict === 'not-started' && row.failure?.step === step.id));
   const { unclaimed = recallUnclaimed(facts, part, step) } =
     todos.find((row) => row.unclaimed) ?? {};
-  const lack = todos.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
-  const failure = isUnwritten ? lack : 'failure';
-  const found = open.length > 0 ? failure : own.length > 0 ? 'pass' : undefined;
+  const missing = todos.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
+  const failure = isUnwritten ? missing : 'failure';
+  const found = notPassed.length > 0 ? failure : stepRows.length > 0 ? 'pass' : undefined;
   // The last run may have covered only part of the step, so prefer the record.
-  const before = record ? record.get(step.id) : found === 'pass' ? 'complete' : undefined;
-  const passed = unproven?.includes(step.id) ? 'old' : 'complete';
-  const isBroken = before !== undefined && (found === 'failure' || open.length === 0);
-  const state = before === 'complete' && open.length === 0 ? passed : isBroken ? 'broken' : 'open';
+  const recorded = record ? record.get(step.id) : found === 'pass' ? 'complete' : undefined;
+  const passState = unproven?.includes(step.id) ? 'old' : 'complete';
+  const isBroken = recorded !== undefined && (found === 'failure' || notPassed.length === 0);
+  const state =
+    recorded === 'complete' && notPassed.length === 0 ? passState : isBroken ? 'broken' : 'open';
   return { ...step, part, state, found, unclaimed };
 }
 
@@ -105,15 +106,15 @@ function chooseNext(
     const isAhead = part.independent ? part === first?.part : id >= (first?.id ?? '');
     return (isClaimed ? 2 : 5) + (state === 'broken' || isAhead ? 0 : 1);
   };
-  const open = steps.filter((step) => parts.includes(step.part) && !hasPassed(step));
-  const [next] = open.toSorted((a, b) => rank(a) - rank(b));
+  const remaining = steps.filter((step) => parts.includes(step.part) && !hasPassed(step));
+  const [next] = remaining.toSorted((a, b) => rank(a) - rank(b));
   if (next?.found !== 'todo') return next;
   // The scenario may have stopped at the todo of a different step.
   const row = listOpenRows(facts.lab, facts.rows ?? []).find(
-    (one) => one.verdict === 'not-started' && one.steps.includes(next.id),
+    (other) => other.verdict === 'not-started' && other.steps.includes(next.id),
   );
-  const named = steps.find(({ id }) => id === row?.failure?.step);
-  return named ? { ...named, found: 'todo' } : next;
+  const todoStep = steps.find(({ id }) => id === row?.failure?.step);
+  return todoStep ? { ...todoStep, found: 'todo' } : next;
 }
 
 export function findStanding(facts: LabFacts): Standing {
@@ -139,8 +140,8 @@ export function findOpenLab<T extends { readonly standing: Standing }>(
   labs: readonly T[],
   current: T | undefined,
 ): T | undefined {
-  const here = current ? Math.max(0, labs.indexOf(current)) : 0;
-  return [...labs.slice(here), ...labs].find(
+  const start = current ? Math.max(0, labs.indexOf(current)) : 0;
+  return [...labs.slice(start), ...labs].find(
     ({ standing }) => standing.next || !standing.isComplete,
   );
 }

@@ -5,7 +5,6 @@ import type { Grade } from './grade-result.ts';
 import type { RowState } from './open-rows.ts';
 import { stepProgress, type ResultRow, type StepProgress } from './score.ts';
 
-/** Returns a scenario's latest verdict. */
 type FindVerdict = (id: string) => string | undefined;
 
 /** Lists the rows that should replace their scenario's latest recorded result. */
@@ -50,15 +49,15 @@ export function findNewStepState(
   return done !== undefined && hasChanged ? state : undefined;
 }
 
-/** Maps "PART FAULT" to whether it's claimed. A scenario runs only if its faults are claimed. */
+/** Maps "PART FAULT" to whether the program claims to survive it, which its scenarios require. */
 export function listClaims(lab: Lab, rows: readonly RowState[]): ReadonlyMap<string, boolean> {
   const steps = lab.parts.flatMap((part) => part.steps);
-  const found = new Map<string, boolean>();
+  const claimed = new Map<string, boolean>();
   for (const { steps: ids, verdict, unclaimed } of rows) {
     if (verdict === 'broken' || (verdict === 'not-started' && !unclaimed)) continue;
     const { id = '', claims = [] } = steps.find((step) => step.id === ids[0]) ?? {};
     for (const fault of claims)
-      found.set(`${id.charAt(0)} ${fault}`, !unclaimed?.faults.includes(fault));
+      claimed.set(`${id.charAt(0)} ${fault}`, !unclaimed?.faults.includes(fault));
   }
-  return found;
+  return claimed;
 }

@@ -1,9 +1,10 @@
-/** Helpers for explaining a run that produced too many events or whose host was killed. */
+/** Explains a run that had too many events or whose host (worker process) was killed. */
 import type { MessageCount, Stretch } from '../../kit/lab-kit.ts';
 import type { Alarm } from '../host/protocol.ts';
 import type { FindPlaces, SourcePlace } from '../loader/stack-mapper.ts';
 import { isStorm } from '../run/stretch.ts';
 
+/** A stretch (a sample of a run's events) with its stacks mapped to source locations. */
 export type PlacedStretch = Omit<Stretch, 'kinds'> & {
   readonly kinds: readonly (Omit<MessageCount, 'stack'> & {
     readonly places: readonly SourcePlace[];
@@ -12,10 +13,7 @@ export type PlacedStretch = Omit<Stretch, 'kinds'> & {
 
 export const placeStretch = (stretch: Stretch, findPlaces: FindPlaces): PlacedStretch => ({
   ...stretch,
-  kinds: stretch.kinds.map(({ stack, ...kind }) => ({
-    ...kind,
-    places: findPlaces(stack),
-  })),
+  kinds: stretch.kinds.map(({ stack, ...kind }) => ({ ...kind, places: findPlaces(stack) })),
 });
 
 /** Time and memory run out over many events. The other limits are exceeded in a single event. */

@@ -21,16 +21,16 @@ export async function traceEndlessRun(
   submission: Submission,
   runner: TaskRunner,
 ): Promise<readonly ResultRow[]> {
-  const row = rows.find((one) => lacksTrace(one) && isShown(one.id));
+  const row = rows.find((other) => lacksTrace(other) && isShown(other.id));
   const failure = row?.failure;
   if (!row || !failure) return rows;
   const program = submission.forScenario(row.id);
   if (!failure.trace) {
     const traced = await addEventsBeforeStop(row, program, runner);
-    return rows.map((one) => (one === row ? traced : one));
+    return rows.map((other) => (other === row ? traced : other));
   }
   const { number, seed, run } = failure.trace;
-  const settled = await runner.run(program, {
+  const rerun = await runner.run(program, {
     type: 'run',
     scenario: row.id,
     seeds: [{ number, seed }],
@@ -40,7 +40,7 @@ export async function traceEndlessRun(
     ownLabs: program.ownLabs.map(({ id }) => id),
     known: run,
   });
-  const trace = settled.kind === 'result' ? settled.result.failures[0] : undefined;
+  const trace = rerun.kind === 'result' ? rerun.result.failures[0] : undefined;
   if (!trace || trace.nondeterministic) return rows;
-  return rows.map((one) => (one === row ? { ...row, failure: { ...failure, trace } } : one));
+  return rows.map((other) => (other === row ? { ...row, failure: { ...failure, trace } } : other));
 }

@@ -10,7 +10,7 @@ import type { HostMessage } from './protocol.ts';
 export const ANSWER_PIPE = 5;
 
 /** Far larger than any result that a person would read. */
-const MAX_ANSWER_BYTES = 1 << 25;
+const MAX_MESSAGE_BYTES = 1 << 25;
 
 const NEWLINE = 10;
 const TOO_LONG: HostMessage = { type: 'too-long' };
@@ -24,7 +24,7 @@ export function serializeAnswer(message: HostMessage): string {
     // A RangeError means that the JSON exceeds V8's maximum string length.
     if (!(error instanceof RangeError)) throw error;
   }
-  return `${text === '' || text.length > MAX_ANSWER_BYTES ? JSON.stringify(TOO_LONG) : text}\n`;
+  return `${text === '' || text.length > MAX_MESSAGE_BYTES ? JSON.stringify(TOO_LONG) : text}\n`;
 }
 
 /** Sends a message to the parent. Call it only in a host. */
@@ -42,22 +42,22 @@ function parseJson(line: string): unknown {
 }
 
 /** Reads a host's unvalidated messages. Closes the pipe if a message exceeds the size limit. */
-export function readAnswers({ stdio }: ChildProcess, onAnswer: (message: unknown) => void): void {
+export function readAnswers({ stdio }: ChildProcess, onMessage: (message: unknown) => void): void {
   const pipe = stdio.at(ANSWER_PIPE) as Readable;
-  let parts: Buffer[] = [];
+  let chunks: Buffer[] = [];
   let length = 0;
   pipe.on('data', (data: Buffer) => {
     let rest = data;
     for (let end = rest.indexOf(NEWLINE); end >= 0; end = rest.indexOf(NEWLINE)) {
-      const line = Buffer.concat([...parts, rest.subarray(0, end)]);
-      [parts, length, rest] = [[], 0, rest.subarray(end + 1)];
-      onAnswer(parseJson(line.toString()));
+      const line = Buffer.concat([...chunks, rest.subarray(0, end)]);
+      [chunks, length, rest] = [[], 0, rest.subarray(end + 1)];
+      onMessage(parseJson(line.toString()));
     }
-    parts.push(rest);
+    chunks.push(rest);
     length += rest.length;
-    if (length <= MAX_ANSWER_BYTES) return;
+    if (length <= MAX_MESSAGE_BYTES) return;
     pipe.destroy();
-    parts = [];
-    onAnswer(TOO_LONG);
+    chunks = [];
+    onMessage(TOO_LONG);
   });
 }

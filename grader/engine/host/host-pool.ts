@@ -15,32 +15,31 @@ export type Host = {
   onProgress: (scenario: string, done: number) => void;
 };
 
-/** A factory for hosts. */
 export type HostSource = {
   /** Returns a host that hasn't been started yet, or the reason why none could be created. */
   createHost(): Promise<Host | TaskOutcome<Task>>;
   onFailedStart?(): void;
 };
 
-const isHost = (one: Host | TaskOutcome<Task>): one is Host => !('kind' in one);
+const isHost = (value: Host | TaskOutcome<Task>): value is Host => !('kind' in value);
 
 type Job = {
   readonly code: string;
   readonly task: Task;
-  readonly settle: (settled: TaskOutcome<Task>) => void;
+  readonly settle: (outcome: TaskOutcome<Task>) => void;
   /** The job was canceled by `forgetTasks`. */
   isForgotten?: true;
 };
 
 /** Whether an outcome is due to the program rather than its host, so a retry won't change it. */
-function isConclusive(settled: TaskOutcome<Task>, isFresh: boolean, tries: number): boolean {
-  if (settled.kind === 'broken') return settled.interruptedBy === undefined;
-  if (settled.kind !== 'hung') return true;
+function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: number): boolean {
+  if (outcome.kind === 'broken') return outcome.interruptedBy === undefined;
+  if (outcome.kind !== 'hung') return true;
   // Earlier tasks may have used up the host's memory, and V8 also dies if the machine runs out. A
   // message storm exhausts any host, and retrying it would take minutes.
-  if (settled.alarm.kind === 'memory')
-    return isFresh || isEndedByStorm(settled.alarm, settled.stretch);
-  return settled.alarm.kind !== 'died' || tries > 1;
+  if (outcome.alarm.kind === 'memory')
+    return isFresh || isEndedByStorm(outcome.alarm, outcome.stretch);
+  return outcome.alarm.kind !== 'died' || tries > 1;
 }
 
 /** Runs tasks: a pool of hosts, or a wrapper around one. */
@@ -55,7 +54,7 @@ export class HostPool {
   readonly #hosts = new Set<Host>();
   readonly #idle: Host[] = [];
   /** The running jobs, each with its host once it has one. */
-  readonly #begun = new Map<Job, Host | undefined>();
+  readonly #running = new Map<Job, Host | undefined>();
   #busyCount = 0;
   #ended = false;
   onProgress: (scenario: string, done: number) => void = () => {};
@@ -93,41 +92,40 @@ export class HostPool {
   run<T extends Task>(bundle: { readonly code: string }, task: T): Promise<TaskOutcome<T>> {
     return new Promise((resolve) => {
       // The cast is safe because a host's result matches the type of its task.
-      const settle = (settled: TaskOutcome<Task>): void => resolve(settled as TaskOutcome<T>);
+      const settle = (outcome: TaskOutcome<Task>): void => resolve(outcome as TaskOutcome<T>);
       this.#queue.push({ code: bundle.code, task, settle });
       if (this.#busyCount < this.jobs) void this.#runJobs();
     });
   }
 
-  /** A worker loop that runs jobs until the queue is empty. */
   async #runJobs(): Promise<void> {
     this.#busyCount++;
     for (let job = this.#queue.shift(); job && !this.#ended; job = this.#queue.shift()) {
-      this.#begun.set(job, undefined);
+      this.#running.set(job, undefined);
       await this.#runJob(job);
-      this.#begun.delete(job);
+      this.#running.delete(job);
     }
     this.#busyCount--;
   }
 
   async #runJob(job: Job): Promise<void> {
-    const settled = await this.#loops.run(job.code, job.task, (...order) =>
-      this.#runWithRetries(job, order),
+    const outcome = await this.#loops.run(job.code, job.task, (...args) =>
+      this.#runWithRetries(job, args),
     );
-    if (!job.isForgotten && !this.#ended) job.settle(settled);
+    if (!job.isForgotten && !this.#ended) job.settle(outcome);
   }
 
-  async #runWithRetries(job: Job, order: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
+  async #runWithRetries(job: Job, args: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
     const isUnwanted = (): boolean => job.isForgotten === true || this.#ended;
     for (let tries = 1; !isUnwanted(); tries++) {
       const host = await this.#takeHost(tries > 1);
       const isFresh = isHost(host) && host.taskCount === 0;
       if (isHost(host) && isUnwanted()) {
-        this.#putBack(host);
+        this.#release(host);
         break;
       }
-      const settled = isHost(host) ? await this.#runOn(host, job, order) : host;
-      if (tries === MAX_TRIES || isConclusive(settled, isFresh, tries)) return settled;
+      const outcome = isHost(host) ? await this.#runOn(host, job, args) : host;
+      if (tries === MAX_TRIES || isConclusive(outcome, isFresh, tries)) return outcome;
     }
     return { kind: 'broken', error: 'nobody waits for the task' };
   }
@@ -140,17 +138,17 @@ export class HostPool {
     return this.#idle.pop() ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
   }
 
-  async #runOn(host: Host, job: Job, order: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
-    this.#begun.set(job, host);
-    const settled = await host.run(...order);
-    this.#begun.set(job, undefined);
+  async #runOn(host: Host, job: Job, args: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
+    this.#running.set(job, host);
+    const outcome = await host.run(...args);
+    this.#running.set(job, undefined);
     // Otherwise a late reply could be mistaken for the result of the next task.
-    if (settled.kind === 'broken') host.end();
-    this.#putBack(host);
-    return settled;
+    if (outcome.kind === 'broken') host.end();
+    this.#release(host);
+    return outcome;
   }
 
-  #putBack(host: Host): void {
+  #release(host: Host): void {
     if (host.hasEnded) this.#hosts.delete(host);
     else this.#idle.push(host);
   }
@@ -162,7 +160,7 @@ export class HostPool {
   forgetTasks(): void {
     this.#queue.length = 0;
     this.#loops.forget();
-    for (const [job, host] of this.#begun) {
+    for (const [job, host] of this.#running) {
       job.isForgotten = true;
       host?.end();
     }

@@ -13,17 +13,17 @@ const VARIABLE = 'PARTIAL_FAILURE_MEMORY_MIB';
  * watchdog reports a leak before the container kills the grader. @throws UsageError
  */
 export function findMemoryLimit(
-  typed: string | undefined = process.env[VARIABLE],
+  setting: string | undefined = process.env[VARIABLE],
   containerBytes: number | undefined = process.constrainedMemory(),
 ): number {
-  if (typed) {
-    const mib = Number(typed);
+  if (setting) {
+    const mib = Number(setting);
     if (Number.isInteger(mib) && mib >= MIN_MEMORY_MIB && mib <= MAX_MEMORY_MIB) return mib;
     throw new UsageError(
-      `${VARIABLE} needs a number from ${MIN_MEMORY_MIB} to ${MAX_MEMORY_MIB}, not "${typed}".`,
+      `${VARIABLE} needs a number from ${MIN_MEMORY_MIB} to ${MAX_MEMORY_MIB}, not "${setting}".`,
     );
   }
   if (!containerBytes) return MAX_MEMORY_MIB;
-  const room = Math.floor(containerBytes / 2 ** 20) - PARENT_MIB;
-  return Math.max(MIN_MEMORY_MIB, Math.min(MAX_MEMORY_MIB, room));
+  const available = Math.floor(containerBytes / 2 ** 20) - PARENT_MIB;
+  return Math.max(MIN_MEMORY_MIB, Math.min(MAX_MEMORY_MIB, available));
 }

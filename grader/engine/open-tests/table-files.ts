@@ -21,6 +21,7 @@ export function findTableFiles(lab: Lab, parts = lab.parts): string[] {
 
 /** Returns a bundler plugin that makes a test file the entry point, with `#kit` stubbed out. */
 export function useTestAsEntry(file: string, folder: string): Plugin {
+  // `import { a } from '#kit'` becomes `const a = () => ({});`.
   const withoutKit = (readPlainFile(file).text ?? '').replaceAll(
     /^import \{([^}]*)\} from '#kit.*/gm,
     (_, names: string) => names.replaceAll(/\s*(\w+),?\s*/g, 'const $1 = () => ({});'),

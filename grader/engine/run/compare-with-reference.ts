@@ -14,9 +14,9 @@ const MAX_WAIT_MS = 4000;
 /** Returns up to `MAX_SEEDS` seeds, including the one that failed. */
 export function chooseComparedSeeds(
   seeds: RunTask['seeds'],
-  failed: number | undefined,
+  failedSeed: number | undefined,
 ): RunTask['seeds'] {
-  const index = seeds.findIndex(({ number }) => number === failed);
+  const index = seeds.findIndex(({ number }) => number === failedSeed);
   const first = Math.max(0, index + 1 - MAX_SEEDS);
   return seeds.slice(first, first + MAX_SEEDS);
 }
@@ -34,17 +34,17 @@ export async function compareWithReference(
   const failed = rows.filter(({ failure }) => failure?.below);
   const program = failed.length > 0 && (await submission.bundleOnReference?.());
   if (!program) return [...rows];
-  const found = new Map<string, FailureBase['reference']>();
-  const until = performance.now() + MAX_WAIT_MS;
+  const results = new Map<string, FailureBase['reference']>();
+  const deadline = performance.now() + MAX_WAIT_MS;
   // Run scripted scenarios first: they have fewer seeds, and reveal a bug just as well.
   const ordered = failed.toSorted((a, b) => a.seeds.asked - b.seeds.asked);
   await runConcurrently(ordered, runner.jobs, async ({ id, failure }) => {
-    if (performance.now() > until) return;
+    if (performance.now() > deadline) return;
     const seeds = chooseComparedSeeds(seedsOf(id), failure?.seed?.number);
-    found.set(id, await runOnReference(id, seeds, program, runner));
+    results.set(id, await runOnReference(id, seeds, program, runner));
   });
   return rows.map((row) => {
-    const reference = found.get(row.id);
+    const reference = results.get(row.id);
     if (!row.failure?.below || !reference) return row;
     return { ...row, failure: { ...row.failure, below: { ...row.failure.below, reference } } };
   });
@@ -57,7 +57,7 @@ async function runOnReference(
   program: Program,
   runner: TaskRunner,
 ): Promise<FailureBase['reference']> {
-  const settled = await runner.run(program, {
+  const outcome = await runner.run(program, {
     type: 'run',
     scenario,
     seeds,
@@ -66,8 +66,8 @@ async function runOnReference(
     tail: 1,
     maxCpuMs: MAX_CPU_MS,
   });
-  if (settled.kind !== 'result') return undefined;
-  const { passed, failures } = settled.result;
+  if (outcome.kind !== 'result') return undefined;
+  const { passed, failures } = outcome.result;
   const rule = failures[0]?.run.violation?.rule;
   return { asked: seeds.length, passed, ...(rule !== undefined && { rule }) };
 }

@@ -19,7 +19,7 @@ const passesWithAllWitnesses = (
   verdict === 'pass' && Object.keys(witnesses).every((name) => witnessed.includes(name));
 
 /** Whether a step is implemented. If it isn't, violations of its rules explain nothing. */
-async function isWritten(
+async function isImplemented(
   step: string,
   setup: Setup,
   scenarios: Readonly<Record<string, Scenario>>,
@@ -51,7 +51,7 @@ export async function withExplainingRules(
   const { kit, scenario, ownLabs } = setup;
   const isLater = ({ from }: Rule): boolean => from > lastStepOf(scenario);
   const checked = activeRules(kit.rules, scenario, ownLabs);
-  let added = kit.rules.rules.filter(
+  let extraRules = kit.rules.rules.filter(
     (rule) =>
       !rule.lab &&
       !checked.includes(rule) &&
@@ -65,13 +65,13 @@ export async function withExplainingRules(
       rules.map(({ id }) => id),
     );
   for (const seed of seeds)
-    while (added.some(isLater)) {
-      const { violation } = await runOnce({ ...setup, scenario: widen(added), seed });
-      const broken = added.find(({ id }) => id === violation?.rule);
-      if (!broken) break;
-      if (!isLater(broken) || (await isWritten(broken.from, setup, scenarios)))
-        return widen([broken]);
-      added = added.filter(({ from }) => from < broken.from);
+    while (extraRules.some(isLater)) {
+      const { violation } = await runOnce({ ...setup, scenario: widen(extraRules), seed });
+      const violated = extraRules.find(({ id }) => id === violation?.rule);
+      if (!violated) break;
+      if (!isLater(violated) || (await isImplemented(violated.from, setup, scenarios)))
+        return widen([violated]);
+      extraRules = extraRules.filter(({ from }) => from < violated.from);
     }
-  return widen(added.filter((rule) => !isLater(rule)));
+  return widen(extraRules.filter((rule) => !isLater(rule)));
 }

@@ -1,4 +1,3 @@
-/** Counts the faults that runs have injected. */
 import type { FaultKind, TraceEvent } from '#harness';
 
 export type FaultCount = {

@@ -23,7 +23,7 @@ import { cite } from '../../kit/values.ts';
 import { linkEvents } from './link-events.ts';
 import { describeStimulus, isStimulus, markCrashFree } from './proof-context.ts';
 
-/** More rows would distract from the proof itself. */
+/** More rows would distract from the proof (the events that demonstrate the violation). */
 const MAX_NODES_OF_STATE = 2;
 const MAX_CHANGES = 3;
 /** Rows contain names and values from the program, which can be arbitrarily long. */
@@ -40,8 +40,8 @@ export const isAtOneOf = (rows: readonly Moment[], event: TraceEvent): boolean =
   'node' in event && rows.some(({ node, at }) => event.at === at && event.node === node);
 
 /** Truncates a row's text. Plain data has no NaN, so "NaN" must be a string and gets quotes. */
-function fitInRow(words: string): string {
-  const text = words.replaceAll(/(?<!")\bNaN\b/g, '"NaN"');
+function fitInRow(description: string): string {
+  const text = description.replaceAll(/(?<!")\bNaN\b/g, '"NaN"');
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text;
 }
 
@@ -51,7 +51,7 @@ function createInvolvedTest(
   lowerLayer: LowerLayer | undefined,
 ): (node: NodeId) => boolean {
   const senders = proving
-    .filter((one) => !lowerLayer?.contains(one))
+    .filter((linked) => !lowerLayer?.contains(linked))
     .flatMap(({ event }) => (event.type === 'deliver' ? [event.from] : []));
   const nodes = new Set([violation.node, ...violation.proof.map(({ node }) => node), ...senders]);
   return (node) => nodes.has(node) || isNamedIn(violation.text, node);
@@ -61,22 +61,22 @@ function createInvolvedTest(
 function findChanges(
   { history, violation }: FailedRun,
   state: StateInQuestion,
-  isAsked: (node: NodeId) => boolean,
+  isRelevant: (node: NodeId) => boolean,
 ): Change[] {
   const changes = new Map<NodeId, Change>();
   const changedAgain = new Set<NodeId>();
-  for (const one of history.toReversed()) {
-    const { event } = one;
+  for (const linked of history.toReversed()) {
+    const { event } = linked;
     if (!('node' in event)) continue;
     const { at, node } = event;
     const hasRoom = changes.size < MAX_NODES_OF_STATE || node === violation.node;
-    const words =
-      hasRoom && isAsked(node) && !changes.has(node) ? state.describeChange(one) : undefined;
-    if (words === undefined) continue;
+    const description =
+      hasRoom && isRelevant(node) && !changes.has(node) ? state.describeChange(linked) : undefined;
+    if (description === undefined) continue;
     const { caption } = state;
     const why = changedAgain.has(node) ? caption.replace(/\blast\b/, 'previous') : caption;
     if (at >= violation.at) changedAgain.add(node);
-    else changes.set(node, { at, node, event, state, text: `${fitInRow(words)} (${why})` });
+    else changes.set(node, { at, node, event, state, text: `${fitInRow(description)} (${why})` });
   }
   return [...changes.values()];
 }
@@ -86,32 +86,32 @@ function findTrigger(
   history: readonly LinkedEvent[],
   { node, at, save }: EventOf<'durable'>,
 ): EventOf<'send'> | undefined {
-  const own = history.filter(
+  const local = history.filter(
     ({ event }) => 'node' in event && event.node === node && event.at <= at,
   );
-  const answered = own.find(
+  const reply = local.find(
     ({ event, request }) => event.type === 'send' && event.at === at && request,
   );
-  if (answered) return answered.request;
-  const begin = own.findLastIndex(({ event }) => event.type === 'save' && event.save === save);
-  const arrival = own
+  if (reply) return reply.request;
+  const begin = local.findLastIndex(({ event }) => event.type === 'save' && event.save === save);
+  const arrival = local
     .slice(0, Math.max(0, begin))
     .findLast(({ event }) => event.type === 'deliver')?.event;
-  if (arrival?.type !== 'deliver' || arrival.at !== own[begin]?.event.at) return undefined;
+  if (arrival?.type !== 'deliver' || arrival.at !== local[begin]?.event.at) return undefined;
   const sent = history.find(({ event }) => event.type === 'send' && event.id === arrival.id)?.event;
   return sent?.type === 'send' ? sent : undefined;
 }
 
 function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proof[] {
   const isInvolved = createInvolvedTest(run, lowerLayer);
-  const found = (findStates?.(run) ?? []).flatMap((state) => {
-    const near = findChanges(run, state, isInvolved);
-    return near.length > 0 || state.isLocal
-      ? near
+  const all = (findStates?.(run) ?? []).flatMap((state) => {
+    const nearby = findChanges(run, state, isInvolved);
+    return nearby.length > 0 || state.isLocal
+      ? nearby
       : findChanges(run, state, () => true).slice(0, 1);
   });
-  const changes = found
-    .filter(({ event }, i) => !isAtOneOf([...run.violation.proof, ...found.slice(0, i)], event))
+  const changes = all
+    .filter(({ event }, i) => !isAtOneOf([...run.violation.proof, ...all.slice(0, i)], event))
     .slice(0, MAX_CHANGES);
   const rows = changes.map(toProof);
   const first = changes.find(({ state }) => state.showsTrigger);
@@ -125,19 +125,17 @@ function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proo
 /** Other errors have a source line, but a result is rejected after its function has returned. */
 const REFUSED_RESULT = /NotPlainError: \w+\.result\b/;
 
-/** Adds the message or call that the node was handling to the proof. */
 function addStimulus(
   violation: Violation,
   events: readonly TraceEvent[],
   labels: LabKit['labels'],
 ): Violation {
-  const event = events.filter(isStimulus).findLast((one) => isAtOneOf([violation], one));
+  const event = events.filter(isStimulus).findLast((other) => isAtOneOf([violation], other));
   if (!event) return violation;
   const row = toProof(cite(event, fitInRow(describeStimulus(event, labels))));
   return { ...violation, proof: [...violation.proof, row] };
 }
 
-/** Adds the events that last changed the relevant state to a violation's proof. */
 export function addLastChanges(
   violation: Violation,
   events: readonly TraceEvent[],
@@ -157,8 +155,8 @@ export function addLastChanges(
   try {
     const rows = listRows({ violation, rule, history, proving }, kit);
     const proof = [...violation.proof, ...rows].toSorted((a, b) => a.at - b.at);
-    const longer = { ...violation, proof };
-    return violation.isCrashFree ? markCrashFree(longer, rule, events) : longer;
+    const extended = { ...violation, proof };
+    return violation.isCrashFree ? markCrashFree(extended, rule, events) : extended;
   } catch {
     // A lab's labels may throw on malformed data. The violation still stands.
     return violation;

@@ -14,32 +14,32 @@ export const isReply = (message: Plain): boolean =>
 /** Links each reply to its request, each return to its call, and each save to the old cells. */
 export function linkEvents(events: readonly TraceEvent[]): LinkedEvent[] {
   const sends = new Map<MessageId, LinkedEvent & { readonly event: EventOf<'send'> }>();
-  const arrived = new Map<string, EventOf<'send'> | undefined>();
+  const requests = new Map<string, EventOf<'send'> | undefined>();
   const calls = new Map<number, EventOf<'invoke'>>();
   const disks = new Map<NodeId, Cells>();
-  const wholeDisks = new Set<NodeId>();
+  const knownDisks = new Set<NodeId>();
   const linkSave = (event: EventOf<'durable' | 'torn'>): LinkedEvent => {
     const before = disks.get(event.node) ?? {};
     disks.set(event.node, { ...before, ...event.cells });
     const isKnown =
-      wholeDisks.has(event.node) || Object.keys(event.cells).every((one) => one in before);
+      knownDisks.has(event.node) || Object.keys(event.cells).every((key) => key in before);
     return { event, cellsBefore: isKnown ? before : undefined };
   };
   return events.map((event) => {
-    if (event.type === 'start' && event.life === 1) wholeDisks.add(event.node);
+    if (event.type === 'start' && event.life === 1) knownDisks.add(event.node);
     if (event.type === 'invoke') calls.set(event.call, event);
     if (event.type === 'return') return { event, call: calls.get(event.call) };
     if (event.type === 'durable' || (event.type === 'torn' && event.kept)) return linkSave(event);
     if (event.type === 'send') {
       const { id, node, to, message } = event;
-      const request = isReply(message) ? arrived.get(nameCall(to, node, message)) : undefined;
+      const request = isReply(message) ? requests.get(nameCall(to, node, message)) : undefined;
       sends.set(id, { event, request });
       return { event, request };
     }
     if (event.type !== 'deliver') return { event };
     const sent = sends.get(event.id);
     if (!isReply(event.message))
-      arrived.set(nameCall(event.from, event.node, event.message), sent?.event);
+      requests.set(nameCall(event.from, event.node, event.message), sent?.event);
     return { event, request: sent?.request };
   });
 }

@@ -18,12 +18,11 @@ const MAX_REACTION_TIME: Millis = 50;
 const MAX_PROOF_ROWS = 5;
 
 /**
- * Tracks each node's last restart and last message or call. A proof shows that a rule was violated,
- * but these preceding events often show why.
+ * Tracks each node's last restart and last stimulus (message or call). A proof, a list of events,
+ * shows that a rule was violated, but these preceding events often show why.
  */
 export class ProofContext {
   readonly #restarts = new Map<NodeId, EventOf<'start'>>();
-  /** Each node's last message or call. */
   readonly #stimuli = new Map<NodeId, EventOf<'deliver'> | EventOf<'invoke'>>();
   /** The crashes and restarts of all nodes. */
   readonly downs: TraceEvent[] = [];
@@ -34,20 +33,19 @@ export class ProofContext {
     else if (event.type === 'start' && event.life > 1) this.#restarts.set(event.node, event);
   }
 
-  /** Adds the preceding restart and message to a violation's proof. */
   complete(violation: Violation, { labels }: Pick<LabKit, 'labels'>): Violation {
     const { node, at, proof } = violation;
     const [restart, stimulus] = [this.#restarts.get(node), this.#stimuli.get(node)];
-    const before: Proof[] = [];
-    const isRestartShown = proof.some((one) => restart && isEventOfRow(one, restart));
+    const context: Proof[] = [];
+    const isRestartShown = proof.some((row) => restart && isEventOfRow(row, restart));
     // A proof that has earlier rows already says where the relevant history begins.
     const isRestartOlder =
-      proof.some((one) => one.at < at) && proof.every((one) => one.at > (restart?.at ?? 0));
+      proof.some((row) => row.at < at) && proof.every((row) => row.at > (restart?.at ?? 0));
     if (restart && !isRestartShown && !isRestartOlder && proof.length < MAX_PROOF_ROWS)
-      before.push(toProof(cite(restart, 'restarts')));
+      context.push(toProof(cite(restart, 'restarts')));
     if (stimulus && proof.length === 1 && at - stimulus.at <= MAX_REACTION_TIME)
-      before.push(toProof(cite(stimulus, describeStimulus(stimulus, labels))));
-    return { ...violation, proof: [...before, ...proof].toSorted((a, b) => a.at - b.at) };
+      context.push(toProof(cite(stimulus, describeStimulus(stimulus, labels))));
+    return { ...violation, proof: [...context, ...proof].toSorted((a, b) => a.at - b.at) };
   }
 }
 

@@ -7,9 +7,9 @@ import { shortenEvent } from './shorten-event.ts';
 const MAX_BYTES = 30_000_000;
 const EVENT_BYTES = 300;
 
-const weigh = (event: TraceEvent): number => EVENT_BYTES + ('bytes' in event ? event.bytes : 0);
+const sizeOf = (event: TraceEvent): number => EVENT_BYTES + ('bytes' in event ? event.bytes : 0);
 
-const nameSave = (event: TraceEvent): string =>
+const saveKey = (event: TraceEvent): string =>
   'save' in event ? `${event.node} ${event.life} ${event.save}` : '';
 const isEndOfSave = ({ type }: TraceEvent): boolean => type === 'durable' || type === 'torn';
 
@@ -23,7 +23,7 @@ export class RecentHistory {
 
   readonly observe = (event: TraceEvent): void => {
     this.#newer.push(event);
-    this.#bytes += weigh(event);
+    this.#bytes += sizeOf(event);
     if (this.#bytes > MAX_BYTES / 2) [this.#older, this.#newer, this.#bytes] = [this.#newer, [], 0];
   };
 
@@ -32,14 +32,17 @@ export class RecentHistory {
     if (!run.violation) return { run, tail };
     const events = [...this.#older, ...this.#newer];
     const violation = addLastChanges(run.violation, events, kit);
-    const lacking = violation.proof.filter((row) => !tail.some((event) => isAtOneOf([row], event)));
+    const missing = violation.proof.filter((row) => !tail.some((event) => isAtOneOf([row], event)));
     const earlier = events.filter(
-      (event) => event.type !== 'violation' && isAtOneOf(lacking, event),
+      (event) => event.type !== 'violation' && isAtOneOf(missing, event),
     );
     // Without its end event, a save would be drawn as lasting for the rest of the run.
-    const ends = new Set([...earlier, ...tail].filter(({ type }) => type === 'save').map(nameSave));
-    for (const event of [...earlier, ...tail]) if (isEndOfSave(event)) ends.delete(nameSave(event));
-    earlier.push(...events.filter((event) => isEndOfSave(event) && ends.has(nameSave(event))));
+    const openSaves = new Set(
+      [...earlier, ...tail].filter(({ type }) => type === 'save').map(saveKey),
+    );
+    for (const event of [...earlier, ...tail])
+      if (isEndOfSave(event)) openSaves.delete(saveKey(event));
+    earlier.push(...events.filter((event) => isEndOfSave(event) && openSaves.has(saveKey(event))));
     const kept = tail.map((event) =>
       event.type === 'violation' ? { ...event, ...violation } : event,
     );

@@ -13,7 +13,6 @@ import {
 import { markCrashFree, ProofContext } from './proof-context.ts';
 import { describeThrown } from '../grading/verdict.ts';
 
-/** The judge's interface to the run that it observes. */
 export type JudgedRun = Omit<MonitorContext, 'report'> & {
   /** Stops the run after a violation. Later events don't count. */
   stop(): void;
@@ -22,17 +21,17 @@ export type JudgedRun = Omit<MonitorContext, 'report'> & {
 /** Feeds a run's events to a lab's monitors, and stops the run at the first rule violation. */
 export class RunJudge {
   readonly #kit: Pick<LabKit, 'rules' | 'labels'>;
-  readonly #order: readonly string[];
+  readonly #ruleIds: readonly string[];
   readonly #run: JudgedRun;
   readonly #monitors: readonly Monitor[];
-  readonly #before = new ProofContext();
+  readonly #context = new ProofContext();
   #violations: Violation[] = [];
 
   constructor(kit: Pick<LabKit, 'rules' | 'labels'>, rules: readonly Rule[], run: JudgedRun) {
     this.#kit = kit;
-    this.#order = rules.map(({ id }) => id);
+    this.#ruleIds = rules.map(({ id }) => id);
     this.#run = run;
-    const checked = new Set(this.#order);
+    const checked = new Set(this.#ruleIds);
     const report: ReportViolation = (...args) => this.#report(...args);
     const context: MonitorContext = {
       report: Object.assign(report, { ignores: (rule: string) => !checked.has(rule) }),
@@ -42,20 +41,20 @@ export class RunJudge {
       options: run.options,
     };
     this.#monitors = kit.rules.monitors
-      .filter((one) => one.rules.some((id) => checked.has(id)))
-      .map((one) => one.create(context));
+      .filter((monitor) => monitor.rules.some((id) => checked.has(id)))
+      .map((monitor) => monitor.create(context));
   }
 
   #report(...[rule, node, text, proof]: Parameters<ReportViolation>): void {
-    if (!this.#order.includes(rule)) return;
+    if (!this.#ruleIds.includes(rule)) return;
     const at = this.#run.now();
-    if (this.#violations.some((before) => before.at < at)) return;
+    if (this.#violations.some((earlier) => earlier.at < at)) return;
     this.#violations.push({ rule, node, at, text: truncateText(text), proof: proof.map(toProof) });
     this.#run.stop();
   }
 
   observe(event: TraceEvent): void {
-    this.#before.observe(event);
+    this.#context.observe(event);
     if (event.type === 'bug') this.#report(NO_THROW, event.node, describeThrown(event), []);
     else this.#notifyMonitors(event, 0);
   }
@@ -78,10 +77,10 @@ export class RunJudge {
 
   /** The run's violation. If one event violated several rules, the first in the rule list wins. */
   get violation(): Violation | undefined {
-    const rank = ({ rule }: Violation) => this.#order.indexOf(rule);
+    const rank = ({ rule }: Violation) => this.#ruleIds.indexOf(rule);
     const first = this.#violations.toSorted((a, b) => rank(a) - rank(b))[0];
     if (!first) return undefined;
     const rule = this.#kit.rules.rules.find(({ id }) => id === first.rule);
-    return markCrashFree(this.#before.complete(first, this.#kit), rule, this.#before.downs);
+    return markCrashFree(this.#context.complete(first, this.#kit), rule, this.#context.downs);
   }
 }

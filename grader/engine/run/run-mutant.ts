@@ -24,7 +24,7 @@ export const brokenRule = ({ failure, verdict }: ResultRow): string =>
 
 function textsOf({ failure }: ResultRow): string[] {
   const { text = '', proof = [] } = failure?.violation ?? {};
-  return [text, ...proof.map((one) => one.text)];
+  return [text, ...proof.map((row) => row.text)];
 }
 
 /** Runs a mutant against the given scenarios, or all of them, with the default seeds. */
@@ -58,7 +58,7 @@ export function compareWithDeclaration({ declaration, killers }: MutantResult): 
 } {
   const first = killers.find(({ id }) => id === declaration.killers[0]);
   return {
-    killed: declaration.killers.every((id) => killers.some((one) => one.id === id)),
+    killed: declaration.killers.every((id) => killers.some((killer) => killer.id === id)),
     named: first?.rule === declaration.rule,
   };
 }

@@ -2,7 +2,6 @@ import type { TraceEvent } from '#harness';
 import type { Violation } from '../../kit/monitor.ts';
 import type { FailureDetails } from '../grading/score.ts';
 
-/** The parts of a failing run that a report displays. */
 export type ShownRun = {
   readonly violation: Violation | undefined;
   readonly digest: string;

@@ -14,24 +14,29 @@ import { TraceTail } from './trace-tail.ts';
 const STRETCH_EVENTS = 1000;
 export const STRETCH_ROWS = 20;
 /** The event count at which the first sample ends. It doubles for each later sample. */
-const FIRST_END = { usual: 20_000, traced: 4000 };
+const FIRST_WINDOW_END = { usual: 20_000, traced: 4000 };
+/** A message needs this many repeats to have a period. */
 const MIN_REPEATS = 10;
 const MAX_KINDS = 4;
 const MAX_NAME_LENGTH = 60;
 
-/** A storm: no call returns, and a message repeats faster than any heartbeat would. */
-export const isStorm = ({ period, answers }: Stretch): boolean => period < 8 && answers === 0;
+/** Faster than any heartbeat. */
+const STORM_PERIOD_MS = 8;
 
-/** The sampler's view of the simulator. */
+/** A message storm: one message keeps repeating, and no call returns (`answers`). */
+export const isStorm = ({ period, answers }: Stretch): boolean =>
+  period < STORM_PERIOD_MS && answers === 0;
+
 export type SampledRun = { countEvents(): number; countEventsLeft(): number; now(): Millis };
 
-type Tally = {
+/** One send, save or sleep by a node. */
+type Action = {
   readonly kind: 'sent' | 'saved' | 'slept';
   readonly name: string;
   readonly node: NodeId;
   readonly to: NodeId;
   /** Holds the stack as an Error, because formatting it is slow and few are ever read. */
-  readonly place: Error;
+  readonly callSite: Error;
   readonly ms: Millis;
 };
 
@@ -44,73 +49,78 @@ const nameMessage = (message: Plain): string =>
     .replace(/^rpc /, '')
     .slice(0, MAX_NAME_LENGTH);
 
-/** Groups tallies by key, largest group first. */
-function groupBy(tallies: readonly Tally[], key: (tally: Tally) => string): [Tally, ...Tally[]][] {
-  const groups = new Map<string, [Tally, ...Tally[]]>();
-  for (const tally of tallies)
-    if (!groups.get(key(tally))?.push(tally)) groups.set(key(tally), [tally]);
+/** Groups actions by key, largest group first. */
+function groupBy(
+  list: readonly Action[],
+  key: (action: Action) => string,
+): [Action, ...Action[]][] {
+  const groups = new Map<string, [Action, ...Action[]]>();
+  for (const action of list)
+    if (!groups.get(key(action))?.push(action)) groups.set(key(action), [action]);
   return [...groups.values()].toSorted((a, b) => b.length - a.length);
 }
 
 export class StretchSampler {
-  /** The most recent completed sample. */
   latest: Stretch | undefined;
   readonly #run: SampledRun;
   readonly #onStretch: ((stretch: Stretch) => void) | undefined;
   readonly #tail = new TraceTail(STRETCH_ROWS);
-  #end: number;
-  #from: Millis | undefined;
+  #windowEnd: number;
+  #startedAt: Millis | undefined;
   #events: TraceEvent[] = [];
-  #tallies: Tally[] = [];
+  #actions: Action[] = [];
   /** Where the program requested the current effect, which may have been deferred. */
-  #asked: Error | undefined;
+  #callSite: Error | undefined;
 
   /** @param isTraced whether this is a rerun for a report, in which sampling may cost more */
   constructor(run: SampledRun, isTraced: boolean, onStretch?: (stretch: Stretch) => void) {
-    this.#end = FIRST_END[isTraced ? 'traced' : 'usual'];
+    this.#windowEnd = FIRST_WINDOW_END[isTraced ? 'traced' : 'usual'];
     this.#run = run;
     this.#onStretch = onStretch;
   }
 
-  #isOpen(): boolean {
-    const [count, left] = [this.#run.countEvents(), this.#run.countEventsLeft()];
-    if (left >= 2 * STRETCH_EVENTS && count > this.#end) {
-      while (count > this.#end) this.#end *= 2;
-      const ended = this.#from !== undefined && this.close();
-      if (ended) this.#onStretch?.(ended);
+  /** Starts or ends a sample when it's due. Returns whether one is being taken. */
+  #updateWindow(): boolean {
+    const [count, remaining] = [this.#run.countEvents(), this.#run.countEventsLeft()];
+    if (remaining >= 2 * STRETCH_EVENTS && count > this.#windowEnd) {
+      while (count > this.#windowEnd) this.#windowEnd *= 2;
+      const sample = this.#startedAt !== undefined && this.close();
+      if (sample) this.#onStretch?.(sample);
     }
     // Near the event limit, only the last events matter.
     if (
-      left >= STRETCH_EVENTS &&
-      (left < 2 * STRETCH_EVENTS || count <= this.#end - STRETCH_EVENTS)
+      remaining >= STRETCH_EVENTS &&
+      (remaining < 2 * STRETCH_EVENTS || count <= this.#windowEnd - STRETCH_EVENTS)
     ) {
-      if (this.#from !== undefined) this.#forget();
+      if (this.#startedAt !== undefined) this.#reset();
       return false;
     }
-    this.#from ??= this.#run.now();
+    this.#startedAt ??= this.#run.now();
     return true;
   }
 
-  #forget(): void {
-    [this.#from, this.#events, this.#tallies] = [undefined, [], []];
+  #reset(): void {
+    [this.#startedAt, this.#events, this.#actions] = [undefined, [], []];
   }
 
+  /** Wraps a send or save so that it remembers its call site. */
   readonly bindEffect = (perform: () => void): (() => void) => {
-    if (this.#from === undefined) return perform;
-    const place = new Error('here');
+    if (this.#startedAt === undefined) return perform;
+    const callSite = new Error('here');
     return () => {
-      this.#asked = place;
+      this.#callSite = callSite;
       perform();
-      this.#asked = undefined;
+      this.#callSite = undefined;
     };
   };
 
   readonly observe = (event: TraceEvent): void => {
-    if (!this.#isOpen()) return event.type === 'fault' ? this.#tail.observe(event) : undefined;
+    if (!this.#updateWindow())
+      return event.type === 'fault' ? this.#tail.observe(event) : undefined;
     this.#events.push(event);
-    if (event.type === 'save') this.#count({ kind: 'saved', node: event.node });
+    if (event.type === 'save') this.#record({ kind: 'saved', node: event.node });
     if (event.type === 'send' && !event.forged)
-      this.#count({
+      this.#record({
         kind: 'sent',
         node: event.node,
         to: event.to,
@@ -119,33 +129,33 @@ export class StretchSampler {
   };
 
   readonly observeSleep = (node: NodeId, ms: Millis): void => {
-    if (this.#isOpen()) this.#count({ kind: 'slept', node, ms });
+    if (this.#updateWindow()) this.#record({ kind: 'slept', node, ms });
   };
 
-  #count(tally: Pick<Tally, 'kind' | 'node'> & Partial<Tally>): void {
-    this.#tallies.push({
+  #record(action: Pick<Action, 'kind' | 'node'> & Partial<Action>): void {
+    this.#actions.push({
       name: '',
       to: '',
       ms: 0,
-      ...tally,
-      place: this.#asked ?? new Error('here'),
+      ...action,
+      callSite: this.#callSite ?? new Error('here'),
     });
   }
 
   /** The busiest node in the current sample, or undefined if no node did anything. */
   get busiestNode(): BusiestNode | undefined {
     // If a node sends and sleeps equally often, its messages are more informative.
-    const tallies = this.#tallies.toSorted((a, b) => +(b.kind === 'sent') - +(a.kind === 'sent'));
-    const [most] = groupBy(tallies, ({ kind, node }) => `${kind} ${node}`);
-    const last = most?.at(-1);
-    if (!most || !last) return undefined;
-    const { kind, node, place } = last;
-    const what = `${formatInteger(most.length)} ${kind === 'sent' ? 'messages' : 'times'}`;
-    const longest = most.reduce((ms, one) => Math.max(ms, one.ms), 0);
+    const actions = this.#actions.toSorted((a, b) => +(b.kind === 'sent') - +(a.kind === 'sent'));
+    const [busiest] = groupBy(actions, ({ kind, node }) => `${kind} ${node}`);
+    const last = busiest?.at(-1);
+    if (!busiest || !last) return undefined;
+    const { kind, node, callSite } = last;
+    const what = `${formatInteger(busiest.length)} ${kind === 'sent' ? 'messages' : 'times'}`;
+    const longest = busiest.reduce((ms, action) => Math.max(ms, action.ms), 0);
     const bound = kind === 'slept' ? `, never longer than ${formatMs(longest)}` : '';
     const recent = formatInteger(STRETCH_EVENTS);
     const text = `${node} ${kind} ${what} in the last ${recent} events${bound}`;
-    return { node, text, stack: place.stack ?? '' };
+    return { node, text, stack: callSite.stack ?? '' };
   }
 
   /** Ends the current sample and returns it. */
@@ -153,20 +163,20 @@ export class StretchSampler {
     const first = this.#events.length - STRETCH_ROWS;
     for (const [i, event] of this.#events.entries())
       if (i >= first || event.type === 'fault') this.#tail.observe(event);
-    const sent = this.#tallies.filter(({ kind }) => kind === 'sent');
+    const sent = this.#actions.filter(({ kind }) => kind === 'sent');
     const kinds = groupBy(sent, ({ name }) => name)
       .slice(0, MAX_KINDS)
-      .map((alike): MessageCount => {
-        const { name, place } = alike.at(-1) ?? alike[0];
-        const nodes = [...new Set(alike.map(({ node }) => node))].toSorted();
-        return { name, nodes, count: alike.length, stack: place.stack ?? '' };
+      .map((group): MessageCount => {
+        const { name, callSite } = group.at(-1) ?? group[0];
+        const nodes = [...new Set(group.map(({ node }) => node))].toSorted();
+        return { name, nodes, count: group.length, stack: callSite.stack ?? '' };
       });
-    const ms = this.#run.now() - (this.#from ?? this.#run.now());
+    const ms = this.#run.now() - (this.#startedAt ?? this.#run.now());
     const [busiest = []] = groupBy(sent, ({ node, to, name }) => `${node} ${to} ${name}`);
     const period = busiest.length < MIN_REPEATS ? Number.MAX_VALUE : ms / busiest.length;
     const answers = this.#events.filter(({ type }) => type === 'return').length;
     this.latest = { ms, messages: sent.length, period, answers, kinds, tail: this.#tail.events };
-    this.#forget();
+    this.#reset();
     return this.latest;
   }
 }

@@ -18,7 +18,6 @@ export const eventHash = (event: TraceEvent): number =>
 /** A student's debug output doesn't affect a run, so it may differ between runs. */
 const isCompared = ({ type }: TraceEvent): boolean => type !== 'say';
 
-/** Returns the serialized size of `data` in bytes. */
 export const byteSize = (data: unknown): number => pack(data, 'data').bytes;
 
 /** The size limits for a trace: per event on average, and in total. */
@@ -52,14 +51,14 @@ export class TraceTail {
 
   readonly observe = (event: TraceEvent): void => {
     this.count++;
-    const short = shortenEvent(event);
-    this.#events.push(short);
+    const shortened = shortenEvent(event);
+    this.#events.push(shortened);
     if (
       event.type === 'fault' ||
       this.#isPinned(event) ||
       this.#proof.some(({ node, at }) => 'node' in event && event.node === node && event.at === at)
     )
-      this.#proofsAndFaults.push(short);
+      this.#proofsAndFaults.push(shortened);
     if (this.#events.length > 2 * this.#maxEvents)
       this.#events = this.#events.slice(-this.#maxEvents);
   };
@@ -67,24 +66,26 @@ export class TraceTail {
   /** The kept events, limited by size as well as count, since a program can save large values. */
   get events(): TraceEvent[] {
     const last = this.#events.slice(-this.#maxEvents);
-    let room = Math.min(MAX_TRACE_BYTES, this.#maxEvents * AVERAGE_EVENT_BYTES);
-    const before = last.findLastIndex((event) => (room -= byteSize(event)) < 0);
-    const tail = last.slice(before + 1);
+    let bytesLeft = Math.min(MAX_TRACE_BYTES, this.#maxEvents * AVERAGE_EVENT_BYTES);
+    const lastDropped = last.findLastIndex((event) => (bytesLeft -= byteSize(event)) < 0);
+    const tail = last.slice(lastDropped + 1);
     const shown = new Set(tail);
     const earlier = this.#proofsAndFaults.filter((event) => !shown.has(event));
-    const lasting = new Set(omitEndedFaults(earlier));
-    return [...earlier.filter((event) => lasting.has(event) || this.#isPinned(event)), ...tail];
+    const active = new Set(omitEndedFaults(earlier));
+    return [...earlier.filter((event) => active.has(event) || this.#isPinned(event)), ...tail];
   }
 }
 
 function omitEndedFaults(events: readonly TraceEvent[]): TraceEvent[] {
-  const latest = new Map(events.filter((one) => one.type === 'fault').map((one) => [one.id, one]));
+  const latest = new Map(
+    events.filter((event) => event.type === 'fault').map((event) => [event.id, event]),
+  );
   return events.filter(
-    (one) => one.type !== 'fault' || (one.phase === 'begin' && latest.get(one.id) === one),
+    (event) =>
+      event.type !== 'fault' || (event.phase === 'begin' && latest.get(event.id) === event),
   );
 }
 
-/** Returns the first event at which two traces differ, if any. */
 export function findDivergence(
   ones: readonly TraceEvent[],
   others: readonly TraceEvent[],
@@ -126,9 +127,9 @@ export class ReplayComparison {
 
   readonly observe = (event: TraceEvent): void => {
     if (!isCompared(event) || event.type === 'violation') return;
-    const mark = eventHash(event);
-    this.hashes.push(mark);
-    if (this.#recordedHashes.length > 0 && this.#recordedHashes[this.hashes.length - 1] !== mark)
+    const hash = eventHash(event);
+    this.hashes.push(hash);
+    if (this.#recordedHashes.length > 0 && this.#recordedHashes[this.hashes.length - 1] !== hash)
       this.#recordDivergence(event);
     if (!isDecision(event)) return;
     this.decisions++;

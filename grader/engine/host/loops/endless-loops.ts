@@ -55,17 +55,18 @@ export class EndlessLoops {
     runCode: RunCode,
     mayWait = true,
   ): Promise<TaskOutcome<Task>> {
-    const used = this.#suspects.get(code)?.code ?? code;
+    const sent = this.#suspects.get(code)?.code ?? code;
     const trial = deferred<void>();
-    let ahead: Promise<void> | undefined;
-    const outcome = await runCode(used, task, () => {
+    let blocker: Promise<void> | undefined;
+    const outcome = await runCode(sent, task, () => {
       const suspect = this.#suspect(code);
       if (suspect.trial === trial.promise) return false;
-      if (mayWait) ahead = suspect.trial ?? (suspect.code === used ? undefined : Promise.resolve());
-      if (!ahead) suspect.trial ??= trial.promise;
-      return ahead !== undefined;
+      if (mayWait)
+        blocker = suspect.trial ?? (suspect.code === sent ? undefined : Promise.resolve());
+      if (!blocker) suspect.trial ??= trial.promise;
+      return blocker !== undefined;
     });
-    if (ahead) return ahead.then(() => this.run(code, task, runCode, false));
+    if (blocker) return blocker.then(() => this.run(code, task, runCode, false));
     try {
       const isNewHang = outcome.kind === 'hung' && outcome.alarm.kind !== 'looping';
       return isNewHang && task.type === 'run'
@@ -103,15 +104,16 @@ export class EndlessLoops {
     const probe = { ...task, seeds, enough: 1, probeMs: PROBE_MS, maxCpuMs: MAX_PROBE_CPU_MS };
     const outcome = await runCode(guardLoops(code, loops), probe);
     // Ignore a long but finite loop that ran in an earlier event.
-    const found = outcome.kind === 'hung' && outcome.alarm.events === alarm.events && outcome.alarm;
-    const loop = found && loops.find(({ start }) => start === found.loop);
-    if (!found || !loop) {
+    const caught =
+      outcome.kind === 'hung' && outcome.alarm.events === alarm.events && outcome.alarm;
+    const loop = caught && loops.find(({ start }) => start === caught.loop);
+    if (!caught || !loop) {
       suspect.probed.add(key);
       return hang;
     }
     if (!suspect.endless.includes(loop)) suspect.endless.push(loop);
     suspect.code = guardLoops(code, suspect.endless);
     // The watchdog can pause anywhere in a loop, but a guard always stops at the loop's head.
-    return { ...hang, alarm: { ...alarm, stack: found.stack } };
+    return { ...hang, alarm: { ...alarm, stack: caught.stack } };
   }
 }

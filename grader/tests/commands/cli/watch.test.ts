@@ -115,8 +115,8 @@ test.skipIf(isWindows)(
   async () => {
     course.change(
       'grader/engine/grading/second-look.ts',
-      'MIN_HUNT_MS = 2000',
-      'MIN_HUNT_MS = 600_000',
+      'MIN_SEARCH_MS = 2000',
+      'MIN_SEARCH_MS = 600_000',
     );
     course.change(
       'grader/cli/commands/grade/grade-request.ts',

@@ -30,13 +30,13 @@ export const RUNNING_DEFENCES = {
   'room-for-a-trace': defence(
     'A host sends as much of a trace as there is room for.',
     'grader/engine/run/trace-tail.ts',
-    '(room -= byteSize(event)) < 0',
+    '(bytesLeft -= byteSize(event)) < 0',
     'event === undefined',
   ),
   'short-answers': defence(
     'An answer of a host is not read to its end if it is too long.',
     'grader/engine/host/host-answers.ts',
-    'if (length <= MAX_ANSWER_BYTES) return;',
+    'if (length <= MAX_MESSAGE_BYTES) return;',
     'if (length < Infinity) return;',
   ),
   'visible-text': defence(
@@ -96,7 +96,7 @@ export const RUNNING_DEFENCES = {
   'own-question': defence(
     'A result counts for the scenario that was asked for.',
     'grader/engine/host/host-process.ts',
-    '|| isForOtherTask(settled, task)',
+    '|| isForOtherTask(outcome, task)',
     '',
   ),
   'empty-environment': defence(
@@ -144,7 +144,7 @@ export const RUNNING_DEFENCES = {
   watchdog: defence(
     'A thread beside the program sees that it does not come to an end.',
     'grader/engine/host/watchdog.ts',
-    'now - since > HANG_TIMEOUT_MS',
+    'now - beatAt > HANG_TIMEOUT_MS',
     'false',
   ),
   'time-to-return': defence(
@@ -174,7 +174,7 @@ export const RUNNING_DEFENCES = {
   'early-sign': defence(
     'A host says at once that its memory is full, so its death is the fault of the program.',
     'grader/engine/host/host-process.ts',
-    'this.#isFull = true;',
+    'this.#isOutOfMemory = true;',
     ';',
   ),
   'timed-reference': defence(
@@ -192,13 +192,13 @@ export const RUNNING_DEFENCES = {
   'blame-for-long-texts': defence(
     'A text for which the engine has no room is the fault of the program, whoever throws.',
     'grader/engine/grading/score.ts',
-    'blameLongString(found)',
-    'found',
+    'blameLongString(rawFailure)',
+    'rawFailure',
   ),
   'processor-time': defence(
     'It also counts the processor time of each task.',
     'grader/engine/host/watchdog.ts',
-    '!isIdle && now - (clock[WORK_START_SLOT] ?? 0) > work',
+    '!isIdle && now - (floats[WORK_START_SLOT] ?? 0) > maxMs',
     'false',
   ),
   'memory-limit': defence(
