@@ -1,4 +1,4 @@
-/** Reads solution and mutant sources. A packed course stores them in one compressed file. */
+/** Reads solutions and mutants (buggy solutions). The students' copy has them in one gzip file. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -22,11 +22,11 @@ const readCompressed = (): Sources =>
 /** Returns the original source of each file in a course folder, keyed by file name. */
 export function readCourseSources(folder: string): Sources {
   if (HANDOUT) {
-    const own = [...readCompressed()].filter(([file]) => path.join(ROOT, file, '..') === folder);
-    return new Map(own.map(([file, text]) => [path.basename(file), text]));
+    const files = [...readCompressed()].filter(([file]) => path.join(ROOT, file, '..') === folder);
+    return new Map(files.map(([file, text]) => [path.basename(file), text]));
   }
   const entries = fs.existsSync(folder) ? listFolder(folder) : [];
-  const names = entries.filter((one) => one.stats.isFile()).map(({ name }) => name);
+  const names = entries.filter((entry) => entry.stats.isFile()).map(({ name }) => name);
   return new Map(names.map((name) => [name, fs.readFileSync(path.join(folder, name), 'utf8')]));
 }
 

@@ -16,14 +16,14 @@ const BROKEN = [
 export function findNodeProblem(root, { platform, versions, env } = process) {
   const { fixedIn } =
     BROKEN.find(
-      (one) => !isBefore(versions.node, one.from) && isBefore(versions.node, one.fixedIn),
+      (range) => !isBefore(versions.node, range.from) && isBefore(versions.node, range.fixedIn),
     ) ?? {};
   if (platform !== 'win32' || !fixedIn) return undefined;
   const folders = [root, process.cwd(), env.XDG_CACHE_HOME || env.LOCALAPPDATA || '', os.tmpdir()];
-  const odd = folders.find((folder) => /\P{ASCII}/u.test(folder));
+  const dir = folders.find((folder) => /\P{ASCII}/u.test(folder));
   return (
-    odd &&
-    `Node ${versions.node} for Windows cannot delete files under ${odd}, because the path has ` +
+    dir &&
+    `Node ${versions.node} for Windows cannot delete files under ${dir}, because the path has ` +
       `a non-ASCII character. Install Node ${fixedIn} or newer from nodejs.org, then run the ` +
       'command again.'
   );

@@ -18,7 +18,6 @@ export const installFormatter = (): Promise<string> =>
     'the formatter',
   ));
 
-/** Formats source code in the course's style. */
 export async function formatCode(file: string, text: string): Promise<string> {
   const entry = createRequire(path.join(await installFormatter(), 'package.json')).resolve('oxfmt');
   const formatter = (await import(pathToFileURL(entry).href)) as Formatter;

@@ -1,4 +1,4 @@
-/** The options that `init` was run with. Only the packed course inside a workspace has them. */
+/** The options of `init`, which packs the course for students. Only a packed course has them. */
 export type Handout = {
   /** The IDs of the labs that students receive. */
   readonly labs: readonly string[];

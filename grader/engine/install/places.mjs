@@ -4,9 +4,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
-/** The record of what `init` wrote. Any folder that contains this file is a workspace. */
+/** Lists what `init` wrote. A folder with this file is a *workspace*, where a student works. */
 export const RECORD_FILE = '.course/workspace.json';
-/** The entry point for every command in a workspace. */
 export const LAUNCHER_FILE = '.course/start.mjs';
 /** The compressed solution and mutant sources. This file exists only in a packed course. */
 export const SOURCES_FILE = 'sources.json.gz';
@@ -56,11 +55,11 @@ export function canWriteInto(folder) {
 /** The file in each cache folder that holds the path of the folder it belongs to. */
 const OWNER_FILE = 'owner.txt';
 
-function deleteOrphanedCaches(all) {
-  for (const name of fs.readdirSync(all)) {
+function deleteOrphanedCaches(parent) {
+  for (const name of fs.readdirSync(parent)) {
     try {
-      const owner = fs.readFileSync(path.join(all, name, OWNER_FILE), 'utf8');
-      if (owner && !fs.existsSync(owner)) fs.rmSync(path.join(all, name), { recursive: true });
+      const owner = fs.readFileSync(path.join(parent, name, OWNER_FILE), 'utf8');
+      if (owner && !fs.existsSync(owner)) fs.rmSync(path.join(parent, name), { recursive: true });
     } catch {
       // Another command is creating or deleting this cache.
     }
@@ -70,12 +69,12 @@ function deleteOrphanedCaches(all) {
 function createUserCache(owner) {
   const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env;
   const home = XDG_CACHE_HOME || LOCALAPPDATA || path.join(os.homedir(), '.cache');
-  const all = path.resolve(home, 'partial-failure');
-  const cache = path.join(all, createHash('sha256').update(owner).digest('hex').slice(0, 16));
+  const parent = path.resolve(home, 'partial-failure');
+  const cache = path.join(parent, createHash('sha256').update(owner).digest('hex').slice(0, 16));
   if (!fs.existsSync(path.join(cache, OWNER_FILE))) {
     fs.mkdirSync(cache, { recursive: true });
     fs.writeFileSync(path.join(cache, OWNER_FILE), owner);
-    deleteOrphanedCaches(all);
+    deleteOrphanedCaches(parent);
   }
   fs.accessSync(cache, fs.constants.W_OK);
   return fs.realpathSync(cache);
@@ -95,7 +94,6 @@ export function openUserCache(owner) {
 
 const bundleFolders = new Map();
 
-/** Returns the folder that caches the bundles of the course in `root`. */
 export function openBundleFolder(root) {
   if (canWriteInto(root)) return path.join(root, 'node_modules/.cache/partial-failure');
   if (!bundleFolders.has(root)) bundleFolders.set(root, path.join(openUserCache(root), 'bundles'));

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 
 /** Whether a Windows error may mean that another program has the file open. */
-export const isHeldUp = (error) =>
+export const isFileBusy = (error) =>
   process.platform === 'win32' && ['EPERM', 'EACCES', 'EBUSY'].includes(error.code);
 
 /** Renames a file, retrying with backoff, because Windows virus scanners briefly lock new files. */
@@ -11,7 +11,7 @@ export function renamePatiently(from, to, maxWaitMs = 2500) {
     try {
       return fs.renameSync(from, to);
     } catch (error) {
-      if (!isHeldUp(error) || waited >= maxWaitMs) throw error;
+      if (!isFileBusy(error) || waited >= maxWaitMs) throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pause);
     }
   }

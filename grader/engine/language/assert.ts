@@ -7,25 +7,24 @@ import { isDeepEqual, isDeepStrictEqual, isLooselyEqual } from './deep-equal.ts'
 import { formatValue } from './format-value.ts';
 
 type Message = string | Error | undefined;
-type Facts = { actual?: unknown; expected?: unknown; operator?: string };
+type Details = { actual?: unknown; expected?: unknown; operator?: string };
 
-/** The maximum number of characters shown for each value in a message. */
-const MAX_SHOWN = 300;
-const show = (value: unknown): string => formatValue(value, MAX_SHOWN);
+const MAX_CHARS = 300;
+const show = (value: unknown): string => formatValue(value, MAX_CHARS);
 
 class AssertionError extends Error {
   readonly code = 'ERR_ASSERTION';
 
-  constructor({ message, ...facts }: Facts & { message?: string } = {}) {
-    super(message ?? `${show(facts.actual)} ${facts.operator} ${show(facts.expected)}`);
+  constructor({ message, ...details }: Details & { message?: string } = {}) {
+    super(message ?? `${show(details.actual)} ${details.operator} ${show(details.expected)}`);
     this.name = 'AssertionError';
-    Object.assign(this, { generatedMessage: message === undefined }, facts);
+    Object.assign(this, { generatedMessage: message === undefined }, details);
   }
 }
 
-function throwFailure(message: Message, fallback: string, facts: Facts): never {
+function throwFailure(message: Message, fallback: string, details: Details): never {
   if (message instanceof Error) throw message;
-  const error = new AssertionError({ message: message ?? fallback, ...facts });
+  const error = new AssertionError({ message: message ?? fallback, ...details });
   throw Object.assign(error, { generatedMessage: message === undefined });
 }
 
@@ -33,14 +32,15 @@ const createOk =
   () =>
   (actual: unknown, message?: Message): void => {
     if (actual) return;
-    const facts = { actual, expected: true, operator: '==' };
-    throwFailure(message, `expected a truthy value, but got ${show(actual)}`, facts);
+    const details = { actual, expected: true, operator: '==' };
+    throwFailure(message, `expected a truthy value, but got ${show(actual)}`, details);
   };
 
 const createComparison =
   (operator: string, holds: (a: unknown, b: unknown) => boolean, verb: string) =>
   (actual: unknown, expected: unknown, message?: Message): void => {
-    if (holds(actual, expected) !== /^(not|doesNot)/.test(operator)) return;
+    const isNegated = /^(not|doesNot)/.test(operator);
+    if (holds(actual, expected) !== isNegated) return;
     const fallback = `expected ${show(actual)} ${verb} ${show(expected)}`;
     throwFailure(message, fallback, { actual, expected, operator });
   };
@@ -63,9 +63,10 @@ function matchesError(error: unknown, expected: unknown): boolean {
   if (typeof error !== 'object' || error === null) return false;
   const names = expected instanceof Error ? ['name', 'message'] : [];
   return [...Object.keys(expected as object), ...names].every((name) => {
-    const [found, wanted] = [Reflect.get(error, name), Reflect.get(expected as object, name)];
-    if (typeof found === 'string' && wanted instanceof RegExp) return wanted.test(found);
-    return name in error && isDeepStrictEqual(found, wanted);
+    const value = Reflect.get(error, name);
+    const pattern = Reflect.get(expected as object, name);
+    if (typeof value === 'string' && pattern instanceof RegExp) return pattern.test(value);
+    return name in error && isDeepStrictEqual(value, pattern);
   });
 }
 
@@ -98,10 +99,10 @@ async function catchRejection(block: Promise<unknown> | (() => unknown)): Promis
 
 function expectError(operator: string, thrown: Thrown, expectation: Expectation): void {
   const [expected, message] = readExpectation(expectation);
-  const facts = { actual: thrown[0], expected, operator };
-  if (thrown.length === 0) throwFailure(message, 'expected an error, but none was thrown', facts);
+  const details = { actual: thrown[0], expected, operator };
+  if (thrown.length === 0) throwFailure(message, 'expected an error, but none was thrown', details);
   if (!matchesError(thrown[0], expected))
-    throwFailure(message, `expected ${show(thrown[0])} to match ${show(expected)}`, facts);
+    throwFailure(message, `expected ${show(thrown[0])} to match ${show(expected)}`, details);
 }
 
 function expectNoError(operator: string, thrown: Thrown, expectation: Expectation): void {
@@ -123,8 +124,8 @@ const common = {
   fail: (message?: Message): never => throwFailure(message, 'Failed', { operator: 'fail' }),
   ifError: (actual: unknown): void => {
     if (actual === undefined || actual === null) return;
-    const facts = { actual, expected: null, operator: 'ifError' };
-    throwFailure(undefined, `expected no error, but got ${show(actual)}`, facts);
+    const details = { actual, expected: null, operator: 'ifError' };
+    throwFailure(undefined, `expected no error, but got ${show(actual)}`, details);
   },
   throws: (block: () => unknown, ...expectation: Expectation): void =>
     expectError('throws', catchError(block), expectation),

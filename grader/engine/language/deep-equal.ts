@@ -10,7 +10,7 @@ export const isLooselyEqual = (a: unknown, b: unknown): boolean =>
   a == b || Object.is(a, b);
 
 /** Returns the internal state that an object's enumerable properties don't show. */
-function readContent(value: object): readonly unknown[] {
+function readInternalState(value: object): readonly unknown[] {
   if (Array.isArray(value)) return [value.length];
   if (value instanceof RegExp) return [value.source, value.flags, value.lastIndex];
   if (value instanceof Error)
@@ -36,7 +36,7 @@ class Comparison {
     if (!isObject(a) && !isObject(b)) return !this.#isStrict && isLooselyEqual(a, b);
     if (!isObject(a) || !isObject(b) || readTag(a) !== readTag(b)) return false;
     if (this.#isStrict && Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false;
-    if (this.#inProgress.some(([one, other]) => one === a && other === b)) return true;
+    if (this.#inProgress.some(([x, y]) => x === a && y === b)) return true;
     this.#inProgress.push([a, b]);
     const isSame = this.#hasSameContent(a, b) && this.#hasSameFields(a, b);
     this.#inProgress.pop();
@@ -47,21 +47,21 @@ class Comparison {
     if (a instanceof Map && b instanceof Map) return this.#hasSameEntries(a, b);
     if (a instanceof Set && b instanceof Set)
       return this.#hasSameEntries(new Map(a.entries()), new Map(b.entries()));
-    const others = readContent(b);
-    return readContent(a).every((one, i) => this.isEqual(one, others[i]));
+    const stateOfB = readInternalState(b);
+    return readInternalState(a).every((item, i) => this.isEqual(item, stateOfB[i]));
   }
 
   /** Object keys can be deeply equal without being identical, so they need a linear search. */
   #hasSameEntries(a: ReadonlyMap<unknown, unknown>, b: ReadonlyMap<unknown, unknown>): boolean {
     if (a.size !== b.size) return false;
-    const left = new Map(b);
+    const remaining = new Map(b);
     const unmatched: Entry[] = [];
     for (const [key, value] of a)
-      if (left.has(key) && this.isEqual(value, left.get(key))) left.delete(key);
+      if (remaining.has(key) && this.isEqual(value, remaining.get(key))) remaining.delete(key);
       else unmatched.push([key, value]);
     return unmatched.every((entry) => {
-      const match = [...left].find((other) => this.isEqual(entry, other));
-      return match !== undefined && left.delete(match[0]);
+      const match = [...remaining].find((other) => this.isEqual(entry, other));
+      return match !== undefined && remaining.delete(match[0]);
     });
   }
 

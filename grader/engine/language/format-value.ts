@@ -25,18 +25,18 @@ class ValueWriter {
 
   #writeObject(value: object): void {
     const write = (item: unknown): void => this.write(item);
-    const writePair = ([key, item]: readonly [unknown, unknown], sign: string): void => {
+    const writePair = ([key, item]: readonly [unknown, unknown], separator: string): void => {
       this.write(key);
-      this.text += sign;
+      this.text += separator;
       this.write(item);
     };
     if (Array.isArray(value)) this.#writeAll('[', value, write, ']');
     else if (value instanceof Set) this.#writeAll('Set{', value, write, '}');
     else if (value instanceof Map)
-      this.#writeAll('Map{', value, (one) => writePair(one, '=>'), '}');
+      this.#writeAll('Map{', value, (pair) => writePair(pair, '=>'), '}');
     else if (value instanceof Error || value instanceof RegExp) this.text += String(value);
     else if ('toJSON' in value && typeof value.toJSON === 'function') write(value.toJSON());
-    else this.#writeAll('{', Object.entries(value), (one) => writePair(one, ':'), '}');
+    else this.#writeAll('{', Object.entries(value), (pair) => writePair(pair, ':'), '}');
   }
 
   #writeAll<T>(open: string, items: Iterable<T>, write: (item: T) => void, close: string): void {
@@ -52,7 +52,6 @@ class ValueWriter {
   }
 }
 
-/** Truncates `text` to `limit` characters, and appends a note if anything was removed. */
 export const cutText = (text: string, limit: number): string =>
   text.length > limit ? `${text.slice(0, limit)}… (truncated to ${limit} characters)` : text;
 

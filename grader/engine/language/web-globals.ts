@@ -33,7 +33,6 @@ class AbortSignal {
   #reason: unknown;
   #onabort: Listener | null = null;
   readonly #listeners = new Set<Listener>();
-  /** The dependent signals that `AbortSignal.any` created from this one. */
   readonly #dependents: AbortSignal[] = [];
   readonly #callOnabort = (event: AbortEvent): void => this.#call(this.#onabort, event);
 
@@ -88,10 +87,10 @@ class AbortSignal {
 
   /** A signal fires at most once, so the `once` option is ignored. */
   addEventListener(type: string, listener: Listener, options?: { signal?: AbortSignal }): void {
-    const until = options?.signal;
-    if (type !== 'abort' || until?.aborted) return;
+    const removalSignal = options?.signal;
+    if (type !== 'abort' || removalSignal?.aborted) return;
     this.#listeners.add(listener);
-    until?.addEventListener('abort', () => this.#listeners.delete(listener));
+    removalSignal?.addEventListener('abort', () => this.#listeners.delete(listener));
   }
 
   removeEventListener(type: string, listener: Listener): void {
@@ -144,7 +143,7 @@ class AbortController {
 /** Wraps the native function, whose errors would expose a mutable class shared by all nodes. */
 const structuredClone = <T>(value: T, options?: { transfer?: ArrayBuffer[] }): T => {
   const transfer = [...(options?.transfer ?? [])];
-  if (!transfer.every((one) => one instanceof ArrayBuffer))
+  if (!transfer.every((item) => item instanceof ArrayBuffer))
     throw new DOMException('Only an ArrayBuffer can be transferred.', 'DataCloneError');
   try {
     const copy = globalThis.structuredClone(value);

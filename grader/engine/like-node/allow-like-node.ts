@@ -11,9 +11,11 @@ import { realPath } from '../loader/find-file.ts';
 import { escapeRefusedText } from '../loader/refused-text.ts';
 import { displayPath, ROOT, WORKSPACE, packageFolder } from '../paths.ts';
 import { resolveLikeNode, RUNTIME } from './resolve-like-node.ts';
-import { OWN_GLOBALS, PACKAGED_GLOBALS } from './runtime/names.ts';
+import { SHIM_GLOBALS, PACKAGED_GLOBALS } from './runtime/names.ts';
 
-const GLOBALS = [...OWN_GLOBALS, ...PACKAGED_GLOBALS].map((one) => [one, `$node.${one}`] as const);
+const GLOBALS = [...SHIM_GLOBALS, ...PACKAGED_GLOBALS].map(
+  (name) => [name, `$node.${name}`] as const,
+);
 
 const runtimeFile = (name: string): string => path.join(RUNTIME, `${name}.ts`);
 
@@ -23,9 +25,9 @@ export const installNodeModules = (): Promise<string> =>
 
 /**
  * Generates the entry module. It defers loading until the node starts, as some modules read the
- * clock on load. `loadsEarly` is for labs whose `start` has pure functions that are read earlier.
+ * clock on load. `loadsEarly` loads at once, for labs whose grader reads properties of `start`.
  */
-const writeEntry = (entry: string, loadsEarly: boolean): string =>
+const generateEntry = (entry: string, loadsEarly: boolean): string =>
   `import ${JSON.stringify(runtimeFile('globals'))};
   import { beginLife } from ${JSON.stringify(runtimeFile('life'))};
   const load = () => require(${JSON.stringify(entry)}).start;
@@ -51,14 +53,14 @@ function declareAssignedNames(code: string): string {
 export async function allowLikeNode(entry: string): Promise<void> {
   const packages = await installNodeModules();
   const folders = [RUNTIME, path.join(packages, 'node_modules'), packageFolder('@noble/hashes')];
-  const ours = folders.map((folder) => displayPath(realPath(folder)));
-  const isOurs = (file: string): boolean =>
-    file.startsWith('like-node:') || ours.some((folder) => file.startsWith(`${folder}/`));
+  const shimFolders = folders.map((folder) => displayPath(realPath(folder)));
+  const isShim = (file: string): boolean =>
+    file.startsWith('like-node:') || shimFolders.some((folder) => file.startsWith(`${folder}/`));
   DIALECTS.set(entry, {
-    chooseOptions: (supplying, lower) => ({
+    chooseOptions: (coursePlugins, lower) => ({
       entryPoints: [],
       stdin: {
-        contents: writeEntry(entry, Object.keys(lower).length > 0),
+        contents: generateEntry(entry, Object.keys(lower).length > 0),
         resolveDir: WORKSPACE,
         sourcefile: 'like-node:entry',
       },
@@ -67,11 +69,11 @@ export async function allowLikeNode(entry: string): Promise<void> {
       define: { ...Object.fromEntries(GLOBALS), 'import.meta.url': '"file:///index.js"' },
       supported: { 'dynamic-import': false },
       keepNames: true,
-      plugins: [...supplying, resolveLikeNode(entry, lower, packages)],
+      plugins: [...coursePlugins, resolveLikeNode(entry, lower, packages)],
     }),
     finish: ({ code, inputs }) => ({
       code: escapeRefusedText(declareAssignedNames(code)),
-      supplied: inputs.filter(isOurs),
+      supplied: inputs.filter(isShim),
     }),
   });
 }

@@ -22,7 +22,7 @@ const PACKAGES: Readonly<Record<string, string>> = {
 };
 
 /** Marks this plugin's own `resolve` calls, to avoid infinite recursion. */
-const INNER = Symbol('inner');
+const NESTED = Symbol('inner');
 
 /** Lists the names of the functions in a real Node module, including those under `promises`. */
 function listFunctions(name: string): string[] {
@@ -35,20 +35,20 @@ function listFunctions(name: string): string[] {
   return [...list(real), ...list(real.promises ?? {}).map((key) => `promises.${key}`)];
 }
 
-function writeModule(name: string, packages: string): string {
-  const from = PACKAGES[name];
-  const file = from && createRequire(path.join(packages, 'package.json')).resolve(from);
+function shimSource(name: string, packages: string): string {
+  const shim = PACKAGES[name];
+  const file = shim && createRequire(path.join(packages, 'package.json')).resolve(shim);
   const base = file ? `require(${JSON.stringify(file)})` : '{}';
-  const facts = [name, listFunctions(`node:${name}`)].map((one) => JSON.stringify(one));
-  return `module.exports = require('./modules.ts').completeModule(${facts.join()}, ${base});`;
+  const args = [name, listFunctions(`node:${name}`)].map((arg) => JSON.stringify(arg));
+  return `module.exports = require('./modules.ts').completeModule(${args.join()}, ${base});`;
 }
 
 /** Generates a module that throws. As in Node, a missing package fails only when it's required. */
-const writeMissing = (name: string): string =>
+const throwingSource = (name: string): string =>
   `throw Object.assign(new Error(${JSON.stringify(`Cannot find module '${name}'`)}), ` +
   "{ code: 'MODULE_NOT_FOUND' });";
 
-const writeAddonStub = (name: string): string =>
+const addonStubSource = (name: string): string =>
   `module.exports = require('./life.ts').refuse(${JSON.stringify(`The native addon ${name}`)});`;
 
 const generate = (name: string, text: string): OnResolveResult => ({
@@ -59,21 +59,27 @@ const generate = (name: string, text: string): OnResolveResult => ({
 
 /** Whether `file` belongs to a native addon, which would search the disk as soon as it's loaded. */
 function isNativeAddon(file: string): boolean {
-  const home = /^.*[\\/]node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
-  return file.endsWith('.node') || (!!home && fs.existsSync(path.join(home, 'binding.gyp')));
+  const root = /^.*[\\/]node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
+  return file.endsWith('.node') || (!!root && fs.existsSync(path.join(root, 'binding.gyp')));
 }
 
 async function findModule(
   hooks: PluginBuild,
   request: OnResolveArgs,
 ): Promise<OnResolveResult | null> {
-  const { path: wanted, kind, resolveDir, importer } = request;
+  const { path: specifier, kind, resolveDir, importer } = request;
   // Fast path for plain relative imports, because each `resolve` call is slow.
-  if (/^\.(?!.*\.node$)/.test(wanted) && findFile(path.resolve(resolveDir, wanted))) return null;
-  const found = await hooks.resolve(wanted, { kind, resolveDir, importer, pluginData: INNER });
-  if (isNativeAddon(found.path)) return generate(wanted, writeAddonStub(wanted));
-  const isMissing = found.errors.length > 0 && kind !== 'import-statement';
-  return isMissing ? generate(wanted, writeMissing(wanted)) : null;
+  if (/^\.(?!.*\.node$)/.test(specifier) && findFile(path.resolve(resolveDir, specifier)))
+    return null;
+  const resolved = await hooks.resolve(specifier, {
+    kind,
+    resolveDir,
+    importer,
+    pluginData: NESTED,
+  });
+  if (isNativeAddon(resolved.path)) return generate(specifier, addonStubSource(specifier));
+  const isMissing = resolved.errors.length > 0 && kind !== 'import-statement';
+  return isMissing ? generate(specifier, throwingSource(specifier)) : null;
 }
 
 /** An esbuild plugin that resolves modules as Node does, but uses shims for built-in modules. */
@@ -81,16 +87,16 @@ export const resolveLikeNode = (entry: string, lower: LowerPrograms, packages: s
   name: 'like-node',
   setup(hooks) {
     hooks.onResolve({ filter: /.*/ }, (request) => {
-      const { path: wanted, kind, importer, pluginData } = request;
-      const below = wanted.startsWith('#') ? lower[wanted.slice(1)]?.entry : undefined;
-      if (pluginData === INNER) return undefined;
-      if (wanted === entry || below) return { path: realPath(below ?? entry) };
-      if (wanted === '#harness' || Object.hasOwn(NODE_MODULES, wanted))
-        return { path: wanted, external: true };
-      const short = wanted.replace(/^node:/, '');
-      if (isBuiltin(wanted)) return generate(`node:${short}`, writeModule(short, packages));
-      if (wanted === 'event-target-shim' && importer.startsWith(RUNTIME))
-        return hooks.resolve(wanted, { kind, resolveDir: packages, pluginData: INNER });
+      const { path: specifier, kind, importer, pluginData } = request;
+      const lowerEntry = specifier.startsWith('#') ? lower[specifier.slice(1)]?.entry : undefined;
+      if (pluginData === NESTED) return undefined;
+      if (specifier === entry || lowerEntry) return { path: realPath(lowerEntry ?? entry) };
+      if (specifier === '#harness' || Object.hasOwn(NODE_MODULES, specifier))
+        return { path: specifier, external: true };
+      const bareName = specifier.replace(/^node:/, '');
+      if (isBuiltin(specifier)) return generate(`node:${bareName}`, shimSource(bareName, packages));
+      if (specifier === 'event-target-shim' && importer.startsWith(RUNTIME))
+        return hooks.resolve(specifier, { kind, resolveDir: packages, pluginData: NESTED });
       return findModule(hooks, request);
     });
     hooks.onLoad({ filter: /.*/, namespace: 'like-node' }, ({ pluginData }) => ({

@@ -37,13 +37,13 @@ const ADVICE: Readonly<Record<string, string>> = {
   localStorage: 'Use env.disk',
 };
 
-export const GLOBALS_OF_NODE: readonly string[] = /* @__PURE__ */ Object.keys(ADVICE);
+export const NODE_GLOBALS: readonly string[] = /* @__PURE__ */ Object.keys(ADVICE);
 
 const NO_WEAK_REFS = 'Use a Map, and delete entries when you no longer need them';
 const ONE_THREAD = 'Nodes are single-threaded, so use ordinary variables';
 
 /** Language features that depend on the machine or could bypass the sandbox. */
-const LEFT_OUT: Readonly<Record<string, string>> = {
+const OMITTED: Readonly<Record<string, string>> = {
   Proxy: 'Use a class or a wrapper function instead',
   WeakRef: NO_WEAK_REFS,
   FinalizationRegistry: NO_WEAK_REFS,
@@ -107,8 +107,8 @@ export function createAmbientGlobals(code?: string): PropertyDescriptorMap {
     Date: { value: createDateWithoutClock() },
     ...Object.getOwnPropertyDescriptors(WEB_GLOBALS),
   };
-  const leftOut = Object.entries(LEFT_OUT).filter(([name]) => code && !testsForFeature(code, name));
-  for (const [name, advice] of [...Object.entries(ADVICE), ...leftOut]) {
+  const omitted = Object.entries(OMITTED).filter(([name]) => code && !testsForFeature(code, name));
+  for (const [name, advice] of [...Object.entries(ADVICE), ...omitted]) {
     globals[name] = isFunction(name)
       ? { value: createStub(name, advice) }
       : { get: () => throwUnavailable(name, advice) };

@@ -6,8 +6,8 @@ type Bundle = { readonly code: string; readonly inputs: readonly string[] };
 
 /** An alternative way to bundle a program. The result runs in the usual sandbox. */
 export type Dialect = {
-  /** @param supplying the plugins that supply given files and skeletons */
-  chooseOptions(supplying: readonly Plugin[], lower: LowerPrograms): BuildOptions;
+  /** @param coursePlugins supply the course's files, and skeletons for missing ones */
+  chooseOptions(coursePlugins: readonly Plugin[], lower: LowerPrograms): BuildOptions;
   finish(bundle: Bundle): { readonly code: string; readonly supplied: readonly string[] };
 };
 

@@ -5,29 +5,29 @@ import path from 'node:path';
 const isFile = (file: string): boolean => fs.existsSync(file) && !fs.statSync(file).isDirectory();
 
 /** Lists the files that an import path could refer to, in order of precedence. */
-export const listMeantFiles = (wanted: string): string[] => [
-  wanted,
-  `${wanted}.ts`,
-  wanted.replace(/\.js$/, '.ts'),
-  path.join(wanted, 'index.ts'),
-  `${wanted}.js`,
+export const listMeantFiles = (target: string): string[] => [
+  target,
+  `${target}.ts`,
+  target.replace(/\.js$/, '.ts'),
+  path.join(target, 'index.ts'),
+  `${target}.js`,
 ];
 
 /** Returns the file that an import refers to if the course supplies it. It may not be on disk. */
 export function findSuppliedFile(
-  wanted: string,
+  target: string,
   isSupplied: (file: string) => boolean,
 ): string | undefined {
-  const meant = listMeantFiles(wanted).find((file) => isSupplied(file) || isFile(file));
-  return meant !== undefined && isSupplied(meant) ? meant : undefined;
+  const match = listMeantFiles(target).find((file) => isSupplied(file) || isFile(file));
+  return match !== undefined && isSupplied(match) ? match : undefined;
 }
 
 /**
  * Resolves an import path as TypeScript would. We avoid esbuild's resolver because it reads any
  * package.json along the way, even one that isn't a regular file.
  */
-export function findFile(wanted: string): string | undefined {
-  return listMeantFiles(wanted).find(isFile) ?? [wanted].find((folder) => fs.existsSync(folder));
+export function findFile(target: string): string | undefined {
+  return listMeantFiles(target).find(isFile) ?? [target].find((folder) => fs.existsSync(folder));
 }
 
 /** Finds a file whose name differs only in case, which only some file systems would match. */
@@ -35,7 +35,7 @@ export function findFileWithOtherCase(file: string): string | undefined {
   const folder = path.dirname(file);
   const [name, names] = [path.basename(file), fs.existsSync(folder) ? fs.readdirSync(folder) : []];
   if (names.includes(name)) return undefined;
-  return names.find((one) => one.toLowerCase() === name.toLowerCase());
+  return names.find((entry) => entry.toLowerCase() === name.toLowerCase());
 }
 
 /** Like `fs.realpathSync`, but the file may be missing, since the course supplies given files. */

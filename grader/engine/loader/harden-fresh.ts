@@ -12,9 +12,9 @@ const isBare = (value: { name: unknown; length: unknown }, keys: readonly unknow
   typeof value.name === 'string';
 
 /**
- * Returns a faster equivalent of SES's `harden` (deep freeze) for the plain objects of arrow
- * functions created at each node start. `harden` tracks every object in a WeakSet, which only pays
- * off for shared objects. Values of any other shape fall back to `harden`.
+ * Returns a faster equivalent of the sandbox's `harden` (deep freeze) for the plain objects of
+ * arrow functions created at each node start. `harden` tracks every object in a WeakSet, which only
+ * pays off for shared objects. Values of any other shape fall back to `harden`.
  */
 export function createFreshHardener(harden: Harden): Harden {
   harden([Object.prototype, Function.prototype]);

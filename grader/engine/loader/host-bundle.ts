@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
-import { findKeptBundle, keepBundle, renew } from './kept-bundle.mjs';
+import { findKeptBundle, keepBundle, markUsed } from './kept-bundle.mjs';
 import { runBundler } from './run-bundler.ts';
 import { openBundleFolder } from '../install/places.mjs';
 import { ROOT } from '../paths.ts';
@@ -14,7 +14,7 @@ const ENTRY = 'program.ts';
 const EXTERNAL = ['esbuild', 'zod'];
 
 /** Files that affect a bundle without being part of it. Editing one invalidates the cache. */
-const SETTINGS = [
+const CONFIG_FILES = [
   'package.json',
   'tsconfig.json',
   'grader/engine/loader/host-bundle.ts',
@@ -54,17 +54,17 @@ type Output = { readonly name: string; readonly text: string };
 function writeModules(outputs: readonly Output[]): string {
   const folder = path.join(openBundleFolder(ROOT), hashTexts(outputs.map(({ text }) => text)));
   if (fs.existsSync(folder)) {
-    renew(folder);
+    markUsed(folder);
     return folder;
   }
   // Concurrent grading runs may race here. Each writes its own folder, and one rename wins.
-  const part = `${folder}.${process.pid}`;
+  const temp = `${folder}.${process.pid}`;
   try {
-    fs.mkdirSync(part, { recursive: true });
-    for (const { name, text } of outputs) fs.writeFileSync(path.join(part, `${name}.mjs`), text);
-    renamePatiently(part, folder);
+    fs.mkdirSync(temp, { recursive: true });
+    for (const { name, text } of outputs) fs.writeFileSync(path.join(temp, `${name}.mjs`), text);
+    renamePatiently(temp, folder);
   } catch (error) {
-    fs.rmSync(part, { recursive: true, force: true });
+    fs.rmSync(temp, { recursive: true, force: true });
     if (!fs.existsSync(folder)) throw error;
   }
   return folder;
@@ -82,11 +82,11 @@ export async function bundlePrograms(
   plugins: readonly Plugin[] = [],
 ): Promise<string> {
   const hash = hashTexts([ROOT, ...Object.entries(programs).flat()]);
-  const index = path.join(openBundleFolder(ROOT), `${hash}.json`);
-  const canKeep = plugins.length === 0;
-  const kept = canKeep && findKeptBundle(ROOT, index);
-  if (kept) return kept;
-  const begun = Date.now();
+  const indexFile = path.join(openBundleFolder(ROOT), `${hash}.json`);
+  const canCache = plugins.length === 0;
+  const cached = canCache && findKeptBundle(ROOT, indexFile);
+  if (cached) return cached;
+  const startedAt = Date.now();
   const outputs = await Promise.all(
     Object.entries(programs).map(async ([name, contents]) => ({
       name,
@@ -94,9 +94,9 @@ export async function bundlePrograms(
     })),
   );
   const folder = writeModules(outputs);
-  const sources = [...SETTINGS, ...outputs.flatMap((output) => output.sources)];
+  const sources = [...CONFIG_FILES, ...outputs.flatMap((output) => output.sources)];
   try {
-    if (canKeep) keepBundle(ROOT, index, folder, sources, begun);
+    if (canCache) keepBundle(ROOT, indexFile, folder, sources, startedAt);
   } catch {
     // If the disk is read-only, the next grading run simply bundles again.
   }
@@ -106,8 +106,8 @@ export async function bundlePrograms(
 export const quotePath = (file: string): string => JSON.stringify(file.split(path.sep).join('/'));
 
 /**
- * Generates a host's entry module from a lab's kit and a map from scenario ID to file.
- * @param rules a file with the suite's additional rules
+ * Generates a host's entry module from a lab's name and a map from scenario ID to file.
+ * @param rules a file with the additional rules of a suite (a custom set of scenarios)
  * @param setups the suite's argument to `prepareScenarios`
  */
 export function hostProcessSource(
@@ -119,7 +119,7 @@ export function hostProcessSource(
   const files = Object.entries(scenarios);
   const modules = files.map(([id], i) => `${JSON.stringify(id)}: s${i}`).join(', ');
   const prepare = quotePath(path.join(ROOT, 'grader/engine/suites/runtime/prepare-scenarios.ts'));
-  const all = setups
+  const scenarioTable = setups
     ? `prepareScenarios({ ${modules} }, ${JSON.stringify(setups)})`
     : `{ ${modules} }`;
   return [
@@ -129,7 +129,7 @@ export function hostProcessSource(
     rules === undefined ? 'const rules = undefined;' : `import { rules } from ${quotePath(rules)};`,
     ...files.map(([, file], i) => `import s${i} from ${quotePath(file)};`),
     ...(setups ? [`import { prepareScenarios } from ${prepare};`] : []),
-    `serve({ kit: addRules(kit, rules), scenarios: ${all} });`,
+    `serve({ kit: addRules(kit, rules), scenarios: ${scenarioTable} });`,
   ].join('\n');
 }
 

@@ -1,4 +1,4 @@
-// The sandbox for submissions. Polyfills come first, because SES records the built-ins on load.
+// The sandbox, built on SES (Hardened JavaScript). Polyfills load first, so that SES sees them.
 import { createSampleIterators } from '../language/built-ins.ts';
 import 'ses';
 import { Float16Array } from '@petamoriken/float16';
@@ -80,7 +80,7 @@ const REMOVED_GLOBALS = [
   'AsyncIterator',
 ];
 
-/** Lets the instrumentation that a host adds to a submission call back into the host. */
+/** Lets the instrumentation that a host (worker process) adds to a submission call the host. */
 export type HostHooks = {
   /** Extra exports for `#harness`. The submission itself can use them too. */
   readonly extras?: object;
@@ -139,9 +139,9 @@ export function isolatedProgram(code: string, hooks: HostHooks = {}): NodeProgra
     const { start } = compiled.evaluate(life);
     if (typeof start !== 'function')
       throw new TypeError('index.ts does not export a function named start');
-    const isolated = (env: never, world: never): unknown =>
+    const isolatedStart = (env: never, world: never): unknown =>
       start(hardenFresh(env), ses.harden(world));
     // From Lab 4 on, the program's pure functions are properties of `start`.
-    return { start: Object.assign(isolated, start) };
+    return { start: Object.assign(isolatedStart, start) };
   };
 }

@@ -1,9 +1,9 @@
-export function renew(folder: string): void;
-export function findKeptBundle(root: string, index: string): string | undefined;
+export function markUsed(folder: string): void;
+export function findKeptBundle(root: string, indexFile: string): string | undefined;
 export function keepBundle(
   root: string,
-  index: string,
+  indexFile: string,
   folder: string,
   sources: readonly string[],
-  begun: number,
+  startedAt: number,
 ): void;

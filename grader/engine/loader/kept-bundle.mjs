@@ -4,10 +4,10 @@ import path from 'node:path';
 import { renamePatiently } from '../install/rename-patiently.mjs';
 
 /** A cheap file fingerprint. Hashing every source would take longer than the cache saves. */
-const describeFile = ({ mtimeMs, size }) => `${mtimeMs} ${size}`;
+const fingerprint = ({ mtimeMs, size }) => `${mtimeMs} ${size}`;
 
 /** Marks a bundle as recently used, so that it isn't evicted. */
-export function renew(folder) {
+export function markUsed(folder) {
   const now = new Date();
   try {
     fs.utimesSync(folder, now, now);
@@ -17,14 +17,14 @@ export function renew(folder) {
 }
 
 /** Returns the cached bundle's folder if none of its sources have changed. */
-export function findKeptBundle(root, index) {
+export function findKeptBundle(root, indexFile) {
   try {
-    const { folder, files } = JSON.parse(fs.readFileSync(index, 'utf8'));
+    const { folder, files } = JSON.parse(fs.readFileSync(indexFile, 'utf8'));
     const isCurrent = Object.entries(files).every(
-      ([file, as]) => describeFile(fs.statSync(path.resolve(root, file))) === as,
+      ([file, saved]) => fingerprint(fs.statSync(path.resolve(root, file))) === saved,
     );
     if (!isCurrent || !fs.existsSync(folder)) return undefined;
-    renew(folder);
+    markUsed(folder);
     return folder;
   } catch {
     return undefined;
@@ -32,14 +32,14 @@ export function findKeptBundle(root, index) {
 }
 
 /**
- * Records a bundle's sources in the file `index`, unless one of them changed during the build.
- * @param begun when the build started, in ms since the epoch
+ * Records a bundle's sources in `indexFile`, unless one of them changed during the build.
+ * @param startedAt when the build started, in ms since the epoch
  */
-export function keepBundle(root, index, folder, sources, begun) {
+export function keepBundle(root, indexFile, folder, sources, startedAt) {
   const stats = sources.map((file) => [file, fs.statSync(path.resolve(root, file))]);
-  if (stats.some(([, { ctimeMs }]) => ctimeMs >= begun)) return;
-  const files = Object.fromEntries(stats.map(([file, stat]) => [file, describeFile(stat)]));
+  if (stats.some(([, { ctimeMs }]) => ctimeMs >= startedAt)) return;
+  const files = Object.fromEntries(stats.map(([file, stat]) => [file, fingerprint(stat)]));
   // Replace the index atomically, because another command may be reading it.
-  fs.writeFileSync(`${index}.${process.pid}`, JSON.stringify({ folder, files }));
-  renamePatiently(`${index}.${process.pid}`, index);
+  fs.writeFileSync(`${indexFile}.${process.pid}`, JSON.stringify({ folder, files }));
+  renamePatiently(`${indexFile}.${process.pid}`, indexFile);
 }

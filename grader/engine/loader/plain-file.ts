@@ -3,7 +3,6 @@ import fs from 'node:fs';
 
 const MAX_FILE_BYTES = 2_000_000;
 
-/** A file's contents, or the reason it wasn't read. */
 export type PlainFile =
   | { readonly text: string; readonly problem?: never }
   | { readonly problem: string; readonly text?: never };
@@ -21,9 +20,9 @@ export function findFileProblem(stats: fs.Stats | undefined): string | undefined
 
 /** Decodes UTF-8, or UTF-16 with a byte order mark, which some Windows programs write. */
 export function decodeSource(bytes: Buffer): string {
-  const mark = bytes.toString('hex', 0, 2);
-  if (bytes.length % 2 === 1 || (mark !== 'fffe' && mark !== 'feff')) return bytes.toString('utf8');
-  return (mark === 'fffe' ? bytes : Buffer.from(bytes).swap16()).toString('utf16le', 2);
+  const bom = bytes.toString('hex', 0, 2);
+  if (bytes.length % 2 === 1 || (bom !== 'fffe' && bom !== 'feff')) return bytes.toString('utf8');
+  return (bom === 'fffe' ? bytes : Buffer.from(bytes).swap16()).toString('utf16le', 2);
 }
 
 // Windows has neither flag. There, only the `lstat` before opening detects a symlink.
@@ -36,15 +35,15 @@ const { O_RDONLY, O_NOFOLLOW = 0, O_NONBLOCK = 0 } = fs.constants;
 export function readPlainFile(file: string): PlainFile {
   const problem = findFileProblem(fs.lstatSync(file, { throwIfNoEntry: false }));
   if (problem) return { problem };
-  const opened = fs.openSync(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
+  const fd = fs.openSync(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
   try {
-    const stats = fs.fstatSync(opened);
-    const other = findFileProblem(stats);
-    if (other) return { problem: other };
+    const stats = fs.fstatSync(fd);
+    const newProblem = findFileProblem(stats);
+    if (newProblem) return { problem: newProblem };
     const bytes = Buffer.alloc(stats.size);
-    return { text: decodeSource(bytes.subarray(0, fs.readSync(opened, bytes))) };
+    return { text: decodeSource(bytes.subarray(0, fs.readSync(fd, bytes))) };
   } finally {
-    fs.closeSync(opened);
+    fs.closeSync(fd);
   }
 }
 

@@ -18,32 +18,32 @@ export type LabProgram = { readonly entry: string; readonly given?: ProvidedFile
 export type LowerPrograms = { readonly [lab: string]: Required<LabProgram> };
 
 export type ProgramFolder = {
-  /** The program may only import files inside this folder. */
+  /** The program's own folder. It may only import files from there. */
   readonly own: string;
   /** Where the program expects its given files, whether or not they exist on disk. */
   readonly givenFolder: string;
   readonly given: ProvidedFiles | undefined;
 };
 
-/** The folders that contain trusted programs, such as solutions and mutants. */
+/** The folders that contain trusted programs, such as solutions and mutants (buggy solutions). */
 const courseFolders = new Set(['solutions', 'grader'].map((folder) => path.join(ROOT, folder)));
 
 /** Trusts the programs in `folder`, such as a suite's mutants, to import the course's code. */
 export const addCourseFolder = (folder: string): void => void courseFolders.add(folder);
 
-/** Whether a file is trusted course code, such as a solution or a mutant. */
 export const isCourseFile = (entry: string): boolean =>
   [...courseFolders].some((folder) => isInside(entry, folder));
 
 const COURSE_PREFIX = '#course/';
 
-/** Resolves a suite mutant's import: a `#course/` path, or a relative path to trusted code. */
-export function findImportOfSuite(wanted: string, resolveDir: string): string | undefined {
-  const file = path.resolve(resolveDir, wanted);
+/** Resolves a custom test suite's import: a `#course/` path, or a relative path to trusted code. */
+export function resolveSuiteImport(specifier: string, resolveDir: string): string | undefined {
+  const file = path.resolve(resolveDir, specifier);
   if (!isCourseFile(path.join(resolveDir, 'any.ts'))) return undefined;
-  if (wanted.startsWith(COURSE_PREFIX)) return path.join(ROOT, wanted.slice(COURSE_PREFIX.length));
+  if (specifier.startsWith(COURSE_PREFIX))
+    return path.join(ROOT, specifier.slice(COURSE_PREFIX.length));
   if (isInside(resolveDir, ROOT)) return undefined;
-  return wanted.startsWith('.') && isCourseFile(file) ? file : undefined;
+  return specifier.startsWith('.') && isCourseFile(file) ? file : undefined;
 }
 
 /** A submission is confined to its own folder. Course code may import from the whole repository. */

@@ -13,7 +13,7 @@ import { GraderFault, MACHINE_ERRORS, MAX_TRIES } from '../faults/grader-fault.t
  */
 const MAX_BUNDLE_MS = 20_000;
 /** If an empty build takes longer than this, a timeout is blamed on the machine, not the input. */
-const MAX_CONTROL_MS = 500;
+const MAX_EMPTY_BUILD_MS = 500;
 /** How long to wait for the exit status, which arrives shortly after a process's pipes close. */
 const MAX_EXIT_MS = 2000;
 
@@ -23,11 +23,10 @@ export class BundlerOverwhelmed extends Error {}
 type Built = BuildResult<{ write: false; metafile: true }>;
 type Options = BuildOptions & { readonly write: false; readonly metafile: true };
 /** A crash or timeout of the bundler. `isSuspect` means that the input is the only known cause. */
-type BundlerFailure = { readonly why: string; readonly isSuspect: boolean };
+type BundlerFailure = { readonly reason: string; readonly isSuspect: boolean };
 
-const TIMED_OUT: BundlerFailure = { why: 'timed out', isSuspect: true };
+const TIMED_OUT: BundlerFailure = { reason: 'timed out', isSuspect: true };
 
-/** esbuild's child process, if this module started it. */
 let bundler: ChildProcess | undefined;
 
 /**
@@ -36,8 +35,8 @@ let bundler: ChildProcess | undefined;
  */
 function startBuild(options: Options): Promise<Built> {
   const { spawn } = childProcess;
-  const spawnQuietly = (command: string, args: string[], given: SpawnOptions): ChildProcess =>
-    (bundler = spawn(command, args, { ...given, stdio: ['pipe', 'pipe', 'ignore'] }));
+  const spawnQuietly = (command: string, args: string[], config: SpawnOptions): ChildProcess =>
+    (bundler = spawn(command, args, { ...config, stdio: ['pipe', 'pipe', 'ignore'] }));
   childProcess.spawn = spawnQuietly as typeof spawn;
   try {
     return build<Options>(options);
@@ -61,24 +60,24 @@ async function hasCrashed(child: ChildProcess | undefined): Promise<boolean> {
 /** Classifies a bundler failure. Rethrows ordinary build errors. */
 async function classifyFailure(error: Partial<BuildFailure>): Promise<BundlerFailure> {
   const systemError = [error, ...(error.errors ?? []).map(({ detail }): unknown => detail)]
-    .map((one) => (one as NodeJS.ErrnoException | undefined)?.code ?? '')
+    .map((cause) => (cause as NodeJS.ErrnoException | undefined)?.code ?? '')
     .find((code) => MACHINE_ERRORS.test(code));
-  if (systemError) return { why: `failed with ${systemError}`, isSuspect: false };
-  const isGone = /^(error: )?The service (was stopped|is no longer running)/;
+  if (systemError) return { reason: `failed with ${systemError}`, isSuspect: false };
+  const serviceStopped = /^(error: )?The service (was stopped|is no longer running)/;
   const texts = error.errors?.map(({ text }) => text) ?? [error.message ?? ''];
-  if (!texts.some((text) => isGone.test(text))) throw error;
-  return { why: 'was terminated', isSuspect: await hasCrashed(bundler) };
+  if (!texts.some((text) => serviceStopped.test(text))) throw error;
+  return { reason: 'was terminated', isSuspect: await hasCrashed(bundler) };
 }
 
 async function tryBuild(options: () => Options, ms: number): Promise<Built | BundlerFailure> {
   let timer: AwakeTimer | undefined;
-  const late = new Promise<BundlerFailure>((resolve) => {
+  const timeout = new Promise<BundlerFailure>((resolve) => {
     // Keep the event loop alive: the pipe that tells esbuild its process died doesn't do so.
     timer = startAwakeTimer(ms, () => resolve(TIMED_OUT), true);
   });
   const building = (async () => startBuild(options()))().catch(classifyFailure);
-  const outcome = await Promise.race([building, late]).finally(() => timer?.cancel());
-  if ('why' in outcome) {
+  const outcome = await Promise.race([building, timeout]).finally(() => timer?.cancel());
+  if ('reason' in outcome) {
     // A suspended process wouldn't react to the signal that `stop` sends.
     bundler?.kill('SIGKILL');
     bundler = undefined;
@@ -90,21 +89,21 @@ async function tryBuild(options: () => Options, ms: number): Promise<Built | Bun
 const buildNothing = (): Options => ({ stdin: { contents: '' }, write: false, metafile: true });
 
 /** Whether a fresh bundler can complete an empty build, which shows that the machine is fine. */
-async function isMachineHealthy({ why }: BundlerFailure): Promise<boolean> {
-  const ms = why === TIMED_OUT.why ? MAX_CONTROL_MS : MAX_BUNDLE_MS;
-  return !('why' in (await tryBuild(buildNothing, ms)));
+async function isMachineHealthy({ reason }: BundlerFailure): Promise<boolean> {
+  const ms = reason === TIMED_OUT.reason ? MAX_EMPTY_BUILD_MS : MAX_BUNDLE_MS;
+  return !('reason' in (await tryBuild(buildNothing, ms)));
 }
 
 async function buildWithRetries(options: () => Options): Promise<Built> {
   for (let tries = 1; ; tries++) {
     const outcome = await tryBuild(options, MAX_BUNDLE_MS);
-    if (!('why' in outcome)) return outcome;
+    if (!('reason' in outcome)) return outcome;
     // Don't blame the input on the first try: an earlier build may have damaged the bundler.
     if (tries > 1 && outcome.isSuspect && (await isMachineHealthy(outcome)))
       throw new BundlerOverwhelmed('the bundler cannot read it');
     if (tries === MAX_TRIES)
       throw new GraderFault(
-        `The bundler ${outcome.why} on all ${MAX_TRIES} attempts to build the program. ` +
+        `The bundler ${outcome.reason} on all ${MAX_TRIES} attempts to build the program. ` +
           'The program is not at fault. Try grading again.',
       );
   }

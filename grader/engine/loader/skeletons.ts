@@ -1,6 +1,6 @@
 /**
- * Reads the original skeletons and given files. The course keeps its own copies because students
- * edit `labs/`. `npm run check originals` maintains the copies.
+ * Reads the original *skeletons* (starter files) and *given files* (which students don't edit). The
+ * course keeps copies because `labs/` can change. `npm run check originals` maintains them.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -28,20 +28,19 @@ function readOriginal(file: string, kind: OriginalKind): string | undefined {
 /** Returns the skeleton for a path such as `labs/lab1-rpc/client.ts`. */
 export const findSkeleton = (file: string): string | undefined => readOriginal(file, 'skeletons');
 
-/** Returns the original contents of a skeleton or a given file. */
 export const findOriginal = (file: string): string | undefined =>
   findSkeleton(file) ?? readOriginal(file, 'given');
 
-const released = new Map<string, readonly (readonly [name: string, text: string])[]>();
+const cache = new Map<string, readonly (readonly [name: string, text: string])[]>();
 
 /** Returns the texts that releases shipped for a skeleton or a given file. */
 export function listReleasedTexts(file: string): string[] {
-  const list = path.join(ROOT, 'grader', path.dirname(file), 'originals', 'released.jsonl');
-  if (!released.has(list)) {
-    const lines = fs.existsSync(list) ? fs.readFileSync(list, 'utf8').match(/^\[.*\]/gm) : [];
-    released.set(list, lines?.map((line) => JSON.parse(line) as [string, string]) ?? []);
+  const archive = path.join(ROOT, 'grader', path.dirname(file), 'originals', 'released.jsonl');
+  if (!cache.has(archive)) {
+    const lines = fs.existsSync(archive) ? fs.readFileSync(archive, 'utf8').match(/^\[.*\]/gm) : [];
+    cache.set(archive, lines?.map((line) => JSON.parse(line) as [string, string]) ?? []);
   }
-  return (released.get(list) ?? []).flatMap(([name, text]) =>
+  return (cache.get(archive) ?? []).flatMap(([name, text]) =>
     name === path.basename(file) ? [text] : [],
   );
 }
@@ -54,6 +53,5 @@ export const listOriginalTexts = (file: string): string[] =>
 export const isOriginalText = (file: string, text: string | undefined): boolean =>
   text !== undefined && listOriginalTexts(file).includes(normalizeLineEnds(text));
 
-/** Whether the file at `file` is an untouched copy of `skeleton`. */
 export const isSkeleton = (file: string, skeleton: string): boolean =>
   isOriginalText(skeleton, readPlainFile(path.resolve(ROOT, file)).text);

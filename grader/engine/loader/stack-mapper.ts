@@ -28,9 +28,9 @@ export const toShownFile = (source: string): string =>
   displayPath(path.resolve(WORKSPACE, decodeSource(source)));
 
 /** Keeps only the first frame for each line, which collapses recursion. */
-const withoutRepetitions = (places: readonly SourcePlace[]): SourcePlace[] =>
+const dedupeByLine = (places: readonly SourcePlace[]): SourcePlace[] =>
   places.filter(
-    ({ file, line }, i) => places.findIndex((one) => one.file === file && one.line === line) === i,
+    ({ file, line }, i) => places.findIndex((p) => p.file === file && p.line === line) === i,
   );
 
 /** Maps a stack trace to the student's source lines, omitting the grader's frames. */
@@ -46,33 +46,36 @@ export class StackMapper {
 
   /** The student's frames, innermost first, or those of the course if the student has none. */
   studentPlaces(stack: string): SourcePlace[] {
-    const all = this.#allPlaces(stack);
-    const own = all.filter(({ file }) => !this.#providedFiles.includes(file));
-    return withoutRepetitions(own.length > 0 ? own : all);
+    const frames = this.#allPlaces(stack);
+    const own = frames.filter(({ file }) => !this.#providedFiles.includes(file));
+    return dedupeByLine(own.length > 0 ? own : frames);
   }
 
   #allPlaces(stack: string): SourcePlace[] {
     const places: SourcePlace[] = [];
     for (const line of stack.split('\n')) {
+      // For example, `at async Client.get (submission.js:12:5)`.
       const frame = /^\s*at (?:(?:async )?(.*?) \()?[^()]*?submission\.js:(\d+):(\d+)\)?$/.exec(
         line,
       );
       if (!frame || !line.includes(SUBMISSION_FILE)) continue;
-      const found = this.writtenPlace(Number(frame[2]), Number(frame[3]));
-      if (found) places.push({ ...found, name: functionName(frame[1] ?? '') });
+      const place = this.exactPlace(Number(frame[2]), Number(frame[3]));
+      if (place) places.push({ ...place, name: functionName(frame[1] ?? '') });
     }
     return places;
   }
 
   /** Like `originalPlace`, but returns undefined for a line that the bundler generated. */
-  writtenPlace(line: number, column: number): SourcePlace | undefined {
+  exactPlace(line: number, column: number): SourcePlace | undefined {
     return line < 1 ? undefined : this.#toPlace(traceSegment(this.#map, line - 1, column - 1));
   }
 
   /** Maps a position in the bundle to its source position. Lines and columns start at 1. */
   originalPlace(line: number, column: number): SourcePlace | undefined {
-    const above = decodedMappings(this.#map).findLast((one, i) => i < line - 1 && one.length > 0);
-    return this.writtenPlace(line, column) ?? this.#toPlace(above?.at(-1));
+    const prevLine = decodedMappings(this.#map).findLast(
+      (row, i) => i < line - 1 && row.length > 0,
+    );
+    return this.exactPlace(line, column) ?? this.#toPlace(prevLine?.at(-1));
   }
 
   #toPlace(segment: readonly number[] | null | undefined): SourcePlace | undefined {

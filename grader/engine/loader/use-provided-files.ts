@@ -7,7 +7,7 @@ import { normalizeLineEnds, readPlainFile } from './plain-file.ts';
 import { findOwner, type ProgramFolder } from './program-folder.ts';
 import { isOriginalText } from './skeletons.ts';
 
-/** Returns the course's copy of each given file, paired with its path in the program. */
+/** Returns the path in the program and the original text of each given (course-provided) file. */
 const readProvidedTexts = ({ givenFolder, given }: ProgramFolder): [string, string][] =>
   (given?.files ?? []).map((file) => [
     path.join(givenFolder, file),
@@ -18,13 +18,17 @@ const readProvidedTexts = ({ givenFolder, given }: ProgramFolder): [string, stri
  * Resolves an import path. `../../labs/lab1-rpc/types.ts` refers to a given file of Lab 1, and must
  * still do so when the lab's folder is submitted in a different location under a different name.
  */
-function resolveImport(wanted: string, from: string, programs: readonly ProgramFolder[]): string {
-  const meant = path.resolve(from, wanted);
+function resolveImport(
+  specifier: string,
+  from: string,
+  programs: readonly ProgramFolder[],
+): string {
+  const target = path.resolve(from, specifier);
   const { own, given, givenFolder } = findOwner(from, programs) ?? {};
-  if (!given || own === undefined || own !== givenFolder) return meant;
-  const home = path.join(ROOT, 'labs', given.folder);
-  const atHome = path.resolve(home, path.relative(own, from), wanted);
-  return isInside(atHome, home) ? path.join(own, path.relative(home, atHome)) : meant;
+  if (!given || own === undefined || own !== givenFolder) return target;
+  const labDir = path.join(ROOT, 'labs', given.folder);
+  const inLab = path.resolve(labDir, path.relative(own, from), specifier);
+  return isInside(inLab, labDir) ? path.join(own, path.relative(labDir, inLab)) : target;
 }
 
 /**
@@ -38,20 +42,21 @@ export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: s
   return {
     name: 'course-files',
     setup(hooks) {
-      hooks.onResolve({ filter: /^\./ }, ({ path: wanted, kind, resolveDir }) => {
-        const meant = resolveImport(wanted, resolveDir, programs);
-        const file = findSuppliedFile(meant, (one) => texts.has(one));
+      hooks.onResolve({ filter: /^\./ }, ({ path: specifier, kind, resolveDir }) => {
+        const target = resolveImport(specifier, resolveDir, programs);
+        const file = findSuppliedFile(target, (name) => texts.has(name));
         // Given files don't have to be submitted, so the file may not exist.
         return kind === 'import-statement' && file !== undefined ? { path: file } : undefined;
       });
       hooks.onLoad({ filter: /.*/ }, ({ path: file }) => {
         const contents = texts.get(file);
         if (contents === undefined) return undefined;
-        const theirs = fs.existsSync(file) ? readPlainFile(file).text : contents;
+        const submitted = fs.existsSync(file) ? readPlainFile(file).text : contents;
         const lab = programs.find(({ givenFolder }) => givenFolder === path.dirname(file))?.given;
         const isUntouched =
-          (theirs !== undefined && normalizeLineEnds(theirs) === normalizeLineEnds(contents)) ||
-          isOriginalText(`labs/${lab?.folder}/${path.basename(file)}`, theirs);
+          (submitted !== undefined &&
+            normalizeLineEnds(submitted) === normalizeLineEnds(contents)) ||
+          isOriginalText(`labs/${lab?.folder}/${path.basename(file)}`, submitted);
         if (!isUntouched) replaced.push(displayName(file));
         return { contents: freezeExports(contents, path.basename(file)), loader: 'ts' };
       });

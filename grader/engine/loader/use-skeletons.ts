@@ -18,20 +18,20 @@ const describeLostSkeleton = (file: string): string =>
   'Grade with a fresh copy of the course.';
 
 /**
- * An esbuild plugin that substitutes skeletons for files that weren't submitted. It doesn't apply
+ * An esbuild plugin that substitutes skeletons (starter files) for missing files. It doesn't apply
  * to the workspace's `labs/`, where a missing file is an accident that the student can undo.
  * @param missing receives the paths of the missing files, relative to the first program
  */
 export function useSkeletons(programs: readonly ProgramFolder[], missing: string[]): Plugin {
-  const elsewhere = programs.filter(({ own }) => own !== ROOT && !isInside(own, LABS_FOLDER));
-  const skeletons = new Map(elsewhere.flatMap(listSkeletons));
+  const outsideLabs = programs.filter(({ own }) => own !== ROOT && !isInside(own, LABS_FOLDER));
+  const skeletons = new Map(outsideLabs.flatMap(listSkeletons));
   const texts = new Map<string, string>();
   return {
     name: 'skeletons',
     setup(hooks) {
-      hooks.onResolve({ filter: /^\./ }, ({ path: wanted, kind, resolveDir }) => {
-        const meant = path.resolve(resolveDir, wanted);
-        const file = findSuppliedFile(meant, (one) => skeletons.has(one)) ?? meant;
+      hooks.onResolve({ filter: /^\./ }, ({ path: specifier, kind, resolveDir }) => {
+        const target = path.resolve(resolveDir, specifier);
+        const file = findSuppliedFile(target, (name) => skeletons.has(name)) ?? target;
         const skeleton = skeletons.get(file);
         if (kind !== 'import-statement' || skeleton === undefined) return undefined;
         if (texts.has(file)) return { path: file };
@@ -50,7 +50,6 @@ export function useSkeletons(programs: readonly ProgramFolder[], missing: string
   };
 }
 
-/** Returns a notice that tells the student which files were replaced by skeletons. */
 export function describeMissingFiles(files: readonly string[]): string[] {
   if (files.length === 0) return [];
   const were = files.length === 1 ? 'was' : 'were';

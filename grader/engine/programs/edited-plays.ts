@@ -12,16 +12,16 @@ export const PLAY_CHECKSUMS_FILE = 'grader/engine/programs/plays.sha256';
 /** File contents, by path relative to the course root. */
 type Texts = ReadonlyMap<string, string>;
 
-/** Reads the student's copy of a lab's `plays/` folder. */
 export function readPlayTexts({ folder }: Lab): Texts {
   const plays = `labs/${folder}/plays`;
-  const place = path.join(WORKSPACE, plays);
-  const names = fs.existsSync(place) ? fs.readdirSync(place) : [];
+  const fullPath = path.join(WORKSPACE, plays);
+  const names = fs.existsSync(fullPath) ? fs.readdirSync(fullPath) : [];
   return new Map(
-    names.map((name) => [`${plays}/${name}`, readPlainFile(path.join(place, name)).text ?? '']),
+    names.map((name) => [`${plays}/${name}`, readPlainFile(path.join(fullPath, name)).text ?? '']),
   );
 }
 
+/** Matches a whole `const x = definePlay({ id: 'ID', … });` statement, and captures the ID. */
 const DEFINITION =
   /^(?:export )?const \w+ = define(?:Play|Experiment)\b\S*\n +id: '(.+?)'[^]*?^\}\);$/gm;
 
@@ -39,7 +39,6 @@ function splitIntoParts(file: string, source: string): Texts {
 
 const formatChecksum = (part: string, text: string): string => `${checksumText(text)} ${part}\n`;
 
-/** Formats the checksum list for the play files among `files`. */
 export const formatPlayChecksums = (files: Iterable<readonly [string, string | Buffer]>): string =>
   [...files]
     .filter(([file]) => /^labs\/[^/]+\/plays\/[^/]+\.ts$/.test(file))
@@ -50,9 +49,9 @@ export const formatPlayChecksums = (files: Iterable<readonly [string, string | B
 
 /** Lists the files that mention a play or experiment, and the sibling files that they import. */
 export function listFilesOfPlay(id: string, texts: Texts): string[] {
-  const namesPlay = (text: string): boolean =>
+  const mentionsPlay = (text: string): boolean =>
     [`'${id}'`, `"${id}"`].some((name) => text.includes(name));
-  const files = new Set([...texts].flatMap(([file, text]) => (namesPlay(text) ? file : [])));
+  const files = new Set([...texts].flatMap(([file, text]) => (mentionsPlay(text) ? file : [])));
   // Iteration also visits the files that are added along the way.
   for (const file of files)
     for (const [name] of texts.get(file)?.matchAll(/(?<=from ['"]\.\/)[^'"]+/g) ?? [])
@@ -67,15 +66,15 @@ const readChecksums = (): string =>
 export function describePlayEdits(
   id: string,
   texts: Texts,
-  listed = readChecksums(),
+  checksums = readChecksums(),
 ): string | undefined {
   const files = listFilesOfPlay(id, texts);
-  if (!files.some((file) => listed.includes(` ${file}#${id}\n`))) return undefined;
+  if (!files.some((file) => checksums.includes(` ${file}#${id}\n`))) return undefined;
   const isEdited = (file: string): boolean => {
     const parts = splitIntoParts(file, texts.get(file) ?? '');
     return [file, `${file}#${id}`]
-      .filter((part) => listed.includes(` ${part}\n`))
-      .some((part) => !listed.includes(formatChecksum(part, parts.get(part) ?? '')));
+      .filter((part) => checksums.includes(` ${part}\n`))
+      .some((part) => !checksums.includes(formatChecksum(part, parts.get(part) ?? '')));
   };
   const edited = files.filter(isEdited).map((file) => `plays/${path.posix.basename(file)}`);
   if (edited.length === 0) return undefined;

@@ -29,14 +29,13 @@ const isLabFolder = (name: string): boolean =>
 export function isFileOf(lab: Lab, file: string): boolean {
   const folders = file.split(/[\\/]/);
   if (folders.some(isLabFolder)) return folders.includes(lab.folder);
-  const whole = resolveDisplayPath(file);
+  const fullPath = resolveDisplayPath(file);
   const { written } = listLabFiles(lab);
-  return [whole, path.dirname(whole)].some((folder) =>
+  return [fullPath, path.dirname(fullPath)].some((folder) =>
     written.some((name) => fs.existsSync(path.join(folder, name))),
   );
 }
 
-/** Lists a lab's given files and the files that students write. */
 export const listLabFiles = ({ folder, given, parts }: Lab): Required<ProvidedFiles> => ({
   folder,
   files: given,
@@ -47,12 +46,12 @@ export const listLabFiles = ({ folder, given, parts }: Lab): Required<ProvidedFi
 function findLowerEntry(lower: Lab, entry: string, base: Base | undefined): string {
   if (base === 'mine') return studentEntry(lower);
   if (base !== undefined && isFileOf(lower, base)) return resolveDisplayPath(base);
-  const beside = path.join(path.dirname(entry), '..', lower.folder, 'index.ts');
-  const hasOwn = base !== 'solution' && !isCourseFile(entry) && fs.existsSync(path.dirname(beside));
-  return hasOwn ? beside : solutionEntry(lower);
+  const sibling = path.join(path.dirname(entry), '..', lower.folder, 'index.ts');
+  const hasOwn =
+    base !== 'solution' && !isCourseFile(entry) && fs.existsSync(path.dirname(sibling));
+  return hasOwn ? sibling : solutionEntry(lower);
 }
 
-/** Returns the program to use for each lower lab, according to `base`. */
 export const chooseLowerPrograms = (lab: Lab, entry: string, base?: Base): LowerPrograms =>
   Object.fromEntries(
     lowerLabs(lab).map((lower) => {
@@ -75,34 +74,33 @@ export type MissingStep = {
 /** Finds a lower lab's unimplemented steps from its source, which is the same on any machine. */
 export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): MissingStep[] {
   const mapper = new StackMapper(map);
-  const isWritten = (place: SourcePlace | undefined): place is SourcePlace =>
+  const isStudentCode = (place: SourcePlace | undefined): place is SourcePlace =>
     place !== undefined &&
     isFileOf(lab, place.file) &&
     !lab.given.includes(path.basename(place.file));
   const find = (pattern: RegExp) =>
     findInBundle(code, pattern, (line, column) => mapper.originalPlace(line, column)).flatMap(
-      ({ match, place }) => (isWritten(place) ? [{ step: match[1] ?? '', place }] : []),
+      ({ match, place }) => (isStudentCode(place) ? [{ step: match[1] ?? '', place }] : []),
     );
-  const left = find(/\btodo\)\("(\w+)"\)/g).map((one) => ({ lab, ...one }));
-  const added = Object.entries(lab.addedFunctions)
+  // The bundler turns `todo('A1')` into `(0, harness.todo)("A1")`.
+  const todos = find(/\btodo\)\("(\w+)"\)/g).map((todo) => ({ lab, ...todo }));
+  const missingFunctions = Object.entries(lab.addedFunctions)
     .filter(([, name]) => find(new RegExp(`\\b${name}\\b`, 'g')).length === 0)
     .map(([step]) => ({ lab, step }));
-  return [...left, ...added].toSorted((a, b) => (a.step < b.step ? -1 : 1));
+  return [...todos, ...missingFunctions].toSorted((a, b) => (a.step < b.step ? -1 : 1));
 }
 
 /** Returns, for each lower lab, the first unimplemented step that a part needs. */
-export function findObstacles({ needs }: Part, missing: readonly MissingStep[]): MissingStep[] {
+export function findBlockers({ needs }: Part, missing: readonly MissingStep[]): MissingStep[] {
   const needed = missing.filter(({ lab, step }) =>
-    needs[lab.id]?.some((one) => step.startsWith(one)),
+    needs[lab.id]?.some((prefix) => step.startsWith(prefix)),
   );
-  return needed.filter(({ lab }, i) => needed.findIndex((one) => one.lab === lab) === i);
+  return needed.filter(({ lab }, i) => needed.findIndex((other) => other.lab === lab) === i);
 }
 
-/** Formats lab IDs as "Lab 3" or "Lab 3 and Lab 4". */
 export const formatLabNames = (ids: readonly string[]): string =>
   joinNames(ids.map((id) => `Lab ${id.slice(3)}`));
 
-/** Describes each lower lab that was expected next to the submission but wasn't there. */
 export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
   absent.map(
     ({ id, folder }) =>
@@ -111,19 +109,19 @@ export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
   );
 
 /** Explains why some parts ran on the reference solution, with one sentence per missing step. */
-export function describeObstacles(
-  obstacles: ReadonlyMap<Part, readonly MissingStep[]>,
+export function describeBlockers(
+  blockers: ReadonlyMap<Part, readonly MissingStep[]>,
   parts: readonly Part[],
 ): string[] {
-  const steps = new Set(parts.flatMap((part) => obstacles.get(part) ?? []));
-  return [...steps].map((one) => {
-    const stopped = parts.filter((part) => obstacles.get(part)?.includes(one)).map(({ id }) => id);
-    const name = formatLabNames([one.lab.id]);
-    const where = one.place ? ` (${one.place.file}:${one.place.line})` : '';
-    const who = `part${stopped.length === 1 ? '' : 's'} ${joinNames(stopped)}`;
+  const steps = new Set(parts.flatMap((part) => blockers.get(part) ?? []));
+  return [...steps].map((missing) => {
+    const ids = parts.filter((part) => blockers.get(part)?.includes(missing)).map(({ id }) => id);
+    const name = formatLabNames([missing.lab.id]);
+    const where = missing.place ? ` (${missing.place.file}:${missing.place.line})` : '';
+    const partNames = `part${ids.length === 1 ? '' : 's'} ${joinNames(ids)}`;
     return (
-      `Step ${one.step} of your ${name} is not written yet${where}, ` +
-      `so ${who} ran on the reference ${name}.`
+      `Step ${missing.step} of your ${name} is not written yet${where}, ` +
+      `so ${partNames} ran on the reference ${name}.`
     );
   });
 }

@@ -25,7 +25,6 @@ function listProvidedFiles(labs: readonly Lab[]): string[] {
   return [...given, ...harness].toSorted();
 }
 
-/** Lists the files that students write. */
 export const listWrittenFiles = (labs: readonly Lab[]): string[] =>
   labs.flatMap((lab) => listLabFiles(lab).written.map((file) => `labs/${lab.folder}/${file}`));
 
@@ -33,35 +32,34 @@ export const checksumText = (text: string): string =>
   createHash('sha256').update(normalizeLineEnds(text)).digest('hex').slice(0, 32);
 
 function checksum(file: string): string {
-  const whole = path.join(file.startsWith(HARNESS) ? ROOT : WORKSPACE, file);
-  if (!fs.existsSync(whole)) return 'missing';
-  const { text, problem } = readPlainFile(whole);
+  const fullPath = path.join(file.startsWith(HARNESS) ? ROOT : WORKSPACE, file);
+  if (!fs.existsSync(fullPath)) return 'missing';
+  const { text, problem } = readPlainFile(fullPath);
   if (problem !== undefined) return problem;
   return checksumText(text);
 }
 
-/** Formats the checksum list for the files as they are now. */
 export const currentChecksums = (labs: readonly Lab[]): string =>
   listProvidedFiles(labs)
     .map((file) => `${checksum(file)} ${file}\n`)
     .join('');
 
 /** Lists the files in a folder that don't match their listed checksum, or aren't listed. */
-function findModifiedFiles(folder: string, listed: string, labs: readonly Lab[]): string[] {
-  const all = new Set([...listProvidedFiles(labs), ...(listed.match(/\S+$/gm) ?? [])]);
-  const files = [...all].filter((file) => file.startsWith(`${folder}/`));
-  return files.filter((file) => !listed.includes(`${checksum(file)} ${file}\n`));
+function findModifiedFiles(folder: string, sums: string, labs: readonly Lab[]): string[] {
+  const candidates = new Set([...listProvidedFiles(labs), ...(sums.match(/\S+$/gm) ?? [])]);
+  const files = [...candidates].filter((file) => file.startsWith(`${folder}/`));
+  return files.filter((file) => !sums.includes(`${checksum(file)} ${file}\n`));
 }
 
 /** Lists the given files of these labs that match neither this version nor an earlier release. */
-export const listModifiedGivenFiles = (labs: readonly Lab[], listed = readChecksums()): string[] =>
+export const listModifiedGivenFiles = (labs: readonly Lab[], sums = readChecksums()): string[] =>
   labs
-    .flatMap((lab) => findModifiedFiles(`labs/${lab.folder}`, listed, [lab]))
+    .flatMap((lab) => findModifiedFiles(`labs/${lab.folder}`, sums, [lab]))
     .filter((file) => !listReleasedTexts(file).map(checksumText).includes(checksum(file)));
 
 /** Lists the harness files that were changed, added or deleted. */
-export const listModifiedHarnessFiles = (listed = readChecksums()): string[] =>
-  findModifiedFiles(HARNESS, listed, []);
+export const listModifiedHarnessFiles = (sums = readChecksums()): string[] =>
+  findModifiedFiles(HARNESS, sums, []);
 
 /** Whether `file` is a provided file and, if `text` is passed, whether the text is unmodified. */
 export const isProvided = (file: string, text?: string): boolean =>
@@ -70,19 +68,18 @@ export const isProvided = (file: string, text?: string): boolean =>
 export const RESTORE_COMMAND = 'npm run reset -- --given';
 
 /** Returns the error lines that block grading if a lab's given files were modified. */
-export function modifiedProvidedFiles(lab: Lab, listed = readChecksums()): string[] {
-  const files = listModifiedGivenFiles([lab], listed);
+export function modifiedProvidedFiles(lab: Lab, sums = readChecksums()): string[] {
+  const files = listModifiedGivenFiles([lab], sums);
   if (files.length === 0) return [];
-  const are = files.length === 1 ? 'is a given file, and has' : 'are given files, and have';
+  const verb = files.length === 1 ? 'is a given file, and has' : 'are given files, and have';
   const advice = 'Move your changes to a file of your own.';
-  const changed = `${files.join(', ')} ${are} been changed. ${advice}`;
+  const problem = `${files.join(', ')} ${verb} been changed. ${advice}`;
   // The command gets its own line, so that it's easy to copy.
-  return [`${changed} Then restore the original:`, RESTORE_COMMAND];
+  return [`${problem} Then restore the original:`, RESTORE_COMMAND];
 }
 
-/** Returns a warning for the report if the harness differs from the course's. */
-export function modifiedHarnessFiles(listed = readChecksums()): string[] {
-  const files = listModifiedHarnessFiles(listed);
+export function modifiedHarnessFiles(sums = readChecksums()): string[] {
+  const files = listModifiedHarnessFiles(sums);
   if (files.length === 0) return [];
   return [
     `Your copy of the harness differs from the course's: ${files.join(', ')}. On another ` +

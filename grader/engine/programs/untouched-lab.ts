@@ -1,4 +1,4 @@
-/** Detects unedited skeletons, which can't pass any scenario and so needn't be run on all. */
+/** Detects unedited skeletons (starter files). They can't pass, so grading can stop early. */
 import path from 'node:path';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { readPlainFile } from '../loader/plain-file.ts';
@@ -27,12 +27,12 @@ export function isEditedPart(
   { missing }: Pick<SubmissionBundle, 'missing'>,
 ): boolean | undefined {
   if (path.basename(entry) !== 'index.ts') return undefined;
-  const answers = files.map((name) => {
+  const editedFlags = files.map((name) => {
     if (missing.includes(name)) return false;
     const { text } = readPlainFile(path.join(path.dirname(entry), name));
     const skeletons = listOriginalTexts(`labs/${lab.folder}/${name}`);
     if (text === undefined || skeletons.length === 0) return undefined;
     return !skeletons.map(stripFormatting).includes(stripFormatting(text));
   });
-  return answers.includes(undefined) ? undefined : answers.includes(true);
+  return editedFlags.includes(undefined) ? undefined : editedFlags.includes(true);
 }

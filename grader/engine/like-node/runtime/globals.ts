@@ -1,6 +1,6 @@
-/** Builds a node's `--like-node` globals. The bundler turns `process` into `$node.process`. */
+/** Simulates Node's globals for `--like-node`. The bundler turns `process` into `$node.process`. */
 import { findEnv, refuse } from './life.ts';
-import { PACKAGED_GLOBALS, type OwnGlobal } from './names.ts';
+import { PACKAGED_GLOBALS, type ShimGlobal } from './names.ts';
 import * as timers from './timers.ts';
 
 /** The bundle's banner defines these: the frozen global object, the console, and our globals. */
@@ -11,28 +11,28 @@ declare const $node: Record<string, unknown>;
 const ignore = (): void => {};
 const readValues = (object: object): Record<string, unknown> =>
   Object.fromEntries(
-    Object.entries(Object.getOwnPropertyDescriptors(object)).map(([key, one]) => [key, one.value]),
+    Object.entries(Object.getOwnPropertyDescriptors(object)).map(([k, { value }]) => [k, value]),
   );
 
 const math = { ...readValues($ambient.Math), random: () => findEnv().random() } as Math;
 
 /** Returns a writable stand-in for a frozen built-in class, because packages patch such classes. */
-function copyClass(Real: object, more: object = {}, readDefault?: () => number): object {
+function copyClass(Real: object, overrides: object = {}, defaultArg?: () => number): object {
   const Class = Real as (...args: unknown[]) => unknown;
   const { construct } = $ambient.Reflect;
   function Copy(...args: unknown[]): unknown {
-    const all = readDefault && args.length === 0 ? [readDefault()] : args;
-    if (new.target) return construct(Class, all, new.target);
-    return readDefault ? String(construct(Class, all)) : Class(...args);
+    const params = defaultArg && args.length === 0 ? [defaultArg()] : args;
+    if (new.target) return construct(Class, params, new.target);
+    return defaultArg ? String(construct(Class, params)) : Class(...args);
   }
   const { name, length: _, ...statics } = readValues(Real);
-  return Object.defineProperty(Object.assign(Copy, statics, more), 'name', { value: name });
+  return Object.defineProperty(Object.assign(Copy, statics, overrides), 'name', { value: name });
 }
 
 /** The wall-clock time whenever a node starts: January 1, 2025. */
 const EPOCH = 1_735_689_600_000;
 const readDate = (): number => EPOCH + math.floor(findEnv().now());
-const ownDate = copyClass(
+const dateShim = copyClass(
   $ambient.Date,
   { now: readDate, prototype: Object.getPrototypeOf(new $ambient.Date(0)) as object },
   readDate,
@@ -57,10 +57,10 @@ const performance = {
   measure: ignore,
 };
 
-function getRandomValues<T extends ArrayBufferView>(list: T): T {
-  const bytes = new Uint8Array(list.buffer, list.byteOffset, list.byteLength);
+function getRandomValues<T extends ArrayBufferView>(array: T): T {
+  const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
   for (const i of bytes.keys()) bytes[i] = math.random() * 256;
-  return list;
+  return array;
 }
 const drawDigit = (kind: string): string =>
   math.floor(kind === 'x' ? math.random() * 16 : 8 + math.random() * 4).toString(16);
@@ -69,8 +69,8 @@ const crypto = { getRandomValues, randomUUID, subtle: { digest: refuse('crypto.s
 
 const readNanos = (): number => math.round(performance.now() * 1e6);
 function hrtime([seconds, nanos]: readonly [number, number] = [0, 0]): [number, number] {
-  const since = readNanos() - seconds * 1e9 - nanos;
-  return [math.floor(since / 1e9), since % 1e9];
+  const elapsed = readNanos() - seconds * 1e9 - nanos;
+  return [math.floor(elapsed / 1e9), elapsed % 1e9];
 }
 function write(text: unknown, ...rest: unknown[]): boolean {
   $console.log(String(text).trimEnd());
@@ -93,16 +93,16 @@ const process: Record<string, unknown> = {
   exit: refuse('process.exit'),
   hrtime: Object.assign(hrtime, { bigint: () => BigInt(readNanos()) }),
   uptime: () => performance.now() / 1000,
-  nextTick: (act: (...args: unknown[]) => void, ...args: unknown[]) =>
-    timers.queueMicrotask(() => act(...args)),
+  nextTick: (callback: (...args: unknown[]) => void, ...args: unknown[]) =>
+    timers.queueMicrotask(() => callback(...args)),
   [$ambient.Symbol.toStringTag]: 'process',
 };
 for (const name of ['on', 'once', 'off', 'addListener', 'removeListener', 'setMaxListeners'])
   process[name] = () => process;
 
-const QUIET = ['assert', 'count', 'group', 'groupCollapsed', 'groupEnd', 'time', 'timeEnd'];
+const NO_OP_METHODS = ['assert', 'count', 'group', 'groupCollapsed', 'groupEnd', 'time', 'timeEnd'];
 const console = {
-  ...Object.fromEntries(QUIET.map((name) => [name, ignore])),
+  ...Object.fromEntries(NO_OP_METHODS.map((name) => [name, ignore])),
   ...$console,
   dir: $console.log,
   table: $console.log,
@@ -122,14 +122,14 @@ class FinalizationRegistry {
   unregister = ignore;
 }
 
-const own: Record<OwnGlobal, unknown> = {
+const shims: Record<ShimGlobal, unknown> = {
   ...timers,
   global: $node,
   globalThis: $node,
   __dirname: '/',
   __filename: '/index.js',
   Math: math,
-  Date: ownDate,
+  Date: dateShim,
   Function: ownFunction,
   eval: refuse('eval'),
   Error: copyClass($ambient.Error),
@@ -152,7 +152,7 @@ const own: Record<OwnGlobal, unknown> = {
   localStorage: undefined,
   XMLHttpRequest: undefined,
 };
-Object.assign($node, readValues($ambient), own);
+Object.assign($node, readValues($ambient), shims);
 for (const name of PACKAGED_GLOBALS)
   Object.defineProperty($node, name, {
     // oxlint-disable-next-line typescript/no-require-imports -- it loads only if it is used

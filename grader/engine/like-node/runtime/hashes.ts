@@ -16,11 +16,12 @@ const toBytes = (data: Data, encoding?: BufferEncoding): Uint8Array =>
 
 /** Implements Node's `createHash`, or `createHmac` if `key` is given. */
 export function createHash(name: string, key?: Data): Hash {
-  const kind = HASHES.get(name.toLowerCase().replace('-', '')) ?? refuse(`the hash ${name}`)();
-  const state = key === undefined ? kind.create() : hmac.create(kind, toBytes(key));
+  const algorithm = HASHES.get(name.toLowerCase().replace('-', '')) ?? refuse(`the hash ${name}`)();
+  const state = key === undefined ? algorithm.create() : hmac.create(algorithm, toBytes(key));
   const hash: Hash = {
     update: (data, encoding) => (state.update(toBytes(data, encoding)), hash),
-    digest: (as) => (as ? Buffer.from(state.digest()).toString(as) : Buffer.from(state.digest())),
+    digest: (encoding) =>
+      encoding ? Buffer.from(state.digest()).toString(encoding) : Buffer.from(state.digest()),
   };
   return hash;
 }

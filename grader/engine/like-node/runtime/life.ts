@@ -1,4 +1,4 @@
-/** Holds the node's `Env`. This folder is bundled into the program, so a restart resets it. */
+/** Holds the `Env` of one *life*, a node's run from start to crash. A restart reloads this file. */
 import type { Env } from '#harness';
 
 type AnyEnv = Env<Record<string, (args: unknown) => unknown>, Record<string, unknown>>;
@@ -38,7 +38,7 @@ export function beginLife(env: AnyEnv): AnyEnv {
     },
     rpc: {
       call: (to, name, args, options) => rpc.call(to, name, copy(args), options).then(copy),
-      handle: (name, act) => rpc.handle(name, (args, from) => copyReply(act(copy(args), from))),
+      handle: (name, fn) => rpc.handle(name, (args, from) => copyReply(fn(copy(args), from))),
     },
     disk: { load: (cell) => copy(disk.load(cell)), save: (cells) => disk.save(copyCells(cells)) },
   };

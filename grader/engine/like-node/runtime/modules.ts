@@ -18,7 +18,7 @@ function randomBytes(size: number, done?: (error: null, bytes: Uint8Array) => vo
 }
 
 function randomInt(...args: unknown[]): unknown {
-  const [max = 0, min = 0] = args.filter((one) => typeof one === 'number').toReversed();
+  const [max = 0, min = 0] = args.filter((arg) => typeof arg === 'number').toReversed();
   const [value, done] = [Math.floor(min + Math.random() * (max - min)), args.at(-1)];
   return typeof done === 'function' ? process.nextTick(done, undefined, value) : value;
 }
@@ -32,12 +32,12 @@ function randomFillSync(target: Uint8Array | ArrayBuffer, offset = 0, size = Inf
 }
 
 /** Rejects with Node's AbortError if the signal is aborted before `result` settles. */
-function abortable<T>(result: Promise<T>, options: Abortable, undo?: () => void): Promise<T> {
+function abortable<T>(result: Promise<T>, options: Abortable, cleanUp?: () => void): Promise<T> {
   const signal = options?.signal;
   if (!signal) return result;
   return new Promise((resolve, reject) => {
     const abort = (): void => {
-      undo?.();
+      cleanUp?.();
       const error = new Error('The operation was aborted', { cause: signal.reason });
       Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
       // A result that has already settled wins.
@@ -62,7 +62,7 @@ const addSignal =
   (emitter, name, options) => {
     const result = once(emitter, name);
     if (!options?.signal) return result;
-    const added = [name, 'error'].map((one) => [one, emitter.listeners?.(one).at(-1)] as const);
+    const added = [name, 'error'].map((type) => [type, emitter.listeners?.(type).at(-1)] as const);
     return abortable(result, options, () => {
       for (const [event, listener] of added)
         if (listener) emitter.removeListener?.(event, listener as () => void);
@@ -72,7 +72,7 @@ const addSignal =
 const createChannel = (): object => ({ hasSubscribers: false, publish: () => {} });
 
 /** Extra exports by module name. Globals such as `crypto` refer to the shims in globals.ts. */
-const OWN: Readonly<Record<string, (base: Module) => object>> = {
+const EXTRA_EXPORTS: Readonly<Record<string, (base: Module) => object>> = {
   buffer: () => ({ constants: { MAX_LENGTH: 2 ** 31 - 1, MAX_STRING_LENGTH: 2 ** 29 - 24 } }),
   console: () => console,
   crypto: () => ({
@@ -105,11 +105,12 @@ const OWN: Readonly<Record<string, (base: Module) => object>> = {
 
 /** Builds a module's shim. Any of the real module's `functions` that it lacks throws if called. */
 export function completeModule(name: string, functions: readonly string[], base: Module): Module {
-  const module: Module = Object.assign(base, OWN[name]?.(base));
-  for (const one of functions) {
-    const [key = '', inner] = one.split('.');
-    const owner = inner === undefined ? module : ((module[key] ??= {}) as Module);
-    if (!((inner ?? key) in owner)) owner[inner ?? key] = refuse(`${name}.${one}`);
+  const module: Module = Object.assign(base, EXTRA_EXPORTS[name]?.(base));
+  for (const member of functions) {
+    // A name may be nested, as in `promises.readFile`.
+    const [key = '', subkey] = member.split('.');
+    const owner = subkey === undefined ? module : ((module[key] ??= {}) as Module);
+    if (!((subkey ?? key) in owner)) owner[subkey ?? key] = refuse(`${name}.${member}`);
   }
   return module;
 }

@@ -1,5 +1,5 @@
 /** The globals that `--like-node` replaces with the shims in globals.ts. */
-export const OWN_GLOBALS = [
+export const SHIM_GLOBALS = [
   ...(['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'performance'] as const),
   ...(['clearTimeout', 'clearInterval', 'clearImmediate', 'Date', 'Math', 'crypto'] as const),
   ...(['global', 'globalThis', '__dirname', '__filename', 'process', 'console'] as const),
@@ -7,7 +7,7 @@ export const OWN_GLOBALS = [
   ...(['WebSocket', 'MessageChannel', 'BroadcastChannel', 'WebAssembly', 'navigator'] as const),
   ...(['localStorage', 'XMLHttpRequest', 'Error', 'Symbol', 'Reflect', 'AbortSignal'] as const),
 ];
-export type OwnGlobal = (typeof OWN_GLOBALS)[number];
+export type ShimGlobal = (typeof SHIM_GLOBALS)[number];
 
 /** The globals that come from npm packages. They're slow to load, so they load on first use. */
 export const PACKAGED_GLOBALS: readonly string[] =

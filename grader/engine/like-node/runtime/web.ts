@@ -31,7 +31,7 @@ export class TextEncoder {
 }
 
 /** The first bytes of a UTF-8 character, decoded as Latin-1, at the end of a chunk. */
-const INCOMPLETE = /([\xc2-\xf4]|[\xe0-\xf4][\x80-\xbf]|[\xf0-\xf4][\x80-\xbf]{2})$/;
+const PARTIAL_CHARACTER = /([\xc2-\xf4]|[\xe0-\xf4][\x80-\xbf]|[\xf0-\xf4][\x80-\xbf]{2})$/;
 type DecoderOptions = { fatal?: boolean; ignoreBOM?: boolean } | undefined;
 
 /** Decodes UTF-8. With any other encoding, throws on input that might decode differently. */
@@ -58,7 +58,7 @@ export class TextDecoder {
       if (bytes.some((byte) => byte > 127 || !extendsAscii)) refuse(`Decoding ${this.#label}`)();
     }
     const tail = options?.stream ? bytes.toString('latin1', bytes.length - 3) : '';
-    const end = bytes.length - (INCOMPLETE.exec(tail)?.[0].length ?? 0);
+    const end = bytes.length - (PARTIAL_CHARACTER.exec(tail)?.[0].length ?? 0);
     const text = bytes.toString('utf8', 0, end);
     const skipsBom = this.#isAtStart && !this.#options?.ignoreBOM;
     this.#pending = bytes.subarray(end);
