@@ -32,7 +32,7 @@ export type StateInQuestion = {
   readonly caption: string;
   /** True for per-node state. Changes on nodes that the violation doesn't involve are ignored. */
   readonly isLocal?: boolean;
-  /** Whether to also show the message that caused a save, since its sender may have the bug. */
+  /** Whether to also show a request that coincides with a save: its sender may have the bug. */
   readonly showsTrigger?: (message: Plain) => boolean;
   /** Describes the event if it changes the state, such as `applies 7: put x v1`. */
   readonly describeChange: (event: LinkedEvent) => string | undefined;

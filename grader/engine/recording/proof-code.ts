@@ -8,15 +8,14 @@ export type ProofPlace = Proof & {
   readonly verb: string;
   readonly file: string;
   readonly line: number;
-  /** The line's function, followed by its callers. */
-  readonly names: readonly string[];
+  /** The function whose source contains the line, which may be in a closure that outlives it. */
+  readonly inside: string;
 };
 
 type Moment = Pick<Proof, 'node' | 'at'>;
 /** The node, time and proof of a rule violation. */
 export type ProvenMoment = Moment & { readonly proof: readonly Proof[] };
 
-const MAX_NAMES = 3;
 const MAX_WAITING_NODES = 3;
 const MAX_ROW_TURNS = 2;
 /** How many turns to show in addition to those in the proof. */
@@ -55,10 +54,9 @@ function findProofPlace(code: RunCode, row: Proof): ProofPlace | undefined {
   const effect = turn.effects.find(({ event }) => event === row.event);
   const { verb = 'handled', places = [findEntrance(code, turn) ?? []].flat() } = effect ?? {};
   const [place] = places;
-  const file = place && code.functions[place.owner]?.file;
-  if (!place || file === undefined) return undefined;
-  const names = places.flatMap(({ owner }) => code.functions[owner]?.name ?? []);
-  return { ...row, verb, file, line: place.line, names: names.slice(0, MAX_NAMES) };
+  const owner = place && code.functions[place.owner];
+  if (!place || !owner) return undefined;
+  return { ...row, verb, file: owner.file, line: place.line, inside: owner.name };
 }
 
 /** A row has no place if it cites no event, or if none of the student's code ran for its event. */

@@ -20,7 +20,7 @@ import {
   type StateInQuestion,
 } from '../../kit/state-changes.ts';
 import { cite } from '../../kit/values.ts';
-import { linkEvents } from './link-events.ts';
+import { isReply, linkEvents } from './link-events.ts';
 import { describeStimulus, isStimulus, markCrashFree } from './proof-context.ts';
 
 /** More rows would distract from the proof (the events that demonstrate the violation). */
@@ -81,7 +81,7 @@ function findChanges(
   return [...changes.values()];
 }
 
-/** Finds the message that caused a save: answered as the save ends, or delivered as it begins. */
+/** Finds the message that was answered as a save ended, or else delivered as it began. */
 function findTrigger(
   history: readonly LinkedEvent[],
   { node, at, save }: EventOf<'durable'>,
@@ -116,10 +116,10 @@ function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proo
   const rows = changes.map(toProof);
   const first = changes.find(({ state }) => state.showsTrigger);
   const sent = first?.event.type === 'durable' ? findTrigger(run.history, first.event) : undefined;
-  if (!sent || sent.forged || !first?.state.showsTrigger?.(sent.message)) return rows;
+  if (!sent || sent.forged || isReply(sent.message)) return rows;
+  if (!first?.state.showsTrigger?.(sent.message)) return rows;
   const what = fitInRow((labels.describe ?? describeMessage)(sent.message));
-  const text = `sends "${what}", which triggers ${sent.to}'s save`;
-  return [toProof(cite(sent, text)), ...rows];
+  return [toProof(cite(sent, `sends "${what}" to ${sent.to}`)), ...rows];
 }
 
 /** Other errors have a source line, but a result is rejected after its function has returned. */

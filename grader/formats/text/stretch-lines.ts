@@ -7,7 +7,7 @@ import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 const MAX_CALLERS = 4;
 
-/** At this message rate, a loop must be missing its pause, so that question replaces the rule's. */
+/** At this message rate, a question about the rate replaces the rule's. */
 export const asksForPause = ({ stretch, violation }: FailureDetails): boolean =>
   stretch !== undefined && stretch.period < 3 && violation?.text.endsWith('?') === false;
 
@@ -31,6 +31,6 @@ export function stretchLines(failure: FailureDetails, { width, dim }: TerminalSt
         ...where.flatMap((text) => wrapText(text, width, '      ').map(dim)),
       ];
     }),
-    ...(asksForPause(failure) ? ['  Ask yourself: Which loop sends these without a pause?'] : []),
+    ...(asksForPause(failure) ? ['  Ask yourself: Why are these messages sent so often?'] : []),
   ];
 }

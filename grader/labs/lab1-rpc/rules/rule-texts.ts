@@ -260,8 +260,7 @@ const table = [
       'the intent after the restart?',
     withoutCrash: {
       question:
-        'Which line saves the intent, and has that save finished before the first request ' +
-        'leaves?',
+        'Does your client save the intent, and wait for the save, before the first request?',
     },
   },
   {

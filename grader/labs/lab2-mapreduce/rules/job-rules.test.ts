@@ -21,6 +21,7 @@ describe('output-is-whole', () => {
     const run = reduced().commit('w1', 'out-0', 'the', ['w2']);
     expect(run.brokenRules).toEqual(['output-is-whole']);
     expect(run.violations[0]?.text).toMatch(/while a write by w2 was still in progress/);
+    expect(run.violations[0]?.text).toContain('finds 3 characters (expected: 6).');
   });
 
   test('the same bytes may be written again', () => {
@@ -49,7 +50,7 @@ describe('the lines of an output file', () => {
       run.commit('w1', 'out-0', 'cat 1\n').violations[0]?.text;
     const begun = (): HandWrittenJob => reduced().beginWrite('w1', 'cat');
     expect(tell(begun().beginWrite('w1', 'the'))).toMatch(
-      /both out-0 and out-1 were written to tmp-w1\. Can two .* name\?$/,
+      /contents of both out-0 and out-1 were written to tmp-w1\. Can two .* name\?$/,
     );
     expect(tell(begun())).toMatch(/belongs in out-1\.$/);
     const inTurn = begun().commit('w1', 'out-1', 'cat 1\n').beginWrite('w1', 'the');
@@ -218,7 +219,7 @@ describe('finishes', () => {
     run.crash('w2').calm();
     expect(run.waitUntil(60_000)).toEqual(['finishes']);
     const finishes = run.violations.find(({ rule }) => rule === 'finishes');
-    expect(finishes?.text).toMatch(/w2 started mapping b and crashed/);
+    expect(finishes?.text).toMatch(/began at 0 ms\. w2 started mapping b and crashed/);
   });
 
   test('a worker that has reduced its keys and never commits them is named', () => {

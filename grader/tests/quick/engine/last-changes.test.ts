@@ -69,7 +69,7 @@ const TWICE = violate('at-most-once', 'bank', 30, 'bank made two entries for dep
 
 test('Lab 1 shows the save that dropped a client, and the request that led to it', async () => {
   expect(await listRows('lab1', TWICE, EVICTION)).toEqual([
-    `10 c2 sends "request deposit m10 [bert/1]", which triggers bank's save`,
+    '10 c2 sends "request deposit m10 [bert/1]" to bank',
     '12 bank saves memory.anna gone (its previous change for m1 or its client)',
   ]);
 });
@@ -107,6 +107,8 @@ test('Lab 3 shows the last change of the vote or of the log, as the rule asks', 
   const log = { lastIncludedIndex: 0, entries: [{ term: 1, command: 'x1' }] };
   const events = [
     event(0, 'n1', 'start'),
+    // A reply that arrives as a save begins gets no row.
+    ...carry(0, 'n2', 'n1', { kind: 'rpc-reply', method: 'RequestVote', call: 1, reply: null }),
     ...save(1, 'n1', { votedFor: 'n2', log }),
     ...save(5, 'n1', { votedFor: null, log }),
   ];

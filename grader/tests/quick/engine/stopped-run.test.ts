@@ -73,7 +73,7 @@ test.each([
   const alarm: Alarm = { kind: 'slow', node: 'n1', events, at: 1800, patience: 30_000, stack: '' };
   const outcome = { kind: 'hung', alarm, done: 0, stretch } as const;
   const text = report(judgeScenario(entry, [], true, outcome, findPlaces));
-  expect(text.includes('Message storm')).toBe(isStorm);
+  expect(/Message storm[^]*most\s+messages,\s+and\s+why\?/.test(text)).toBe(isStorm);
   expect(/expensive\s+operation/.test(text)).toBe(!isStorm);
   expect(text).toMatch(/\d+ Ping, from n1\n +sent at spin.ts:7 \(spin\)/);
   expect(text.match(/^ *[\d.]+ .*Ping/gm)?.length).toBeGreaterThan(4);

@@ -98,6 +98,9 @@ describe('accepts-matching-entries', () => {
     const { run } = three();
     run.exchange(run.append('n1', 'n2', 1, [2, 1]), createAppendRefusal(1));
     expect(run.brokenRules).toEqual(['accepts-matching-entries']);
+    const { run: first } = three();
+    first.exchange(first.append('n1', 'n2', 1, [0, 0]), createAppendRefusal(1));
+    expect(first.violations[0]?.text).toMatch(/although every log matches at index 0\.$/);
   });
 
   test('a new life that refuses the end of its own log has forgotten it', () => {

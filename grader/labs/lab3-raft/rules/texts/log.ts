@@ -50,8 +50,7 @@ export const logRuleTexts = [
       'Suppose your follower acknowledges entries and then crashes. Are these entries on its disk?',
     withoutCrash: {
       question:
-        'Which line saves new entries, and when does your code skip it? Has that save ' +
-        'finished before the reply is sent?',
+        'Does your follower always save new entries, and wait for the save, before it replies?',
     },
   },
   {
