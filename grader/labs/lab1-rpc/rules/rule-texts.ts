@@ -269,7 +269,7 @@ const table = [
     from: 'D2',
     note: `${ONCE}#intents`,
     question:
-      'Which code runs an intent to completion, including after a restart? What ' + 'can stop it?',
+      'Which code runs an intent to completion, including after a restart? What can stop it?',
     withoutCrash: {
       question:
         'Which task retries an intent until it has an outcome? What can end that ' +
