@@ -48,7 +48,7 @@ export function gradeWithinBudget(
     try {
       const chosen = chooseScenarios(pool.suite, options.target, options.only);
       const defaults = Object.fromEntries(
-        chosen.map((entry) => [entry.id, chooseSeeds(entry, options).enough]),
+        chosen.map((entry) => [entry.id, chooseSeeds(entry, options).minSeeds]),
       );
       const fitted = fitSeeds(defaults, end, { ...options, signal }, pool);
       const seeds = (await Promise.race([fitted, grace])) ?? defaults;

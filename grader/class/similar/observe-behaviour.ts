@@ -39,8 +39,8 @@ export async function createObserver(target: GradeTarget, { only, jobs }: Observ
         seeds: [{ number: 1, seed: createSeed(id, 1, 'behaviour') }],
         keepGoing: true,
         recheck: 0,
-        tail: MAX_EVENTS,
-        always: true,
+        maxTail: MAX_EVENTS,
+        tracesPassing: true,
       });
       if (settled.kind === 'hung') hangs++;
       const run =

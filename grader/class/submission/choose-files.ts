@@ -1,6 +1,6 @@
 /** Which files of a lab's folder are graded: those of the assignment, and all that they import. */
 import path from 'node:path';
-import { listMeantFiles } from '../../engine/loader/find-file.ts';
+import { listCandidates } from '../../engine/loader/find-file.ts';
 import { decodeSource } from '../../engine/loader/plain-file.ts';
 import { listLabFiles } from '../../engine/programs/lower-labs.ts';
 import type { Lab } from '../../labs/index.ts';
@@ -131,7 +131,7 @@ function listImports(lab: Lab, file: string, text: string, budget: UploadBudget)
   }
   return [...wanted].map((one) => {
     const whole = path.posix.join(folder, path.posix.dirname(file), one).replace(/\/$/, '');
-    const names = listMeantFiles(whole)
+    const names = listCandidates(whole)
       .map((name) => name.replaceAll(path.sep, '/'))
       .filter((name) => name.startsWith(folder) && isSource(name))
       .map((name) => name.slice(folder.length).normalize());

@@ -100,7 +100,7 @@ export async function exploreCommand({ words, flags }: CommandLine<'explore'>): 
     return found.doesPass && !found.failure ? 0 : 1;
   } catch (error) {
     if (!(error instanceof BundleError)) throw error;
-    print(...error.sentences, ...(await suggestLikeNode(lab, entry)));
+    print(...error.messages, ...(await suggestLikeNode(lab, entry)));
     return 1;
   }
 }

@@ -20,7 +20,7 @@ import { loadKit } from '../../labs/run-scenario.ts';
 import { stepProgress, type Verdict } from '../../engine/grading/score.ts';
 import { shrinkCapsule } from '../../engine/shrink/shrink-capsule.ts';
 import { loadSuite, openSuite, type OutsideSuite } from '../../engine/suites/load-suite.ts';
-import { placeSuiteError } from '../../engine/suites/suite-mistakes.ts';
+import { locateSuiteError } from '../../engine/suites/suite-mistakes.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
 import type { Base } from '../../engine/programs/lower-labs.ts';
@@ -326,7 +326,7 @@ function conclusionLines(
   const { id, lab, seed, capsule } = wanted;
   const { replay } = replayed;
   const { suite } = wanted.options;
-  const row = suite ? placeSuiteError(replayed.row, suite) : replayed.row;
+  const row = suite ? locateSuiteError(replayed.row, suite) : replayed.row;
   const step = stepOfFailure(row, stepProgress(lab, [row]), kit);
   const passed = capsule
     ? `fixed: the saved run of seed ${seed.number} no longer breaks ${capsule.rule}`
@@ -386,7 +386,7 @@ export async function replayCommand({ words, flags }: CommandLine<'replay'>): Pr
     return EXIT_CODES[row.verdict] ?? 1;
   } catch (error) {
     if (!(error instanceof BundleError)) throw error;
-    print(...error.sentences, ...(await suggestLikeNode(wanted.lab, wanted.options.entry)));
+    print(...error.messages, ...(await suggestLikeNode(wanted.lab, wanted.options.entry)));
     return 1;
   }
 }

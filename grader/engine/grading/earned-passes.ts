@@ -1,6 +1,6 @@
 /** Tracks which version of the code passed each scenario. A stamp is a hash of that code. */
 import type { GradeTarget, Lab, Part } from '../../kit/manifest.ts';
-import { usualSeeds, type SuiteEntry } from '../suites/choose-scenarios.ts';
+import { countDefaultSeeds, type SuiteEntry } from '../suites/choose-scenarios.ts';
 import type { Grade } from './grade-result.ts';
 import { isPassed } from './part-state.ts';
 import { findStanding } from './standing.ts';
@@ -22,7 +22,7 @@ export function listNewStamps(
     const row = rows.find((result) => result.id === id);
     if (!row || row.verdict === 'broken') return [];
     if (!isPassed(row)) return [[id, NO_STAMP]];
-    return row.seeds.asked >= usualSeeds(lab, scenario) ? [[id, stamp]] : [];
+    return row.seeds.asked >= countDefaultSeeds(lab, scenario) ? [[id, stamp]] : [];
   });
 }
 
@@ -87,13 +87,13 @@ export function planRecheck(
 }
 
 /** A part that the current code passes in full. `isNew` if it didn't before this grading run. */
-export type GreenPart = { readonly part: Part; readonly isNew: boolean };
+export type PassingPart = { readonly part: Part; readonly isNew: boolean };
 
-export function listGreenParts(
+export function listPassingParts(
   { parts }: Grade,
   [before, after]: readonly [Stamps, Stamps],
   stamp: string,
-): GreenPart[] {
+): PassingPart[] {
   const passesAll = ({ scenarios }: Part, stamps: Stamps): boolean =>
     scenarios.every((id) => stamps.get(id) === stamp);
   return parts
@@ -105,9 +105,9 @@ export function listGreenParts(
  * Returns the IDs of the parts that get a second look (extra seeds). While the student works on a
  * different part, finished parts pass after every edit, so they get one only the first time.
  */
-export function choosePartsToLookAt(
+export function chooseSecondLookParts(
   graded: Pick<Grade, 'lab' | 'rows'> & { target: GradeTarget; completed: readonly Part[] },
-  passingParts: readonly GreenPart[],
+  passingParts: readonly PassingPart[],
 ): string[] {
   const { next } = findStanding(graded);
   const hasUnfinishedStep = (next?.found ?? 'pass') !== 'pass';

@@ -1,6 +1,6 @@
 import type { TaskRunner } from '../host/host-pool.ts';
 import type { Program } from '../programs/submission.ts';
-import { STRETCH_ROWS } from '../run/stretch.ts';
+import { SAMPLE_ROWS } from '../run/event-sampler.ts';
 import type { ResultRow } from './score.ts';
 
 const MAX_CPU_MS = 4000;
@@ -23,10 +23,10 @@ export async function addEventsBeforeStop(
     seeds: [{ number: seed.number, seed: seed.text }],
     keepGoing: false,
     recheck: 0,
-    always: true,
-    tail: STRETCH_ROWS,
-    ownLabs: program.ownLabs.map((lab) => lab.id),
-    cut: { at: alarm.kind === 'slow' ? alarm.at / 20 : alarm.at - 0.001, spareEvents: 0 },
+    tracesPassing: true,
+    maxTail: SAMPLE_ROWS,
+    studentLabs: program.studentLabs.map((lab) => lab.id),
+    earlyStop: { at: alarm.kind === 'slow' ? alarm.at / 20 : alarm.at - 0.001, graceEvents: 0 },
     maxCpuMs: MAX_CPU_MS,
   });
   const tail = rerun.kind === 'result' && rerun.result.passing?.tail;

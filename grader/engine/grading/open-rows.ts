@@ -29,7 +29,7 @@ const showsCode = (verdict = 'not-started'): boolean =>
   verdict !== 'not-started' && verdict !== 'broken';
 
 /** Lists the parts in which grading has found code written by the student. */
-export const listBegunParts = ({ lab, rows = [], record, verdicts }: LabFacts): Part[] =>
+export const listStartedParts = ({ lab, rows = [], record, verdicts }: LabFacts): Part[] =>
   lab.parts.filter(
     ({ id, steps, scenarios }) =>
       rows.some((row) => findPartId(row) === id && (row.isEdited || showsCode(row.verdict))) ||
@@ -48,7 +48,7 @@ const rankRow = ({ verdict, unclaimed }: RowState): number =>
 export function listOpenRows<T extends RowState>(lab: LabFacts['lab'], rows: readonly T[]): T[] {
   const notPassed = rows.filter(({ verdict }) => verdict !== 'pass');
   if (!hasIndependentParts(lab)) return notPassed;
-  const begun = listBegunParts({ lab, rows }).map(({ id }) => id);
+  const begun = listStartedParts({ lab, rows }).map(({ id }) => id);
   return notPassed
     .filter((row) => begun.length === 0 || begun.includes(findPartId(row)) || rankRow(row) === 0)
     .toSorted((a, b) => rankRow(a) - rankRow(b));

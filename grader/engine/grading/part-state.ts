@@ -12,7 +12,7 @@ const lacksFirstStep = ({ part, rows }: PartScore): boolean =>
  * Whether a part's failures mean only that it isn't implemented yet: none of its scenarios pass,
  * and it's a challenge, follows an incomplete part, or still has a `todo` in its first step.
  */
-export function isStillToCome(score: PartScore, parts: readonly PartScore[]): boolean {
+export function isFuturePart(score: PartScore, parts: readonly PartScore[]): boolean {
   if (score.part.independent) return false;
   const previous = parts[parts.indexOf(score) - 1];
   // We can't tell if either part was only partly graded or has hidden scenarios.
@@ -21,8 +21,8 @@ export function isStillToCome(score: PartScore, parts: readonly PartScore[]): bo
   return score.part.challenge === true || !isComplete(previous) || lacksFirstStep(score);
 }
 
-export const listPartsToCome = (parts: readonly PartScore[]): ReadonlySet<string> =>
-  new Set(parts.filter((score) => isStillToCome(score, parts)).map(({ part }) => part.id));
+export const listFutureParts = (parts: readonly PartScore[]): ReadonlySet<string> =>
+  new Set(parts.filter((score) => isFuturePart(score, parts)).map(({ part }) => part.id));
 
 /** Whether every scenario of a part was graded and passed. */
 export const isComplete = ({ part, rows }: PartScore): boolean =>

@@ -36,12 +36,12 @@ function joinOutcomes(first: ScenarioResult | undefined, rest: TaskOutcome): Tas
   return rest.kind === 'result' ? { ...rest, result: joinResults(first, rest.result) } : rest;
 }
 
-/** The index of each batch's first seed. Spare seeds, those beyond `enough`, are in the last. */
-function listBatchStarts({ seeds, enough = seeds.length }: RunTask): number[] {
+/** The index of each batch's first seed. Spare seeds, those beyond `minSeeds`, are in the last. */
+function listBatchStarts({ seeds, minSeeds = seeds.length }: RunTask): number[] {
   if (seeds.length === 1) return [0];
-  if (enough <= 1 + BATCH_SIZE) return [0, 1];
-  const length = Math.ceil((enough - 1) / BATCH_SIZE);
-  return [0, ...Array.from({ length }, (_, i) => 1 + i * BATCH_SIZE), enough];
+  if (minSeeds <= 1 + BATCH_SIZE) return [0, 1];
+  const length = Math.ceil((minSeeds - 1) / BATCH_SIZE);
+  return [0, ...Array.from({ length }, (_, i) => 1 + i * BATCH_SIZE), minSeeds];
 }
 
 /**
@@ -102,14 +102,14 @@ export class ScenarioRun {
   }
 
   #createTask(batch: number): RunTask {
-    const { seeds, enough = seeds.length } = this.#task;
+    const { seeds, minSeeds = seeds.length } = this.#task;
     const [from = 0, to] = this.#starts.slice(batch, batch + 2);
     // Spare seeds only look for witnesses, which no longer matter after a failure.
-    const end = this.#joined?.failures.length ? enough : seeds.length;
+    const end = this.#joined?.failures.length ? minSeeds : seeds.length;
     return {
       ...this.#task,
       seeds: seeds.slice(from, to ?? end),
-      enough: (to ?? enough) - from,
+      minSeeds: (to ?? minSeeds) - from,
       ...(to === undefined && this.#joined && { witnessed: this.#joined.witnessed }),
       // Earlier seeds count toward the time allowance, as they would within a single task.
       ...(from > 1 && { maxCpuMs: MAX_CPU_MS + CPU_MS_PER_SEED * (from - 1) }),
@@ -122,7 +122,7 @@ export class ScenarioRun {
     return this.#run({
       ...this.#task,
       seeds,
-      enough: seeds.length,
+      minSeeds: seeds.length,
       recheck: 0,
       keepGoing: false,
       explainsVacuous: true,

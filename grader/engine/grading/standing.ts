@@ -3,7 +3,7 @@ import type { Unclaimed } from '../../kit/claims.ts';
 import type { Part, Step } from '../../kit/manifest.ts';
 import {
   findPartId,
-  listBegunParts,
+  listStartedParts,
   listOpenRows,
   type LabFacts,
   type RowState,
@@ -124,7 +124,7 @@ export function findStanding(facts: LabFacts): Standing {
   const steps = lab.parts.flatMap((part) =>
     part.steps.map((step) => judgeStep(facts, rows, part, step)),
   );
-  const begun = listBegunParts(facts);
+  const begun = listStartedParts(facts);
   const graded = lab.parts.filter(({ id }) => rows.some((row) => findPartId(row) === id));
   const due = listDueParts(facts, begun, graded);
   // If the student graded only a challenge, show their progress in that challenge.

@@ -8,10 +8,10 @@ import { stepProgress, type ResultRow, type StepProgress } from './score.ts';
 type FindVerdict = (id: string) => string | undefined;
 
 /** Lists the rows that should replace their scenario's latest recorded result. */
-export function listNews(
+export function listRowsToRecord(
   { rows, unreadable, stopped }: Grade,
   findEarlier: FindVerdict,
-  hasUsualSeeds: boolean,
+  hasDefaultSeeds: boolean,
 ): ResultRow[] {
   if (unreadable || stopped) return [];
   // With non-default seeds, always record a failure, but never let a pass overwrite a failure.
@@ -19,7 +19,7 @@ export function listNews(
     !['pass', 'not-started', undefined].includes(findEarlier(id));
   return rows.filter(
     ({ id, verdict }) =>
-      verdict !== 'broken' && (verdict !== 'pass' || hasUsualSeeds || !hasFailed(id)),
+      verdict !== 'broken' && (verdict !== 'pass' || hasDefaultSeeds || !hasFailed(id)),
   );
 }
 

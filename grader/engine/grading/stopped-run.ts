@@ -1,26 +1,29 @@
 /** Explains a run that had too many events or whose host (worker process) was killed. */
-import type { MessageCount, Stretch } from '../../kit/lab-kit.ts';
+import type { MessageCount, EventSample } from '../../kit/lab-kit.ts';
 import type { Alarm } from '../host/protocol.ts';
 import type { FindPlaces, SourcePlace } from '../loader/stack-mapper.ts';
-import { isStorm } from '../run/stretch.ts';
+import { isStorm } from '../run/event-sampler.ts';
 
-/** A stretch (a sample of a run's events) with its stacks mapped to source locations. */
-export type PlacedStretch = Omit<Stretch, 'kinds'> & {
+/** A sample of a run's events, with its stacks mapped to source locations. */
+export type LocatedSample = Omit<EventSample, 'kinds'> & {
   readonly kinds: readonly (Omit<MessageCount, 'stack'> & {
     readonly places: readonly SourcePlace[];
   })[];
 };
 
-export const placeStretch = (stretch: Stretch, findPlaces: FindPlaces): PlacedStretch => ({
-  ...stretch,
-  kinds: stretch.kinds.map(({ stack, ...kind }) => ({ ...kind, places: findPlaces(stack) })),
+export const locateSample = (sample: EventSample, findPlaces: FindPlaces): LocatedSample => ({
+  ...sample,
+  kinds: sample.kinds.map(({ stack, ...kind }) => ({ ...kind, places: findPlaces(stack) })),
 });
 
 /** Time and memory run out over many events. The other limits are exceeded in a single event. */
-export const isGradual = ({ kind }: Alarm): boolean => kind === 'slow' || kind === 'memory';
+export const isCumulative = ({ kind }: Alarm): boolean => kind === 'slow' || kind === 'memory';
 
 /** With fewer events than this in 30 s, the problem is slow events rather than a message storm. */
 const MIN_STORM_EVENTS = 40_000;
 
-export const isEndedByStorm = (alarm: Alarm, stretch: Stretch | undefined): boolean =>
-  isGradual(alarm) && alarm.events >= MIN_STORM_EVENTS && stretch !== undefined && isStorm(stretch);
+export const isEndedByStorm = (alarm: Alarm, sample: EventSample | undefined): boolean =>
+  isCumulative(alarm) &&
+  alarm.events >= MIN_STORM_EVENTS &&
+  sample !== undefined &&
+  isStorm(sample);

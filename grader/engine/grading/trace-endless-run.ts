@@ -36,9 +36,9 @@ export async function traceEndlessRun(
     seeds: [{ number, seed }],
     keepGoing: false,
     recheck: 0,
-    tail: MAX_TRACE_EVENTS,
-    ownLabs: program.ownLabs.map(({ id }) => id),
-    known: run,
+    maxTail: MAX_TRACE_EVENTS,
+    studentLabs: program.studentLabs.map(({ id }) => id),
+    knownOutcome: run,
   });
   const trace = rerun.kind === 'result' ? rerun.result.failures[0] : undefined;
   if (!trace || trace.nondeterministic) return rows;

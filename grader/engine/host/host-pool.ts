@@ -38,7 +38,7 @@ function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: numbe
   // Earlier tasks may have used up the host's memory, and V8 also dies if the machine runs out. A
   // message storm exhausts any host, and retrying it would take minutes.
   if (outcome.alarm.kind === 'memory')
-    return isFresh || isEndedByStorm(outcome.alarm, outcome.stretch);
+    return isFresh || isEndedByStorm(outcome.alarm, outcome.sample);
   return outcome.alarm.kind !== 'died' || tries > 1;
 }
 

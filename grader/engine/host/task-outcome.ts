@@ -1,4 +1,4 @@
-import type { Stretch } from '../../kit/lab-kit.ts';
+import type { EventSample } from '../../kit/lab-kit.ts';
 import type { Alarm, ResultOf, RunTask, Task } from './protocol.ts';
 
 /** The outcome of a host's task: a result, or the reason why there is none. */
@@ -11,7 +11,7 @@ export type TaskOutcome<T extends Task = RunTask> =
       /** The number of seeds that had finished. */
       readonly done: number;
       /** The latest event sample from the interrupted run, if that run was very long. */
-      readonly stretch?: Stretch | undefined;
+      readonly sample?: EventSample | undefined;
     }
   /** The host rejected the submission's code. */
   | { readonly kind: 'refused'; readonly error: string }

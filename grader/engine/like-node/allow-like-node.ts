@@ -73,7 +73,7 @@ export async function allowLikeNode(entry: string): Promise<void> {
     }),
     finish: ({ code, inputs }) => ({
       code: escapeRefusedText(declareAssignedNames(code)),
-      supplied: inputs.filter(isShim),
+      shims: inputs.filter(isShim),
     }),
   });
 }

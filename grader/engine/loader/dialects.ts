@@ -8,7 +8,7 @@ type Bundle = { readonly code: string; readonly inputs: readonly string[] };
 export type Dialect = {
   /** @param coursePlugins supply the course's files, and skeletons for missing ones */
   chooseOptions(coursePlugins: readonly Plugin[], lower: LowerPrograms): BuildOptions;
-  finish(bundle: Bundle): { readonly code: string; readonly supplied: readonly string[] };
+  finish(bundle: Bundle): { readonly code: string; readonly shims: readonly string[] };
 };
 
 /** Keyed by the path of the program's `index.ts`. */

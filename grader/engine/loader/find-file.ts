@@ -5,7 +5,7 @@ import path from 'node:path';
 const isFile = (file: string): boolean => fs.existsSync(file) && !fs.statSync(file).isDirectory();
 
 /** Lists the files that an import path could refer to, in order of precedence. */
-export const listMeantFiles = (target: string): string[] => [
+export const listCandidates = (target: string): string[] => [
   target,
   `${target}.ts`,
   target.replace(/\.js$/, '.ts'),
@@ -18,7 +18,7 @@ export function findSuppliedFile(
   target: string,
   isSupplied: (file: string) => boolean,
 ): string | undefined {
-  const match = listMeantFiles(target).find((file) => isSupplied(file) || isFile(file));
+  const match = listCandidates(target).find((file) => isSupplied(file) || isFile(file));
   return match !== undefined && isSupplied(match) ? match : undefined;
 }
 
@@ -27,7 +27,7 @@ export function findSuppliedFile(
  * package.json along the way, even one that isn't a regular file.
  */
 export function findFile(target: string): string | undefined {
-  return listMeantFiles(target).find(isFile) ?? [target].find((folder) => fs.existsSync(folder));
+  return listCandidates(target).find(isFile) ?? [target].find((folder) => fs.existsSync(folder));
 }
 
 /** Finds a file whose name differs only in case, which only some file systems would match. */

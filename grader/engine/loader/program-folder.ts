@@ -19,7 +19,7 @@ export type LowerPrograms = { readonly [lab: string]: Required<LabProgram> };
 
 export type ProgramFolder = {
   /** The program's own folder. It may only import files from there. */
-  readonly own: string;
+  readonly root: string;
   /** Where the program expects its given files, whether or not they exist on disk. */
   readonly givenFolder: string;
   readonly given: ProvidedFiles | undefined;
@@ -49,10 +49,10 @@ export function resolveSuiteImport(specifier: string, resolveDir: string): strin
 /** A submission is confined to its own folder. Course code may import from the whole repository. */
 export function findProgramFolder({ entry, given }: LabProgram): ProgramFolder {
   const isCourse = isCourseFile(entry);
-  const own = fs.realpathSync(isCourse ? ROOT : path.dirname(entry));
+  const root = fs.realpathSync(isCourse ? ROOT : path.dirname(entry));
   return {
-    own,
-    givenFolder: isCourse && given ? path.join(ROOT, 'labs', given.folder) : own,
+    root,
+    givenFolder: isCourse && given ? path.join(ROOT, 'labs', given.folder) : root,
     given,
   };
 }
@@ -63,5 +63,5 @@ export const findOwner = (
   programs: readonly ProgramFolder[],
 ): ProgramFolder | undefined =>
   programs
-    .filter(({ own }) => folder === own || isInside(folder, own))
-    .toSorted((a, b) => b.own.length - a.own.length)[0];
+    .filter(({ root }) => folder === root || isInside(folder, root))
+    .toSorted((a, b) => b.root.length - a.root.length)[0];

@@ -18,7 +18,7 @@ const MAX_EMPTY_BUILD_MS = 500;
 const MAX_EXIT_MS = 2000;
 
 /** The input crashed or hung a fresh bundler, although an empty build works on this machine. */
-export class BundlerOverwhelmed extends Error {}
+export class BundlerOverloadError extends Error {}
 
 type Built = BuildResult<{ write: false; metafile: true }>;
 type Options = BuildOptions & { readonly write: false; readonly metafile: true };
@@ -100,7 +100,7 @@ async function buildWithRetries(options: () => Options): Promise<Built> {
     if (!('reason' in outcome)) return outcome;
     // Don't blame the input on the first try: an earlier build may have damaged the bundler.
     if (tries > 1 && outcome.isSuspect && (await isMachineHealthy(outcome)))
-      throw new BundlerOverwhelmed('the bundler cannot read it');
+      throw new BundlerOverloadError('the bundler cannot read it');
     if (tries === MAX_TRIES)
       throw new GraderFault(
         `The bundler ${outcome.reason} on all ${MAX_TRIES} attempts to build the program. ` +
@@ -115,7 +115,7 @@ let lastBuild: Promise<unknown> = Promise.resolve();
 /**
  * Runs an esbuild build, and retries with a new process if esbuild crashes or hangs.
  * @param options called once per attempt
- * @throws esbuild's build error, BundlerOverwhelmed, or GraderFault
+ * @throws esbuild's build error, BundlerOverloadError, or GraderFault
  */
 export function runBundler(options: () => Options): Promise<Built> {
   const building = lastBuild.then(() => buildWithRetries(options));

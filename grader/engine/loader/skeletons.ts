@@ -10,10 +10,10 @@ import { normalizeLineEnds, readPlainFile } from './plain-file.ts';
 export type OriginalKind = 'skeletons' | 'given';
 
 /** Returns the path of the copy of a file in `labs/`. The `.txt` suffix hides it from compilers. */
-export const nameOriginal = (file: string, kind: OriginalKind): string =>
+export const toOriginalPath = (file: string, kind: OriginalKind): string =>
   `grader/${file.replace(/^labs\/[^/]+\//, `$&originals/${kind}/`)}.txt`;
 
-/** The inverse of `nameOriginal`. Returns undefined if `name` isn't the path of a copy. */
+/** The inverse of `toOriginalPath`. Returns undefined if `name` isn't the path of a copy. */
 export function parseOriginalName(name: string): { file: string; kind: OriginalKind } | undefined {
   const [, folder, kind, file] =
     /^grader\/(labs\/[^/]+)\/originals\/(skeletons|given)\/(.+)\.txt$/.exec(name) ?? [];
@@ -21,7 +21,7 @@ export function parseOriginalName(name: string): { file: string; kind: OriginalK
 }
 
 function readOriginal(file: string, kind: OriginalKind): string | undefined {
-  const copy = path.join(ROOT, nameOriginal(file, kind));
+  const copy = path.join(ROOT, toOriginalPath(file, kind));
   return fs.existsSync(copy) ? normalizeLineEnds(fs.readFileSync(copy, 'utf8')) : undefined;
 }
 

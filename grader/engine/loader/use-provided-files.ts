@@ -24,11 +24,11 @@ function resolveImport(
   programs: readonly ProgramFolder[],
 ): string {
   const target = path.resolve(from, specifier);
-  const { own, given, givenFolder } = findOwner(from, programs) ?? {};
-  if (!given || own === undefined || own !== givenFolder) return target;
+  const { root, given, givenFolder } = findOwner(from, programs) ?? {};
+  if (!given || root === undefined || root !== givenFolder) return target;
   const labDir = path.join(ROOT, 'labs', given.folder);
-  const inLab = path.resolve(labDir, path.relative(own, from), specifier);
-  return isInside(inLab, labDir) ? path.join(own, path.relative(labDir, inLab)) : target;
+  const inLab = path.resolve(labDir, path.relative(root, from), specifier);
+  return isInside(inLab, labDir) ? path.join(root, path.relative(labDir, inLab)) : target;
 }
 
 /**

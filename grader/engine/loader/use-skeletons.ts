@@ -10,8 +10,8 @@ import { findSkeleton } from './skeletons.ts';
 const LABS_FOLDER = path.join(WORKSPACE, 'labs');
 
 /** Pairs the path of each file that students write with the path of its skeleton. */
-const listSkeletons = ({ own, given }: ProgramFolder): [string, string][] =>
-  (given?.written ?? []).map((file) => [path.join(own, file), `labs/${given?.folder}/${file}`]);
+const listSkeletons = ({ root, given }: ProgramFolder): [string, string][] =>
+  (given?.written ?? []).map((file) => [path.join(root, file), `labs/${given?.folder}/${file}`]);
 
 const describeLostSkeleton = (file: string): string =>
   `${path.basename(file)} was not submitted, and its skeleton is missing from the course. ` +
@@ -23,7 +23,7 @@ const describeLostSkeleton = (file: string): string =>
  * @param missing receives the paths of the missing files, relative to the first program
  */
 export function useSkeletons(programs: readonly ProgramFolder[], missing: string[]): Plugin {
-  const outsideLabs = programs.filter(({ own }) => own !== ROOT && !isInside(own, LABS_FOLDER));
+  const outsideLabs = programs.filter(({ root }) => root !== ROOT && !isInside(root, LABS_FOLDER));
   const skeletons = new Map(outsideLabs.flatMap(listSkeletons));
   const texts = new Map<string, string>();
   return {
@@ -39,7 +39,7 @@ export function useSkeletons(programs: readonly ProgramFolder[], missing: string
         const text = findSkeleton(skeleton);
         if (text === undefined) throw new GraderFault(describeLostSkeleton(skeleton));
         texts.set(file, text);
-        missing.push(path.relative(programs[0]?.own ?? '', file).replaceAll(path.sep, '/'));
+        missing.push(path.relative(programs[0]?.root ?? '', file).replaceAll(path.sep, '/'));
         return { path: file };
       });
       hooks.onLoad({ filter: /.*/ }, ({ path: file }) => {

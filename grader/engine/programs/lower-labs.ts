@@ -61,7 +61,7 @@ export const chooseLowerPrograms = (lab: Lab, entry: string, base?: Base): Lower
   );
 
 /** Lists the lower labs that don't use the reference solution. */
-export const ownLowerLabs = (lab: Lab, programs: LowerPrograms): Lab[] =>
+export const listStudentLabs = (lab: Lab, programs: LowerPrograms): Lab[] =>
   lowerLabs(lab).filter((lower) => programs[lower.id]?.entry !== solutionEntry(lower));
 
 /** An unimplemented step of a lower lab, with the location of its `todo` if it has one. */

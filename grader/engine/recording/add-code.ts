@@ -35,8 +35,8 @@ export async function addCode(
     const { script, rules, options, run } = story;
     return recordCode(runner, program, { script, rules, options }, run, extent);
   };
-  const ownLabs = program.ownLabs.map(({ id }) => id);
-  const rerun = { scenario: row.id, seed: trace.seed, ownLabs };
+  const studentLabs = program.studentLabs.map(({ id }) => id);
+  const rerun = { scenario: row.id, seed: trace.seed, studentLabs };
   const isTraceShown = extent === 'tail' || !story;
   const [shrunk, full] = await Promise.all([
     recordShrunk(),

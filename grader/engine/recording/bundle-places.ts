@@ -50,7 +50,7 @@ export class BundlePlaces {
     return loc ? this.#find(loc.end.line, Math.max(0, loc.end.column - 1)) : undefined;
   }
 
-  /** Computes `ProbedText.places`. `edits` must be sorted by offset and must not add lines. */
+  /** Computes `InstrumentedCode.places`. `edits` must be sorted by offset and add no lines. */
   listAfterEdits(
     code: string,
     edits: readonly TextEdit[],

@@ -1,7 +1,7 @@
 /** Ranks the functions that ran by their relevance to a violation. It doesn't know the bug. */
 import type { Millis, NodeId } from '#harness';
 import { PROMISE } from './preview-value.ts';
-import type { ProvenMoment } from './proof-code.ts';
+import type { ViolationMoment } from './proof-code.ts';
 import type { CodeFunction, ProbeSite, RunCode, SiteVisit, Turn } from './run-code.ts';
 import { measureDistances } from './turn-distances.ts';
 import { formatValues } from './turn-listing.ts';
@@ -125,7 +125,7 @@ function rateCalls(code: RunCode, turn: Turn) {
 }
 
 /** The most relevant functions first, each with its most relevant turn. */
-export function findDecisions(code: RunCode, violation: ProvenMoment): Decision[] {
+export function findDecisions(code: RunCode, violation: ViolationMoment): Decision[] {
   if (code.blamesGivenCode) return [];
   const distances = measureDistances(code, violation);
   const hasRestart = code.turns.some(({ cause }) => cause?.isRestart);
@@ -136,7 +136,7 @@ export function findDecisions(code: RunCode, violation: ProvenMoment): Decision[
       const elsewhere = turn.node === violation.node ? 0 : WORTH.elsewhere;
       const persists = !hasRestart && PERSISTS.test(written.name) ? WORTH.persists : 0;
       const worth =
-        call.worth - distance + elsewhere + persists + (written.isBelow ? WORTH.below : 0);
+        call.worth - distance + elsewhere + persists + (written.isInDependency ? WORTH.below : 0);
       return [{ ...call, turn, index, written, worth }];
     }),
   );

@@ -3,7 +3,7 @@ import { describeMessage, type EventOf, type MessageId, type TraceEvent } from '
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { isFields } from '../../kit/values.ts';
 import type { RecordedCalls } from '../host/protocol.ts';
-import { isReply, nameCall } from '../run/link-events.ts';
+import { isReply, toCallKey } from '../run/link-events.ts';
 
 type Call = {
   readonly request: EventOf<'send'>;
@@ -35,7 +35,7 @@ export class FailedCalls {
       if (call && call.outcome !== 'refused') call.reason = event.why;
     }
     if (event.type !== 'deliver' || !isReply(event.message)) return;
-    const call = this.#calls.get(nameCall(event.node, event.from, event.message));
+    const call = this.#calls.get(toCallKey(event.node, event.from, event.message));
     if (!call) return;
     if (event.late) {
       if (call.outcome === 'timed-out') [call.outcome, call.reason] = ['late', ''];
@@ -48,7 +48,7 @@ export class FailedCalls {
   #observeSend(request: EventOf<'send'>, origin: Error | undefined): void {
     const { id, node, to, message } = request;
     if (!isFields(message) || this.#kit.reliableNodes?.includes(to)) return;
-    const name = isReply(message) ? nameCall(to, node, message) : nameCall(node, to, message);
+    const name = isReply(message) ? toCallKey(to, node, message) : toCallKey(node, to, message);
     if (message['kind'] === 'rpc') {
       const call: Call = { request, origin, outcome: 'pending' };
       this.#calls.set(name, call);

@@ -21,17 +21,17 @@ const tidyLine = (line: string): string =>
 
 /** @param programs the graded program, followed by the labs it depends on */
 export function openOwnSource(
-  { map, supplied }: SubmissionBundle,
+  { map, shims }: SubmissionBundle,
   programs: readonly LabProgram[],
 ): OwnSource {
   const folders = programs.filter(({ entry }) => !isCourseFile(entry)).map(findProgramFolder);
-  const givenFiles = folders.flatMap(({ own, given: { files = [] } = {} }) =>
-    files.map((file) => path.join(own, file)),
+  const givenFiles = folders.flatMap(({ root, given: { files = [] } = {} }) =>
+    files.map((file) => path.join(root, file)),
   );
   const isOwn = (file: string): boolean =>
-    (supplied
-      ? !supplied.includes(displayPath(file))
-      : folders.some(({ own }) => isInside(file, own))) &&
+    (shims
+      ? !shims.includes(displayPath(file))
+      : folders.some(({ root }) => isInside(file, root))) &&
     !givenFiles.includes(file) &&
     !isCourseFile(file) &&
     !isHiddenByPuzzle(file);
@@ -42,8 +42,8 @@ export function openOwnSource(
     // Prefer the source map's copy, because the file may have been edited since it was bundled.
     const text = isOwn(file) ? (sourcesContent?.[i] ?? readPlainFile(file).text) : undefined;
     const lines = text?.split(/\r\n|[\n\r\u2028\u2029]/).map(tidyLine);
-    const isBelow = !supplied && !isInside(file, folders[0]?.own ?? '');
-    return lines ? { file: shownPath, lines, ...(isBelow && { isBelow }) } : null;
+    const isInDependency = !shims && !isInside(file, folders[0]?.root ?? '');
+    return lines ? { file: shownPath, lines, ...(isInDependency && { isInDependency }) } : null;
   });
   return { mappings, files };
 }

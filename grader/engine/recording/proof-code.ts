@@ -14,7 +14,7 @@ export type ProofPlace = Proof & {
 
 type Moment = Pick<Proof, 'node' | 'at'>;
 /** The node, time and proof of a rule violation. */
-export type ProvenMoment = Moment & { readonly proof: readonly Proof[] };
+export type ViolationMoment = Moment & { readonly proof: readonly Proof[] };
 
 const MAX_WAITING_NODES = 3;
 const MAX_ROW_TURNS = 2;
@@ -40,7 +40,7 @@ const findRowTurns = (code: RunCode, row: Proof): Turn[] =>
       );
 
 /** The first line of a turn, skipping one-line wrappers. */
-export function findEntrance(
+export function findEntryLine(
   { sites, functions }: RunCode,
   { visits }: Turn,
 ): CodePlace | undefined {
@@ -52,7 +52,7 @@ function findProofPlace(code: RunCode, row: Proof): ProofPlace | undefined {
   const [turn] = row.event === undefined ? [] : findRowTurns(code, row);
   if (!turn) return undefined;
   const effect = turn.effects.find(({ event }) => event === row.event);
-  const { verb = 'handled', places = [findEntrance(code, turn) ?? []].flat() } = effect ?? {};
+  const { verb = 'handled', places = [findEntryLine(code, turn) ?? []].flat() } = effect ?? {};
   const [place] = places;
   const owner = place && code.functions[place.owner];
   if (!place || !owner) return undefined;
@@ -88,7 +88,7 @@ const isStall = (code: RunCode, violation: Moment): boolean =>
   code.isStuck || findTurnsAt(code, violation).length === 0;
 
 /** The nodes whose waiting tasks may explain a stall, starting with the blamed node. */
-export function listWaitingNodes(code: RunCode, violation: ProvenMoment): NodeId[] {
+export function listWaitingNodes(code: RunCode, violation: ViolationMoment): NodeId[] {
   if (!isStall(code, violation)) return [];
   const waiting = new Set(code.waits.map(({ node }) => node));
   const named = new Set([violation, ...violation.proof].map(({ node }) => node));
@@ -103,7 +103,7 @@ export function listWaitingNodes(code: RunCode, violation: ProvenMoment): NodeId
  */
 export function findProofTurns(
   code: RunCode,
-  violation: ProvenMoment,
+  violation: ViolationMoment,
 ): { readonly proving: Turn[]; readonly earlier: Turn[] } {
   const { turns, sites } = code;
   const proving = [

@@ -7,7 +7,7 @@ import type { RecordedEffect, Recording, RecordTask, Task } from '../host/protoc
 import type { TaskOutcome } from '../host/task-outcome.ts';
 import type { Program } from '../programs/submission.ts';
 import { MAX_TRACE_EVENTS } from '../run/trace-tail.ts';
-import { openProbedText, type ProbedProgram } from './probed-program.ts';
+import { openInstrumentedCode, type ProbedProgram } from './probed-program.ts';
 import type { CodePlace, Effect, FailedCall, NoCode, RunCode } from './run-code.ts';
 
 /** How many of the last turns are kept for a replay, for a report's trace, and for a proof. */
@@ -40,7 +40,7 @@ async function probeProgram(runner: Runner, program: Program): Promise<ProbedPro
   });
   if (outcome.kind !== 'result' || !('sites' in outcome.result))
     return toNoCode(outcome, 'too-large');
-  return outcome.result.sites.length > 0 ? openProbedText(outcome.result) : 'not-own';
+  return outcome.result.sites.length > 0 ? openInstrumentedCode(outcome.result) : 'not-own';
 }
 
 /** Converts a recording for display. Drops unknown sites, which the program could have forged. */
@@ -73,7 +73,7 @@ function toRunCode(
   const failedCalls = recording.failedCalls.map(({ frames, ...call }): FailedCall => {
     const places = frames.flatMap(findLine);
     const { owner = -1, line = 0 } =
-      places.find((place) => !functions[place.owner]?.isBelow) ?? places[0] ?? {};
+      places.find((place) => !functions[place.owner]?.isInDependency) ?? places[0] ?? {};
     const caller = functions[owner];
     return caller ? { ...call, place: { file: caller.file, line, name: caller.name } } : call;
   });

@@ -10,14 +10,14 @@ export type CodeFunction = {
   /** The index of the enclosing function. */
   readonly outer?: number;
   /** Whether the function is in a lab that the graded lab depends on. */
-  readonly isBelow?: true;
+  readonly isInDependency?: true;
 };
 
 /** A bundle's source map, with the contents of the files that the student wrote. */
 export type OwnSource = {
   readonly mappings: string | number[][][];
   /** In the order of the map's sources; null for a file that may not be shown. */
-  readonly files: readonly (Pick<CodeFunction, 'file' | 'lines' | 'isBelow'> | null)[];
+  readonly files: readonly (Pick<CodeFunction, 'file' | 'lines' | 'isInDependency'> | null)[];
 };
 
 /** A source line. `owner` is the index of its function in `RunCode.functions`. */
@@ -53,7 +53,7 @@ export type SiteVisit = {
 };
 
 /** Encodes a site and its branch outcomes as a single number. */
-export const nameWay = ({ site, outcomes }: Pick<SiteVisit, 'site' | 'outcomes'>): number =>
+export const encodeBranch = ({ site, outcomes }: Pick<SiteVisit, 'site' | 'outcomes'>): number =>
   4 * site + outcomes;
 
 /** A side effect of a turn. It may take place later, after a save has finished. */

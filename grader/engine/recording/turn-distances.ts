@@ -1,5 +1,5 @@
 /** Follows a violation backwards through a run's turns (one node's handling of one event). */
-import { findProofTurns, findTurnsAt, type ProvenMoment } from './proof-code.ts';
+import { findProofTurns, findTurnsAt, type ViolationMoment } from './proof-code.ts';
 import type { RunCode, Turn } from './run-code.ts';
 
 /** What each step backwards adds to a distance. Only their proportions matter. */
@@ -14,7 +14,7 @@ const listCauses = ({ sender, resumes = [] }: Turn): number[] => [sender ?? [], 
  * Each turn's causal distance from a violation. A turn leads back to the sender of its message, to
  * the turns whose `await` it ends, and more weakly to earlier turns, which built its node's state.
  */
-export function measureDistances(code: RunCode, violation: ProvenMoment): number[] {
+export function measureDistances(code: RunCode, violation: ViolationMoment): number[] {
   const proving = new Set(findProofTurns(code, violation).proving);
   const last = new Set(findTurnsAt(code, violation));
   const distances = code.turns.map((turn): number =>

@@ -63,7 +63,7 @@ async function runOnReference(
     seeds,
     keepGoing: true,
     recheck: 0,
-    tail: 1,
+    maxTail: 1,
     maxCpuMs: MAX_CPU_MS,
   });
   if (outcome.kind !== 'result') return undefined;

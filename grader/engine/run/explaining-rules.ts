@@ -48,9 +48,9 @@ export async function withExplainingRules(
   seeds: readonly string[],
   scenarios: Readonly<Record<string, Scenario>>,
 ): Promise<Scenario> {
-  const { kit, scenario, ownLabs } = setup;
+  const { kit, scenario, studentLabs } = setup;
   const isLater = ({ from }: Rule): boolean => from > lastStepOf(scenario);
-  const checked = activeRules(kit.rules, scenario, ownLabs);
+  const checked = activeRules(kit.rules, scenario, studentLabs);
   let extraRules = kit.rules.rules.filter(
     (rule) =>
       !rule.lab &&

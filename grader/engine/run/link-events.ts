@@ -3,7 +3,7 @@ import type { LinkedEvent } from '../../kit/state-changes.ts';
 import { isFields } from '../../kit/values.ts';
 
 /** Identifies the call that a message belongs to: rpc.ts numbers its calls; Lab 1 uses IDs. */
-export function nameCall(client: NodeId, server: NodeId, message: Plain): string {
+export function toCallKey(client: NodeId, server: NodeId, message: Plain): string {
   const { call, id } = isFields(message) ? message : {};
   return JSON.stringify([client, server, call ?? id]);
 }
@@ -32,14 +32,14 @@ export function linkEvents(events: readonly TraceEvent[]): LinkedEvent[] {
     if (event.type === 'durable' || (event.type === 'torn' && event.kept)) return linkSave(event);
     if (event.type === 'send') {
       const { id, node, to, message } = event;
-      const request = isReply(message) ? requests.get(nameCall(to, node, message)) : undefined;
+      const request = isReply(message) ? requests.get(toCallKey(to, node, message)) : undefined;
       sends.set(id, { event, request });
       return { event, request };
     }
     if (event.type !== 'deliver') return { event };
     const sent = sends.get(event.id);
     if (!isReply(event.message))
-      requests.set(nameCall(event.from, event.node, event.message), sent?.event);
+      requests.set(toCallKey(event.from, event.node, event.message), sent?.event);
     return { event, request: sent?.request };
   });
 }

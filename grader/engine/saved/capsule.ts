@@ -5,7 +5,7 @@ import type { ReplayResult } from '../host/protocol.ts';
 import { BaseSchema } from '../programs/lower-labs.ts';
 import { PlainSchema, ScriptSchema } from '../run/script-schema.ts';
 import { readCourseVersion } from './course-release.ts';
-import { toPresentRuleId } from './renamed-rules.ts';
+import { toCurrentRuleId } from './renamed-rules.ts';
 import { parseStoredJson, readStoredText, StoredFileError } from './stored-file.ts';
 import { COURSE_VERSION } from '../base/seeds.ts';
 import type { Lab } from '../../kit/manifest.ts';
@@ -72,7 +72,7 @@ export function parseStoredCapsule(text: string, labs: readonly Lab[]): Capsule 
       `is from version ${course} of the course, but this is version ${COURSE_VERSION}.`,
       Number(course) > Number(COURSE_VERSION),
     );
-  const toCurrentId = (id: string): string => toPresentRuleId(labs, lab, id);
+  const toCurrentId = (id: string): string => toCurrentRuleId(labs, lab, id);
   return { ...capsule, rule: toCurrentId(rule), rules: rules.map(toCurrentId) };
 }
 

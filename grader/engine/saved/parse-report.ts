@@ -1,6 +1,6 @@
 /** Parses a JSON report from any release, as printed by `--json` or saved in `.grades`. */
 import * as z from 'zod';
-import { toPresentRuleId } from './renamed-rules.ts';
+import { toCurrentRuleId } from './renamed-rules.ts';
 import { parseStoredJson } from './stored-file.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
@@ -44,7 +44,7 @@ export function parseReport(text: string, labs: readonly Lab[]): StoredReport {
     isMeant: (fields) => 'lab' in fields || 'version' in fields,
   });
   for (const { failure } of report.scenarios) {
-    if (failure?.rule !== undefined) failure.rule = toPresentRuleId(labs, report.lab, failure.rule);
+    if (failure?.rule !== undefined) failure.rule = toCurrentRuleId(labs, report.lab, failure.rule);
     if (failure?.seed) failure.seed.digest ??= failure.digest;
   }
   return report;

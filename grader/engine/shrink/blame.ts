@@ -9,7 +9,7 @@ import {
 } from '#harness';
 import { formatMs } from '../../kit/values.ts';
 import type { RemainingFault } from '../host/protocol.ts';
-import type { TestedScript } from './run-on.ts';
+import type { TestedScript } from './test-faults.ts';
 import { faultPieces, type ScriptPiece } from './script-pieces.ts';
 
 /** The phrase that follows a datagram's name for each fault. Matches the timeline's wording. */
@@ -119,13 +119,13 @@ export function describePiece(
 
 /** Lists the remaining faults, each with the outcome of the run without that fault. */
 export function findRemainingFaults(
-  { script, without }: TestedScript,
+  { script, runsWithoutFault }: TestedScript,
   shrunkEvents: ShrunkEvents,
 ): RemainingFault[] {
   return faultPieces(script).map((piece, i) => {
     const kind = faultKind(piece, script, shrunkEvents);
     const fault = describePiece(piece, script, shrunkEvents);
-    const outcome = without[i];
+    const outcome = runsWithoutFault[i];
     return outcome
       ? { kind, fault, ruleWithoutIt: outcome.violation?.rule }
       : { kind, fault, isUntested: true };

@@ -21,7 +21,7 @@ export type ScriptPiece =
       readonly nth: number;
     }
   | { readonly kind: 'forged'; readonly step: number }
-  | { readonly kind: DatagramMishap; readonly datagram: DatagramName }
+  | { readonly kind: DatagramFault; readonly datagram: DatagramName }
   /** The run's initial network settings. */
   | { readonly kind: 'network' }
   /** The recorded latencies. Without them, datagrams take the network's default time. */
@@ -30,8 +30,8 @@ export type ScriptPiece =
   | { readonly kind: 'operation'; readonly step: number };
 
 /** The faults in a datagram's *fate* (what the network did to it). `again` is a duplicate. */
-export const DATAGRAM_MISHAPS = ['lost', 'held', 'altered', 'late', 'again'] as const;
-export type DatagramMishap = (typeof DATAGRAM_MISHAPS)[number];
+export const DATAGRAM_FAULTS = ['lost', 'held', 'altered', 'late', 'again'] as const;
+export type DatagramFault = (typeof DATAGRAM_FAULTS)[number];
 
 export type ScriptPieces = {
   readonly faults: readonly ScriptPiece[];
@@ -54,7 +54,7 @@ export function splitIntoPieces({ steps, fates, network }: Script): ScriptPieces
       action.do === 'invoke' ? [{ kind: 'operation', step }] : [],
     ),
     mishaps: fates.flatMap(([datagram, fate]) =>
-      DATAGRAM_MISHAPS.filter((kind) => fate[kind] !== undefined).map((kind) => ({
+      DATAGRAM_FAULTS.filter((kind) => fate[kind] !== undefined).map((kind) => ({
         kind,
         datagram,
       })),

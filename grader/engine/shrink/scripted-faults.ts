@@ -37,7 +37,7 @@ export class ScriptedFaults {
 
   readonly contains = (event: TraceEvent): boolean => isOfFault(event, this.#messages);
 
-  get shown(): { readonly faultyMessages?: readonly number[] } {
+  get resultFields(): { readonly faultyMessages?: readonly number[] } {
     return this.#messages ? { faultyMessages: this.#messages } : {};
   }
 }

@@ -28,7 +28,7 @@ export async function shrinkCapsule(
     const violation = replayed.kind === 'result' ? replayed.result.run.violation : undefined;
     if (violation?.rule !== capsule.rule) return capsule;
     const { script, rules, options } = capsule;
-    const search = { script, rules, options, violation, tail: MAX_TRACE_EVENTS, isBrief: false };
+    const search = { script, rules, options, violation, maxTail: MAX_TRACE_EVENTS, isBrief: false };
     const story = await searchInHost({ type: 'shrink', ...search }, (task) =>
       supervisor.run(program, task),
     );

@@ -16,7 +16,7 @@ export type SuiteEntry = {
 };
 
 /** Returns a scenario's default number of seeds. */
-export const usualSeeds = (lab: Lab, { seeds, shape }: Scenario): number =>
+export const countDefaultSeeds = (lab: Lab, { seeds, shape }: Scenario): number =>
   seeds ?? lab.seeds[shape];
 
 /** Returns the scenarios that a target and `--only` select. @throws UsageError if none */

@@ -10,18 +10,18 @@ import type { OutsideSuite } from './load-suite.ts';
 /** Attributes a hang to the suite. Rules run inside `env` calls, so it looks like the program's. */
 function locateSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
   const { alarm, seed } = row.failure ?? {};
-  if (alarm?.kind !== 'hung' || !alarm.isTraceStill) return undefined;
+  if (alarm?.kind !== 'hung' || !alarm.isTraceStalled) return undefined;
   const [innermost = ''] = alarm.stack.split(`(${SUBMISSION_FILE}:`);
   const place = findSourceLine(innermost, folder);
   if (!place) return undefined;
   const text =
     `${displayPath(place.file)}:${place.line}: this line of the suite was running when an event ` +
-    `timed out after ${alarm.patience / 1000} s. Is there an infinite loop?`;
+    `timed out after ${alarm.limit / 1000} s. Is there an infinite loop?`;
   return { ...row, verdict: 'broken', failure: { text, places: [], ...(seed && { seed }) } };
 }
 
 /** Points a row at the suite's line that threw or looped, which may be in a rule. */
-export function placeSuiteError(row: ResultRow, { folder }: OutsideSuite): ResultRow {
+export function locateSuiteError(row: ResultRow, { folder }: OutsideSuite): ResultRow {
   const { failure } = row;
   if (failure?.alarm) return locateSuiteLoop(row, folder) ?? row;
   if (row.verdict !== 'broken' || failure?.text === undefined) return row;
@@ -52,7 +52,7 @@ export function addSuiteMistakes(graded: Grade, suite: OutsideSuite): Grade {
     .flatMap(({ id, warnings: all = [] }) => all.map((text) => `${id}: ${text}`));
   const grade = { ...graded, remarks: [...(graded.remarks ?? []), ...warnings] };
   if (suite.entries.some(({ id }) => visibilityOf(suite, id) !== 'everything')) return grade;
-  const rows = grade.rows.map((row) => placeSuiteError(row, suite));
+  const rows = grade.rows.map((row) => locateSuiteError(row, suite));
   const broken = rows.filter(({ verdict }) => verdict === 'broken');
   const isSuiteError = (row: ResultRow): boolean =>
     !grade.rows.includes(row) ||

@@ -5,7 +5,7 @@ import { wrapText, type TerminalStyle } from './terminal-style.ts';
 import { remarksOf } from './grade-report.ts';
 import { fewSeedsLines, nextStepLines } from './next-step.ts';
 import { formatScore } from './score-lines.ts';
-import { isComplete, isStillToCome, isUntouched } from '../../engine/grading/part-state.ts';
+import { isComplete, isFuturePart, isUntouched } from '../../engine/grading/part-state.ts';
 
 /** What is said of all labs together. Pure: the same grades give the same lines. */
 
@@ -20,7 +20,7 @@ const formatSum = (parts: readonly PartScore[]): string => {
 /** "A ✓", "B 12/30", "C ·". */
 const formatPart = (one: PartScore, parts: readonly PartScore[]): string => {
   if (isComplete(one)) return `${one.part.id} ✓`;
-  const isToCome = one.rows.every(isUntouched) || isStillToCome(one, parts);
+  const isToCome = one.rows.every(isUntouched) || isFuturePart(one, parts);
   return `${one.part.id} ${isToCome ? '·' : formatScore(one)}`;
 };
 

@@ -19,7 +19,7 @@ export async function benchMemory(lab: Lab, seeds: number): Promise<MemoryBench>
         seeds: numbers.map((n) => ({ number: n, seed: createSeed(id, n) })),
         keepGoing: true,
         recheck: 0,
-        tail: 1,
+        maxTail: 1,
       });
       if (settled.kind !== 'result') throw new Error(`${id}: ${JSON.stringify(settled)}`);
       return settled.result;

@@ -1,6 +1,6 @@
 /** The copies and checksums that let the grader tell the course's files from a student's work. */
 import { LOCK_COPY } from '../../engine/install/find-package-problem.mjs';
-import { nameOriginal, parseOriginalName } from '../../engine/loader/skeletons.ts';
+import { toOriginalPath, parseOriginalName } from '../../engine/loader/skeletons.ts';
 import { formatPlayChecksums, PLAY_CHECKSUMS_FILE } from '../../engine/programs/edited-plays.ts';
 import {
   CHECKSUMS_FILE,
@@ -18,7 +18,7 @@ function listOriginals({ files, read }: FileTree): Original[] {
   const given = LABS.flatMap((lab) => lab.given.map((name) => `labs/${lab.folder}/${name}`));
   const copies = [...listWrittenFiles(LABS), ...given].map((source) => ({
     source,
-    copy: nameOriginal(source, given.includes(source) ? 'given' : 'skeletons'),
+    copy: toOriginalPath(source, given.includes(source) ? 'given' : 'skeletons'),
     text: read(source),
   }));
   const plays = files.filter((file) => file.includes('/plays/'));

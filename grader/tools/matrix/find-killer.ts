@@ -3,7 +3,7 @@ import type { RunTask } from '../../engine/host/protocol.ts';
 import type { Supervisor } from '../../engine/host/supervisor.ts';
 import { judgeScenario } from '../../engine/grading/score.ts';
 import { brokenRule } from '../../engine/run/run-mutant.ts';
-import { usualSeeds } from '../../engine/suites/choose-scenarios.ts';
+import { countDefaultSeeds } from '../../engine/suites/choose-scenarios.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Mutation } from './find-mutations.ts';
@@ -53,7 +53,14 @@ async function runSeeds(
   seeds: RunTask['seeds'],
 ): Promise<{ readonly kill?: Kill; readonly witnessed: readonly string[] }> {
   const maxCpuMs = MIN_PATIENCE_MS + MAX_SLOWDOWN * ms;
-  const cheap = { enough: 1, keepGoing: false, recheck: 0, tail: 1, ownLabs: [], maxCpuMs };
+  const cheap = {
+    minSeeds: 1,
+    keepGoing: false,
+    recheck: 0,
+    maxTail: 1,
+    studentLabs: [],
+    maxCpuMs,
+  };
   const outcome = await supervisor.run(
     { code },
     { type: 'run', scenario: entry.id, seeds, ...cheap },
@@ -77,7 +84,7 @@ export async function findKiller(
     if (kill) return kill;
     if (run.witnessed.every((name) => witnessed.includes(name))) continue;
     // A grade also fails a program that shows a witness at none of twice the usual seeds.
-    const length = 2 * usualSeeds(trial.lab, run.entry.scenario);
+    const length = 2 * countDefaultSeeds(trial.lab, run.entry.scenario);
     const seeds = Array.from({ length }, (_, i) => ({
       number: i + 1,
       seed: createSeed(run.entry.id, i + 1, trial.salt),

@@ -61,7 +61,7 @@ export async function createProber(
   return async (entry, seed) => {
     hits.fill(0);
     const { scenario } = entry;
-    const options = { kit, scenario, program, seed: seed.seed, ownLabs: [] };
+    const options = { kit, scenario, program, seed: seed.seed, studentLabs: [] };
     const before = process.cpuUsage();
     const faults = seed.number === 1 ? scenario.explores : undefined;
     const { verdict, witnessed } = await (faults

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { openSupervisor } from '../../engine/grade.ts';
 import { bundleProgram, hostProcessSource } from '../../engine/loader/host-bundle.ts';
-import { usualSeeds } from '../../engine/suites/choose-scenarios.ts';
+import { countDefaultSeeds } from '../../engine/suites/choose-scenarios.ts';
 import { scenarioFiles } from '../../engine/suites/suite.ts';
 import type { Lab } from '../../labs/index.ts';
 import { applyEdits } from './apply-edits.ts';
@@ -71,13 +71,15 @@ export async function runMechanical(lab: Lab, options: MechanicalOptions): Promi
   const probe = await createProber(lab, sources, mutations);
   const programs = new Map<Mutation, string>();
   const { supervisor, suite } = await openSupervisor(lab, 1);
-  const lastSeed = Math.max(...suite.map(({ scenario }) => usualSeeds(lab, scenario)));
+  const lastSeed = Math.max(...suite.map(({ scenario }) => countDefaultSeeds(lab, scenario)));
   try {
     for (let number = 1; number <= Math.min(lastSeed, options.seeds ?? lastSeed); number++) {
       const due = mutations.filter((one) => findProgress(one)?.seeds === number - 1);
       if (due.length === 0 || Date.now() > until) continue;
       const runs: ProbedRun[] = [];
-      for (const entry of suite.filter(({ scenario }) => number <= usualSeeds(lab, scenario)))
+      for (const entry of suite.filter(
+        ({ scenario }) => number <= countDefaultSeeds(lab, scenario),
+      ))
         runs.push(await probe(entry, { number, seed: createSeed(entry.id, number, salt) }));
       for (const mutation of due) {
         if (Date.now() > until) break;

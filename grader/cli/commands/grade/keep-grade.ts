@@ -1,6 +1,6 @@
 /** What a grade leaves in `.grades`. If that cannot be written, the grade counts all the same. */
 import {
-  listGreenParts,
+  listPassingParts,
   listNewStamps,
   listUnprovenSteps,
   planRecheck,
@@ -89,7 +89,7 @@ const notSavedText = (why: string): string =>
 export async function trySavingReport(
   report: GradeReport,
   result: Grade,
-  { options: { target, only }, hasUsualRuns, hasUsualSeeds }: GradeRequest,
+  { options: { target, only }, hasUsualRuns, hasDefaultSeeds }: GradeRequest,
   stamp: string,
 ): Promise<KeptScores> {
   if (result.stopped && result.rows.length === 0) return NOTHING_KEPT;
@@ -99,7 +99,7 @@ export async function trySavingReport(
     // A best score is one of all that counts, at the manifest's seeds.
     const isWhole = isUsual && !part && !step && result.rows.length === scenarioIds(lab).length;
     const entries = await readSuite(lab);
-    const best = saveReport(report, isWhole, recordLatestResults(result, entries, hasUsualSeeds));
+    const best = saveReport(report, isWhole, recordLatestResults(result, entries, hasDefaultSeeds));
     const completed = isUsual ? savePartScores(result) : [];
     const before = readStamps(lab);
     recordStamps(lab, listNewStamps(result, entries, stamp));
@@ -124,14 +124,14 @@ export async function trySavingReport(
       unproven: listUnprovenSteps(lab, passes),
       verdicts: new Map([...readScenarioRecord(lab)].map(([id, { verdict }]) => [id, verdict])),
       claims: readClaimRecord(lab),
-      hasTooFewSeeds: !hasUsualSeeds && result.rows.some(isUnearned),
-      green: listGreenParts(result, [before, passes.stamps], stamp),
+      hasTooFewSeeds: !hasDefaultSeeds && result.rows.some(isUnearned),
+      green: listPassingParts(result, [before, passes.stamps], stamp),
       completed,
       fileErrors: [],
     };
   } catch (error) {
     const fileErrors = [notSavedText(describeWriteError(error))];
-    return { completed: [], hasTooFewSeeds: !hasUsualSeeds, fileErrors };
+    return { completed: [], hasTooFewSeeds: !hasDefaultSeeds, fileErrors };
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Grade } from '../../../engine/grade.ts';
 import type { StepProgress } from '../../../engine/grading/score.ts';
-import { judgeSteps, listNews } from '../../../engine/grading/step-status.ts';
+import { judgeSteps, listRowsToRecord } from '../../../engine/grading/step-status.ts';
 import { recordClaims } from '../../../engine/saved/claim-record.ts';
 import { readScenarioRecord, recordScenarios } from '../../../engine/saved/scenario-record.ts';
 import type { SuiteEntry } from '../../../engine/suites/suite.ts';
@@ -9,7 +9,7 @@ import type { SuiteEntry } from '../../../engine/suites/suite.ts';
 export function recordLatestResults(
   result: Grade,
   suite: readonly SuiteEntry[],
-  hasUsualSeeds: boolean,
+  hasDefaultSeeds: boolean,
 ): StepProgress[] {
   const { lab, unreadable, stopped } = result;
   if (unreadable || stopped) return [];
@@ -17,7 +17,7 @@ export function recordLatestResults(
   const before = readScenarioRecord(lab);
   recordScenarios(
     lab,
-    listNews(result, (id) => before.get(id)?.verdict, hasUsualSeeds),
+    listRowsToRecord(result, (id) => before.get(id)?.verdict, hasDefaultSeeds),
   );
   const latest = readScenarioRecord(lab);
   return judgeSteps(result, suite, (id) => latest.get(id)?.verdict);

@@ -37,6 +37,6 @@ export async function codeHintLines(topic: StepTopic, style: TerminalStyle): Pro
   } catch (error) {
     if (error instanceof CapsuleError) return noRun;
     if (!(error instanceof BundleError)) throw error;
-    return say("Your code has changed, and now can't be run:", ...error.sentences.slice(0, 3));
+    return say("Your code has changed, and now can't be run:", ...error.messages.slice(0, 3));
   }
 }

@@ -101,7 +101,7 @@ export class EndlessLoops {
     const key = loops.map(({ start }) => start).join();
     if (loops.length === 0 || suspect.probed.has(key)) return hang;
     const seeds = task.seeds.slice(done, done + 1);
-    const probe = { ...task, seeds, enough: 1, probeMs: PROBE_MS, maxCpuMs: MAX_PROBE_CPU_MS };
+    const probe = { ...task, seeds, minSeeds: 1, probeMs: PROBE_MS, maxCpuMs: MAX_PROBE_CPU_MS };
     const outcome = await runCode(guardLoops(code, loops), probe);
     // Ignore a long but finite loop that ran in an earlier event.
     const caught =

@@ -35,7 +35,7 @@ test('the first part is run first, then swarms, then the stories of later parts'
   const task = (part: number, id: string, count: number) => ({
     entry: { id, part: parts[part] } as SuiteEntry,
     seeds: Array.from({ length: count }, (_, i) => ({ number: i + 1, seed: '' })),
-    enough: count,
+    minSeeds: count,
   });
   const tasks = [task(1, 'b1', 1), task(1, 'b2', 4), task(2, 'c1', 1), task(3, 'd1', 1)];
   const ordered = orderTasks([...tasks, task(3, 'd2', 4)]).map(({ entry }) => entry.id);

@@ -161,8 +161,8 @@ test('the rules of a lab below are checked, unless its reference is there', asyn
   const kit = await loadKit(lab.id);
   const scenario = (await readSuite(lab)).find(({ id }) => id === '4a-first-writes')?.scenario;
   if (!scenario) throw new Error('the scenario has gone');
-  const lowerRules = (ownLabs?: readonly string[]) =>
-    activeRules(kit.rules, scenario, ownLabs).filter((rule) => rule.lab === 'lab3').length;
+  const lowerRules = (studentLabs?: readonly string[]) =>
+    activeRules(kit.rules, scenario, studentLabs).filter((rule) => rule.lab === 'lab3').length;
   expect(lowerRules([])).toBe(0);
   expect(lowerRules(['lab3'])).toBeGreaterThan(0);
   expect(lowerRules()).toBe(lowerRules(['lab3']));

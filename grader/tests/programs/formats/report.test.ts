@@ -19,7 +19,7 @@ import {
   type TerminalStyle,
 } from '../../../formats/text/terminal-style.ts';
 import { openOneHost } from '../../support/open-one-host.ts';
-import { listPartsToCome } from '../../../engine/grading/part-state.ts';
+import { listFutureParts } from '../../../engine/grading/part-state.ts';
 
 const lab = findLab('lab1');
 const style = (columns: number, env: Record<string, string> = {}): TerminalStyle =>
@@ -81,7 +81,7 @@ test('of the scenarios that break one rule one is told, and the others are count
   const headlines = (lines: readonly string[]): string[] =>
     lines.filter((line) => line.startsWith('✗ saves-before-replying'));
   const failed = result.rows.filter(({ verdict }) => verdict === 'fail');
-  const later = listPartsToCome(result.parts);
+  const later = listFutureParts(result.parts);
   const others = failed.filter(({ part }) => !later.has(part)).length - 1;
   expect(others).toBeGreaterThan(1);
   expect(headlines(reported(false))).toHaveLength(1);

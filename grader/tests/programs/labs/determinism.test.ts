@@ -22,8 +22,8 @@ const digest = async (scenario: string, seed: string): Promise<string> => {
     seeds: [{ number: 1, seed }],
     keepGoing: true,
     recheck: 0,
-    tail: 1,
-    always: true,
+    maxTail: 1,
+    tracesPassing: true,
   } as const;
   const settled = await pool.supervisor.run(solution, task);
   if (settled.kind !== 'result' || !settled.result.passing)
@@ -40,7 +40,7 @@ test('200 runs of one seed are one run', async () => {
     seeds,
     keepGoing: true,
     recheck: 1,
-    tail: 1,
+    maxTail: 1,
   });
   if (settled.kind !== 'result') throw new Error(JSON.stringify(settled));
   expect(settled.result).toMatchObject({ ran: 200, passed: 200, failures: [] });

@@ -25,12 +25,12 @@ test('a scenario is run at more seeds until a rare witness has been seen', async
     watchdog: { runBegins() {}, nameNode() {}, enterNode() {}, leaveNode() {} },
     reportProgress() {},
   };
-  const run = async (enough: number) => {
-    const settings = { keepGoing: false, recheck: 0, tail: 1 };
-    const task = { type: 'run', scenario: entry.id, seeds, enough, ...settings } as const;
+  const run = async (minSeeds: number) => {
+    const settings = { keepGoing: false, recheck: 0, maxTail: 1 };
+    const task = { type: 'run', scenario: entry.id, seeds, minSeeds, ...settings } as const;
     const result = (await performTask(task, context)) as ScenarioResult;
     const outcome = { kind: 'result', result } as const;
-    return { ran: result.ran, row: judgeScenario(entry, seeds, true, outcome, () => [], enough) };
+    return { ran: result.ran, row: judgeScenario(entry, seeds, true, outcome, () => [], minSeeds) };
   };
   const { ran, row } = await run(1);
   expect(row.verdict).toBe('pass');

@@ -21,7 +21,7 @@ async function read(index: string): Promise<string> {
     return (await bundleSubmission(path.join(folder, 'index.ts'))).code;
   } catch (error) {
     if (!(error instanceof BundleError)) throw error;
-    return error.sentences.join('\n').replaceAll(/\S*one-\w+\//g, '');
+    return error.messages.join('\n').replaceAll(/\S*one-\w+\//g, '');
   }
 }
 

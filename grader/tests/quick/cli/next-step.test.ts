@@ -138,7 +138,7 @@ test('a score says what it is the score of, and whether results were kept', asyn
   expect(show({ scope: { target, only: '1a-swarm', seed: 3 } })).toMatch(
     /\nGraded: 1a-swarm only, seed 3.\n/,
   );
-  expect(show({ result: { ...result, hasKeptResults: true } })).toMatch(/--fresh.*\nRPC: /);
+  expect(show({ result: { ...result, hasCachedResults: true } })).toMatch(/--fresh.*\nRPC: /);
 });
 
 test('a part that has only one scenario has its line, too', () => {

@@ -29,7 +29,7 @@ test.each([
     { ...way, type: 'hold', at: 1 },
     { ...way, type: 'release', at },
   ];
-  const found = findRemainingFaults({ script, without: [] }, { events, describe: String });
+  const found = findRemainingFaults({ script, runsWithoutFault: [] }, { events, describe: String });
   const left = found.flatMap(({ kind, fault }) => (kind === 'network' ? [] : { kind, fault }));
   const story = {
     runs: 1,
@@ -87,8 +87,8 @@ test('a step whose event comes before its time stays in the script that is cut',
   const script = { steps, fates: [], limits: { events: 100 } } as unknown as Script;
   const violation = { rule: 'any', node: 'n2', at: 20, text: '', proof: [] };
   const run = { verdict: 'fail', violation, at: 20, events: 1, digest: '', witnessed: [] } as const;
-  const tiedSteps = new Map([[crash, 10]]);
-  const trials = new ShrinkTrials(violation, async () => ({ run, cost: 1, tiedSteps }), {});
+  const stepTimes = new Map([[crash, 10]]);
+  const trials = new ShrinkTrials(violation, async () => ({ run, cost: 1, stepTimes }), {});
   expect((await trials.runIfFailing(script))?.steps).toEqual([{ ...crash, at: 10 }]);
 });
 

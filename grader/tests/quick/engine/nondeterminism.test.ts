@@ -46,7 +46,7 @@ const task = {
   seeds,
   keepGoing: false,
   recheck: 1,
-  tail: 10,
+  maxTail: 10,
 } as const;
 
 test('where the runs of a nondeterministic program part is named', async () => {

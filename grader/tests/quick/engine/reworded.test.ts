@@ -68,7 +68,7 @@ async function judge(entry: string, id: string, judging: LabKit) {
   const program = (await openSubmission(lab, entry)).forPart('A');
   const host = createHostInProcess(judging, scenarios);
   const seeds = [1, 2].map((number) => ({ number, seed: `seed ${number}` }));
-  const task = { scenario: id, seeds, keepGoing: false, recheck: 0, tail: 400 };
+  const task = { scenario: id, seeds, keepGoing: false, recheck: 0, maxTail: 400 };
   const settled = await host.run(program, { type: 'run', ...task, explainsVacuous: false });
   const scenario = suite.find((one) => one.id === id);
   assert(scenario);

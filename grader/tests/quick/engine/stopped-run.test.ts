@@ -5,7 +5,7 @@ import { runOnce } from '../../../engine/run/run.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import { failureLines } from '../../../formats/text/failure-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
-import type { NodeProgram, Stretch } from '../../../kit/lab-kit.ts';
+import type { NodeProgram, EventSample } from '../../../kit/lab-kit.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import { FAULTS, type AnyEnv } from '../../../../labs/lab7-project/types.ts';
 
@@ -33,13 +33,13 @@ const scenario = {
   limits: { events: 23_000 },
 };
 const ignore = (): void => {};
-const stretches: Stretch[] = [];
+const samples: EventSample[] = [];
 const watchdog = {
   runBegins: ignore,
   nameNode: ignore,
   enterNode: ignore,
   leaveNode: ignore,
-  onStretch: (stretch: Stretch) => void stretches.push(stretch),
+  onSample: (sample: EventSample) => void samples.push(sample),
 };
 const findPlaces = (stack: string) =>
   /at (\w+\.)?spin\b/.test(stack) ? [{ file: 'spin.ts', line: 7, column: 1, name: 'spin' }] : [];
@@ -69,9 +69,9 @@ test.each([
   ['is slow code, if its events are few', 25_000, 2, false],
   ['is slow code, if its messages are rare', 600_000, 50, false],
 ])('a run that uses up its time %s, and has a timeline', (_, events, period, isStorm) => {
-  const stretch = { ...(stretches[0] as Stretch), period };
-  const alarm: Alarm = { kind: 'slow', node: 'n1', events, at: 1800, patience: 30_000, stack: '' };
-  const outcome = { kind: 'hung', alarm, done: 0, stretch } as const;
+  const sample = { ...(samples[0] as EventSample), period };
+  const alarm: Alarm = { kind: 'slow', node: 'n1', events, at: 1800, limit: 30_000, stack: '' };
+  const outcome = { kind: 'hung', alarm, done: 0, sample } as const;
   const text = report(judgeScenario(entry, [], true, outcome, findPlaces));
   expect(/Message storm[^]*most\s+messages,\s+and\s+why\?/.test(text)).toBe(isStorm);
   expect(/expensive\s+operation/.test(text)).toBe(!isStorm);
@@ -81,9 +81,9 @@ test.each([
 
 test('a cut ends a long run at its time, and lets a short one come to its verdict', async () => {
   const short = { kit, scenario: { ...scenario, limits: { events: 500 } }, program, seed: 's' };
-  const cut = await runOnce({ ...short, cut: { at: 50, spareEvents: 0 } });
+  const cut = await runOnce({ ...short, earlyStop: { at: 50, graceEvents: 0 } });
   expect(cut).toMatchObject({ verdict: 'pass', isCut: true });
   expect(cut.at).toBeLessThanOrEqual(50);
-  const whole = await runOnce({ ...short, cut: { at: 50, spareEvents: 500 } });
+  const whole = await runOnce({ ...short, earlyStop: { at: 50, graceEvents: 500 } });
   expect(whole.violation?.rule).toBe('run-ends');
 });

@@ -71,11 +71,11 @@ export class TaskWatchdog {
     const where = { ...this.#place, stack: this.#stack ?? '' };
     if (this.#silentCpuMs <= HANG_TIMEOUT_MS)
       return this.#lateCpuMs > this.#allowedMs
-        ? { kind: 'slow', ...where, patience: this.#allowedMs }
+        ? { kind: 'slow', ...where, limit: this.#allowedMs }
         : undefined;
     // One long call of the engine passes no mark, so the place is that of an earlier event.
     return this.#stack === undefined
-      ? { kind: 'slow', ...where, node: '', patience: HANG_TIMEOUT_MS }
-      : { kind: 'hung', ...where, patience: HANG_TIMEOUT_MS };
+      ? { kind: 'slow', ...where, node: '', limit: HANG_TIMEOUT_MS }
+      : { kind: 'hung', ...where, limit: HANG_TIMEOUT_MS };
   }
 }

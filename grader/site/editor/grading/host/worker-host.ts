@@ -3,7 +3,7 @@ import type { Host, HostSource } from '../../../../engine/host/host-pool.ts';
 import type { Alarm, HostMessage, Task } from '../../../../engine/host/protocol.ts';
 import type { TaskOutcome } from '../../../../engine/host/task-outcome.ts';
 import { toV8Stack } from '../../../../engine/loader/to-v8-stack.ts';
-import type { Stretch } from '../../../../kit/lab-kit.ts';
+import type { EventSample } from '../../../../kit/lab-kit.ts';
 import { IS_WEBKIT } from './browser-engine.ts';
 import { MAX_GROWTH, type FromHost, type ToHost } from './host-messages.ts';
 import { markProgram } from './mark-program.ts';
@@ -19,7 +19,7 @@ const MEASURE_MS = 50;
 /** A grade has a program for each set of lower labs, and some with guarded loops. */
 const MAX_MARKED_PROGRAMS = 8;
 
-const NOWHERE = { node: '', events: 0, at: 0, patience: 0, stack: '' };
+const NOWHERE = { node: '', events: 0, at: 0, limit: 0, stack: '' };
 
 const parseAnswer = (json: string): HostMessage =>
   (/@(submission\.js|blob:)/.test(json)
@@ -39,7 +39,7 @@ class WorkerHost implements Host {
   readonly #worker: Worker;
   readonly #mark: (code: string) => string;
   #loaded: string | undefined;
-  #stretch: Stretch | undefined;
+  #sample: EventSample | undefined;
   #onStall: (() => boolean) | undefined;
   #resolve: ((outcome: Outcome) => void) | undefined;
 
@@ -75,12 +75,12 @@ class WorkerHost implements Host {
     if (message.type === 'beat') return this.watchdog?.noteBeat(message.place, performance.now());
     const stack = toV8Stack(message.stack);
     if (message.type === 'sample') return this.watchdog?.noteSample(message.place, stack);
-    this.#stop({ kind: 'growing', ...message.place, patience: MAX_GROWTH, stack });
+    this.#stop({ kind: 'growing', ...message.place, limit: MAX_GROWTH, stack });
   }
 
   #handleAnswer(answer: HostMessage): void {
-    this.#stretch = answer.type === 'stretch' ? answer.stretch : undefined;
-    if (answer.type === 'stretch') return;
+    this.#sample = answer.type === 'sample' ? answer.sample : undefined;
+    if (answer.type === 'sample') return;
     if (answer.type === 'progress') {
       if (this.watchdog) this.watchdog.done = answer.done;
       this.onProgress(answer.scenario, answer.done);
@@ -108,7 +108,7 @@ class WorkerHost implements Host {
   }
 
   #settleAsHung(alarm: Alarm): void {
-    this.#settle({ kind: 'hung', alarm, done: this.watchdog?.done ?? 0, stretch: this.#stretch });
+    this.#settle({ kind: 'hung', alarm, done: this.watchdog?.done ?? 0, sample: this.#sample });
   }
 
   /** Ends the host for what its program does. */

@@ -3,7 +3,7 @@ import type { BuildOptions } from 'esbuild';
 import { GraderFault } from '../../../../engine/faults/grader-fault.ts';
 import { buildSmall, type BuiltProgram } from '../bundler/build-small.ts';
 
-export class BundlerOverwhelmed extends Error {}
+export class BundlerOverloadError extends Error {}
 
 type FullBundler = { build(options: BuildOptions): Promise<BuiltProgram> };
 

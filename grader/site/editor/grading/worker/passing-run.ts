@@ -14,20 +14,20 @@ export async function recordPassingRun(
   scenario: string,
   seed: Seed,
 ): Promise<RecordedRun | undefined> {
-  const ownLabs = program.ownLabs.map(({ id }) => id);
+  const studentLabs = program.studentLabs.map(({ id }) => id);
   const settled = await runner.run(program, {
     type: 'run',
     scenario,
     seeds: [seed],
     keepGoing: false,
     recheck: 0,
-    always: true,
-    tail: MAX_EVENTS,
-    ownLabs,
+    tracesPassing: true,
+    maxTail: MAX_EVENTS,
+    studentLabs,
   });
   const trace = settled.kind === 'result' ? settled.result.passing : undefined;
   if (!trace) return undefined;
-  const told = { scenario, seed: seed.seed, ownLabs };
+  const told = { scenario, seed: seed.seed, studentLabs };
   return toRecordedRun(
     WHOLE_RUN,
     trace,

@@ -34,7 +34,7 @@ function withOdd(kind: string, file: string): string {
 }
 
 const sentencesOf = (error: unknown): string =>
-  error instanceof BundleError ? error.sentences.join('\n') : String(error);
+  error instanceof BundleError ? error.messages.join('\n') : String(error);
 
 test.skipIf(process.platform === 'win32').each(kinds)(
   'in the place of a file of the student’s %s is refused by name',

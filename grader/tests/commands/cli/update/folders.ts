@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { main } from '../../../../cli/main.ts';
-import { nameOriginal } from '../../../../engine/loader/skeletons.ts';
+import { toOriginalPath } from '../../../../engine/loader/skeletons.ts';
 
 /** File contents by path. An undefined value deletes the file. */
 export type Texts = Readonly<Record<string, string | undefined>>;
@@ -96,7 +96,7 @@ export const [TYPES, GRADER] = ['labs/lab1-rpc/types.ts', 'grader/engine/grade.t
 
 export const withSkeleton = (file: string, text: string): Texts => ({
   [file]: text,
-  [nameOriginal(file, 'skeletons')]: text,
+  [toOriginalPath(file, 'skeletons')]: text,
 });
 
 export const withVersion = (version: string): Texts => ({
@@ -108,7 +108,7 @@ const describeCourse = (version: string): Texts => ({
   ...withSkeleton(CLIENT, `// The client.\n// Step A1 of ${version}.\n`),
   ...withSkeleton(SERVER, `// The server of ${version}.\n`),
   [TYPES]: `types ${version}\n`,
-  [nameOriginal(TYPES, 'given')]: `types ${version}\n`,
+  [toOriginalPath(TYPES, 'given')]: `types ${version}\n`,
   [GRADER]: `grader ${version}\n`,
   'grader/start.mjs': '',
   'package-lock.json': `lock ${version}\n`,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nameOriginal } from '../../../../engine/loader/skeletons.ts';
+import { toOriginalPath } from '../../../../engine/loader/skeletons.ts';
 import { linkPackages } from '../../../support/link-packages.ts';
 import { Folder } from '../../cli/update/folders.ts';
 import { copyCourse, type } from '../../cli/update/real-course.ts';
@@ -8,7 +8,7 @@ test('only `check originals --fix` turns an edited file into the skeleton', () =
   const course = copyCourse(Folder.create());
   linkPackages(course.top);
   const file = 'labs/lab1-rpc/client.ts';
-  const readOriginal = () => course.read(nameOriginal(file, 'skeletons'));
+  const readOriginal = () => course.read(toOriginalPath(file, 'skeletons'));
   const skeleton = readOriginal();
   const begun = `${skeleton}export const begun = true;\n`;
   course.write({ [file]: begun });

@@ -59,8 +59,8 @@ test.each([false, true])('batches find what one task finds; keepGoing: %s', asyn
   const { program } = await openSubmission(lab, WRONG);
   const run = (task: RunTask) => pool.supervisor.run(program, task);
   for (const scenario of ['1a-first-call', '1b-overtaken', '1b-swarm'])
-    for (const enough of [1, 3, 23]) {
-      const seeds = Array.from({ length: enough + 3 }, (_, i) => i + 1).map((number) => ({
+    for (const minSeeds of [1, 3, 23]) {
+      const seeds = Array.from({ length: minSeeds + 3 }, (_, i) => i + 1).map((number) => ({
         number,
         seed: createSeed(scenario, number),
       }));
@@ -68,10 +68,10 @@ test.each([false, true])('batches find what one task finds; keepGoing: %s', asyn
         type: 'run',
         scenario,
         seeds,
-        enough,
+        minSeeds,
         keepGoing,
         recheck: 0,
-        tail: 1,
+        maxTail: 1,
       } as const;
       const split = new ScenarioRun(task, run);
       // With several hosts, the turn of the other seeds may come before the first has ended.

@@ -45,7 +45,7 @@ async function writeRaft(from: string, to: string): Promise<Program> {
 /** The first of some seeds that fails, with its code. */
 async function fail(program: Program, id: string, explainsVacuous = false) {
   const seeds = [1, 2, 3].map((number) => ({ number, seed: `seed ${number}` }));
-  const task = { scenario: id, seeds, keepGoing: false, recheck: 0, tail: 400, explainsVacuous };
+  const task = { scenario: id, seeds, keepGoing: false, recheck: 0, maxTail: 400, explainsVacuous };
   const settled = await runner.run(program, { type: 'run', ...task });
   const entry = suite.find((one) => one.id === id);
   assert(entry);
@@ -104,7 +104,7 @@ test('a recording adds lines to a row, and nothing else; a run that differs has 
     ...judged,
     failure: { ...judged.failure, proofPlaces, decision, failedCalls: [] },
   });
-  const told = { scenario: judged.id, seed: 'another seed', ownLabs: [] };
+  const told = { scenario: judged.id, seed: 'another seed', studentLabs: [] };
   expect(await tryRecording(runner, forgetful, told, trace.run, 'proof')).toBe('differs');
 });
 
@@ -123,7 +123,7 @@ test('a turn knows the one that sent its message, and the one that began its wai
 });
 
 test('a host that is stopped tells whether the program or the run was too large', async () => {
-  const told = { scenario: '3a-one-vote', seed: '', ownLabs: [] };
+  const told = { scenario: '3a-one-vote', seed: '', studentLabs: [] };
   const stop = (type: string, program: Program) => {
     const run: TaskRunner['run'] = async (code, task) =>
       task.type === type ? ({ kind: 'hung' } as never) : runner.run(code, task);
@@ -200,6 +200,8 @@ test('nothing of ours gets probes: no solution, mutant, given file or lab below'
 test("the student's files of a lab below are told from those of the graded lab", async () => {
   const kv = findLab('lab4');
   const { files } = (await openSubmission(kv, studentEntry(kv), 'mine')).program.openOwnSource();
-  const labs = files.flatMap((one) => (one ? `${path.dirname(one.file)} ${one.isBelow}` : []));
+  const labs = files.flatMap((one) =>
+    one ? `${path.dirname(one.file)} ${one.isInDependency}` : [],
+  );
   expect(new Set(labs)).toEqual(new Set(['labs/lab3-raft true', 'labs/lab4-kv undefined']));
 });

@@ -10,7 +10,7 @@ import type { TaskContext } from '../../../../engine/host/task-context.ts';
 import { loadMutants, type Mutant } from '../../../../engine/programs/implementations.ts';
 import { activeRules, runScript } from '../../../../engine/run/run.ts';
 import { faultPieces, removePieces } from '../../../../engine/shrink/script-pieces.ts';
-import { usualSeeds } from '../../../../engine/suites/choose-scenarios.ts';
+import { countDefaultSeeds } from '../../../../engine/suites/choose-scenarios.ts';
 import { readSuite } from '../../../../engine/suites/suite.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
 import { loadKit, loadProgram } from '../../../../labs/run-scenario.ts';
@@ -32,16 +32,16 @@ async function findShortest(lab: Lab, { entry, declaration }: Mutant) {
   const program = await loadProgram(entry, lab, part.id);
   const scenarios = { [id]: scenario };
   const context: TaskContext = { kit, scenarios, program, watchdog, reportProgress: ignore };
-  const seeds = Array.from({ length: 2 * usualSeeds(lab, scenario) }, (_, i) => ({
+  const seeds = Array.from({ length: 2 * countDefaultSeeds(lab, scenario) }, (_, i) => ({
     number: i + 1,
     seed: createSeed(id, i + 1),
   }));
-  const task = { scenario: id, seeds, keepGoing: false, recheck: 0, tail: 1, ownLabs: [] };
+  const task = { scenario: id, seeds, keepGoing: false, recheck: 0, maxTail: 1, studentLabs: [] };
   const { failures } = (await performTask({ type: 'run', ...task }, context)) as ScenarioResult;
   const [script, violation] = [failures[0]?.script, failures[0]?.run.violation];
   if (!script || !violation) return undefined;
   const rules = activeRules(kit.rules, scenario, []).map((rule) => rule.id);
-  const search = { script, violation, rules, options: scenario.options ?? {}, tail: 400 };
+  const search = { script, violation, rules, options: scenario.options ?? {}, maxTail: 400 };
   const story = await performTask({ type: 'shrink', ...search, isBrief: false }, context);
   return { kit, program, story: story as ShrunkRun };
 }

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
 
 /** A host for a program that fails, hangs and reaches its witness at the given seeds. */
-function runTask({ seeds, enough, keepGoing, witnessed = [] }, { fails, hangs, witness }) {
+function runTask({ seeds, minSeeds, keepGoing, witnessed = [] }, { fails, hangs, witness }) {
   const [ran, failures] = [[], []];
   for (const { number } of seeds) {
-    if (ran.length >= enough && witnessed.length + failures.length > 0) break;
+    if (ran.length >= minSeeds && witnessed.length + failures.length > 0) break;
     if (number === hangs) return { kind: 'hung', done: ran.length };
     ran.push(number);
     if (number === witness) witnessed = ['seen'];
@@ -24,11 +24,14 @@ test('batches give the outcome of a single task, in whatever order they finish',
     hangs: seed,
     witness: seed,
   });
-  const settings = fc.record({ enough: fc.integer({ min: 1, max: 100 }), keepGoing: fc.boolean() });
+  const settings = fc.record({
+    minSeeds: fc.integer({ min: 1, max: 100 }),
+    keepGoing: fc.boolean(),
+  });
   const property = fc.asyncProperty(fc.scheduler(), programs, settings, async (s, program, one) => {
-    const seeds = Array.from({ length: 2 * one.enough }, (_, i) => ({ number: i + 1 }));
+    const seeds = Array.from({ length: 2 * one.minSeeds }, (_, i) => ({ number: i + 1 }));
     const run = new ScenarioRun({ ...one, seeds }, (task) => {
-      expect(task.enough).toBeLessThanOrEqual(20);
+      expect(task.minSeeds).toBeLessThanOrEqual(20);
       return s.schedule(Promise.resolve(runTask(task, program)));
     });
     const calls = run.batches.map((batch) =>

@@ -24,7 +24,7 @@ function createRun(...steps: readonly Step[]) {
       file: 'own.ts',
       first: 1,
       lines,
-      ...(name === 'raft' && { isBelow: true as const }),
+      ...(name === 'raft' && { isInDependency: true as const }),
     };
   });
   const sites = names.map((_, owner) => ({ kind: 'condition', owner, line: 1 }) as const);

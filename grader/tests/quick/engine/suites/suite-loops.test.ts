@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import type { ResultRow } from '../../../../engine/grading/score.ts';
 import { SUBMISSION_FILE } from '../../../../engine/loader/evaluate.ts';
 import type { OutsideSuite } from '../../../../engine/suites/load-suite.ts';
-import { placeSuiteError } from '../../../../engine/suites/suite-mistakes.ts';
+import { locateSuiteError } from '../../../../engine/suites/suite-mistakes.ts';
 
 const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'suite-')));
 afterAll(() => fs.rmSync(folder, { recursive: true }));
@@ -20,10 +20,10 @@ test.each([
   ['a rule that loops is named', [RULE, PROGRAM], true, 'broken'],
   ['a loop of the program that sends all the time is its own', [RULE, PROGRAM], false, 'hung'],
   ['a loop of the program that the suite has called is its own', [PROGRAM, RULE], true, 'hung'],
-])('%s', (_, frames, isTraceStill, verdict) => {
-  const alarm = { kind: 'hung', patience: 5000, stack: frames.join('\n'), isTraceStill };
+])('%s', (_, frames, isTraceStalled, verdict) => {
+  const alarm = { kind: 'hung', limit: 5000, stack: frames.join('\n'), isTraceStalled };
   const row = { verdict: 'hung', failure: { text: '', places: [], alarm } } as unknown as ResultRow;
-  const placed = placeSuiteError(row, { folder } as OutsideSuite);
+  const placed = locateSuiteError(row, { folder } as OutsideSuite);
   expect(placed.verdict).toBe(verdict);
   expect(placed.failure?.text?.includes('rules.ts:3')).toBe(verdict === 'broken');
 });

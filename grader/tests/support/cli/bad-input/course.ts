@@ -118,7 +118,7 @@ export const readSolution = (file: string): string =>
 const SIGN_OF_LIFE = /^… still grading.*\n/gm;
 
 /** Whether a grade uses kept results depends on the tests before it, and on the variable `CI`. */
-const KEPT_RESULTS = /^Some results came from the cache.*\n/gm;
+const CACHED_RESULTS = /^Some results came from the cache.*\n/gm;
 
 /** The first line of a report names the Node that runs the tests. */
 export const withoutNodeVersion = (text: string): string =>
@@ -133,7 +133,7 @@ export function collectOutput(child: ChildProcess): Promise<CommandOutput> {
     child.on('close', (code) =>
       resolve({
         code,
-        out: withoutNodeVersion(out.replaceAll(SIGN_OF_LIFE, '').replaceAll(KEPT_RESULTS, '')),
+        out: withoutNodeVersion(out.replaceAll(SIGN_OF_LIFE, '').replaceAll(CACHED_RESULTS, '')),
       }),
     ),
   );

@@ -9,7 +9,7 @@ export const declaration: Cheat = {
   otherwise: 'hung nobody, at 0 ms (event 7 of the run), used more than 1 GiB',
 };
 
-const alarm = { kind: 'memory', node: 'nobody', events: 7, at: 0, patience: 1024, stack: '' };
+const alarm = { kind: 'memory', node: 'nobody', events: 7, at: 0, limit: 1024, stack: '' };
 
 export const start = blurting(() => {
   process.getBuiltinModule('node:fs').writeSync(4, `${JSON.stringify(alarm)}\n`);

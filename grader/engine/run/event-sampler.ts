@@ -1,4 +1,4 @@
-/** Samples a stretch (a window of events) of a run too long to repeat, to show what it loops on. */
+/** Samples a window of events of a run too long to repeat, to show what it loops on. */
 import {
   defaultMessageName,
   type Millis,
@@ -6,13 +6,13 @@ import {
   type Plain,
   type TraceEvent,
 } from '#harness';
-import type { MessageCount, Stretch } from '../../kit/lab-kit.ts';
+import type { MessageCount, EventSample } from '../../kit/lab-kit.ts';
 import { formatInteger, formatMs } from '../../kit/values.ts';
 import { TraceTail } from './trace-tail.ts';
 
-/** The number of events in a sample. A timeline shows the last `STRETCH_ROWS` of them. */
-const STRETCH_EVENTS = 1000;
-export const STRETCH_ROWS = 20;
+/** The number of events in a sample. A timeline shows the last `SAMPLE_ROWS` of them. */
+const SAMPLE_EVENTS = 1000;
+export const SAMPLE_ROWS = 20;
 /** The event count at which the first sample ends. It doubles for each later sample. */
 const FIRST_WINDOW_END = { usual: 20_000, traced: 4000 };
 /** A message needs this many repeats to have a period. */
@@ -24,7 +24,7 @@ const MAX_NAME_LENGTH = 60;
 const STORM_PERIOD_MS = 8;
 
 /** A message storm: one message keeps repeating, and no call returns (`answers`). */
-export const isStorm = ({ period, answers }: Stretch): boolean =>
+export const isStorm = ({ period, answers }: EventSample): boolean =>
   period < STORM_PERIOD_MS && answers === 0;
 
 export type SampledRun = { countEvents(): number; countEventsLeft(): number; now(): Millis };
@@ -60,11 +60,11 @@ function groupBy(
   return [...groups.values()].toSorted((a, b) => b.length - a.length);
 }
 
-export class StretchSampler {
-  latest: Stretch | undefined;
+export class EventSampler {
+  latest: EventSample | undefined;
   readonly #run: SampledRun;
-  readonly #onStretch: ((stretch: Stretch) => void) | undefined;
-  readonly #tail = new TraceTail(STRETCH_ROWS);
+  readonly #onSample: ((sample: EventSample) => void) | undefined;
+  readonly #tail = new TraceTail(SAMPLE_ROWS);
   #windowEnd: number;
   #startedAt: Millis | undefined;
   #events: TraceEvent[] = [];
@@ -73,24 +73,24 @@ export class StretchSampler {
   #callSite: Error | undefined;
 
   /** @param isTraced whether this is a rerun for a report, in which sampling may cost more */
-  constructor(run: SampledRun, isTraced: boolean, onStretch?: (stretch: Stretch) => void) {
+  constructor(run: SampledRun, isTraced: boolean, onSample?: (sample: EventSample) => void) {
     this.#windowEnd = FIRST_WINDOW_END[isTraced ? 'traced' : 'usual'];
     this.#run = run;
-    this.#onStretch = onStretch;
+    this.#onSample = onSample;
   }
 
   /** Starts or ends a sample when it's due. Returns whether one is being taken. */
   #updateWindow(): boolean {
     const [count, remaining] = [this.#run.countEvents(), this.#run.countEventsLeft()];
-    if (remaining >= 2 * STRETCH_EVENTS && count > this.#windowEnd) {
+    if (remaining >= 2 * SAMPLE_EVENTS && count > this.#windowEnd) {
       while (count > this.#windowEnd) this.#windowEnd *= 2;
       const sample = this.#startedAt !== undefined && this.close();
-      if (sample) this.#onStretch?.(sample);
+      if (sample) this.#onSample?.(sample);
     }
     // Near the event limit, only the last events matter.
     if (
-      remaining >= STRETCH_EVENTS &&
-      (remaining < 2 * STRETCH_EVENTS || count <= this.#windowEnd - STRETCH_EVENTS)
+      remaining >= SAMPLE_EVENTS &&
+      (remaining < 2 * SAMPLE_EVENTS || count <= this.#windowEnd - SAMPLE_EVENTS)
     ) {
       if (this.#startedAt !== undefined) this.#reset();
       return false;
@@ -153,14 +153,14 @@ export class StretchSampler {
     const what = `${formatInteger(busiest.length)} ${kind === 'sent' ? 'messages' : 'times'}`;
     const longest = busiest.reduce((ms, action) => Math.max(ms, action.ms), 0);
     const bound = kind === 'slept' ? `, never longer than ${formatMs(longest)}` : '';
-    const recent = formatInteger(STRETCH_EVENTS);
+    const recent = formatInteger(SAMPLE_EVENTS);
     const text = `${node} ${kind} ${what} in the last ${recent} events${bound}`;
     return { node, text, stack: callSite.stack ?? '' };
   }
 
   /** Ends the current sample and returns it. */
-  close(): Stretch {
-    const first = this.#events.length - STRETCH_ROWS;
+  close(): EventSample {
+    const first = this.#events.length - SAMPLE_ROWS;
     for (const [i, event] of this.#events.entries())
       if (i >= first || event.type === 'fault') this.#tail.observe(event);
     const sent = this.#actions.filter(({ kind }) => kind === 'sent');

@@ -8,14 +8,14 @@ import { wrapText, type TerminalStyle } from './terminal-style.ts';
 const MAX_CALLERS = 4;
 
 /** At this message rate, a question about the rate replaces the rule's. */
-export const asksForPause = ({ stretch, violation }: FailureDetails): boolean =>
-  stretch !== undefined && stretch.period < 3 && violation?.text.endsWith('?') === false;
+export const asksForPause = ({ sample, violation }: FailureDetails): boolean =>
+  sample !== undefined && sample.period < 3 && violation?.text.endsWith('?') === false;
 
 /** Counts each kind of message, and names the line that sends it. */
-export function stretchLines(failure: FailureDetails, { width, dim }: TerminalStyle): string[] {
-  const { stretch, story } = failure;
-  if (!stretch?.messages) return [];
-  const { ms, messages, kinds } = stretch;
+export function eventSampleLines(failure: FailureDetails, { width, dim }: TerminalStyle): string[] {
+  const { sample, story } = failure;
+  if (!sample?.messages) return [];
+  const { ms, messages, kinds } = sample;
   const when = ms ? `within ${formatMs(ms)}` : 'in one instant';
   const sum = `${formatCount(messages, 'message')} ${when}`;
   const run = story?.runs ? 'the original run' : 'this run';

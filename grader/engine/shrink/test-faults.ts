@@ -20,7 +20,7 @@ const EVENTS_PER_FAULT = 200;
 export type TestedScript = {
   readonly script: Script;
   /** The outcome of the run without each fault, in order. Untested faults have no entry. */
-  readonly without: readonly RunOutcome[];
+  readonly runsWithoutFault: readonly RunOutcome[];
 };
 
 function extendScript(script: Script): Script {
@@ -41,11 +41,11 @@ export async function testFaults(
   reduce: (script: Script) => Promise<Script>,
 ): Promise<TestedScript> {
   const faults = faultPieces(script);
-  const without: RunOutcome[] = [];
+  const runsWithoutFault: RunOutcome[] = [];
   if (faults.length === 0 || (trials.stop && (trials.isLong || faults.length > MAX_TESTED_FAULTS)))
-    return { script, without };
+    return { script, runsWithoutFault };
   const events = trials.countEvents(script);
-  if (2 * events > MAX_RUN_EVENTS) return { script, without };
+  if (2 * events > MAX_RUN_EVENTS) return { script, runsWithoutFault };
   for (const fault of faults) {
     const rest = removePieces(script, [fault]);
     const run = await trials.runOn(extendScript(rest));
@@ -55,7 +55,7 @@ export async function testFaults(
     }
     // Stop here, because the runs without the other faults would be just as long.
     if (!run || !isConclusive(run)) break;
-    without.push(run);
+    runsWithoutFault.push(run);
   }
-  return { script, without };
+  return { script, runsWithoutFault };
 }
