@@ -148,7 +148,7 @@ export function finishUpdate(root) {
 export function resumeUpdate(root) {
   if (!fs.existsSync(path.join(root, PREPARED_FOLDER, 'plan.json'))) return;
   try {
-    const done = 'An interrupted update is now finished. See .grades/updates for what changed.';
+    const done = 'Finished an update that had been interrupted. See .grades/updates for details.';
     console.error([done, ...finishUpdate(root)].join('\n'));
   } catch (error) {
     console.error(error.message);

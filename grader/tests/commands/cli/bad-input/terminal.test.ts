@@ -82,16 +82,21 @@ test('a command that is printed to be pasted has its words in quotes', async () 
   fs.cpSync(course.path('labs/lab1-rpc'), course.path(folder), { recursive: true });
   course.write(`${folder}/client.ts`, "throw new Error('not today');\n");
   const entry = `${folder}/index.ts`;
-  const { out } = await course.run(['grade', '1a-first-call', '--entry', entry]);
-  expect(out).toContain(`replay 1a-first-call -- --entry ${quoteForShell(entry)}\n`);
+  const { out } = await course.run(['grade', '1a-first-call', '--entry', entry, '--json']);
+  expect(out).toContain(
+    JSON.stringify(`npm run replay 1a-first-call -- --entry ${quoteForShell(entry)}`),
+  );
 });
 
 test('no report shows the salt, and the reader has to fill it in', async () => {
   const entry = 'grader/labs/lab1-rpc/mutants/a10-fixed-pause.ts';
   const grade = ['grade', '1a-herd', '--seeds', '1', '--entry', entry, '--salt', 'kept-secret'];
-  for (const flags of [[], ['--json']]) {
+  for (const [flags, replay] of [
+    [[], '.grades/failures/1a-herd.json'],
+    [['--json'], '1a-herd -- --salt … --entry'],
+  ] as const) {
     const { out } = await course.run([...grade, ...flags]);
-    expect(out).toContain('npm run replay 1a-herd -- --salt … --entry');
+    expect(out).toContain(`npm run replay ${replay}`);
     expect(out).not.toContain('kept-secret');
   }
   const { out } = await course.run(['replay', '1a-herd', '--salt', '…']);
