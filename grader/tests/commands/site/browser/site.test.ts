@@ -235,7 +235,7 @@ test('only opened answers are printed', async () => {
 test('a note can be read without JavaScript', async () => {
   const page = await openFile('11-raft-elections.html', { javaScriptEnabled: false });
   await page.click('summary:text-is("The run")');
-  expect(await page.textContent('figure.run pre')).toContain('One of three servers leads.');
+  expect(await page.textContent('figure.run pre')).toContain('One of three servers is the leader.');
   await page.click('a[rel=next]');
   await page.waitForSelector('h1:text-is("Concurrency")');
   await page.close();
