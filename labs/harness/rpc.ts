@@ -6,7 +6,7 @@ import { pack } from './data/plain.ts';
 /** The default RPC timeout, which models a TCP connection to an unresponsive peer. */
 export const RPC_TIMEOUT: Millis = 7000;
 
-/** The RPC wire format. A reply identifies its call and the delivery that it responds to. */
+/** The RPC wire format. `delivery` says which arrival of a duplicated request a reply is for. */
 export type RpcMessage =
   | { kind: 'rpc'; method: string; call: number; args: Plain }
   | {

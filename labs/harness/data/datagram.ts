@@ -41,6 +41,7 @@ export type Datagram = {
   readonly id: MessageId;
   readonly from: NodeId;
   readonly to: NodeId;
+  /** Its 0-based index on its link (`id` is unique in the run), or -1 if the scenario forged it. */
   readonly number: number;
   readonly packed: PackedValue;
   /** When it was sent, in µs. */

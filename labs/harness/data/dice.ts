@@ -4,6 +4,7 @@ import { createRandom } from './random.ts';
 export type Dice = {
   uniform(): number;
   between(low: number, high: number): number;
+  /** Includes both `low` and `high`. */
   integer(low: number, high: number): number;
   pick<T>(items: readonly T[]): T;
   shuffled<T>(items: readonly T[]): T[];

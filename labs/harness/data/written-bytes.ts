@@ -3,8 +3,8 @@ import type { Fields } from './fields.ts';
 import { pack, type PackedValue } from './plain.ts';
 
 /**
- * The block size of the simulated disk. Every write costs at least one block, except that smaller
- * cells cost only their own size.
+ * The simulated disk's block size. Writing a *cell* (a key on disk) costs at least one block,
+ * unless the whole cell is smaller, in which case it costs its own size.
  */
 const BLOCK_BYTES = 65_536;
 

@@ -34,7 +34,7 @@ export type InterventionKind =
       ) => Plain | undefined;
     };
 
-/** The network operations available to an intervention. */
+/** What an intervention can do. `release` takes 0 for the original, or 2 for a held copy. */
 export type DatagramActions = {
   drop(datagram: Datagram): void;
   hold(datagram: Datagram, copied: boolean): void;

@@ -3,7 +3,7 @@ import type { Millis, NodeId } from '../env.ts';
 import { affectedNodes, type Fault, type FaultKind, type FaultPlan } from './plan.ts';
 import { exponential } from '../data/random.ts';
 
-/** The kinds of fault that `generateSwarm` chooses from. */
+/** The kinds of fault in a random plan. `swizzle` isolates several nodes at staggered times. */
 export const SWARM_KINDS = [
   'crash',
   'pause',

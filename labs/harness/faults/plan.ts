@@ -42,7 +42,7 @@ export type FaultKind =
   /** Changes the settings of all links that don't have their own. */
   | { readonly kind: 'dials'; readonly dials: Partial<LinkDials> };
 
-/** Starts a fault `after` ms after the nth matching event. */
+/** Starts a fault when the `nth` matching event occurs, or `after` ms later. */
 export type Trigger = {
   readonly event: 'send' | 'deliver' | 'save' | 'durable' | 'start' | 'invoke' | 'return';
   readonly node?: NodeId;
@@ -53,7 +53,7 @@ export type Trigger = {
   readonly after?: Millis;
 };
 
-/** A fault with a start time or trigger, and a duration. Its ID is stable under shrinking. */
+/** A fault with a start (`at` or `when`) and a duration (`for`). Shrinking a plan keeps its ID. */
 export type Fault = FaultKind & { readonly id: string; readonly for: Millis } & (
     | { readonly at: Millis; readonly when?: never }
     | { readonly when: Trigger; readonly at?: never }

@@ -109,7 +109,8 @@ const describe = (op: ModelOperation<Plain, Plain> | undefined): string =>
 /**
  * Finds a small set of operations (the core) that is enough to show the violation. With an
  * arbitrary model, no operation can simply be removed, since others may depend on it. Instead this
- * weakens operations, first by discarding their outputs and then by making them pending.
+ * weakens operations, first by discarding their outputs and then by making them pending. `blind`
+ * lists the operations in the core whose outputs don't matter.
  */
 function findModelCore<Input, Output>(
   operations: readonly ModelOperation<Input, Output>[],

@@ -1,8 +1,8 @@
 import { mixBits } from '../data/random.ts';
 
 /**
- * A hash set of search configurations, each a row of `width` integers. The rows are stored in one
- * typed array to avoid allocating an object per configuration.
+ * A hash set of search configurations (a state, plus which operations are linearized), each a row
+ * of `width` integers. One typed array holds all rows, to avoid allocating an object for each.
  */
 export class ConfigurationSet {
   readonly #width: number;

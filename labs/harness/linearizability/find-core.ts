@@ -2,7 +2,7 @@ import { KeyCheck } from './check-key.ts';
 import { ANYTHING, type KeyHistory, type KeyOperation, type ValueTable } from './key-history.ts';
 import { shrinkList } from './shrink-list.ts';
 
-/** The search budget per shrinking attempt. If it runs out, the operations stay in the core. */
+/** The search budget per attempt to remove operations. If it runs out, they are kept. */
 const BUDGET_PER_CHECK = 2000;
 
 /** Whether the operation's reply constrains the value that the key held. */

@@ -6,7 +6,7 @@ const NONE = -1;
 
 /**
  * A chain of operations that must be adjacent in the linearization, because each observed the
- * result of the previous one. It starts with a blind write or with the key's initial value.
+ * result of the previous one. It starts with the initial value or a write that observed nothing.
  */
 type Block = {
   /** The block's index range in `sequence`. */
@@ -32,7 +32,7 @@ class BlockBuilder {
   #chainedCount = 0;
   /** The operations of all blocks, concatenated. */
   readonly sequence: number[] = [];
-  /** Failed cas operations and reads without a reply, which belong to no block. */
+  /** Failed compare-and-swaps and reads without a reply, which belong to no block. */
   readonly failedCas: number[] = [];
 
   constructor({ operations }: KeyHistory, trace: WriterTrace) {

@@ -63,7 +63,7 @@ export type Verdict =
   | { readonly status: 'unknown' };
 
 export type CheckOptions = {
-  /** The maximum number of configurations that the search may visit, across all keys. */
+  /** The maximum number of states that the search may visit, across all keys. */
   readonly budget?: number;
 };
 

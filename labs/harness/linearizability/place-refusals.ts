@@ -39,9 +39,9 @@ function describeGaps(
 }
 
 /**
- * Inserts each failed cas into a linearization, at a point where the key didn't hold the expected
- * value. Each takes the earliest possible gap, which leaves the most room for the rest. Returns
- * undefined if they don't fit into this order, though they might fit into a different one.
+ * Inserts each *refusal* (failed compare-and-swap) into a linearization, where the key didn't hold
+ * the expected value. Each takes the earliest possible gap, which leaves the most room for the
+ * rest. Returns undefined if they don't fit this order, though they might fit a different one.
  */
 export function placeRefusals(
   history: KeyHistory,

@@ -17,7 +17,7 @@ export interface StateMachine {
   areEquivalent(a: number, b: number): boolean;
 }
 
-/** A backtracking point: a configuration and the choices not yet tried from it. */
+/** A point to backtrack to, and the choices not yet tried from it. */
 type Branch = {
   readonly state: number;
   /** The number of operations linearized so far. */
@@ -28,8 +28,8 @@ type Branch = {
 type Choice = { readonly operation: number; readonly state: number; readonly return: number };
 
 /**
- * A resumable backtracking search for a linearization (Wing & Gong 1993). It memoizes the
- * configurations that turned out to be dead ends (Lowe 2017).
+ * A resumable backtracking search for a linearization (Wing & Gong 1993). It memoizes dead-end
+ * *configurations*: a state, plus which operations are linearized (Lowe 2017).
  */
 export class Search {
   readonly #machine: StateMachine;
@@ -50,7 +50,7 @@ export class Search {
     this.#visit(machine.initial);
   }
 
-  /** The linearization that was found. */
+  /** The linearization, as indexes into `operations`. Complete only once `run` returns 'yes'. */
   get order(): readonly number[] {
     return this.#order;
   }

@@ -15,7 +15,7 @@ export type Delta =
 const isStructure = (value: Plain | undefined): value is Fields | readonly Plain[] =>
   typeof value === 'object' && value !== null;
 
-/** Compares two packed values in full, because a hash collision would corrupt the disk. */
+/** Compares two results of `pack` in full, because a hash collision would corrupt the disk. */
 export function isEqual(a: Plain | undefined, b: Plain | undefined): boolean {
   if (a === b) return true;
   if (!isStructure(a) || !isStructure(b) || Array.isArray(a) !== Array.isArray(b)) return false;
@@ -49,7 +49,7 @@ export function findDelta(before: Plain | undefined, after: Plain): Delta {
   };
 }
 
-/** @throws TypeError if the delta doesn't match the type of `before` */
+/** Returns `before` with the delta applied. @throws TypeError if their types don't match */
 export function applyDelta(before: Plain | undefined, delta: Delta): Plain {
   if ('is' in delta) return delta.is;
   if ('fields' in delta) {

@@ -3,7 +3,6 @@ import type { Address } from './tcp.ts';
 
 const codeOf = (error: Error): string | undefined => (error as NodeJS.ErrnoException).code;
 
-/** Formats an error message for a node that can't open its port. */
 export function describeListenError(
   node: NodeId,
   address: Address | undefined,
@@ -18,7 +17,6 @@ export function describeListenError(
   return `${node} cannot listen on ${where}: ${error.message}.`;
 }
 
-/** Formats an error message for a node whose disk failed. */
 export function describeDiskError(node: NodeId, folder: string, error: Error): string {
   if (codeOf(error) === 'ENOSPC')
     return (

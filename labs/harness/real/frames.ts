@@ -25,7 +25,7 @@ export class FrameReader {
     this.#onFrame = onFrame;
   }
 
-  /** @throws RangeError if a frame is longer than `maxBytes` */
+  /** Calls `onFrame` for each completed frame. @throws RangeError if one exceeds `maxBytes` */
   read(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;

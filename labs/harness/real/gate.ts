@@ -1,4 +1,4 @@
-/** A side effect that must wait until `saves` saves are durable. */
+/** Waits until the node's first `saves` saves are durable. `isOutward`: externally visible. */
 type Effect = {
   readonly saves: number;
   readonly perform: () => void;

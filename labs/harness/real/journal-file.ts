@@ -1,4 +1,7 @@
-/** The on-disk format of a journal: checksummed records, of which a crash may tear the last. */
+/**
+ * The format of a *journal*, the append-only file that holds a real node's saves. Each record has a
+ * checksum, because a crash may *tear* the last one (leave it partly written).
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
@@ -8,7 +11,7 @@ import { applyChanges, type CellChanges } from './delta.ts';
 
 /** A journal's first record, which is a snapshot of the whole disk. */
 export type JournalStart = {
-  /** The incarnation of the node that wrote this journal. */
+  /** How many times the node had started when it wrote this journal. */
   readonly life: number;
   /** The node's total number of saves, across restarts. */
   readonly saves: number;

@@ -37,7 +37,7 @@ export class Journal {
   readonly life: number;
   /** The total number of saves started, across restarts. */
   saves: number;
-  /** The current cells, including saves that aren't durable yet. */
+  /** The current *cells* (keys on disk), including saves that aren't durable yet. */
   cells: { readonly [cell: string]: Plain };
   /** When true, the disk stops writing, so later saves are lost when the node stops. */
   hangs = false;

@@ -81,7 +81,10 @@ export class RealLife {
     if (this.#isAlive) this.#parts.gate.pass(this.#parts.journal.saves, perform);
   }
 
-  /** Traces an internal event. If it must wait, it is also logged now, for crash recovery. */
+  /**
+   * Traces an event that other nodes can't see. If it must wait for a save, a `held` line is
+   * written now, so that `readTrace` can recover the event if the process is killed.
+   */
   #recordInternal(event: LifeEvent): void {
     const { gate, journal, trace } = this.#parts;
     if (!this.#isAlive) return;
@@ -123,6 +126,7 @@ export class RealLife {
     gate.record(before + 1, () => this.#emit({ type: 'durable', ...save, cells }));
   }
 
+  /** Traces the program's own output, such as a call to `env.trace`. */
   #say(text: string, details?: Plain): void {
     const event = { type: 'say' as const, ...this.#identity, text };
     this.#performEffect(() => this.#emit(details === undefined ? event : { ...event, details }));

@@ -12,8 +12,8 @@ type Staged = {
 };
 
 /**
- * Converts a real node's trace file to the simulator's event format. It restores each save's cells,
- * and adds `torn` and `crash` events where the process was killed.
+ * Converts a real node's trace file to the simulator's event format. It restores the saved values,
+ * and adds `torn` (interrupted save) and `crash` events where the process was killed.
  */
 class TraceReader {
   readonly events: TraceEvent[] = [];

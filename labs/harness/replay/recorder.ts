@@ -7,7 +7,10 @@ import type { TraceEvent } from '../world/trace.ts';
 import type { WorldCore } from '../world/world-core.ts';
 import type { Network } from '../world/network.ts';
 
-/** Records a run as a script, so that it can be replayed without its scenario. */
+/**
+ * Records a run as a *script* (the scenario's actions, and what happened to each datagram), so that
+ * it can be replayed without its scenario.
+ */
 export class Recorder {
   readonly #world: WorldCore;
   readonly #dials: LinkDials;

@@ -19,7 +19,7 @@ type TimedStep = ScriptStep & { readonly after: number };
 const isTimed = (step: ScriptStep): step is TimedStep => step.after !== undefined;
 const toMicros = ({ at }: ScriptStep): number => Math.round(at * MICROS_PER_MS);
 
-/** Replays a recorded script in the simulator. */
+/** Replays a recorded run: the scenario's steps, and each datagram's *fate* (loss or delay). */
 export class Replayer {
   readonly #world: World;
   readonly #boot: (node: NodeId, role: Plain) => BootNode;
@@ -31,11 +31,11 @@ export class Replayer {
   /** Steps that run at the first event with a given name, at or after their recorded time. */
   #waiting: readonly ScriptStep[];
   readonly #fates: ReadonlyMap<DatagramName, Fate>;
-  /** When each step tied to a numbered event ran, which may be earlier than its recorded time. */
+  /** When each step tied to an event like `durable bank #3` ran, possibly earlier than recorded. */
   readonly tiedSteps = new Map<ScriptStep, number>();
   readonly #held = new Map<DatagramName, Datagram>();
 
-  /** `boot` creates a node's boot function from its role. */
+  /** `boot` recreates a node's boot function from its `role`, its recorded configuration. */
   constructor(
     world: World,
     { steps, fates }: Pick<Script, 'steps' | 'fates'>,

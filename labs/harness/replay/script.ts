@@ -37,7 +37,8 @@ export type ScriptAction =
 
 /**
  * Identifies a datagram by its link, its message name, and how many with that name preceded it on
- * the link. Unlike a message ID, this is stable when shrinking removes unrelated events.
+ * the link. Unlike a message ID, this is stable when *shrinking* (minimizing a failing run) removes
+ * unrelated events.
  */
 export type DatagramName = string;
 
@@ -62,11 +63,11 @@ export type StepTime =
 export type ScriptStep = StepTime & { readonly action: ScriptAction };
 
 /**
- * A recorded run, as plain data: the scenario's actions and the fate of each datagram. Together
- * with the nodes' program, it determines the run.
+ * A recorded run, as plain data: the scenario's actions and each datagram's *fate* (whether and
+ * when it arrives). Together with the nodes' program, it determines the run.
  */
 export type Script = {
-  /** Determines everything not recorded here: timer order, `env.random` and torn saves. */
+  /** Determines the rest: timer order, `env.random`, and whether an interrupted save survives. */
   readonly seed: string;
   readonly network: LinkDials;
   readonly disk: DiskDials;

@@ -6,7 +6,7 @@ const MICROS_PER_MS = 1000;
 
 type Waiter = { readonly isReady: () => boolean; readonly resolve: (ready: boolean) => void };
 
-/** Runs a scenario's code in the simulator, and implements its `sleep` and `until`. */
+/** Runs a *story* (a scenario's code) in the simulator, and implements its `sleep` and `until`. */
 export class Storyteller {
   readonly #kernel: Kernel;
   readonly #beforeCode: () => void;

@@ -4,7 +4,6 @@ import { isFields } from '../data/fields.ts';
 import type { TimelineEvent } from './history.ts';
 import type { Cells, DropReason, EventOf, TraceEvent } from '../world/trace.ts';
 
-/** Formats a message as a short label. */
 export type DescribeMessage = (message: Plain) => string;
 
 /** A lab's formatters and display options for the events in a timeline. */
@@ -21,7 +20,7 @@ export type TimelineLabels = {
   readonly describeCall?: (method: string, args: readonly Plain[]) => string;
   readonly describeAnswer?: (method: string, value: Plain) => string;
   readonly describeSave?: (before: Cells | undefined, cells: Cells) => string;
-  /** Formats a probe (an event from the lab's given code). Return undefined to hide it. */
+  /** Formats a *probe* (an event emitted by the course's code). Return undefined to hide it. */
   readonly describeProbe?: (name: string, data: Plain) => string | undefined;
 };
 

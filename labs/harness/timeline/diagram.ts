@@ -113,7 +113,6 @@ export class DiagramDrawing {
     this.#namedFaults.add(id);
   }
 
-  /** Draws an event that involves a single node. */
   #drawNodeEvent(row: DiagramRow, { event }: TimelineEvent, text: string): void {
     if (!('node' in event)) return;
     const x = this.#layout.lanes.get(event.node);

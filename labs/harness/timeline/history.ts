@@ -22,11 +22,11 @@ export type TimelineEvent = {
   readonly lanes: ReadonlyMap<NodeId, LaneState>;
   /** The active faults, including any that begin or end with this event. */
   readonly activeFaults: readonly ActiveFault[];
-  /** For a forged message: whether the node really sent the same message to the same recipient. */
+  /** For a message that the scenario forged: whether it repeats one that the node really sent. */
   readonly isCopy: boolean;
   /** For a send: whether only a copy was held, while the original was delivered. */
   isCopyHeld: boolean;
-  /** Whether the event is part of a violation's proof. */
+  /** Whether a rule violation cites this event as evidence. */
   isProof: boolean;
 };
 
@@ -53,7 +53,6 @@ function initialLanes(events: readonly TraceEvent[]): Map<NodeId, LaneState> {
   return new Map([...lanes].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })));
 }
 
-/** Lists the IDs of the nodes in a trace. */
 export const nodesInTrace = (events: readonly TraceEvent[]): NodeId[] => [
   ...initialLanes(events).keys(),
 ];

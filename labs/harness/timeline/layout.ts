@@ -14,7 +14,7 @@ export type DiagramLayout = {
   /** The first column after the timestamps. */
   readonly left: number;
   readonly decimals: number;
-  /** The column of each node's vertical line. */
+  /** The column of each node's *lane*, its vertical line. */
   readonly lanes: ReadonlyMap<NodeId, number>;
   /** The first column after the nodes. */
   readonly right: number;

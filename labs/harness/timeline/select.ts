@@ -10,7 +10,7 @@ export type TraceSelection = {
   readonly nodes?: readonly NodeId[];
   /** How many events to show before and after `at`. Defaults to a window at the first failure. */
   readonly around?: { readonly at: Millis; readonly before: number; readonly after: number };
-  /** The events to show. Faults, notes, restarts, violations and proofs are always shown. */
+  /** The events to show. Faults, notes, restarts, violations and their evidence always appear. */
   readonly focus?: (event: TraceEvent) => boolean;
   /** Events to show even if they are outside `around` or don't match `focus`. */
   readonly pins?: (event: TraceEvent) => boolean;
@@ -23,7 +23,6 @@ export type Gap = { readonly eventCount: number; readonly ms: Millis; readonly i
 export type TimelineEntry = TimelineEvent | Gap;
 export const isGap = (entry: TimelineEntry): entry is Gap => 'eventCount' in entry;
 
-/** The nodes involved in an event. */
 function nodesInEvent(event: TraceEvent): readonly NodeId[] {
   switch (event.type) {
     case 'send':
@@ -78,7 +77,7 @@ function concernsNodes(item: TimelineEvent, nodes: readonly NodeId[], form: Time
 const isFailure = ({ event }: TimelineEvent): boolean =>
   event.type === 'violation' || event.type === 'bug';
 
-/** Marks the events that proofs cite. A row without an event matches by node and time. */
+/** Marks the events cited in a *proof*, the rows of evidence that come with a rule violation. */
 function markProofs(items: readonly TimelineEvent[]): void {
   const rows = items.flatMap(({ event }) => (event.type === 'violation' ? event.proof : []));
   for (const item of items) {
@@ -90,7 +89,7 @@ function markProofs(items: readonly TimelineEvent[]): void {
   }
 }
 
-/** If a proof row matches a burst of events, show only this many at each end. */
+/** If a proof matches a *burst* (one node's events in one instant), show this many at each end. */
 const BURST_EDGE = 12;
 
 /** Returns the events in the selected window, plus proof events from anywhere in the trace. */

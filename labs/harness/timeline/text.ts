@@ -90,7 +90,6 @@ export function makePrintable(text: string, unicode: boolean): string {
   return unicode ? safe : safe.replace(/[^ -~]/gu, (char) => PLAIN_CHARS[char] ?? '?');
 }
 
-/** Formats a duration in ms, s, min or h. */
 export function formatDuration(ms: number): string {
   if (ms < 1000) return `${Number(ms.toFixed(1))} ms`;
   if (ms < 120_000) return `${Number((ms / 1000).toFixed(1))} s`;

@@ -1,7 +1,7 @@
 import { TodoError } from '../todo.ts';
 import type { Bug } from './trace.ts';
 
-/** The `where` of a bug that is an unhandled promise rejection. */
+/** The location (`where`) reported for a *bug*, or uncaught error, that is a promise rejection. */
 export const UNHANDLED_REJECTION = 'a rejection that nobody handled';
 
 /** Finds a property's descriptor on an object or its prototype chain. */

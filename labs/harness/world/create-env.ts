@@ -27,6 +27,7 @@ export type EnvHost = Omit<RpcHost, 'send' | 'receive' | 'reportUnhandled'> & {
   work(ms: Millis, step: () => void): void;
   send(to: NodeId, packed: PackedValue): void;
   addReceiver(receiver: Receiver): void;
+  /** Adds a line of output to the trace. */
   say(text: string, details?: Plain): void;
   load(cell: string): Plain | undefined;
   save(cells: PackedCells): void;

@@ -23,7 +23,7 @@ export function packDetails(details: object): Plain {
 
 export type PackedCells = readonly (readonly [cell: string, packed: PackedValue | undefined])[];
 
-/** Validates all cells of a save before any is written. A deleted cell maps to undefined. */
+/** Validates all *cells* (keys on disk) of a save before any is written. Undefined deletes one. */
 export function packCells(cells: object): PackedCells {
   if (typeof cells !== 'object' || cells === null)
     throw new TypeError('env.disk.save expects an object that maps cell names to values');

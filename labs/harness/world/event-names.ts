@@ -19,7 +19,7 @@ export const defaultMessageName: NameMessage = (message: Plain) => {
   return [kind, method].filter((word) => typeof word === 'string').join(' ');
 };
 
-/** Gives events stable, content-based names, which scripts use to say when an action happens. */
+/** Gives events stable names like `durable bank #3`, which tell a replay when to act. */
 export class EventNames {
   readonly #nameMessage: NameMessage;
   readonly #match: MatchDatagram;

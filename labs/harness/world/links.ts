@@ -10,7 +10,7 @@ const LARGE_MESSAGE_BANDWIDTH = 125e6;
 export type Link = {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** A hash that identifies the link in the run's digest. */
+  /** A hash of the two endpoints, which is mixed into the run's overall hash (`RunDigest`). */
   readonly key: number;
   sentCount: number;
   /** Settings that override the network's. */

@@ -18,7 +18,7 @@ export class Node {
   readonly id: NodeId;
   readonly index: number;
   readonly boot: BootNode;
-  /** The durable cells, which would survive a crash right now. */
+  /** The durable *cells* (keys on disk), which would survive a crash right now. */
   cells: { [cell: string]: Plain } = {};
   lifeCount = 0;
   life: Life | undefined;
@@ -31,6 +31,7 @@ export class Node {
   diskSlowdowns: number[] = [];
   cpuSlowdowns: number[] = [];
   clockRates: number[] = [];
+  /** How many timers, random numbers and saves the node has used. Each indexes one of `streams`. */
   timerCount = 0;
   drawCount = 0;
   saveCount = 0;
@@ -100,7 +101,7 @@ export class Life {
     });
   }
 
-  /** Runs an effect. If a stack overflow interrupts it, `unfinishedEffects` stays above 0. */
+  /** Runs a side effect. If a stack overflow interrupts it, `unfinishedEffects` stays above 0. */
   #trackEffect(act: () => void): void {
     this.#world.unfinishedEffects++;
     act();
@@ -109,7 +110,7 @@ export class Life {
 
   /**
    * Ends the run because an `Env` call overflowed the stack and the program ignored the error. The
-   * run can't continue, since monitors may have seen only part of the effect.
+   * run can't continue, since the grader's checks may have seen only part of the effect.
    */
   reportStackOverflow(): void {
     const text = 'stack overflow during a call to env. Check for infinite recursion.';

@@ -29,8 +29,11 @@ export class Processor {
   readonly #kernel: Kernel;
   readonly #enter: () => void;
   readonly #bindEffect: BindEffect | undefined;
+  /** Output, such as a send, that is waiting for earlier saves or work to finish. */
   #heldEffects: PendingEffect[] = [];
+  /** Code that resumes after `env.work`. */
   #workSteps: (() => void)[] = [];
+  /** Queued input, such as messages and timers. `#next` is the index of the first not yet run. */
   #waiting: WaitingEvent[] = [];
   #next = 0;
 

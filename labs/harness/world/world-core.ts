@@ -28,12 +28,13 @@ export class WorldCore {
   readonly kernel = new Kernel();
   readonly digest = new RunDigest();
   readonly disk: DiskDials;
+  /** Whether simultaneous events run in random order rather than as scheduled. */
   readonly hasRandomOrder: boolean;
   readonly limits: { readonly time: Millis; readonly events: number };
   readonly openCalls = new OpenCalls();
   deliveryCount = 0;
   callCount = 0;
-  /** The number of effects in progress. Between events, it is 0 unless the stack overflowed. */
+  /** Side effects, such as sends, in progress. Between events, 0 unless the stack overflowed. */
   unfinishedEffects = 0;
   /** The node whose code is running, to which unhandled rejections are attributed. */
   currentLife: RunningLife | undefined;

@@ -47,5 +47,6 @@ export type RunEnd = {
   readonly error?: unknown;
   readonly at: Millis;
   readonly events: number;
+  /** A hash of the whole run. Identical runs have equal digests. */
   readonly digest: string;
 };

@@ -74,7 +74,7 @@ export class World extends WorldCore {
     this.#nodes.resume(id);
   }
 
-  /** The node's durable cells, which would survive a crash right now. */
+  /** The node's durable *cells* (keys on disk), which would survive a crash right now. */
   cellsOnDisk(id: NodeId): { readonly [cell: string]: Plain } {
     return this.#nodes.get(id).cells;
   }
@@ -89,7 +89,6 @@ export class World extends WorldCore {
     return this.#nodes.invoke(this.#storyteller, id, method, copies);
   }
 
-  /** The currently active faults. */
   get faultsInForce(): readonly FaultKind[] {
     return this.#faults.inForce;
   }
@@ -109,7 +108,6 @@ export class World extends WorldCore {
     this.#faults.endFault(id);
   }
 
-  /** Schedules all faults of a plan. */
   schedulePlan(plan: FaultPlan): void {
     this.recorder?.recordAction({ do: 'plan', plan });
     this.#faults.schedulePlan(plan);
@@ -153,7 +151,7 @@ export class World extends WorldCore {
     return this.#storyteller.until(ready, within);
   }
 
-  /** Declares a calm period, in which the progress rules apply. This doesn't end any faults. */
+  /** Declares a *calm period*, in which the nodes must make progress. It doesn't end any faults. */
   declareCalm(): void {
     this.recorder?.recordAction({ do: 'calm' });
     this.emit({ at: this.now(), type: 'calm' });
