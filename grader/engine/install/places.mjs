@@ -7,7 +7,7 @@ import path from 'node:path';
 /** Lists what `init` wrote. A folder with this file is a *workspace*, where a student works. */
 export const RECORD_FILE = '.course/workspace.json';
 export const LAUNCHER_FILE = '.course/start.mjs';
-/** The compressed solution and mutant sources. This file exists only in a packed course. */
+/** The compressed solutions, correct and buggy. Only the students' packed course has this file. */
 export const SOURCES_FILE = 'sources.json.gz';
 
 const isWorkspace = (folder) => fs.existsSync(path.join(folder, RECORD_FILE));
@@ -33,7 +33,7 @@ export const findWorkspace = (root) =>
     ? (findOwnWorkspace(root) ?? findEnclosingWorkspace(process.cwd()) ?? process.cwd())
     : root;
 
-/** If a separately installed course runs inside a workspace, returns the workspace's launcher. */
+/** If a separately installed course runs inside a workspace, returns its start script. */
 export function findOtherLauncher(root) {
   const workspace = findWorkspace(root);
   const launcher = path.join(workspace, LAUNCHER_FILE);

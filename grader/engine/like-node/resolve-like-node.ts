@@ -82,7 +82,11 @@ async function findModule(
   return isMissing ? generate(specifier, throwingSource(specifier)) : null;
 }
 
-/** An esbuild plugin that resolves modules as Node does, but uses shims for built-in modules. */
+/**
+ * An esbuild plugin that resolves modules as Node does, but uses shims for built-in modules.
+ * @param lower the programs for the labs that this one depends on, imported as `#lab3` and so on
+ * @param packages the folder whose node_modules contains the shims
+ */
 export const resolveLikeNode = (entry: string, lower: LowerPrograms, packages: string): Plugin => ({
   name: 'like-node',
   setup(hooks) {

@@ -6,7 +6,7 @@ type Bundle = { readonly code: string; readonly inputs: readonly string[] };
 
 /** An alternative way to bundle a program. The result runs in the usual sandbox. */
 export type Dialect = {
-  /** @param coursePlugins supply the course's files, and skeletons for missing ones */
+  /** @param coursePlugins supply the course's files, and starter files for missing ones */
   chooseOptions(coursePlugins: readonly Plugin[], lower: LowerPrograms): BuildOptions;
   finish(bundle: Bundle): { readonly code: string; readonly shims: readonly string[] };
 };

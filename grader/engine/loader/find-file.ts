@@ -38,7 +38,7 @@ export function findFileWithOtherCase(file: string): string | undefined {
   return names.find((entry) => entry.toLowerCase() === name.toLowerCase());
 }
 
-/** Like `fs.realpathSync`, but the file may be missing, since the course supplies given files. */
+/** Like `fs.realpathSync`, but the file may be missing, since the course can supply it instead. */
 export const realPath = (file: string): string =>
   fs.existsSync(file)
     ? fs.realpathSync(file)

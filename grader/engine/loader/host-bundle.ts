@@ -108,7 +108,7 @@ export const quotePath = (file: string): string => JSON.stringify(file.split(pat
 /**
  * Generates a host's entry module from a lab's name and a map from scenario ID to file.
  * @param rules a file with the additional rules of a suite (a custom set of scenarios)
- * @param setups the suite's argument to `prepareScenarios`
+ * @param setups the fields that the suite overrides in each scenario, by scenario ID
  */
 export function hostProcessSource(
   lab: string,

@@ -3,11 +3,11 @@ import path from 'node:path';
 import { ROOT } from '../paths.ts';
 import { isInside } from './find-file.ts';
 
-/** The files that the course provides for a lab. Grading always uses the course's copies. */
+/** A lab's files. `files` are the *given files*, for which grading uses the course's copies. */
 export type ProvidedFiles = {
   readonly folder: string;
   readonly files: readonly string[];
-  /** The files that students write. A missing one can be replaced by its skeleton. */
+  /** The files that students write. A missing one can be replaced by its starter file. */
   readonly written?: readonly string[];
 };
 

@@ -38,7 +38,7 @@ export class StackMapper {
   readonly #map: TraceMap;
   readonly #providedFiles: readonly string[];
 
-  /** Frames in the `given` files are omitted unless the stack has no student frames. */
+  /** @param given the course's files, whose frames are omitted if there are any student frames */
   constructor(map: string, given: readonly string[] = []) {
     this.#providedFiles = given;
     this.#map = new TraceMap(map);

@@ -7,7 +7,10 @@ import { listReleasedTexts } from '../loader/skeletons.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** Checksums of the given files and the harness. `npm run check originals` maintains them. */
+/**
+ * Checksums of the *provided* files, which students shouldn't edit: the harness (the simulator) and
+ * each lab's *given* files. `npm run check originals` maintains them.
+ */
 export const CHECKSUMS_FILE = 'grader/engine/programs/provided-files.sha256';
 
 const readChecksums = (): string =>
@@ -15,7 +18,6 @@ const readChecksums = (): string =>
 
 const HARNESS = 'labs/harness';
 
-/** Lists the files that students shouldn't edit: the labs' given files and the harness. */
 function listProvidedFiles(labs: readonly Lab[]): string[] {
   const given = labs.flatMap((lab) => lab.given.map((file) => `labs/${lab.folder}/${file}`));
   const harness = fs

@@ -14,6 +14,7 @@ import {
 } from './puzzle-source.ts';
 import type { Visibility } from './shown-files.ts';
 
+/** A puzzle whose `files` are for the student to read, and whose `hidden` files go in `rest`. */
 export type PartialPuzzle = Puzzle & { readonly hidden: SourceFiles };
 
 export type ShownProgram = {

@@ -16,7 +16,7 @@ export type Override = {
   readonly text: string;
 };
 
-/** Rewrites the solution's imports of given files to the paths that a submission uses. */
+/** Rewrites the solution's imports of course-provided files to the paths that students use. */
 const toStudentImports = (text: string): string =>
   text.replaceAll(/'(?:\.\.\/)+labs\/[\w-]+\//g, "'./");
 
@@ -116,7 +116,7 @@ export const listWantedNames = (index: string): (readonly [file: string, name: s
 const hasExport = (text: string, name: string): boolean =>
   new RegExp(`^export (?:const|(?:async )?function) ${name}\\b`, 'm').test(text);
 
-/** Drops the files that `entries` don't import, such as challenge solutions. */
+/** Drops the files that `entries` don't import, such as the solutions to optional parts. */
 function keepReachable(files: SourceFiles, entries: readonly string[]): SourceFiles {
   const kept = new Map<string, string>();
   const visit = (file: string): void => {

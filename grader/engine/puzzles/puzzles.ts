@@ -63,7 +63,7 @@ export const listPuzzleNames = (lab: Lab): string[] =>
     .trim()
     .split(/\s+/);
 
-/** For an independent part, drops the other parts' files. Skeletons replace them. */
+/** If a part builds on no other, drops the other parts' files. Starter files replace them. */
 function chooseFiles(solution: SourceFiles, { parts }: Lab, part: Part): SourceFiles {
   if (!part.independent) return solution;
   const others = parts.flatMap((other) => (other === part ? [] : other.files));

@@ -7,7 +7,10 @@ export type Visibility = 'whole' | 'partly' | 'hidden';
 const withoutChallenges = (parts: readonly Part[]): Part[] =>
   parts.filter(({ challenge }) => !challenge);
 
-/** Returns `part` and the parts it builds on. Students must pass them all to see its puzzles. */
+/**
+ * Returns `part` and the parts it builds on. Students must pass them all to see its puzzles. An
+ * `independent` part builds on no other, and none builds on a challenge (an optional part).
+ */
 export const findPartsUpTo = ({ parts }: Lab, part: Part): Part[] => [
   ...(part.independent ? [] : withoutChallenges(parts.slice(0, parts.indexOf(part)))),
   part,

@@ -8,6 +8,7 @@ import { findProofPlaces } from './proof-code.ts';
 import { recordCode, type Extent } from './record-code.ts';
 import type { RunCode } from './run-code.ts';
 
+/** Adds the source lines behind a violation's *proof*, the events that demonstrate it. */
 export function addProofPlaces(row: ResultRow, code: RunCode | undefined): ResultRow {
   const { failure } = row;
   const violation = failure?.story ? failure.story.run.violation : failure?.violation;
@@ -19,7 +20,7 @@ export function addProofPlaces(row: ResultRow, code: RunCode | undefined): Resul
 
 /**
  * Reruns a failure with instrumentation, and returns the row with the source lines added.
- * @param extent with `tail`, the row also keeps the full recordings, for display on a web page
+ * @param extent `proof` adds only those lines; `tail` also keeps the recordings, for a web page
  */
 export async function addCode(
   row: ResultRow,

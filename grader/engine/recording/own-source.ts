@@ -9,7 +9,7 @@ import { toShownFile } from '../loader/stack-mapper.ts';
 import { displayPath, PUZZLES_FOLDER, WORKSPACE } from '../paths.ts';
 import type { OwnSource } from './run-code.ts';
 
-/** A puzzle's `rest` folder holds the solutions to later parts of the lab. */
+/** In a puzzle (a find-the-bug exercise), `rest` holds the solutions to later parts of the lab. */
 const isHiddenByPuzzle = (file: string): boolean =>
   isInside(file, PUZZLES_FOLDER) && path.basename(path.dirname(file)) === 'rest';
 

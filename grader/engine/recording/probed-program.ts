@@ -1,4 +1,4 @@
-/** A program instrumented with probes, plus a way to map its stack frames to source lines. */
+/** A program with probes (calls that report what ran), and a way to map its frames to lines. */
 import type { InstrumentedCode } from '../host/protocol.ts';
 import type { CodePlace } from './run-code.ts';
 

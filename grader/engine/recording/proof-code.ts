@@ -1,4 +1,7 @@
-/** Finds the turns and source lines behind a proof (the events that show a rule violation). */
+/**
+ * Finds the source lines and turns (one node's handling of one event) behind a *proof*: the events,
+ * or *rows*, that show a rule violation.
+ */
 import type { NodeId, Proof } from '#harness';
 import type { CodePlace, RunCode, Turn } from './run-code.ts';
 

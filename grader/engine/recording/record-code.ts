@@ -10,7 +10,10 @@ import { MAX_TRACE_EVENTS } from '../run/trace-tail.ts';
 import { openInstrumentedCode, type ProbedProgram } from './probed-program.ts';
 import type { CodePlace, Effect, FailedCall, NoCode, RunCode } from './run-code.ts';
 
-/** How many of the last turns are kept for a replay, for a report's trace, and for a proof. */
+/**
+ * How many of the last turns (events handled by a node) to keep for a replay (`whole`), the end of
+ * a report's trace (`tail`), and the events that show a violation (`proof`).
+ */
 const MAX_TURNS = { whole: 2000, tail: MAX_TRACE_EVENTS, proof: 300 } as const;
 export type Extent = keyof typeof MAX_TURNS;
 

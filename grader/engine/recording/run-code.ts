@@ -43,7 +43,7 @@ export type ProbeSite = CodePlace & {
   readonly isChange?: true;
 };
 
-/** How often a site ran in one turn, and its first values. */
+/** How often a site ran in one *turn* (one node's handling of one event), and its first values. */
 export type SiteVisit = {
   readonly site: number;
   readonly count: number;
@@ -113,7 +113,7 @@ export type RunCode = {
   readonly sites: readonly ProbeSite[];
   /** The turns that ran student code, in order. */
   readonly turns: readonly Turn[];
-  /** Only recorded if the run is stuck. */
+  /** Only recorded if `isStuck`. */
   readonly failedCalls?: readonly FailedCall[];
   /** In a long run, most turns before this time were discarded. */
   readonly completeFrom: Millis;
@@ -124,4 +124,8 @@ export type RunCode = {
   readonly blamesGivenCode?: boolean;
 };
 
+/**
+ * Why there is no recording: the program has no student code, it's too large to instrument, the run
+ * is too long, the rerun differs from the original, or the worker failed.
+ */
 export type NoCode = 'not-own' | 'too-large' | 'too-long' | 'differs' | 'broken';

@@ -1,6 +1,7 @@
 /** Tracks the values returned while a node handles an event, to find the line behind a reply. */
 import { isCopyOf } from './preview-value.ts';
 
+/** A returned value. `site` is the index of the instrumented `return` that produced it. */
 export type Result = { readonly site: number; readonly value: unknown };
 
 /** `isAwaited` means that the program consumed the value itself, so the value isn't a reply. */

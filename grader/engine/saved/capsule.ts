@@ -16,6 +16,7 @@ export const CAPSULE_VERSION = 1;
 const CapsuleFile = z.object({
   format: z.literal('partial-failure/capsule'),
   version: z.literal(CAPSULE_VERSION),
+  /** The `COURSE_VERSION` that is part of every seed, as opposed to the package version. */
   course: z.string(),
   /** The package version that saved the file. Absent in files from 1.0.0. */
   release: z.string().optional(),
@@ -28,17 +29,19 @@ const CapsuleFile = z.object({
   seed: z.object({ number: z.int(), text: z.string() }),
   /** The path of the graded index.ts, relative to the workspace. */
   entry: z.string(),
-  /** Whether it was graded with `--like-node`. */
   isLikeNode: z.boolean().optional(),
   /** The `--base` option that it was graded with. */
   base: BaseSchema.optional(),
   /** The folder of the suite that found the failure, whose rules apply to the replay. */
   suite: z.string().optional(),
+  /** The IDs of all the rules to check during the replay. */
   rules: z.array(z.string()).readonly(),
   options: z.record(z.string(), PlainSchema),
   /** The ID of the violated rule. */
   rule: z.string(),
+  /** A hash of the whole run. */
   digest: z.string(),
+  /** The number of external inputs: faults, calls, and what happened to datagrams. */
   decisions: z.number(),
   /** A hash of each event in the run. */
   marks: z.array(z.number()).readonly(),
@@ -89,7 +92,7 @@ function explainFailure(name: string, read: () => Capsule): Capsule {
 export const parseCapsule = (text: string, name: string, labs: readonly Lab[]): Capsule =>
   explainFailure(name, () => parseStoredCapsule(text, labs));
 
-/** @throws CapsuleError */
+/** Reads a saved failure from a file. @throws CapsuleError */
 export const readCapsule = (file: string, labs: readonly Lab[]): Capsule =>
   explainFailure(path.basename(file), () => parseStoredCapsule(readStoredText(file), labs));
 

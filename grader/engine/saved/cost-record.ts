@@ -1,4 +1,4 @@
-/** Records the costs that the student's code incurred in the scenarios that it passed. */
+/** Records the costs (such as message counts) of the student's code in scenarios that it passed. */
 import type { Measurements } from '../../kit/costs.ts';
 import type { ResultRow } from '../grading/score.ts';
 import { addToRecord, readRecord } from './record-file.ts';

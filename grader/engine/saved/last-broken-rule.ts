@@ -19,7 +19,7 @@ export function findFirstBroken(
   const shown = (failures ?? []).flatMap(({ scenario, step }) =>
     scenarios.filter((row) => row.id === scenario).map((row) => ({ ...row, step })),
   );
-  // A report omits some challenge failures, but the student can still ask about them by ID.
+  // A report omits some failures in optional parts, but the student can ask for them by ID.
   const mayBeHidden = id !== undefined || failures === undefined;
   const others = mayBeHidden ? scenarios.map((row) => ({ ...row, step: row.steps[0] ?? '' })) : [];
   for (const { id: scenario, step, failure } of [...shown, ...others]) {

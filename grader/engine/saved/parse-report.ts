@@ -35,7 +35,7 @@ const StoredReport = z.looseObject({
 });
 export type StoredReport = z.infer<typeof StoredReport>;
 
-/** @throws StoredFileError */
+/** Parses a report, using `labs` to update renamed rule IDs. @throws StoredFileError */
 export function parseReport(text: string, labs: readonly Lab[]): StoredReport {
   const report = parseStoredJson(text, {
     what: 'a report',

@@ -14,7 +14,7 @@ import type { StepRecord } from './step-record.ts';
 const RECORD = 'stamps.txt';
 const LINE = /^(\S+) (\S+) ([\da-f]{16}|-)\s*$/;
 
-/** Tests, plays and tool files don't affect grading, so they aren't hashed. */
+/** Tests, plays (demos) and tool files don't affect grading, so they aren't hashed. */
 const NON_PROGRAM_FILES = /^(\..*|node_modules|plays|play\.ts|worked-example\.ts|.*\.test\.ts)$/;
 
 function listProgramFiles(folder: string): string[] {

@@ -16,7 +16,7 @@ export class StoredFileError extends Error {
   }
 }
 
-/** @throws StoredFileError */
+/** Parses a file's contents. @throws StoredFileError */
 export type ParseStored<T> = (text: string) => T;
 
 /** The latest warning for each file. */
@@ -54,7 +54,7 @@ export type JsonFormat<T> = {
   isMeant(fields: Readonly<Record<string, unknown>>): boolean;
 };
 
-/** @throws StoredFileError */
+/** Parses JSON, and checks its kind, version and schema. @throws StoredFileError */
 export function parseStoredJson<T>(text: string, format: JsonFormat<T>): T {
   let value: unknown;
   try {

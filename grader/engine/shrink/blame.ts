@@ -1,4 +1,4 @@
-/** Describes the faults that remain in a shrunk run, for the failure report. */
+/** Describes the faults left in a shrunk (minimized) run's `script`, for the failure report. */
 import {
   canonical,
   describeFault,
@@ -12,7 +12,7 @@ import type { RemainingFault } from '../host/protocol.ts';
 import type { TestedScript } from './test-faults.ts';
 import { faultPieces, type ScriptPiece } from './script-pieces.ts';
 
-/** The phrase that follows a datagram's name for each fault. Matches the timeline's wording. */
+/** A *mishap* is a fault that affects one datagram. These phrases match the timeline's wording. */
 const MISHAP_TEXTS = {
   lost: 'is lost',
   held: 'is held',

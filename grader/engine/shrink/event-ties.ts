@@ -1,7 +1,7 @@
 import type { Fault, Script, ScriptStep } from '#harness';
 import { ddmin, exclude } from './ddmin.ts';
 
-/** A *tie* is a step or fault in a script that is triggered by an event instead of a fixed time. */
+/** A *tie* is a step or fault in a recorded run that is triggered by an event, not a fixed time. */
 type EventTie =
   | { readonly kind: 'step'; readonly step: number }
   | { readonly kind: 'fault'; readonly step: number; readonly id: string; readonly at: number };
@@ -48,7 +48,7 @@ function tieToFirstEvent(script: Script, ties: readonly EventTie[]): Script {
 
 type RunIfFailing = (script: Script) => Promise<Script | undefined>;
 
-/** Applies `how` to as many ties as possible while the script still fails. */
+/** Applies `change` to as many ties as possible while the script still fails. */
 async function changeTies(
   script: Script,
   ties: readonly EventTie[],

@@ -33,6 +33,7 @@ export type ScriptPiece =
 export const DATAGRAM_FAULTS = ['lost', 'held', 'altered', 'late', 'again'] as const;
 export type DatagramFault = (typeof DATAGRAM_FAULTS)[number];
 
+/** `mishaps` are faults that affect one datagram, and `faults` are all the others. */
 export type ScriptPieces = {
   readonly faults: readonly ScriptPiece[];
   readonly operations: readonly ScriptPiece[];

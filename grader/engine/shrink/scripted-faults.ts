@@ -7,7 +7,7 @@ import { faultPieces } from './script-pieces.ts';
 /** With more faults than this, a timeline doesn't try to show them all. */
 const MAX_SHOWN_FAULTS = 24;
 
-/** @param faultyMessages undefined if the run has too many faults to show all */
+/** Whether an event shows a fault. Always false without `faultyMessages` (too many to show). */
 export const isOfFault = (
   event: TraceEvent,
   faultyMessages: readonly number[] | undefined,

@@ -1,4 +1,3 @@
-/** The reasons that shrinking can stop. */
 export const SEARCH_ENDS = [
   /** No single fault or operation can be removed. */
   'minimal',

@@ -5,6 +5,7 @@ import type { Grade } from '../grading/grade-result.ts';
 
 export type HidingSuite = { readonly manifest: Pick<SuiteManifest, 'shows' | 'showsFor'> };
 
+/** How much of a scenario students see: `everything`, `claim` (title and verdict) or `nothing`. */
 export const visibilityOf = ({ manifest }: HidingSuite, id: string): Visibility =>
   (Object.hasOwn(manifest.showsFor, id) && manifest.showsFor[id]) || manifest.shows;
 

@@ -3,7 +3,7 @@ import { findEnv, refuse } from './life.ts';
 import { PACKAGED_GLOBALS, type ShimGlobal } from './names.ts';
 import * as timers from './timers.ts';
 
-/** The bundle's banner defines these: the frozen global object, the console, and our globals. */
+/** Defined atop the bundle: the sandbox's frozen global object, its console, and our globals. */
 declare const $ambient: typeof globalThis;
 declare const $console: Console;
 declare const $node: Record<string, unknown>;
