@@ -4,7 +4,7 @@ import { joinNames } from './values.ts';
 
 const UNCLAIMED = 'unclaimed';
 
-/** Aborts startup like `todo`. Lists the faults in a probe event, which programs can't forge. */
+/** Aborts startup like `todo`. Lists the faults in a probe, an event that programs can't forge. */
 export function throwUnclaimed(life: LifeHandle, step: string, faults: readonly string[]): never {
   life.probe(UNCLAIMED, faults, 'now');
   throw Object.assign(new TodoError(step), {

@@ -1,6 +1,6 @@
 /** Costs are metrics of a scenario, such as message count or latency. Lower is better. */
 
-/** A well-known protocol's cost in one part, and the faults that it doesn't claim to survive. */
+/** A well-known protocol's cost in one part. `unclaimed` lists the faults it needn't survive. */
 export type KnownCost = {
   readonly protocol: string;
   readonly part: string;

@@ -11,7 +11,7 @@ export class NodeFacts {
   readonly id: NodeId;
   readonly clock = new ClockHistory();
   isUp = false;
-  /** The node's incarnation number, or 0 if it has never started. */
+  /** How many times the node has started. Each *life* lasts from a start to the next crash. */
   life = 0;
   startedAt: Millis = 0;
   /** When the node last started or resumed. */

@@ -4,7 +4,7 @@ import * as z from 'zod';
 export const Step = z.strictObject({
   id: z.string().regex(/^[A-E]\d$/),
   title: z.string(),
-  /** The step counts as not started until the program claims to survive all of these faults. */
+  /** Faults that the program must list in `claim.survives`, or the step counts as not started. */
   claims: z.array(z.string()).readonly().optional(),
 });
 
@@ -20,7 +20,7 @@ export const Part = z.strictObject({
   scenarios: z.array(z.string()),
   /** The level of the website's game that illustrates this part's main idea. */
   level: z.string().optional(),
-  /** A challenge doesn't count toward the 100 points or affect the exit code. */
+  /** An optional extra part, which doesn't count toward the 100 points or affect the exit code. */
   challenge: z.boolean().default(false),
   /** The part needs no other part. It is suggested only to students who have started it. */
   independent: z.boolean().default(false),
@@ -56,14 +56,17 @@ const Manifest = z.strictObject({
   parts: z.array(Part),
   /** Two costs of one scenario that the website plots against each other. */
   plot: z.strictObject({ scenario: z.string(), x: z.string(), y: z.string() }).optional(),
-  /** Functions that a step adds, by step ID. The skeleton has no `todo` for these. */
+  /** Functions that a step adds, by step ID. The skeleton (starter code) has no `todo` for them. */
   addedFunctions: z.record(z.string(), z.string()).default({}),
   /**
    * Maps a file name that students might also use in a different lab to a function that only this
    * lab's file has. Used to identify the lab of a file that is submitted without its folder.
    */
   identifyingFunctions: z.record(z.string(), z.string()).default({}),
-  /** For puzzles: code for exports that index.ts needs but only a challenge's file defines. */
+  /**
+   * For puzzles (buggy solutions that students debug with `npm run fix`), which omit the files of
+   * challenges: replacement code, by name, for exports that index.ts takes from those files.
+   */
   puzzleExports: z.record(z.string(), z.string()).optional(),
   /** Maps old rule IDs, as found in older reports and saved failures, to current IDs. */
   renamedRules: z.record(z.string(), z.string()).default({}),

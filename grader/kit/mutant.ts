@@ -4,7 +4,7 @@ export type MutantDeclaration = {
   readonly bug?: string;
   /** The bug, in one sentence. */
   readonly mistake: string;
-  /** Scenarios that must fail on this mutant with the default number of seeds and any salt. */
+  /** Scenarios that must fail on this mutant with the default number of seeds, for any seeds. */
   readonly killers: readonly [string, ...string[]];
   /** The rule that the first failing scenario in `killers` must report. */
   readonly rule: string;

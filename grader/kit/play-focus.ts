@@ -11,7 +11,7 @@ export type PlayFocus = {
   readonly nodes?: readonly NodeId[];
   /** Hides everything before the first matching event. */
   readonly from?: EventTest;
-  /** Hides everything after the first match that follows the play's decisive event. */
+  /** Hides everything after the first match that follows the event that reveals the answer. */
   readonly until?: EventTest;
   /** Ranges to hide: the events between the first `after` and the next `before`. */
   readonly skip?: readonly { readonly after: EventTest; readonly before: EventTest }[];

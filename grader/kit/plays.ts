@@ -13,10 +13,10 @@ export type Play = {
   readonly question: string;
   /** Short multiple-choice answers, in an order that doesn't reveal the correct one. */
   readonly choices: readonly string[];
-  /** The correct choice. */
   readonly correct: string;
   /** Matches the first event that reveals the answer. The timeline pauses before it. */
   readonly isDecisive: (event: TraceEvent) => boolean;
+  /** The explanation that is shown after the run. */
   readonly answer: string;
   /** Shown instead of `answer` if no rule is violated. */
   readonly answerIfFixed?: string;
@@ -40,7 +40,6 @@ export type Play = {
 export const courseProgramName = ({ misreading, startingPoint }: Play): string =>
   misreading ?? startingPoint ?? 'reference';
 
-/** Removes the events that belong to later steps. */
 export const chooseShownEvents = (
   { isOfLaterStep = () => false }: Play,
   events: readonly TraceEvent[],
@@ -131,7 +130,7 @@ export const createMeasurement = (
   run: (story: Story) => Promise<void>,
 ): Scenario => createScenario({ id, step: 'A1', run });
 
-/** @throws Error if the run didn't pass, which makes its measurements invalid */
+/** Throws if an experiment's run didn't pass, which makes its measurements invalid. */
 export function assertMeasured({ id }: Experiment, outcome: RunOutcome): void {
   const { verdict, violation, error = '' } = outcome;
   if (verdict !== 'pass') throw new Error(`${id}: ${violation?.text ?? error}`);

@@ -35,7 +35,7 @@ export class Quiet {
   }
 }
 
-/** A liveness requirement: `isOpen` must become false within `lasting` undisturbed ms. */
+/** A liveness requirement: `isOpen` (still unmet) must turn false in `lasting` undisturbed ms. */
 export type Expectation = {
   /** The node that must make progress, if any. If it crashes, the requirement is dropped. */
   readonly node?: NodeFacts;
@@ -45,7 +45,6 @@ export type Expectation = {
   readonly report: (now: Millis) => void;
 };
 
-/** The minimum interval between checks. */
 const MIN_RECHECK: Millis = 50;
 
 /** Calls `report` if the expectation is still unmet after enough undisturbed time. */

@@ -26,7 +26,7 @@ export type Scenario = {
   readonly witnesses: Readonly<Record<string, string>>;
   /** IDs of rules to check in addition to the default rules of the scenario's part. */
   readonly extraRules?: readonly string[];
-  /** Whether pacing rules apply without being listed. The default in suites, tests and plays. */
+  /** Also checks all efficiency rules (`Rule.isPacing`). The default in suites, tests and plays. */
   readonly checksPacing?: boolean;
   /** IDs of rules that don't apply to this scenario. Give the reason in a comment. */
   readonly ignoredRules?: readonly string[];

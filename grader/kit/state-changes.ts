@@ -17,7 +17,7 @@ export type LinkedEvent = {
 export type FailedRun = {
   readonly violation: Violation;
   readonly rule: Rule;
-  /** The events cited by the proof, newest first. */
+  /** The events that demonstrate the violation (its *proof*), newest first. */
   readonly proving: readonly LinkedEvent[];
   /** The recorded events, oldest first. */
   readonly history: readonly LinkedEvent[];

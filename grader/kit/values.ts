@@ -33,6 +33,7 @@ export function toText(value: Plain | undefined): string {
   return end > 40 ? `${text.slice(0, end)}, …` : `${text.slice(0, 77)}…`;
 }
 
+/** Creates one row of a *proof*, the short list of events that demonstrates a violation. */
 export const proof = (at: number, node: string, text: Evidence['text']): Evidence => ({
   at,
   node,

@@ -37,6 +37,7 @@ export type OldTable = {
   readonly hasTable: boolean;
   /** Maps a journal column to its lab and its column key in the table. */
   readonly findColumn: (name: string) => { lab: string; key: string } | undefined;
+  /** Matches attempts to students, with or without the instructor's decisions file. */
   readonly placeRecords: (
     attempts: readonly Attempt[],
     useDecisions: boolean,
@@ -110,7 +111,7 @@ export function adoptOldTable(ledger: Ledger, table: OldTable): void {
   if (entries.size === 0) return;
   for (const { record, entry, line } of matchLinesToStudents(lines, table, true))
     adoptLine(record, entry, line, table);
-  // If a decision is newer than the table, the grade is still in the previous owner's row.
+  // If the instructor reassigned a submission after the table was written, its grade hasn't moved.
   const formerMatches = table.hasTable ? matchLinesToStudents(lines, table, false) : [];
   for (const { record, entry, line } of formerMatches)
     if (entry.jobs[line.column] === undefined && cellMatchesLine(record, line, table))

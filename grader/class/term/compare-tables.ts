@@ -20,7 +20,7 @@ export type GradedStudent = {
   /** Undefined if the student was never matched to a roster. */
   readonly label: string | undefined;
   readonly person?: Person;
-  /** The sender keys of the student's submissions. */
+  /** For each graded submission, the part of its name that identifies the author (*sender*). */
   readonly senders: readonly string[];
   readonly grades: readonly Omit<ComparedGrade, 'student'>[];
 };
@@ -78,7 +78,7 @@ function listFromJournal(files: ClassFiles, journal: Journal): GradedStudent[] {
   return [...students.values()];
 }
 
-/** @throws UsageError */
+/** Reads the ledger (saved state), or else the journal (log of results). @throws UsageError */
 export function listGradedStudents(files: ClassFiles, journal: Journal): GradedStudent[] {
   const ledger = readLedger(files);
   return ledger ? listFromLedger(ledger, journal) : listFromJournal(files, journal);

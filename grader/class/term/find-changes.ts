@@ -1,4 +1,8 @@
-/** Matches extensions and score adjustments in the decisions file to students and columns. */
+/**
+ * Matches each `Change` (an extension, submission time or score adjustment in the instructor's
+ * decisions file) to students and columns. A `Place` identifies a student, usually by roster row,
+ * but `change.place` is a location in the file, such as "Line 3 of grades.decisions.csv".
+ */
 import { UsageError } from '../../engine/base/usage-error.ts';
 import type { Lab } from '../../labs/index.ts';
 import { parseMoment, toInstant, type Moment } from '../download/parse-time.ts';

@@ -1,4 +1,4 @@
-/** Reads the ledger file, and updates it atomically with the grade table. */
+/** Reads the ledger (a grade table's saved state), and updates it atomically with the table. */
 import fs from 'node:fs';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { renamePatiently } from '../../engine/install/rename-patiently.mjs';
@@ -28,7 +28,7 @@ type LedgerFiles = Pick<ClassFiles, 'table' | 'journal' | 'ledger'>;
 
 const nextLedgerPath = ({ ledger }: LedgerFiles): string => `${ledger}.next`;
 
-/** @returns undefined if there is no ledger @throws UsageError */
+/** Returns the table's ledger, or undefined if it has none. @throws UsageError */
 export function readLedger(files: LedgerFiles): Ledger | undefined {
   // Deleting both the table and the journal starts over, even if the ledger remains.
   if (!fs.existsSync(files.table) && !fs.existsSync(files.journal)) return undefined;

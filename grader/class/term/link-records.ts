@@ -1,4 +1,7 @@
-/** Links students to their ledger records, even if the roster has changed since the last run. */
+/**
+ * Links students to their records in the ledger (state saved by earlier runs), even if the roster
+ * has changed. An `Owner` is a student or other submitter, together with their attempts.
+ */
 import type { Attempt } from '../download/read-hand-ins.ts';
 import type { Memory, Owner, Owners } from '../people/find-owners.ts';
 import { pairPeople, type Person } from '../people/same-person.ts';
@@ -43,6 +46,7 @@ export const NOT_LISTED = 'Not on this roster.';
 
 const NOBODY: Person = { name: '', ids: {}, others: {}, twin: '' };
 
+/** Whether the person was ever on a roster. Only those who weren't have an empty `twin`. */
 export const wasListed = ({ person }: StudentRecord): boolean => person.twin !== NOBODY.twin;
 
 export function createFormerFinder(records: Records): Memory['findFormer'] {

@@ -1,4 +1,7 @@
-/** Decides what goes in a grade cell. A manual grade takes priority over the computed score. */
+/**
+ * Decides what goes in a grade cell, given its column `key`. A manual grade, typed in the table
+ * (`byHand`) or found in the gradebook export (`given`), takes priority over the computed score.
+ */
 import { isSameCell, readNumber, type Cells } from '../tables/cells.ts';
 import type { StudentRecord } from './ledger.ts';
 

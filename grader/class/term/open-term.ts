@@ -48,6 +48,7 @@ export type TermRequest = {
   readonly files: ClassFiles;
   /** Undefined if the table has no ledger yet. */
   readonly ledger: Ledger | undefined;
+  /** The log of grading results. */
   readonly journal: Journal;
   readonly decisions: Decisions;
   readonly download: Download;
@@ -72,6 +73,7 @@ export type Term = Pick<TermRequest, 'files' | 'journal' | 'column'> & {
   readonly columns: readonly TableColumn[];
   readonly records: Records;
   readonly changes: ReadonlyMap<Place, readonly Change[]>;
+  /** Remembers who was on each roster line that a decision refers to by number. */
   readonly pins: LinePins;
   /** The student selected by `--student`, not including teammates. */
   readonly picked: readonly Place[] | undefined;
@@ -220,7 +222,7 @@ function placeAttempts(
 const findScore = (journal: Journal, { name, past }: Attempt, column: GradeColumn) =>
   journal.findResult(name, column.name, past?.entries[column.lab]?.jobs[column.name] ?? '')?.score;
 
-/** @throws UsageError */
+/** Matches attempts to students, and applies the instructor's decisions. @throws UsageError */
 export function openTerm(request: TermRequest): Term {
   const { files, journal, decisions, roster, column, wanted, rule } = request;
   const table = readTable(request);

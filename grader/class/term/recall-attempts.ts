@@ -1,4 +1,7 @@
-/** Merges earlier runs' attempts into a download, so that a partial download loses no grades. */
+/**
+ * Merges earlier runs' attempts (uploads) into a download, so that a partial download loses no
+ * grades. The ledger (saved state) has an `Entry` for each attempt at each lab.
+ */
 import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
 import { lowerLabs } from '../../engine/programs/lower-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
@@ -30,7 +33,7 @@ export function digestProgram({ read, past }: Attempt, lab: Lab): string {
   );
 }
 
-/** Version 1.2.0 didn't store `isUntouched`, so compare the digest with the released skeletons. */
+/** Whether the files are still starter code. For 1.2.0 ledgers, which lack `isUntouched`. */
 function hasSkeletons({ lab, files, digest }: Entry): boolean {
   const { folder } = LABS.find(({ id }) => id === lab) ?? {};
   let programs: Record<string, string>[] = [{}];

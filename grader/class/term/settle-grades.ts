@@ -94,7 +94,7 @@ function saveGrade(record: StudentRecord, saved: SavedGrade, problem: string | u
 const hasEntry = (attempt: Attempt, entry: number | undefined): boolean =>
   listEntries(attempt).some(({ number }) => number === entry);
 
-/** Stores the job key of each graded attempt, so that later runs can find it in the journal. */
+/** Stores each graded attempt's job key, which finds its result in the journal (results log). */
 function recordJobs({ list, columns, journal }: Term, known: KnownGrades): void {
   for (const [id, { name, past }] of list.students.flatMap(listGraded))
     for (const column of columns.filter(({ lab }) => lab === id)) {
@@ -154,7 +154,7 @@ function settleGrade(
 }
 
 /**
- * Computes grades from the results available so far, and records them in the ledger.
+ * Computes grades from the results so far, and records them in the ledger (saved state).
  * @param overwrites whether computed scores replace manual grades
  */
 export function settleGrades(term: Term, known: KnownGrades, overwrites: boolean): ClassGrades {

@@ -13,7 +13,6 @@ export type LateCopyOptions = Omit<MomentOptions, 'after'> & {
 };
 
 export type LateCopies = {
-  /** The number of messages held so far. */
   readonly count: number;
   /** Delivers `count` held messages now (by default, all of them), in random order. */
   release(count?: number): void;

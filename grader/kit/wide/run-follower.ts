@@ -15,6 +15,7 @@ import { kindOfMessage, kindOfSave } from './event-kinds.ts';
 type MomentType = 'send' | 'deliver' | 'save' | 'durable';
 export type MomentEvent = EventOf<MomentType>;
 
+/** An event that was picked to trigger a fault. */
 export type Moment = {
   readonly event: MomentEvent;
   readonly node: NodeId;

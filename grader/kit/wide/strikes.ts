@@ -1,4 +1,4 @@
-/** Crashes, pauses or isolates a node right after it does something. */
+/** A *strike* crashes, pauses or isolates a node (a *victim*) right after it does something. */
 import type { FaultKind, Millis, NodeId, EventOf } from '#harness';
 import type { MomentOptions, RunFollower } from './run-follower.ts';
 import { drawDuration } from './scales.ts';
@@ -85,8 +85,8 @@ export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): S
 }
 
 /**
- * Injects a fault whenever a victim emits a probe that matches `isTarget`, such as the start of a
- * particular task. That task then fails repeatedly, whichever node attempts it.
+ * Injects a fault whenever a victim emits a probe (an event for the grader) matching `isTarget`,
+ * such as the start of a given task. That task then fails repeatedly, whichever node attempts it.
  */
 export function strikeEachTime(
   run: RunFollower,

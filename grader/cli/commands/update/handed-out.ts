@@ -1,6 +1,6 @@
 /**
- * An instructor may edit a handout after `init` has recorded its file hashes. This module
- * distinguishes the instructor's edits from the student's.
+ * An instructor may edit a handout (the folder that students get) after `init` has saved its file
+ * hashes (its *record*). This module distinguishes the instructor's edits from the student's.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -36,7 +36,6 @@ export function recordEdits(root: string, edits: Edits): CourseChange {
   return { file: EDITS_FILE, kind: 'course', unmodifiedHashes, before, after };
 }
 
-/** Reads `EDITS_FILE`. Returns undefined if the file is missing or invalid. */
 export function readEdits(root: string): Edits | undefined {
   try {
     const hashes = Edits.parse(JSON.parse(String(readIfThere(path.join(root, EDITS_FILE)))));
@@ -67,7 +66,7 @@ function listInstallTimes(
   );
 }
 
-/** Whether the file's latest change in git, committed or not, left `RECORD_FILE` alone. */
+/** Whether git shows an edit to the file. Handouts and updates also change `RECORD_FILE`. */
 function isChangedInGit(repository: Repository | undefined, file: string): boolean {
   const list = (...args: string[]): string[] =>
     repository?.tryRun(['--literal-pathspecs', ...args])?.split('\0') ?? [];

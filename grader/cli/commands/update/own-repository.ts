@@ -1,4 +1,4 @@
-/** Detects a source that is the student's own repository, even if no skeleton is edited there. */
+/** Detects a source that is the student's own repository, even if its starter code is unedited. */
 import { isProgramFile, refuseSource } from './course-update.ts';
 import type { FetchedCourse } from './fetch-course.ts';
 

@@ -21,7 +21,7 @@ function chooseAction(localPath: string, change: CourseChange, found: string) {
   const { file, kind, unmodifiedHashes, after, isFromInstructor, mayBeInstructorEdit } = change;
   if (found === 'missing') {
     if (!after) return undefined;
-    // Treat a deletion as the student's edit, unless the course needs the file.
+    // Treat a deletion as the student's edit, except for files that students must not change.
     return unmodifiedHashes.length === 0 || kind === 'given' || kind === 'course' ? 'take' : 'keep';
   }
   if (found === 'no plain file') return 'keep';

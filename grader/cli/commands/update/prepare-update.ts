@@ -38,7 +38,7 @@ export function saveCopies(root: string, into: string, steps: readonly UpdateSte
   }
 }
 
-/** Installed first, in reverse order, so that even an older course can resume its update. */
+/** Installed before other files, last one first, so that even an older course can resume. */
 const RESUMING_FILES = ['package.json', START_FILE, 'grader/cli/commands/update/finish-update.mjs'];
 
 /** Stages the update. Once this returns, the next command finishes it if we're interrupted. */

@@ -4,7 +4,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { refuseUpdate } from './course-update.ts';
 
-/** A file in a commit. */
 export type TreeEntry = { readonly mode: string; readonly blob: string };
 export type Tree = ReadonlyMap<string, TreeEntry>;
 
@@ -41,7 +40,7 @@ export class Repository {
     return repository;
   }
 
-  /** @throws UsageError if git can't be started */
+  /** Runs git and returns its status and raw output. @throws UsageError if git can't be started */
   start(args: readonly string[], { input = '', env }: GitOptions = {}) {
     const result = spawnSync('git', args, {
       cwd: this.folder,
@@ -66,7 +65,7 @@ export class Repository {
     throw refuseUpdate(`git ${args[0]} failed: ${`${stderr}`.trim()}`);
   }
 
-  /** @throws UsageError */
+  /** Runs git and returns its output. @throws UsageError if the command fails */
   run(args: readonly string[], options?: GitOptions): string {
     return `${this.#read(args, options)}`.trimEnd();
   }

@@ -8,7 +8,7 @@ import { EDITS_FILE } from './handed-out.ts';
 
 const CONTEXT_LINES = 2;
 
-/** A diff between the old and new versions of a skeleton. */
+/** A diff between the old and new versions of a skeleton (a file of starter code). */
 function differenceLines({ before, after }: UpdateStep): string[] {
   if (!before || !after) return [];
   const [older = '', newer = ''] = [before, after].map((text) =>
