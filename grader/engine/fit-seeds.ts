@@ -1,4 +1,4 @@
-/** Chooses seed counts that fit a time budget by timing the reference, never the submission. */
+/** Fits seed counts to a time budget by timing the reference solution, never the submission. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { finishGrade, grade, type GradeOptions, type OpenSuite } from './grade.ts';

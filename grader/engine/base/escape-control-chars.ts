@@ -26,7 +26,7 @@ export function escapeControlChars<T>(value: T, key = ''): T {
     return (MULTILINE_FIELDS.has(key) ? escaped : escaped.replaceAll('\n', ' ')) as T;
   }
   if (Array.isArray(value)) return value.map((item: unknown) => escapeControlChars(item)) as T;
-  // A script must replay exactly, and is never printed.
+  // A script (a recorded run) must replay exactly, and is never printed.
   if (typeof value !== 'object' || value === null || key === 'script') return value;
   const fields = Object.entries(value).map(([name, field]) => [
     escapeControlChars(name),

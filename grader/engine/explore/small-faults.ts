@@ -2,10 +2,10 @@ import type { DatagramName, Fate, NodeId, Script, ScriptStep, TraceEvent } from 
 import type { FaultKind } from '../../kit/scenario.ts';
 import { addedNodes } from '../shrink/script-pieces.ts';
 
-/** A single fault that exploration can inject into a recorded run. */
+/** A single fault that exploration can inject into a script (a recorded run). */
 export type SmallFault =
   | { readonly kind: MessageFault; readonly datagram: DatagramName }
-  /** Affects the message that the scenario forges in this step of the script. */
+  /** Affects a forged message: one that the scenario itself sends, in this script step. */
   | { readonly kind: MessageFault; readonly step: number }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly at: number };
 type MessageFault = Exclude<FaultKind, 'crash'>;
@@ -49,7 +49,7 @@ export function listSmallFaults(
   ];
 }
 
-/** The number of plans that consist of one or two of `faults` faults. */
+/** The number of ways to choose a plan (one or two faults) from `faults` possible faults. */
 export const countPlans = (faults: number): number => faults + (faults * (faults - 1)) / 2;
 
 /** Returns the plan (set of faults) at an index. Single faults come first, then pairs. */

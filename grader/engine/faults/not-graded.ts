@@ -12,7 +12,10 @@ const CAUSES: readonly (readonly [Cause, string])[] = [
   ],
 ];
 
-/** Explains why a score isn't a valid grade, if so. The exit code and all formats rely on this. */
+/**
+ * Explains why a score isn't a valid grade, such as `broken` scenarios, which couldn't be run. The
+ * exit code and all report formats rely on this.
+ */
 export function explainNotGraded({ rows, stopped, notGraded }: Grade): string | undefined {
   if (notGraded !== undefined) return notGraded;
   if (stopped) return 'Not graded: grading was stopped before all scenarios had finished.';

@@ -5,7 +5,7 @@ import type { Grade } from './grade-result.ts';
 import { isPassed } from './part-state.ts';
 import { findStanding } from './standing.ts';
 
-/** For each scenario, the stamp of the code that last passed it. */
+/** For each scenario (or step), the stamp of the code that last passed it. */
 export type Stamps = ReadonlyMap<string, string>;
 
 /** Replaces a scenario's stamp after a failure. */
@@ -74,6 +74,7 @@ export function planRecheck(
 ): Recheck | undefined {
   if (step === undefined || stopped || !rows.every(isPassed)) return undefined;
   const unproven = listUnprovenSteps(lab, passes);
+  // Challenges and independent parts are optional.
   const required = lab.parts.filter(({ challenge, independent }) => !challenge && !independent);
   const isUnresolved = (stepId: string): boolean =>
     required.some(({ id }) => stepId.startsWith(id)) &&

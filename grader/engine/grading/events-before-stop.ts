@@ -6,8 +6,8 @@ import type { ResultRow } from './score.ts';
 const MAX_CPU_MS = 4000;
 
 /**
- * Reruns a run whose host was killed, and adds its last events to the row. To keep this cheap, the
- * rerun stops before the event that hangs, or after the first twentieth of a slow run.
+ * Recovers the events of a run whose worker process was killed, by rerunning it. To keep this
+ * cheap, the rerun stops before the event that hangs, or after the first twentieth of a slow run.
  */
 export async function addEventsBeforeStop(
   row: ResultRow,

@@ -3,8 +3,9 @@ import type { Submission } from '../programs/submission.ts';
 import type { ResultRow } from './score.ts';
 
 /**
- * Adds the reason why a scenario of an independent part is `not-started`. An unedited skeleton
- * claims no faults either, but its row should point to the first step rather than to the claims.
+ * Adds the reason why a scenario of an independent (standalone, optional) part is `not-started`:
+ * the starter code is unedited, or the program's *claim*, the list of faults that it says it
+ * survives, omits one that the step needs. If both are true, the row points to the first step.
  */
 export function explainUnstarted(row: ResultRow, part: Part, submission: Submission): ResultRow {
   if (row.verdict !== 'not-started' || !part.independent) return row;

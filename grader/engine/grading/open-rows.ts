@@ -1,4 +1,7 @@
-/** Finds the *open* rows: scenarios left to pass, given that some parts and steps are optional. */
+/**
+ * Finds the *open* rows: scenarios left to pass. An *independent* part is standalone and optional.
+ * A step is *unclaimed* if it tests a fault that the program doesn't claim to survive.
+ */
 import type { Lab, Part } from '../../kit/manifest.ts';
 import type { ResultRow } from './score.ts';
 
@@ -12,11 +15,13 @@ export type LabFacts = {
   readonly lab: Pick<Lab, 'folder' | 'parts'>;
   /** The rows of the last grading run. */
   readonly rows?: readonly RowState[] | undefined;
-  /** The steps that were complete at some point. If absent, only `rows` is known. */
+  /** The steps that were ever complete (`broken`: failed since). If absent, only `rows` counts. */
   readonly record?: ReadonlyMap<string, 'complete' | 'broken'> | undefined;
   /** The steps in `record` that the current code hasn't passed. */
   readonly unproven?: readonly string[] | undefined;
+  /** Each scenario's latest verdict from any grading run, by scenario ID. */
   readonly verdicts?: ReadonlyMap<string, string> | undefined;
+  /** Maps "PART FAULT" to whether that part's program claims to survive the fault. */
   readonly claims?: ReadonlyMap<string, boolean> | undefined;
 };
 

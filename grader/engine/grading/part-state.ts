@@ -10,7 +10,8 @@ const lacksFirstStep = ({ part, rows }: PartScore): boolean =>
 
 /**
  * Whether a part's failures mean only that it isn't implemented yet: none of its scenarios pass,
- * and it's a challenge, follows an incomplete part, or still has a `todo` in its first step.
+ * and it's a challenge (optional extra), follows an incomplete part, or has a `todo` in its first
+ * step. Never true of an independent part, which can be done in any order.
  */
 export function isFuturePart(score: PartScore, parts: readonly PartScore[]): boolean {
   if (score.part.independent) return false;

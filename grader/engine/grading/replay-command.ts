@@ -1,7 +1,7 @@
 import { escapeControlChars } from '../base/escape-control-chars.ts';
 import type { ResultRow } from './score.ts';
 
-/** The salt is secret and students see reports, so the instructor fills in this placeholder. */
+/** The salt (a secret mixed into seeds) must not reach students, so reports show a placeholder. */
 const HIDDEN_SALT = '--salt …';
 
 /** Adds the `npm run replay` command that reproduces a row's failure. */

@@ -45,9 +45,9 @@ function listBatchStarts({ seeds, minSeeds = seeds.length }: RunTask): number[] 
 }
 
 /**
- * Runs a scenario's seeds in batches, which several hosts can take at once. The first seed is a
- * batch of its own, because most bugs show up there. Outcomes are joined in seed order, so the
- * result doesn't depend on which batch finishes first.
+ * Runs a scenario's seeds in batches, which several hosts (workers) can take at once. The first
+ * seed is a batch of its own, because most bugs show up there. Outcomes are joined in seed order,
+ * so the result doesn't depend on which batch finishes first.
  */
 export class ScenarioRun {
   readonly #task: RunTask;
@@ -82,8 +82,8 @@ export class ScenarioRun {
   async runBatch(batch: number): Promise<TaskOutcome | undefined> {
     if (this.#isSettled) return undefined;
     const last = this.#starts.length - 1;
-    // The last batch needs the witnesses of all the others. Waiting for them would leave a host
-    // idle, so the call that finishes them runs it instead.
+    // The last batch must know which witnesses (coverage conditions) the others met. Waiting for
+    // them would leave a host idle, so the call that finishes them runs it instead.
     if (batch === last && this.#next < last) {
       this.#isLastWaiting = true;
       return undefined;

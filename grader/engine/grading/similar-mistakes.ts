@@ -28,7 +28,7 @@ export type FailingProgram = {
 
 const MAX_MISTAKES = 3;
 
-/** A mutant that violates no rule declares its verdict instead. */
+/** Names a failure as mutant declarations do: by the violated rule, or else by the verdict. */
 const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
 
 /**
@@ -85,7 +85,7 @@ export function findSimilarMistakes(
   program: FailingProgram,
 ): string[] {
   const { rows, scenario } = program;
-  // Each independent part is a separate program.
+  // An independent part is a separate program, so its mistakes don't apply to other parts.
   const parts = program.lab.parts.filter(
     ({ id, independent }) => !independent || program.step.startsWith(id),
   );

@@ -1,4 +1,8 @@
-/** Computes a student's progress and next step, for the CLI commands, the site and the editor. */
+/**
+ * Computes a student's progress and next step, for the CLI, the site and the editor. *Challenges*
+ * (extra parts) and *independent* (standalone) parts are optional. A step is *unclaimed* if it
+ * tests a fault that the program doesn't claim to survive.
+ */
 import type { Unclaimed } from '../../kit/claims.ts';
 import type { Part, Step } from '../../kit/manifest.ts';
 import {
@@ -13,7 +17,7 @@ export type { LabFacts };
 
 export type StepStanding = Step & {
   readonly part: Part;
-  /** `old` means passed with earlier code. `broken` means passed once and failed since. */
+  /** Over all grading runs. `old`: passed with earlier code. `broken`: passed, then failed. */
   readonly state: 'complete' | 'old' | 'broken' | 'open';
   /** The step's result in the last grading run, if that included the step. */
   readonly found: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;

@@ -39,7 +39,7 @@ export function judgeSteps(
   return stepProgress(lab, rows).filter(({ step, done }) => !done || isComplete(step));
 }
 
-/** Returns a step's new state, if it changed. `unwritten` clears the step from the record. */
+/** Returns a step's new state, if changed. `broken`: regressed. `unwritten`: back to a `todo`. */
 export function findNewStepState(
   record: ReadonlyMap<string, string>,
   { step, done, isUnwritten }: StepProgress,
@@ -49,7 +49,7 @@ export function findNewStepState(
   return done !== undefined && hasChanged ? state : undefined;
 }
 
-/** Maps "PART FAULT" to whether the program claims to survive it, which its scenarios require. */
+/** Maps "PART FAULT" to whether that part's program claims (declares) that it survives it. */
 export function listClaims(lab: Lab, rows: readonly RowState[]): ReadonlyMap<string, boolean> {
   const steps = lab.parts.flatMap((part) => part.steps);
   const claimed = new Map<string, boolean>();

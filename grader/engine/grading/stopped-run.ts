@@ -19,7 +19,7 @@ export const locateSample = (sample: EventSample, findPlaces: FindPlaces): Locat
 /** Time and memory run out over many events. The other limits are exceeded in a single event. */
 export const isCumulative = ({ kind }: Alarm): boolean => kind === 'slow' || kind === 'memory';
 
-/** With fewer events than this in 30 s, the problem is slow events rather than a message storm. */
+/** With fewer events before the limit, the cause is slow events, not a storm (message flood). */
 const MIN_STORM_EVENTS = 40_000;
 
 export const isEndedByStorm = (alarm: Alarm, sample: EventSample | undefined): boolean =>

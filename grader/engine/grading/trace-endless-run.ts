@@ -13,7 +13,7 @@ const lacksTrace = ({ verdict, failure }: ResultRow): boolean =>
 /**
  * Adds a trace to the row that the report will show, by rerunning it if necessary. Grading doesn't
  * trace endless or very long runs, because each takes as long as several scenarios, and a run whose
- * host was killed has no trace either.
+ * worker process was killed has no trace either.
  */
 export async function traceEndlessRun(
   rows: readonly ResultRow[],

@@ -4,8 +4,8 @@ import type { Readable } from 'node:stream';
 import type { HostMessage } from './protocol.ts';
 
 /**
- * The file descriptor on which a host sends messages to its parent, one per line. Node's IPC
- * channel won't do: it buffers a message of any size before the receiver can reject it.
+ * The file descriptor on which a host (worker process) writes to its parent, one message per line.
+ * Node's IPC won't do: it buffers a message of any size before the receiver can reject it.
  */
 export const ANSWER_PIPE = 5;
 

@@ -45,7 +45,7 @@ function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: numbe
 /** Runs tasks: a pool of hosts, or a wrapper around one. */
 export type TaskRunner = Pick<HostPool, 'run' | 'jobs'>;
 
-/** A pool of hosts with a task queue. If a host dies, its task is retried on a fresh host. */
+/** A task queue for up to `jobs` busy hosts. If a host dies, its task is retried on a fresh one. */
 export class HostPool {
   readonly #source: HostSource;
   readonly jobs: number;

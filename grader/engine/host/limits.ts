@@ -1,4 +1,4 @@
-/** The limits that a host enforces on Node and in the browser. All times are CPU time in ms. */
+/** The limits that a host (sandboxed worker) enforces, on any platform. Times are CPU ms. */
 
 /** The limit for a single event. */
 export const HANG_TIMEOUT_MS = 5000;

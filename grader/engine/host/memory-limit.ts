@@ -1,6 +1,6 @@
 import { UsageError } from '../base/usage-error.ts';
 
-/** The bounds of a host's memory limit. The minimum fits Gradescope's smallest container. */
+/** Bounds on a host's (worker's) memory limit. The minimum fits Gradescope's smallest container. */
 const MAX_MEMORY_MIB = 1024;
 const MIN_MEMORY_MIB = 512;
 /** Reserved for the parent process and the bundler, which share the container. */

@@ -1,7 +1,7 @@
 import type { EventSample } from '../../kit/lab-kit.ts';
 import type { Alarm, ResultOf, RunTask, Task } from './protocol.ts';
 
-/** The outcome of a host's task: a result, or the reason why there is none. */
+/** The outcome of a task in a host (sandboxed worker): a result, or why there is none. */
 export type TaskOutcome<T extends Task = RunTask> =
   | { readonly kind: 'result'; readonly result: ResultOf<T> }
   /** The program exceeded a limit during the task. */

@@ -1,4 +1,4 @@
-/** Finds and bundles the table-driven open tests, which call the student's functions directly. */
+/** Finds and bundles the table-driven open (visible) tests, which call student code directly. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';

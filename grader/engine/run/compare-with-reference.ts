@@ -22,8 +22,8 @@ export function chooseComparedSeeds(
 }
 
 /**
- * Reruns each scenario that failed on the student's own lower labs, this time on the reference
- * ones, so that the report can say which lab has the bug. Adds the results to the rows.
+ * Reruns each scenario that failed on top of the student's own earlier labs (`below`), using their
+ * reference solutions instead, so that the report can say which lab has the bug.
  */
 export async function compareWithReference(
   rows: readonly ResultRow[],

@@ -23,7 +23,7 @@ const MAX_NAME_LENGTH = 60;
 /** Faster than any heartbeat. */
 const STORM_PERIOD_MS = 8;
 
-/** A message storm: one message keeps repeating, and no call returns (`answers`). */
+/** A message storm: one message repeats rapidly, and no call returns (`answers` counts returns). */
 export const isStorm = ({ period, answers }: EventSample): boolean =>
   period < STORM_PERIOD_MS && answers === 0;
 

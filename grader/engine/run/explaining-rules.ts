@@ -18,7 +18,7 @@ const passesWithAllWitnesses = (
 ): boolean =>
   verdict === 'pass' && Object.keys(witnesses).every((name) => witnessed.includes(name));
 
-/** Whether a step is implemented. If it isn't, violations of its rules explain nothing. */
+/** Whether a scripted scenario of the step passes. If none does, its rules explain nothing. */
 async function isImplemented(
   step: string,
   setup: Setup,

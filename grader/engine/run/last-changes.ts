@@ -1,6 +1,7 @@
 /**
- * Finds the events that last changed the state involved in a violation. A rule only detects the
- * symptom, and the cause is often earlier and on a different node. Verdicts don't depend on this.
+ * Finds the events that last changed the state involved in a violation, and adds them as *rows* to
+ * its *proof* (the events that demonstrate it). A rule only detects the symptom, and the cause is
+ * often earlier and on a different node. Verdicts don't depend on this.
  */
 import {
   describeMessage,
@@ -23,7 +24,7 @@ import { cite } from '../../kit/values.ts';
 import { isReply, linkEvents } from './link-events.ts';
 import { describeStimulus, isStimulus, markCrashFree } from './proof-context.ts';
 
-/** More rows would distract from the proof (the events that demonstrate the violation). */
+/** More rows would distract from the proof. */
 const MAX_NODES_OF_STATE = 2;
 const MAX_CHANGES = 3;
 /** Rows contain names and values from the program, which can be arbitrarily long. */
@@ -122,7 +123,7 @@ function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proo
   return [toProof(cite(sent, `sends "${what}" to ${sent.to}`)), ...rows];
 }
 
-/** Other errors have a source line, but a result is rejected after its function has returned. */
+/** Matches a returned value that isn't plain data. Unlike other errors, it has no source line. */
 const REFUSED_RESULT = /NotPlainError: \w+\.result\b/;
 
 function addStimulus(

@@ -11,7 +11,7 @@ export function toCallKey(client: NodeId, server: NodeId, message: Plain): strin
 export const isReply = (message: Plain): boolean =>
   isFields(message) && (message['kind'] === 'rpc-reply' || message['kind'] === 'reply');
 
-/** Links each reply to its request, each return to its call, and each save to the old cells. */
+/** Links each reply to its request, each return to its call, and each save to the prior disk. */
 export function linkEvents(events: readonly TraceEvent[]): LinkedEvent[] {
   const sends = new Map<MessageId, LinkedEvent & { readonly event: EventOf<'send'> }>();
   const requests = new Map<string, EventOf<'send'> | undefined>();

@@ -14,7 +14,7 @@ import { cite } from '../../kit/values.ts';
 
 /** An action this soon after a message is probably a reaction to it. */
 const MAX_REACTION_TIME: Millis = 50;
-/** A proof with this many rows is long enough without the restart. */
+/** A proof with this many rows (cited events) is long enough without the restart. */
 const MAX_PROOF_ROWS = 5;
 
 /**
@@ -53,10 +53,11 @@ export class ProofContext {
 export const isStimulus = (event: TraceEvent): event is EventOf<'deliver' | 'invoke'> =>
   event.type === 'invoke' || (event.type === 'deliver' && !event.late);
 
+/** `life` numbers a node's incarnations from 1, so any later one is a restart. */
 const isCrashOrRestart = (event: TraceEvent): event is EventOf<'crash' | 'start'> =>
   event.type === 'crash' || (event.type === 'start' && event.life > 1);
 
-/** A proof involves a crash if one of its nodes crashes or restarts after its first row. */
+/** Sets `isCrashFree` if no node in the proof crashes or restarts from its first row on. */
 export function markCrashFree(
   { isCrashFree: _, ...violation }: Violation,
   rule: Pick<Rule, 'withoutCrash'> | undefined,

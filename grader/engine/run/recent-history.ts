@@ -27,7 +27,7 @@ export class RecentHistory {
     if (this.#bytes > MAX_BYTES / 2) [this.#older, this.#newer, this.#bytes] = [this.#newer, [], 0];
   };
 
-  /** Adds the causes to the run's proof, and adds every event in the proof to the tail. */
+  /** Adds the causes to the proof (the violation's evidence), and its events to the kept `tail`. */
   explain({ run, tail }: RunWithTail, kit: LabKit): RunWithTail {
     if (!run.violation) return { run, tail };
     const events = [...this.#older, ...this.#newer];

@@ -18,7 +18,7 @@ export type JudgedRun = Omit<MonitorContext, 'report'> & {
   stop(): void;
 };
 
-/** Feeds a run's events to a lab's monitors, and stops the run at the first rule violation. */
+/** Feeds a run's events to a lab's monitors (rule checkers), and stops at the first violation. */
 export class RunJudge {
   readonly #kit: Pick<LabKit, 'rules' | 'labels'>;
   readonly #ruleIds: readonly string[];

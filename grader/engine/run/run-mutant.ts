@@ -13,7 +13,7 @@ export type MutantResult = {
   readonly killers: readonly {
     readonly id: string;
     readonly rule: string;
-    /** The text of the violation and of each row in its proof. */
+    /** The text of the violation and of each event that it cites as proof. */
     readonly texts: readonly string[];
     readonly seed: number;
   }[];

@@ -8,11 +8,11 @@ export type ShownRun = {
   /** The run's last events. */
   readonly tail: readonly TraceEvent[];
   readonly eventCount: number;
-  /** See `ReplayResult`. */
+  /** The IDs of the messages that faults affected, which a timeline always shows. */
   readonly faultyMessages?: readonly number[] | undefined;
 };
 
-/** Returns the run that every report format shows: the shrunk run, or else the original one. */
+/** Returns the run that reports show: the shrunk run (`story`), or else the original (`trace`). */
 export function shownRun({ violation, trace, story }: FailureDetails): ShownRun | undefined {
   const shown = story ?? trace;
   if (!shown) return undefined;

@@ -28,8 +28,8 @@ const MAX_TRACE_BYTES = 20_000_000;
 export const MAX_TRACE_EVENTS = 400;
 
 /**
- * Counts a run's events and keeps the last ones. It also keeps the events in a proof, pinned
- * events, and the start of each fault that is still active during the last events.
+ * Counts a run's events and keeps the last ones. It also keeps those in `proof` (a violation's
+ * evidence), those that `isPinned` selects, and the start of each fault that is still active.
  */
 export class TraceTail {
   count = 0;

@@ -1,7 +1,8 @@
 /**
  * Speeds up grading of programs with an infinite loop, which usually hangs many scenarios. The
- * first hang uses the full event timeout and kills its host. The loop is then instrumented to count
- * iterations, so later hangs take milliseconds. A program that never hangs isn't modified.
+ * first hang uses the full event timeout and kills its host (worker process). A *probe* reruns that
+ * seed with *guards* (iteration counters) to find the loop, which then keeps its guard, so later
+ * hangs take milliseconds. A program that never hangs isn't modified.
  */
 import { deferred } from '#harness';
 import { SUBMISSION_FILE } from '../../loader/evaluate.ts';
