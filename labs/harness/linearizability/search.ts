@@ -20,7 +20,7 @@ export interface StateMachine {
 /** A point to backtrack to, and the choices not yet tried from it. */
 type Branch = {
   readonly state: number;
-  /** The number of operations linearized so far. */
+  /** How many operations had been linearized (appended to `order`) at this point. */
   readonly depth: number;
   /** The candidates for the next operation, with the most promising last. */
   readonly choices: Choice[];
@@ -87,8 +87,8 @@ export class Search {
   }
 
   /**
-   * Linearizes every read that matches the state, and lists the writes that may come next. Taking
-   * reads greedily is safe because they don't change the state.
+   * Linearizes every matching read, which is safe as reads don't change the state, and lists the
+   * writes that may come next. List entries below `size` are calls, so the loop ends at a return.
    */
   #visit(state: number): void {
     this.visited++;
@@ -96,15 +96,15 @@ export class Search {
     let choices: Choice[] = [];
     let event = next[head] as number;
     while (event < size) {
-      const after = this.#machine.step(state, event);
-      if (after !== REFUSED) {
+      const nextState = this.#machine.step(state, event);
+      if (nextState !== REFUSED) {
         if (this.#machine.isRead(event)) this.#linearize(event);
-        else this.#addChoice(choices, event, after);
+        else this.#addChoice(choices, event, nextState);
       }
       event = next[event] as number;
     }
     if (event === head) {
-      this.#status = 'yes';
+      this.#status = 'yes'; // No returns are left, so every completed operation is linearized.
       return;
     }
     if (this.#deadEnds.size > 0 && this.#deadEnds.has(this.#encodeConfiguration(state))) return;
@@ -120,26 +120,26 @@ export class Search {
       state,
       return: (this.#machine.operations[operation] as TimedOperation).return,
     };
-    const equal = choices.findIndex(
+    const rivalIndex = choices.findIndex(
       (other) => other.state === state && this.#machine.areEquivalent(other.operation, operation),
     );
-    if (equal < 0) choices.push(choice);
-    else if (choice.return < (choices[equal] as Choice).return) choices[equal] = choice;
+    if (rivalIndex < 0) choices.push(choice);
+    else if (choice.return < (choices[rivalIndex] as Choice).return) choices[rivalIndex] = choice;
   }
 
   /**
-   * Whether a pending operation is worth linearizing now. It can be omitted or postponed unless
-   * some next operation gives a different result without it and when the two are swapped.
+   * Whether a pending operation P is worth linearizing now. It is if, for some candidate X, "P then
+   * X" reaches a state that neither "X alone" (omitting P) nor "X then P" (postponing P) reaches.
    */
-  #isUseful(state: number, { operation, state: after }: Choice): boolean {
+  #isUseful(state: number, { operation, state: afterP }: Choice): boolean {
     const { next, head, size } = this.#events;
     for (let event = next[head] as number; event < size; event = next[event] as number) {
       if (event === operation) continue;
-      const both = this.#machine.step(after, event);
-      if (both === REFUSED) continue;
-      const alone = this.#machine.step(state, event);
-      if (alone === both) continue;
-      if (alone === REFUSED || this.#machine.step(alone, operation) !== both) return true;
+      const afterBoth = this.#machine.step(afterP, event);
+      if (afterBoth === REFUSED) continue;
+      const afterX = this.#machine.step(state, event);
+      if (afterX === afterBoth) continue;
+      if (afterX === REFUSED || this.#machine.step(afterX, operation) !== afterBoth) return true;
       // If both are pending, break the tie by index so that they don't postpone each other.
       if (event > operation && !hasReturned(this.#machine.operations[event] as TimedOperation))
         return true;

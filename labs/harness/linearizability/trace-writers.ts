@@ -1,10 +1,10 @@
 import { ANYTHING, NOTHING, type KeyHistory, type KeyOperation } from './key-history.ts';
 
-/** Sentinel values in `#writers`, used in place of an operation's index. */
+/** `#writers` maps a value ID to the index of the non-append that wrote it, or to one of these. */
 const NOBODY = -1;
 const SEVERAL = -2;
 const INITIAL = -3;
-/** A value of `after` meaning that the result was never observed and has no ID. */
+/** In `after`, marks an append whose resulting value hasn't been observed, and so has no ID. */
 const UNSEEN = -2;
 
 /** The appends whose strings have a given length, keyed by the appended string. */
@@ -18,7 +18,7 @@ type AppendGroup = {
  * one possible writer. A value is observed if an operation that definitely took effect read it.
  */
 export class WriterTrace {
-  /** Indexed by operation: the IDs of the key's value before and after it. */
+  /** Indexed by operation: the key's value before and after it, as IDs in `history.values`. */
   readonly before: Int32Array;
   readonly after: Int32Array;
   /** 1 if the operation took effect, or 0 if it is pending and its write was never observed. */
@@ -53,19 +53,19 @@ export class WriterTrace {
   run(): 'yes' | 'no' | 'unclear' {
     const { operations } = this.#history;
     for (let i = 0; i < operations.length; i++) {
-      const { effect, before, after, return: end } = operations[i] as KeyOperation;
-      const hasHappened = end < Infinity;
-      if (effect === 'maybe' && hasHappened) return 'unclear';
+      const { effect, before, after, return: returnTime } = operations[i] as KeyOperation;
+      const hasReturned = returnTime < Infinity;
+      if (effect === 'maybe' && hasReturned) return 'unclear';
       this.before[i] = before;
       this.after[i] = effect === 'append' ? UNSEEN : after;
       if (effect === 'append') this.#appends.push(i);
       else if (effect !== 'read' && effect !== 'refusal' && before !== after)
         this.#writers[after] = this.#writers[after] === NOBODY ? i : SEVERAL;
-      if (!hasHappened) continue;
+      if (!hasReturned) continue;
       this.happened[i] = 1;
       if (effect !== 'refusal') this.#observe(before);
     }
-    // `#traceWriter` appends to this list during the loop.
+    // This is a worklist: `#traceWriter` adds values to it during the loop.
     for (const value of this.#observed) {
       const status = this.#traceWriter(value);
       if (status !== 'yes') return status;
@@ -92,9 +92,9 @@ export class WriterTrace {
 
   /** Infers the value before an append by removing the appended suffix. */
   #traceAppend(value: number): 'yes' | 'no' | 'unclear' {
-    const [writer, other] = this.#findAppends(value);
+    const [writer, secondWriter] = this.#findAppends(value);
     if (writer === undefined) return 'no';
-    if (other !== undefined) return 'unclear';
+    if (secondWriter !== undefined) return 'unclear';
     // A single append can't have produced two different values.
     if (this.after[writer] !== UNSEEN) return 'no';
     const { values, operations } = this.#history;
@@ -127,22 +127,22 @@ export class WriterTrace {
   #groupAppends(): readonly AppendGroup[] {
     if (this.#appendGroups) return this.#appendGroups;
     const { values, operations } = this.#history;
-    const groups = new Map<number, Map<string, number[]>>();
+    const byLength = new Map<number, Map<string, number[]>>();
     for (const i of this.#appends) {
       const suffix = values.valueOf((operations[i] as KeyOperation).after) as string;
-      const group = groups.get(suffix.length) ?? new Map<string, number[]>();
-      groups.set(suffix.length, group.set(suffix, [...(group.get(suffix) ?? []), i]));
+      const bySuffix = byLength.get(suffix.length) ?? new Map<string, number[]>();
+      byLength.set(suffix.length, bySuffix.set(suffix, [...(bySuffix.get(suffix) ?? []), i]));
     }
-    this.#appendGroups = Array.from(groups, ([length, appends]) => ({ length, appends }));
+    this.#appendGroups = Array.from(byLength, ([length, appends]) => ({ length, appends }));
     return this.#appendGroups;
   }
 
   #canBeEmpty(): boolean {
     const { values, operations } = this.#history;
-    const empty = values.idOf('');
+    const emptyId = values.idOf('');
     return (
-      this.#writers[empty] !== NOBODY ||
-      this.#appends.some((i) => (operations[i] as KeyOperation).after === empty)
+      this.#writers[emptyId] !== NOBODY ||
+      this.#appends.some((i) => (operations[i] as KeyOperation).after === emptyId)
     );
   }
 
@@ -152,8 +152,8 @@ export class WriterTrace {
    */
   isCertain(): boolean {
     return this.#observed.every((value) => {
-      const writers = this.#findAppends(value).length;
-      return writers === 0 || (writers === 1 && this.#writers[value] === NOBODY);
+      const appendCount = this.#findAppends(value).length;
+      return appendCount === 0 || (appendCount === 1 && this.#writers[value] === NOBODY);
     });
   }
 }

@@ -31,31 +31,31 @@ export function encodeRecord(content: JournalStart | CellChanges): Buffer {
   return record;
 }
 
-/** Returns the payload of the record at offset `at`, if the record is intact. */
-function findRecord(bytes: Buffer, at: number): Buffer | undefined {
-  if (at + HEADER_BYTES > bytes.length) return undefined;
-  const end = at + HEADER_BYTES + bytes.readUInt32BE(at);
+/** Returns the payload of the record at `offset`, if the record is intact. */
+function findRecord(bytes: Buffer, offset: number): Buffer | undefined {
+  if (offset + HEADER_BYTES > bytes.length) return undefined;
+  const end = offset + HEADER_BYTES + bytes.readUInt32BE(offset);
   // Reject empty records, since zeros left by a power failure would have a valid checksum.
-  if (end === at + HEADER_BYTES || end > bytes.length) return undefined;
-  const payload = bytes.subarray(at + HEADER_BYTES, end);
-  return crc32(payload) === bytes.readUInt32BE(at + 4) ? payload : undefined;
+  if (end === offset + HEADER_BYTES || end > bytes.length) return undefined;
+  const payload = bytes.subarray(offset + HEADER_BYTES, end);
+  return crc32(payload) === bytes.readUInt32BE(offset + 4) ? payload : undefined;
 }
 
-/** Reads up to the first torn record. @throws Error if intact records follow it */
+/** Parses the records before the first torn one. @throws Error if an intact record follows it */
 function readRecords(file: string): unknown[] {
   const bytes = fs.readFileSync(file);
   const records: unknown[] = [];
-  let at = 0;
-  for (let payload; (payload = findRecord(bytes, at)); at += HEADER_BYTES + payload.length)
+  let end = 0;
+  for (let payload; (payload = findRecord(bytes, end)); end += HEADER_BYTES + payload.length)
     records.push(JSON.parse(payload.toString()));
   // A crash tears only the last record. Ignoring damage elsewhere would lose durable saves.
-  for (let offset = at + 1; offset < bytes.length; offset++)
+  for (let offset = end + 1; offset < bytes.length; offset++)
     if (findRecord(bytes, offset))
-      throw new Error(`${file} is damaged at byte ${at}, before the end of its saved data`);
+      throw new Error(`${file} is damaged at byte ${end}, before the end of its saved data`);
   return records;
 }
 
-const NAME = /^journal-(\d+)$/;
+const JOURNAL_NAME = /^journal-(\d+)$/;
 export const journalPath = (folder: string, number: number): string =>
   path.join(folder, `journal-${number}`);
 
@@ -63,7 +63,7 @@ export const journalPath = (folder: string, number: number): string =>
 export const listJournals = (folder: string): number[] =>
   fs
     .readdirSync(folder)
-    .flatMap((name) => NAME.exec(name)?.[1] ?? [])
+    .flatMap((name) => JOURNAL_NAME.exec(name)?.[1] ?? [])
     .map(Number)
     .toSorted((a, b) => b - a);
 
@@ -82,18 +82,18 @@ export function readJournals(folder: string): JournalStart {
   for (const number of numbers) {
     const records = readRecords(journalPath(folder, number));
     if (records.length === 0) continue;
-    const [start, ...changes] = records as [JournalStart, ...CellChanges[]];
-    if ('format' in start && start.format !== 1)
+    const [snapshot, ...changes] = records as [JournalStart, ...CellChanges[]];
+    if ('format' in snapshot && snapshot.format !== 1)
       throw new Error(`the journal in ${folder} has a newer format: update the course`);
-    const cells = changes.reduce(applyChanges, start.cells);
-    const saves = start.saves + changes.length;
-    return { life: start.life, saves, cells: copyParsed(cells) as JournalStart['cells'] };
+    const cells = changes.reduce(applyChanges, snapshot.cells);
+    const saves = snapshot.saves + changes.length;
+    return { life: snapshot.life, saves, cells: copyParsed(cells) as JournalStart['cells'] };
   }
-  // Journal 1 is deleted only once a later one is complete, so if it's missing, data was lost.
-  const isUnused =
+  // No snapshot is intact, so data was lost unless this is a new node, which still has journal 1.
+  const isNewNode =
     numbers.includes(1) &&
     numbers.every((number) => isTornFirstRecord(fs.readFileSync(journalPath(folder, number))));
-  if (numbers.length > 0 && !isUnused) throw new Error(`the journal in ${folder} is damaged`);
+  if (numbers.length > 0 && !isNewNode) throw new Error(`the journal in ${folder} is damaged`);
   return EMPTY;
 }
 

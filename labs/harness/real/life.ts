@@ -26,7 +26,7 @@ type LifeParts = {
   readonly onBug: (where: string, bug: Bug) => void;
 };
 
-/** An `Omit` that distributes over the union of event types. */
+/** An `Omit` that distributes over the union. A `LifeEvent` is an event without its timestamp. */
 type Without<E, K extends string> = E extends TraceEvent ? Omit<E, K> : never;
 type LifeEvent = Without<TraceEvent, 'at'>;
 
@@ -76,14 +76,14 @@ export class RealLife {
     this.#parts.onEvent(stamped);
   }
 
-  /** Performs an externally visible effect once all earlier saves are durable. */
+  /** Queues a side effect in the `gate`, which holds it until all earlier saves are durable. */
   #performEffect(perform: () => void): void {
     if (this.#isAlive) this.#parts.gate.pass(this.#parts.journal.saves, perform);
   }
 
   /**
-   * Traces an event that other nodes can't see. If it must wait for a save, a `held` line is
-   * written now, so that `readTrace` can recover the event if the process is killed.
+   * Traces an event that other nodes can't see. If the gate delays it, it is also logged now as a
+   * `held` line, so that `readTrace` can recover the event if the process is killed.
    */
   #recordInternal(event: LifeEvent): void {
     const { gate, journal, trace } = this.#parts;
@@ -114,16 +114,16 @@ export class RealLife {
   #save(entries: PackedCells): void {
     const { gate, journal, trace } = this.#parts;
     if (!this.#isAlive) return;
-    const before = journal.saves;
+    const saveIndex = journal.saves;
     const changes = journal.save(entries);
-    const save = { ...this.#identity, save: before };
-    trace.write({ type: 'staged', at: readSharedClock(), ...save, changes });
+    const fields = { ...this.#identity, save: saveIndex };
+    trace.write({ type: 'staged', at: readSharedClock(), ...fields, changes });
     const cells = Object.freeze(
       Object.fromEntries(entries.map(([cell, packed]) => [cell, packed?.value ?? null])),
     );
     const bytes = entries.reduce((sum, [, packed]) => sum + (packed?.bytes ?? 0), 0);
-    gate.record(before, () => this.#emit({ type: 'save', ...save, cells, bytes }));
-    gate.record(before + 1, () => this.#emit({ type: 'durable', ...save, cells }));
+    gate.record(saveIndex, () => this.#emit({ type: 'save', ...fields, cells, bytes }));
+    gate.record(saveIndex + 1, () => this.#emit({ type: 'durable', ...fields, cells }));
   }
 
   /** Traces the program's own output, such as a call to `env.trace`. */
@@ -140,9 +140,9 @@ export class RealLife {
       return this.#performEffect(() => this.#emit({ ...drop, why: 'no-receiver' }));
     }
     this.#delivery = this.#ids.next();
-    const late = this.#openCalls.isLate(message, this) ? { late: true as const } : {};
+    const lateFlag = this.#openCalls.isLate(message, this) ? { late: true as const } : {};
     const delivery = this.#delivery;
-    const details = { from, id, copy: 0, delivery, message, ...late };
+    const details = { from, id, copy: 0, delivery, message, ...lateFlag };
     this.#recordInternal({ type: 'deliver', ...this.#identity, ...details });
     for (const receiver of this.#receivers)
       this.runGuarded('receiver', () => receiver(message, from));
@@ -164,10 +164,10 @@ export class RealLife {
       };
       this.#recordInternal({ type: 'invoke', ...this.#identity, call, method, args });
       this.runGuarded(method, () => {
-        const body = this.#api[method];
-        if (typeof body !== 'function')
+        const handler = this.#api[method];
+        if (typeof handler !== 'function')
           throw new TypeError(`the object returned by start has no method ${method}`);
-        const result: unknown = (body as (...all: unknown[]) => unknown)(...args);
+        const result: unknown = (handler as (...all: unknown[]) => unknown)(...args);
         return result instanceof Promise ? whenSettled(result, settle) : settle(result);
       });
     });

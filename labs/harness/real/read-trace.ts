@@ -12,13 +12,13 @@ type Staged = {
 };
 
 /**
- * Converts a real node's trace file to the simulator's event format. It restores the saved values,
+ * Converts a real node's `TraceLine`s to simulator events. It expands deltas to full cell values,
  * and adds `torn` (interrupted save) and `crash` events where the process was killed.
  */
 class TraceReader {
   readonly events: TraceEvent[] = [];
   #cells: { readonly [cell: string]: Plain } = {};
-  /** Saves that the trace hasn't yet marked as durable. */
+  /** Saves that the program has made but the trace hasn't yet marked as durable, by save index. */
   readonly #staged = new Map<number, Staged>();
   /** Events that are waiting for a save to become durable, in order. */
   #held: Extract<TraceLine, { type: 'held' }>[] = [];
@@ -72,37 +72,37 @@ class TraceReader {
     return cells;
   }
 
-  /** Emits the held events that precede a save, since that save survived the crash. */
+  /** Emits the held events that precede a save. It survived the crash, so they did happen. */
   #releaseHeld(save: number, at: Millis): void {
-    const proven = this.#held.filter(({ saves }) => saves <= save);
-    this.#held = this.#held.slice(proven.length);
-    for (const { event } of proven) this.events.push({ ...event, at });
+    const earlier = this.#held.filter(({ saves }) => saves <= save);
+    this.#held = this.#held.slice(earlier.length);
+    for (const { event } of earlier) this.events.push({ ...event, at });
   }
 
-  /** @param saves the number of saves that the next incarnation found on the disk */
-  #endLife(saves: number): void {
-    const life = this.#running;
-    if (!life) return;
+  /** Records the crash that ended an incarnation. `savesOnDisk` is how many saves survived. */
+  #endLife(savesOnDisk: number): void {
+    const start = this.#running;
+    if (!start) return;
     // The events that led to the last saves may be missing from the trace, so date the crash after
     // the last staged save as well as the last event.
     const at = Math.max(
-      this.events.at(-1)?.at ?? life.at,
+      this.events.at(-1)?.at ?? start.at,
       ...[...this.#staged.values()].map((staged) => staged.at),
     );
-    const who = { at, node: life.node, life: life.life };
+    const common = { at, node: start.node, life: start.life };
     for (const [save, { saveEvent, changes }] of this.#staged) {
-      const kept = save < saves;
+      const kept = save < savesOnDisk;
       if (!kept && !saveEvent) continue;
       if (kept) this.#releaseHeld(save, at);
       const cells = saveEvent?.cells ?? this.#savedCells(changes);
-      if (!saveEvent) this.events.push({ ...who, type: 'save', save, cells, bytes: 0 });
-      this.events.push({ ...who, type: 'torn', save, cells, kept });
+      if (!saveEvent) this.events.push({ ...common, type: 'save', save, cells, bytes: 0 });
+      this.events.push({ ...common, type: 'torn', save, cells, kept });
       if (kept) this.#applySave(save);
     }
     this.#staged.clear();
     this.#held = [];
     this.#running = undefined;
-    this.events.push({ ...who, type: 'crash' });
+    this.events.push({ ...common, type: 'crash' });
   }
 }
 

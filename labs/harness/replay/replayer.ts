@@ -24,14 +24,14 @@ export class Replayer {
   readonly #world: World;
   readonly #boot: (node: NodeId, role: Plain) => BootNode;
   readonly #eventNames: EventNames;
-  /** Steps that run at a fixed time, in order, and the index of the next one. */
+  /** Steps with a fixed time (see `StepTime`), in order. `#next` is the index of the next one. */
   readonly #timedSteps: readonly TimedStep[];
   #next = 0;
   readonly #stepsByEvent = new Map<string, ScriptStep[]>();
-  /** Steps that run at the first event with a given name, at or after their recorded time. */
+  /** Steps whose `on` has no `#N`. Each runs at the first such event at or after its `at` time. */
   #waiting: readonly ScriptStep[];
   readonly #fates: ReadonlyMap<DatagramName, Fate>;
-  /** When each step tied to an event like `durable bank #3` ran, possibly earlier than recorded. */
+  /** When each step with a numbered `on` (`durable bank #3`) ran, which may be before its `at`. */
   readonly tiedSteps = new Map<ScriptStep, number>();
   readonly #held = new Map<DatagramName, Datagram>();
 
@@ -39,13 +39,13 @@ export class Replayer {
   constructor(
     world: World,
     { steps, fates }: Pick<Script, 'steps' | 'fates'>,
-    name: NameMessage,
+    nameMessage: NameMessage,
     boot: (node: NodeId, role: Plain) => BootNode,
-    match?: MatchDatagram,
+    matchDatagram?: MatchDatagram,
   ) {
     this.#world = world;
     this.#boot = boot;
-    this.#eventNames = new EventNames(name, match);
+    this.#eventNames = new EventNames(nameMessage, matchDatagram);
     this.#fates = new Map(fates);
     this.#timedSteps = steps.filter(isTimed);
     this.#waiting = steps.filter(({ on }) => on !== undefined && !on.includes('#'));
@@ -76,14 +76,14 @@ export class Replayer {
     return fate;
   }
 
-  /** Runs each step once its number of events have run in this µs, or no more events are left. */
+  /** Runs due steps. Each waits for `step.after` events in its µs, or all if there are fewer. */
   #doDueSteps(): void {
     const { kernel } = this.#world;
     for (;;) {
       const step = this.#timedSteps[this.#next];
       if (!step || toMicros(step) > kernel.now) return;
-      const early = toMicros(step) === kernel.now && kernel.eventsThisInstant < step.after;
-      if (early && kernel.nextEventAt === kernel.now) return;
+      const mustWait = toMicros(step) === kernel.now && kernel.eventsThisInstant < step.after;
+      if (mustWait && kernel.nextEventAt === kernel.now) return;
       this.#next++;
       this.#world.currentLife = undefined;
       this.#perform(step.action);

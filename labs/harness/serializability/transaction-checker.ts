@@ -70,14 +70,14 @@ export class TransactionChecker {
     return undefined;
   }
 
-  /** Records a transaction's reads and overwrites, and recursively adds their writers. */
+  /** Adds a transaction to the graph and to `added`, then the writers of the values it read. */
   #add(txn: Transaction, added: Transaction[]): TransactionError | undefined {
     this.#effective.add(txn);
     added.push(txn);
     for (const [i, operation] of txn.operations.entries()) {
-      const seen = valueRead(txn, i);
-      if (seen === undefined) continue;
-      const version = this.#versionOf(operation.key, seen);
+      const readValue = valueRead(txn, i);
+      if (readValue === undefined) continue;
+      const version = this.#versionOf(operation.key, readValue);
       const { key, value, writer, overwriter } = version;
       version.readers.add(txn);
       if (operation.op === 'cas' && hasWritten(txn)) {
@@ -95,18 +95,18 @@ export class TransactionChecker {
   }
 
   /**
-   * Returns a function that lists a transaction's successors, yielding each real-time successor
-   * only once per search. In a valid history, all successors of a transaction that has just
-   * returned overlap it, so the search is short.
+   * Returns a function that lists a transaction's outgoing edges: data dependencies, then edges to
+   * transactions called after it returned (each only once per search). Searches are short, since in
+   * a valid history a transaction that has just returned can reach only those that overlap it.
    */
   #createSuccessorList(): (txn: Transaction) => Iterable<Dependency> {
-    let end = this.#transactions.length;
+    let unvisitedCount = this.#transactions.length;
     const transactions = this.#transactions;
     const listDataEdges = (txn: Transaction) => this.#listDataEdges(txn);
     return function* list(before) {
       yield* listDataEdges(before);
-      for (; end > 0; end--) {
-        const after = transactions[end - 1];
+      for (; unvisitedCount > 0; unvisitedCount--) {
+        const after = transactions[unvisitedCount - 1];
         if (!after || after.call < before.return) return;
         yield { before, after, reason: { type: 'time' } };
       }
@@ -130,7 +130,7 @@ export class TransactionChecker {
   }
 }
 
-/** Whether no `cas` is known to have failed. Despite the name, true of pending transactions. */
+/** Whether a transaction may have committed: it is pending, or every `cas` in it succeeded. */
 export const hasWritten = ({
   operations,
   answers,

@@ -67,7 +67,7 @@ export function describeMessage(message: Plain): string {
 
 const isSameValue = (a: Plain, b: Plain): boolean => a === b || canonical(a) === canonical(b);
 
-/** Descriptions of changes. Arrays are listed last. */
+/** Descriptions of changes: `[0]` for single values, and `[1]` for arrays, shown last. */
 type Changes = readonly [values: string[], arrays: string[]];
 
 /** Number lists up to this length are shown in full, which covers a five-node version vector. */
@@ -95,16 +95,16 @@ function collectChanges(
       // List deletions first, since they are easy to miss and long rows are truncated.
       if (!(key in after)) changes[0].unshift(`${pathTo(key)} gone`);
   } else if (Array.isArray(after) && (before === undefined || Array.isArray(before))) {
-    const [old, now] = [(before ?? []) as readonly Plain[], after as readonly Plain[]];
-    const growth = now.length - old.length;
-    const isAppend = growth > 0 && old.every((item, i) => isSameValue(item, now[i] as Plain));
+    const [old, items] = [(before ?? []) as readonly Plain[], after as readonly Plain[]];
+    const growth = items.length - old.length;
+    const isAppend = growth > 0 && old.every((item, i) => isSameValue(item, items[i] as Plain));
     // Print number lists in full, because `+2` would look like a value rather than a count.
-    if (now.length > 0 && isShortNumberList(now) && isShortNumberList(old)) {
+    if (items.length > 0 && isShortNumberList(items) && isShortNumberList(old)) {
       const prefix = before === undefined ? '' : `[${old.join(', ')}]→`;
-      changes[0].push(`${name}${prefix}[${now.join(', ')}]`);
+      changes[0].push(`${name}${prefix}[${items.join(', ')}]`);
     } else if (isAppend) changes[1].push(`${name}+${growth}`);
-    else if (growth === 0 && now.length > 0) collectItemChanges(path, old, now, changes);
-    else if (growth !== 0) changes[1].push(`${name}${old.length}→${now.length} items`);
+    else if (growth === 0 && items.length > 0) collectItemChanges(path, old, items, changes);
+    else if (growth !== 0) changes[1].push(`${name}${old.length}→${items.length} items`);
   } else {
     const prefix = before === undefined ? '' : `${shorten(before)}→`;
     changes[0].push(`${name}${prefix}${shorten(after)}`);
@@ -118,15 +118,15 @@ function collectItemChanges(
   after: readonly Plain[],
   changes: Changes,
 ): void {
-  const changed = [...after.entries()].filter(([i, now]) => !isSameValue(before[i] ?? null, now));
+  const changed = [...after.entries()].filter(([i, item]) => !isSameValue(before[i] ?? null, item));
   if (changed.length > 1) changes[1].push(`${path} ${changed.length} items replaced`.trimStart());
-  else for (const [i, now] of changed) collectChanges(`${path}[${i}]`, before[i], now, changes);
+  else for (const [i, item] of changed) collectChanges(`${path}[${i}]`, before[i], item, changes);
 }
 
 /** The approximate number of characters that fit in a diagram row. */
 const MAX_ROW_CHARS = 150;
 
-/** Shares a row among several strings, shortest first, so that none crowds out the rest. */
+/** Sorts strings by length, and truncates each but the last to its share of the room left. */
 function fitInRow(texts: readonly string[]): readonly string[] {
   let room = MAX_ROW_CHARS;
   return texts
@@ -141,17 +141,17 @@ function fitInRow(texts: readonly string[]): readonly string[] {
 
 /** Summarizes a save in one line, such as `books: receipts 1→2, balances.alice 10→20`. */
 export function describeChanges(before: Cells | undefined, after: Cells): string {
-  const cells = Object.entries(after).map(([cell, value]) => {
+  const summaries = Object.entries(after).map(([cell, value]) => {
     if (!before) return cell;
-    const old = before[cell];
-    if (value === null) return `${cell} ${old === undefined ? 'as it was' : 'dropped'}`;
+    const oldValue = before[cell];
+    if (value === null) return `${cell} ${oldValue === undefined ? 'as it was' : 'dropped'}`;
     const changes: Changes = [[], []];
-    collectChanges('', old ?? undefined, value, changes);
+    collectChanges('', oldValue ?? undefined, value, changes);
     const summary = changes.flat().join(', ');
-    if (summary === '') return `${cell} ${old === undefined ? 'empty' : 'as it was'}`;
+    if (summary === '') return `${cell} ${oldValue === undefined ? 'empty' : 'as it was'}`;
     return `${cell}${isFields(value) ? ':' : ''} ${summary}`;
   });
-  return fitInRow(cells).join(Object.values(after).some(isFields) ? '; ' : ', ');
+  return fitInRow(summaries).join(Object.values(after).some(isFields) ? '; ' : ', ');
 }
 
 const REASONS: { readonly [why in DropReason]: string } = {
@@ -276,13 +276,13 @@ export function describeEvent(event: TraceEvent, labels: TimelineLabels = {}): s
 export function describeTimelineEvent(entry: TimelineEvent, labels: TimelineLabels): string {
   const { event, fates, isRepeated, cellsBefore } = entry;
   const action = describeAction(event, labels, cellsBefore);
-  const what = entry.isCopy ? `network's copy, ${action.replace(/^scripted, /, '')}` : action;
-  if (event.type === 'deliver' && isRepeated) return `again, ${what}`;
-  if (event.type !== 'send') return what;
+  const text = entry.isCopy ? `network's copy, ${action.replace(/^scripted, /, '')}` : action;
+  if (event.type === 'deliver' && isRepeated) return `again, ${text}`;
+  if (event.type !== 'send') return text;
   const altered = fates.find((fate) => fate.type === 'tamper');
   const dropped = fates.find((fate) => fate.type === 'drop');
   const copy = entry.isCopyHeld || dropped ? 'a copy ' : '';
   const held = fates.some((fate) => fate.type === 'hold') ? `${copy}held, ` : '';
-  const words = `${held}${dropped ? `${describeAction(dropped, labels)}, ` : ''}`;
-  return `${words}${what}${altered ? `, ${describeAction(altered, labels)}` : ''}`;
+  const fatePrefix = `${held}${dropped ? `${describeAction(dropped, labels)}, ` : ''}`;
+  return `${fatePrefix}${text}${altered ? `, ${describeAction(altered, labels)}` : ''}`;
 }

@@ -47,11 +47,11 @@ export class DiagramDrawing {
     }
     if (isEntryOf(item, 'say')) return this.#longTextLines(item, text);
     if (!isEntryOf(item, 'bug', 'violation')) return undefined;
-    const isMarked = this.#entries.some((entry) => !isGap(entry) && entry.isProof);
-    const proved = isEntryOf(item, 'violation') && isMarked;
-    const where = proved ? ' (proof: the rows marked !)' : '';
-    const who = isEntryOf(item, 'bug') ? `${item.event.node}:` : item.event.node;
-    return fullWidthLines(this.#layout, item, '!!', `${who} ${text}${where}`.trim(), 'red');
+    const hasProofRows = this.#entries.some((entry) => !isGap(entry) && entry.isProof);
+    const showsProof = isEntryOf(item, 'violation') && hasProofRows;
+    const hint = showsProof ? ' (proof: the rows marked !)' : '';
+    const subject = isEntryOf(item, 'bug') ? `${item.event.node}:` : item.event.node;
+    return fullWidthLines(this.#layout, item, '!!', `${subject} ${text}${hint}`.trim(), 'red');
   }
 
   /** Draws printed output at full width if it must be shown in full and doesn't fit its column. */
@@ -65,29 +65,29 @@ export class DiagramDrawing {
   }
 
   #rowLines(item: TimelineEvent, i: number): CanvasLine[] {
-    const [before, after] = [this.#entries[i - 1], this.#entries[i + 1]];
-    // A cause and its immediate effect share a row, which is drawn for the effect.
+    const [previous, next] = [this.#entries[i - 1], this.#entries[i + 1]];
+    // Skip events that share a row: a cause is drawn with its effect, a start with the one before.
     if (
-      isReleasedInNext(item, after) ||
-      isCauseOfNext(item, after) ||
-      isSimultaneousStart(before, item)
+      isReleasedInNext(item, next) ||
+      isCauseOfNext(item, next) ||
+      isSimultaneousStart(previous, item)
     )
       return [];
     if (isEntryOf(item, 'send') && this.#messages.isShownElsewhere(item)) return [];
-    if (this.#messages.isSameBroadcast(before, item)) return [];
-    const others: string[] = [];
+    if (this.#messages.isSameBroadcast(previous, item)) return [];
+    const recipients: string[] = [];
     for (let j = i + 1; this.#messages.isSameBroadcast(item, this.#entries[j]); j++)
-      others.push((this.#entries[j] as EntryOf<'send'>).event.to);
+      recipients.push((this.#entries[j] as EntryOf<'send'>).event.to);
     const row = new DiagramRow(this.#layout, item);
     const text = describeTimelineEvent(item, this.#layout.labels);
-    this.#drawFaults(row, item, isCauseOfNext(before, item) ? before : item);
-    if (isEntryOf(item, 'send')) this.#messages.drawSend(row, item, text, others);
+    this.#drawFaults(row, item, isCauseOfNext(previous, item) ? previous : item);
+    if (isEntryOf(item, 'send')) this.#messages.drawSend(row, item, text, recipients);
     else if (isEntryOf(item, 'deliver'))
-      this.#messages.drawDelivery(row, item, text, isReleasedInNext(before, item));
+      this.#messages.drawDelivery(row, item, text, isReleasedInNext(previous, item));
     else if (isEntryOf(item, 'drop', 'release')) {
       const { from, to, id, type } = item.event;
-      const words = isReleasedInNext(before, item) ? `released, ${text}` : text;
-      this.#messages.drawArrival(row, from, to, id, words, type === 'drop');
+      const label = isReleasedInNext(previous, item) ? `released, ${text}` : text;
+      this.#messages.drawArrival(row, from, to, id, label, type === 'drop');
     } else this.#drawNodeEvent(row, item, text);
     for (let j = i + 1; isSimultaneousStart(item, this.#entries[j]); j++) {
       this.#drawNodeEvent(row, this.#entries[j] as TimelineEvent, text);
@@ -95,7 +95,7 @@ export class DiagramDrawing {
     return row.lines;
   }
 
-  /** Labels faults where they begin and end, or in the first rows if they began earlier. */
+  /** Labels the fault that begins or ends at `cause`, or else one that has no label yet. */
   #drawFaults(row: DiagramRow, item: TimelineEvent, cause: TimelineEvent): void {
     if (isEntryOf(cause, 'fault')) return this.#drawFault(row, cause);
     const unlabeled = item.activeFaults.find(({ id }) => !this.#namedFaults.has(id));
@@ -123,13 +123,13 @@ export class DiagramDrawing {
   }
 
   #chooseMark({ type }: TraceEvent): readonly [string, TextStyle] {
-    const { crash, start, paused, up, invoke, return: answer, saved } = this.#glyphs;
+    const { crash, start, paused, up, invoke, return: returnMark, saved } = this.#glyphs;
     if (type === 'crash' || type === 'torn') return [crash, 'red'];
     if (type === 'start') return [start, 'green'];
     if (type === 'pause') return [paused, 'bold'];
     if (type === 'resume') return [up, 'bold'];
     if (type === 'invoke') return [invoke, 'bold'];
-    if (type === 'return') return [answer, 'bold'];
+    if (type === 'return') return [returnMark, 'bold'];
     return [type === 'durable' ? saved : '', 'plain'];
   }
 }

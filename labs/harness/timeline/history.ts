@@ -38,7 +38,7 @@ const AT_ARRIVAL: readonly DropReason[] = [
   'no-receiver',
 ];
 
-/** Infers each node's state at the beginning of a trace, ordered by when the nodes start. */
+/** Infers each node's state at the beginning of a trace. The map is in column order. */
 function initialLanes(events: readonly TraceEvent[]): Map<NodeId, LaneState> {
   const lanes = new Map<NodeId, LaneState>();
   for (const event of events) {
@@ -48,7 +48,7 @@ function initialLanes(events: readonly TraceEvent[]): Map<NodeId, LaneState> {
     if (event.type === 'send' && event.forged) continue;
     if (!lanes.has(event.node)) lanes.set(event.node, event.type === 'start' ? 'down' : 'up');
   }
-  // A partial trace doesn't show the start order, so sort by name.
+  // Use the start order. If a node is already up, that order is unknown, so sort by name.
   if (![...lanes.values()].includes('up')) return lanes;
   return new Map([...lanes].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })));
 }
@@ -75,10 +75,10 @@ class TraceFollower {
 
   /** Annotates the next event. Returns undefined if it is merged into its message's send event. */
   follow(event: TraceEvent): TimelineEvent | undefined {
-    const sent = 'id' in event && event.type !== 'fault' ? this.#sends.get(event.id) : undefined;
+    const send = 'id' in event && event.type !== 'fault' ? this.#sends.get(event.id) : undefined;
     if (event.type === 'hold' || event.type === 'tamper' || event.type === 'drop') {
-      if (sent && !(event.type === 'drop' && AT_ARRIVAL.includes(event.why))) {
-        sent.fates.push(event);
+      if (send && !(event.type === 'drop' && AT_ARRIVAL.includes(event.why))) {
+        send.fates.push(event);
         return undefined;
       }
     }
@@ -86,25 +86,25 @@ class TraceFollower {
     const cellsBefore = isSave ? this.#cellsBefore(event.node, event.cells) : undefined;
     if (event.type === 'release') this.#released.add(event.id);
     // Don't show a hold that is released in the same instant.
-    if (event.type === 'release' && sent?.event.at === event.at) {
-      sent.fates = sent.fates.filter((fate) => fate.type !== 'hold');
+    if (event.type === 'release' && send?.event.at === event.at) {
+      send.fates = send.fates.filter((fate) => fate.type !== 'hold');
       return undefined;
     }
-    if (event.type === 'deliver' && sent && !this.#released.has(event.id)) sent.isCopyHeld = true;
+    if (event.type === 'deliver' && send && !this.#released.has(event.id)) send.isCopyHeld = true;
     const isRepeated = event.type === 'deliver' && this.#arrived.has(event.id);
-    const ended = this.#updateState(event);
+    const faultsWithEnded = this.#updateState(event);
     const { lanes, activeFaults } = this;
     const context = {
-      sentAt: sent?.event.at,
+      sentAt: send?.event.at,
       isRepeated,
       cellsBefore,
       lanes,
-      activeFaults: ended ?? activeFaults,
+      activeFaults: faultsWithEnded ?? activeFaults,
     };
     const isCopy =
       event.type === 'send'
         ? this.#isCopy(event)
-        : event.type === 'deliver' && sent?.isCopy === true;
+        : event.type === 'deliver' && send?.isCopy === true;
     const entry = { event, fates: [], ...context, isCopy, isCopyHeld: false, isProof: false };
     if (event.type === 'send') this.#sends.set(event.id, entry);
     return entry;
@@ -122,7 +122,7 @@ class TraceFollower {
     );
   }
 
-  /** Applies an event. If it ends a fault, returns the active faults including that one. */
+  /** Applies an event. If it ends a fault, returns the faults to draw, including the ended one. */
   #updateState(event: TraceEvent): readonly ActiveFault[] | undefined {
     if (event.type === 'deliver') this.#arrived.add(event.id);
     if (event.type === 'start') this.#setLaneState(event.node, 'up');
@@ -130,8 +130,8 @@ class TraceFollower {
     if (event.type === 'start' && event.life === 1) this.#knownDisks.add(event.node);
     if (event.type === 'crash') this.#setLaneState(event.node, 'down');
     if (event.type === 'pause' || event.type === 'resume') {
-      const down = this.lanes.get(event.node) === 'down';
-      if (!down) this.#setLaneState(event.node, event.type === 'pause' ? 'paused' : 'up');
+      const isDown = this.lanes.get(event.node) === 'down';
+      if (!isDown) this.#setLaneState(event.node, event.type === 'pause' ? 'paused' : 'up');
     }
     if (event.type === 'save') this.#setLaneState(event.node, 'saving');
     if (event.type === 'durable' || event.type === 'torn') {
@@ -140,17 +140,17 @@ class TraceFollower {
       if (kept) this.#disks.set(event.node, { ...this.#disks.get(event.node), ...event.cells });
     }
     if (event.type !== 'fault') return undefined;
-    const previous = this.activeFaults;
+    const faultsBefore = this.activeFaults;
     let column = 0;
-    while (previous.some((fault) => fault.column === column)) column++;
-    const withNew = [...previous, { id: event.id, column, text: event.text }];
+    while (faultsBefore.some((fault) => fault.column === column)) column++;
+    const withThisFault = [...faultsBefore, { id: event.id, column, text: event.text }];
     if (event.phase === 'begin') {
-      this.activeFaults = withNew;
+      this.activeFaults = withThisFault;
       return undefined;
     }
-    this.activeFaults = previous.filter((fault) => fault.id !== event.id);
+    this.activeFaults = faultsBefore.filter((fault) => fault.id !== event.id);
     // A partial trace may contain only the end of a fault, which still needs a column.
-    return previous.some((fault) => fault.id === event.id) ? previous : withNew;
+    return faultsBefore.some((fault) => fault.id === event.id) ? faultsBefore : withThisFault;
   }
 
   /** Returns the cells before a save, or undefined if the trace doesn't reach back that far. */
@@ -173,7 +173,7 @@ export type TraceHistory = {
 
 /**
  * A puppet (a node played by the scenario) has no running program, so messages to it are traced as
- * `no-such-node` drops although the scenario sees them. This matches those drops.
+ * `no-such-node` drops although the scenario sees them. Returns a predicate for those drops.
  */
 function isDeliveredToPuppet(events: readonly TraceEvent[]): (event: TraceEvent) => boolean {
   const puppets = new Set(

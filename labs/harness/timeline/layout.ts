@@ -5,18 +5,18 @@ import type { LaneState, TimelineEvent } from './history.ts';
 import { isGap, type TimelineEntry, type Gap, type SelectedTrace } from './select.ts';
 import { clipText, formatDuration, makePrintable, textWidth, wrapText } from './text.ts';
 
-/** The column positions and drawing options of a diagram. */
+/** A diagram's drawing options and x positions, which are measured in terminal columns. */
 export type DiagramLayout = {
   readonly width: number;
   readonly glyphs: Glyphs;
   readonly unicode: boolean;
   readonly labels: TimelineLabels;
-  /** The first column after the timestamps. */
+  /** The x position at which the nodes' area begins, to the right of the timestamps. */
   readonly left: number;
   readonly decimals: number;
-  /** The column of each node's *lane*, its vertical line. */
+  /** The x position of each node's *lane*, its vertical line. */
   readonly lanes: ReadonlyMap<NodeId, number>;
-  /** The first column after the nodes. */
+  /** The x position at which the nodes' area ends, to the left of the fault bars. */
   readonly right: number;
   /** The number of columns for fault bars. Fault labels are drawn to their right. */
   readonly faultColumns: number;
@@ -25,7 +25,7 @@ export type DiagramLayout = {
 /** How many lines a label may wrap to, given the available width. */
 const maxLines = (room: number): number => (room < 16 ? 4 : room < 26 ? 3 : 2);
 
-/** The narrowest node column that is still readable. */
+/** The smallest distance between lanes that leaves room for readable labels. */
 const MIN_COLUMN_WIDTH = 11;
 
 /** The fewest decimal places, up to three, that show all timestamps exactly. */
@@ -37,8 +37,8 @@ export function countDecimals(entries: readonly TimelineEntry[]): number {
 }
 
 /** Like `Math.max`, but works on arrays with millions of items. */
-const findLargest = (values: readonly number[], least = 0): number =>
-  values.reduce((largest, value) => Math.max(largest, value), least);
+const findLargest = (values: readonly number[], minimum = 0): number =>
+  values.reduce((largest, value) => Math.max(largest, value), minimum);
 
 export function timeWidth(entries: readonly TimelineEntry[], decimals: number): number {
   const widths = entries.map((entry) =>
@@ -47,7 +47,7 @@ export function timeWidth(entries: readonly TimelineEntry[], decimals: number): 
   return findLargest(widths, 5);
 }
 
-/** Assigns a column to each node. Returns undefined if the columns would be too narrow. */
+/** Spaces the nodes' lanes evenly. Returns undefined if they would be too close together. */
 export function createLayout(
   { entries, nodes }: SelectedTrace,
   options: Pick<DiagramLayout, 'width' | 'glyphs' | 'unicode' | 'labels'>,
@@ -72,29 +72,29 @@ export function createLayout(
 /** Draws the column headings, preceded by a list of any hidden nodes. */
 export function headerLines(layout: DiagramLayout, { hiddenNodes }: SelectedTrace): CanvasLine[] {
   const { glyphs, unicode } = layout;
-  const name = (text: string, room: number) =>
+  const fit = (text: string, room: number) =>
     clipText(makePrintable(text, unicode), room, glyphs.ellipsis);
   const line = new CanvasLine(layout.width);
   line.draw(layout.left - 4, 'ms', 'dim');
-  for (const [node, x] of layout.lanes) line.draw(x, name(node, MIN_COLUMN_WIDTH - 1), 'bold');
+  for (const [node, x] of layout.lanes) line.draw(x, fit(node, MIN_COLUMN_WIDTH - 1), 'bold');
   if (layout.faultColumns > 0) line.draw(layout.right + 1, 'faults', 'yellow');
   if (hiddenNodes.length === 0) return [line];
-  const others = new CanvasLine(layout.width);
-  const label = name(`not shown: ${hiddenNodes.join(', ')}`, layout.width - layout.left);
-  others.draw(layout.left, label, 'dim');
-  return [others, line];
+  const hiddenLine = new CanvasLine(layout.width);
+  const label = fit(`not shown: ${hiddenNodes.join(', ')}`, layout.width - layout.left);
+  hiddenLine.draw(layout.left, label, 'dim');
+  return [hiddenLine, line];
 }
 
 /** Draws the background of a line: its timestamp, the nodes' lines and the fault bars. */
 function drawLanesAndFaults(
   layout: DiagramLayout,
   item: TimelineEvent,
-  first: boolean,
+  isFirstLine: boolean,
 ): CanvasLine {
   const { glyphs } = layout;
   const { event } = item;
   const line = new CanvasLine(layout.width);
-  if (first) {
+  if (isFirstLine) {
     const time = event.at.toFixed(layout.decimals);
     line.draw(layout.left - 2 - time.length, time, 'dim');
     if (item.isProof) line.draw(0, '!', 'red');
@@ -103,7 +103,7 @@ function drawLanesAndFaults(
     line.draw(x, laneGlyph(item.lanes.get(node), glyphs), 'dim');
   for (const { id, column } of item.activeFaults) {
     const hasEnded = event.type === 'fault' && event.phase === 'end' && event.id === id;
-    if (first || !hasEnded) line.draw(layout.right + 1 + column, glyphs.fault, 'yellow');
+    if (isFirstLine || !hasEnded) line.draw(layout.right + 1 + column, glyphs.fault, 'yellow');
   }
   return line;
 }
@@ -136,7 +136,7 @@ export class DiagramRow {
     this.line(0).draw(x, text, style);
   }
 
-  /** Writes text between columns `x` and `end`, wrapping to at most `maxLineCount` lines. */
+  /** Writes text between positions `x` and `end`, wrapping to at most `maxLineCount` lines. */
   write(
     x: number,
     text: string,

@@ -30,13 +30,13 @@ export class MessageDrawing {
     ...pair: readonly [TimelineEntry | undefined, TimelineEntry | undefined]
   ): boolean {
     if (!this.#layout.labels.foldsBroadcasts) return false;
-    const [first, second] = pair.map((entry) => {
+    const [keyA, keyB] = pair.map((entry) => {
       if (!isEntryOf(entry, 'send') || entry.fates.length > 0) return undefined;
       const { id, node, at, message, forged } = entry.event;
       const isPaired = this.#letter(id) !== '' || this.#pairing.arrows.has(id);
       return isPaired || forged ? undefined : JSON.stringify([node, at, message]);
     });
-    return first !== undefined && first === second;
+    return keyA !== undefined && keyA === keyB;
   }
 
   /** @param others the other recipients, if this row shows a broadcast */
@@ -48,20 +48,20 @@ export class MessageDrawing {
   ): void {
     const { lanes, glyphs } = this.#layout;
     const { node, to, id } = event;
-    const [x, target] = [lanes.get(node), lanes.get(to)];
+    const [fromX, toX] = [lanes.get(node), lanes.get(to)];
     const dropped = fates.some((fate) => fate.type === 'drop');
-    if (x === undefined) return this.drawArrival(row, node, to, id, label, true);
-    if (this.#pairing.arrows.has(id) && target !== undefined)
-      return this.#drawArrowStart(row, x, target, id, label);
+    if (fromX === undefined) return this.drawArrival(row, node, to, id, label, true);
+    if (this.#pairing.arrows.has(id) && toX !== undefined)
+      return this.#drawArrowStart(row, fromX, toX, id, label);
     const style: TextStyle = dropped ? 'red' : 'plain';
     const text = `${[to, ...others].join(', ')}: ${label}`;
-    if (target !== undefined && target < x) {
+    if (toX !== undefined && toX < fromX) {
       const stub = `${dropped ? glyphs.lost : glyphs.left}${this.#letter(id)}${glyphs.line}`;
-      row.draw(x - textWidth(stub), stub + glyphs.outLeft, style);
+      row.draw(fromX - textWidth(stub), stub + glyphs.outLeft, style);
       row.writeAtNode(node, text, style);
     } else {
       const stub = `${glyphs.line}${this.#letter(id)}${dropped ? glyphs.lost : glyphs.right}`;
-      row.draw(x, glyphs.outRight + stub, style);
+      row.draw(fromX, glyphs.outRight + stub, style);
       row.writeAtNode(node, text, style, textWidth(stub) + 2);
     }
   }
@@ -74,17 +74,17 @@ export class MessageDrawing {
   ): void {
     const { lanes, glyphs, decimals } = this.#layout;
     const { id, node, from } = event;
-    const [x, source] = [lanes.get(node), lanes.get(from)];
-    if (x === undefined) return;
-    if (this.#pairing.arrows.has(id) && !isRepeated && source !== undefined) {
-      if (source < x) row.draw(x - 2, glyphs.fromLeft + glyphs.right);
-      else row.draw(x + 1, glyphs.left + glyphs.fromRight);
-      if (this.#fitsOnArrow(label, id, source, x)) return;
-      return row.writeAtNode(node, label, 'plain', source < x ? 2 : 4);
+    const [toX, fromX] = [lanes.get(node), lanes.get(from)];
+    if (toX === undefined) return;
+    if (this.#pairing.arrows.has(id) && !isRepeated && fromX !== undefined) {
+      if (fromX < toX) row.draw(toX - 2, glyphs.fromLeft + glyphs.right);
+      else row.draw(toX + 1, glyphs.left + glyphs.fromRight);
+      if (this.#fitsOnArrow(label, id, fromX, toX)) return;
+      return row.writeAtNode(node, label, 'plain', fromX < toX ? 2 : 4);
     }
-    const isUnlinked = source !== undefined && sentAt !== undefined && !this.#letter(id);
-    const sent = isUnlinked ? `from ${from} at ${sentAt.toFixed(decimals)}, ` : '';
-    this.drawArrival(row, from, node, id, `${sent}${released ? 'released, ' : ''}${label}`);
+    const isUnlinked = fromX !== undefined && sentAt !== undefined && !this.#letter(id);
+    const origin = isUnlinked ? `from ${from} at ${sentAt.toFixed(decimals)}, ` : '';
+    this.drawArrival(row, from, node, id, `${origin}${released ? 'released, ' : ''}${label}`);
   }
 
   /** Draws a delivery, or a drop on arrival, that isn't connected to its send by an arrow. */
@@ -97,31 +97,31 @@ export class MessageDrawing {
     lost = false,
   ): void {
     const { lanes, glyphs } = this.#layout;
-    const [x, source] = [lanes.get(to), lanes.get(from)];
+    const [toX, fromX] = [lanes.get(to), lanes.get(from)];
     const style: TextStyle = lost ? 'red' : 'plain';
     const letter = this.#letter(id);
-    if (x === undefined) return row.writeAtNode(from, `${glyphs.lost}${letter} ${text}`, style);
-    const label = source === undefined ? `${from}: ${text}` : text;
-    if (source !== undefined && source < x) {
+    if (toX === undefined) return row.writeAtNode(from, `${glyphs.lost}${letter} ${text}`, style);
+    const label = fromX === undefined ? `${from}: ${text}` : text;
+    if (fromX !== undefined && fromX < toX) {
       const stub = `${letter}${lost ? glyphs.lost : glyphs.right}`;
-      row.draw(x - textWidth(stub), stub, style);
+      row.draw(toX - textWidth(stub), stub, style);
       row.writeAtNode(to, text, style);
     } else {
       const stub = `${lost ? glyphs.lost : glyphs.left}${letter}`;
-      row.draw(x + 1, stub, style);
+      row.draw(toX + 1, stub, style);
       row.writeAtNode(to, label, style, textWidth(stub) + 2);
     }
   }
 
-  /** Draws the first row of an arrow, in which the message is sent. */
-  #drawArrowStart(row: DiagramRow, x: number, target: number, id: MessageId, label: string): void {
+  /** Draws the sending row of an arrow, from the sender's lane at `x` toward the lane at `toX`. */
+  #drawArrowStart(row: DiagramRow, x: number, toX: number, id: MessageId, label: string): void {
     const { line, cross, outRight, outLeft, turnRight, turnLeft, ellipsis } = this.#layout.glyphs;
-    const [a, b] = x < target ? [x, target - 2] : [target + 2, x];
+    const [a, b] = x < toX ? [x, toX - 2] : [toX + 2, x];
     row.draw(a, line.repeat(b - a + 1));
     for (const lane of this.#layout.lanes.values()) if (lane > a && lane < b) row.draw(lane, cross);
-    row.draw(x, x < target ? outRight : outLeft);
-    row.draw(x < target ? b : a, x < target ? turnRight : turnLeft);
-    const text = this.#fitsOnArrow(label, id, x, target)
+    row.draw(x, x < toX ? outRight : outLeft);
+    row.draw(x < toX ? b : a, x < toX ? turnRight : turnLeft);
+    const text = this.#fitsOnArrow(label, id, x, toX)
       ? `${this.#letter(id)} ${label}`.trim()
       : this.#letter(id);
     if (text === '') return;
@@ -129,11 +129,11 @@ export class MessageDrawing {
     row.draw(a + 2, ` ${clipped} `);
   }
 
-  /** Whether to put the label on the arrow: it fits, or the arrowhead has no more room. */
-  #fitsOnArrow(label: string, id: MessageId, x: number, target: number): boolean {
+  /** Whether the label goes on the arrow: it fits, or has no more room beside the arrowhead. */
+  #fitsOnArrow(label: string, id: MessageId, fromX: number, toX: number): boolean {
     const letter = this.#letter(id);
-    const room = Math.abs(target - x) - 7 - (letter === '' ? 0 : letter.length + 1);
+    const room = Math.abs(toX - fromX) - 7 - (letter === '' ? 0 : letter.length + 1);
     const labelWidth = textWidth(makePrintable(label, this.#layout.unicode));
-    return labelWidth <= room || room >= this.#layout.right - target - 2;
+    return labelWidth <= room || room >= this.#layout.right - toX - 2;
   }
 }

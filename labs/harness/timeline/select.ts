@@ -70,8 +70,8 @@ function concernsNodes(item: TimelineEvent, nodes: readonly NodeId[], form: Time
   const { event } = item;
   if (event.type === 'violation' || event.type === 'bug') return true;
   const involved = nodesInEvent(event);
-  const concerns = involved.length === 0 || involved.some((node) => nodes.includes(node));
-  return concerns && (form === 'list' || hasColumn(item, nodes));
+  const isRelevant = involved.length === 0 || involved.some((node) => nodes.includes(node));
+  return isRelevant && (form === 'list' || hasColumn(item, nodes));
 }
 
 const isFailure = ({ event }: TimelineEvent): boolean =>
@@ -89,7 +89,7 @@ function markProofs(items: readonly TimelineEvent[]): void {
   }
 }
 
-/** If a proof matches a *burst* (one node's events in one instant), show this many at each end. */
+/** In a long *burst* (one node's events in one instant), show this many proof rows at each end. */
 const BURST_EDGE = 12;
 
 /** Returns the events in the selected window, plus proof events from anywhere in the trace. */
@@ -100,20 +100,20 @@ function selectWindow(items: readonly TimelineEvent[], selection: TraceSelection
     failure === undefined || selection.from !== undefined || selection.to !== undefined;
   const defaultWindow = showsAll ? undefined : { at: failure.event.at, before: 25, after: 4 };
   const around = selection.around ?? defaultWindow;
-  const wanted = items.filter(
+  const candidates = items.filter(
     (item) =>
       item.isProof ||
       (item.event.at >= from && item.event.at <= to && isImportant(item, selection)),
   );
-  if (!around) return wanted;
-  const after = wanted.findIndex(({ event }) => event.at > around.at);
-  const middle = after < 0 ? wanted.length : after;
-  const [first, last] = [middle - around.before, middle + around.after];
-  const isInWindow = (i: number): boolean => i >= first && i < last;
-  const burstKeys = wanted.map(({ event }) => `${'node' in event && event.node} ${event.at}`);
+  if (!around) return candidates;
+  const firstLater = candidates.findIndex(({ event }) => event.at > around.at);
+  const center = firstLater < 0 ? candidates.length : firstLater;
+  const [start, end] = [center - around.before, center + around.after];
+  const isInWindow = (i: number): boolean => i >= start && i < end;
+  const burstKeys = candidates.map(({ event }) => `${'node' in event && event.node} ${event.at}`);
   const isAmidBurst = (i: number): boolean =>
     burstKeys[i - BURST_EDGE] === burstKeys[i] && burstKeys[i + BURST_EDGE] === burstKeys[i];
-  return wanted.filter(
+  return candidates.filter(
     (item, i) =>
       (item.isProof && !isAmidBurst(i)) ||
       isFailure(item) ||
@@ -150,12 +150,12 @@ function addGaps(
   const entries: TimelineEntry[] = [];
   const shown = new Set(kept);
   let omitted = 0;
-  let last = all[0]?.event.at ?? 0;
-  const gap = (until: Millis): void => {
-    const isPartial = last < completeFrom && until > last;
-    // Use a threshold that is longer than the interval between the rows of one message.
-    if (omitted > 0 || until - last >= (isPartial ? MIN_QUIET_GAP / 10 : MIN_QUIET_GAP))
-      entries.push({ eventCount: omitted, ms: until - last, isPartial });
+  let lastShownAt = all[0]?.event.at ?? 0;
+  const addGap = (until: Millis): void => {
+    const isPartial = lastShownAt < completeFrom && until > lastShownAt;
+    // A partial trace shows shorter gaps too, but not as short as the latency of one message.
+    if (omitted > 0 || until - lastShownAt >= (isPartial ? MIN_QUIET_GAP / 10 : MIN_QUIET_GAP))
+      entries.push({ eventCount: omitted, ms: until - lastShownAt, isPartial });
     omitted = 0;
   };
   for (const item of all) {
@@ -164,15 +164,15 @@ function addGaps(
       omitted++;
       continue;
     }
-    gap(at);
+    addGap(at);
     entries.push(item);
-    last = at;
+    lastShownAt = at;
   }
-  gap(omitted > 0 ? (all.at(-1)?.event.at ?? last) : last);
+  addGap(omitted > 0 ? (all.at(-1)?.event.at ?? lastShownAt) : lastShownAt);
   return entries;
 }
 
-/** Merges each `save` with its `durable` event if nothing comes between them. */
+/** Omits a `save` that is directly followed by its `durable` event, so the two take one row. */
 function mergeSaves(entries: readonly TimelineEntry[]): TimelineEntry[] {
   return entries.filter((entry, i) => {
     const next = entries[i + 1];

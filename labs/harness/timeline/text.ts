@@ -6,7 +6,7 @@ const PLAIN_ASCII = /^[ -~]*$/;
 
 let segmenter: Intl.Segmenter | undefined;
 
-/** Splits text into columns. A wide character is followed by '', and accents take no column. */
+/** Splits text into *cells*, one per column. A wide character takes two, the second being ''. */
 export function splitColumns(text: string): string[] {
   if (PLAIN_ASCII.test(text)) return text.split('');
   segmenter ??= new Intl.Segmenter();
@@ -41,10 +41,10 @@ export function clipText(text: string, room: number, ellipsis: string): string {
   if (cells.length <= room) return text;
   if (room < ellipsis.length) return takeColumns(cells, room);
   const clipped = takeColumns(cells, room - ellipsis.length);
-  // A truncated value is misleading, so drop it and its name unless it is most of the text.
-  const end = cells[room - ellipsis.length] === ' ' ? clipped.length : clipped.lastIndexOf(' ');
+  // Half a value misleads, so cut at a space and drop a trailing `key:`, if over half remains.
+  const cut = cells[room - ellipsis.length] === ' ' ? clipped.length : clipped.lastIndexOf(' ');
   const trimmed =
-    end > clipped.length / 2 ? clipped.slice(0, end).replace(/\s\S+:$/u, '') : clipped;
+    cut > clipped.length / 2 ? clipped.slice(0, cut).replace(/\s\S+:$/u, '') : clipped;
   // Avoid a double ellipsis.
   return trimmed.replace(/[….\s]+$/u, '') + ellipsis;
 }
@@ -58,17 +58,17 @@ export function wrapText(
 ): string[] {
   const lines: string[] = [];
   const cells = splitColumns(text);
-  let at = 0;
-  while (cells.length - at > room && lines.length < maxLineCount - 1) {
-    const next = cells.slice(at, at + room + 1);
-    const space = next.lastIndexOf(' ');
+  let start = 0;
+  while (cells.length - start > room && lines.length < maxLineCount - 1) {
+    const ahead = cells.slice(start, start + room + 1);
+    const lastSpace = ahead.lastIndexOf(' ');
     // Split a long word rather than leave most of the line empty.
-    const end = space > room / 3 ? space : room;
-    lines.push(takeColumns(next, end));
-    at += next[end] === '' && end > 1 ? end - 1 : end;
-    while (cells[at] === ' ') at++;
+    const breakAt = lastSpace > room / 3 ? lastSpace : room;
+    lines.push(takeColumns(ahead, breakAt));
+    start += ahead[breakAt] === '' && breakAt > 1 ? breakAt - 1 : breakAt;
+    while (cells[start] === ' ') start++;
   }
-  return [...lines, clipText(cells.slice(at).join(''), room, ellipsis)];
+  return [...lines, clipText(cells.slice(start).join(''), room, ellipsis)];
 }
 
 const PLAIN_CHARS: { readonly [char: string]: string } = {

@@ -27,7 +27,7 @@ export class Node {
   /** The number of active crash faults and pause faults. */
   crashFaults = 0;
   pauseFaults = 0;
-  /** The multipliers of the active faults. */
+  /** One multiplier for each active fault that slows the disk or CPU, or skews the clock. */
   diskSlowdowns: number[] = [];
   cpuSlowdowns: number[] = [];
   clockRates: number[] = [];
@@ -130,7 +130,7 @@ export class Life {
 
   /** Runs the program's code, and reports an exception or rejection as this node's bug. */
   runGuarded(where: string, body: () => unknown): void {
-    // The counter stays incremented only if reporting the error overflows the stack too.
+    // The decrement below is skipped only if reporting an error overflows the stack.
     this.#world.unfinishedEffects++;
     try {
       const result = body();
@@ -148,13 +148,13 @@ export class Life {
 
   #schedule(ms: Millis, act: () => void): void {
     const node = this.#node;
-    const n = node.timerCount++;
+    const timerIndex = node.timerCount++;
     // A positive sleep takes at least 1 µs, so a loop that sleeps until a deadline terminates.
-    const shortest = ms > 0 ? 1 : 0;
-    const rounded = Math.max(shortest, Math.round(this.clock.virtualDuration(ms * MICROS_PER_MS)));
+    const minimum = ms > 0 ? 1 : 0;
+    const rounded = Math.max(minimum, Math.round(this.clock.virtualDuration(ms * MICROS_PER_MS)));
     const duration = Math.min(rounded, Number.MAX_SAFE_INTEGER / 4);
     this.#world.digest.add(duration ^ (node.index << 20) ^ 1);
-    const tie = this.#world.hasRandomOrder ? node.streams.tie.uint32(n) : 0;
+    const tie = this.#world.hasRandomOrder ? node.streams.tie.uint32(timerIndex) : 0;
     const { processor, clock } = this;
     this.#trackEffect(() => processor.schedule(processor.idleAt + duration, tie, act, clock));
   }
@@ -167,10 +167,10 @@ export class Life {
   #save(entries: PackedCells): void {
     const node = this.#node;
     const world = this.#world;
-    const after: { [cell: string]: Plain } = {};
+    const savedCells: { [cell: string]: Plain } = {};
     let [bytes, bytesWritten] = [0, 0];
     for (const [cell, packed] of entries) {
-      after[cell] = packed?.value ?? null;
+      savedCells[cell] = packed?.value ?? null;
       bytes += packed?.bytes ?? 0;
       bytesWritten += packed ? writtenBytes(this.#visibleCells[cell], packed) : 0;
       world.digest.add((packed?.hash ?? 9) ^ node.index);
@@ -180,7 +180,7 @@ export class Life {
     const { id } = node;
     const life = this.number;
     const save = node.saveCount++;
-    const cells = Object.freeze(after);
+    const cells = Object.freeze(savedCells);
     const commit = (): void => {
       for (const [cell, packed] of entries) {
         if (packed) node.cells[cell] = packed.value;

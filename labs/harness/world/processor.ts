@@ -70,7 +70,7 @@ export class Processor {
     return (
       this.#pausedAt !== undefined ||
       this.busyUntil > this.#kernel.now ||
-      // When a save ends, the effects that it held back go before other events in that instant.
+      // At the instant a save ends, new events still wait until its held effects have run.
       this.#heldEffects.length > 0 ||
       this.#workSteps.length > 0 ||
       this.#next < this.#waiting.length
@@ -159,18 +159,18 @@ export class Processor {
   }
 
   /**
-   * Discards all pending effects and queued events. A save in progress is either kept or lost as a
-   * whole, and continues while the node is paused. Returns a function that calls the `lose`
-   * callbacks of the discarded events.
+   * Discards all pending effects and queued events, and returns a function that calls the events'
+   * `lose` callbacks. A save in progress is *torn*: kept or lost as a whole. The disk keeps writing
+   * during a pause, so a save that began before the pause may already be durable.
    */
   crash(): () => void {
     this.#alive = false;
     const { now } = this.#kernel;
     // A save can be in progress only if no earlier effect is still waiting.
-    const [first] = this.#heldEffects;
-    if (first?.save && first.save.from <= (this.#pausedAt ?? now)) {
-      if (first.at < now) first.perform();
-      else first.save.torn();
+    const [oldest] = this.#heldEffects;
+    if (oldest?.save && oldest.save.from <= (this.#pausedAt ?? now)) {
+      if (oldest.at < now) oldest.perform();
+      else oldest.save.torn();
     }
     const lost = this.#waiting.slice(this.#next);
     this.#heldEffects = [];
