@@ -22,14 +22,14 @@ export function planSeeds(costs: readonly SeedCost[], budgetMs: number): SeedCou
     costs.map(({ id, most }) => [id, Math.max(1, Math.floor(fraction * most))]);
   const timeOf = (fraction: number): number =>
     plan(fraction).reduce((sum, [, seeds], i) => sum + seeds * (costs[i]?.ms ?? 0), 0);
-  let [fits, tooMuch] = [0, 1];
+  let [low, high] = [0, 1]; // Bisect for the largest fraction that fits.
   if (timeOf(1) <= budgetMs) return Object.fromEntries(plan(1));
   for (let i = 0; i < BISECTIONS; i++) {
-    const middle = (fits + tooMuch) / 2;
-    if (timeOf(middle) <= budgetMs) fits = middle;
-    else tooMuch = middle;
+    const middle = (low + high) / 2;
+    if (timeOf(middle) <= budgetMs) low = middle;
+    else high = middle;
   }
-  return Object.fromEntries(plan(fits));
+  return Object.fromEntries(plan(low));
 }
 
 /** Returns the ms per seed of each scenario that finishes within `maxMs`, and the total spent. */
@@ -70,29 +70,29 @@ export async function fitSeeds(
   pool: OpenSuite,
 ): Promise<SeedCounts> {
   const { lab } = options.target;
-  const caps = Object.entries(defaults);
+  const maxSeeds = Object.entries(defaults);
   const solution = pool.reference ? path.dirname(pool.reference) : solutionEntry(lab);
   const hasReference = [solution, ...lab.lower.map(solutionEntry)].every((file) =>
     fs.existsSync(file),
   );
-  if (!hasReference || caps.every(([, most]) => most === 1)) return defaults;
-  const hosts = Math.min(pool.supervisor.jobs, caps.length);
-  const findTimeLeft = (): number => (end - performance.now()) * hosts;
-  const fewest = Object.fromEntries(caps.map(([id]) => [id, 1]));
+  if (!hasReference || maxSeeds.every(([, most]) => most === 1)) return defaults;
+  const workers = Math.min(pool.supervisor.jobs, maxSeeds.length);
+  const findTimeLeft = (): number => (end - performance.now()) * workers;
+  const oneSeedEach = Object.fromEntries(maxSeeds.map(([id]) => [id, 1]));
   const msPerSeed = new Map<string, number>();
   const listCosts = (): SeedCost[] =>
-    caps.map(([id, most]) => ({ id, most, ms: msPerSeed.get(id) ?? 0 }));
+    maxSeeds.map(([id, most]) => ({ id, most, ms: msPerSeed.get(id) ?? 0 }));
   const hasAllSeeds = (seeds: SeedCounts): boolean =>
-    caps.every(([id, most]) => seeds[id] === most);
-  let timingMs = findTimeLeft() * TIMING_FRACTION;
-  // A host (worker process) is much slower until it warms up, so each sample refines the last.
-  for (let sample: SeedCounts = fewest; ; sample = planSeeds(listCosts(), timingMs / 2)) {
-    const { times, spent } = await timeReference(sample, timingMs, options, pool);
+    maxSeeds.every(([id, most]) => seeds[id] === most);
+  let timingLeft = findTimeLeft() * TIMING_FRACTION;
+  // Workers are slow until they warm up, so keep timing new samples while the budget allows.
+  for (let sample: SeedCounts = oneSeedEach; ; sample = planSeeds(listCosts(), timingLeft / 2)) {
+    const { times, spent } = await timeReference(sample, timingLeft, options, pool);
     for (const [id, ms] of times) msPerSeed.set(id, ms);
-    timingMs -= spent;
-    if (timingMs < 0 && msPerSeed.size < caps.length) return fewest;
+    timingLeft -= spent;
+    if (timingLeft < 0 && msPerSeed.size < maxSeeds.length) return oneSeedEach;
     const plan = planSeeds(listCosts(), findTimeLeft() / MAX_SLOWDOWN);
-    const isSettled = hasAllSeeds(plan) || hasAllSeeds(sample) || spent === 0 || spent > timingMs;
-    if (isSettled || options.signal?.aborted) return plan;
+    const isFinal = hasAllSeeds(plan) || hasAllSeeds(sample) || spent === 0 || spent > timingLeft;
+    if (isFinal || options.signal?.aborted) return plan;
   }
 }

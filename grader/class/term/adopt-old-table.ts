@@ -16,7 +16,7 @@ import type { Records } from './link-records.ts';
 import { isPlaceholder } from './marks.ts';
 import { listEntries, recallAttempt } from './recall-attempts.ts';
 
-/** Parses a submission name from the journal, which omits the file extension. */
+/** Parses a journal line's `student`, which is a submission's name without the file extension. */
 export function parseSavedName(journalName: string): ParsedName {
   const name = path.posix.basename(journalName.replace(/\/\d$/, ''));
   return parsePlatformName(`${name}.zip`) ?? parsePlainName(name, false);
@@ -44,10 +44,10 @@ export type OldTable = {
   ) => { owners: readonly Owner[]; records: Records };
 };
 
-const cellMatchesLine = ({ byHand }: StudentRecord, line: JournalLine, table: OldTable): boolean =>
+const cellShowsScore = ({ byHand }: StudentRecord, line: JournalLine, table: OldTable): boolean =>
   readNumber(byHand[table.findColumn(line.column)?.key ?? '']) === line.result.score;
 
-/** Matches journal lines to students, listing each student's newest line first. */
+/** Pairs each journal line with its ledger entry and student record, newest line first. */
 function matchLinesToStudents(
   lines: ReadonlyMap<Entry, JournalLine[]>,
   table: OldTable,
@@ -77,7 +77,7 @@ function adoptLine(record: StudentRecord, entry: Entry, line: JournalLine, table
   const key = table.findColumn(column)?.key ?? '';
   (record.written[key] ??= []).unshift(result.score);
   const isShown = table.hasTable
-    ? cellMatchesLine(record, line, table)
+    ? cellShowsScore(record, line, table)
     : !record.grades.some((grade) => grade.column === column);
   if (!isShown) return;
   delete record.byHand[key];
@@ -88,33 +88,33 @@ function adoptLine(record: StudentRecord, entry: Entry, line: JournalLine, table
   entry.jobs[column] = job;
 }
 
-/** Converts cells that match the journal into computed grades. All cells start out in `byHand`. */
+/** Converts cells that match the journal from manual grades (`byHand`) to computed grades. */
 export function adoptOldTable(ledger: Ledger, table: OldTable): void {
   const entries = new Map<string, Entry>();
-  const lines = new Map<Entry, JournalLine[]>();
+  const linesByEntry = new Map<Entry, JournalLine[]>();
   for (const line of table.journal.history) {
     const lab = table.findColumn(line.column)?.lab;
     if (lab === undefined) continue;
     const entry = entries.get(`${lab} ${line.student}`) ?? createEntry(ledger, line.student, lab);
     entries.set(`${lab} ${line.student}`, entry);
-    addTo(lines, entry, line);
+    addTo(linesByEntry, entry, line);
   }
-  const keys = new Map(
+  const senderKeys = new Map(
     [...entries.values()].map(({ attempt }) => [attempt.name, attempt.sender.key]),
   );
   for (const record of ledger.students) {
     // Generated and manual remarks can't be told apart, so drop both. The backup keeps them.
     for (const [key, text] of Object.entries(record.byHand))
       if (key === ledger.remarks || isPlaceholder(text)) delete record.byHand[key];
-    record.id = keys.get(record.id) ?? record.id;
+    record.id = senderKeys.get(record.id) ?? record.id;
   }
   if (entries.size === 0) return;
-  for (const { record, entry, line } of matchLinesToStudents(lines, table, true))
+  for (const { record, entry, line } of matchLinesToStudents(linesByEntry, table, true))
     adoptLine(record, entry, line, table);
-  // If the instructor reassigned a submission after the table was written, its grade hasn't moved.
-  const formerMatches = table.hasTable ? matchLinesToStudents(lines, table, false) : [];
-  for (const { record, entry, line } of formerMatches)
-    if (entry.jobs[line.column] === undefined && cellMatchesLine(record, line, table))
+  // Retry without the decisions file: it may have reassigned work after the table was written.
+  const rosterMatches = table.hasTable ? matchLinesToStudents(linesByEntry, table, false) : [];
+  for (const { record, entry, line } of rosterMatches)
+    if (entry.jobs[line.column] === undefined && cellShowsScore(record, line, table))
       adoptLine(record, entry, line, table);
   ledger.entries.push(...[...entries.values()].filter(({ jobs }) => Object.keys(jobs).length > 0));
 }

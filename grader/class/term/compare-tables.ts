@@ -17,7 +17,7 @@ import { wasListed } from './link-records.ts';
 
 export type GradedStudent = {
   readonly id: string;
-  /** Undefined if the student was never matched to a roster. */
+  /** A display name such as "Ada Lovelace (ada)". Undefined if never matched to a roster. */
   readonly label: string | undefined;
   readonly person?: Person;
   /** For each graded submission, the part of its name that identifies the author (*sender*). */
@@ -28,15 +28,15 @@ export type GradedStudent = {
 function listFromLedger({ students, entries }: Ledger, journal: Journal): GradedStudent[] {
   const attempts = new Map(entries.map(({ number, attempt }) => [number, attempt]));
   return students.map((record) => {
-    const saved = record.grades.map((grade) => ({
+    const named = record.grades.map((grade) => ({
       ...grade,
       name: attempts.get(grade.basis?.entry ?? -1)?.name ?? '',
     }));
-    const grades = saved.flatMap(({ column, name, basis, score }) => {
+    const grades = named.flatMap(({ column, name, basis, score }) => {
       const result = basis && journal.findResult(name, column, basis.job);
       return score === undefined ? [] : { column, result, score };
     });
-    const senders = saved.flatMap(({ name }) => (name ? parseSavedName(name).sender.key : []));
+    const senders = named.flatMap(({ name }) => (name ? parseSavedName(name).sender.key : []));
     const { id, label, person } = record;
     return { id, label: wasListed(record) ? label : undefined, person, senders, grades };
   });
@@ -57,21 +57,21 @@ function readLabels(file: string): Map<string, string[]> {
 }
 
 function listFromJournal(files: ClassFiles, journal: Journal): GradedStudent[] {
-  const labels = readLabels(files.files);
+  const byName = readLabels(files.files);
   const findSender = (name: string): string => parseSavedName(name).sender.key;
-  const bySender = new Map([...labels].map(([name, students]) => [findSender(name), students]));
+  const bySender = new Map([...byName].map(([name, students]) => [findSender(name), students]));
   const students = new Map<string, GradedStudent>();
   for (const { student, column, result } of journal.lines) {
     const sender = findSender(student);
-    for (const label of labels.get(student) ?? bySender.get(sender) ?? [undefined]) {
+    for (const label of byName.get(student) ?? bySender.get(sender) ?? [undefined]) {
       const id = label === undefined ? sender : (/\(([^()]+)\)$/.exec(label)?.[1] ?? label);
       const { senders = [], grades = [] } = students.get(label ?? id) ?? {};
-      const others = grades.filter((grade) => grade.column !== column);
+      const otherGrades = grades.filter((grade) => grade.column !== column);
       students.set(label ?? id, {
         id,
         label,
         senders: [...senders, sender],
-        grades: [...others, { column, result }],
+        grades: [...otherGrades, { column, result }],
       });
     }
   }
@@ -89,42 +89,42 @@ export function alignStudents(
   older: readonly GradedStudent[],
   newer: readonly GradedStudent[],
 ): [ComparedGrade[], ComparedGrade[]] {
-  const [before = [], after = []] = [older, newer].map((all) =>
-    all.flatMap(({ person }) => person ?? []),
+  const [oldPeople = [], newPeople = []] = [older, newer].map((table) =>
+    table.flatMap(({ person }) => person ?? []),
   );
-  const pairs = pairPeople(before, after);
-  const byKey = new Map<string, GradedStudent[]>();
+  const oldIndexByNew = pairPeople(oldPeople, newPeople);
+  const oldByKey = new Map<string, GradedStudent[]>();
   const listKeys = ({ label, id, senders }: GradedStudent): string[] => [
     ...new Set([label ?? id, id, ...senders]),
   ];
-  for (const old of older) for (const key of listKeys(old)) addTo(byKey, key, old);
-  /** Matches by submission name only if at least one of the two students was never on a roster. */
-  const findOlder = (target: GradedStudent): GradedStudent | undefined =>
-    listKeys(target)
-      .flatMap((key) => byKey.get(key) ?? [])
+  for (const old of older) for (const key of listKeys(old)) addTo(oldByKey, key, old);
+  /** Fallback match. A shared sender suffices only if either was never on a roster. */
+  const findOlder = (latest: GradedStudent): GradedStudent | undefined =>
+    listKeys(latest)
+      .flatMap((key) => oldByKey.get(key) ?? [])
       .find(
-        (other) =>
-          !target.label ||
-          !other.label ||
-          (!(target.person && other.person) &&
-            (target.label === other.label || target.id === other.id)),
+        (old) =>
+          !latest.label ||
+          !old.label ||
+          (!(latest.person && old.person) && (latest.label === old.label || latest.id === old.id)),
       );
-  const counts = new Map<string, number>();
+  const idCounts = new Map<string, number>();
+  /** Returns the ID, with a suffix such as "(2)" if an earlier student had the same one. */
   const nameOf = ({ id }: GradedStudent): string => {
-    counts.set(id, (counts.get(id) ?? 0) + 1);
-    return counts.get(id) === 1 ? id : `${id} (${counts.get(id)})`;
+    idCounts.set(id, (idCounts.get(id) ?? 0) + 1);
+    return idCounts.get(id) === 1 ? id : `${id} (${idCounts.get(id)})`;
   };
   const paired = newer.map((latest, i) => ({
     latest,
     student: nameOf(latest),
-    old: older[pairs.get(i) ?? -1] ?? findOlder(latest),
+    old: older[oldIndexByNew.get(i) ?? -1] ?? findOlder(latest),
   }));
-  const taken = new Set(paired.map(({ old }) => old));
-  const gone = older.filter((old) => !taken.has(old)).map((old) => ({ student: nameOf(old), old }));
-  const list = (student: string, graded: GradedStudent | undefined): ComparedGrade[] =>
+  const seen = new Set(paired.map(({ old }) => old));
+  const gone = older.filter((old) => !seen.has(old)).map((old) => ({ student: nameOf(old), old }));
+  const listGrades = (student: string, graded: GradedStudent | undefined): ComparedGrade[] =>
     (graded?.grades ?? []).map((grade) => ({ ...grade, student }));
   return [
-    [...paired, ...gone].flatMap(({ student, old }) => list(student, old)),
-    paired.flatMap(({ student, latest }) => list(student, latest)),
+    [...paired, ...gone].flatMap(({ student, old }) => listGrades(student, old)),
+    paired.flatMap(({ student, latest }) => listGrades(student, latest)),
   ];
 }

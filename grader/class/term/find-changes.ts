@@ -36,7 +36,7 @@ export function appliesTo(
   isExact = Boolean(change.points),
 ): boolean {
   const { lab, typedLab } = change;
-  // A class may renumber the labs: `lab2` means this course's Lab 2, not the column "Lab 2".
+  // A class may renumber labs: `lab2`, as typed, is our lab ID, not a gradebook's "Lab 2" column.
   const namesOtherLab = /^lab\d/.test(typedLab) && !typedLab.startsWith(column.lab);
   return [
     '',
@@ -47,14 +47,14 @@ export function appliesTo(
 }
 
 function findPlaces(change: Change, { people, owners }: Owners, memory: Memory): Place[] {
-  const moved = memory.explainMove(change);
-  if (moved) throw new UsageError(moved);
+  const moveError = memory.explainMove(change);
+  if (moveError) throw new UsageError(moveError);
   if (people) return findDecidedStudents(people, change, memory.findFormer);
   return listDecidedNames(change).map((name) => {
-    const [owner, other] = owners.filter(({ id, place }) =>
+    const [owner, secondMatch] = owners.filter(({ id, place }) =>
       [id, String(place)].some((key) => normalizeId(key) === normalizeId(name)),
     );
-    if (owner && !other) return owner.place;
+    if (owner && !secondMatch) return owner.place;
     throw new UsageError(
       `${change.place}: ${quote(name)} doesn't match exactly one student in the table.`,
     );
@@ -81,14 +81,14 @@ export function findChanges(
         `${change.place} could apply to several labs. Under "lab", enter a column such as ` +
           `${columns[0]?.name}.`,
       );
-    const part = columns.find((column) => appliesTo(change, column, false));
+    const partialMatch = columns.find((column) => appliesTo(change, column, false));
     if (columns.some((column) => appliesTo(change, column)))
       for (const place of findPlaces(change, owners, memory)) addTo(changes, place, change);
-    else if (!part) ignoredLabs.add(quote(change.lab));
+    else if (!partialMatch) ignoredLabs.add(quote(change.lab));
     else
       decisions.remarks.push(
         `${change.place} was ignored: a score adjustment must name a single column. To apply ` +
-          `it to this run, enter ${part.name} under "lab".`,
+          `it to this run, enter ${partialMatch.name} under "lab".`,
       );
   }
   const names = columns.map(({ name }) => name).join(', ');
@@ -100,9 +100,9 @@ export function findChanges(
 }
 
 /**
- * Warns if a lab-wide extension falls after two of the lab's deadlines. It was probably meant for
- * the later deadline, so grading a late attempt for the earlier deadline is an error.
- * @throws UsageError
+ * Checks an extension that names a whole lab, for a student who missed this column's deadline. If
+ * it also extends the deadline of a different column of the lab, it's ambiguous: returns a warning.
+ * @throws UsageError if that other deadline is the later one, and so probably the one intended
  */
 export function explainExtension(
   change: Change,
@@ -115,40 +115,40 @@ export function explainExtension(
   if (!newDue || !due || !moment || !isBefore(due, moment)) return [];
   if (change.lab !== column.lab || column.name === column.lab) return [];
   if (change.typedLab !== column.lab && appliesTo(change, column, true)) return [];
-  const extendedPast = grades
+  const otherDues = grades
     .filter((grade) => grade.lab === column.lab && grade.column !== column.name)
     .flatMap(({ rule }) => rule.due ?? [])
     .filter((other) => other.time !== due.time && isBefore(other, newDue) && isBefore(due, newDue));
-  const text = `${change.place} could apply to several deadlines. Under "lab", enter a column.`;
-  if (extendedPast.some((other) => isBefore(due, other))) throw new UsageError(text);
-  return extendedPast.length > 0 ? [text] : [];
+  const message = `${change.place} could apply to several deadlines. Under "lab", enter a column.`;
+  if (otherDues.some((other) => isBefore(due, other))) throw new UsageError(message);
+  return otherDues.length > 0 ? [message] : [];
 }
 
 /**
- * Returns a function that looks up an attempt's `handed in` time. A row that names a submission
- * applies only to that submission. A row that doesn't is used only if the student has just one
- * program without a timestamp; otherwise a late attempt could inherit an on-time timestamp.
+ * Returns a lookup for the `handed in` time that the decisions file gives an attempt. A row that
+ * names a submission applies only to it. A general row, which names only the student, applies if
+ * all their undated attempts have the same code; otherwise a late one could pass as on time.
  */
 export function createTimeFinder(
   attempts: readonly Attempt[],
   lab: Lab,
-  lines: readonly Change[],
+  changes: readonly Change[],
   columns: readonly TableColumn[],
 ): (attempt: Attempt) => Moment | undefined {
-  const timed = lines.filter(({ handedIn }) => handedIn);
-  const unnamed = timed.filter(({ submission, students }) => ['', students].includes(submission));
-  const listRows = (attempt: Attempt): Change[] =>
-    timed.filter((row) => !unnamed.includes(row) && listNames(attempt).includes(row.submission));
+  const timed = changes.filter(({ handedIn }) => handedIn);
+  const general = timed.filter(({ submission, students }) => ['', students].includes(submission));
+  const ownRows = (attempt: Attempt): Change[] =>
+    timed.filter((row) => !general.includes(row) && listNames(attempt).includes(row.submission));
   const needsTime = (attempt: Attempt): boolean =>
     attempt.read.labs[lab.id] !== undefined &&
     attempt.isLate !== false &&
     !(attempt.moment ?? parseMoment(attempt.past?.entries[lab.id]?.listed?.time ?? '')) &&
-    listRows(attempt).length === 0;
-  const untimed = unnamed.length > 0 ? attempts.filter(needsTime) : [];
+    ownRows(attempt).length === 0;
+  const untimed = general.length > 0 ? attempts.filter(needsTime) : [];
   const isUnambiguous = new Set(untimed.map((attempt) => digestProgram(attempt, lab))).size < 2;
   return (attempt) => {
-    const rows = listRows(attempt);
-    const applicable = rows.length === 0 && isUnambiguous ? unnamed : rows;
+    const rows = ownRows(attempt);
+    const applicable = rows.length === 0 && isUnambiguous ? general : rows;
     return findDecidedTime(applicable, columns, 'handedIn');
   };
 }
@@ -159,17 +159,17 @@ export function findDecidedTime(
   columns: readonly TableColumn[],
   field: 'due' | 'handedIn',
 ): Moment | undefined {
-  const [first, ...others] = changes.filter(
+  const [first, ...rest] = changes.filter(
     (row) => row[field] && columns.some((column) => appliesTo(row, column)),
   );
   const time = first?.[field];
   if (!first || !time) return undefined;
-  const clash = others.find((row) => toInstant(row[field] ?? time) !== toInstant(time));
+  const clash = rest.find((row) => toInstant(row[field] ?? time) !== toInstant(time));
   if (clash)
     throw new UsageError(
       `${clash.place} and ${first.place.replace('L', 'l')} give different times for one student.`,
     );
-  if (columns.every((column) => [first, ...others].some((row) => appliesTo(row, column))))
+  if (columns.every((column) => [first, ...rest].some((row) => appliesTo(row, column))))
     return time;
   throw new UsageError(
     `${first.place} applies to only one of these parts. Grade each part in a separate run.`,

@@ -13,21 +13,21 @@ import { isAbsent, listEntries } from './recall-attempts.ts';
 
 export type Records = Map<Place, StudentRecord>;
 
-/** Indexes records by `Place`: the roster row, or a string key for a student who has no row. */
+/** Indexes records by `Place`: the roster row, or else a unique string, saved as `stranger`. */
 export function placeRecords(ledger: Ledger, people: readonly Person[]): Records {
-  const pairs = pairPeople(
+  const indexByRow = pairPeople(
     ledger.students.map(({ person }) => person),
     people,
   );
-  const rows = new Map([...pairs].map(([row, i]) => [i, row]));
-  const keys = new Set(ledger.students.map(({ stranger }) => stranger));
+  const rowByIndex = new Map([...indexByRow].map(([row, i]) => [i, row]));
+  const usedKeys = new Set(ledger.students.map(({ stranger }) => stranger));
   const records: Records = new Map();
   for (const [i, record] of ledger.students.entries()) {
     const key =
-      record.stranger ?? (keys.has(record.id) ? `${record.id} #${record.number}` : record.id);
-    record.stranger = rows.has(i) ? undefined : key;
-    keys.add(record.stranger);
-    records.set(rows.get(i) ?? key, record);
+      record.stranger ?? (usedKeys.has(record.id) ? `${record.id} #${record.number}` : record.id);
+    record.stranger = rowByIndex.has(i) ? undefined : key;
+    usedKeys.add(record.stranger);
+    records.set(rowByIndex.get(i) ?? key, record);
   }
   return records;
 }
@@ -46,16 +46,16 @@ export const NOT_LISTED = 'Not on this roster.';
 
 const NOBODY: Person = { name: '', ids: {}, others: {}, twin: '' };
 
-/** Whether the person was ever on a roster. Only those who weren't have an empty `twin`. */
+/** Whether the person was ever on a roster: `twin`, which numbers identical rows, is then set. */
 export const wasListed = ({ person }: StudentRecord): boolean => person.twin !== NOBODY.twin;
 
 export function createFormerFinder(records: Records): Memory['findFormer'] {
-  const former = [...records].filter(
+  const formerStudents = [...records].filter(
     ([place, record]) => typeof place === 'string' && wasListed(record),
   );
   return (name) => {
     const [id, words] = [normalizeId(name), splitName(name).toSorted().join(' ')];
-    const matches = former.filter(
+    const matches = formerStudents.filter(
       ([, { person }]) =>
         Object.values(person.ids).includes(id) || (words !== '' && person.name === words),
     );
@@ -64,10 +64,10 @@ export function createFormerFinder(records: Records): Memory['findFormer'] {
 }
 
 /** If a submitter has since been added to the roster, detaches and returns their old record. */
-function takeUnlistedRecord(records: Records, { attempts }: Owner, taken: ReadonlySet<Place>) {
+function takeUnlistedRecord(records: Records, { attempts }: Owner, usedPlaces: ReadonlySet<Place>) {
   const key = attempts
     .map(({ sender }) => sender.key)
-    .find((sender) => records.has(sender) && !taken.has(sender));
+    .find((sender) => records.has(sender) && !usedPlaces.has(sender));
   const record = records.get(key ?? '');
   if (key === undefined || !record || wasListed(record)) return undefined;
   records.delete(key);
@@ -81,20 +81,20 @@ function takeUnlistedRecord(records: Records, { attempts }: Owner, taken: Readon
 export function linkOwners(
   ledger: Ledger,
   records: Records,
-  { owners, people: listed }: Owners,
+  { owners, people: rosterIndex }: Owners,
   people: readonly Person[],
 ): Owner[] {
-  const taken = new Set(owners.map(({ place }) => place));
+  const usedPlaces = new Set(owners.map(({ place }) => place));
   return owners.map((owner) => {
     const { place, row, id, label } = owner;
     const record =
       records.get(place) ??
-      (row === undefined ? undefined : takeUnlistedRecord(records, owner, taken)) ??
+      (row === undefined ? undefined : takeUnlistedRecord(records, owner, usedPlaces)) ??
       addRecord(ledger, id, NOBODY);
     records.set(place, record);
     record.stranger = typeof place === 'string' ? place : undefined;
     record.person = people[row ?? -1] ?? record.person;
-    if (row === undefined && listed && wasListed(record))
+    if (row === undefined && rosterIndex && wasListed(record))
       return { ...owner, id: record.id, label: record.label, remarks: [NOT_LISTED] };
     Object.assign(record, { id, label });
     return owner;
@@ -130,20 +130,20 @@ export function recordOwners(
   attempts: readonly Attempt[],
 ): void {
   const { owners, questions, matched } = result;
-  const kinds = new Map(questions.map(({ attempt, kind }) => [attempt, kind]));
+  const problems = new Map(questions.map(({ attempt, kind }) => [attempt, kind]));
   const isResolved = new Map(ledger.entries.map(({ number }) => [number, false]));
   for (const attempt of attempts)
     for (const entry of listEntries(attempt)) {
       const numbers = (matched.get(attempt) ?? []).flatMap((row) => records.get(row)?.number ?? []);
       if (!isAbsent(attempt) || entry.owners.length === 0)
         entry.owners = numbers.length > 0 ? numbers : entry.owners;
-      entry.isStranger = kinds.get(attempt) === 'unknown';
-      isResolved.set(entry.number, kinds.get(attempt) !== 'doubt');
+      entry.isStranger = problems.get(attempt) === 'unknown'; // Not on the roster.
+      isResolved.set(entry.number, problems.get(attempt) !== 'doubt'); // A doubt needs review.
     }
-  const byPlace = new Map(owners.map((owner) => [owner.place, owner.attempts]));
+  const attemptsByPlace = new Map(owners.map((owner) => [owner.place, owner.attempts]));
   for (const [place, record] of records) {
     const ownEntries = new Set(
-      byPlace
+      attemptsByPlace
         .get(place)
         ?.flatMap(listEntries)
         .map(({ number }) => number),

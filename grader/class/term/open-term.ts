@@ -103,13 +103,13 @@ function pickStudent({ student, download, roster, decisions }: TermRequest) {
     throw new UsageError(
       `${quote(student)} doesn't match exactly one student. Pass a login or ID to --student.`,
     );
-  const attempts = new Set(selected.flatMap((one) => one.attempts));
+  const attempts = new Set(selected.flatMap((owner) => owner.attempts));
   if (attempts.size > 0)
     return { attempts: [...attempts], picked: selected.map(({ place }) => place) };
   throw new UsageError(`No submission in the download could be matched to ${selected[0]?.label}.`);
 }
 
-/** Creates a ledger for a new table, or for one that lacks a ledger (version 1.1.0 or earlier). */
+/** Creates a ledger for a new table, or for one written by version 1.1.0 or earlier. */
 function initLedger(
   request: TermRequest,
   setup: Pick<Term, 'layout' | 'columns' | 'bytes' | 'pins'>,
@@ -120,27 +120,27 @@ function initLedger(
   const ledger = createLedger(layout);
   if (column === undefined) ledger.remarks = addedColumnKey(roster, 'remarks');
   if (bytes) readEdits(ledger, bytes, roster?.sheet.encoding);
-  const graded = ledger.students.map((one) =>
-    columns.some(({ key }) => one.byHand[key]) ? one.person : undefined,
+  const gradedPeople = ledger.students.map((record) =>
+    columns.some(({ key }) => record.byHand[key]) ? record.person : undefined,
   );
   const memory: Memory = {
     ...NO_MEMORY,
-    explainMove: (one) => pins.explainMove(one, graded),
+    explainMove: (decision) => pins.explainMove(decision, gradedPeople),
   };
   adoptOldTable(ledger, {
     journal,
     hasTable: ledger.students.length > 0,
     findColumn(name) {
       const lab = LABS.find(({ id }) => id === `lab${/^(?:lab)?(\d)/.exec(name)?.[1]}`)?.id;
-      const added =
+      const addedColumn =
         lab !== undefined && column === undefined
           ? { lab, key: addedColumnKey(roster, name) }
           : undefined;
-      return columns.find((one) => one.name === name) ?? added;
+      return columns.find((candidate) => candidate.name === name) ?? addedColumn;
     },
-    placeRecords(attempts, isDecided) {
+    placeRecords(attempts, useDecisions) {
       const [matches, records] = [
-        findOwners(roster, attempts, isDecided ? decisions : new Decisions(''), memory),
+        findOwners(roster, attempts, useDecisions ? decisions : new Decisions(''), memory),
         placeRecords(ledger, people),
       ];
       return { owners: linkOwners(ledger, records, matches, people), records };
@@ -168,9 +168,9 @@ function readTable(request: TermRequest) {
   const { files, roster, column } = request;
   const layout = describeLayout(roster, column);
   const people = roster ? describeRoster(roster, column) : [];
-  const columns = request.columns.map((one) => ({
-    ...one,
-    key: layout.roster[column ?? -1] ?? addedColumnKey(roster, one.name),
+  const columns = request.columns.map((requested) => ({
+    ...requested,
+    key: layout.roster[column ?? -1] ?? addedColumnKey(roster, requested.name),
   }));
   const [bytes, pins] = [readBytes(files.table), new LinePins(files.decisions, roster, people)];
   const ledger = request.ledger ?? initLedger(request, { layout, columns, bytes, pins }, people);
@@ -194,7 +194,7 @@ function placeAttempts(
   const memory: Memory = {
     findOwners: recallOwners(records),
     findFormer: createFormerFinder(records),
-    explainMove: (one) => pins.explainMove(one),
+    explainMove: (decision) => pins.explainMove(decision),
   };
   const source = relativeToTable(files, request.source);
   const { attempts: selected, picked } = pickStudent(request);
@@ -211,7 +211,7 @@ function placeAttempts(
   recordOwners(ledger, records, matches, attempts);
   const owners = matches.owners.map((owner) => ({
     ...owner,
-    attempts: owner.attempts.filter((one) => isForColumns(one, columns)),
+    attempts: owner.attempts.filter((attempt) => isForColumns(attempt, columns)),
   }));
   const readRow = roster && createRowReader(roster);
   for (const { row, attempts: submitted } of owners)
@@ -222,45 +222,45 @@ function placeAttempts(
 const findScore = (journal: Journal, { name, past }: Attempt, column: GradeColumn) =>
   journal.findResult(name, column.name, past?.entries[column.lab]?.jobs[column.name] ?? '')?.score;
 
-/** Matches attempts to students, and applies the instructor's decisions. @throws UsageError */
+/** Builds the term. A student's `place` is their roster row or a string key. @throws UsageError */
 export function openTerm(request: TermRequest): Term {
   const { files, journal, decisions, roster, column, wanted, rule } = request;
   const table = readTable(request);
   const { layout, people, columns, ledger } = table;
   const moveNotes = moveGrades(ledger.students, columns, layout, roster);
   const records = placeRecords(ledger, people);
-  const rounding = roster ? explainRounding(roster) : [];
-  const unplaced = new Set(people.flatMap(({ name }, row) => (records.has(row) ? [] : name)));
-  const unmatched = ledger.students.find((one) => one.stranger && unplaced.has(one.person.name));
-  if (rounding[0] && unmatched)
-    throw new UsageError(`${unmatched.label} no longer matches a roster row. ${rounding[0]}`);
+  const idWarnings = roster ? explainRounding(roster) : [];
+  const newNames = new Set(people.flatMap(({ name }, row) => (records.has(row) ? [] : name)));
+  const unmatched = ledger.students.find((one) => one.stranger && newNames.has(one.person.name));
+  if (idWarnings[0] && unmatched)
+    throw new UsageError(`${unmatched.label} no longer matches a roster row. ${idWarnings[0]}`);
   const { memory, attempts, matches, picked } = placeAttempts(request, table, records);
-  const replaced = applyRosterRows(records, roster, layout);
+  const replacedNotes = applyRosterRows(records, roster, layout);
 
-  const grades = ledger.students.flatMap((one) => one.grades);
+  const grades = ledger.students.flatMap((record) => record.grades);
   const names = new Set([...columns.map(({ name }) => name), ...grades.map((one) => one.column)]);
   const isOwnFile = files.decisions === nameClassFiles(files.table).decisions;
   const changes = findChanges(decisions, columns, isOwnFile && names.size === 1, matches, memory);
   ledger.decisions = decisions.isEmpty ? undefined : relativeToTable(files, files.decisions);
   const findRule: Term['findRule'] = ({ place, attempts: submitted }, { name }) => {
-    const saved = records.get(place)?.grades.find((one) => one.column === name)?.rule;
+    const saved = records.get(place)?.grades.find((grade) => grade.column === name)?.rule;
     return saved && submitted.every(isAbsent) ? saved : { ...rule, due: rule.due ?? saved?.due };
   };
   const findTerms: FindTerms = (owner, lab) => {
-    const labColumns = columns.filter((one) => one.lab === lab.id);
-    const rows = changes.get(owner.place) ?? [];
-    const ownDue = findDecidedTime(rows, labColumns, 'due');
-    const findTime = createTimeFinder(owner.attempts, lab, rows, labColumns);
+    const labColumns = columns.filter((candidate) => candidate.lab === lab.id);
+    const ownChanges = changes.get(owner.place) ?? [];
+    const ownDue = findDecidedTime(ownChanges, labColumns, 'due');
+    const findTime = createTimeFinder(owner.attempts, lab, ownChanges, labColumns);
     const findScores = (attempt: Attempt) =>
-      labColumns.map((one) => findScore(journal, attempt, one));
+      labColumns.map((labColumn) => findScore(journal, attempt, labColumn));
     return { ...(labColumns[0] && findRule(owner, labColumns[0])), ownDue, findTime, findScores };
   };
   const relist = () => listClass({ ...request.download, attempts }, wanted, matches, findTerms);
   const term = { ...table, files, column, changes, list: relist() };
   const remarks = [
-    ...rounding,
+    ...idWarnings,
     ...moveNotes,
-    ...(request.ledger ? replaced : []),
+    ...(request.ledger ? replacedNotes : []),
     ...explainDeadlines(request, term),
   ];
   return { ...term, journal, relist, records, findRule, picked, remarks };
@@ -271,16 +271,16 @@ function explainDeadlines(
   { rule }: TermRequest,
   { list, columns, changes, ledger }: Pick<Term, 'list' | 'columns' | 'changes' | 'ledger'>,
 ): string[] {
-  const grades = ledger.students.flatMap((one) => one.grades);
-  const present = list.students.filter(({ attempts }) => !attempts.every(isAbsent));
-  const hasDue = present.some(({ place }) => changes.get(place)?.some(({ due }) => due));
+  const grades = ledger.students.flatMap((record) => record.grades);
+  const submitters = list.students.filter(({ attempts }) => !attempts.every(isAbsent));
+  const hasExtension = submitters.some(({ place }) => changes.get(place)?.some(({ due }) => due));
   if (rule.late === undefined)
-    return hasDue
+    return hasExtension
       ? ['The decisions file has an extension, but it has no effect on scores without --late.']
       : [];
-  return present.flatMap(({ place, times }) =>
-    (changes.get(place) ?? []).flatMap((line) =>
-      columns.flatMap((one) => explainExtension(line, one, rule.due, grades, times.get(one.lab))),
+  return submitters.flatMap(({ place, times }) =>
+    (changes.get(place) ?? []).flatMap((change) =>
+      columns.flatMap((one) => explainExtension(change, one, rule.due, grades, times.get(one.lab))),
     ),
   );
 }

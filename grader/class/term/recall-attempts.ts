@@ -10,8 +10,8 @@ import { addTo } from '../people/people.ts';
 import { explainAbsence } from '../submission/read-labs.ts';
 import { digestOf, type Entry, type Ledger } from './ledger.ts';
 
+/** Whether the attempt is known only from the ledger (its `past`), not from this download. */
 export const isAbsent = ({ past }: Attempt): boolean => past?.isAbsent === true;
-
 export const listEntries = ({ past }: Attempt): Entry[] => Object.values(past?.entries ?? {});
 
 const listColumns = (entry: Entry | undefined): readonly string[] =>
@@ -23,17 +23,17 @@ export const isForColumns = (attempt: Attempt, names: readonly string[]): boolea
     .map(listColumns)
     .some((columns) => columns.length === 0 || columns.some((name) => names.includes(name)));
 
-/** Two attempts with the same digest get the same grade. */
+/** Hashes the code of a lab and the labs it depends on. Equal digests get equal grades. */
 export function digestProgram({ read, past }: Attempt, lab: Lab): string {
   const program = read.labs[lab.id];
-  const lower = lowerLabs(lab).map(({ id }) => read.labs[id]?.files);
+  const dependencies = lowerLabs(lab).map(({ id }) => read.labs[id]?.files);
   return (
     past?.entries[lab.id]?.digest ??
-    (program ? digestOf(JSON.stringify([program.files, program.refused, lower])) : '')
+    (program ? digestOf(JSON.stringify([program.files, program.refused, dependencies])) : '')
   );
 }
 
-/** Whether the files are still starter code. For 1.2.0 ledgers, which lack `isUntouched`. */
+/** Whether the files match released starter code. For 1.2.0 ledgers, which lack `isUntouched`. */
 function hasSkeletons({ lab, files, digest }: Entry): boolean {
   const { folder } = LABS.find(({ id }) => id === lab) ?? {};
   let programs: Record<string, string>[] = [{}];
@@ -91,11 +91,11 @@ export function recallAttempts(ledger: Ledger, download: CurrentDownload): Attem
     const columns = [...new Set([...listColumns(known), ...download.columns])];
     const fields = { ...describeAttempt(attempt, lab, wanted), columns, source, last: run };
     const firstSeen = { first: run, modified: attempt.modified, replacedIn: undefined };
-    // Old code counts as a new attempt only if it reappears in the download that replaced it.
+    // If the student went back to code that this same download had replaced, it counts as new.
     if (known) return Object.assign(known, fields, known.replacedIn === source && firstSeen);
-    // An attempt that predates the ledger can only be matched by name.
-    const old = digest ? sameName.find(({ last }) => last === 0) : undefined;
-    if (old) return Object.assign(old, fields, firstSeen, { digest, jobs: {} });
+    // An entry that predates the ledger (its `last` run is 0) can only be matched by name.
+    const preLedger = digest ? sameName.find(({ last }) => last === 0) : undefined;
+    if (preLedger) return Object.assign(preLedger, fields, firstSeen, { digest, jobs: {} });
     const entry = { number: ++ledger.count, digest, ...fields, ...firstSeen, owners: [], jobs: {} };
     ledger.entries.push(entry);
     return entry;
@@ -110,15 +110,15 @@ export function recallAttempts(ledger: Ledger, download: CurrentDownload): Attem
   });
   const isMissing = ({ lab, last }: Entry): boolean =>
     last < run && wanted.some(({ id }) => id === lab);
-  const describeFile = ({ digest, modified }: Entry): string => `${digest} ${modified}`;
-  const added = new Set(ledger.entries.filter(({ first }) => first === run).map(describeFile));
-  // Forget attempts removed from their download before grading, or renamed to match a student.
+  const fileIdentity = ({ digest, modified }: Entry): string => `${digest} ${modified}`;
+  const newFiles = new Set(ledger.entries.filter(({ first }) => first === run).map(fileIdentity));
+  // Forget attempts deleted from their download before grading, or renamed to match the roster.
   const isWithdrawn = (entry: Entry): boolean =>
     isWhole &&
     isMissing(entry) &&
     entry.source === source &&
     (Object.keys(entry.jobs).length === 0 ||
-      (entry.isStranger === true && added.has(describeFile(entry))));
+      (entry.isStranger === true && newFiles.has(fileIdentity(entry))));
   ledger.entries = ledger.entries.filter((entry) => !isWithdrawn(entry));
   return [...current, ...ledger.entries.filter(isMissing).map(recallAttempt)];
 }

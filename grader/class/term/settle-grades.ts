@@ -1,4 +1,7 @@
-/** Computes final grades: the chosen attempt's score, minus any late penalty, plus adjustments. */
+/**
+ * Computes final grades: the chosen attempt's score, minus any late penalty, plus adjustments. A
+ * grade's `basis` is the attempt and result behind it. `isUnchosen` detects an untouched elective.
+ */
 import { showAttempt } from '../download/choose-attempt.ts';
 import { formatMoment } from '../download/parse-time.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
@@ -40,21 +43,21 @@ function applyChanges(
 ) {
   let score = points;
   const [notes, problems]: [string[], string[]] = [[], []];
-  for (const { points: change, note, place } of changes) {
-    if (!change) continue;
-    if (score === undefined && !change.isTotal) {
+  for (const { points: adjustment, note, place } of changes) {
+    if (!adjustment) continue; // An adjustment adds its amount, or sets the score if `isTotal`.
+    if (score === undefined && !adjustment.isTotal) {
       problems.push(
         `${place} adjusts a score, but the student has no score. To set a score, enter "to ` +
-          `${Math.abs(change.amount)}".`,
+          `${Math.abs(adjustment.amount)}".`,
       );
       continue;
     }
-    const next = roundPoints(change.amount + (change.isTotal ? 0 : (score ?? 0)));
+    const adjusted = roundPoints(adjustment.amount + (adjustment.isTotal ? 0 : (score ?? 0)));
     notes.push(
-      `Adjusted by the instructor, ${score ?? 'no score'} → ${next}: ` +
+      `Adjusted by the instructor, ${score ?? 'no score'} → ${adjusted}: ` +
         `${note.replace(/(?<![.!?])$/, '.')}`,
     );
-    score = next;
+    score = adjusted;
   }
   if (notes.length > 0 && score !== undefined && score > (max ?? Infinity))
     problems.push(
@@ -85,9 +88,9 @@ type GradeContext = {
 function saveGrade(record: StudentRecord, saved: SavedGrade, problem: string | undefined): void {
   const { column, key, score } = saved;
   // A new score also replaces the grade of any other lab part that used the same table column.
-  const isOther = (grade: SavedGrade): boolean =>
+  const isUnaffected = (grade: SavedGrade): boolean =>
     grade.column !== column && (grade.key !== key || score === undefined);
-  record.grades = record.grades.filter(isOther);
+  record.grades = record.grades.filter(isUnaffected);
   if ((score ?? problem) !== undefined) record.grades.push(saved);
 }
 
@@ -110,7 +113,7 @@ function settleGrade(
   { term, known, entries, overwrites }: GradeContext,
 ): StudentGrade {
   const { name, lab, key } = column;
-  const chosen = student.counting.get(lab);
+  const chosen = student.counting.get(lab); // The attempt that counts for the grade.
   const entry = chosen?.past?.entries[lab];
   const isInDownload = chosen !== undefined && !isAbsent(chosen);
   const job = isInDownload ? known.findJob(chosen.name, name) : entry?.jobs[name];
@@ -118,45 +121,42 @@ function settleGrade(
   const newResult =
     entry && job !== undefined ? term.journal.findResult(entry.attempt.name, name, job) : undefined;
   const rule = term.findRule(student, column);
-  let { basis } = record.grades.find((grade) => grade.column === name) ?? {};
-  const gradedAttempts = student.attempts.filter((attempt) => hasEntry(attempt, basis?.entry));
-  if (gradedAttempts.some((attempt) => isUnchosen(attempt, lab))) basis = undefined;
+  let { basis } = record.grades.find((grade) => grade.column === name) ?? {}; // The last result.
+  const basisAttempts = student.attempts.filter((attempt) => hasEntry(attempt, basis?.entry));
+  if (basisAttempts.some((attempt) => isUnchosen(attempt, lab))) basis = undefined;
   if (entry && job !== undefined && newResult) {
     const { points, notes } = applyPenalty(newResult.score, student.times.get(lab), rule.late);
-    const messages = [...describeDeadline(student, lab), ...notes];
-    basis = { entry: entry.number, job, points, notes: messages };
-    const isPicked = term.picked?.includes(student.place);
+    const lateNotes = [...describeDeadline(student, lab), ...notes];
+    basis = { entry: entry.number, job, points, notes: lateNotes };
+    const isPicked = term.picked?.includes(student.place); // Undefined without `--student`.
     if (isInDownload && isPicked !== false && overwrites)
       overwriteManualGrade(record, key, isPicked === true);
   }
   const result =
     basis && term.journal.findResult(entries.get(basis.entry)?.attempt.name ?? '', name, basis.job);
-  const rows = (term.changes.get(student.place) ?? []).filter((row) => appliesTo(row, column));
-  const { score, ...adjusted } = applyChanges(basis?.points, rows, result?.of);
+  const changes = (term.changes.get(student.place) ?? []).filter((row) => appliesTo(row, column));
+  const { score, ...adjusted } = applyChanges(basis?.points, changes, result?.of);
   const notes = [...(basis?.notes ?? []), ...adjusted.notes];
-  const isMissing =
+  const isUngraded =
     chosen && !isInDownload && entry?.refused === undefined && basis?.entry !== entry?.number;
-  const problems = [...(isMissing ? [describeMissing(chosen)] : []), ...adjusted.problems];
+  const problems = [...(isUngraded ? [describeMissing(chosen)] : []), ...adjusted.problems];
   const messages = error === undefined ? (result?.remarks ?? []) : [`not graded: ${error}`];
   const remarks = [...messages, ...notes, ...problems].map((text) => `${name}: ${text}`);
   saveGrade(record, { column: name, lab, key, rule, basis, score, remarks }, error ?? problems[0]);
-  const isWaiting = isInDownload && job !== undefined && error === undefined;
-  const isUnreadable = !isInDownload && student.refusals.length > 0;
+  const isBeingGraded = isInDownload && job !== undefined && error === undefined;
+  const wasRejected = !isInDownload && student.refusals.length > 0;
   const isKept =
     basis !== undefined &&
     student.attempts.some((attempt) => !hasEntry(attempt, basis.entry)) &&
     (newResult
-      ? error !== undefined || isUnreadable
-      : !isWaiting && (isInDownload || entry?.number !== basis.entry));
+      ? error !== undefined || wasRejected
+      : !isBeingGraded && (isInDownload || entry?.number !== basis.entry));
   const manualGrade = findManualGrade(record, key);
   const mark = isSameCell(manualGrade, score?.toString()) ? undefined : manualGrade;
   return { column, result, score, notes, problems, mark, error, isKept };
 }
 
-/**
- * Computes grades from the results so far, and records them in the ledger (saved state).
- * @param overwrites whether computed scores replace manual grades
- */
+/** Computes grades and saves them in the ledger. With `overwrites`, they replace manual grades. */
 export function settleGrades(term: Term, known: KnownGrades, overwrites: boolean): ClassGrades {
   const entries = new Map(term.ledger.entries.map((entry) => [entry.number, entry]));
   recordJobs(term, known);

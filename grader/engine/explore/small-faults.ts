@@ -10,7 +10,7 @@ export type SmallFault =
   | { readonly kind: 'crash'; readonly node: NodeId; readonly at: number };
 type MessageFault = Exclude<FaultKind, 'crash'>;
 
-const MESSAGE_FAULTS: readonly MessageFault[] = ['lost', 'again', 'late'];
+const MESSAGE_FAULTS: readonly MessageFault[] = ['lost', 'again', 'late']; // `again` duplicates.
 const MICROS_PER_MS = 1000;
 /** How long a crashed node stays down. */
 const DOWNTIME_MS = 5;
@@ -40,10 +40,10 @@ export function listSmallFaults(
   events: readonly TraceEvent[],
   reliableNodes: readonly NodeId[] = [],
 ): SmallFault[] {
-  const arriving = script.fates.filter(([, { lost, held }]) => !lost && !held);
+  const delivered = script.fates.filter(([, { lost, held }]) => !lost && !held);
   const forged = script.steps.flatMap(({ action }, step) => (action.do === 'forge' ? [step] : []));
   return [
-    ...arriving.flatMap(([datagram]) => MESSAGE_FAULTS.map((kind) => ({ kind, datagram }))),
+    ...delivered.flatMap(([datagram]) => MESSAGE_FAULTS.map((kind) => ({ kind, datagram }))),
     ...forged.flatMap((step) => MESSAGE_FAULTS.map((kind) => ({ kind, step }))),
     ...listCrashes(script, events, reliableNodes),
   ];
@@ -56,17 +56,17 @@ export const countPlans = (faults: number): number => faults + (faults * (faults
 export function findPlan(faults: readonly SmallFault[], index: number): readonly SmallFault[] {
   const single = faults[index];
   if (single) return [single];
-  let rest = index - faults.length;
+  let pairIndex = index - faults.length;
   for (const [i, first] of faults.entries()) {
-    const partners = faults.length - 1 - i;
-    const second = rest < partners ? faults[i + 1 + rest] : undefined;
+    const laterFaults = faults.length - 1 - i;
+    const second = pairIndex < laterFaults ? faults[i + 1 + pairIndex] : undefined;
     if (second) return [first, second];
-    rest -= partners;
+    pairIndex -= laterFaults;
   }
   throw new RangeError(`there is no plan ${index}`);
 }
 
-/** Applies a fault to a datagram's fate (its delivery record). `us` is the delay in µs. */
+/** Applies a fault to a datagram's fate (delivery record). `us` is the delay in µs. */
 function changeFate(fate: Fate, kind: MessageFault, us: number): Fate {
   if (kind === 'lost') return { lost: 'loss' };
   if (fate.lost) return fate;
@@ -81,7 +81,7 @@ function changeStep(step: ScriptStep, kind: MessageFault, delay: number): Script
   return kind === 'late' ? [delayed] : [step, delayed];
 }
 
-/** Injects a plan's faults. Delays last half the run's duration, so the run is extended too. */
+/** Injects a plan's faults. A delay is half the run's length, and the run grows by as much. */
 export function addFaults(script: Script, plan: readonly SmallFault[]): Script {
   const end = findEnd(script);
   const delay = end / 2;

@@ -17,10 +17,10 @@ export function listNewStamps(
   suite: readonly SuiteEntry[],
   stamp: string,
 ): [scenario: string, stamp: string][] {
-  if (unreadable || stopped) return [];
+  if (unreadable || stopped) return []; // The code didn't build, or grading was interrupted.
   return suite.flatMap(({ id, scenario }): [string, string][] => {
     const row = rows.find((result) => result.id === id);
-    if (!row || row.verdict === 'broken') return [];
+    if (!row || row.verdict === 'broken') return []; // `broken`: the scenario couldn't run.
     if (!isPassed(row)) return [[id, NO_STAMP]];
     return row.seeds.asked >= countDefaultSeeds(lab, scenario) ? [[id, stamp]] : [];
   });
@@ -73,14 +73,14 @@ export function planRecheck(
   passes: Passes,
 ): Recheck | undefined {
   if (step === undefined || stopped || !rows.every(isPassed)) return undefined;
-  const unproven = listUnprovenSteps(lab, passes);
+  const outdated = listUnprovenSteps(lab, passes);
   // Challenges and independent parts are optional.
   const required = lab.parts.filter(({ challenge, independent }) => !challenge && !independent);
-  const isUnresolved = (stepId: string): boolean =>
+  const failedLastTime = (stepId: string): boolean =>
     required.some(({ id }) => stepId.startsWith(id)) &&
     listScenarios(passes.suite, stepId).some((id) => passes.stamps.get(id) === NO_STAMP);
   const steps = listSteps(lab).filter(
-    (stepId) => stepId < step && (unproven.includes(stepId) || isUnresolved(stepId)),
+    (stepId) => stepId < step && (outdated.includes(stepId) || failedLastTime(stepId)),
   );
   const candidates = new Set(steps.flatMap((stepId) => listScenarios(passes.suite, stepId)));
   const scenarios = [...candidates].filter((id) => passes.stamps.get(id) !== passes.stamp);
@@ -103,17 +103,17 @@ export function listPassingParts(
 }
 
 /**
- * Returns the IDs of the parts that get a second look (extra seeds). While the student works on a
- * different part, finished parts pass after every edit, so they get one only the first time.
+ * Returns the IDs of the passing parts that get a second look (extra seeds). While a step is
+ * unfinished, only newly `completed` parts do, or every edit would trigger one for finished parts.
  */
 export function chooseSecondLookParts(
   graded: Pick<Grade, 'lab' | 'rows'> & { target: GradeTarget; completed: readonly Part[] },
   passingParts: readonly PassingPart[],
 ): string[] {
   const { next } = findStanding(graded);
-  const hasUnfinishedStep = (next?.found ?? 'pass') !== 'pass';
+  const hasUnfinishedStep = (next?.found ?? 'pass') !== 'pass'; // `found`: its latest result.
   return (graded.target.part ? [graded.target.part] : graded.lab.parts)
-    .filter((part) => passingParts.some((passing) => passing.part === part))
+    .filter((part) => passingParts.some((entry) => entry.part === part))
     .filter((part) => !hasUnfinishedStep || graded.completed.includes(part))
     .map(({ id }) => id);
 }

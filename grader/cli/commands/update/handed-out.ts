@@ -21,11 +21,11 @@ export type Edits = ReadonlyMap<string, string | null>;
 export function listEdits(record: WorkspaceRecord, files: Files): Edits {
   const names = new Set([...Object.keys(record.files), ...files.keys()]);
   names.delete(RECORD_FILE);
-  const hashes = [...names].toSorted().map((file) => {
+  const actualHashes = [...names].toSorted().map((file) => {
     const content = files.get(file);
     return [file, content ? hashFile(content) : null] as const;
   });
-  return new Map(hashes.filter(([file, hash]) => hash !== record.files[file]?.sha256));
+  return new Map(actualHashes.filter(([file, hash]) => hash !== record.files[file]?.sha256));
 }
 
 /** Returns the change that saves the instructor's edits to `EDITS_FILE`. */
@@ -54,44 +54,44 @@ const readChangeTime = (file: string): number => fs.statSync(file).ctimeMs;
 function listInstallTimes(
   root: string,
   record: WorkspaceRecord,
-  updates: readonly string[],
+  pastUpdates: readonly string[],
 ): number[] {
   const unmodified = Object.entries(record.files).flatMap(([file, { sha256 }]) => {
     const content = readIfThere(path.join(root, file));
     return content && hashFile(content) === sha256 ? [file] : [];
   });
-  const folders = updates.map((name) => `${COPIES_FOLDER}/${name}`);
+  const folders = pastUpdates.map((name) => `${COPIES_FOLDER}/${name}`);
   return [RECORD_FILE, ...unmodified, ...folders].map((file) =>
     readChangeTime(path.join(root, file)),
   );
 }
 
-/** Whether git shows an edit to the file. Handouts and updates also change `RECORD_FILE`. */
+/** Whether git's latest change to the file left `RECORD_FILE` alone, as an update wouldn't. */
 function isChangedInGit(repository: Repository | undefined, file: string): boolean {
-  const list = (...args: string[]): string[] =>
+  const listPaths = (...args: string[]): string[] =>
     repository?.tryRun(['--literal-pathspecs', ...args])?.split('\0') ?? [];
   const uncommitted = [
-    ...list('diff', '--name-only', '-z', 'HEAD', '--', file, RECORD_FILE),
-    ...list('ls-files', '--others', '-z', '--', file, RECORD_FILE),
+    ...listPaths('diff', '--name-only', '-z', 'HEAD', '--', file, RECORD_FILE),
+    ...listPaths('ls-files', '--others', '-z', '--', file, RECORD_FILE),
   ];
   const lastCommit = ['log', '-1', '--format=', '--name-only', '--full-diff', '-z', '--', file];
-  const changeSet = uncommitted.includes(file) ? uncommitted : list(...lastCommit);
-  return changeSet.includes(file) && !changeSet.includes(RECORD_FILE);
+  const changedTogether = uncommitted.includes(file) ? uncommitted : listPaths(...lastCommit);
+  return changedTogether.includes(file) && !changedTogether.includes(RECORD_FILE);
 }
 
 /**
- * Returns a test for whether the student edited a file. The first handout's edits aren't recorded,
- * so the test relies on git, and on the file's timestamp differing from those of course files.
+ * Returns a test for whether the student edited a file, for workspaces without `EDITS_FILE`. They
+ * did if git shows a separate edit, or if the file wasn't written together with any course files.
  */
 export function createEditDetector(root: string, record: WorkspaceRecord) {
   const copies = path.join(root, COPIES_FOLDER);
-  const updates = fs.existsSync(copies) ? fs.readdirSync(copies) : [];
-  const installTimes = listInstallTimes(root, record, updates);
+  const pastUpdates = fs.existsSync(copies) ? fs.readdirSync(copies) : [];
+  const installTimes = listInstallTimes(root, record, pastUpdates);
   const repository = Repository.find(root);
   return (file: string): boolean => {
     if (isChangedInGit(repository, file)) return true;
-    // The first update adds any files the handout lacked, so after that the student deleted it.
-    if (!fs.existsSync(path.join(root, file))) return updates.length > 0;
+    // The first update restores files that the handout lacked. Any missing later were deleted.
+    if (!fs.existsSync(path.join(root, file))) return pastUpdates.length > 0;
     const changedAt = readChangeTime(path.join(root, file));
     return installTimes.every((time) => Math.abs(changedAt - time) > SAME_BATCH_MS);
   };

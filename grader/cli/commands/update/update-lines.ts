@@ -9,7 +9,7 @@ import { EDITS_FILE } from './handed-out.ts';
 const CONTEXT_LINES = 2;
 
 /** A diff between the old and new versions of a skeleton (a file of starter code). */
-function differenceLines({ before, after }: UpdateStep): string[] {
+function skeletonDiffLines({ before, after }: UpdateStep): string[] {
   if (!before || !after) return [];
   const [older = '', newer = ''] = [before, after].map((text) =>
     `${text}`.replaceAll('\r\n', '\n'),
@@ -22,9 +22,9 @@ function differenceLines({ before, after }: UpdateStep): string[] {
 }
 
 function keptLines(step: UpdateStep, copies: string): string[] {
-  const { file, kind, after, unmodifiedHashes, found } = step;
-  const how = step.mayBeInstructorEdit ? 'as it is' : 'as you wrote it';
-  const outcome = `${file} stays ${found === 'missing' ? 'deleted' : how}`;
+  const { file, kind, after, unmodifiedHashes, found } = step; // `found` is its state on disk.
+  const wording = step.mayBeInstructorEdit ? 'as it is' : 'as you wrote it';
+  const outcome = `${file} stays ${found === 'missing' ? 'deleted' : wording}`;
   if (!after) return [`${outcome}. The course no longer has this file.`];
   if (kind === 'given')
     return [
@@ -33,7 +33,7 @@ function keptLines(step: UpdateStep, copies: string): string[] {
       `  ${RESTORE_COMMAND}`,
     ];
   if (kind === 'skeleton' && step.before)
-    return [`${outcome}. Its skeleton has changed:`, ...differenceLines(step)];
+    return [`${outcome}. Its skeleton has changed:`, ...skeletonDiffLines(step)];
   const label =
     unmodifiedHashes.length === 0 ? 'The course now has a file with this name' : 'The new version';
   const lines = [`${outcome}. ${label}:`, `  ${copies}/new/${file}`];
@@ -49,18 +49,18 @@ function instructorLines(step: UpdateStep, copies: string): string[] {
   const { file, kind, action, found, after, isFromInstructor } = step;
   if (!isFromInstructor || !after || kind === 'course' || action === 'keep') return [];
   const line = `Your instructor has ${found === 'missing' ? 'added' : 'changed'} ${file}.`;
-  return action === 'renew'
+  return action === 'renew' // The instructor's new version replaced their older one.
     ? [`${line} The previous version:`, `  ${copies}/yours/${file}`]
     : [line];
 }
 
-/** Reports an instructor's earlier files and edits that the new handout reverts. */
+/** Reports files and instructor's edits that the new handout drops. `take` applies a change. */
 function revertedLines(step: UpdateStep): string[] {
   const { file, kind, action, after, unmodifiedHashes, isFromInstructor } = step;
   if (kind === 'course' || action !== 'take') return [];
   if (!after) return [`${file} was removed.`];
-  const wasEdited = new Set(unmodifiedHashes).size > 1 && !isFromInstructor;
-  return wasEdited ? [`${file} no longer has your instructor's earlier edits.`] : [];
+  const losesOldEdit = new Set(unmodifiedHashes).size > 1 && !isFromInstructor;
+  return losesOldEdit ? [`${file} no longer has your instructor's earlier edits.`] : [];
 }
 
 function countLine(steps: readonly UpdateStep[]): string {
@@ -84,7 +84,7 @@ export function updateLines(
   copies: string,
   hasFolder: (folder: string) => boolean,
 ): string[] {
-  const labs = new Set(
+  const updatedLabs = new Set(
     steps.filter(({ kind, action }) => kind === 'skeleton' && action === 'take').map(findLabFolder),
   );
   return [
@@ -103,7 +103,7 @@ export function updateLines(
     before === after
       ? `Updated within version ${after}: ${countLine(steps)}`
       : `Updated from ${before} to ${after}: ${countLine(steps)}`,
-    ...[...labs]
+    ...[...updatedLabs]
       .filter((folder) => !hasFolder(folder))
       .map((folder) => `New lab: ${folder}/README.md`),
     canChangeScores
