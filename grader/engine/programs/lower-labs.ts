@@ -25,7 +25,7 @@ export const lowerLabs = ({ lower }: Lab): Lab[] => [...lower];
 const isLabFolder = (name: string): boolean =>
   /^lab\d-/.test(name) && fs.existsSync(path.join(ROOT, 'grader/labs', name));
 
-/** Whether a file belongs to a lab, judging by its folder names or else by its sibling files. */
+/** Whether a file is in a lab: by a folder name in its path, or else by the files next to it. */
 export function isFileOf(lab: Lab, file: string): boolean {
   const folders = file.split(/[\\/]/);
   if (folders.some(isLabFolder)) return folders.includes(lab.folder);
@@ -42,14 +42,14 @@ export const listLabFiles = ({ folder, given, parts }: Lab): Required<ProvidedFi
   written: [...new Set(parts.flatMap(({ files }) => files))],
 });
 
-/** Returns a lower lab's entry file. The default is the folder next to the submission. */
+/** Returns a lower lab's entry file: by default, the student's copy next to the submission. */
 function findLowerEntry(lower: Lab, entry: string, base: Base | undefined): string {
   if (base === 'mine') return studentEntry(lower);
   if (base !== undefined && isFileOf(lower, base)) return resolveDisplayPath(base);
   const sibling = path.join(path.dirname(entry), '..', lower.folder, 'index.ts');
-  const hasOwn =
+  const usesSibling =
     base !== 'solution' && !isCourseFile(entry) && fs.existsSync(path.dirname(sibling));
-  return hasOwn ? sibling : solutionEntry(lower);
+  return usesSibling ? sibling : solutionEntry(lower);
 }
 
 export const chooseLowerPrograms = (lab: Lab, entry: string, base?: Base): LowerPrograms =>
@@ -71,7 +71,7 @@ export type MissingStep = {
   readonly place?: SourcePlace;
 };
 
-/** Finds a lower lab's unimplemented steps from its source, which is the same on any machine. */
+/** Finds a lower lab's unimplemented steps by searching the bundled code, without running it. */
 export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): MissingStep[] {
   const mapper = new StackMapper(map);
   const isStudentCode = (place: SourcePlace | undefined): place is SourcePlace =>
@@ -90,7 +90,7 @@ export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): Mis
   return [...todos, ...missingFunctions].toSorted((a, b) => (a.step < b.step ? -1 : 1));
 }
 
-/** Returns, for each lower lab, the first unimplemented step that a part needs. */
+/** Returns a part's *blockers*: in each lower lab, the first unimplemented step that it needs. */
 export function findBlockers({ needs }: Part, missing: readonly MissingStep[]): MissingStep[] {
   const needed = missing.filter(({ lab, step }) =>
     needs[lab.id]?.some((prefix) => step.startsWith(prefix)),
@@ -113,15 +113,15 @@ export function describeBlockers(
   blockers: ReadonlyMap<Part, readonly MissingStep[]>,
   parts: readonly Part[],
 ): string[] {
-  const steps = new Set(parts.flatMap((part) => blockers.get(part) ?? []));
-  return [...steps].map((missing) => {
+  const missingSteps = new Set(parts.flatMap((part) => blockers.get(part) ?? []));
+  return [...missingSteps].map((missing) => {
     const ids = parts.filter((part) => blockers.get(part)?.includes(missing)).map(({ id }) => id);
-    const name = formatLabNames([missing.lab.id]);
+    const labName = formatLabNames([missing.lab.id]);
     const where = missing.place ? ` (${missing.place.file}:${missing.place.line})` : '';
     const partNames = `part${ids.length === 1 ? '' : 's'} ${joinNames(ids)}`;
     return (
-      `Step ${missing.step} of your ${name} is not written yet${where}, ` +
-      `so ${partNames} ran on the reference ${name}.`
+      `Step ${missing.step} of your ${labName} is not written yet${where}, ` +
+      `so ${partNames} ran on the reference ${labName}.`
     );
   });
 }

@@ -46,7 +46,7 @@ export const currentChecksums = (labs: readonly Lab[]): string =>
     .map((file) => `${checksum(file)} ${file}\n`)
     .join('');
 
-/** Lists the files in a folder that don't match their listed checksum, or aren't listed. */
+/** Lists the files in a folder whose checksum isn't in `sums`, the text of `CHECKSUMS_FILE`. */
 function findModifiedFiles(folder: string, sums: string, labs: readonly Lab[]): string[] {
   const candidates = new Set([...listProvidedFiles(labs), ...(sums.match(/\S+$/gm) ?? [])]);
   const files = [...candidates].filter((file) => file.startsWith(`${folder}/`));

@@ -23,7 +23,7 @@ export type ShownProgram = {
   readonly parts: readonly string[];
   /** The methods that may be shown from partly hidden classes, such as `raft.ts#countVotes`. */
   readonly methods: ReadonlySet<string>;
-  /** The names that the lab's `index.ts` imports. */
+  /** The names that the lab's `index.ts` imports, which a puzzle must therefore export. */
   readonly wanted: readonly (readonly [file: string, name: string])[];
 };
 
@@ -42,19 +42,19 @@ const listDeclarations = (text: string): Declaration[] =>
   [...text.matchAll(DECLARATION)].map(([match, name = '']) => ({ name, text: match }));
 
 /** Returns the declarations that `text` uses, directly or indirectly. */
-function addNeeded(all: readonly Declaration[], text: string): Declaration[] {
-  const needed = all.filter(({ name }) => mentions(text, name));
-  const combined = [text, ...needed.map((decl) => decl.text)].join('\n');
-  return all.some((decl) => !needed.includes(decl) && mentions(combined, decl.name))
-    ? addNeeded(all, combined)
-    : needed;
+function listUsed(all: readonly Declaration[], text: string): Declaration[] {
+  const used = all.filter(({ name }) => mentions(text, name));
+  const combined = [text, ...used.map((decl) => decl.text)].join('\n');
+  return all.some((decl) => !used.includes(decl) && mentions(combined, decl.name))
+    ? listUsed(all, combined)
+    : used;
 }
 
 /** Returns the import statements of `module`, reduced to the names that `text` uses. */
 function writeImports(module: string, text: string): string {
   const statements = [...module.matchAll(/^import (type )?\{([^}]*)\} from '([^']+)';$/gm)];
-  const assertions = /\bassert\(/.test(text) ? "import assert from 'node:assert';\n" : '';
-  const named = statements
+  const assertImport = /\bassert\(/.test(text) ? "import assert from 'node:assert';\n" : '';
+  const namedImports = statements
     .map(([, type = '', names = '', from = '']) => {
       const used = names
         .split(',')
@@ -64,7 +64,7 @@ function writeImports(module: string, text: string): string {
         : '';
     })
     .join('');
-  return assertions + named;
+  return assertImport + namedImports;
 }
 
 function readMethod(text: string, { from, to }: Method): string {
@@ -110,15 +110,15 @@ export class ${name} extends Rest {\n${methods.join('\n\n')}\n}`;
     program.wanted.some(([from, imported]) => from === file && imported === decl.name),
   );
   const body = [classCode, ...exported.map((decl) => decl.text)].join('\n\n');
-  // Also include what the original code uses, because the student's fix may need it.
-  const needed = addNeeded(declarations, body + original).filter((d) => !exported.includes(d));
-  const code = [...needed.map((decl) => decl.text), body].join('\n\n');
-  const rest = toRestPath(file);
-  const isImported = [...files.values()].some((other) => other.includes(` from './${file}'`));
+  // Also keep what `original` (the code without the bug) uses, since the fix may need it.
+  const helpers = listUsed(declarations, body + original).filter((d) => !exported.includes(d));
+  const code = [...helpers.map((decl) => decl.text), body].join('\n\n');
+  const restPath = toRestPath(file);
+  const isImported = [...files.values()].some((source) => source.includes(` from './${file}'`));
   const imports = [
     writeImports(text, code + original),
-    `import { ${name} as Rest } from '${rest}';\n`,
-    isImported ? `\nexport * from '${rest}';\n` : '',
+    `import { ${name} as Rest } from '${restPath}';\n`,
+    isImported ? `\nexport * from '${restPath}';\n` : '',
   ].join('');
   return formatCode(file, `${imports}\n${code}\n`);
 }
@@ -140,16 +140,16 @@ async function writeVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promise<S
 const toRestPath = (file: string): string => `./rest/${toScriptName(file)}`;
 export const toScriptName = (file: string): string => file.replace(/\.ts$/, '.js');
 
-/** Rewrites a module's imports to account for `rest`. @param isRest the module is in `rest` */
+/** Points imports at where each file ends up. @param isInRest whether this module is in `rest` */
 const redirectImports = (
   text: string,
   { files }: Pick<Puzzle, 'files'>,
   visible: SourceFiles,
-  isRest: boolean,
+  isInRest: boolean,
 ): string =>
   text.replaceAll(/ from '\.\/([\w-]+\.ts)'/g, (_, file: string) => {
     const isHidden = files.has(file) && !visible.has(file);
-    if (isRest) return ` from '${isHidden ? `./${toScriptName(file)}` : `../${file}`}'`;
+    if (isInRest) return ` from '${isHidden ? `./${toScriptName(file)}` : `../${file}`}'`;
     return ` from '${isHidden ? toRestPath(file) : `./${file}`}'`;
   });
 
@@ -159,21 +159,21 @@ export async function hideLaterParts(
   shown: ShownProgram,
 ): Promise<PartialPuzzle | undefined> {
   const { files, place } = puzzle;
-  const output = await writeVisibleFiles(puzzle, shown);
-  const redirect = (list: readonly (readonly [string, string])[], isRest: boolean): SourceFiles =>
-    new Map(list.map(([file, text]) => [file, redirectImports(text, puzzle, output, isRest)]));
-  const isWhole = ([file]: readonly [string, string]): boolean =>
+  const generated = await writeVisibleFiles(puzzle, shown);
+  const redirect = (list: readonly (readonly [string, string])[], inRest: boolean): SourceFiles =>
+    new Map(list.map(([file, text]) => [file, redirectImports(text, puzzle, generated, inRest)]));
+  const isFullyShown = ([file]: readonly [string, string]): boolean =>
     shown.visibilityOf(file) === 'whole';
   const hidden = redirect(
-    [...files].filter((entry) => !isWhole(entry)),
+    [...files].filter((entry) => !isFullyShown(entry)),
     true,
   );
-  const visible = redirect([...output], false);
-  const lines = (files.get(place.file) ?? '').split('\n').slice(place.first - 1, place.last);
-  const [before = '', ...after] = visible.get(place.file)?.split(lines.join('\n')) ?? [];
-  if (after.length !== 1) return undefined;
-  const first = countLines(before);
-  const last = first + lines.length - 1;
+  const visible = redirect([...generated], false);
+  const bugLines = (files.get(place.file) ?? '').split('\n').slice(place.first - 1, place.last);
+  const [beforeBug = '', ...afterBug] = visible.get(place.file)?.split(bugLines.join('\n')) ?? [];
+  if (afterBug.length !== 1) return undefined; // The buggy lines must be visible exactly once.
+  const first = countLines(beforeBug);
+  const last = first + bugLines.length - 1;
   return { ...puzzle, files: visible, hidden, place: { ...place, first, last } };
 }
 

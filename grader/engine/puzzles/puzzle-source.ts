@@ -8,7 +8,7 @@ import { readDecision, writeDecision } from './decision.ts';
 /** File contents, keyed by file name. */
 export type SourceFiles = ReadonlyMap<string, string>;
 
-/** A method that a mutant overrides in one of the solution's classes. */
+/** A method that a mutant overrides in `base`, which is one of the solution's classes. */
 export type Override = {
   readonly base: string;
   readonly method: string;
@@ -28,8 +28,8 @@ const METHOD = /^ {2}(?:(?:protected|public|override|async) )*(\w+)\([\s\S]*?^ {
 const METHOD_ON_ONE_LINE = /^ {2}(?:(?:protected|public|override|async) )*(\w+)\(.*\{.*\}$/m;
 
 function findMethod(body: string): RegExpExecArray | null {
-  const [short, long] = [METHOD_ON_ONE_LINE.exec(body), METHOD.exec(body)];
-  return short && (!long || short.index <= long.index) ? short : long;
+  const [oneLine, multiline] = [METHOD_ON_ONE_LINE.exec(body), METHOD.exec(body)];
+  return oneLine && (!multiline || oneLine.index <= multiline.index) ? oneLine : multiline;
 }
 
 function listTopLevelNames(text: string): string[] {
@@ -52,9 +52,9 @@ export function readOverride(mutant: string): Override | undefined {
   if (!match || match[0] !== code || /\bsuper\b/.test(code)) return undefined;
   // An empty method would be too easy to spot.
   if (code.endsWith('{}')) return undefined;
-  // Any other class must be a wrapper that instantiates the first one.
-  const [first = [], ...others] = listClasses(mutant);
-  if (!others.every(([, , , inner = '']) => inner.includes(`new ${first[1]}(`))) return undefined;
+  // The first class has the bug. Any other class must be a wrapper that instantiates it.
+  const [buggy = [], ...others] = listClasses(mutant); // Each is [match, name, base, body].
+  if (!others.every(([, , , text = '']) => text.includes(`new ${buggy[1]}(`))) return undefined;
   return { base, method: match[1] ?? '', text: code.replace(/\boverride /, '') };
 }
 
@@ -93,7 +93,7 @@ function findOriginal(files: SourceFiles, { base, method }: Override): Span | un
   return undefined;
 }
 
-/** Converts a mutant into an edit of the solution's source. */
+/** Converts a mutant's overridden method or *decision* (a pluggable function) into an edit. */
 async function findChange(files: SourceFiles, mutant: string): Promise<Change | undefined> {
   const override = readOverride(mutant);
   const original = override && findOriginal(files, override);
@@ -142,7 +142,7 @@ export type Puzzle = {
 export const countLines = (text: string): number => text.split('\n').length;
 
 /**
- * Writes a mutant's bug into the solution. Returns undefined if that would leave visible traces.
+ * Writes a mutant's bug into the solution. Returns undefined if it can't be inlined unnoticeably.
  * @param index the source of the lab's `index.ts`
  * @param exports code for the names that `index.ts` imports but the solution doesn't export
  */
@@ -156,13 +156,13 @@ export async function makePuzzle(
   const correctFile = change && solution.get(change.file);
   if (!change || correctFile === undefined) return undefined;
   const { file, from, to, text: buggyCode, name } = change;
-  const needed = listTopLevelNames(mutant).filter((id) => mentions(buggyCode, id));
-  if (!needed.every((id) => mentions(correctFile, id))) return undefined;
+  const dependencies = listTopLevelNames(mutant).filter((id) => mentions(buggyCode, id));
+  if (!dependencies.every((id) => mentions(correctFile, id))) return undefined;
   const files = new Map([...solution].map(([path, text]) => [path, toStudentImports(text)]));
-  const head = toStudentImports(correctFile.slice(0, from));
-  files.set(file, head + buggyCode + toStudentImports(correctFile.slice(to)));
-  const wanted = listWantedNames(index).filter(([path]) => files.has(path));
-  for (const [path, key] of wanted) {
+  const beforeBug = toStudentImports(correctFile.slice(0, from));
+  files.set(file, beforeBug + buggyCode + toStudentImports(correctFile.slice(to)));
+  const indexImports = listWantedNames(index).filter(([path]) => files.has(path));
+  for (const [path, key] of indexImports) {
     const text = files.get(path) ?? '';
     if (hasExport(text, key)) continue;
     const value = exports[key];
@@ -175,7 +175,7 @@ export async function makePuzzle(
   return {
     files: keepReachable(
       files,
-      wanted.map(([path]) => path),
+      indexImports.map(([path]) => path),
     ),
     place: { file, first, last: first + countLines(buggyCode) - 1 },
     decision: name,

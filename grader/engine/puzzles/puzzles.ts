@@ -40,15 +40,15 @@ const SOLVED = 'fix/solved.txt';
 
 /** Reads the solution, replacing each `export *` barrel file with the file that it re-exports. */
 function readSolution(lab: Lab): SourceFiles {
-  const all = readCourseSources(solutionFolder(lab));
-  const sources = new Map([...all].filter(([file]) => /^(?!index\.).*\.ts$/.test(file)));
+  const allFiles = readCourseSources(solutionFolder(lab));
+  const sources = new Map([...allFiles].filter(([file]) => /^(?!index\.).*\.ts$/.test(file)));
   for (const [file, text] of sources) {
     const [, target] = /^export \* from '\.\/(.+)';$/m.exec(text) ?? [];
     if (target === undefined) continue;
-    sources.set(file, all.get(target) ?? '');
+    sources.set(file, allFiles.get(target) ?? '');
     sources.delete(target);
-    for (const [other, code] of sources)
-      sources.set(other, code.replaceAll(` from './${target}'`, ` from './${file}'`));
+    for (const [importer, code] of sources)
+      sources.set(importer, code.replaceAll(` from './${target}'`, ` from './${file}'`));
   }
   return sources;
 }
@@ -66,18 +66,18 @@ export const listPuzzleNames = (lab: Lab): string[] =>
 /** If a part builds on no other, drops the other parts' files. Starter files replace them. */
 function chooseFiles(solution: SourceFiles, { parts }: Lab, part: Part): SourceFiles {
   if (!part.independent) return solution;
-  const others = parts.flatMap((other) => (other === part ? [] : other.files));
-  return new Map([...solution].filter(([file]) => !others.includes(file)));
+  const otherFiles = parts.flatMap((other) => (other === part ? [] : other.files));
+  return new Map([...solution].filter(([file]) => !otherFiles.includes(file)));
 }
 
 type Candidate = { readonly mutant: Mutant; readonly part: Part; readonly puzzle: Puzzle };
 
-/** Lists the mutants that can be turned into puzzles, ordered by part. */
+/** Lists the mutants that can become puzzles, by part. `index` is the text of `index.ts`. */
 async function listCandidates(lab: Lab, index: string): Promise<Candidate[]> {
   const solution = readSolution(lab);
-  const all = await loadMutants(lab);
+  const loaded = await loadMutants(lab);
   const sources = readCourseSources(mutantFolder(lab));
-  const mutants = listPuzzleNames(lab).flatMap((name) => all.filter((m) => m.name === name));
+  const mutants = listPuzzleNames(lab).flatMap((name) => loaded.filter((m) => m.name === name));
   const candidates = lab.parts.flatMap((part) =>
     mutants
       .filter(({ declaration }) => part.scenarios.includes(declaration.killers[0]))
@@ -113,11 +113,11 @@ export async function listPuzzles(lab: Lab, parts: readonly Part[]): Promise<Nam
     return candidates
       .filter((other) => other.part === part)
       .map(async ({ puzzle, mutant: { name, declaration } }) => {
-        const partial = await hideLaterParts(puzzle, shown);
+        const trimmed = await hideLaterParts(puzzle, shown);
         const killers = declaration.killers.filter((id) =>
           shownParts.some(({ scenarios }) => scenarios.includes(id)),
         );
-        return partial ? [{ ...partial, name, declaration, killers }] : [];
+        return trimmed ? [{ ...trimmed, name, declaration, killers }] : [];
       });
   });
   return (await Promise.all(puzzles)).flat();

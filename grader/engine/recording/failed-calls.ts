@@ -19,9 +19,9 @@ const MAX_TEXT_LENGTH = 80;
 
 export class FailedCalls {
   readonly #kit: Pick<LabKit, 'labels' | 'reliableNodes'>;
-  readonly #calls = new Map<string, Call>();
-  readonly #byNumber = new Map<unknown, Call>();
-  readonly #byMessage = new Map<MessageId, Call>();
+  readonly #calls = new Map<string, Call>(); // Keyed by `toCallKey`.
+  readonly #byNumber = new Map<unknown, Call>(); // Keyed by the RPC's call ID.
+  readonly #byMessage = new Map<MessageId, Call>(); // Has both requests and replies.
 
   constructor(kit: Pick<LabKit, 'labels' | 'reliableNodes'>) {
     this.#kit = kit;
@@ -48,20 +48,20 @@ export class FailedCalls {
   #observeSend(request: EventOf<'send'>, origin: Error | undefined): void {
     const { id, node, to, message } = request;
     if (!isFields(message) || this.#kit.reliableNodes?.includes(to)) return;
-    const name = isReply(message) ? toCallKey(to, node, message) : toCallKey(node, to, message);
+    const key = isReply(message) ? toCallKey(to, node, message) : toCallKey(node, to, message);
     if (message['kind'] === 'rpc') {
       const call: Call = { request, origin, outcome: 'pending' };
-      this.#calls.set(name, call);
+      this.#calls.set(key, call);
       this.#byNumber.set(message['call'], call);
     }
-    // Lab 1 implements its own timeouts, so all that the simulator sees is a missing reply.
+    // Lab 1 has its own timeouts, which we can't see, so a call is `unanswered` until its reply.
     if (message['kind'] === 'request')
-      this.#calls.set(name, { request, origin, outcome: 'unanswered' });
-    const call = this.#calls.get(name);
+      this.#calls.set(key, { request, origin, outcome: 'unanswered' });
+    const call = this.#calls.get(key);
     if (call) this.#byMessage.set(id, call);
   }
 
-  /** A reply is observed before it ends its call, so a call that is still pending has timed out. */
+  /** Notes that a call ended. A reply would have been seen by now, so `pending` means timeout. */
   closeCall(number: number): void {
     const call = this.#byNumber.get(number);
     if (call?.outcome === 'pending') call.outcome = 'timed-out';

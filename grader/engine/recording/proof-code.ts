@@ -30,7 +30,7 @@ const listTurnsAt = ({ turns }: RunCode, { node, at }: Moment): Turn[] =>
     .filter((turn) => turn.node === node)
     .filter((turn) => turn.at === at || turn.effects.some((effect) => effect.at === at));
 
-/** Returns the node's last turns that ran, or had an effect, at the given time. */
+/** Returns the last few of the node's turns that ran, or had an effect, at the given time. */
 export const findTurnsAt = (code: RunCode, moment: Moment): Turn[] =>
   listTurnsAt(code, moment).slice(-MAX_ROW_TURNS);
 
@@ -42,7 +42,7 @@ const findRowTurns = (code: RunCode, row: Proof): Turn[] =>
         [cause, ...effects].some((item) => item?.event === row.event),
       );
 
-/** The first line of a turn, skipping one-line wrappers. */
+/** Returns the first source line that ran in a turn, skipping one-line wrapper functions. */
 export function findEntryLine(
   { sites, functions }: RunCode,
   { visits }: Turn,
@@ -71,7 +71,7 @@ export const findPlaceOfRow = (places: readonly ProofPlace[], row: Proof): Proof
     (['at', 'node', 'text', 'event'] as const).every((key) => place[key] === row[key]),
   );
 
-/** Walks backward and keeps each turn that ran code that no later turn ran. */
+/** Keeps, latest first, each turn that ran code (per `toKey`) that no later or shown turn ran. */
 function findNovelTurns(
   candidates: readonly Turn[],
   shown: readonly Turn[],
@@ -80,9 +80,9 @@ function findNovelTurns(
   const listKeys = ({ visits }: Turn) => visits.map(({ site }) => toKey(site));
   const seen = new Set(shown.flatMap(listKeys));
   return candidates.toReversed().filter((turn) => {
-    const { size } = seen;
+    const { size: sizeBefore } = seen;
     for (const key of listKeys(turn)) seen.add(key);
-    return seen.size > size;
+    return seen.size > sizeBefore;
   });
 }
 
@@ -94,15 +94,15 @@ const isStall = (code: RunCode, violation: Moment): boolean =>
 export function listWaitingNodes(code: RunCode, violation: ViolationMoment): NodeId[] {
   if (!isStall(code, violation)) return [];
   const waiting = new Set(code.waits.map(({ node }) => node));
-  const named = new Set([violation, ...violation.proof].map(({ node }) => node));
-  const suspects = [...named].filter((node) => waiting.has(node));
+  const inProof = new Set([violation, ...violation.proof].map(({ node }) => node));
+  const suspects = [...inProof].filter((node) => waiting.has(node));
   // A rule may blame no node at all, or a node that runs no student code.
   return (suspects.length > 0 ? suspects : [...waiting]).slice(0, MAX_WAITING_NODES);
 }
 
 /**
- * Selects the turns to show for a violation, in run order: those in the proof, plus the blamed
- * node's last turns in other functions. For a stall, adds the last turn that ran each line.
+ * Selects the turns to show, in run order. `proving` has the proof's turns. `earlier` has the
+ * blamed node's last turns in other functions or, for a stall, the last turn that ran each line.
  */
 export function findProofTurns(
   code: RunCode,

@@ -46,7 +46,7 @@ async function probeProgram(runner: Runner, program: Program): Promise<ProbedPro
   return outcome.result.sites.length > 0 ? openInstrumentedCode(outcome.result) : 'not-own';
 }
 
-/** Converts a recording for display. Drops unknown sites, which the program could have forged. */
+/** Converts a recording for display. Drops unknown probe sites, which a program could forge. */
 function toRunCode(
   probed: ProbedProgram,
   recording: Recording,
@@ -63,10 +63,10 @@ function toRunCode(
   const toEffect = ({ site, frames, ...effect }: RecordedEffect): Effect => {
     const origin = site === undefined ? undefined : sites[site];
     const places = origin ? [{ owner: origin.owner, line: origin.line }] : frames.flatMap(findLine);
-    const isNew = ({ owner }: CodePlace, i: number): boolean => owner !== places[i - 1]?.owner;
+    const isNewFunc = ({ owner }: CodePlace, i: number): boolean => owner !== places[i - 1]?.owner;
     // JavaScript engines quote code in error messages, which would expose the probes.
     const text = effect.type === 'bug' ? (error ?? 'throws an error') : effect.text;
-    return { ...effect, text, places: places.filter(isNew) };
+    return { ...effect, text, places: places.filter(isNewFunc) };
   };
   const turns = recording.turns.map((turn) => ({
     ...turn,
@@ -106,13 +106,13 @@ export async function tryRecording(
   probedPrograms.set(program.openOwnSource, probing);
   const probed = await probing;
   if (typeof probed === 'string') return probed;
-  const rows = violation ? [...violation.proof, violation] : [];
+  const keyEvents = violation ? [...violation.proof, violation] : [];
   const outcome = await runner.run(probed, {
     type: 'record',
     run,
     digest,
     ...(violation && { rule: violation.rule }),
-    moments: rows.map(({ node, at }) => ({ node, at })),
+    moments: keyEvents.map(({ node, at }) => ({ node, at })),
     maxTurns: MAX_TURNS[extent],
     maxCpuMs: MAX_CPU_MS[extent],
   });

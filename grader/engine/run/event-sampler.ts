@@ -1,4 +1,4 @@
-/** Samples a window of events of a run too long to repeat, to show what it loops on. */
+/** Samples windows of a very long run's events, to show what it loops on without rerunning it. */
 import {
   defaultMessageName,
   type Millis,
@@ -15,12 +15,12 @@ const SAMPLE_EVENTS = 1000;
 export const SAMPLE_ROWS = 20;
 /** The event count at which the first sample ends. It doubles for each later sample. */
 const FIRST_WINDOW_END = { usual: 20_000, traced: 4000 };
-/** A message needs this many repeats to have a period. */
+/** A message must repeat this many times before its `period` (mean interval) is computed. */
 const MIN_REPEATS = 10;
 const MAX_KINDS = 4;
 const MAX_NAME_LENGTH = 60;
 
-/** Faster than any heartbeat. */
+/** A message that repeats at shorter intervals than this is too frequent to be a heartbeat. */
 const STORM_PERIOD_MS = 8;
 
 /** A message storm: one message repeats rapidly, and no call returns (`answers` counts returns). */
@@ -87,7 +87,7 @@ export class EventSampler {
       const sample = this.#startedAt !== undefined && this.close();
       if (sample) this.#onSample?.(sample);
     }
-    // Near the event limit, only the last events matter.
+    // Sample only just before `#windowEnd` or, near the run's event limit, just before that limit.
     if (
       remaining >= SAMPLE_EVENTS &&
       (remaining < 2 * SAMPLE_EVENTS || count <= this.#windowEnd - SAMPLE_EVENTS)
@@ -144,25 +144,25 @@ export class EventSampler {
 
   /** The busiest node in the current sample, or undefined if no node did anything. */
   get busiestNode(): BusiestNode | undefined {
-    // If a node sends and sleeps equally often, its messages are more informative.
+    // Put sends first, so that they win a tie: they are more informative than sleeps or saves.
     const actions = this.#actions.toSorted((a, b) => +(b.kind === 'sent') - +(a.kind === 'sent'));
     const [busiest] = groupBy(actions, ({ kind, node }) => `${kind} ${node}`);
-    const last = busiest?.at(-1);
-    if (!busiest || !last) return undefined;
-    const { kind, node, callSite } = last;
-    const what = `${formatInteger(busiest.length)} ${kind === 'sent' ? 'messages' : 'times'}`;
-    const longest = busiest.reduce((ms, action) => Math.max(ms, action.ms), 0);
-    const bound = kind === 'slept' ? `, never longer than ${formatMs(longest)}` : '';
-    const recent = formatInteger(SAMPLE_EVENTS);
-    const text = `${node} ${kind} ${what} in the last ${recent} events${bound}`;
+    const lastAction = busiest?.at(-1);
+    if (!busiest || !lastAction) return undefined;
+    const { kind, node, callSite } = lastAction;
+    const amount = `${formatInteger(busiest.length)} ${kind === 'sent' ? 'messages' : 'times'}`;
+    const longestSleep = busiest.reduce((ms, action) => Math.max(ms, action.ms), 0);
+    const sleepNote = kind === 'slept' ? `, never longer than ${formatMs(longestSleep)}` : '';
+    const sampleSize = formatInteger(SAMPLE_EVENTS);
+    const text = `${node} ${kind} ${amount} in the last ${sampleSize} events${sleepNote}`;
     return { node, text, stack: callSite.stack ?? '' };
   }
 
   /** Ends the current sample and returns it. */
   close(): EventSample {
-    const first = this.#events.length - SAMPLE_ROWS;
+    const firstShown = this.#events.length - SAMPLE_ROWS;
     for (const [i, event] of this.#events.entries())
-      if (i >= first || event.type === 'fault') this.#tail.observe(event);
+      if (i >= firstShown || event.type === 'fault') this.#tail.observe(event);
     const sent = this.#actions.filter(({ kind }) => kind === 'sent');
     const kinds = groupBy(sent, ({ name }) => name)
       .slice(0, MAX_KINDS)
@@ -172,8 +172,8 @@ export class EventSampler {
         return { name, nodes, count: group.length, stack: callSite.stack ?? '' };
       });
     const ms = this.#run.now() - (this.#startedAt ?? this.#run.now());
-    const [busiest = []] = groupBy(sent, ({ node, to, name }) => `${node} ${to} ${name}`);
-    const period = busiest.length < MIN_REPEATS ? Number.MAX_VALUE : ms / busiest.length;
+    const [repeats = []] = groupBy(sent, ({ node, to, name }) => `${node} ${to} ${name}`);
+    const period = repeats.length < MIN_REPEATS ? Number.MAX_VALUE : ms / repeats.length;
     const answers = this.#events.filter(({ type }) => type === 'return').length;
     this.latest = { ms, messages: sent.length, period, answers, kinds, tail: this.#tail.events };
     this.#reset();

@@ -24,7 +24,7 @@ import { cite } from '../../kit/values.ts';
 import { isReply, linkEvents } from './link-events.ts';
 import { describeStimulus, isStimulus, markCrashFree } from './proof-context.ts';
 
-/** More rows would distract from the proof. */
+/** Limits on the nodes per piece of state, and on the added rows. More would be distracting. */
 const MAX_NODES_OF_STATE = 2;
 const MAX_CHANGES = 3;
 /** Rows contain names and values from the program, which can be arbitrarily long. */
@@ -40,7 +40,7 @@ type Change = Omit<Proof, 'event'> & {
 export const isAtOneOf = (rows: readonly Moment[], event: TraceEvent): boolean =>
   'node' in event && rows.some(({ node, at }) => event.at === at && event.node === node);
 
-/** Truncates a row's text. Plain data has no NaN, so "NaN" must be a string and gets quotes. */
+/** Truncates a row's text, and quotes NaN: plain data has no such number, so it's a string. */
 function fitInRow(description: string): string {
   const text = description.replaceAll(/(?<!")\bNaN\b/g, '"NaN"');
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text;
@@ -58,14 +58,14 @@ function createInvolvedTest(
   return (node) => nodes.has(node) || isNamedIn(violation.text, node);
 }
 
-/** Finds the last change before the violation on the blamed node and a few others, latest first. */
+/** Finds each node's last change to `state` before the violation (a few nodes, latest first). */
 function findChanges(
   { history, violation }: FailedRun,
   state: StateInQuestion,
   isRelevant: (node: NodeId) => boolean,
 ): Change[] {
   const changes = new Map<NodeId, Change>();
-  const changedAgain = new Set<NodeId>();
+  const changedAtViolation = new Set<NodeId>();
   for (const linked of history.toReversed()) {
     const { event } = linked;
     if (!('node' in event)) continue;
@@ -75,55 +75,55 @@ function findChanges(
       hasRoom && isRelevant(node) && !changes.has(node) ? state.describeChange(linked) : undefined;
     if (description === undefined) continue;
     const { caption } = state;
-    const why = changedAgain.has(node) ? caption.replace(/\blast\b/, 'previous') : caption;
-    if (at >= violation.at) changedAgain.add(node);
-    else changes.set(node, { at, node, event, state, text: `${fitInRow(description)} (${why})` });
+    const note = changedAtViolation.has(node) ? caption.replace(/\blast\b/, 'previous') : caption;
+    if (at >= violation.at) changedAtViolation.add(node);
+    else changes.set(node, { at, node, event, state, text: `${fitInRow(description)} (${note})` });
   }
   return [...changes.values()];
 }
 
-/** Finds the message that was answered as a save ended, or else delivered as it began. */
+/** Finds a save's cause: a request answered as it ended, or a message received as it began. */
 function findTrigger(
   history: readonly LinkedEvent[],
   { node, at, save }: EventOf<'durable'>,
 ): EventOf<'send'> | undefined {
-  const local = history.filter(
+  const onNode = history.filter(
     ({ event }) => 'node' in event && event.node === node && event.at <= at,
   );
-  const reply = local.find(
+  const reply = onNode.find(
     ({ event, request }) => event.type === 'send' && event.at === at && request,
   );
   if (reply) return reply.request;
-  const begin = local.findLastIndex(({ event }) => event.type === 'save' && event.save === save);
-  const arrival = local
+  const begin = onNode.findLastIndex(({ event }) => event.type === 'save' && event.save === save);
+  const arrival = onNode
     .slice(0, Math.max(0, begin))
     .findLast(({ event }) => event.type === 'deliver')?.event;
-  if (arrival?.type !== 'deliver' || arrival.at !== local[begin]?.event.at) return undefined;
+  if (arrival?.type !== 'deliver' || arrival.at !== onNode[begin]?.event.at) return undefined;
   const sent = history.find(({ event }) => event.type === 'send' && event.id === arrival.id)?.event;
   return sent?.type === 'send' ? sent : undefined;
 }
 
 function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proof[] {
   const isInvolved = createInvolvedTest(run, lowerLayer);
-  const all = (findStates?.(run) ?? []).flatMap((state) => {
-    const nearby = findChanges(run, state, isInvolved);
-    return nearby.length > 0 || state.isLocal
-      ? nearby
+  const latest = (findStates?.(run) ?? []).flatMap((state) => {
+    const onInvolvedNodes = findChanges(run, state, isInvolved);
+    return onInvolvedNodes.length > 0 || state.isLocal
+      ? onInvolvedNodes
       : findChanges(run, state, () => true).slice(0, 1);
   });
-  const changes = all
-    .filter(({ event }, i) => !isAtOneOf([...run.violation.proof, ...all.slice(0, i)], event))
+  const changes = latest
+    .filter(({ event }, i) => !isAtOneOf([...run.violation.proof, ...latest.slice(0, i)], event))
     .slice(0, MAX_CHANGES);
   const rows = changes.map(toProof);
-  const first = changes.find(({ state }) => state.showsTrigger);
-  const sent = first?.event.type === 'durable' ? findTrigger(run.history, first.event) : undefined;
-  if (!sent || sent.forged || isReply(sent.message)) return rows;
-  if (!first?.state.showsTrigger?.(sent.message)) return rows;
-  const what = fitInRow((labels.describe ?? describeMessage)(sent.message));
-  return [toProof(cite(sent, `sends "${what}" to ${sent.to}`)), ...rows];
+  const saved = changes.find(({ state }) => state.showsTrigger);
+  const cause = saved?.event.type === 'durable' ? findTrigger(run.history, saved.event) : undefined;
+  if (!cause || cause.forged || isReply(cause.message)) return rows;
+  if (!saved?.state.showsTrigger?.(cause.message)) return rows;
+  const messageText = fitInRow((labels.describe ?? describeMessage)(cause.message));
+  return [toProof(cite(cause, `sends "${messageText}" to ${cause.to}`)), ...rows];
 }
 
-/** Matches a returned value that isn't plain data. Unlike other errors, it has no source line. */
+/** Matches the error for a result that isn't plain data. It has no source line to point to. */
 const REFUSED_RESULT = /NotPlainError: \w+\.result\b/;
 
 function addStimulus(

@@ -77,10 +77,10 @@ export class RunJudge {
 
   /** The run's violation. If one event violated several rules, the first in the rule list wins. */
   get violation(): Violation | undefined {
-    const rank = ({ rule }: Violation) => this.#ruleIds.indexOf(rule);
-    const first = this.#violations.toSorted((a, b) => rank(a) - rank(b))[0];
-    if (!first) return undefined;
-    const rule = this.#kit.rules.rules.find(({ id }) => id === first.rule);
-    return markCrashFree(this.#context.complete(first, this.#kit), rule, this.#context.downs);
+    const ruleIndex = ({ rule }: Violation) => this.#ruleIds.indexOf(rule);
+    const winner = this.#violations.toSorted((a, b) => ruleIndex(a) - ruleIndex(b))[0];
+    if (!winner) return undefined;
+    const rule = this.#kit.rules.rules.find(({ id }) => id === winner.rule);
+    return markCrashFree(this.#context.complete(winner, this.#kit), rule, this.#context.downs);
   }
 }

@@ -34,7 +34,7 @@ const DistributionSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('exponential'), min: z.number(), mean: z.number() }),
 ]) satisfies z.ZodType<Distribution>;
 
-/** A network link's settings. */
+/** A network link's settings, which the harness calls dials. */
 const dials = {
   latency: DistributionSchema,
   loss: z.number(),
@@ -128,7 +128,7 @@ const StepSchema = z.union([
   z.object({ at, on: z.string(), action: ActionSchema }),
 ]) satisfies z.ZodType<ScriptStep>;
 
-/** What the network did to one datagram. */
+/** What the network did to one datagram. `late` is extra delay, `again` a duplicate's latency. */
 const FateSchema = z.strictObject({
   lost: z.enum(['loss', 'blocked']).exactOptional(),
   held: z.enum(['itself', 'copy']).exactOptional(),

@@ -65,14 +65,14 @@ export class TraceTail {
 
   /** The kept events, limited by size as well as count, since a program can save large values. */
   get events(): TraceEvent[] {
-    const last = this.#events.slice(-this.#maxEvents);
+    const recent = this.#events.slice(-this.#maxEvents);
     let bytesLeft = Math.min(MAX_TRACE_BYTES, this.#maxEvents * AVERAGE_EVENT_BYTES);
-    const lastDropped = last.findLastIndex((event) => (bytesLeft -= byteSize(event)) < 0);
-    const tail = last.slice(lastDropped + 1);
-    const shown = new Set(tail);
-    const earlier = this.#proofsAndFaults.filter((event) => !shown.has(event));
-    const active = new Set(omitEndedFaults(earlier));
-    return [...earlier.filter((event) => active.has(event) || this.#isPinned(event)), ...tail];
+    const lastDropped = recent.findLastIndex((event) => (bytesLeft -= byteSize(event)) < 0);
+    const tail = recent.slice(lastDropped + 1);
+    const inTail = new Set(tail);
+    const older = this.#proofsAndFaults.filter((event) => !inTail.has(event));
+    const relevant = new Set(omitEndedFaults(older));
+    return [...older.filter((event) => relevant.has(event) || this.#isPinned(event)), ...tail];
   }
 }
 
@@ -87,10 +87,10 @@ function omitEndedFaults(events: readonly TraceEvent[]): TraceEvent[] {
 }
 
 export function findDivergence(
-  ones: readonly TraceEvent[],
-  others: readonly TraceEvent[],
+  oneRun: readonly TraceEvent[],
+  otherRun: readonly TraceEvent[],
 ): Divergence | undefined {
-  const [a, b] = [ones.filter(isCompared), others.filter(isCompared)];
+  const [a, b] = [oneRun.filter(isCompared), otherRun.filter(isCompared)];
   for (let i = 0; i < Math.max(a.length, b.length); i++) {
     const [one, other] = [a[i], b[i]];
     if (one && other && JSON.stringify(one) === JSON.stringify(other)) continue;
@@ -115,8 +115,8 @@ function isDecision(event: TraceEvent): boolean {
 
 /** Compares a replay with the event hashes of the original run, as the events occur. */
 export class ReplayComparison {
-  readonly hashes: number[] = [];
-  decisions = 0;
+  readonly hashes: number[] = []; // The replay's own event hashes so far.
+  decisions = 0; // The number of events so far that satisfy `isDecision`.
   divergence: ReplayDivergence | undefined;
   #lastDecision: TraceEvent | undefined;
   readonly #recordedHashes: readonly number[];
@@ -138,7 +138,7 @@ export class ReplayComparison {
 
   #recordDivergence(one?: TraceEvent): void {
     const after = this.#lastDecision && { after: this.#lastDecision };
-    const event = this.hashes.length + (one ? 0 : 1);
+    const event = this.hashes.length + (one ? 0 : 1); // Without `one`, the replay ended early.
     this.divergence ??= { event, decisions: this.decisions, ...after, ...(one && { one }) };
   }
 

@@ -75,11 +75,11 @@ export function findOutdatedParts(lab: Lab, steps: StepRecord): Part[] {
     part.steps.some(({ id }) => steps.get(id) === 'complete'),
   );
   if (started.length === 0) return [];
-  const [current, stamps] = [stampCode(lab), readStamps(lab)];
+  const [currentStamp, stamps] = [stampCode(lab), readStamps(lab)];
   return started.filter((part) => {
-    const all = part.scenarios.map((id) => stamps.get(id) ?? NO_STAMP);
+    const partStamps = part.scenarios.map((id) => stamps.get(id) ?? NO_STAMP); // NO_STAMP: no pass.
     const isComplete = part.steps.every(({ id }) => steps.get(id) === 'complete');
-    const earned = isComplete ? all : all.filter((stamp) => stamp !== NO_STAMP);
-    return earned.length === 0 || earned.some((stamp) => stamp !== current);
+    const toCheck = isComplete ? partStamps : partStamps.filter((stamp) => stamp !== NO_STAMP);
+    return toCheck.length === 0 || toCheck.some((stamp) => stamp !== currentStamp);
   });
 }
