@@ -9,34 +9,34 @@ const MAX_EXPLAINED_SEEDS = 2;
 const BATCH_SIZE = 20;
 
 /** Merges the results of two batches, as if one task had run all their seeds. */
-function joinResults(first: ScenarioResult, rest: ScenarioResult): ScenarioResult {
+function joinResults(earlier: ScenarioResult, later: ScenarioResult): ScenarioResult {
   // Only the first failure is shown, so the others don't need their traces.
-  const failures = rest.failures.map((failure) =>
-    first.failures.length > 0 ? { ...failure, tail: [] } : failure,
+  const failures = later.failures.map((failure) =>
+    earlier.failures.length > 0 ? { ...failure, tail: [] } : failure,
   );
   return {
-    ...rest,
-    ran: first.ran + rest.ran,
-    passed: first.passed + rest.passed,
-    failures: [...first.failures, ...failures],
-    witnessed: [...new Set([...first.witnessed, ...rest.witnessed])],
-    missedWitnessReasons: { ...rest.missedWitnessReasons, ...first.missedWitnessReasons },
-    ...(first.measured && { measured: keepWorst(first.measured, rest.measured) }),
-    ...(first.warnings && { warnings: first.warnings }),
-    digests: [first.digests, rest.digests].filter(Boolean).join(' '),
-    events: first.events + rest.events,
-    virtual: first.virtual + rest.virtual,
-    wall: first.wall + rest.wall,
+    ...later,
+    ran: earlier.ran + later.ran,
+    passed: earlier.passed + later.passed,
+    failures: [...earlier.failures, ...failures],
+    witnessed: [...new Set([...earlier.witnessed, ...later.witnessed])],
+    missedWitnessReasons: { ...later.missedWitnessReasons, ...earlier.missedWitnessReasons },
+    ...(earlier.measured && { measured: keepWorst(earlier.measured, later.measured) }),
+    ...(earlier.warnings && { warnings: earlier.warnings }),
+    digests: [earlier.digests, later.digests].filter(Boolean).join(' '),
+    events: earlier.events + later.events,
+    virtual: earlier.virtual + later.virtual,
+    wall: earlier.wall + later.wall,
   };
 }
 
-function joinOutcomes(first: ScenarioResult | undefined, rest: TaskOutcome): TaskOutcome {
-  if (!first) return rest;
-  if (rest.kind === 'hung') return { ...rest, done: first.ran + rest.done };
-  return rest.kind === 'result' ? { ...rest, result: joinResults(first, rest.result) } : rest;
+function joinOutcomes(earlier: ScenarioResult | undefined, later: TaskOutcome): TaskOutcome {
+  if (!earlier) return later;
+  if (later.kind === 'hung') return { ...later, done: earlier.ran + later.done };
+  return later.kind === 'result' ? { ...later, result: joinResults(earlier, later.result) } : later;
 }
 
-/** The index of each batch's first seed. Spare seeds, those beyond `minSeeds`, are in the last. */
+/** The index of each batch's first seed. The last batch has the spare seeds (past `minSeeds`). */
 function listBatchStarts({ seeds, minSeeds = seeds.length }: RunTask): number[] {
   if (seeds.length === 1) return [0];
   if (minSeeds <= 1 + BATCH_SIZE) return [0, 1];
@@ -55,7 +55,7 @@ export class ScenarioRun {
   readonly #starts: readonly number[];
   /** Outcomes that are waiting for an earlier batch. */
   readonly #finished = new Map<number, TaskOutcome>();
-  /** The combined result of the batches before `#next`. */
+  /** The combined result so far. `#next` is the first batch that it doesn't include. */
   #joined: ScenarioResult | undefined;
   #next = 0;
   #isLastWaiting = false;
@@ -81,34 +81,34 @@ export class ScenarioRun {
   /** Exactly one call returns the scenario's outcome. The others return undefined. */
   async runBatch(batch: number): Promise<TaskOutcome | undefined> {
     if (this.#isSettled) return undefined;
-    const last = this.#starts.length - 1;
-    // The last batch must know which witnesses (coverage conditions) the others met. Waiting for
-    // them would leave a host idle, so the call that finishes them runs it instead.
-    if (batch === last && this.#next < last) {
+    const lastBatch = this.#starts.length - 1;
+    // The last batch needs to know which witnesses (coverage conditions) the others met. Rather
+    // than block a host, return now: the call that completes the other batches will run it.
+    if (batch === lastBatch && this.#next < lastBatch) {
       this.#isLastWaiting = true;
       return undefined;
     }
     this.#finished.set(batch, await this.#run(this.#createTask(batch)));
-    for (let next; !this.#isSettled && (next = this.#finished.get(this.#next)); this.#next++) {
+    for (let ready; !this.#isSettled && (ready = this.#finished.get(this.#next)); this.#next++) {
       this.#finished.delete(this.#next);
-      const outcome = joinOutcomes(this.#joined, next);
+      const outcome = joinOutcomes(this.#joined, ready);
       this.#joined = outcome.kind === 'result' ? outcome.result : undefined;
       const hasFailed =
         !this.#joined || (this.#joined.failures.length > 0 && !this.#task.keepGoing);
-      this.#isSettled = hasFailed || this.#next === last;
+      this.#isSettled = hasFailed || this.#next === lastBatch;
       if (this.#isSettled) return outcome;
     }
-    return this.#isLastWaiting ? this.runBatch(last) : undefined;
+    return this.#isLastWaiting ? this.runBatch(lastBatch) : undefined;
   }
 
   #createTask(batch: number): RunTask {
     const { seeds, minSeeds = seeds.length } = this.#task;
     const [from = 0, to] = this.#starts.slice(batch, batch + 2);
     // Spare seeds only look for witnesses, which no longer matter after a failure.
-    const end = this.#joined?.failures.length ? minSeeds : seeds.length;
+    const lastBatchEnd = this.#joined?.failures.length ? minSeeds : seeds.length;
     return {
       ...this.#task,
-      seeds: seeds.slice(from, to ?? end),
+      seeds: seeds.slice(from, to ?? lastBatchEnd),
       minSeeds: (to ?? minSeeds) - from,
       ...(to === undefined && this.#joined && { witnessed: this.#joined.witnessed }),
       // Earlier seeds count toward the time allowance, as they would within a single task.

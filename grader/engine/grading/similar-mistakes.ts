@@ -32,23 +32,23 @@ const MAX_MISTAKES = 3;
 const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
 
 /**
- * Whether the student has reached a step. A later step counts if one of its scenarios passes and
- * none hits a `todo`, or if a step after it is complete and no earlier step hits a `todo`.
+ * Whether the student has reached `step`. Past the current step, that means some of its scenarios
+ * pass and none hits a `todo`, or a later step passes fully with no `todo` in any step before it.
  */
 function hasReached({ rows, step: current, formerSteps }: FailingProgram, step: string): boolean {
   if (step <= current || formerSteps.includes(step)) return true;
-  const stepOf = ({ steps: [first = ''] }: Symptom): string => first;
-  const listVerdicts = (fits: (id: string) => boolean): string[] =>
-    rows.filter((row) => fits(stepOf(row))).map(({ verdict }) => verdict);
+  const stepOf = ({ steps: [firstStep = ''] }: Symptom): string => firstStep;
+  const listVerdicts = (matchesStep: (id: string) => boolean): string[] =>
+    rows.filter((row) => matchesStep(stepOf(row))).map(({ verdict }) => verdict);
   const verdicts = listVerdicts((id) => id === step);
   if (verdicts.includes('pass') && !verdicts.includes('not-started')) return true;
   return rows
     .map(stepOf)
     .some(
-      (later) =>
-        later > step &&
-        listVerdicts((id) => id === later).every((verdict) => verdict === 'pass') &&
-        !listVerdicts((id) => id < later).includes('not-started'),
+      (laterStep) =>
+        laterStep > step &&
+        listVerdicts((id) => id === laterStep).every((verdict) => verdict === 'pass') &&
+        !listVerdicts((id) => id < laterStep).includes('not-started'),
     );
 }
 
@@ -60,17 +60,17 @@ function isOpenPuzzle({ puzzle, step }: KnownMistake, program: FailingProgram): 
 }
 
 /**
- * Scores how similarly a mutant and the program fail, most significant number first. A mutant fails
- * all its `killers` (scenarios), so if the program passes one, their mistakes differ.
+ * Returns a sort key; higher is more similar. In order: the program fails all graded `killers` (the
+ * scenarios that the mutant fails), it breaks the same rule, how many killers fail, same step.
  */
 function scoreSimilarity({ killers, rule, step }: KnownMistake, program: FailingProgram): number[] {
   const { rows, scenario } = program;
   const graded = rows.filter(({ id, verdict }) => killers.includes(id) && verdict !== 'broken');
   const failed = graded.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'not-started');
-  const target = rows.find(({ id }) => id === scenario);
+  const askedRow = rows.find(({ id }) => id === scenario);
   return [
     Number(failed.length === graded.length),
-    Number(target !== undefined && nameFailure(target) === rule),
+    Number(askedRow !== undefined && nameFailure(askedRow) === rule),
     failed.length,
     Number(step === program.step),
   ];
@@ -90,14 +90,14 @@ export function findSimilarMistakes(
     ({ id, independent }) => !independent || program.step.startsWith(id),
   );
   const steps = parts.flatMap((part) => part.steps.map(({ id }) => id));
-  const reached = steps.filter((step) => hasReached(program, step));
+  const reachedSteps = steps.filter((step) => hasReached(program, step));
   // Failures in unimplemented steps are irrelevant to this mistake.
-  const relevant = rows.filter(
-    (row) => row.id === scenario || reached.includes(row.steps[0] ?? ''),
+  const relevantRows = rows.filter(
+    (row) => row.id === scenario || reachedSteps.includes(row.steps[0] ?? ''),
   );
-  const failures = new Set(relevant.map(nameFailure));
+  const failureNames = new Set(relevantRows.map(nameFailure));
   const ranked = known
-    .filter((mutant) => failures.has(mutant.rule) && reached.includes(mutant.step))
+    .filter((mutant) => failureNames.has(mutant.rule) && reachedSteps.includes(mutant.step))
     .filter(({ killers }) => killers.includes(scenario))
     .filter((mutant) => !isOpenPuzzle(mutant, program))
     .map((mutant) => ({ mistake: mutant.mistake, similarity: scoreSimilarity(mutant, program) }))

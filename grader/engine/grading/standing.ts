@@ -17,7 +17,7 @@ export type { LabFacts };
 
 export type StepStanding = Step & {
   readonly part: Part;
-  /** Over all grading runs. `old`: passed with earlier code. `broken`: passed, then failed. */
+  /** Across grading runs. `old`: passed with earlier code. `broken`: regressed. `open`: to do. */
   readonly state: 'complete' | 'old' | 'broken' | 'open';
   /** The step's result in the last grading run, if that included the step. */
   readonly found: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
@@ -61,18 +61,18 @@ function judgeStep(
   const stepRows = rows.filter(({ steps }) => steps.includes(step.id));
   const partRows = rows.filter((row) => findPartId(row) === part.id);
   const notPassed = stepRows.filter(({ verdict }) => verdict !== 'pass');
-  const todos = notPassed.filter(({ verdict }) => verdict === 'not-started');
-  // If nothing in a part passes and its first step has a todo, failures just mean "unwritten".
+  const todoRows = notPassed.filter(({ verdict }) => verdict === 'not-started');
+  // A part's first step is also unwritten, despite failures, if it has a todo and nothing passes.
   const isUnwritten =
-    notPassed.length === todos.length ||
+    notPassed.length === todoRows.length ||
     (!partRows.some(({ verdict }) => verdict === 'pass') &&
       step === part.steps[0] &&
       partRows.some((row) => row.verdict === 'not-started' && row.failure?.step === step.id));
   const { unclaimed = recallUnclaimed(facts, part, step) } =
-    todos.find((row) => row.unclaimed) ?? {};
-  const missing = todos.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
-  const failure = isUnwritten ? missing : 'failure';
-  const found = notPassed.length > 0 ? failure : stepRows.length > 0 ? 'pass' : undefined;
+    todoRows.find((row) => row.unclaimed) ?? {};
+  const unwrittenKind = todoRows.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
+  const failureKind = isUnwritten ? unwrittenKind : 'failure';
+  const found = notPassed.length > 0 ? failureKind : stepRows.length > 0 ? 'pass' : undefined;
   // The last run may have covered only part of the step, so prefer the record.
   const recorded = record ? record.get(step.id) : found === 'pass' ? 'complete' : undefined;
   const passState = unproven?.includes(step.id) ? 'old' : 'complete';
@@ -82,7 +82,7 @@ function judgeStep(
   return { ...step, part, state, found, unclaimed };
 }
 
-/** Independent parts are due if started. If none is, the graded ones are due, or else all. */
+/** Of the independent parts, lists those begun. Falls back to those graded, and then to all. */
 function listDueParts({ lab }: LabFacts, begun: readonly Part[], graded: readonly Part[]): Part[] {
   const chosen = [begun, graded].find((parts) => parts.length > 0) ?? lab.parts;
   return lab.parts.filter(
@@ -91,31 +91,31 @@ function listDueParts({ lab }: LabFacts, begun: readonly Part[], graded: readonl
 }
 
 /**
- * Chooses the next step. Steps that didn't pass the last grading run come first. Next come
- * regressed steps and steps from that run onward, since an earlier step that was never graded may
- * already be done. Steps that the program may not claim come last.
+ * Picks the step with the lowest key. 0: a failure or todo in the last grading run. 1: a todo in an
+ * independent part. 2: regressed, or ahead of where that run began. 3: any other (it may be done,
+ * just never graded). 4: unclaimed. 5 and 6: like 2 and 3, but not known to be claimed.
  */
 function chooseNext(
   facts: LabFacts,
   steps: readonly StepStanding[],
   parts: readonly Part[],
 ): StepStanding | undefined {
-  const first = steps.find(({ found }) => found);
-  const rank = (step: StepStanding): number => {
+  const firstGraded = steps.find(({ found }) => found);
+  const sortKey = (step: StepStanding): number => {
     const { id, part, state, found, claims = [] } = step;
     if (found === 'failure') return 0;
     if (found === 'todo') return part.independent ? 1 : 0;
     if (found === 'unclaimed') return 4;
     const isClaimed = claims.every((fault) => facts.claims?.get(`${part.id} ${fault}`));
-    const isAhead = part.independent ? part === first?.part : id >= (first?.id ?? '');
+    const isAhead = part.independent ? part === firstGraded?.part : id >= (firstGraded?.id ?? '');
     return (isClaimed ? 2 : 5) + (state === 'broken' || isAhead ? 0 : 1);
   };
   const remaining = steps.filter((step) => parts.includes(step.part) && !hasPassed(step));
-  const [next] = remaining.toSorted((a, b) => rank(a) - rank(b));
+  const [next] = remaining.toSorted((a, b) => sortKey(a) - sortKey(b));
   if (next?.found !== 'todo') return next;
   // The scenario may have stopped at the todo of a different step.
   const row = listOpenRows(facts.lab, facts.rows ?? []).find(
-    (other) => other.verdict === 'not-started' && other.steps.includes(next.id),
+    (open) => open.verdict === 'not-started' && open.steps.includes(next.id),
   );
   const todoStep = steps.find(({ id }) => id === row?.failure?.step);
   return todoStep ? { ...todoStep, found: 'todo' } : next;

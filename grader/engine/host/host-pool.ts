@@ -35,8 +35,8 @@ type Job = {
 function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: number): boolean {
   if (outcome.kind === 'broken') return outcome.interruptedBy === undefined;
   if (outcome.kind !== 'hung') return true;
-  // Earlier tasks may have used up the host's memory, and V8 also dies if the machine runs out. A
-  // message storm exhausts any host, and retrying it would take minutes.
+  // Retry a memory alarm if earlier tasks may have filled the host, unless a message storm caused
+  // it (any host would fail, slowly). Retry a V8 crash once: the machine may have lacked memory.
   if (outcome.alarm.kind === 'memory')
     return isFresh || isEndedByStorm(outcome.alarm, outcome.sample);
   return outcome.alarm.kind !== 'died' || tries > 1;
@@ -82,11 +82,11 @@ export class HostPool {
     }
     this.#hosts.add(host);
     host.onProgress = (scenario, done) => this.onProgress(scenario, done);
-    const started = await host.start();
-    if (started.kind === 'ready') return host;
+    const startOutcome = await host.start();
+    if (startOutcome.kind === 'ready') return host;
     this.#source.onFailedStart?.();
     this.#hosts.delete(host);
-    return started;
+    return startOutcome;
   }
 
   run<T extends Task>(bundle: { readonly code: string }, task: T): Promise<TaskOutcome<T>> {
@@ -116,11 +116,11 @@ export class HostPool {
   }
 
   async #runWithRetries(job: Job, args: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
-    const isUnwanted = (): boolean => job.isForgotten === true || this.#ended;
-    for (let tries = 1; !isUnwanted(); tries++) {
+    const isCanceled = (): boolean => job.isForgotten === true || this.#ended;
+    for (let tries = 1; !isCanceled(); tries++) {
       const host = await this.#takeHost(tries > 1);
       const isFresh = isHost(host) && host.taskCount === 0;
-      if (isHost(host) && isUnwanted()) {
+      if (isHost(host) && isCanceled()) {
         this.#release(host);
         break;
       }
@@ -133,7 +133,7 @@ export class HostPool {
   async #takeHost(mustBeNew: boolean): Promise<Host | TaskOutcome<Task>> {
     // Whatever killed one host may also have killed those started at the same time.
     if (mustBeNew) return this.#startHost();
-    // A late alarm may have killed a host after it replied.
+    // Skip idle hosts that have died: the watchdog's alarm can arrive after a host's reply.
     while (this.#idle.at(-1)?.hasEnded) this.#idle.pop();
     return this.#idle.pop() ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
   }

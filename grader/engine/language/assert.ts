@@ -37,10 +37,10 @@ const createOk =
   };
 
 const createComparison =
-  (operator: string, holds: (a: unknown, b: unknown) => boolean, verb: string) =>
+  (operator: string, compare: (a: unknown, b: unknown) => boolean, verb: string) =>
   (actual: unknown, expected: unknown, message?: Message): void => {
     const isNegated = /^(not|doesNot)/.test(operator);
-    if (holds(actual, expected) !== isNegated) return;
+    if (compare(actual, expected) !== isNegated) return;
     const fallback = `expected ${show(actual)} ${verb} ${show(expected)}`;
     throwFailure(message, fallback, { actual, expected, operator });
   };
@@ -61,8 +61,8 @@ function matchesError(error: unknown, expected: unknown): boolean {
     return !isErrorClass && expected.call({}, error) === true;
   }
   if (typeof error !== 'object' || error === null) return false;
-  const names = expected instanceof Error ? ['name', 'message'] : [];
-  return [...Object.keys(expected as object), ...names].every((name) => {
+  const errorKeys = expected instanceof Error ? ['name', 'message'] : [];
+  return [...Object.keys(expected as object), ...errorKeys].every((name) => {
     const value = Reflect.get(error, name);
     const pattern = Reflect.get(expected as object, name);
     if (typeof value === 'string' && pattern instanceof RegExp) return pattern.test(value);

@@ -80,7 +80,7 @@ const REMOVED_GLOBALS = [
   'AsyncIterator',
 ];
 
-/** Lets the instrumentation that a host (worker process) adds to a submission call the host. */
+/** Hooks through which instrumented code can call its host (the worker process). */
 export type HostHooks = {
   /** Extra exports for `#harness`. The submission itself can use them too. */
   readonly extras?: object;

@@ -47,8 +47,8 @@ export class StackMapper {
   /** The student's frames, innermost first, or those of the course if the student has none. */
   studentPlaces(stack: string): SourcePlace[] {
     const frames = this.#allPlaces(stack);
-    const own = frames.filter(({ file }) => !this.#providedFiles.includes(file));
-    return dedupeByLine(own.length > 0 ? own : frames);
+    const studentFrames = frames.filter(({ file }) => !this.#providedFiles.includes(file));
+    return dedupeByLine(studentFrames.length > 0 ? studentFrames : frames);
   }
 
   #allPlaces(stack: string): SourcePlace[] {
@@ -79,8 +79,8 @@ export class StackMapper {
   }
 
   #toPlace(segment: readonly number[] | null | undefined): SourcePlace | undefined {
-    const [, index = -1, line = 0, column = 0] = segment ?? [];
-    const source = this.#map.sources[index];
+    const [, sourceIndex = -1, line = 0, column = 0] = segment ?? [];
+    const source = this.#map.sources[sourceIndex];
     if (typeof source !== 'string') return undefined;
     return { file: toShownFile(source), line: line + 1, column: column + 1, name: '' };
   }

@@ -32,11 +32,11 @@ type Suspect = {
   loops?: readonly Loop[];
   /** The sets of loops in which a probe found no infinite loop. */
   readonly probed: Set<string>;
-  /** Resolves once the currently stalled task has ended and has been probed for its loop. */
+  /** Only one stalled task runs on to its timeout. Resolves once it has ended and been probed. */
   trial?: Promise<void> | undefined;
 };
 
-const listLines = (stack: string): number[] =>
+const listBundleLines = (stack: string): number[] =>
   stack
     .split(`(${SUBMISSION_FILE}:`)
     .slice(1)
@@ -49,25 +49,25 @@ export class EndlessLoops {
     this.#suspects.clear();
   }
 
-  /** Runs a task. With `mayWait`, a stalled task waits for the probe of another stalled task. */
+  /** With `mayWait`, a task that stalls is abandoned and rerun after a different task's probe. */
   async run(
     code: string,
     task: Task,
     runCode: RunCode,
     mayWait = true,
   ): Promise<TaskOutcome<Task>> {
-    const sent = this.#suspects.get(code)?.code ?? code;
-    const trial = deferred<void>();
-    let blocker: Promise<void> | undefined;
-    const outcome = await runCode(sent, task, () => {
+    const sentCode = this.#suspects.get(code)?.code ?? code;
+    const ownTrial = deferred<void>();
+    let waitFor: Promise<void> | undefined;
+    const outcome = await runCode(sentCode, task, () => {
       const suspect = this.#suspect(code);
-      if (suspect.trial === trial.promise) return false;
+      if (suspect.trial === ownTrial.promise) return false;
       if (mayWait)
-        blocker = suspect.trial ?? (suspect.code === sent ? undefined : Promise.resolve());
-      if (!blocker) suspect.trial ??= trial.promise;
-      return blocker !== undefined;
+        waitFor = suspect.trial ?? (suspect.code === sentCode ? undefined : Promise.resolve());
+      if (!waitFor) suspect.trial ??= ownTrial.promise;
+      return waitFor !== undefined;
     });
-    if (blocker) return blocker.then(() => this.run(code, task, runCode, false));
+    if (waitFor) return waitFor.then(() => this.run(code, task, runCode, false));
     try {
       const isNewHang = outcome.kind === 'hung' && outcome.alarm.kind !== 'looping';
       return isNewHang && task.type === 'run'
@@ -75,8 +75,8 @@ export class EndlessLoops {
         : outcome;
     } finally {
       const suspect = this.#suspects.get(code);
-      if (suspect?.trial === trial.promise) suspect.trial = undefined;
-      trial.resolve();
+      if (suspect?.trial === ownTrial.promise) suspect.trial = undefined;
+      ownTrial.resolve();
     }
   }
 
@@ -95,26 +95,26 @@ export class EndlessLoops {
     if (!parser) return hang;
     const { findLoops, guardLoops } = parser;
     const suspect = this.#suspect(code);
-    const lines = listLines(alarm.stack);
+    const stackLines = listBundleLines(alarm.stack);
     const loops = (suspect.loops ??= findLoops(code)).filter(({ firstLine, lastLine }) =>
-      lines.some((line) => firstLine <= line && line <= lastLine),
+      stackLines.some((line) => firstLine <= line && line <= lastLine),
     );
-    const key = loops.map(({ start }) => start).join();
-    if (loops.length === 0 || suspect.probed.has(key)) return hang;
+    const loopSetKey = loops.map(({ start }) => start).join();
+    if (loops.length === 0 || suspect.probed.has(loopSetKey)) return hang;
     const seeds = task.seeds.slice(done, done + 1);
     const probe = { ...task, seeds, minSeeds: 1, probeMs: PROBE_MS, maxCpuMs: MAX_PROBE_CPU_MS };
     const outcome = await runCode(guardLoops(code, loops), probe);
     // Ignore a long but finite loop that ran in an earlier event.
-    const caught =
+    const guardAlarm =
       outcome.kind === 'hung' && outcome.alarm.events === alarm.events && outcome.alarm;
-    const loop = caught && loops.find(({ start }) => start === caught.loop);
-    if (!caught || !loop) {
-      suspect.probed.add(key);
+    const loop = guardAlarm && loops.find(({ start }) => start === guardAlarm.loop);
+    if (!guardAlarm || !loop) {
+      suspect.probed.add(loopSetKey);
       return hang;
     }
     if (!suspect.endless.includes(loop)) suspect.endless.push(loop);
     suspect.code = guardLoops(code, suspect.endless);
     // The watchdog can pause anywhere in a loop, but a guard always stops at the loop's head.
-    return { ...hang, alarm: { ...alarm, stack: caught.stack } };
+    return { ...hang, alarm: { ...alarm, stack: guardAlarm.stack } };
   }
 }

@@ -3,7 +3,7 @@ import { findEnv, refuse } from './life.ts';
 import { PACKAGED_GLOBALS, type ShimGlobal } from './names.ts';
 import * as timers from './timers.ts';
 
-/** Defined atop the bundle: the sandbox's frozen global object, its console, and our globals. */
+/** Defined by the bundle: the sandbox's frozen globals, its console, and the shimmed globals. */
 declare const $ambient: typeof globalThis;
 declare const $console: Console;
 declare const $node: Record<string, unknown>;
@@ -109,7 +109,7 @@ const console = {
   trace: $console.log,
 };
 
-/** Never collecting anything is a valid, deterministic implementation of these two classes. */
+/** These two classes never let anything be garbage collected, which is valid and deterministic. */
 class WeakRef {
   readonly deref: () => unknown;
 

@@ -26,8 +26,8 @@ function randomInt(...args: unknown[]): unknown {
 function randomFillSync(target: Uint8Array | ArrayBuffer, offset = 0, size = Infinity): unknown {
   const view = ArrayBuffer.isView(target) ? target : new Uint8Array(target);
   const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
-  const width = view.BYTES_PER_ELEMENT ?? 1;
-  crypto.getRandomValues(bytes.subarray(offset * width, (offset + size) * width));
+  const elementSize = view.BYTES_PER_ELEMENT ?? 1;
+  crypto.getRandomValues(bytes.subarray(offset * elementSize, (offset + size) * elementSize));
   return target;
 }
 
@@ -56,7 +56,7 @@ const timerPromises = {
     abortable(new Promise((done) => timers.setImmediate(done, value)), options),
 };
 
-/** The browser version of `events.once` ignores its signal. */
+/** Adds `signal` support to `events.once`, which the npm package lacks. */
 const addSignal =
   (once: Once): Once =>
   (emitter, name, options) => {
@@ -103,7 +103,7 @@ const EXTRA_EXPORTS: Readonly<Record<string, (base: Module) => object>> = {
   worker_threads: () => ({ isMainThread: true }),
 };
 
-/** Builds a module's shim. Any of the real module's `functions` that it lacks throws if called. */
+/** Builds a module's shim, with a throwing stub for each of the real `functions` that it lacks. */
 export function completeModule(name: string, functions: readonly string[], base: Module): Module {
   const module: Module = Object.assign(base, EXTRA_EXPORTS[name]?.(base));
   for (const member of functions) {
