@@ -1,6 +1,6 @@
 /** Costs are metrics of a scenario, such as message count or latency. Lower is better. */
 
-/** A well-known protocol's cost in one part. `unclaimed` lists the faults it needn't survive. */
+/** A well-known protocol's cost in one lab part. It doesn't tolerate the `unclaimed` faults. */
 export type KnownCost = {
   readonly protocol: string;
   readonly part: string;
@@ -64,21 +64,21 @@ export type PartCosts = { readonly part: string; readonly costs: readonly Measur
 export const hasKnownProtocols = ({ known }: Cost): boolean => known !== undefined;
 
 /** Builds a table that lists, for each part, the student's costs and then the known protocols'. */
-export function compareWithKnown(student: readonly PartCosts[]): {
+export function compareWithKnown(studentCosts: readonly PartCosts[]): {
   readonly headings: readonly string[];
   readonly rows: readonly { readonly cells: readonly string[]; readonly isOwn: boolean }[];
 } {
-  const compared = student.filter(({ costs }) => costs.some(hasKnownProtocols));
-  const columns = compared[0]?.costs.filter(hasKnownProtocols) ?? [];
+  const comparable = studentCosts.filter(({ costs }) => costs.some(hasKnownProtocols));
+  const columns = comparable[0]?.costs.filter(hasKnownProtocols) ?? [];
   const createRow = (label: string, values: (number | undefined)[], claims = '') => ({
     cells: [label, ...values.map((n) => (n === undefined ? '' : formatCostValue(n))), claims],
-    isOwn: claims === '',
+    isOwn: claims === '', // Only known protocols' rows list the faults that they tolerate.
   });
-  const yours = compared.map(({ part, costs }) => {
+  const studentRows = comparable.map(({ part, costs }) => {
     const values = columns.map(({ name }) => costs.find((cost) => cost.name === name)?.value);
     return { part, ...createRow(`${part} yours`, values) };
   });
-  const theirs = (columns[0]?.known ?? []).map(({ protocol, part, unclaimed }) => {
+  const knownRows = (columns[0]?.known ?? []).map(({ protocol, part, unclaimed }) => {
     const values = columns.map(
       ({ known }) => known?.find((cost) => cost.protocol === protocol)?.value,
     );
@@ -87,6 +87,6 @@ export function compareWithKnown(student: readonly PartCosts[]): {
   });
   return {
     headings: ['Costs, by part', ...columns.map(formatCostTitle), 'claims'],
-    rows: [...yours, ...theirs].toSorted((a, b) => a.part.localeCompare(b.part, 'en')),
+    rows: [...studentRows, ...knownRows].toSorted((a, b) => a.part.localeCompare(b.part, 'en')),
   };
 }

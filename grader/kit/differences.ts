@@ -34,9 +34,9 @@ export function listDifferences(
   }
   if (!isFields(expected) || !isFields(actual))
     return [{ keys, path: formatPath(keys), expected, actual }];
-  const [a, b]: Fields[] = [expected, actual];
+  const [expectedFields, actualFields]: Fields[] = [expected, actual];
   return [...new Set([...Object.keys(expected), ...Object.keys(actual)])].flatMap((key) =>
-    listDifferences(findOwn(a, key), findOwn(b, key), [...keys, key]),
+    listDifferences(findOwn(expectedFields, key), findOwn(actualFields, key), [...keys, key]),
   );
 }
 
@@ -50,10 +50,10 @@ function formatBoth({ expected, actual }: Difference): string[] {
     value === undefined ? 'missing' : JSON.stringify(value),
   );
   const [a = '', b = ''] = texts;
-  let common = 0;
-  while (common < a.length && a[common] === b[common]) common++;
+  let prefixLength = 0;
+  while (prefixLength < a.length && a[prefixLength] === b[prefixLength]) prefixLength++;
   const isShort = texts.every(({ length }) => length <= MAX_VALUE_LENGTH);
-  const from = isShort ? 0 : Math.max(0, common - CONTEXT_CHARS);
+  const from = isShort ? 0 : Math.max(0, prefixLength - CONTEXT_CHARS);
   const to = from + MAX_VALUE_LENGTH;
   return texts.map(
     (text) => `${from > 0 ? '…' : ''}${text.slice(from, to)}${text.length > to ? '…' : ''}`,
@@ -74,10 +74,10 @@ export function describeDifference(
   const [wanted, got] = formatBoth(first);
   const path = `${name}${/^$|^\[/.test(first.path) ? '' : '.'}${first.path}`;
   const more = others.length === 1 ? '1 more difference' : `${others.length} more differences`;
-  const rest = others.length === 0 ? '' : ` (${more})`;
-  if (first.expected === undefined) return `${path} is ${got}, but should be absent${rest}`;
-  if (first.actual === undefined) return `${path} is missing, but should be ${wanted}${rest}`;
-  return `${path} is ${got} instead of ${wanted}${rest}`;
+  const suffix = others.length === 0 ? '' : ` (${more})`;
+  if (first.expected === undefined) return `${path} is ${got}, but should be absent${suffix}`;
+  if (first.actual === undefined) return `${path} is missing, but should be ${wanted}${suffix}`;
+  return `${path} is ${got} instead of ${wanted}${suffix}`;
 }
 
 /** Returns a sentence to append if `toText` prints both values identically, and '' otherwise. */

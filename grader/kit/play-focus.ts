@@ -11,7 +11,7 @@ export type PlayFocus = {
   readonly nodes?: readonly NodeId[];
   /** Hides everything before the first matching event. */
   readonly from?: EventTest;
-  /** Hides everything after the first match that follows the event that reveals the answer. */
+  /** Hides everything after the first match, searching from the event that reveals the answer. */
   readonly until?: EventTest;
   /** Ranges to hide: the events between the first `after` and the next `before`. */
   readonly skip?: readonly { readonly after: EventTest; readonly before: EventTest }[];
@@ -33,20 +33,20 @@ function findSkippedRanges(
   events: readonly TraceEvent[],
   decisive: number,
 ): IndexRange[] {
-  const find = (test: EventTest | undefined, first: number): number =>
-    events.findIndex((event, i) => i >= first && test?.(event) === true);
-  const last = decisive < 0 ? -1 : find(until, decisive);
-  const between = skip.flatMap(({ after, before }): IndexRange[] => {
-    const start = find(after, 0);
-    return start < 0 ? [] : [[start + 1, find(before, start + 1) - 1]];
+  const indexOf = (test: EventTest | undefined, startIndex: number): number =>
+    events.findIndex((event, i) => i >= startIndex && test?.(event) === true);
+  const end = decisive < 0 ? -1 : indexOf(until, decisive);
+  const gaps = skip.flatMap(({ after, before }): IndexRange[] => {
+    const start = indexOf(after, 0);
+    return start < 0 ? [] : [[start + 1, indexOf(before, start + 1) - 1]];
   });
-  return [[0, find(from, 0) - 1], ...between, ...(last < 0 ? [] : [[last + 1, Infinity] as const])];
+  return [[0, indexOf(from, 0) - 1], ...gaps, ...(end < 0 ? [] : [[end + 1, Infinity] as const])];
 }
 
 /** Events that are shown even in a hidden range, because later rows depend on them. */
 const isContextEvent = (event: TraceEvent): boolean =>
   ['fault', 'crash', 'pause', 'resume', 'note'].includes(event.type) ||
-  (event.type === 'start' && event.life > 1);
+  (event.type === 'start' && event.life > 1); // A restart.
 
 /** Returns the node in whose column the event is drawn. */
 function findColumn(event: TraceEvent): NodeId | undefined {
@@ -61,18 +61,18 @@ function createHideTest(
   { hide = [], keep = [] }: PlayFocus,
   events: readonly TraceEvent[],
 ): EventTest {
-  const isFirst = hide.includes('repeat') ? createNewsFilter(events) : () => true;
+  const isOriginal = hide.includes('repeat') ? createNewsFilter(events) : () => true;
   const isKept: EventTest = (event) => keep.some((test) => test(event));
-  const isListed: EventTest = (event) =>
-    !isFirst(event) ||
+  const matchesHide: EventTest = (event) =>
+    !isOriginal(event) ||
     hide.some((matcher) => (typeof matcher === 'string' ? matcher === event.type : matcher(event)));
-  const hiddenMessages = new Set<unknown>(
+  const hiddenMessageIds = new Set<unknown>(
     events.flatMap((event) =>
-      event.type === 'send' && isListed(event) && !isKept(event) ? [event.id] : [],
+      event.type === 'send' && matchesHide(event) && !isKept(event) ? [event.id] : [],
     ),
   );
   return (event) =>
-    !isKept(event) && (isListed(event) || ('id' in event && hiddenMessages.has(event.id)));
+    !isKept(event) && (matchesHide(event) || ('id' in event && hiddenMessageIds.has(event.id)));
 }
 
 /** Returns the events to show. `decisive` indexes the event that reveals the answer, or is -1. */
@@ -84,19 +84,19 @@ export function applyFocus(
   if (!focus) return [...events];
   const ranges = findSkippedRanges(focus, events, decisive);
   const isHidden = createHideTest(focus, events);
-  const shownMessages = new Set<number>();
+  const shownSendIds = new Set<number>();
   return events.filter((event, i) => {
     const column = findColumn(event);
     const isSkipped = ranges.some(([first, last]) => i >= first && i <= last);
-    // A drop is drawn next to its send event, so hide it if the send is hidden.
-    const isOrphan = 'from' in event && event.type !== 'deliver' && !shownMessages.has(event.id);
+    // Events in transit, such as drops, are drawn next to their send, so they're hidden with it.
+    const isOrphan = 'from' in event && event.type !== 'deliver' && !shownSendIds.has(event.id);
     const isInFocus =
       (column === undefined || !focus.nodes || focus.nodes.includes(column)) &&
       (!isSkipped || isContextEvent(event)) &&
       !isOrphan &&
       !isHidden(event);
     const isShown = isInFocus || ['violation', 'bug'].includes(event.type);
-    if (isShown && event.type === 'send') shownMessages.add(event.id);
+    if (isShown && event.type === 'send') shownSendIds.add(event.id);
     return isShown;
   });
 }

@@ -26,13 +26,13 @@ export type FailedRun = {
 /** State whose last change is added to the proof (the events that demonstrate a violation). */
 export type StateInQuestion = {
   /**
-   * Explains why the row is in the proof, such as `its last change of shard 3`. If the state
-   * changes again at the violation, `last` is replaced with `previous`.
+   * The label of the added row, such as `its last change of shard 3`. If the state changes again
+   * at the violation, the report replaces the word "last" in the label with "previous".
    */
   readonly caption: string;
   /** True for per-node state. Changes on nodes that the violation doesn't involve are ignored. */
   readonly isLocal?: boolean;
-  /** Whether to also show a request that coincides with a save: its sender may have the bug. */
+  /** Whether to also show the request that arrived with a save. The bug may be in its sender. */
   readonly showsTrigger?: (message: Plain) => boolean;
   /** Describes the event if it changes the state, such as `applies 7: put x v1`. */
   readonly describeChange: (event: LinkedEvent) => string | undefined;
@@ -53,12 +53,12 @@ export const isNamedIn = (text: string, name: string): boolean =>
   ` ${text} `.replaceAll(/[,:;"`]|\.(?= )/g, ' ').includes(` ${name} `);
 
 /** Whether any string value or field name in `value` satisfies the predicate. */
-export function containsText(value: Plain | undefined, fits: (text: string) => boolean): boolean {
-  if (typeof value === 'string') return fits(value);
+export function containsText(value: Plain | undefined, test: (text: string) => boolean): boolean {
+  if (typeof value === 'string') return test(value);
   if (typeof value !== 'object' || value === null) return false;
-  const hasNames = !Array.isArray(value);
+  const isObject = !Array.isArray(value);
   return Object.entries(value).some(
-    ([name, inner]: [string, Plain]) => (hasNames && fits(name)) || containsText(inner, fits),
+    ([name, inner]: [string, Plain]) => (isObject && test(name)) || containsText(inner, test),
   );
 }
 
@@ -71,24 +71,24 @@ function formatChange({ keys, path, expected: before, actual: after }: Differenc
 }
 
 /**
- * Describes the changes in a save that involve a matching string, with additions listed last.
+ * Describes a save's changes whose path or value has a string that `matches`, with additions last.
  * Students choose their own disk layout, so strings are the only clue to what a field is for.
  */
 export function describeSavedChange(
   { event, cellsBefore }: LinkedEvent,
-  fits: (text: string) => boolean,
+  matches: (text: string) => boolean,
 ): string | undefined {
-  // A save that survived being interrupted by a crash also has `cellsBefore`.
+  // Test for `cells` (keys on disk), not the type: a save can also survive a crash midway.
   if (!('cells' in event) || !cellsBefore) return undefined;
-  const before = Object.fromEntries(
+  const oldCells = Object.fromEntries(
     Object.entries(event.cells).map(([cell, value]) => [
       cell,
       cellsBefore[cell] ?? (isFields(value) ? {} : null),
     ]),
   );
-  const changes = listDifferences(before, event.cells)
+  const changes = listDifferences(oldCells, event.cells)
     .filter(({ keys, expected, actual }) =>
-      containsText([keys, expected ?? null, actual ?? null], fits),
+      containsText([keys, expected ?? null, actual ?? null], matches),
     )
     .toSorted((a, b) => Number(a.expected === undefined) - Number(b.expected === undefined));
   if (changes.length === 0) return undefined;

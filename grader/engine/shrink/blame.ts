@@ -30,8 +30,8 @@ function describeDatagram(name: string): string {
 }
 
 function toOrdinal(n: number): string {
-  const teen = n % 100 > 10 && n % 100 < 14;
-  return `${n}${(!teen && ['', 'st', 'nd', 'rd'][n % 10]) || 'th'}`;
+  const isTeen = n % 100 > 10 && n % 100 < 14;
+  return `${n}${(!isTeen && ['', 'st', 'nd', 'rd'][n % 10]) || 'th'}`;
 }
 
 /** The events of the shrunk run, and a function that formats its messages. */
@@ -40,7 +40,7 @@ export type ShrunkEvents = {
   readonly describe: (message: Plain) => string;
 };
 
-/** Whether an injected message only duplicates one that the node really sent. */
+/** Whether a forged (scenario-injected) message just duplicates one that the node really sent. */
 function isCopy(action: Extract<ScriptAction, { do: 'forge' }>, { events }: ShrunkEvents): boolean {
   const message = canonical(action.message);
   return events.some(
@@ -53,32 +53,32 @@ function isCopy(action: Extract<ScriptAction, { do: 'forge' }>, { events }: Shru
   );
 }
 
-/** Whether a datagram was held and released at the same instant, which the timeline omits. */
+/** Whether a datagram's hold and release (two events with one ID) happen at the same instant. */
 function isReleasedAtOnce(name: string, { steps }: Script, { events }: ShrunkEvents): boolean {
-  const step = steps.find(({ action }) => action.do === 'release' && action.datagram === name);
-  const linkEvents = events.flatMap((event) =>
+  const release = steps.find(({ action }) => action.do === 'release' && action.datagram === name);
+  const holdsAndReleases = events.flatMap((event) =>
     (event.type === 'hold' || event.type === 'release') &&
     name.startsWith(`${event.from}>${event.to} `) &&
-    event.at === step?.at
+    event.at === release?.at
       ? event
       : [],
   );
-  return new Set(linkEvents.map(({ id }) => id)).size < linkEvents.length;
+  return new Set(holdsAndReleases.map(({ id }) => id)).size < holdsAndReleases.length;
 }
 
-/** Classifies a datagram fault by its visible effect. Holding a copy looks like a duplicate. */
+/** Classifies a mishap by how it looks in the timeline: a held copy looks like a duplicate. */
 function classifyMishap(
   { kind, datagram }: Extract<ScriptPiece, { datagram: string }>,
   script: Script,
   shrunkEvents: ShrunkEvents,
 ): keyof typeof MISHAP_TEXTS {
-  const [, fate] = script.fates.find(([name]) => name === datagram) ?? [];
+  const [, fate] = script.fates.find(([name]) => name === datagram) ?? []; // Its recorded faults.
   if (kind !== 'held') return kind;
   if (fate?.held === 'copy') return 'again';
   return isReleasedAtOnce(datagram, script, shrunkEvents) ? 'quick' : kind;
 }
 
-function faultKind(piece: ScriptPiece, script: Script, shrunkEvents: ShrunkEvents): string {
+function classifyFault(piece: ScriptPiece, script: Script, shrunkEvents: ShrunkEvents): string {
   if (piece.kind === 'fault') return piece.fault.kind;
   if (piece.kind === 'held') return classifyMishap(piece, script, shrunkEvents);
   const action = piece.kind === 'forged' ? script.steps[piece.step]?.action : undefined;
@@ -94,8 +94,8 @@ export function describePiece(
   switch (piece.kind) {
     case 'fault': {
       const step = steps[piece.step];
-      const planned = step?.action.do === 'plan' ? step.action.plan[piece.nth] : undefined;
-      return `${describeFault(piece.fault)}, at ${formatMs(planned?.at ?? step?.at ?? 0)}`;
+      const plannedFault = step?.action.do === 'plan' ? step.action.plan[piece.nth] : undefined;
+      return `${describeFault(piece.fault)}, at ${formatMs(plannedFault?.at ?? step?.at ?? 0)}`;
     }
     case 'forged': {
       const { action, at = 0 } = steps[piece.step] ?? {};
@@ -123,7 +123,7 @@ export function findRemainingFaults(
   shrunkEvents: ShrunkEvents,
 ): RemainingFault[] {
   return faultPieces(script).map((piece, i) => {
-    const kind = faultKind(piece, script, shrunkEvents);
+    const kind = classifyFault(piece, script, shrunkEvents);
     const fault = describePiece(piece, script, shrunkEvents);
     const outcome = runsWithoutFault[i];
     return outcome

@@ -13,7 +13,7 @@ import {
  * is an outage that the scenario never injected, and it can trigger a different bug.
  */
 export type ScriptPiece =
-  /** A planned fault, or one that the scenario started directly. */
+  /** A fault started by `script.steps[step]`. `nth` is its index in that step's plan, or 0. */
   | {
       readonly kind: 'fault';
       readonly fault: FaultKind;
@@ -87,27 +87,27 @@ function fateWithout(fate: Fate, isRemoved: (kind: keyof Fate) => boolean): Fate
 }
 
 export function removePieces(script: Script, pieces: readonly ScriptPiece[]): Script {
-  const keys = new Set(pieces.map(pieceKey));
-  const hasKey = (...words: (string | number)[]): boolean => keys.has(words.join(' '));
+  const removedKeys = new Set(pieces.map(pieceKey));
+  const removes = (...words: (string | number)[]): boolean => removedKeys.has(words.join(' '));
   const steps = script.steps.flatMap((step, i): ScriptStep[] => {
     const { action } = step;
     if (action.do === 'plan') {
-      const plan = action.plan.filter((fault, nth) => !hasKey('step', i, nth));
+      const plan = action.plan.filter((fault, nth) => !removes('step', i, nth));
       return [{ ...step, action: { ...action, plan } }];
     }
-    return hasKey('step', i, 0) ? [] : [step];
+    return removes('step', i, 0) ? [] : [step];
   });
-  const noLatency = hasKey('latencies');
-  const touched = new Set(pieces.map((piece) => ('datagram' in piece ? piece.datagram : '')));
-  const isRemoved = (name: DatagramName) => (kind: keyof Fate) =>
-    kind === 'latency' ? noLatency : hasKey(kind, name);
+  const dropsLatencies = removes('latencies');
+  const editedNames = new Set(pieces.map((piece) => ('datagram' in piece ? piece.datagram : '')));
+  const isRemovedFrom = (name: DatagramName) => (kind: keyof Fate) =>
+    kind === 'latency' ? dropsLatencies : removes(kind, name);
   const fates = script.fates.map((entry) => {
     const [name, fate] = entry;
-    return noLatency || touched.has(name)
-      ? ([name, fateWithout(fate, isRemoved(name))] as const)
+    return dropsLatencies || editedNames.has(name)
+      ? ([name, fateWithout(fate, isRemovedFrom(name))] as const)
       : entry;
   });
-  return { ...script, ...(hasKey('network') && { network: reliableLink }), steps, fates };
+  return { ...script, ...(removes('network') && { network: reliableLink }), steps, fates };
 }
 
 /** Truncates a script at time `at`, usually the time of the violation. */

@@ -40,7 +40,7 @@ export type MomentOptions = {
 };
 
 const ALL_MOMENTS: readonly MomentType[] = ['send', 'deliver', 'save', 'durable'];
-/** Further kinds are merged into one, in case payload data is mistaken for message types. */
+/** Kinds beyond this many count as `other`, in case payloads are mistaken for message types. */
 const MAX_KINDS = 200;
 
 const followerCounts = new WeakMap<Story, number>();
@@ -108,17 +108,17 @@ export class RunFollower {
 
   /** Calls `act` synchronously for a random sample of each kind of message and save. */
   atEachKind(options: MomentOptions, act: (moment: Moment) => void): void {
-    const eagerness = this.dice.pick([0.2, 0.5, 1]);
+    const chanceScale = this.dice.pick([0.2, 0.5, 1]);
     const { after = ALL_MOMENTS, where, kindOf = kindOfMessage } = options;
-    const { chance = (nth: number) => eagerness / (nth + 2) } = options;
-    const counts = new Map<string, number>();
+    const { chance = (nth: number) => chanceScale / (nth + 2) } = options;
+    const countByKind = new Map<string, number>();
     const listener = (event: MomentEvent): void => {
       if (where?.(event) === false || (event.type === 'send' && event.forged)) return;
       const shape = 'cells' in event ? kindOfSave(event.cells) : kindOf(event.message);
-      const name = `${event.type} ${shape}`;
-      const kind = counts.has(name) || counts.size < MAX_KINDS ? name : 'other';
-      const nth = (counts.get(kind) ?? 0) + 1;
-      counts.set(kind, nth);
+      const ownKind = `${event.type} ${shape}`;
+      const kind = countByKind.has(ownKind) || countByKind.size < MAX_KINDS ? ownKind : 'other';
+      const nth = (countByKind.get(kind) ?? 0) + 1;
+      countByKind.set(kind, nth);
       if (this.dice.chance(chance(nth, kind))) act({ event, node: event.node, kind, nth });
     };
     for (const type of after) this.on(type, listener);

@@ -27,7 +27,7 @@ export type StrikeOptions = VictimOptions &
     readonly maxDeaths?: number;
   };
 
-/** The faults injected so far, for use in witnesses (coverage conditions). */
+/** The faults injected so far, for coverage checks. `kind` describes the triggering event. */
 export type Strikes = readonly { node: NodeId; harm: Harm; kind: string; at: Millis }[];
 
 const TEMPORARY_HARMS: readonly Harm[] = ['crash', 'pause', 'silence', 'mute', 'deaf'];
@@ -45,20 +45,20 @@ function createStriker(run: RunFollower, options: VictimOptions & { maxDeaths?: 
   const { victims, lasting = [1, 2000], maxDown = 1, max = 30, maxDeaths = 1 } = options;
   const { world, nemesis } = run.story;
   const strikes: Strikes[number][] = [];
-  const struckUntil = new Map<NodeId, Millis>();
+  const faultEndsAt = new Map<NodeId, Millis>();
   const isDown = (id: NodeId): boolean => {
     const node = world.nodes.get(id);
     if (!node) return false;
-    return node.crashFaults + node.pauseFaults > 0 || (struckUntil.get(id) ?? 0) > world.now();
+    return node.crashFaults + node.pauseFaults > 0 || (faultEndsAt.get(id) ?? 0) > world.now();
   };
   const strike = (node: NodeId, harm: Harm, kind: string): void => {
     if (strikes.length >= max || isDown(node) || victims.filter(isDown).length >= maxDown) return;
     if (harm === 'death' && strikes.filter((old) => old.harm === harm).length >= maxDeaths) return;
     strikes.push({ node, harm, kind, at: world.now() });
     const fault = toFault(harm, node, [...world.nodes.keys()]);
-    if (harm === 'death') return void world.beginFault(fault);
+    if (harm === 'death') return void world.beginFault(fault); // The nemesis would end it.
     const duration = drawDuration(run.dice, ...lasting);
-    struckUntil.set(node, world.now() + duration);
+    faultEndsAt.set(node, world.now() + duration);
     nemesis.beginFault(fault, { for: duration });
   };
   return { strikes, strike };
@@ -75,9 +75,9 @@ export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): S
     { ...options, where: (event) => victims.includes(event.node) && (where?.(event) ?? true) },
     ({ event, node, kind }) => {
       const harm = run.dice.pick(harms);
-      const isDone = event.type === 'send' || event.type === 'durable';
-      if (isDone && (harm === 'crash' || harm === 'death')) strike(node, harm, kind);
-      // Let the message leave before its link is blocked, and the save begin before the crash.
+      const isComplete = event.type === 'send' || event.type === 'durable';
+      if (isComplete && (harm === 'crash' || harm === 'death')) strike(node, harm, kind);
+      // Otherwise defer: a message must leave before its link is blocked, and a save must begin.
       else run.after(0, () => strike(node, harm, kind));
     },
   );

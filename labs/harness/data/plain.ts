@@ -14,7 +14,7 @@ const MAX_DEPTH = 200;
 /** The limit on the number of values, which keeps the copy from exhausting memory. */
 const MAX_PARTS = 100_000;
 
-/** Returns its argument, so that a subclass adds its private fields to that object. */
+/** Its constructor returns its argument, so a subclass adds private fields to that object. */
 class ReturnOverride {
   constructor(value: object) {
     return value;
@@ -38,7 +38,7 @@ class PackedStamp extends ReturnOverride {
   }
 }
 
-/** Each type has its own hash tag, so that 3, "3" and true hash differently. */
+/** The initial hash, then a tag per type, so that 3, "3" and true hash differently. */
 const START = 0x2545f491;
 const TRUE = 0x6c62272e;
 const FALSE = 0x07bb0142;
@@ -59,8 +59,8 @@ class Packer {
   hash = START;
   #parts = 0;
   readonly #limit: number;
-  readonly #root: string;
-  readonly #isParsed: boolean;
+  readonly #root: string; // The value's name in error messages.
+  readonly #isParsed: boolean; // Parsed JSON is exempt from `MAX_DEPTH` and `MAX_PARTS`.
   /** The path from the root to the current value: its keys and its ancestors. */
   readonly #keys: (string | number)[] = [];
   readonly #ancestors: object[] = [];
@@ -72,11 +72,11 @@ class Packer {
   }
 
   #path(depth = this.#keys.length): string {
-    const step = (key: string | number): string =>
+    const formatKey = (key: string | number): string =>
       typeof key === 'string' && /^[A-Za-z_$][\w$]*$/.test(key)
         ? `.${key}`
         : `[${JSON.stringify(key)}]`;
-    return this.#root + this.#keys.slice(0, depth).map(step).join('');
+    return this.#root + this.#keys.slice(0, depth).map(formatKey).join('');
   }
 
   #reject(what: string, advice?: string): never {
@@ -98,8 +98,8 @@ class Packer {
 
   #text(text: string): void {
     const { length } = text;
-    let bytes = length + 2;
-    if (bytes > this.#limit) this.#addBytes(bytes);
+    let bytes = length + 2; // Includes the quotes.
+    if (bytes > this.#limit) this.#addBytes(bytes); // Throws before scanning a huge string.
     let h = this.hash;
     for (let i = 0; i < length; i++) {
       const unit = text.charCodeAt(i);
@@ -121,7 +121,7 @@ class Packer {
     if (!Number.isFinite(value)) this.#reject(String(value));
     this.#addToHash(FRACTION);
     this.#text(String(value));
-    this.bytes -= 2;
+    this.bytes -= 2; // `#text` counted quotes, which a number doesn't have.
   }
 
   pack(value: unknown): Plain {
@@ -164,15 +164,15 @@ class Packer {
     if (this.#ancestors.length >= MAX_DEPTH && !this.#isParsed) this.#rejectTooDeep();
     this.#ancestors.push(value);
     // Each subtree gets its own hash and size, so that it never needs to be packed again.
-    const { bytes, hash } = this;
+    const { bytes: bytesBefore, hash: parentHash } = this;
     this.hash = START;
     const copy = Array.isArray(value) ? this.#array(value) : this.#object(value);
     // Stamp before freezing, since a frozen object may reject even a new private field.
-    const packed = { value: copy, bytes: this.bytes - bytes, hash: this.hash };
+    const packed = { value: copy, bytes: this.bytes - bytesBefore, hash: this.hash };
     void new PackedStamp(copy as object, packed);
     Object.freeze(copy);
     this.#ancestors.pop();
-    this.hash = hash;
+    this.hash = parentHash;
     this.#addToHash(packed.hash);
     return copy;
   }
@@ -181,8 +181,8 @@ class Packer {
   #rejectTooDeep(): never {
     const cycle = this.#ancestors.findIndex((obj, depth) => this.#ancestors.indexOf(obj) < depth);
     if (cycle < 0) this.#reject(`nested more than ${MAX_DEPTH} levels deep`, 'Use a flat array.');
-    const first = this.#ancestors.indexOf(this.#ancestors[cycle] as object);
-    const what = `a circular reference to ${this.#path(first)}`;
+    const targetDepth = this.#ancestors.indexOf(this.#ancestors[cycle] as object);
+    const what = `a circular reference to ${this.#path(targetDepth)}`;
     throw new NotPlainError(this.#path(cycle), what, 'Refer to the object by an ID instead.');
   }
 
@@ -192,7 +192,7 @@ class Packer {
     const { length } = value;
     this.#addToHash(ARRAY);
     this.#addToHash(length);
-    this.#addBytes(length > 1 ? length + 1 : 2);
+    this.#addBytes(length > 1 ? length + 1 : 2); // Two brackets and the commas.
     const copy: Plain[] = [];
     for (let i = 0; i < length; i++) {
       const item = this.#readAt(value, i);
@@ -220,7 +220,7 @@ class Packer {
     const copy: Record<string, Plain> = {};
     // Two braces, a colon per field, and the commas between fields.
     this.#addBytes(names.length > 0 ? 2 * names.length + 1 : 2);
-    let fields = 0;
+    let fieldHashSum = 0;
     for (const name of names) {
       if (name === '__proto__') this.#reject('an object with a field named __proto__');
       this.#keys.push(name);
@@ -229,11 +229,11 @@ class Packer {
       copy[name] = this.pack(this.#read(value, name));
       this.#keys.pop();
       // Addition is commutative, so field order doesn't affect the hash.
-      fields = (fields + mixBits(this.hash)) | 0;
+      fieldHashSum = (fieldHashSum + mixBits(this.hash)) | 0;
     }
     this.hash = OBJECT;
     this.#addToHash(names.length);
-    this.#addToHash(fields);
+    this.#addToHash(fieldHashSum);
     return copy;
   }
 
@@ -274,8 +274,8 @@ export function pack(value: unknown, path: string, limit = Number.MAX_SAFE_INTEG
   try {
     const packer = new Packer(path, limit);
     const copy = packer.pack(value);
-    const whole = typeof copy === 'object' && copy !== null ? PackedStamp.of(copy) : undefined;
-    return whole ?? { value: copy, bytes: packer.bytes, hash: packer.hash };
+    const packed = typeof copy === 'object' && copy !== null ? PackedStamp.of(copy) : undefined;
+    return packed ?? { value: copy, bytes: packer.bytes, hash: packer.hash };
   } catch (error) {
     // Rethrow, or the recursive frames would push the caller out of the stack trace.
     throw error instanceof NotPlainError ? error.withFreshStack() : error;

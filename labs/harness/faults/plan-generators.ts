@@ -46,8 +46,8 @@ function makeFault(
   victims: readonly NodeId[],
 ): FaultKind[] {
   const order = dice.shuffled(nodes);
-  const split = 1 + Math.floor(dice.uniform() * Math.max(1, nodes.length - 1));
-  const groups = [order.slice(0, split), order.slice(split)] as const;
+  const splitAt = 1 + Math.floor(dice.uniform() * Math.max(1, nodes.length - 1));
+  const groups = [order.slice(0, splitAt), order.slice(splitAt)] as const;
   switch (kind) {
     case 'halves':
       return [{ kind, groups }];
@@ -56,7 +56,7 @@ function makeFault(
         {
           kind,
           node: order[0] as NodeId,
-          groups: [order.slice(1, Math.max(split, 2)), order.slice(Math.max(split, 2))],
+          groups: [order.slice(1, Math.max(splitAt, 2)), order.slice(Math.max(splitAt, 2))],
         },
       ];
     case 'one-way':
@@ -103,23 +103,23 @@ export function generateSwarm(seed: string, options: SwarmOptions): FaultPlan {
     maxDown = Math.floor((nodes.length - 1) / 2),
   } = options;
   const kinds = pickSubset(options.kinds ?? SWARM_KINDS, dice);
-  const gap = dice.between(100, 2000);
+  const meanGap = dice.between(100, 2000);
   const plan: Fault[] = [];
   for (
-    let at = from + exponential(dice.uniform()) * gap, n = 1;
+    let at = from + exponential(dice.uniform()) * meanGap, n = 1;
     at < until;
-    at += exponential(dice.uniform()) * gap, n++
+    at += exponential(dice.uniform()) * meanGap, n++
   ) {
     const faults = makeFault(dice.pick(kinds), dice, nodes, victims);
     for (const [i, fault] of faults.entries()) {
-      const begin = faults.length > 1 ? at + dice.uniform() * gap : at;
+      const begin = faults.length > 1 ? at + dice.uniform() * meanGap : at;
       if (begin >= until) continue;
-      const length = Math.min(dice.between(0.2, 2) * gap, until - begin);
+      const duration = Math.min(dice.between(0.2, 2) * meanGap, until - begin);
       plan.push({
         ...fault,
         id: faults.length > 1 ? `f${n}.${i + 1}` : `f${n}`,
         at: roundToMicros(begin),
-        for: roundToMicros(length),
+        for: roundToMicros(duration),
       });
     }
   }

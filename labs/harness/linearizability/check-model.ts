@@ -29,7 +29,7 @@ class ModelMachine<
   readonly #states: State[] = [];
   /** Memoized transitions, indexed by state and then by operation. */
   readonly #steps: number[][] = [];
-  readonly #signatures: readonly string[];
+  readonly #signatures: readonly string[]; // Each operation's input and output, serialized.
 
   constructor(
     model: Model<State, Input, Output>,
@@ -55,15 +55,15 @@ class ModelMachine<
   }
 
   step(state: number, operation: number): number {
-    const steps = this.#steps[state] as number[];
-    let after = steps[operation];
-    if (after === undefined) {
+    const transitions = this.#steps[state] as number[];
+    let nextId = transitions[operation];
+    if (nextId === undefined) {
       const { input, output } = this.operations[operation] as ModelOperation<Input, Output>;
-      const next = this.#model.step(this.#states[state] as State, input, output);
-      after = next === undefined ? REFUSED : this.#idOf(next);
-      steps[operation] = after;
+      const nextState = this.#model.step(this.#states[state] as State, input, output);
+      nextId = nextState === undefined ? REFUSED : this.#idOf(nextState);
+      transitions[operation] = nextId;
     }
-    return after;
+    return nextId;
   }
 
   isRead(operation: number): boolean {
@@ -82,7 +82,7 @@ export function checkModel<State extends Plain, Input extends Plain, Output exte
   history: readonly ModelOperation<Input, Output>[],
   { budget = DEFAULT_BUDGET }: CheckOptions = {},
 ): Verdict {
-  const indexes = history.map((_, i) => i);
+  const indexes = history.map((_, i) => i); // Once sorted, maps search indexes to history indexes.
   indexes.sort(
     (a, b) => (history[a] as { call: number }).call - (history[b] as { call: number }).call,
   );
@@ -91,13 +91,13 @@ export function checkModel<State extends Plain, Input extends Plain, Output exte
   const status = search.run(budget);
   if (status === 'unknown') return { status };
   if (status === 'yes') return { status, order: search.order.map((i) => indexes[i] as number) };
-  const isIllegal = (weaker: readonly ModelOperation<Input, Output>[]): boolean =>
-    new Search(new ModelMachine(model, weaker)).run(2 * search.visited + 100) === 'no';
+  const isIllegal = (weakened: readonly ModelOperation<Input, Output>[]): boolean =>
+    new Search(new ModelMachine(model, weakened)).run(2 * search.visited + 100) === 'no';
   const { core, blind } = findModelCore(operations, isIllegal);
-  const outputs = core.filter((i) => !blind.includes(i)).map((i) => describe(operations[i]));
+  const results = core.filter((i) => !blind.includes(i)).map((i) => describe(operations[i]));
   return {
     status,
-    reason: `There is no valid order in which ${outputs.join(' and ')}.`,
+    reason: `There is no valid order in which ${results.join(' and ')}.`,
     core: core.map((i) => indexes[i] as number),
     blind: blind.map((i) => indexes[i] as number),
   };
@@ -114,24 +114,24 @@ const describe = (op: ModelOperation<Plain, Plain> | undefined): string =>
  */
 function findModelCore<Input, Output>(
   operations: readonly ModelOperation<Input, Output>[],
-  isIllegal: (weaker: readonly ModelOperation<Input, Output>[]) => boolean,
+  isIllegal: (weakened: readonly ModelOperation<Input, Output>[]) => boolean,
 ): { core: readonly number[]; blind: readonly number[] } {
   const completed = operations
     .map((_, i) => i)
     .filter((i) => (operations[i] as { return: number }).return < Infinity);
-  const weaken = (core: readonly number[], known: readonly number[]) => {
-    const [isInCore, isKnown] = [new Set(core), new Set(known)];
+  const weaken = (core: readonly number[], withOutput: readonly number[]) => {
+    const [keepsReturn, keepsOutput] = [new Set(core), new Set(withOutput)];
     return operations.map((op, i) => ({
       ...op,
-      output: isKnown.has(i) ? op.output : undefined,
-      return: isInCore.has(i) ? op.return : Infinity,
+      output: keepsOutput.has(i) ? op.output : undefined,
+      return: keepsReturn.has(i) ? op.return : Infinity,
     }));
   };
-  const known = shrinkList(completed, (rest) => isIllegal(weaken(completed, rest)));
-  const isKnown = new Set(known);
-  const others = shrinkList(
-    completed.filter((i) => !isKnown.has(i)),
-    (rest) => isIllegal(weaken([...known, ...rest], known)),
+  const withOutput = shrinkList(completed, (kept) => isIllegal(weaken(completed, kept)));
+  const keepsOutput = new Set(withOutput);
+  const blind = shrinkList(
+    completed.filter((i) => !keepsOutput.has(i)),
+    (kept) => isIllegal(weaken([...withOutput, ...kept], withOutput)),
   );
-  return { core: [...known, ...others].toSorted((a, b) => a - b), blind: others };
+  return { core: [...withOutput, ...blind].toSorted((a, b) => a - b), blind };
 }

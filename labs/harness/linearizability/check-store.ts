@@ -11,7 +11,7 @@ import {
 } from './key-history.ts';
 
 /** The search budget per key in the first round. It doubles in each later round. */
-const FIRST_ROUND = 1000;
+const FIRST_ROUND_BUDGET = 1000;
 
 /**
  * Checks whether the history of a key/value store is linearizable.
@@ -36,17 +36,17 @@ export function decideStore(
   budget = DEFAULT_BUDGET,
 ): KeyCheck[] | { readonly illegal: KeyHistory } | 'unknown' {
   const checks: KeyCheck[] = [];
-  for (const key of splitByKey(history)) {
-    const check = new KeyCheck(key);
-    if (check.status === 'no') return { illegal: key };
+  for (const keyHistory of splitByKey(history)) {
+    const check = new KeyCheck(keyHistory);
+    if (check.status === 'no') return { illegal: keyHistory };
     checks.push(check);
   }
   let undecided = checks.filter(({ status }) => status === 'unknown');
   let remaining = budget;
-  for (let round = FIRST_ROUND; undecided.length > 0; round *= 2) {
+  for (let roundBudget = FIRST_ROUND_BUDGET; undecided.length > 0; roundBudget *= 2) {
     for (const check of undecided) {
       if (remaining <= 0) return 'unknown';
-      remaining -= check.run(Math.min(round, remaining));
+      remaining -= check.run(Math.min(roundBudget, remaining));
       if (check.status === 'no') return { illegal: check.history };
     }
     undecided = undecided.filter(({ status }) => status === 'unknown');
@@ -55,42 +55,42 @@ export function decideStore(
 }
 
 function splitByKey(history: readonly StoreOperation[]): KeyHistory[] {
-  const keys = new Map<string, { operations: KeyOperation[]; values: ValueTable }>();
+  const groupByKey = new Map<string, { operations: KeyOperation[]; values: ValueTable }>();
   for (let index = 0; index < history.length; index++) {
     const source = history[index] as StoreOperation;
     const { key } = source.operation;
-    let group = keys.get(key);
-    if (!group) keys.set(key, (group = { operations: [], values: new ValueTable() }));
+    let group = groupByKey.get(key);
+    if (!group) groupByKey.set(key, (group = { operations: [], values: new ValueTable() }));
     group.operations.push(readOperation(source, index, group.values));
   }
-  const histories = [...keys.values()];
+  const histories = [...groupByKey.values()];
   for (const { operations } of histories) sortByCall(operations);
   return histories;
 }
 
 /** Sorts by call time, skipping the sort in the common case that the input is already sorted. */
 function sortByCall(operations: KeyOperation[]): void {
-  let latest = -Infinity;
+  let latestCall = -Infinity;
   for (const { call } of operations) {
-    if (call < latest) {
+    if (call < latestCall) {
       operations.sort((a, b) => a.call - b.call);
       return;
     }
-    latest = call;
+    latestCall = call;
   }
 }
 
-function explainViolation(key: KeyHistory, history: readonly StoreOperation[]): Verdict {
-  const core = findCore(key);
-  const isBlind = ({ index, before }: KeyOperation): boolean => {
+function explainViolation(illegal: KeyHistory, history: readonly StoreOperation[]): Verdict {
+  const core = findCore(illegal); // A small set of operations that shows the violation.
+  const isReplyIgnored = ({ index, before }: KeyOperation): boolean => {
     const { answer, succeeded } = history[index] as StoreOperation;
     return before === ANYTHING && (answer !== undefined || succeeded === true);
   };
   return {
     status: 'no',
-    reason: describeCore(core, key.values, history),
+    reason: describeCore(core, illegal.values, history),
     core: core.map(({ index }) => index),
-    blind: core.filter(isBlind).map(({ index }) => index),
+    blind: core.filter(isReplyIgnored).map(({ index }) => index),
   };
 }
 

@@ -6,7 +6,7 @@ const NONE = -1;
 
 /**
  * A chain of operations that must be adjacent in the linearization, because each observed the
- * result of the previous one. It starts with the initial value or a write that observed nothing.
+ * result of the previous one. It starts with the initial value or a write that read no value.
  */
 type Block = {
   /** The block's index range in `sequence`. */
@@ -14,7 +14,7 @@ type Block = {
   readonly end: number;
   /** The sort key: the earlier of the block's first return and its last call. */
   readonly rank: number;
-  /** Whether one operation in the block returned before a different one was called. */
+  /** Whether the block's first return precedes its last call. On equal ranks, it sorts later. */
   readonly isForward: boolean;
 };
 
@@ -28,11 +28,11 @@ class BlockBuilder {
   readonly #successor: Int32Array;
   /** Indexed by operation: the next reader of the same value. */
   readonly #nextReader: Int32Array;
-  readonly #heads: number[] = [];
-  #chainedCount = 0;
+  readonly #heads: number[] = []; // The writes that start a block, since they read no value.
+  #chainedCount = 0; // How many operations must end up in a block.
   /** The operations of all blocks, concatenated. */
   readonly sequence: number[] = [];
-  /** Failed compare-and-swaps and reads without a reply, which belong to no block. */
+  /** Failed compare-and-swaps (`refusal`), and reads of an unknown value. They're in no block. */
   readonly failedCas: number[] = [];
 
   constructor({ operations }: KeyHistory, trace: WriterTrace) {
@@ -48,7 +48,7 @@ class BlockBuilder {
   build(): Block[] | undefined {
     for (let i = 0; i < this.#operations.length; i++)
       if (this.#trace.happened[i] === 1 && !this.#chain(i)) return undefined;
-    const blocks = [{ ...this.#buildBlock(NONE, NOTHING), rank: -Infinity }];
+    const blocks = [{ ...this.#buildBlock(NONE, NOTHING), rank: -Infinity }]; // The initial value.
     for (const head of this.#heads)
       blocks.push(this.#buildBlock(head, this.#trace.after[head] as number));
     return this.sequence.length === this.#chainedCount ? blocks : undefined;
@@ -56,29 +56,29 @@ class BlockBuilder {
 
   #chain(i: number): boolean {
     const { effect } = this.#operations[i] as KeyOperation;
-    const before = this.#trace.before[i] as number;
-    if (effect === 'refusal' || (effect === 'read' && before === ANYTHING)) {
+    const observed = this.#trace.before[i] as number; // A value ID, or `ANYTHING` if unknown.
+    if (effect === 'refusal' || (effect === 'read' && observed === ANYTHING)) {
       this.failedCas.push(i);
       return true;
     }
     this.#chainedCount++;
     if (effect === 'read') {
-      const last = this.#lastReader[before] as number;
-      if (last === NONE) this.#firstReader[before] = i;
-      else this.#nextReader[last] = i;
-      this.#lastReader[before] = i;
-    } else if (before === ANYTHING) this.#heads.push(i);
-    else if (this.#successor[before] !== NONE) return false;
-    else this.#successor[before] = i;
+      const previousReader = this.#lastReader[observed] as number;
+      if (previousReader === NONE) this.#firstReader[observed] = i;
+      else this.#nextReader[previousReader] = i;
+      this.#lastReader[observed] = i;
+    } else if (observed === ANYTHING) this.#heads.push(i);
+    else if (this.#successor[observed] !== NONE) return false;
+    else this.#successor[observed] = i;
     return true;
   }
 
   /** Builds a block: a write, the readers of its value, the write that replaced it, and so on. */
-  #buildBlock(head: number, first: number): Block {
+  #buildBlock(head: number, firstValue: number): Block {
     const { sequence } = this;
     const start = sequence.length;
     if (head !== NONE) sequence.push(head);
-    let value = first;
+    let value = firstValue; // Negative if the value was never observed.
     while (value >= 0) {
       let reader = this.#firstReader[value] as number;
       for (; reader !== NONE; reader = this.#nextReader[reader] as number) sequence.push(reader);
@@ -111,11 +111,11 @@ export function findForcedOrder(history: KeyHistory): readonly number[] | 'no' |
   const trace = new WriterTrace(history);
   const status = trace.run();
   if (status === 'unclear') return 'unclear';
-  const reject = () => (trace.isCertain() ? 'no' : 'unclear');
-  if (status === 'no') return reject();
+  const rejectIfCertain = () => (trace.isCertain() ? 'no' : 'unclear');
+  if (status === 'no') return rejectIfCertain();
   const builder = new BlockBuilder(history, trace);
   const blocks = builder.build();
-  if (!blocks) return reject();
+  if (!blocks) return rejectIfCertain();
   if (blocks.length > 1)
     blocks.sort((a, b) =>
       a.rank === b.rank ? Number(a.isForward) - Number(b.isForward) : a.rank < b.rank ? -1 : 1,
@@ -123,7 +123,7 @@ export function findForcedOrder(history: KeyHistory): readonly number[] | 'no' |
   const order: number[] = [];
   for (const { start, end } of blocks)
     for (let i = start; i < end; i++) order.push(builder.sequence[i] as number);
-  if (!obeysRealTime(history, order)) return reject();
+  if (!obeysRealTime(history, order)) return rejectIfCertain();
   if (builder.failedCas.length === 0) return order;
   return placeRefusals(history, trace, order, builder.failedCas) ?? 'unclear';
 }

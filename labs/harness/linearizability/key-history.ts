@@ -36,7 +36,7 @@ export type KeyHistory = {
 export class ValueTable {
   readonly #ids = new Map<StoreValue, number>([[null, NOTHING]]);
   readonly #values: StoreValue[] = [null];
-  readonly #appended = new Map<number, number>();
+  readonly #appended = new Map<number, number>(); // The memoized results of `append`.
 
   get size(): number {
     return this.#values.length;
@@ -75,8 +75,8 @@ export function readOperation(
   index: number,
   values: ValueTable,
 ): KeyOperation {
-  const { operation, answer, succeeded, call, return: end } = source;
-  let effect: Effect = 'read';
+  const { operation, answer, succeeded, call, return: end } = source; // `answer` is the old value.
+  let effect: Effect = 'read'; // Also covers a cas whose `answer` isn't the expected value.
   let before = answer === undefined ? ANYTHING : values.idOf(answer);
   let after = before;
   if (operation.op === 'put') {
@@ -91,6 +91,6 @@ export function readOperation(
     effect = hasFailed ? 'refusal' : answer === undefined && !succeeded ? 'maybe' : 'write';
     after = hasFailed ? before : values.idOf(operation.value);
   }
-  if (effect === 'write' && before === after) effect = 'read';
+  if (effect === 'write' && before === after) effect = 'read'; // It changed nothing.
   return { call, return: end, index, effect, before, after };
 }
