@@ -3,7 +3,7 @@ import type { Millis, NodeId } from '#harness';
 import { PROMISE } from './preview-value.ts';
 import type { ViolationMoment } from './proof-code.ts';
 import type { CodeFunction, ProbeSite, RunCode, SiteVisit, Turn } from './run-code.ts';
-import { measureDistances } from './turn-distances.ts';
+import { findReactions, measureDistances } from './turn-distances.ts';
 import { formatValues } from './turn-listing.ts';
 
 /** A line that ran, with the values of its conditions and assignments. */
@@ -25,6 +25,8 @@ export type Decision = Pick<CodeFunction, 'name' | 'file'> & {
 
 const MAX_DECISIONS = 9;
 const MAX_LINES = 4;
+/** A reaction can corrupt state long before the violation, so its distance counts for less. */
+const REACTION_SCALE = 0.25;
 
 /** What makes a line worth reading, in the units of `measureDistances`. */
 const WORTH = {
@@ -35,8 +37,8 @@ const WORTH = {
   parameter: -0.5,
   /** In a stall, a task is still waiting at this line. */
   wait: 1.5,
-  /** A restarted node uses its disk. */
-  restart: 2.25,
+  /** It reacts to a fault, and shrinking keeps only the faults that the failure needs. */
+  reaction: 3,
   /** Per function: for each factor of e in its number of deciding lines. */
   size: 0.5,
   /** The function ran on a node other than the one that the rule blames. */
@@ -53,15 +55,13 @@ type Visited = readonly [ProbeSite, SiteVisit];
 
 /** A line can make a decision without a condition, and dispatching on a kind is hardly one. */
 const CHOOSES = /\b(max|min|sort|toSorted|reduce|find\w*|filter|slice)\(| [<>]=? /;
-const USES_DISK = /disk|load|save|restore|snapshot/i;
 const PERSISTS = /^#?(persist|save)/i;
 const COPIES_ARGUMENT = /^this\.#?(\w+) = \1;$/;
 const HASH = /^-?\d{8,}($| [<>])/;
 const DISPATCHES = /\btypeof |\b(kind|type|op) [!=]==/;
 
-function rateVisit({ cause }: Turn, site: ProbeSite, text: string): number {
+function rateVisit(site: ProbeSite, text: string): number {
   if (site.kind === 'parameter') return WORTH.parameter;
-  if (cause?.isRestart && USES_DISK.test(text)) return WORTH.restart;
   const choice = CHOOSES.test(text) ? WORTH.choice : 0;
   if (site.isChange) return choice + WORTH.change;
   if (site.kind !== 'condition') return choice > 0 ? WORTH.condition + choice : 0;
@@ -77,6 +77,9 @@ const isMoreThanCall = ([{ kind, isChange }, { values }]: Visited): boolean =>
     ? values.some((value) => ![PROMISE, 'undefined', '{…}'].includes(value))
     : kind === 'wait' || (kind !== 'parameter' && values.length > 0));
 
+const isOutcome = (one: Visited): boolean =>
+  one[0].isChange ?? (one[0].kind === 'return' && isMoreThanCall(one));
+
 function groupBy<T>(items: readonly T[], findKey: (item: T) => number): Map<number, T[]> {
   const groups = new Map<number, T[]>();
   for (const item of items) {
@@ -89,7 +92,7 @@ function groupBy<T>(items: readonly T[], findKey: (item: T) => number): Map<numb
 const byWorth = (a: { worth: number }, b: { worth: number }): number => b.worth - a.worth;
 
 /** Rates each function that ran in a turn, and picks its most relevant lines. */
-function rateCalls(code: RunCode, turn: Turn) {
+function rateCalls(code: RunCode, turn: Turn, reactions: readonly ProbeSite[]) {
   const isPending = ([, { site }]: Visited): boolean =>
     code.isStuck &&
     code.waits.some((one) => one.node === turn.node && one.site === site && one.open > 0);
@@ -103,12 +106,15 @@ function rateCalls(code: RunCode, turn: Turn) {
     const hasCondition = visited.some(([{ kind }]) => kind === 'condition');
     const isShown = ([{ kind, isChange }, { values }]: Visited): boolean =>
       isChange ?? (values.length > 0 && !(hasCondition && kind === 'parameter'));
+    // A getter decides nothing, and a plain retry neither changes nor returns anything.
+    const acts = visited.some(isDeciding) && visited.some(isOutcome);
+    const isReaction = ([site]: Visited): boolean => acts && reactions.includes(site);
     const lines = [...groupBy(visited, ([{ line }]) => line)]
       .filter(([, ofLine]) => ofLine.some(isShown) || ofLine.some(isPending))
       .map(([line, ofLine]) => {
         const text = texts[line - first]?.trim() ?? '';
         const worths = ofLine.map((one) =>
-          isPending(one) ? WORTH.wait : rateVisit(turn, one[0], text),
+          isReaction(one) ? WORTH.reaction : isPending(one) ? WORTH.wait : rateVisit(one[0], text),
         );
         return { line, text, visited: ofLine, worth: worths.reduce((a, b) => Math.max(a, b)) };
       })
@@ -120,7 +126,8 @@ function rateCalls(code: RunCode, turn: Turn) {
     );
     const worth = (lines[0]?.worth ?? -Infinity) + WORTH.size * Math.log(Math.max(1, size));
     const shown = lines.slice(0, MAX_LINES);
-    return { owner, lines: shown, worth: worth + (isHash ? WORTH.hash : 0) };
+    const scale = !code.isStuck && visited.some(isReaction) ? REACTION_SCALE : 1;
+    return { owner, lines: shown, scale, worth: worth + (isHash ? WORTH.hash : 0) };
   });
 }
 
@@ -129,14 +136,15 @@ export function findDecisions(code: RunCode, violation: ViolationMoment): Decisi
   if (code.blamesGivenCode) return [];
   const distances = measureDistances(code, violation);
   const hasRestart = code.turns.some(({ cause }) => cause?.isRestart);
+  const reactions = findReactions(code);
   const calls = code.turns.map((turn, index) =>
-    rateCalls(code, turn).flatMap((call) => {
+    rateCalls(code, turn, reactions[index] ?? []).flatMap((call) => {
       const [written, distance = 0] = [code.functions[call.owner], distances[index]];
       if (!written || !call.lines.some(({ visited }) => visited.some(isMoreThanCall))) return [];
       const elsewhere = turn.node === violation.node ? 0 : WORTH.elsewhere;
       const persists = !hasRestart && PERSISTS.test(written.name) ? WORTH.persists : 0;
-      const worth =
-        call.worth - distance + elsewhere + persists + (written.isInDependency ? WORTH.below : 0);
+      const below = written.isInDependency ? WORTH.below : 0;
+      const worth = call.worth + call.scale * (elsewhere - distance) + persists + below;
       return [{ ...call, turn, index, written, worth }];
     }),
   );

@@ -1,6 +1,6 @@
 /** Follows a violation backwards through a run's turns (one node's handling of one event). */
 import { findProofTurns, findTurnsAt, type ViolationMoment } from './proof-code.ts';
-import type { RunCode, Turn } from './run-code.ts';
+import type { ProbeSite, RunCode, Turn } from './run-code.ts';
 
 /** What each step backwards adds to a distance. Only their proportions matter. */
 const TO_PROOF = 0.5;
@@ -29,4 +29,23 @@ export function measureDistances(code: RunCode, violation: ViolationMoment): num
       distances[cause] = Math.min(distances[cause] ?? 0, distance + TO_SOURCE);
   }
   return distances;
+}
+
+/** Each turn's sites that react to a fault: a first disk read after a restart, or a timeout. */
+export function findReactions({ turns, sites, functions, isStuck }: RunCode): ProbeSite[][] {
+  const sinceRestart = new Map<string, Set<ProbeSite>>();
+  const isLoad = ({ owner, line }: ProbeSite) =>
+    functions[owner]?.lines[line - functions[owner].first]?.includes('disk.load');
+  return turns.map(({ node, cause, resumes = [], visits }) => {
+    if (cause?.isRestart) sinceRestart.set(node, new Set());
+    const seen = sinceRestart.get(node);
+    // A call timed out if a timer resumed it with undefined. In a stall, that's just a symptom.
+    const effects = cause || isStuck ? [] : resumes.flatMap((i) => turns[i]?.effects ?? []);
+    const calls = effects.filter(({ verb }) => verb === 'called').map(({ places }) => places[0]);
+    const empty = visits.filter(({ values }) => values.includes('undefined'));
+    const isTimeout = empty.some(({ site }) => calls.some((at) => at?.line === sites[site]?.line));
+    const isNew = (site: ProbeSite) => seen?.has(site) === false && seen.add(site);
+    const ran = visits.flatMap(({ site }) => sites[site] ?? []);
+    return ran.filter((site) => (site.kind === 'resume' ? isTimeout : isLoad(site) && isNew(site)));
+  });
 }

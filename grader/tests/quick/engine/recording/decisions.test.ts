@@ -8,13 +8,20 @@ import { createStyle } from '../../../../formats/text/terminal-style.ts';
 
 const style = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
 
-type Step = Partial<Turn> & { node: string; name: string; text?: string; isTrue?: boolean };
+type Step = Partial<Turn> & {
+  node: string;
+  name: string;
+  text?: string;
+  isTrue?: boolean;
+  isChange?: boolean;
+  value?: string;
+};
 
 /** A run with one turn in each ms. Each runs a function of one condition; `raft` is a lab below. */
 function createRun(...steps: readonly Step[]) {
   const names = [...new Set(steps.map(({ name }) => name))];
-  const turns = steps.map(({ name, isTrue = false, ...step }, at) => {
-    const visit = { site: names.indexOf(name), count: 1, values: [`${isTrue}`] };
+  const turns = steps.map(({ name, isTrue = false, value = `${isTrue}`, ...step }, at) => {
+    const visit = { site: names.indexOf(name), count: 1, values: [value] };
     return { at, effects: [], visits: [{ ...visit, outcomes: isTrue ? 1 : 2 }], ...step };
   });
   const functions = names.map((name) => {
@@ -27,7 +34,10 @@ function createRun(...steps: readonly Step[]) {
       ...(name === 'raft' && { isInDependency: true as const }),
     };
   });
-  const sites = names.map((_, owner) => ({ kind: 'condition', owner, line: 1 }) as const);
+  const sites = names.map((name, owner) => {
+    const isChange = steps.some((one) => one.name === name && one.isChange);
+    return { kind: 'condition', owner, line: 1, ...(isChange && { isChange }) } as const;
+  });
   const code: RunCode = {
     functions,
     sites,
@@ -68,16 +78,51 @@ test('each function is listed once, with its turn closest to the violation', () 
   expect(findDecisions(...run).map(({ at }) => at)).toEqual([3, 2]);
 });
 
+const RESTART = { event: '', text: '', isRestart: true } as const;
+const LOAD = { name: 'restore', text: 'this.vote = disk.load();', isChange: true } as const;
+
 test('a restart that uses the disk, and a choice, count more than sorting messages does', () => {
-  const cause = { event: '', text: '', isRestart: true } as const;
   const names = listNames(
-    { node: 'n1', name: 'restore', cause, text: 'if (disk.load()) return;' },
+    { node: 'n1', ...LOAD, cause: RESTART },
     { node: 'n1', name: 'choose', text: 'if (a < b) return;' },
-    { node: 'n1', name: 'check', cause },
+    { node: 'n1', name: 'check', cause: RESTART },
     { node: 'n1', name: 'dispatch', text: "if (message.kind === 'Ping') return;" },
     { node: 'n1', name: 'answer' },
   );
-  expect(names).toEqual(['answer', 'restore', 'choose', 'check', 'dispatch']);
+  expect(names).toEqual(['restore', 'answer', 'choose', 'check', 'dispatch']);
+});
+
+test('the first disk read after a restart comes first, even if it is lazy and remote', () => {
+  const load = { node: 'n2', ...LOAD };
+  const findFirst = (start: Partial<Turn>) =>
+    findDecisions(
+      ...createRun({ node: 'n2', name: 'start', ...start }, load, load, {
+        node: 'n1',
+        name: 'answer',
+        sender: 2,
+      }),
+    )[0];
+  expect(findFirst({ cause: RESTART })).toMatchObject({ name: 'restore', at: 1 });
+  expect(findFirst({})).toMatchObject({ name: 'answer' });
+});
+
+test('code that acts on a timeout comes first, unlike a reply, a plain retry or a stall', () => {
+  const places = [{ owner: 1, line: 1 }];
+  const call = { event: '', type: 'send', at: 0, verb: 'called', text: '', places };
+  const findFirst = (resumed: Partial<Step>, isStuck = false) => {
+    const [code, violation] = createRun(
+      { node: 'n2', name: 'ask', effects: [call] },
+      { node: 'n2', name: 'resume', resumes: [0], value: 'undefined', isChange: true, ...resumed },
+      { node: 'n1', name: 'answer', sender: 1 },
+    );
+    const sites = code.sites.with(1, { ...code.sites[1], kind: 'resume', owner: 1, line: 1 });
+    return findDecisions({ ...code, sites, isStuck }, violation)[0]?.name;
+  };
+  expect(findFirst({})).toBe('resume');
+  expect(findFirst({ cause: { event: '', text: 'a reply' } })).toBe('answer');
+  expect(findFirst({ value: 'true' })).toBe('answer');
+  expect(findFirst({ isChange: false })).toBe('answer');
+  expect(findFirst({}, true)).toBe('answer');
 });
 
 test('a constructor that only copies an argument is not listed', () => {
