@@ -190,6 +190,8 @@ export function testRelease(release: string): void {
       expect(stdout + stderr).toContain(
         'Every scenario kills a mutant, and every mutant is killed.',
       );
+      if (lab === 'lab6')
+        expect(stdout).toContain('! 6a-lost-messages rejects parts-a-to-d/slowest');
       expect(code).toBe(0);
     },
     LONG,
