@@ -205,5 +205,5 @@ test('a registry that fails is asked three times, and then npm says why', async 
   const local = { NO_PROXY: '127.0.0.1', npm_config_allow_remote: 'all' };
   const { stderr } = await start(folder, '', { ...patient, ...local }).ended;
   server.close();
-  expect([asked, stderr]).toEqual([3, expect.stringMatching(/ECONNRESET[^]*needs the network/)]);
+  expect([asked, stderr]).toEqual([3, expect.stringMatching(/ECONNRESET[^]*requires a network/)]);
 });
