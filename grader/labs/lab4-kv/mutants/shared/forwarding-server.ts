@@ -1,6 +1,11 @@
 /** A server that does not lead asks the others, one after the other. */
 import type { NodeId } from '#harness';
-import type { ClientRequestArgs, ClientRequestReply } from '../../../../../labs/lab4-kv/types.ts';
+import type { CreateRaft } from '#lab3';
+import type {
+  ClientRequestArgs,
+  ClientRequestReply,
+  ServerEnv,
+} from '../../../../../labs/lab4-kv/types.ts';
 import { KvServer } from '../../../../../solutions/lab4-kv/server.ts';
 
 /** A field of its own: a server has sent this request. */
@@ -9,9 +14,13 @@ type PassedOn = { readonly isPassedOn?: true };
 export class ForwardingServer extends KvServer {
   readonly others: readonly NodeId[];
 
-  constructor(...all: ConstructorParameters<typeof KvServer>) {
-    super(...all);
-    const [env, servers] = all;
+  constructor(
+    env: ServerEnv,
+    servers: readonly NodeId[],
+    createRaft: CreateRaft,
+    halves?: ConstructorParameters<typeof KvServer>[3],
+  ) {
+    super(env, servers, createRaft, halves);
     this.others = servers.filter((id) => id !== env.id);
   }
 

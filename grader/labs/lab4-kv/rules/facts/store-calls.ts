@@ -46,6 +46,8 @@ export type StoreCall = {
   endedAt: Millis | undefined;
   status: string | undefined;
   answer: Value | undefined;
+  /** The event that answered it, or else the one that began it. */
+  event?: EventOf<'invoke' | 'return'>;
   readonly invoked: EventOf<'invoke'>;
   returned?: EventOf<'return'>;
   /** The client's own time when it began: see `awakeTime`. */
