@@ -55,3 +55,7 @@ export const isOriginalText = (file: string, text: string | undefined): boolean 
 
 export const isSkeleton = (file: string, skeleton: string): boolean =>
   isOriginalText(skeleton, readPlainFile(path.resolve(ROOT, file)).text);
+
+/** Maps an untouched original to a released text, so that an update doesn't look like an edit. */
+export const toStableText = (file: string, text: string): string =>
+  (isOriginalText(file, text) ? listReleasedTexts(file)[0] : undefined) ?? text;

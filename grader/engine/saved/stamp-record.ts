@@ -5,6 +5,7 @@ import path from 'node:path';
 import type { Lab, Part } from '../../kit/manifest.ts';
 import { NO_STAMP, type Stamps } from '../grading/earned-passes.ts';
 import { readPlainFile } from '../loader/plain-file.ts';
+import { toStableText } from '../loader/skeletons.ts';
 import { labFolder } from '../paths.ts';
 import { lowerLabs } from '../programs/lower-labs.ts';
 import { addToRecord, readRecord } from './record-file.ts';
@@ -47,7 +48,8 @@ export function stampCode(lab: Lab): string {
   for (const folder of [lab, ...lowerLabs(lab)].map(labFolder))
     for (const file of listProgramFiles(folder).toSorted()) {
       const name = path.relative(folder, file).replaceAll(path.sep, '/');
-      hash.update(`${name}\0${readText(file)}\0`);
+      const text = toStableText(`labs/${path.basename(folder)}/${name}`, readText(file));
+      hash.update(`${name}\0${text}\0`);
     }
   return hash.digest('hex').slice(0, 16);
 }

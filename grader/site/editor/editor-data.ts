@@ -8,6 +8,8 @@ export type Files = Readonly<Record<string, string>>;
 export type EditorLab = Pick<Lab, 'id' | 'folder' | 'title' | 'parts'> & {
   /** The files that a student writes, as they begin. */
   readonly skeletons: Files;
+  /** What stamps hash in place of each untouched skeleton, so that passes survive an update. */
+  readonly stableSkeletons?: Files | undefined;
   /** `hashText` of each text that a release shipped for a skeleton or a given file. */
   readonly released?: readonly number[];
   /** Their texts are empty, unless this is the open lab, or one below it. */

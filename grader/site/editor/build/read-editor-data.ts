@@ -7,6 +7,7 @@ import {
   findOriginal,
   isOriginalText,
   listReleasedTexts,
+  toStableText,
 } from '../../../engine/loader/skeletons.ts';
 import { labFolder } from '../../../engine/paths.ts';
 import { listLabFiles } from '../../../engine/programs/lower-labs.ts';
@@ -34,7 +35,10 @@ function readLab(lab: Lab): EditorLab {
     );
   const skeletons = read(listLabFiles(lab).written);
   const below = lower.map((one) => one.id);
-  const files = { skeletons, given: read(given) };
+  const stableSkeletons = Object.fromEntries(
+    Object.entries(skeletons).map(([file, text]) => [file, toStableText(file, text)]),
+  );
+  const files = { skeletons, stableSkeletons, given: read(given) };
   const released = Object.keys({ ...skeletons, ...files.given }).flatMap(listReleasedTexts);
   return { id, folder, title, parts, ...files, released: released.map(hashText), lower: below };
 }
@@ -83,7 +87,8 @@ export function writeDataScript(data: EditorData, { id, lower }: EditorLab): str
   const labs = data.labs.map(({ mistakes, ...lab }) => {
     if (lab.id === id) return { ...lab, mistakes };
     if (lower.includes(lab.id)) return lab;
-    return { ...lab, given: Object.fromEntries(Object.keys(lab.given).map((file) => [file, ''])) };
+    const given = Object.fromEntries(Object.keys(lab.given).map((file) => [file, '']));
+    return { ...lab, given, stableSkeletons: undefined };
   });
   return `const EDITOR_DATA=${JSON.stringify({ ...data, labs })};\n`;
 }

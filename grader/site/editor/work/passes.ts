@@ -13,8 +13,12 @@ export function readProgram(work: Work, lab: EditorLab, labs: readonly EditorLab
 }
 
 /** A short text that names a program. */
-export function stampFiles(files: Files): string {
-  const text = Object.entries(files).flat().join('\0');
+export function stampFiles(files: Files, labs: readonly EditorLab[]): string {
+  const toStable = (path: string, text: string): string =>
+    labs.find(({ skeletons }) => skeletons[path] === text)?.stableSkeletons?.[path] ?? text;
+  const text = Object.entries(files)
+    .flatMap(([path, source]) => [path, toStable(path, source)])
+    .join('\0');
   return `${text.length}-${hashText(text).toString(36)}`;
 }
 
