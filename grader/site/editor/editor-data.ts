@@ -5,6 +5,7 @@ import type { Lab } from '../../kit/manifest.ts';
 /** Texts by their paths in the course, such as `labs/lab1-rpc/client.ts`. */
 export type Files = Readonly<Record<string, string>>;
 
+/** The parts have no `steps` unless this is the open lab or one that it depends on. */
 export type EditorLab = Pick<Lab, 'id' | 'folder' | 'title' | 'parts'> & {
   /** The files that a student writes, as they begin. */
   readonly skeletons: Files;

@@ -88,7 +88,8 @@ export function writeDataScript(data: EditorData, { id, lower }: EditorLab): str
     if (lab.id === id) return { ...lab, mistakes };
     if (lower.includes(lab.id)) return lab;
     const given = Object.fromEntries(Object.keys(lab.given).map((file) => [file, '']));
-    return { ...lab, given, stableSkeletons: undefined };
+    const parts = lab.parts.map((part) => ({ ...part, steps: [] }));
+    return { ...lab, parts, given, stableSkeletons: undefined };
   });
   return `const EDITOR_DATA=${JSON.stringify({ ...data, labs })};\n`;
 }
