@@ -36,7 +36,7 @@ function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: numbe
   if (outcome.kind === 'broken') return outcome.interruptedBy === undefined;
   if (outcome.kind !== 'hung') return true;
   // Retry a memory alarm if earlier tasks may have filled the host, unless a message storm caused
-  // it (any host would fail, slowly). Retry a V8 crash once: the machine may have lacked memory.
+  // it, since any host would fail. Retry a V8 crash once: the machine may have lacked memory.
   if (outcome.alarm.kind === 'memory')
     return isFresh || isEndedByStorm(outcome.alarm, outcome.sample);
   return outcome.alarm.kind !== 'died' || tries > 1;
