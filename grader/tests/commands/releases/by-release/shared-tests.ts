@@ -255,8 +255,9 @@ export function testRelease(release: string): void {
       expect([replayed.code, replayed.stdout]).toEqual([1, expect.stringContaining('✗ unique')]);
       const [sound, tickets] = [await clone.type(OWN_RULES[0]), await clone.type(OWN_RULES[1])];
       expect([sound.code, tickets.code], sound.stdout + sound.stderr).toEqual([0, 1]);
-      // Its proof rows cite no event, so they print without a source line.
-      expect(tickets.stdout).toMatch(/n2 {2}answers "ticket 1"\n {2}propose ran on n2/);
+      // The proof rows of 1.2.0's suite cite no event, so they print without a source line.
+      const next = release === 'd8b91d15' ? 'propose ran' : 'returned at .*consensus.ts:12';
+      expect(tickets.stdout).toMatch(new RegExp(`n2  answers "ticket 1"\\s+${next}`));
     },
   );
 
