@@ -16,15 +16,15 @@ export function throwUnclaimed(life: LifeHandle, step: string, faults: readonly 
 export const findUnclaimedFaults = (event: TraceEvent): readonly string[] | undefined =>
   event.type === 'probe' && event.name === UNCLAIMED ? (event.data as string[]) : undefined;
 
-export type Unclaimed = {
+export type UnclaimedFaults = {
   readonly faults: readonly string[];
   /** The student's file that declares the claim, as shown in reports. */
   readonly file?: string;
 };
 
-export const quoteFaults = ({ faults }: Unclaimed): string =>
+export const quoteFaults = ({ faults }: UnclaimedFaults): string =>
   joinNames(faults.map((fault) => `'${fault}'`));
 
 /** Example: "add 'death' to claim.survives in labs/lab7-project/register.ts". */
-export const formatClaimAdvice = (unclaimed: Unclaimed): string =>
+export const formatClaimAdvice = (unclaimed: UnclaimedFaults): string =>
   `add ${quoteFaults(unclaimed)} to claim.survives${unclaimed.file ? ` in ${unclaimed.file}` : ''}`;

@@ -1,6 +1,6 @@
 import { createNewsFilter, type NodeId, type TraceEvent } from '#harness';
 
-export type EventTest = (event: TraceEvent) => boolean;
+export type EventPredicate = (event: TraceEvent) => boolean;
 
 /**
  * Selects the events that a play (a small demo run) shows by default. Violations and exceptions are
@@ -10,18 +10,18 @@ export type PlayFocus = {
   /** Only these nodes have a column. Their messages to and from other nodes are still shown. */
   readonly nodes?: readonly NodeId[];
   /** Hides everything before the first matching event. */
-  readonly from?: EventTest;
+  readonly from?: EventPredicate;
   /** Hides everything after the first match, searching from the event that reveals the answer. */
-  readonly until?: EventTest;
+  readonly until?: EventPredicate;
   /** Ranges to hide: the events between the first `after` and the next `before`. */
-  readonly skip?: readonly { readonly after: EventTest; readonly before: EventTest }[];
+  readonly skip?: readonly { readonly after: EventPredicate; readonly before: EventPredicate }[];
   /**
    * Events to hide, by type or predicate. Hiding a `send` also hides the message's other events.
    * `repeat` matches a message that its sender has already sent to the same node.
    */
-  readonly hide?: readonly (TraceEvent['type'] | 'repeat' | EventTest)[];
+  readonly hide?: readonly (TraceEvent['type'] | 'repeat' | EventPredicate)[];
   /** Exceptions to `hide`. */
-  readonly keep?: readonly EventTest[];
+  readonly keep?: readonly EventPredicate[];
 };
 
 /** The indexes of the first and last events of a hidden range. */
@@ -33,7 +33,7 @@ function findSkippedRanges(
   events: readonly TraceEvent[],
   decisive: number,
 ): IndexRange[] {
-  const indexOf = (test: EventTest | undefined, startIndex: number): number =>
+  const indexOf = (test: EventPredicate | undefined, startIndex: number): number =>
     events.findIndex((event, i) => i >= startIndex && test?.(event) === true);
   const end = decisive < 0 ? -1 : indexOf(until, decisive);
   const gaps = skip.flatMap(({ after, before }): IndexRange[] => {
@@ -60,10 +60,10 @@ function findColumn(event: TraceEvent): NodeId | undefined {
 function createHideTest(
   { hide = [], keep = [] }: PlayFocus,
   events: readonly TraceEvent[],
-): EventTest {
+): EventPredicate {
   const isOriginal = hide.includes('repeat') ? createNewsFilter(events) : () => true;
-  const isKept: EventTest = (event) => keep.some((test) => test(event));
-  const matchesHide: EventTest = (event) =>
+  const isKept: EventPredicate = (event) => keep.some((test) => test(event));
+  const matchesHide: EventPredicate = (event) =>
     !isOriginal(event) ||
     hide.some((matcher) => (typeof matcher === 'string' ? matcher === event.type : matcher(event)));
   const hiddenMessageIds = new Set<unknown>(

@@ -37,7 +37,7 @@ export type Play = {
 };
 
 /** The name of the program that a play runs when it doesn't run the student's code. */
-export const courseProgramName = ({ misreading, startingPoint }: Play): string =>
+export const providedProgramName = ({ misreading, startingPoint }: Play): string =>
   misreading ?? startingPoint ?? 'reference';
 
 export const chooseShownEvents = (
@@ -110,7 +110,7 @@ export type Experiment<S extends Story = Story> = Pick<
   'id' | 'opening' | 'question' | 'choices' | 'correct' | 'answer'
 > & {
   /** A parameter that the reader can change before rerunning the experiment. */
-  readonly dial?: Dial;
+  readonly dial?: ExperimentParameter;
   /** Columns to plot against the first column, if a chart would help. */
   readonly curves?: readonly string[];
   /** Returns the header row and the data rows. `dial` defaults to the parameter's `value`. */
@@ -118,20 +118,20 @@ export type Experiment<S extends Story = Story> = Pick<
 };
 
 /** An experiment's numeric parameter, with its allowed values and its default. */
-export type Dial = {
+export type ExperimentParameter = {
   readonly name: string;
   readonly values: readonly number[];
   readonly value: number;
 };
 
 /** Wraps one run of an experiment in a scenario that is worth no points. */
-export const createMeasurement = (
+export const createExperimentScenario = (
   { id }: Experiment,
   run: (story: Story) => Promise<void>,
 ): Scenario => createScenario({ id, step: 'A1', run });
 
 /** Throws if an experiment's run didn't pass, which makes its measurements invalid. */
-export function assertMeasured({ id }: Experiment, outcome: RunOutcome): void {
+export function assertExperimentPassed({ id }: Experiment, outcome: RunOutcome): void {
   const { verdict, violation, error = '' } = outcome;
   if (verdict !== 'pass') throw new Error(`${id}: ${violation?.text ?? error}`);
 }

@@ -3,7 +3,7 @@ import type { Story } from './story.ts';
 import type { Costs } from './costs.ts';
 
 /** A single fault to explore: a lost, duplicated or delayed message, or a crash. */
-export type FaultKind = 'lost' | 'again' | 'late' | 'crash';
+export type ExploredFaultKind = 'lost' | 'again' | 'late' | 'crash';
 
 /** A test that runs in the simulator. Its ID is its file name. */
 export type Scenario = {
@@ -34,7 +34,7 @@ export type Scenario = {
    * The grader reruns the first seed with one such fault at a time, for example dropping each
    * message in turn. List only faults that the first of `steps` must already tolerate.
    */
-  readonly explores?: readonly FaultKind[];
+  readonly explores?: readonly ExploredFaultKind[];
   /** Parameters for rules, such as budgets. */
   readonly options?: Readonly<Record<string, Plain>>;
   /** The costs that `story.measure` records. Reports show them even if the scenario passes. */

@@ -24,7 +24,7 @@ export type FailedRun = {
 };
 
 /** State whose last change is added to the proof (the events that demonstrate a violation). */
-export type StateInQuestion = {
+export type InvolvedState = {
   /**
    * The label of the added row, such as `its last change of shard 3`. If the state changes again
    * at the violation, the report replaces the word "last" in the label with "previous".
@@ -39,7 +39,7 @@ export type StateInQuestion = {
 };
 
 /** Lists the state involved in a violation, most relevant first. Affects only the report. */
-export type FindStates = (run: FailedRun) => readonly StateInQuestion[];
+export type FindStates = (run: FailedRun) => readonly InvolvedState[];
 
 /** A layer that the lab builds on, such as Raft. Timelines in reports omit its events. */
 export type LowerLayer = {

@@ -1,5 +1,5 @@
 import type { DatagramName, Fate, NodeId, Script, ScriptStep, TraceEvent } from '#harness';
-import type { FaultKind } from '../../kit/scenario.ts';
+import type { ExploredFaultKind } from '../../kit/scenario.ts';
 import { addedNodes } from '../shrink/script-pieces.ts';
 
 /** A single fault that exploration can inject into a script (a recorded run). */
@@ -8,7 +8,7 @@ export type SmallFault =
   /** Affects a forged message: one that the scenario itself sends, in this script step. */
   | { readonly kind: MessageFault; readonly step: number }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly at: number };
-type MessageFault = Exclude<FaultKind, 'crash'>;
+type MessageFault = Exclude<ExploredFaultKind, 'crash'>;
 
 const MESSAGE_FAULTS: readonly MessageFault[] = ['lost', 'again', 'late']; // `again` duplicates.
 const MICROS_PER_MS = 1000;

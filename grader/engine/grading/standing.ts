@@ -3,7 +3,7 @@
  * (extra parts) and *independent* (standalone) parts are optional. A step is *unclaimed* if it
  * tests a fault that the program doesn't claim to survive.
  */
-import type { Unclaimed } from '../../kit/claims.ts';
+import type { UnclaimedFaults } from '../../kit/claims.ts';
 import type { Part, Step } from '../../kit/manifest.ts';
 import {
   findPartId,
@@ -21,7 +21,7 @@ export type StepStanding = Step & {
   readonly state: 'complete' | 'old' | 'broken' | 'open';
   /** The step's result in the last grading run, if that included the step. */
   readonly found: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
-  readonly unclaimed: Unclaimed | undefined;
+  readonly unclaimed: UnclaimedFaults | undefined;
 };
 
 export type Standing = {
@@ -44,7 +44,7 @@ function recallUnclaimed(
   facts: LabFacts,
   part: Part,
   { claims = [] }: Step,
-): Unclaimed | undefined {
+): UnclaimedFaults | undefined {
   const isClaimed = (fault: string): boolean | undefined =>
     facts.claims?.get(`${part.id} ${fault}`);
   if (!claims.some((fault) => isClaimed(fault) === false)) return undefined;

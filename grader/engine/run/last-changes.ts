@@ -18,7 +18,7 @@ import {
   type FailedRun,
   type LinkedEvent,
   type LowerLayer,
-  type StateInQuestion,
+  type InvolvedState,
 } from '../../kit/state-changes.ts';
 import { cite } from '../../kit/values.ts';
 import { isReply, linkEvents } from './link-events.ts';
@@ -34,7 +34,7 @@ type Kit = Pick<LabKit, 'findStates' | 'labels' | 'lowerLayer' | 'rules'>;
 type Moment = Pick<Proof, 'node' | 'at'>;
 type Change = Omit<Proof, 'event'> & {
   readonly event: TraceEvent;
-  readonly state: StateInQuestion;
+  readonly state: InvolvedState;
 };
 
 export const isAtOneOf = (rows: readonly Moment[], event: TraceEvent): boolean =>
@@ -61,7 +61,7 @@ function createInvolvedTest(
 /** Finds each node's last change to `state` before the violation (a few nodes, latest first). */
 function findChanges(
   { history, violation }: FailedRun,
-  state: StateInQuestion,
+  state: InvolvedState,
   isRelevant: (node: NodeId) => boolean,
 ): Change[] {
   const changes = new Map<NodeId, Change>();

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { courseProgramName, type Experiment, type Play } from '../../kit/plays.ts';
+import { providedProgramName, type Experiment, type Play } from '../../kit/plays.ts';
 import { gradingFolder, mutantFolder, solutionEntry } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
@@ -15,7 +15,7 @@ export const findCoursePrograms = async (lab: Lab): Promise<ReadonlyMap<string, 
   new Map([
     ['reference', solutionEntry(lab)],
     ...(await loadPlays(lab)).map(
-      (play) => [courseProgramName(play), courseEntry(lab, play)] as const,
+      (play) => [providedProgramName(play), courseEntry(lab, play)] as const,
     ),
   ]);
 

@@ -14,13 +14,13 @@ export {
   repeatInBatches,
   restartAgainAndAgain,
   waitWhileProgressing,
-} from './round-limits.ts';
+} from './large-workloads.ts';
 // Partitions in which only one group of servers can communicate.
 export { hopBetweenMajorities, limitToGroup, type Group } from './majorities.ts';
 // A *calm* period (no faults) on a slow network.
 export { beginSlowCalm } from './slow-calm.ts';
 // Pairs of strings that collide when they are joined into one key.
-export { splitTexts, type TextPair } from './split-texts.ts';
+export { splitTexts, type TextPair } from './colliding-strings.ts';
 // Triggers faults in response to what the nodes do, rather than at fixed times.
 export { followRun, type Moment, type MomentOptions, type RunFollower } from './run-follower.ts';
 // Stale duplicates of messages.

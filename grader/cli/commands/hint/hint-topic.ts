@@ -3,7 +3,7 @@ import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
 import type { Verdict } from '../../../engine/grading/score.ts';
 import { listOpenRows } from '../../../engine/grading/open-rows.ts';
 import { findStanding } from '../../../engine/grading/standing.ts';
-import { formatClaimAdvice, type Unclaimed } from '../../../kit/claims.ts';
+import { formatClaimAdvice, type UnclaimedFaults } from '../../../kit/claims.ts';
 import type { Lab } from '../../../labs/index.ts';
 
 type ReportRow = GradeReport['scenarios'][number];
@@ -39,7 +39,7 @@ const describeUnreadable = (lab: Lab, errors: readonly string[]): HintTopic => (
   ],
 });
 
-export const describeUnclaimed = (step: string, unclaimed: Unclaimed): string =>
+export const describeUnclaimed = (step: string, unclaimed: UnclaimedFaults): string =>
   `Step ${step} is not claimed. To try it, ${formatClaimAdvice(unclaimed)}.`;
 
 function describeRow(lab: Lab, row: ReportRow, shownStep?: string): HintTopic {

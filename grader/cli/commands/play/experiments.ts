@@ -1,8 +1,8 @@
 import { solutionEntry } from '../../../engine/grade.ts';
 import { runScenario } from '../../../labs/run-scenario.ts';
 import {
-  assertMeasured,
-  createMeasurement,
+  assertExperimentPassed,
+  createExperimentScenario,
   type Experiment,
   type RunStory,
 } from '../../../kit/plays.ts';
@@ -15,9 +15,9 @@ import { tableLines } from '../../../formats/text/table-lines.ts';
 const createRunner =
   (lab: Lab, experiment: Experiment): RunStory<Story> =>
   async (run) => {
-    const scenario = createMeasurement(experiment, run);
+    const scenario = createExperimentScenario(experiment, run);
     const options = { lab: lab.id, seed: experiment.id, entry: solutionEntry(lab) };
-    assertMeasured(experiment, (await runScenario(scenario, options)).run);
+    assertExperimentPassed(experiment, (await runScenario(scenario, options)).run);
   };
 
 /** What stands before the question, and after it. */

@@ -4,7 +4,7 @@ import {
   describeSavedChange,
   type FindStates,
   type LinkedEvent,
-  type StateInQuestion,
+  type InvolvedState,
 } from '../../../kit/state-changes.ts';
 import { isFields, type Fields } from '../../../kit/values.ts';
 
@@ -35,7 +35,7 @@ const BOOKS_RULES = [
   'put-is-idempotent',
 ];
 
-const BOOKS: StateInQuestion = {
+const BOOKS: InvolvedState = {
   caption: 'its last change of the books',
   isLocal: true,
   describeChange: (one) => describeSavedChange(one, (text) => text === 'books'),

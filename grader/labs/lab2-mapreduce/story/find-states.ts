@@ -4,7 +4,7 @@ import type {
   FailedRun,
   FindStates,
   LinkedEvent,
-  StateInQuestion,
+  InvolvedState,
 } from '../../../kit/state-changes.ts';
 import { isFields } from '../../../kit/values.ts';
 import { FILE_STORE } from './file-store.ts';
@@ -26,7 +26,7 @@ const readContent = (message: Plain): string =>
       : message,
   );
 
-function findTaskState({ violation, history }: FailedRun): StateInQuestion[] {
+function findTaskState({ violation, history }: FailedRun): InvolvedState[] {
   const heard = history.filter(
     ({ event }) => event.type === 'deliver' && event.node === violation.node && !event.late,
   );

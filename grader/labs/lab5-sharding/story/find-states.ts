@@ -13,7 +13,7 @@ import type {
   FindStates,
   LinkedEvent,
   LowerLayer,
-  StateInQuestion,
+  InvolvedState,
 } from '../../../kit/state-changes.ts';
 import { formatStep } from './labels.ts';
 import { parseStep, parseStepReply } from './wire.ts';
@@ -29,7 +29,7 @@ function findShard(run: FailedRun): Shard | undefined {
 }
 
 /** The commands in a log are the student's. The reply to a step shows that a group has taken it. */
-const createShardState = (shard: Shard, needsMove: boolean): StateInQuestion => ({
+const createShardState = (shard: Shard, needsMove: boolean): InvolvedState => ({
   caption: `its last step for shard ${shard}`,
   describeChange({ event, request }) {
     if (event.type !== 'send' || parseStepReply(event.message)?.reply.status !== 'ok')

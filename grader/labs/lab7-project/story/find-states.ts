@@ -7,7 +7,7 @@ import {
   containsText,
   type FindStates,
   type LinkedEvent,
-  type StateInQuestion,
+  type InvolvedState,
 } from '../../../kit/state-changes.ts';
 import { findWritten, quote } from '../rules/calls.ts';
 
@@ -27,7 +27,7 @@ function describeOverwrite({ event, cellsBefore }: LinkedEvent, value: string): 
 }
 
 /** Any server may have held the state that was lost, not only those that answered. */
-const RESTART: StateInQuestion = {
+const RESTART: InvolvedState = {
   caption: 'only its disk survives',
   describeChange: ({ event }) =>
     event.type === 'start' && event.life > 1 ? 'restarts' : undefined,

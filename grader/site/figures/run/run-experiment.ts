@@ -1,5 +1,9 @@
 import { runOnce } from '../../../engine/run/run.ts';
-import { assertMeasured, createMeasurement, type Experiment } from '../../../kit/plays.ts';
+import {
+  assertExperimentPassed,
+  createExperimentScenario,
+  type Experiment,
+} from '../../../kit/plays.ts';
 import type { FigureLab } from './run-play.ts';
 
 /** The heading of an experiment, and its rows. */
@@ -14,8 +18,9 @@ export function runExperiment(
   const program = findProgram('reference');
   if (!program) throw new Error(`there is no program for ${experiment.id}`);
   return experiment.measure(async (run) => {
-    const scenario = createMeasurement(experiment, run);
-    assertMeasured(experiment, await runOnce({ kit, scenario, program, seed: experiment.id }));
+    const scenario = createExperimentScenario(experiment, run);
+    const outcome = await runOnce({ kit, scenario, program, seed: experiment.id });
+    assertExperimentPassed(experiment, outcome);
   }, dial);
 }
 

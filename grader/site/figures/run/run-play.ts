@@ -5,7 +5,7 @@ import type { LabKit, NodeProgram, RunOutcome } from '../../../kit/lab-kit.ts';
 import { applyFocus } from '../../../kit/play-focus.ts';
 import {
   chooseShownEvents,
-  courseProgramName,
+  providedProgramName,
   type Experiment,
   type Play,
 } from '../../../kit/plays.ts';
@@ -81,7 +81,7 @@ const ownProgram = (lab: FigureLab, { scenario }: Play): NodeProgram | undefined
 
 /** The program of the course; where its solutions have been taken away, the student's. */
 const findCourseProgram = (lab: FigureLab, play: Play): NodeProgram | undefined =>
-  lab.findProgram(courseProgramName(play)) ?? ownProgram(lab, play);
+  lab.findProgram(providedProgramName(play)) ?? ownProgram(lab, play);
 
 /** Whether this page has a program that can tell the play. */
 export const canTell = (lab: FigureLab, play: Play): boolean =>

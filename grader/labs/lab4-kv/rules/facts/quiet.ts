@@ -4,7 +4,7 @@
  */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { isFromLeader, messageTerm } from '#kit/lab3';
-import { Quiet } from '../../../../kit/quiet.ts';
+import { QuietPeriodTracker } from '../../../../kit/quiet-period.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /**
@@ -17,7 +17,7 @@ export type Leader = {
   readonly event: EventOf<'send'>;
 };
 
-export class ClusterQuiet extends Quiet {
+export class ClusterQuiet extends QuietPeriodTracker {
   #leader: Leader | undefined;
   #highestTerm = 0;
 

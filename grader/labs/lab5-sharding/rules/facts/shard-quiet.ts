@@ -1,5 +1,5 @@
 import type { Millis, NodeId, TraceEvent } from '#harness';
-import { Quiet } from '../../../../kit/quiet.ts';
+import { QuietPeriodTracker } from '../../../../kit/quiet-period.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /**
@@ -7,7 +7,7 @@ import type { RunFacts } from './run-facts.ts';
  * that is needed is up, and if a controller is not, another one has been asked to do something
  * since.
  */
-export class ShardQuiet extends Quiet {
+export class ShardQuiet extends QuietPeriodTracker {
   readonly #facts: RunFacts;
   readonly #needsMap: boolean;
   /** When a controller last stopped, and when it last had a reason to look at the map. */

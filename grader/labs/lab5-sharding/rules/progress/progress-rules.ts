@@ -10,7 +10,7 @@ import {
   type TransactionOperation,
 } from '../../../../../labs/lab5-sharding/types.ts';
 import { isChecked } from '../../../../kit/monitor.ts';
-import { expectInQuiet } from '../../../../kit/quiet.ts';
+import { expectProgress } from '../../../../kit/quiet-period.ts';
 import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { formatChange, formatTransaction } from '../../story/labels.ts';
@@ -152,11 +152,11 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       ];
       this.#reportStall(rule, { node, text: stuck ? `${waits} ${stuck.text}` : waits, events });
     };
-    expectInQuiet(this.context, rule === 'changes-succeed' ? this.quietForChanges : this.quiet, {
+    expectProgress(this.context, rule === 'changes-succeed' ? this.quietForChanges : this.quiet, {
       node: this.facts.world.node(node),
       since: at,
-      lasting: MAX_TIME,
-      isOpen: () => this.#open.has(call) || this.#others.has(call),
+      timeout: MAX_TIME,
+      isPending: () => this.#open.has(call) || this.#others.has(call),
       report,
     });
   }
@@ -214,10 +214,10 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
         events: [cite(event, `holds configuration ${num}`), ...events],
       });
     };
-    expectInQuiet(this.context, this.quiet, {
+    expectProgress(this.context, this.quiet, {
       since: at,
-      lasting: MAX_TIME,
-      isOpen: () => findLate() !== undefined,
+      timeout: MAX_TIME,
+      isPending: () => findLate() !== undefined,
       report,
     });
   }
