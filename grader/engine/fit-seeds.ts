@@ -1,7 +1,7 @@
 /** Fits seed counts to a time budget by timing the reference solution, never the submission. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { finishGrade, grade, type GradeOptions, type OpenSuite } from './grade.ts';
+import { finishGrade, grade, type GradeOptions, type SuitePool } from './grade.ts';
 import { solutionEntry } from './paths.ts';
 
 /** Seed counts by scenario ID. */
@@ -37,7 +37,7 @@ async function timeReference(
   seeds: SeedCounts,
   maxMs: number,
   options: GradeOptions,
-  pool: OpenSuite,
+  pool: SuitePool,
 ): Promise<{ readonly times: ReadonlyMap<string, number>; readonly spent: number }> {
   const { target } = options;
   const timeout = new AbortController();
@@ -63,11 +63,11 @@ async function timeReference(
  * Returns how many seeds of each scenario to run before `end`, a `performance.now()` time.
  * @param defaults the default seed counts, which are used if there is no reference solution to time
  */
-export async function fitSeeds(
+export async function fitSeedsToBudget(
   defaults: SeedCounts,
   end: number,
   options: GradeOptions,
-  pool: OpenSuite,
+  pool: SuitePool,
 ): Promise<SeedCounts> {
   const { lab } = options.target;
   const maxSeeds = Object.entries(defaults);

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { GradeEvent } from './grading/grade-events.ts';
-import { finishGrade, grade, type Grade, type GradeOptions, type OpenSuite } from './grade.ts';
+import { finishGrade, grade, type Grade, type GradeOptions, type SuitePool } from './grade.ts';
 import { resolveOnAbort } from './base/resolve-on-abort.ts';
 import { judgeScenario, scoreParts, type ResultRow } from './grading/score.ts';
 import { streamEvents } from './base/stream-events.ts';
 import { chooseSeeds } from './grading/run-scenarios.ts';
-import { fitSeeds, type SeedCounts } from './fit-seeds.ts';
+import { fitSeedsToBudget, type SeedCounts } from './fit-seeds.ts';
 import { chooseScenarios } from './suites/choose-scenarios.ts';
 
 /** An aborted grading run stops within this time, unless it's waiting for the bundler. */
@@ -33,7 +33,7 @@ function addBudgetRemark(result: Grade, defaults: SeedCounts, budget: string): G
 export function gradeWithinBudget(
   options: GradeOptions,
   budgetMs: number,
-  pool: OpenSuite,
+  pool: SuitePool,
 ): AsyncGenerator<GradeEvent, Grade> {
   return streamEvents<GradeEvent, Grade>(async (emit) => {
     const { lab } = options.target;
@@ -50,7 +50,7 @@ export function gradeWithinBudget(
       const defaults = Object.fromEntries(
         chosen.map((entry) => [entry.id, chooseSeeds(entry, options).minSeeds]),
       );
-      const fitted = fitSeeds(defaults, end, { ...options, signal }, pool);
+      const fitted = fitSeedsToBudget(defaults, end, { ...options, signal }, pool);
       const seeds = (await Promise.race([fitted, grace])) ?? defaults;
       const graded = signal.aborted
         ? undefined

@@ -6,7 +6,7 @@ import { listLevels } from './game/programs.ts';
 import { html, type Html } from './html.ts';
 import { renderLabCards } from './lab-cards.ts';
 import { DESCRIPTION, type PageBody } from './page-layout.ts';
-import { findOpenLab, findStepToOpen } from '../engine/grading/standing.ts';
+import { findUnfinishedLab, findStepToShow } from '../engine/grading/lab-status.ts';
 import type { Progress } from './progress.ts';
 import { findStepAddress } from './step-address.ts';
 
@@ -18,7 +18,7 @@ type Invitation = {
 
 /** The one thing to do next. The page's script knows better, if the editor has been used. */
 function chooseInvitation({ labs, current }: Progress, pages: readonly SitePage[]): Invitation {
-  const open = findOpenLab(
+  const open = findUnfinishedLab(
     labs.filter(({ isTaken }) => isTaken),
     current,
   );
@@ -26,7 +26,7 @@ function chooseInvitation({ labs, current }: Progress, pages: readonly SitePage[
     return { href: 'papers.html', text: 'What to read next', remark: html`All labs are complete.` };
   if (current && open) {
     const { id } = open.lab;
-    const step = findStepToOpen(open.standing);
+    const step = findStepToShow(open.status);
     // This student's code is in files, and not in the editor.
     const withoutEditors = pages.filter(({ kind }) => kind !== 'editor');
     return {

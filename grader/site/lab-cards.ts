@@ -8,8 +8,8 @@ import { STEP_LOOKS } from './editor/text/step-looks.ts';
 import { findLabPage, findStepAddress } from './step-address.ts';
 
 /** The steps of a part: form, colour and words say how far each is. */
-function renderPart(part: Part, { lab, standing }: LabProgress, pages: readonly SitePage[]): Html {
-  const marks = standing.steps
+function renderPart(part: Part, { lab, status }: LabProgress, pages: readonly SitePage[]): Html {
+  const marks = status.steps
     .filter((step) => step.part === part)
     .map(({ id, title, state }) => {
       const { look, words } = STEP_LOOKS[state];
@@ -26,9 +26,9 @@ function renderPart(part: Part, { lab, standing }: LabProgress, pages: readonly 
 
 /** The points of a lab that has been begun. */
 function renderPoints(one: LabProgress): Html | undefined {
-  const { lab, points, standing } = one;
-  const { next, begun, isComplete } = standing;
-  if (points === 0 && begun.length === 0) return undefined;
+  const { lab, points, status } = one;
+  const { next, startedParts, isComplete } = status;
+  if (points === 0 && startedParts.length === 0) return undefined;
   const all = pointsOf(lab);
   const whole = points >= all ? 'complete' : 'all started parts complete';
   const where = next ? `at step ${next.id}` : isComplete ? whole : 'not graded since your edit';
@@ -50,7 +50,7 @@ function findSummary(folder: string): string | undefined {
 
 async function renderCard(one: LabProgress, { pages }: Chapter): Promise<Html> {
   const { lab } = one;
-  const isStarted = one.points > 0 || one.standing.begun.length > 0;
+  const isStarted = one.points > 0 || one.status.startedParts.length > 0;
   const plot = isStarted ? await readCostPlot(lab) : undefined;
   const note = findLabPage(pages, lab.id, 'note');
   const editor = findLabPage(pages, lab.id, 'editor');

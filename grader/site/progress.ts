@@ -1,5 +1,5 @@
 /** How far the student has come, as `.grades/` says. */
-import { findStanding } from '../engine/grading/standing.ts';
+import { computeLabStatus } from '../engine/grading/lab-status.ts';
 import { readClaimRecord } from '../engine/saved/claim-record.ts';
 import { isHandedOut } from '../engine/install/handout.ts';
 import { findCurrentLab, readBestScore, readLastReport } from '../engine/saved/grade-reports.ts';
@@ -46,23 +46,23 @@ export function readLabProgress(lab: Lab): LabProgress {
   const counted = sum(parts.map((part) => countLatestPoints(part, latest, bestOf(part))));
   const points = latest.size === 0 ? best : counted;
   const record = readStepRecord(lab.id);
-  const standing = findStanding({
+  const status = computeLabStatus({
     lab,
     rows: last,
     record,
-    unproven: findOutdatedParts(lab, record).flatMap(({ steps }) => steps.map(({ id }) => id)),
+    outdatedSteps: findOutdatedParts(lab, record).flatMap(({ steps }) => steps.map(({ id }) => id)),
     verdicts: new Map([...latest].map(([id, { verdict }]) => [id, verdict])),
     claims: readClaimRecord(lab),
   });
-  const isTaken = !lab.elective || standing.begun.length > 0;
-  return { lab, points, standing, isTaken, ...(best > points && { best }) };
+  const isTaken = !lab.elective || status.startedParts.length > 0;
+  return { lab, points, status, isTaken, ...(best > points && { best }) };
 }
 
 export const createEmptyProgress = (): Progress => ({
   labs: LABS.filter(isHandedOut).map((lab) => ({
     lab,
     points: 0,
-    standing: findStanding({ lab }),
+    status: computeLabStatus({ lab }),
     isTaken: !lab.elective,
   })),
 });

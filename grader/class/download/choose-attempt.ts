@@ -1,6 +1,6 @@
 /** Which of a student's attempts counts for a lab. */
 import path from 'node:path';
-import { listLabFiles } from '../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
 import { digestProgram, isAbsent } from '../term/recall-attempts.ts';
 import { toInstant, type Moment } from './parse-time.ts';

@@ -1,7 +1,7 @@
 /** Reads what a class has handed in, as a platform hands it over. It does not ask whose it is. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { listLabFiles } from '../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { HandedInLabs } from '../submission/choose-files.ts';

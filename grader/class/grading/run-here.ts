@@ -1,5 +1,5 @@
 import { describeWriteError } from '../../engine/saved/write-errors.ts';
-import type { OutsideSuite } from '../../engine/suites/load-suite.ts';
+import type { CustomSuite } from '../../engine/suites/load-suite.ts';
 import { gradeJob, preloadLabs } from './grade-job.ts';
 import type { ClassTask, RunTasks } from './grade-class.ts';
 
@@ -8,7 +8,7 @@ import type { ClassTask, RunTasks } from './grade-class.ts';
  * its own, so that no program can reach the grade of another.
  */
 export const runHere =
-  (jobs?: number, suite?: OutsideSuite): RunTasks =>
+  (jobs?: number, suite?: CustomSuite): RunTasks =>
   async (tasks, onEnd) => {
     if (!suite) await preloadLabs(tasks.map(({ job }) => job.lab));
     const attempt = ({ job }: ClassTask) =>

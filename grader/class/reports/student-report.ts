@@ -9,7 +9,7 @@ import type { ResultRow } from '../../engine/grading/score.ts';
 import { shownRun } from '../../engine/run/shown-run.ts';
 import { readSuite } from '../../engine/suites/suite.ts';
 import { hideScenarios } from '../../engine/suites/hide-scenarios.ts';
-import type { OutsideSuite } from '../../engine/suites/load-suite.ts';
+import type { CustomSuite } from '../../engine/suites/load-suite.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { packDocument, unpackDocument, type PackedDocument } from '../../viewer/packed-document.ts';
 import type { RunDocument } from '../../viewer/run-document.ts';
@@ -30,10 +30,10 @@ function withoutReplay(row: ResultRow): ResultRow {
   return { ...row, failure };
 }
 
-const hideSecrets = (grade: Grade, suite: OutsideSuite | undefined): Grade =>
+const hideSecrets = (grade: Grade, suite: CustomSuite | undefined): Grade =>
   suite ? hideScenarios(grade, suite) : { ...grade, rows: grade.rows.map(withoutReplay) };
 
-async function findRun(grade: Grade, kit: LabKit, suite: OutsideSuite | undefined) {
+async function findRun(grade: Grade, kit: LabKit, suite: CustomSuite | undefined) {
   const row = findFirstFailure(grade, kit);
   const run = row?.failure && shownRun(row.failure);
   if (!row || !run || run.tail.length === 0) return undefined;
@@ -55,16 +55,22 @@ async function findRun(grade: Grade, kit: LabKit, suite: OutsideSuite | undefine
 export async function packReport(
   grade: Grade,
   kit: LabKit,
-  suite: OutsideSuite | undefined,
+  suite: CustomSuite | undefined,
   folder: string,
 ): Promise<string> {
   // Paths are shortened before the lines are wrapped.
   const shorten = <T>(value: T): T =>
     JSON.parse(JSON.stringify(value).replaceAll(JSON.stringify(folder).slice(1, -1), '')) as T;
-  const { rows, remarks = [], substitutions = [], unreadable, ...rest } = hideSecrets(grade, suite);
+  const {
+    rows,
+    remarks = [],
+    substitutions = [],
+    buildErrors,
+    ...rest
+  } = hideSecrets(grade, suite);
   const result = {
     ...rest,
-    ...shorten({ rows, remarks, substitutions, ...(unreadable && { unreadable }) }),
+    ...shorten({ rows, remarks, substitutions, ...(buildErrors && { buildErrors }) }),
   };
   const nothing = { typeErrors: [], fileErrors: [], fixed: [], completed: [] };
   const finished = { result, isOwnCode: false, asked: rows.length, ...nothing };

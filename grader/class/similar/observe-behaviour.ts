@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { BundleError } from '../../engine/loader/bundle-submission.ts';
-import { openSupervisor } from '../../engine/grade.ts';
+import { openLabPool } from '../../engine/grade.ts';
 import { solutionEntry } from '../../engine/paths.ts';
 import { runConcurrently } from '../../engine/base/run-concurrently.ts';
 import { readSubmission } from '../../engine/programs/submission.ts';
@@ -23,7 +23,7 @@ export type ObserveOptions = { readonly only?: string; readonly jobs?: number | 
 /** Runs every scenario of a lab or part once on each program, at the same seed for all. */
 export async function createObserver(target: GradeTarget, { only, jobs }: ObserveOptions) {
   const { lab } = target;
-  const { supervisor, suite } = await openSupervisor(lab, jobs);
+  const { supervisor, suite } = await openLabPool(lab, jobs);
   const chosen = chooseScenarios(suite, target, only);
 
   async function observe(entry: string): Promise<Behaviours> {

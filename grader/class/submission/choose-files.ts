@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { listCandidates } from '../../engine/loader/find-file.ts';
 import { decodeSource } from '../../engine/loader/plain-file.ts';
-import { listLabFiles } from '../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
 import { findOriginalName } from './copy-names.ts';
 import { formatLimit, quote, RefusedError, type Item } from './items.ts';

@@ -1,6 +1,6 @@
 /** Searches a submission for folders that hold a lab, at any depth, and also in archives. */
 import { decodeSource } from '../../engine/loader/plain-file.ts';
-import { listLabFiles } from '../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { isArchive, openArchive } from './archives.ts';
 import { findOriginalName } from './copy-names.ts';

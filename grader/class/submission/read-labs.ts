@@ -1,7 +1,7 @@
 /** Reads one submission. `--entry`, `npm run class` and the autograder all come here. */
 import { listOriginalTexts } from '../../engine/loader/skeletons.ts';
 import { normalizeLineEnds } from '../../engine/loader/plain-file.ts';
-import { listLabFiles, lowerLabs } from '../../engine/programs/lower-labs.ts';
+import { listLabFiles, listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { chooseFiles, type ChosenFiles, type LabFiles } from './choose-files.ts';
 import { findOriginalName } from './copy-names.ts';
@@ -134,7 +134,7 @@ function chooseProgram(programs: readonly Program[]): HandedInLab[] {
 function refuseAbove(labs: Record<string, HandedInLab>): void {
   for (const lab of LABS) {
     const own = labs[lab.id];
-    const lower = lowerLabs(lab).find(({ id }) => labs[id]?.refused !== undefined);
+    const lower = listDependencyLabs(lab).find(({ id }) => labs[id]?.refused !== undefined);
     if (!own?.files || !lower) continue;
     const refused = `It runs on ${lower.id}, which is refused: ${labs[lower.id]?.refused}`;
     labs[lab.id] = { refused, paths: own.paths, remarks: [], isUntouched: false };
@@ -156,7 +156,7 @@ export async function readLabs(
   options: SearchOptions & { readonly isOnReference?: boolean },
 ): Promise<SubmittedLabs> {
   const { folders, problems } = await findLabFolders(top, options);
-  const needed = new Set(options.wanted.flatMap((lab) => [lab, ...lowerLabs(lab)]));
+  const needed = new Set(options.wanted.flatMap((lab) => [lab, ...listDependencyLabs(lab)]));
   const labs: Record<string, HandedInLab> = {};
   for (const lab of needed) {
     const programs: Program[] = [];

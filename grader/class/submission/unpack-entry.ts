@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { lowerLabs } from '../../engine/programs/lower-labs.ts';
+import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
 import { GRADES_FOLDER } from '../../engine/paths.ts';
 import type { Lab } from '../../labs/index.ts';
 import { readOneHandIn } from '../download/read-one-hand-in.ts';
@@ -46,7 +46,7 @@ function openSubmission(
   const real = fs.realpathSync(file);
   const isWholeFolder = fs.statSync(real).isDirectory() && path.basename(real) !== lab.folder;
   if (isWholeFolder) return asSubmission(openOnDisk(real, ''), budget);
-  const lower = path.basename(real) === lab.folder ? lowerLabs(lab) : [];
+  const lower = path.basename(real) === lab.folder ? listDependencyLabs(lab) : [];
   const items = [real, ...lower.map(({ folder }) => path.join(real, '..', folder))]
     .filter((one) => fs.existsSync(one))
     .map((one) => openOnDisk(one, path.basename(one)));

@@ -3,7 +3,7 @@
  * grades. The ledger (saved state) has an `Entry` for each attempt at each lab.
  */
 import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
-import { lowerLabs } from '../../engine/programs/lower-labs.ts';
+import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
 import { addTo } from '../people/people.ts';
@@ -26,7 +26,7 @@ export const isForColumns = (attempt: Attempt, names: readonly string[]): boolea
 /** Hashes the code of a lab and the labs it depends on. Equal digests get equal grades. */
 export function digestProgram({ read, past }: Attempt, lab: Lab): string {
   const program = read.labs[lab.id];
-  const dependencies = lowerLabs(lab).map(({ id }) => read.labs[id]?.files);
+  const dependencies = listDependencyLabs(lab).map(({ id }) => read.labs[id]?.files);
   return (
     past?.entries[lab.id]?.digest ??
     (program ? digestOf(JSON.stringify([program.files, program.refused, dependencies])) : '')
@@ -59,7 +59,9 @@ export function recallAttempt(entry: Entry): Attempt {
 function describeAttempt(full: Attempt, lab: Lab, wanted: readonly Lab[]) {
   const { read, past: _, ...attempt } = full;
   const program = read.labs[lab.id];
-  const remarks = [lab, ...lowerLabs(lab)].flatMap(({ id }) => read.labs[id]?.remarks ?? []);
+  const remarks = [lab, ...listDependencyLabs(lab)].flatMap(
+    ({ id }) => read.labs[id]?.remarks ?? [],
+  );
   const refused = program ? program.refused : explainAbsence(read, wanted);
   const files = Object.keys(program?.files ?? {});
   return { lab: lab.id, attempt, files, refused, remarks, isUntouched: program?.isUntouched };

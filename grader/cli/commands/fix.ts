@@ -144,7 +144,7 @@ export async function fixCommand({ words, flags }: CommandLine<'fix'>): Promise<
   const folder = await openPuzzle(name, `${chosen.number}`, chosen.puzzle);
   const kit = await loadKit(lab.id);
   const result = await gradePuzzle(lab, kit, folder, chosen.puzzle);
-  if (!result.unreadable && result.rows.every(isPassed)) return celebrate(chosen, style);
+  if (!result.buildErrors && result.rows.every(isPassed)) return celebrate(chosen, style);
   const again = `npm run fix ${name} ${chosen.number}`;
   print(
     style.bold(`Lab ${lab.id.slice(3)}  ${lab.title}  program ${chosen.number} of ${chosen.of}`),

@@ -4,7 +4,7 @@ import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { ROOT } from '../../engine/paths.ts';
 import { describeWriteError } from '../../engine/saved/write-errors.ts';
-import { loadSuite, type OutsideSuite } from '../../engine/suites/load-suite.ts';
+import { loadSuite, type CustomSuite } from '../../engine/suites/load-suite.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { didYouMean } from '../args/did-you-mean.ts';
 import { resolveTypedPath } from '../args/typed-path.ts';
@@ -36,8 +36,8 @@ function chooseLabs(typed: readonly string[]): Lab[] {
 }
 
 /** @throws UsageError */
-async function loadSuites(typed: readonly string[], labs: readonly Lab[]): Promise<OutsideSuite[]> {
-  const suites: OutsideSuite[] = [];
+async function loadSuites(typed: readonly string[], labs: readonly Lab[]): Promise<CustomSuite[]> {
+  const suites: CustomSuite[] = [];
   for (const folder of typed) {
     const suite = await loadSuite(resolveTypedPath(folder), LABS);
     if (!labs.some(({ id }) => id === suite.lab.id))

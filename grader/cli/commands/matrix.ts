@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { readTarget } from '../args/targets.ts';
-import { openSupervisor } from '../../engine/grade.ts';
+import { openLabPool } from '../../engine/grade.ts';
 import { loadMutants } from '../../engine/programs/implementations.ts';
 import { displayPath, GRADES_FOLDER, ROOT } from '../../engine/paths.ts';
 import { writeFileWhole } from '../../engine/saved/write-file-whole.ts';
@@ -116,7 +116,7 @@ async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string):
     throw new UsageError(`No mutant of ${lab.id} has "${word}" in its name.`);
   const all = listWaitingMutants(lab, mutants, salt);
   const until = Date.now() + minutes * 60_000;
-  const pool = await openSupervisor(lab, flags.jobs);
+  const pool = await openLabPool(lab, flags.jobs);
   const grader = new WaitingGrader(pool, lab, salt);
   let [ran, escaped] = [0, 0];
   try {
@@ -147,7 +147,7 @@ export async function matrixCommand({ words, flags }: CommandLine<'matrix'>): Pr
   if (flags.waits) return runWaitingMatrix(lab, flags, salt);
   if (flags.minutes)
     throw new UsageError('npm run matrix takes --minutes only with --mechanical or --waits.');
-  const pool = await openSupervisor(lab, flags.jobs);
+  const pool = await openLabPool(lab, flags.jobs);
   const all: MutantResult[] = [];
   try {
     for (const mutant of await loadMutants(lab)) {

@@ -19,11 +19,11 @@ import { RUN_ENDS } from '../../engine/grading/verdict.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { stepProgress, type Verdict } from '../../engine/grading/score.ts';
 import { shrinkCapsule } from '../../engine/shrink/shrink-capsule.ts';
-import { loadSuite, openSuite, type OutsideSuite } from '../../engine/suites/load-suite.ts';
+import { loadSuite, openSuitePool, type CustomSuite } from '../../engine/suites/load-suite.ts';
 import { locateSuiteError } from '../../engine/suites/suite-mistakes.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
-import type { Base } from '../../engine/programs/lower-labs.ts';
+import type { BaseOption } from '../../engine/programs/dependency-labs.ts';
 import { BundleError } from '../../engine/loader/bundle-submission.ts';
 import { findNearest } from '../args/did-you-mean.ts';
 import type { ReplayDivergence, RunWithTrace, Seed } from '../../engine/host/protocol.ts';
@@ -48,7 +48,7 @@ import { createSeed } from '../../engine/base/seeds.ts';
 type FailedRun = {
   readonly number: number;
   readonly digest?: string;
-  readonly base?: Base;
+  readonly base?: BaseOption;
   readonly release?: string | undefined;
 };
 
@@ -95,10 +95,12 @@ function loadCapsule(word: string): { readonly saved: Capsule; readonly file: st
   }
 }
 
-function readRunFlags(flags: Flags<'replay'>): Pick<ReplayOptions, 'inspect' | 'records' | 'to'> {
+function readRunFlags(
+  flags: Flags<'replay'>,
+): Pick<ReplayOptions, 'inspect' | 'recordingExtent' | 'to'> {
   const isWhole = flags.code || flags.open;
   const inspect = flags.inspect ? DEBUG_PORT : undefined;
-  return { inspect, records: isWhole ? 'whole' : 'proof', to: flags.to };
+  return { inspect, recordingExtent: isWhole ? 'whole' : 'proof', to: flags.to };
 }
 
 /** A suite runs with full privileges, so a file that someone sent must not be able to choose it. */
@@ -116,7 +118,7 @@ async function loadSuiteOfCapsule(
   word: string,
   { suite: place, lab, scenario, rule }: Capsule,
   { suites: typed }: Flags<'replay'>,
-): Promise<OutsideSuite | undefined> {
+): Promise<CustomSuite | undefined> {
   if (place === undefined && typed)
     throw new UsageError(
       'This failure comes from a built-in scenario, not a suite. Leave out --suites.',
@@ -198,9 +200,9 @@ async function requestSuiteReplay(id: string, flags: Flags<'replay'>): Promise<R
 
 async function findFailingSeed(
   options: GradeOptions,
-  suite: OutsideSuite,
+  suite: CustomSuite,
 ): Promise<number | undefined> {
-  const pool = openSuite(suite);
+  const pool = openSuitePool(suite);
   try {
     const { rows } = await finishGrade(grade(options, pool));
     return rows[0]?.failure?.seed?.number;
@@ -373,7 +375,7 @@ export async function replayCommand({ words, flags }: CommandLine<'replay'>): Pr
     const { row } = replayed;
     // A step that is not claimed is not tried, so there is no run to show.
     const trace = row.unclaimed || row.isEdited === false ? undefined : replayed.trace;
-    const tail = row.failure?.eventsBeforeStop;
+    const tail = row.failure?.eventsBeforeKill;
     const drawn = trace ?? (tail && { tail });
     if (trace && !trace.run.stretch) assertNodesExist(nodesInTrace(trace.tail), view.nodes ?? []);
     if (drawn)

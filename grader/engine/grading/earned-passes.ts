@@ -3,7 +3,7 @@ import type { GradeTarget, Lab, Part } from '../../kit/manifest.ts';
 import { countDefaultSeeds, type SuiteEntry } from '../suites/choose-scenarios.ts';
 import type { Grade } from './grade-result.ts';
 import { isPassed } from './part-state.ts';
-import { findStanding } from './standing.ts';
+import { computeLabStatus } from './lab-status.ts';
 
 /** For each scenario (or step), the stamp of the code that last passed it. */
 export type Stamps = ReadonlyMap<string, string>;
@@ -13,11 +13,11 @@ export const NO_STAMP = '-';
 
 /** Lists the stamps to record after grading. A pass with fewer seeds than the default gets none. */
 export function listNewStamps(
-  { lab, rows, unreadable, stopped }: Grade,
+  { lab, rows, buildErrors, stopped }: Grade,
   suite: readonly SuiteEntry[],
   stamp: string,
 ): [scenario: string, stamp: string][] {
-  if (unreadable || stopped) return []; // The code didn't build, or grading was interrupted.
+  if (buildErrors || stopped) return []; // The code didn't build, or grading was interrupted.
   return suite.flatMap(({ id, scenario }): [string, string][] => {
     const row = rows.find((result) => result.id === id);
     if (!row || row.verdict === 'broken') return []; // `broken`: the scenario couldn't run.
@@ -46,7 +46,7 @@ export const findStepStamps = (lab: Lab, suite: readonly SuiteEntry[], stamps: S
   );
 
 /** A lab's recorded progress. `stamp` is the stamp of the current code. */
-export type Passes = {
+export type PassHistory = {
   readonly suite: readonly SuiteEntry[];
   /** The steps that were complete at some point. */
   readonly record: ReadonlyMap<string, string>;
@@ -55,7 +55,10 @@ export type Passes = {
 };
 
 /** Lists the steps that were complete at some point but that the current code hasn't passed. */
-export function listUnprovenSteps(lab: Lab, { suite, record, stamps, stamp }: Passes): string[] {
+export function listOutdatedSteps(
+  lab: Lab,
+  { suite, record, stamps, stamp }: PassHistory,
+): string[] {
   const stepStamps = findStepStamps(lab, suite, stamps);
   return listSteps(lab).filter((step) => record.has(step) && stepStamps.get(step) !== stamp);
 }
@@ -70,10 +73,10 @@ export type Recheck = { readonly steps: readonly string[]; readonly scenarios: r
 export function planRecheck(
   { rows, stopped }: Grade,
   { lab, part, step = part?.steps[0]?.id }: GradeTarget,
-  passes: Passes,
+  passes: PassHistory,
 ): Recheck | undefined {
   if (step === undefined || stopped || !rows.every(isPassed)) return undefined;
-  const outdated = listUnprovenSteps(lab, passes);
+  const outdated = listOutdatedSteps(lab, passes);
   // Challenges and independent parts are optional.
   const required = lab.parts.filter(({ challenge, independent }) => !challenge && !independent);
   const failedLastTime = (stepId: string): boolean =>
@@ -110,8 +113,8 @@ export function chooseSecondLookParts(
   graded: Pick<Grade, 'lab' | 'rows'> & { target: GradeTarget; completed: readonly Part[] },
   passingParts: readonly PassingPart[],
 ): string[] {
-  const { next } = findStanding(graded);
-  const hasUnfinishedStep = (next?.found ?? 'pass') !== 'pass'; // `found`: its latest result.
+  const { next } = computeLabStatus(graded);
+  const hasUnfinishedStep = (next?.lastResult ?? 'pass') !== 'pass'; // `lastResult`: its latest result.
   return (graded.target.part ? [graded.target.part] : graded.lab.parts)
     .filter((part) => passingParts.some((entry) => entry.part === part))
     .filter((part) => !hasUnfinishedStep || graded.completed.includes(part))

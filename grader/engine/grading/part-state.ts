@@ -2,18 +2,18 @@
 import type { PartScore, ResultRow } from './score.ts';
 
 export const isPassed = ({ verdict }: ResultRow): boolean => verdict === 'pass';
-export const isUntouched = ({ verdict }: ResultRow): boolean => verdict === 'not-started';
-export const hasFailed = (row: ResultRow): boolean => !isPassed(row) && !isUntouched(row);
+export const isNotStarted = ({ verdict }: ResultRow): boolean => verdict === 'not-started';
+export const hasFailed = (row: ResultRow): boolean => !isPassed(row) && !isNotStarted(row);
 
 const lacksFirstStep = ({ part, rows }: PartScore): boolean =>
-  rows.some((row) => isUntouched(row) && row.failure?.step === part.steps[0]?.id);
+  rows.some((row) => isNotStarted(row) && row.failure?.step === part.steps[0]?.id);
 
 /**
  * Whether a part's failures mean only that it isn't implemented yet: none of its scenarios pass,
  * and it's a challenge (optional extra), follows an incomplete part, or has a `todo` in its first
  * step. Never true of an independent part, which can be done in any order.
  */
-export function isFuturePart(score: PartScore, parts: readonly PartScore[]): boolean {
+export function isUnimplementedPart(score: PartScore, parts: readonly PartScore[]): boolean {
   if (score.part.independent) return false;
   const previous = parts[parts.indexOf(score) - 1];
   // We can't tell if either part was only partly graded or has hidden scenarios.
@@ -22,8 +22,8 @@ export function isFuturePart(score: PartScore, parts: readonly PartScore[]): boo
   return score.part.challenge === true || !isComplete(previous) || lacksFirstStep(score);
 }
 
-export const listFutureParts = (parts: readonly PartScore[]): ReadonlySet<string> =>
-  new Set(parts.filter((score) => isFuturePart(score, parts)).map(({ part }) => part.id));
+export const listUnimplementedParts = (parts: readonly PartScore[]): ReadonlySet<string> =>
+  new Set(parts.filter((score) => isUnimplementedPart(score, parts)).map(({ part }) => part.id));
 
 /** Whether every scenario of a part was graded and passed. */
 export const isComplete = ({ part, rows }: PartScore): boolean =>

@@ -117,7 +117,7 @@ export class ScenarioRun {
   }
 
   /** Reruns the first seeds with extra rules that may explain a missed coverage condition. */
-  explainVacuous(): Promise<TaskOutcome> {
+  rerunWithExtraRules(): Promise<TaskOutcome> {
     const seeds = this.#task.seeds.slice(0, MAX_EXPLAINED_SEEDS);
     return this.#run({
       ...this.#task,

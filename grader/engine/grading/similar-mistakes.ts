@@ -22,7 +22,7 @@ export type FailingProgram = {
   readonly scenario: string;
   readonly step: string;
   /** The steps that were complete in earlier grading runs. */
-  readonly formerSteps: readonly string[];
+  readonly completedSteps: readonly string[];
   readonly solvedPuzzles: ReadonlySet<string>;
 };
 
@@ -35,8 +35,11 @@ const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
  * Whether the student has reached `step`. Past the current step, that means some of its scenarios
  * pass and none hits a `todo`, or a later step passes fully with no `todo` in any step before it.
  */
-function hasReached({ rows, step: current, formerSteps }: FailingProgram, step: string): boolean {
-  if (step <= current || formerSteps.includes(step)) return true;
+function hasReached(
+  { rows, step: current, completedSteps }: FailingProgram,
+  step: string,
+): boolean {
+  if (step <= current || completedSteps.includes(step)) return true;
   const stepOf = ({ steps: [firstStep = ''] }: Symptom): string => firstStep;
   const listVerdicts = (matchesStep: (id: string) => boolean): string[] =>
     rows.filter((row) => matchesStep(stepOf(row))).map(({ verdict }) => verdict);
@@ -56,7 +59,7 @@ function hasReached({ rows, step: current, formerSteps }: FailingProgram, step: 
 function isOpenPuzzle({ puzzle, step }: KnownMistake, program: FailingProgram): boolean {
   if (puzzle === undefined || program.solvedPuzzles.has(puzzle)) return false;
   const steps = program.lab.parts.find(({ id }) => step.startsWith(id))?.steps ?? [];
-  return steps.every(({ id }) => program.formerSteps.includes(id));
+  return steps.every(({ id }) => program.completedSteps.includes(id));
 }
 
 /**

@@ -3,12 +3,12 @@ import type { ResultRow } from './score.ts';
 import type { Submission } from '../programs/submission.ts';
 import { MAX_TRACE_EVENTS } from '../run/trace-tail.ts';
 import { isTooLongToRepeat } from '../run/run.ts';
-import { addEventsBeforeStop } from './events-before-stop.ts';
+import { addEventsBeforeKill } from './events-before-kill.ts';
 
 const lacksTrace = ({ verdict, failure }: ResultRow): boolean =>
   failure?.trace?.isUntraced
     ? !isTooLongToRepeat(failure.trace.run)
-    : verdict === 'hung' && !failure?.eventsBeforeStop;
+    : verdict === 'hung' && !failure?.eventsBeforeKill;
 
 /**
  * Adds a trace to the row that the report will show, by rerunning it if necessary. Grading doesn't
@@ -26,7 +26,7 @@ export async function traceEndlessRun(
   if (!row || !failure) return rows;
   const program = submission.forScenario(row.id);
   if (!failure.trace) {
-    const traced = await addEventsBeforeStop(row, program, runner);
+    const traced = await addEventsBeforeKill(row, program, runner);
     return rows.map((other) => (other === row ? traced : other));
   }
   const { number, seed, run } = failure.trace;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { listLabFiles } from './lower-labs.ts';
+import { listLabFiles } from './dependency-labs.ts';
 import { normalizeLineEnds, readPlainFile } from '../loader/plain-file.ts';
 import { listReleasedTexts } from '../loader/skeletons.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
@@ -27,7 +27,7 @@ function listProvidedFiles(labs: readonly Lab[]): string[] {
   return [...given, ...harness].toSorted();
 }
 
-export const listWrittenFiles = (labs: readonly Lab[]): string[] =>
+export const listStudentFiles = (labs: readonly Lab[]): string[] =>
   labs.flatMap((lab) => listLabFiles(lab).written.map((file) => `labs/${lab.folder}/${file}`));
 
 export const checksumText = (text: string): string =>
@@ -70,7 +70,7 @@ export const isProvided = (file: string, text?: string): boolean =>
 export const RESTORE_COMMAND = 'npm run reset -- --given';
 
 /** Returns the error lines that block grading if a lab's given files were modified. */
-export function modifiedProvidedFiles(lab: Lab, sums = readChecksums()): string[] {
+export function describeModifiedGivenFiles(lab: Lab, sums = readChecksums()): string[] {
   const files = listModifiedGivenFiles([lab], sums);
   if (files.length === 0) return [];
   const verb = files.length === 1 ? 'is a given file, and has' : 'are given files, and have';
@@ -80,7 +80,7 @@ export function modifiedProvidedFiles(lab: Lab, sums = readChecksums()): string[
   return [`${problem} Then restore the original:`, RESTORE_COMMAND];
 }
 
-export function modifiedHarnessFiles(sums = readChecksums()): string[] {
+export function describeModifiedHarnessFiles(sums = readChecksums()): string[] {
   const files = listModifiedHarnessFiles(sums);
   if (files.length === 0) return [];
   return [

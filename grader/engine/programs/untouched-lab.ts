@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { readPlainFile } from '../loader/plain-file.ts';
 import { isSkeleton, listOriginalTexts } from '../loader/skeletons.ts';
-import { listLabFiles } from './lower-labs.ts';
+import { listLabFiles } from './dependency-labs.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /**

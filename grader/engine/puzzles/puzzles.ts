@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
-import { finishGrade, grade, openSupervisor, type Grade } from '../grade.ts';
+import { finishGrade, grade, openLabPool, type Grade } from '../grade.ts';
 import { loadMutants, type Mutant } from '../programs/implementations.ts';
-import { lowerLabs } from '../programs/lower-labs.ts';
+import { listDependencyLabs } from '../programs/dependency-labs.ts';
 import { readCourseSources } from '../install/course-sources.ts';
 import {
   gradingFolder,
@@ -149,11 +149,11 @@ export async function gradePuzzle(
   folder: string,
   { killers }: NamedPuzzle,
 ): Promise<Grade> {
-  const { supervisor, suite } = await openSupervisor(lab);
+  const { supervisor, suite } = await openLabPool(lab);
   const scenarios = suite.filter(({ id }) => killers.includes(id));
   const entry = path.join(folder, 'index.ts');
   try {
-    const base = lowerLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};
+    const base = listDependencyLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};
     const options = { target: { lab }, entry, shrinkWith: kit, ...base };
     return await finishGrade(grade(options, { supervisor, suite: scenarios }));
   } finally {

@@ -1,6 +1,6 @@
 import type { RunTask } from '../host/protocol.ts';
 import { runConcurrently } from '../base/run-concurrently.ts';
-import type { FailureBase, ResultRow } from '../grading/score.ts';
+import type { DependencyContext, ResultRow } from '../grading/score.ts';
 import type { Program, Submission } from '../programs/submission.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 
@@ -34,7 +34,7 @@ export async function compareWithReference(
   const failed = rows.filter(({ failure }) => failure?.below);
   const program = failed.length > 0 && (await submission.bundleOnReference?.());
   if (!program) return [...rows];
-  const results = new Map<string, FailureBase['reference']>();
+  const results = new Map<string, DependencyContext['reference']>();
   const deadline = performance.now() + MAX_WAIT_MS;
   // Run scripted scenarios first: they have fewer seeds, and reveal a bug just as well.
   const ordered = failed.toSorted((a, b) => a.seeds.asked - b.seeds.asked);
@@ -56,7 +56,7 @@ async function runOnReference(
   seeds: RunTask['seeds'],
   program: Program,
   runner: TaskRunner,
-): Promise<FailureBase['reference']> {
+): Promise<DependencyContext['reference']> {
   const outcome = await runner.run(program, {
     type: 'run',
     scenario,

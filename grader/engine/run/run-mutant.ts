@@ -1,4 +1,4 @@
-import { finishGrade, grade, type OpenSuite } from '../grade.ts';
+import { finishGrade, grade, type SuitePool } from '../grade.ts';
 import type { Implementation } from '../programs/implementations.ts';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
 import { UsageError } from '../base/usage-error.ts';
@@ -29,18 +29,18 @@ function textsOf({ failure }: ResultRow): string[] {
 
 /** Runs a mutant against the given scenarios, or all of them, with the default seeds. */
 export async function runMutant(
-  pool: OpenSuite,
+  pool: SuitePool,
   lab: Lab,
   mutant: Implementation & { readonly declaration: MutantDeclaration },
   scenarios: readonly string[] | 'all',
   salt: string,
 ): Promise<MutantResult> {
   const only = scenarios === 'all' ? undefined : scenarios;
-  const { rows, unreadable } = await finishGrade(
+  const { rows, buildErrors } = await finishGrade(
     grade({ target: { lab }, entry: mutant.entry, salt, only }, pool),
   );
-  if (unreadable)
-    throw new UsageError(`The mutant ${mutant.name} cannot be read: ${unreadable.join(' ')}`);
+  if (buildErrors)
+    throw new UsageError(`The mutant ${mutant.name} cannot be read: ${buildErrors.join(' ')}`);
   const failed = rows.filter(({ verdict }) => verdict !== 'pass');
   const killers = failed.map((row) => ({
     id: row.id,

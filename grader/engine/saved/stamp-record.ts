@@ -7,7 +7,7 @@ import { NO_STAMP, type Stamps } from '../grading/earned-passes.ts';
 import { readPlainFile } from '../loader/plain-file.ts';
 import { toStableText } from '../loader/skeletons.ts';
 import { labFolder } from '../paths.ts';
-import { lowerLabs } from '../programs/lower-labs.ts';
+import { listDependencyLabs } from '../programs/dependency-labs.ts';
 import { addToRecord, readRecord } from './record-file.ts';
 import type { StepRecord } from './step-record.ts';
 
@@ -45,7 +45,7 @@ function readText(file: string): string {
 /** Hashes the student's current code for a lab and the labs that it depends on. */
 export function stampCode(lab: Lab): string {
   const hash = createHash('sha256');
-  for (const folder of [lab, ...lowerLabs(lab)].map(labFolder))
+  for (const folder of [lab, ...listDependencyLabs(lab)].map(labFolder))
     for (const file of listProgramFiles(folder).toSorted()) {
       const name = path.relative(folder, file).replaceAll(path.sep, '/');
       const text = toStableText(`labs/${path.basename(folder)}/${name}`, readText(file));

@@ -1,7 +1,7 @@
 /** Records each step's status, so that a later regression doesn't erase the student's progress. */
 import { addToRecord, readRecord } from './record-file.ts';
 import type { StepProgress } from '../grading/score.ts';
-import { findNewStepState } from '../grading/step-status.ts';
+import { findNewStepState } from '../grading/history-updates.ts';
 
 /** The steps that were complete at some point, and whether they still are. */
 export type StepRecord = ReadonlyMap<string, 'complete' | 'broken'>;

@@ -5,7 +5,7 @@ import type { Capsule } from '../saved/capsule.ts';
 import { replaceSavedFailure, withStory } from '../saved/saved-failures.ts';
 import { readSubmission } from '../programs/submission.ts';
 import { MAX_TRACE_EVENTS } from '../run/trace-tail.ts';
-import type { OutsideSuite } from '../suites/load-suite.ts';
+import type { CustomSuite } from '../suites/load-suite.ts';
 import { searchInHost } from './search-in-host.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
@@ -16,7 +16,7 @@ import type { Lab } from '../../kit/manifest.ts';
 export async function shrinkCapsule(
   capsule: Capsule,
   lab: Lab,
-  suite?: OutsideSuite,
+  suite?: CustomSuite,
 ): Promise<Capsule> {
   if (!capsule.isUnshrunk) return capsule;
   const submission = await readSubmission(lab, capsuleEntryFile(capsule), capsule.base);

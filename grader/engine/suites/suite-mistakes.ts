@@ -5,7 +5,7 @@ import { SUBMISSION_FILE } from '../loader/evaluate.ts';
 import { displayPath } from '../paths.ts';
 import { findSourceLine } from './find-source-line.ts';
 import { visibilityOf } from './hide-scenarios.ts';
-import type { OutsideSuite } from './load-suite.ts';
+import type { CustomSuite } from './load-suite.ts';
 
 /** Attributes a hang to the suite. Rules run inside `env` calls, so it looks like the program's. */
 function locateSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
@@ -21,7 +21,7 @@ function locateSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined 
 }
 
 /** Points a row at the suite's line that threw or looped, which may be in a rule. */
-export function locateSuiteError(row: ResultRow, { folder }: OutsideSuite): ResultRow {
+export function locateSuiteError(row: ResultRow, { folder }: CustomSuite): ResultRow {
   const { failure } = row;
   if (failure?.alarm) return locateSuiteLoop(row, folder) ?? row;
   if (row.verdict !== 'broken' || failure?.text === undefined) return row;
@@ -33,10 +33,10 @@ export function locateSuiteError(row: ResultRow, { folder }: OutsideSuite): Resu
 }
 
 /** Warns about rules that are never checked, which would otherwise appear to hold. */
-function listUncheckedRules({ ownRules, lab }: OutsideSuite): string[] {
+function listUncheckedRules({ customRules, lab }: CustomSuite): string[] {
   const steps = lab.parts.flatMap((part) => [part.id, ...part.steps.map(({ id }) => id)]);
-  const monitored = ownRules?.monitors.flatMap((monitor) => monitor.rules) ?? [];
-  const declared = ownRules?.rules ?? [];
+  const monitored = customRules?.monitors.flatMap((monitor) => monitor.rules) ?? [];
+  const declared = customRules?.rules ?? [];
   return declared.flatMap(({ id, from }) => {
     if (!monitored.includes(id)) return [`No monitor lists the rule ${id}, so it is not checked.`];
     return steps.includes(from)
@@ -46,7 +46,7 @@ function listUncheckedRules({ ownRules, lab }: OutsideSuite): string[] {
 }
 
 /** Adds the suite's warnings and errors for a user who has it, without revealing hidden details. */
-export function addSuiteMistakes(graded: Grade, suite: OutsideSuite): Grade {
+export function addSuiteMistakes(graded: Grade, suite: CustomSuite): Grade {
   const warnings = graded.rows
     .filter(({ id }) => visibilityOf(suite, id) !== 'nothing')
     .flatMap(({ id, warnings: all = [] }) => all.map((text) => `${id}: ${text}`));

@@ -8,7 +8,7 @@ import {
   isOverLimit,
 } from '../../kit/costs.ts';
 import type { TerminalStyle } from './terminal-style.ts';
-import { hasFailed, isFuturePart } from '../../engine/grading/part-state.ts';
+import { hasFailed, isUnimplementedPart } from '../../engine/grading/part-state.ts';
 
 /** The costs that scenarios measured. Pure. */
 
@@ -78,7 +78,8 @@ function referenceLines(
 
 /** While a scenario fails, only the costs of scenarios that exceed a limit are worth showing. */
 export function selectCosts(parts: readonly PartScore[]): readonly PartScore[] {
-  if (!parts.some((one) => !isFuturePart(one, parts) && one.rows.some(hasFailed))) return parts;
+  if (!parts.some((one) => !isUnimplementedPart(one, parts) && one.rows.some(hasFailed)))
+    return parts;
   const hideCosts = (row: ResultRow): ResultRow =>
     row.costs?.some(isOverLimit) ? row : { ...row, costs: [] };
   return parts.map((part) => ({ ...part, rows: part.rows.map(hideCosts) }));
@@ -90,6 +91,6 @@ export function costLines(
   record: CostRecord | undefined,
   style: TerminalStyle,
 ): string[] {
-  const rows = parts.flatMap((one) => (isFuturePart(one, parts) ? [] : one.rows));
+  const rows = parts.flatMap((one) => (isUnimplementedPart(one, parts) ? [] : one.rows));
   return [...referenceLines(rows, record, style), ...comparisonLines(rows, style)];
 }

@@ -1,11 +1,11 @@
 import { sumScores, type PartScore } from '../../engine/grading/score.ts';
 import type { Lab } from '../../labs/index.ts';
-import { findGradeStanding, type FinishedGrade } from './finished-grade.ts';
+import { computeGradeStatus, type FinishedGrade } from './finished-grade.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 import { remarksOf } from './grade-report.ts';
 import { fewSeedsLines, nextStepLines } from './next-step.ts';
 import { formatScore } from './score-lines.ts';
-import { isComplete, isFuturePart, isUntouched } from '../../engine/grading/part-state.ts';
+import { isComplete, isUnimplementedPart, isNotStarted } from '../../engine/grading/part-state.ts';
 
 /** What is said of all labs together. Pure: the same grades give the same lines. */
 
@@ -20,19 +20,19 @@ const formatSum = (parts: readonly PartScore[]): string => {
 /** "A ✓", "B 12/30", "C ·". */
 const formatPart = (one: PartScore, parts: readonly PartScore[]): string => {
   if (isComplete(one)) return `${one.part.id} ✓`;
-  const isToCome = one.rows.every(isUntouched) || isFuturePart(one, parts);
+  const isToCome = one.rows.every(isNotStarted) || isUnimplementedPart(one, parts);
   return `${one.part.id} ${isToCome ? '·' : formatScore(one)}`;
 };
 
 /** "Lab 1  RPC    67/100   A ✓  B ✓  C 12/25  D ·  E ·". */
 export function labLine({ result, isSkeleton }: FinishedGrade, style: TerminalStyle): string {
-  const { lab, rows, parts, unreadable } = result;
+  const { lab, rows, parts, buildErrors } = result;
   const name = `Lab ${lab.id.slice(3)}  ${lab.title}`.padEnd(NAME_WIDTH);
   const progress =
-    isSkeleton && rows.every(isUntouched)
+    isSkeleton && rows.every(isNotStarted)
       ? 'not started'
       : parts.map((one) => formatPart(one, parts)).join('  ');
-  const state = unreadable ? "can't be loaded" : progress;
+  const state = buildErrors ? "can't be loaded" : progress;
   return `${style.bold(name)}${formatSum(parts)}   ${state}`;
 }
 
@@ -44,9 +44,9 @@ export function findNextLab(
   grades: readonly FinishedGrade[],
   last: Lab | undefined,
 ): FinishedGrade | undefined {
-  const labs = grades.map((grade) => ({ grade, ...findGradeStanding(grade) }));
+  const labs = grades.map((grade) => ({ grade, ...computeGradeStatus(grade) }));
   const open = labs.filter(({ next }) => next);
-  const started = open.filter(({ begun }) => begun.length > 0);
+  const started = open.filter(({ startedParts }) => startedParts.length > 0);
   const urgent = started.filter(({ next }) => !next?.unclaimed);
   return (
     urgent.find(({ grade }) => grade.result.lab === last) ?? [...urgent, ...started, ...open][0]
@@ -61,10 +61,10 @@ function nextLines(
 ): string[] {
   const unproven = grades.find(({ hasTooFewSeeds }) => hasTooFewSeeds);
   if (!here) return unproven ? fewSeedsLines(unproven.result.lab) : ['All labs are complete.'];
-  const { lab, unreadable } = here.result;
-  if (unreadable) return [`Next: npm run grade ${lab.id} shows why your code can't be loaded.`];
-  const { next } = findGradeStanding(here);
-  if (next?.found !== 'failure') return nextStepLines(here, style);
+  const { lab, buildErrors } = here.result;
+  if (buildErrors) return [`Next: npm run grade ${lab.id} shows why your code can't be loaded.`];
+  const { next } = computeGradeStatus(here);
+  if (next?.lastResult !== 'failure') return nextStepLines(here, style);
   const { id } = next.part;
   const target = lab.id + id.toLowerCase();
   return [`Next: npm run grade ${target} shows what fails in part ${id} of ${lab.title}.`];

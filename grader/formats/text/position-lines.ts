@@ -1,25 +1,27 @@
-import { hasPassed, type Standing, type StepStanding } from '../../engine/grading/standing.ts';
+import { hasPassed, type LabStatus, type StepStatus } from '../../engine/grading/lab-status.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 /** "A1 old  A2 ✓  A3 retry ← you are here", or what a later change has broken. */
-export function positionLines({ steps, next }: Standing, style: TerminalStyle): string[] {
+export function positionLines({ steps, next }: LabStatus, style: TerminalStyle): string[] {
   if (!next) return [];
   const near = steps.filter(({ part }) => !part.independent || part === next.part);
   // Where nothing works any more, the way begins again.
   if (next.state === 'broken' && near.some(hasPassed))
     return wrapText(describeBroken(near.filter(({ state }) => state === 'broken')), style.width);
   const last = `${next.id} ${next.title} ← you are here`;
-  const from = near.find(({ found }) => found)?.id ?? '';
+  const from = near.find(({ lastResult }) => lastResult)?.id ?? '';
   const passed = near
     .filter((step) => hasPassed(step) && step.id >= from && step.id < next.id)
-    .map(({ id, state, found }) => `${id} ${state === 'old' && !found ? 'old' : '✓'}`);
+    .map(
+      ({ id, state, lastResult }) => `${id} ${state === 'outdated' && !lastResult ? 'old' : '✓'}`,
+    );
   while (passed.length > 0 && [...passed, last].join('  ').length > style.width) passed.shift();
   return [[...passed, style.bold(last)].join('  ')];
 }
 
 /** Nobody knows whether a step is still broken that this grade has not found so. */
-function describeBroken(broken: readonly StepStanding[]): string {
-  const graded = broken.filter(({ found }) => found === 'failure');
+function describeBroken(broken: readonly StepStatus[]): string {
+  const graded = broken.filter(({ lastResult }) => lastResult === 'failure');
   const shown = graded.length > 0 ? graded : broken;
   const [first, ...others] = shown;
   if (!first) return '';

@@ -5,14 +5,14 @@ import { tableLines } from './table-lines.ts';
 
 /** What `npm run suite check` prints. Pure: the same findings give the same lines. */
 
-const formatVerdict = ({ problem, refused }: ScenarioCheck): string => {
+const formatVerdict = ({ problem, rejected }: ScenarioCheck): string => {
   if (problem !== undefined) return 'not judged';
-  return refused.length === 0 ? 'all pass' : `rejects ${refused.length}`;
+  return rejected.length === 0 ? 'all pass' : `rejects ${rejected.length}`;
 };
 
 /** Sentences that say what to change, the worst first. */
-function findingsOf({ scenarios, survivors, surprises, warnings }: SuiteCheck): string[] {
-  const refusals = scenarios.flatMap(({ id, refused: [first, ...others], details }) => {
+function findingsOf({ scenarios, survivors, mismatches, warnings }: SuiteCheck): string[] {
+  const refusals = scenarios.flatMap(({ id, rejected: [first, ...others], details }) => {
     if (!first) return [];
     const more = others.length > 0 ? `, and ${others.length} more` : '';
     return [
@@ -26,12 +26,12 @@ function findingsOf({ scenarios, survivors, surprises, warnings }: SuiteCheck): 
     ...problems,
     ...refusals,
     ...alive,
-    ...[...surprises, ...warnings].map((one) => `! ${one}`),
+    ...[...mismatches, ...warnings].map((one) => `! ${one}`),
   ];
 }
 
 export const isSound = ({ scenarios }: SuiteCheck): boolean =>
-  scenarios.every(({ problem, refused }) => problem === undefined && refused.length === 0);
+  scenarios.every(({ problem, rejected }) => problem === undefined && rejected.length === 0);
 
 export function suiteCheckLines(check: SuiteCheck, entries: readonly SuiteEntry[]): string[] {
   const rows = check.scenarios.map((one) => [
@@ -43,7 +43,7 @@ export function suiteCheckLines(check: SuiteCheck, entries: readonly SuiteEntry[
     String(one.seeds),
   ]);
   const headings = ['scenario', 'points', 'correct programs', 'kills', 'time', 'seeds'];
-  const { scenarios, programs, survivors, surprises } = check;
+  const { scenarios, programs, survivors, mismatches } = check;
   const findings = findingsOf(check);
   const sum = (some: readonly SuiteEntry[]): number =>
     some.reduce((all, { scenario }) => all + scenario.points, 0);
@@ -58,7 +58,7 @@ export function suiteCheckLines(check: SuiteCheck, entries: readonly SuiteEntry[
     (extra > 0 ? `, plus ${extra} for challenges` : '');
   if (scenarios.length === 0) return [`Total: ${total}.`, ...findings];
   const killsAll =
-    scenarios.every(({ kills }) => kills.length > 0) && survivors.length + surprises.length === 0;
+    scenarios.every(({ kills }) => kills.length > 0) && survivors.length + mismatches.length === 0;
   return [
     ...tableLines([headings, ...rows]),
     '',

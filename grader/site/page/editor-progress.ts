@@ -1,16 +1,16 @@
 /** Shows on the front page and on a debrief what the editors have graded in this browser. */
 import {
-  findOpenLab,
-  findStanding,
-  findStepToOpen,
-  type LabFacts,
-  type Standing,
-} from '../../engine/grading/standing.ts';
+  findUnfinishedLab,
+  computeLabStatus,
+  findStepToShow,
+  type GradingHistory,
+  type LabStatus,
+} from '../../engine/grading/lab-status.ts';
 import { STEP_LOOKS } from '../editor/text/step-looks.ts';
-import { readHistory, toLabFacts } from '../editor/work/history.ts';
+import { readHistory, toGradingHistory } from '../editor/work/history.ts';
 import { KEY_PREFIX } from '../editor/work/safe-storage.ts';
 
-type Card = { readonly card: HTMLElement; readonly standing: Standing; readonly isTaken: boolean };
+type Card = { readonly card: HTMLElement; readonly status: LabStatus; readonly isTaken: boolean };
 
 const storage = {
   get(key: string): string | undefined {
@@ -27,27 +27,27 @@ function readCard(card: HTMLElement): Card {
   const { lab: id = '', outline = '' } = card.dataset;
   const history = readHistory(storage, { id });
   // The editors keep this list, because only they know the present code.
-  const unproven = storage.get(`old:${id}`)?.split(' ') ?? Object.keys(history.steps);
-  const lab = JSON.parse(outline) as LabFacts['lab'] & { readonly elective: boolean };
-  const standing = findStanding({ lab, ...toLabFacts(history), unproven });
-  return { card, standing, isTaken: !lab.elective || standing.begun.length > 0 };
+  const outdatedSteps = storage.get(`old:${id}`)?.split(' ') ?? Object.keys(history.steps);
+  const lab = JSON.parse(outline) as GradingHistory['lab'] & { readonly elective: boolean };
+  const status = computeLabStatus({ lab, ...toGradingHistory(history), outdatedSteps });
+  return { card, status, isTaken: !lab.elective || status.startedParts.length > 0 };
 }
 
 const findLink = (card: HTMLElement, step: string): HTMLAnchorElement | null =>
   card.querySelector(`[data-step="${step}"]`);
 
-function markSteps({ card, standing }: Card): void {
-  if (standing.begun.length > 0) card.classList.add('started');
-  for (const { id, state } of standing.steps) {
+function markSteps({ card, status }: Card): void {
+  if (status.startedParts.length > 0) card.classList.add('started');
+  for (const { id, state } of status.steps) {
     const link = findLink(card, id);
-    if (!link || state === 'open') continue;
+    if (!link || state === 'incomplete') continue;
     link.className = STEP_LOOKS[state].look;
     link.lastElementChild?.replaceChildren(STEP_LOOKS[state].words);
   }
 }
 
-function invite({ card, standing }: Card): void {
-  const step = findStepToOpen(standing);
+function invite({ card, status }: Card): void {
+  const step = findStepToShow(status);
   const button = document.querySelector<HTMLAnchorElement>('.invitation a');
   if (!button) return;
   button.href = findLink(card, step)?.href ?? button.href;
@@ -71,10 +71,10 @@ export function showEditorProgress(): void {
   unfoldDebrief();
   const cards = [...document.querySelectorAll<HTMLElement>('.lab:has(a.editor)')].map(readCard);
   for (const card of cards) markSteps(card);
-  const current = cards.findLast(({ standing }) => standing.begun.length > 0);
+  const current = cards.findLast(({ status }) => status.startedParts.length > 0);
   const open =
     current &&
-    findOpenLab(
+    findUnfinishedLab(
       cards.filter(({ isTaken }) => isTaken),
       current,
     );

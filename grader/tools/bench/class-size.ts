@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { zipSync } from 'fflate';
-import { listLabFiles } from '../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import { ROOT, solutionFolder } from '../../engine/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 

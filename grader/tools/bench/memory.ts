@@ -1,5 +1,5 @@
 import { createSeed } from '../../engine/base/seeds.ts';
-import { openSupervisor, solutionEntry } from '../../engine/grade.ts';
+import { openLabPool, solutionEntry } from '../../engine/grade.ts';
 import { openSubmission } from '../../engine/programs/submission.ts';
 import type { Lab } from '../../labs/index.ts';
 
@@ -8,7 +8,7 @@ export type MemoryBench = { readonly id: string; readonly memory: readonly numbe
 
 /** Memory of one host over many seeds of the swarm that makes the most events. */
 export async function benchMemory(lab: Lab, seeds: number): Promise<MemoryBench> {
-  const { supervisor, suite } = await openSupervisor(lab, 1);
+  const { supervisor, suite } = await openLabPool(lab, 1);
   try {
     const { program } = await openSubmission(lab, solutionEntry(lab));
     const run = async (id: string, from: number, count: number) => {

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { solutionFolder } from '../../engine/paths.ts';
-import { listLabFiles } from '../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
 /** The solution as a student's files in a page. */

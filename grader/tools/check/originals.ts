@@ -5,7 +5,7 @@ import { formatPlayChecksums, PLAY_CHECKSUMS_FILE } from '../../engine/programs/
 import {
   CHECKSUMS_FILE,
   currentChecksums,
-  listWrittenFiles,
+  listStudentFiles,
 } from '../../engine/programs/provided-files.ts';
 import { LABS } from '../../labs/index.ts';
 import type { Problem } from './problem.ts';
@@ -16,7 +16,7 @@ type Original = { readonly source: string; readonly copy: string; readonly text:
 
 function listOriginals({ files, read }: FileTree): Original[] {
   const given = LABS.flatMap((lab) => lab.given.map((name) => `labs/${lab.folder}/${name}`));
-  const copies = [...listWrittenFiles(LABS), ...given].map((source) => ({
+  const copies = [...listStudentFiles(LABS), ...given].map((source) => ({
     source,
     copy: toOriginalPath(source, given.includes(source) ? 'given' : 'skeletons'),
     text: read(source),
@@ -46,7 +46,7 @@ const SOLVED =
 /** Compares the originals with their sources. With `fix`, overwrites the originals instead. */
 export function checkOriginals(tree: FileTree, fix: boolean): Problem[] {
   // Lab 2 starts from a working program, so its skeletons don't need a `todo`.
-  const solved = listWrittenFiles(LABS).filter(
+  const solved = listStudentFiles(LABS).filter(
     (file) => !file.startsWith('labs/lab2-') && !tree.read(file).includes("todo('"),
   );
   if (solved.length > 0) return solved.map((file) => ({ file, text: SOLVED }));

@@ -1,6 +1,6 @@
 /** Runs the mechanical mutants of a lab: seed 1 for all, seed 2 for the survivors, and so on. */
 import { createHash } from 'node:crypto';
-import { openSupervisor } from '../../engine/grade.ts';
+import { openLabPool } from '../../engine/grade.ts';
 import { bundleProgram, hostProcessSource } from '../../engine/loader/host-bundle.ts';
 import { countDefaultSeeds } from '../../engine/suites/choose-scenarios.ts';
 import { scenarioFiles } from '../../engine/suites/suite.ts';
@@ -70,7 +70,7 @@ export async function runMechanical(lab: Lab, options: MechanicalOptions): Promi
   };
   const probe = await createProber(lab, sources, mutations);
   const programs = new Map<Mutation, string>();
-  const { supervisor, suite } = await openSupervisor(lab, 1);
+  const { supervisor, suite } = await openLabPool(lab, 1);
   const lastSeed = Math.max(...suite.map(({ scenario }) => countDefaultSeeds(lab, scenario)));
   try {
     for (let number = 1; number <= Math.min(lastSeed, options.seeds ?? lastSeed); number++) {

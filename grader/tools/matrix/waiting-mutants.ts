@@ -1,7 +1,7 @@
 /** Grades mutants with a wait: a program that is too slow to meet a situation must not pass. */
 import { fileURLToPath } from 'node:url';
 import { drawUniform, type Millis } from '#harness';
-import type { OpenSuite } from '../../engine/grade.ts';
+import type { SuitePool } from '../../engine/grade.ts';
 import { finishGrade, gradeSubmission } from '../../engine/grading/grade-submission.ts';
 import type { ResultRow } from '../../engine/grading/score.ts';
 import type { TaskRunner } from '../../engine/host/host-pool.ts';
@@ -72,13 +72,13 @@ export function listWaitingMutants(
 
 /** Grades any program of one lab with a wait. Each program is bundled only once. */
 export class WaitingGrader {
-  readonly #pool: OpenSuite;
+  readonly #pool: SuitePool;
   readonly #lab: Lab;
   readonly #salt: string;
   readonly #submissions = new Map<string, Submission>();
   readonly #wrapper = bundleSubmission(fileURLToPath(new URL('add-wait.ts', import.meta.url)));
 
-  constructor(pool: OpenSuite, lab: Lab, salt: string) {
+  constructor(pool: SuitePool, lab: Lab, salt: string) {
     this.#pool = pool;
     this.#lab = lab;
     this.#salt = salt;
@@ -97,7 +97,13 @@ export class WaitingGrader {
       run: ({ code }, task) =>
         inner.run({ code: `${code}\n${EXPORTS_VARIABLE} = { start: ${start} };` }, task),
     };
-    const setup = { suite, submission, programFlags: [], pool, runner: wait ? runner : inner };
+    const setup = {
+      suite,
+      submission,
+      programFlags: [],
+      hostPool: pool,
+      runner: wait ? runner : inner,
+    };
     const options = { target: { lab }, salt: this.#salt, showsOneRun: true };
     const chosen = chooseScenarios(suite, options.target, only);
     return (await finishGrade(gradeSubmission(chosen, setup, options))).rows;

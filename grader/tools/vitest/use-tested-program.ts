@@ -5,7 +5,7 @@ import { findSuppliedFile } from '../../engine/loader/find-file.ts';
 import { findSkeleton } from '../../engine/loader/skeletons.ts';
 import { displayPath, labFolder, ROOT } from '../../engine/paths.ts';
 import type { TestedProgram } from '../../labs/tested-program.ts';
-import { listLabFiles } from '../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 
 /** Marks the skeleton of a file that the program does not have. */
 const SKELETON = '?skeleton';

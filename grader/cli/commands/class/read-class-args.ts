@@ -8,7 +8,7 @@ import { LABS, scenarioIds, type Lab } from '../../../labs/index.ts';
 import { isPenalty } from '../../../class/term/lateness.ts';
 import type { LateRule, Ledger } from '../../../class/term/ledger.ts';
 import { chooseAllScenarios } from '../../../engine/suites/choose-scenarios.ts';
-import type { OutsideSuite } from '../../../engine/suites/load-suite.ts';
+import type { CustomSuite } from '../../../engine/suites/load-suite.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import { parseDeadline } from '../../../class/download/parse-time.ts';
 import {
@@ -93,7 +93,7 @@ function joinTargets(targets: readonly GradeTarget[]): ClassTarget {
 /** @throws UsageError if no scenario shows one of the steps */
 export async function assertPieces(
   targets: readonly ClassTarget[],
-  suite?: OutsideSuite,
+  suite?: CustomSuite,
 ): Promise<void> {
   for (const { lab, pieces } of targets)
     if (pieces)

@@ -2,7 +2,7 @@
 import {
   listPassingParts,
   listNewStamps,
-  listUnprovenSteps,
+  listOutdatedSteps,
   planRecheck,
 } from '../../../engine/grading/earned-passes.ts';
 import { readStamps, recordStamps } from '../../../engine/saved/stamp-record.ts';
@@ -20,7 +20,7 @@ import { readClaimRecord } from '../../../engine/saved/claim-record.ts';
 import { readScenarioRecord } from '../../../engine/saved/scenario-record.ts';
 import { readStepRecord } from '../../../engine/saved/step-record.ts';
 import { visibilityOf } from '../../../engine/suites/hide-scenarios.ts';
-import type { OutsideSuite } from '../../../engine/suites/load-suite.ts';
+import type { CustomSuite } from '../../../engine/suites/load-suite.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import { describeWriteError } from '../../../engine/saved/write-errors.ts';
 import { scenarioIds, type Part } from '../../../labs/index.ts';
@@ -34,7 +34,7 @@ import type { GradeRequest } from './grade-request.ts';
 export function trySavingFailures(
   { rows, lab, base }: Grade,
   entry: string,
-  suite: OutsideSuite | undefined,
+  suite: CustomSuite | undefined,
 ): readonly ResultRow[] {
   // What is kept can be read.
   const isHidden = ({ id }: ResultRow): boolean =>
@@ -55,7 +55,7 @@ type KeptScores = Pick<
   | 'costs'
   | 'fileErrors'
   | 'record'
-  | 'unproven'
+  | 'outdatedSteps'
   | 'verdicts'
   | 'claims'
   | 'green'
@@ -121,7 +121,7 @@ export async function trySavingReport(
       ...(record && { record }),
       ...(result.rows.some(({ costs }) => costs) && { costs: readCostRecord(lab.id) }),
       ...(recheck && { recheck }),
-      unproven: listUnprovenSteps(lab, passes),
+      outdatedSteps: listOutdatedSteps(lab, passes),
       verdicts: new Map([...readScenarioRecord(lab)].map(([id, { verdict }]) => [id, verdict])),
       claims: readClaimRecord(lab),
       hasTooFewSeeds: !hasDefaultSeeds && result.rows.some(isUnearned),

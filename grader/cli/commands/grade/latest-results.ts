@@ -1,6 +1,6 @@
 import type { Grade } from '../../../engine/grade.ts';
 import type { StepProgress } from '../../../engine/grading/score.ts';
-import { judgeSteps, listRowsToRecord } from '../../../engine/grading/step-status.ts';
+import { listStepsToRecord, listRowsToRecord } from '../../../engine/grading/history-updates.ts';
 import { recordClaims } from '../../../engine/saved/claim-record.ts';
 import { readScenarioRecord, recordScenarios } from '../../../engine/saved/scenario-record.ts';
 import type { SuiteEntry } from '../../../engine/suites/suite.ts';
@@ -11,8 +11,8 @@ export function recordLatestResults(
   suite: readonly SuiteEntry[],
   hasDefaultSeeds: boolean,
 ): StepProgress[] {
-  const { lab, unreadable, stopped } = result;
-  if (unreadable || stopped) return [];
+  const { lab, buildErrors, stopped } = result;
+  if (buildErrors || stopped) return [];
   recordClaims(lab, result.rows);
   const before = readScenarioRecord(lab);
   recordScenarios(
@@ -20,5 +20,5 @@ export function recordLatestResults(
     listRowsToRecord(result, (id) => before.get(id)?.verdict, hasDefaultSeeds),
   );
   const latest = readScenarioRecord(lab);
-  return judgeSteps(result, suite, (id) => latest.get(id)?.verdict);
+  return listStepsToRecord(result, suite, (id) => latest.get(id)?.verdict);
 }

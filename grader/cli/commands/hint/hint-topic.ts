@@ -1,8 +1,8 @@
 /** Chooses a hint's topic from the last grading run. Pure. */
 import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
 import type { Verdict } from '../../../engine/grading/score.ts';
-import { listOpenRows } from '../../../engine/grading/open-rows.ts';
-import { findStanding } from '../../../engine/grading/standing.ts';
+import { listRemainingRows } from '../../../engine/grading/remaining-rows.ts';
+import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
 import { formatClaimAdvice, type UnclaimedFaults } from '../../../kit/claims.ts';
 import type { Lab } from '../../../labs/index.ts';
 
@@ -75,16 +75,18 @@ export function findReportTopic(
 ): HintTopic | undefined {
   if (errors.length > 0) return describeUnreadable(lab, errors);
   const rows = scenarios.filter(isAsked);
-  const open = listOpenRows(lab, rows);
+  const open = listRemainingRows(lab, rows);
   const shown = failures.flatMap(({ scenario, step }) =>
     open.filter(({ id }) => id === scenario).map((row) => ({ row, step })),
   );
   // A report does not show the failures of parts that are still to come.
-  const { next, due } = findStanding({ lab, rows });
+  const { next, requiredParts } = computeLabStatus({ lab, rows });
   const left = [
-    ...open.filter((row) => next?.found === 'todo' && row.failure?.step === next.id),
+    ...open.filter((row) => next?.lastResult === 'todo' && row.failure?.step === next.id),
     ...open.filter((row) => next && row.steps.includes(next.id)),
-    ...open.filter((row) => row.verdict === 'broken' || due.some(({ id }) => id === row.part)),
+    ...open.filter(
+      (row) => row.verdict === 'broken' || requiredParts.some(({ id }) => id === row.part),
+    ),
   ];
   const all = [...shown, ...left.map((row) => ({ row, step: undefined }))];
   const first = all.find(({ row }) => row.verdict !== 'broken') ?? all[0];

@@ -13,7 +13,7 @@ export async function findSimilarHints({ lab, step, scenario, rows }: StepTopic)
     rows: rows.map((row) => ({ ...row, rule: row.failure?.rule })),
     scenario,
     step,
-    formerSteps: [...readStepRecord(lab.id).keys()],
+    completedSteps: [...readStepRecord(lab.id).keys()],
     solvedPuzzles: readSolvedPuzzles(lab),
   });
   if (mistakes.length === 0) return [];

@@ -10,7 +10,7 @@ import {
   toStableText,
 } from '../../../engine/loader/skeletons.ts';
 import { labFolder } from '../../../engine/paths.ts';
-import { listLabFiles } from '../../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../../engine/programs/dependency-labs.ts';
 import { readKnownMistakes } from '../../../engine/puzzles/known-mistakes.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { readSource, type SitePage } from '../../course.ts';

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { findOriginal } from '../../../engine/loader/skeletons.ts';
 import { packageFolder, ROOT } from '../../../engine/paths.ts';
-import { listLabFiles } from '../../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../../engine/programs/dependency-labs.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { readSource } from '../../course.ts';
 

@@ -132,8 +132,8 @@ export class Guide {
     const { steps, verdicts, passes } = history;
     const old = listOldSteps(history, stamp);
     for (const input of find('steps').querySelectorAll('input')) {
-      const state = old.includes(input.value) ? 'old' : (steps[input.value] ?? 'open');
-      const { look, words } = STEP_LOOKS[state] ?? STEP_LOOKS.open;
+      const state = old.includes(input.value) ? 'outdated' : (steps[input.value] ?? 'incomplete');
+      const { look, words } = STEP_LOOKS[state] ?? STEP_LOOKS.incomplete;
       input.className = look;
       input.ariaLabel = `Step ${input.value}${words}`;
     }

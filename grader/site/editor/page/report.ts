@@ -39,7 +39,7 @@ function createFailureHints(result: PageResult, place: ReportPlace, act: Act): H
 /** What to do about the failure that comes first. */
 function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLElement[] {
   const [first] = result.failed;
-  if (!first || result.grade.unreadable) return [];
+  if (!first || result.grade.buildErrors) return [];
   const { scenario, step } = first;
   const row = result.grade.rows.find(({ id }) => id === scenario);
   const rule = row?.failure?.violation?.rule ?? '';
@@ -104,7 +104,7 @@ export function showHang(event: PageEvent, act: Act): void {
 /** A report ends with its score, if it has one. The bar shows it without scrolling. */
 function sumUp({ grade }: PageResult, lastLine: string): string {
   if (grade.stopped) return 'Stopped';
-  if (grade.unreadable) return 'Nothing could be run';
+  if (grade.buildErrors) return 'Nothing could be run';
   if (grade.rows.every(({ unclaimed }) => unclaimed)) return 'Not claimed';
   const isUnwritten = grade.rows.every(({ verdict }) => verdict === 'not-started');
   return isUnwritten ? 'Reached a todo' : lastLine;

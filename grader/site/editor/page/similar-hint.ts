@@ -17,7 +17,7 @@ export function createSimilarHint(
     ...first,
     lab,
     rows: grade.rows.map((row) => ({ ...row, rule: row.failure?.violation?.rule })),
-    formerSteps: Object.keys(history.steps),
+    completedSteps: Object.keys(history.steps),
     // Puzzles are solved in a terminal, of which a page knows nothing.
     solvedPuzzles: new Set(),
   });

@@ -1,5 +1,5 @@
 /** What the editor's grades have shown, as the browser keeps it. */
-import type { LabFacts } from '../../../engine/grading/standing.ts';
+import type { GradingHistory } from '../../../engine/grading/lab-status.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import type { SafeStorage } from './safe-storage.ts';
 
@@ -25,12 +25,12 @@ export function readHistory(
   return { steps: {}, verdicts: {} };
 }
 
-export const toLabFacts = ({
+export const toGradingHistory = ({
   steps,
   verdicts,
   claims,
   rows,
-}: GradeHistory): Omit<LabFacts, 'lab'> => ({
+}: GradeHistory): Omit<GradingHistory, 'lab'> => ({
   rows,
   record: new Map(Object.entries(steps)),
   verdicts: new Map(Object.entries(verdicts)),

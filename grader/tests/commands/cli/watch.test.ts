@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findLab } from '../../../labs/run-scenario.ts';
-import { writeSuite } from '../../../engine/suites/write-suite.ts';
+import { writeStandaloneSuite } from '../../../engine/suites/write-suite.ts';
 import { collectOutput, Course } from '../../support/cli/bad-input/course.ts';
 
 const CLIENT = 'labs/lab1-rpc/client.ts';
@@ -100,7 +100,7 @@ test('when the watched step passes, an earlier one is checked again', async () =
 }, 120_000);
 
 test('a suite is watched with its own scenarios, and keeps what it hides', async () => {
-  writeSuite(findLab('lab1'), course.path('suite'));
+  writeStandaloneSuite(findLab('lab1'), course.path('suite'));
   course.change('suite/lab.ts', /shows: '\w+'/, "shows: 'nothing'");
   const watching = course.start(['grade', 'lab1', '--suites', 'suite', '--watch']);
   const out = await waitFor(watching, 'RPC: ');

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { finishGrade, grade, type OpenSuite } from '../../../engine/grade.ts';
+import { finishGrade, grade, type SuitePool } from '../../../engine/grade.ts';
 import { loadKit, findLab } from '../../../labs/run-scenario.ts';
 import { mutantFolder, ROOT, solutionEntry } from '../../../engine/paths.ts';
 import { stepProgress, type ResultRow } from '../../../engine/grading/score.ts';
@@ -8,7 +8,7 @@ import { createReport } from '../../../engine/saved/grade-reports.ts';
 import { failureSections } from '../../../formats/text/failures.ts';
 import { gradeReportLines } from '../../../formats/text/grade-report.ts';
 import { rowLines } from '../../../formats/text/grade-lines.ts';
-import { findStanding } from '../../../engine/grading/standing.ts';
+import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
 import { positionLines } from '../../../formats/text/position-lines.ts';
 import { partLines } from '../../../formats/text/score-lines.ts';
 import {
@@ -19,14 +19,14 @@ import {
   type TerminalStyle,
 } from '../../../formats/text/terminal-style.ts';
 import { openOneHost } from '../../support/open-one-host.ts';
-import { listFutureParts } from '../../../engine/grading/part-state.ts';
+import { listUnimplementedParts } from '../../../engine/grading/part-state.ts';
 
 const lab = findLab('lab1');
 const style = (columns: number, env: Record<string, string> = {}): TerminalStyle =>
   createStyle({ env: { LANG: 'en_GB.UTF-8', ...env }, tty: true, columns, platform: 'linux' });
 const plain = (columns: number): TerminalStyle => style(columns, { NO_COLOR: '1' });
 
-let pool: OpenSuite;
+let pool: SuitePool;
 beforeAll(async () => {
   pool = await openOneHost(lab);
 });
@@ -81,7 +81,7 @@ test('of the scenarios that break one rule one is told, and the others are count
   const headlines = (lines: readonly string[]): string[] =>
     lines.filter((line) => line.startsWith('✗ saves-before-replying'));
   const failed = result.rows.filter(({ verdict }) => verdict === 'fail');
-  const later = listFutureParts(result.parts);
+  const later = listUnimplementedParts(result.parts);
   const others = failed.filter(({ part }) => !later.has(part)).length - 1;
   expect(others).toBeGreaterThan(1);
   expect(headlines(reported(false))).toHaveLength(1);
@@ -96,7 +96,7 @@ test('the first failure is of the step where the student is', async () => {
   const result = await finishGrade(grade({ target: { lab }, entry, seeds: 1 }, pool));
   const [, first = ''] = failureSections(result, await loadKit('lab1'), plain(100), false);
   const here = /(\w\d) [^✓]* ← you are here/.exec(
-    positionLines(findStanding(result), plain(100)).join(' '),
+    positionLines(computeLabStatus(result), plain(100)).join(' '),
   )?.[1];
   expect(first).toContain(`(${here}): `);
 });

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { solutionEntry, type OpenSuite } from '../../../engine/grade.ts';
+import { solutionEntry, type SuitePool } from '../../../engine/grade.ts';
 import { findLab, runScenario } from '../../../labs/run-scenario.ts';
 import { openSubmission, type Program } from '../../../engine/programs/submission.ts';
 import { openOneHost } from '../../support/open-one-host.ts';
@@ -8,7 +8,7 @@ import { createSeed } from '../../../engine/base/seeds.ts';
 const lab = findLab('lab1');
 
 let solution: Program;
-let pool: OpenSuite;
+let pool: SuitePool;
 beforeAll(async () => {
   pool = await openOneHost(lab);
   ({ program: solution } = await openSubmission(lab, solutionEntry(lab)));

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunTasks } from '../../../class/grading/grade-class.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
-import { writeSuite } from '../../../engine/suites/write-suite.ts';
+import { writeStandaloneSuite } from '../../../engine/suites/write-suite.ts';
 import { readRunPage } from '../../../viewer/file/run-page-file.ts';
 import {
   makeFolder,
@@ -59,7 +59,7 @@ test('a report has nothing that a suite hides', async () => {
   const top = makeFolder({ 'in/ada/client.ts': THROWER });
   const [suites, reports] = [path.join(top, 'exam'), path.join(top, 'reports')];
   const lab = findLab('lab1');
-  writeSuite(lab, suites);
+  writeStandaloneSuite(lab, suites);
   const manifest = fs.readFileSync(`${suites}/lab.ts`, 'utf8');
   writeFiles(suites, { 'lab.ts': manifest.replace("shows: 'everything'", "shows: 'nothing'") });
   await runClass(top, { suites, reports, seeds: 1, runTasks: 'really' });

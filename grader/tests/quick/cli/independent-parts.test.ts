@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { exitCode, exitCodeOfBegunParts } from '../../../cli/commands/grade/exit-code.ts';
 import { findReportTopic } from '../../../cli/commands/hint/hint-topic.ts';
-import { explainUnstarted } from '../../../engine/grading/explain-unstarted.ts';
+import { addNotStartedReason } from '../../../engine/grading/not-started-reason.ts';
 import { findFirstFailure } from '../../../engine/grading/order-failures.ts';
 import { scoreParts, type ResultRow, type Verdict } from '../../../engine/grading/score.ts';
-import { findStanding } from '../../../engine/grading/standing.ts';
-import { listClaims } from '../../../engine/grading/step-status.ts';
+import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
+import { listClaims } from '../../../engine/grading/history-updates.ts';
 import { createReport } from '../../../engine/saved/grade-reports.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import { listTests } from '../../../formats/results.ts';
@@ -69,7 +69,7 @@ test.each([
   const submission = { isEdited: () => true, readFile: () => ({ file: FILE, text }) } as never;
   const part = lab.parts.at(-1);
   const unclaimed = { faults: ['death'] };
-  const explained = row && part && explainUnstarted({ ...row, unclaimed }, part, submission);
+  const explained = row && part && addNotStartedReason({ ...row, unclaimed }, part, submission);
   expect(explained?.unclaimed).toEqual({ ...unclaimed, file });
 });
 
@@ -115,7 +115,7 @@ test('progress goes on with what is claimed, and then says how to claim more', (
   const claims = listClaims(lab, gradeWith(PRIMARY_BACKUP).result.rows);
   const describeProgress = (...done: string[]): string => {
     const record = new Map(done.map((step) => [step, 'complete'] as const));
-    const state = { lab, points: 0, standing: findStanding({ lab, record, claims }) };
+    const state = { lab, points: 0, status: computeLabStatus({ lab, record, claims }) };
     return progressLines([state], lab, style).join(' ');
   };
   expect(describeProgress('C1', 'C2', 'C3')).toMatch(/not claimed: C4, C6 .*Next: step C5 /);
@@ -126,6 +126,6 @@ test('progress goes on with what is claimed, and then says how to claim more', (
 
 test('old passes of one part are not called the whole lab', () => {
   const record = new Map(lab.parts[2].steps.map(({ id }) => [id, 'complete'] as const));
-  const text = report({ ...gradeWith({}, 'C7'), record, unproven: ['C1'] });
+  const text = report({ ...gradeWith({}, 'C7'), record, outdatedSteps: ['C1'] });
   expect(text).toContain('Every step of part C has passed, but some haven');
 });

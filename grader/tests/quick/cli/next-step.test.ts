@@ -214,7 +214,7 @@ test('what comes next is not a step that is complete, nor a challenge', () => {
 
 test('a lab is not complete while a step has passed only with earlier code', () => {
   const grade = gradePartAfter('D', (step) => step < 'E');
-  expect(nextStepLines({ ...grade, unproven: ['C2'] }, style).slice(1)).toEqual([
+  expect(nextStepLines({ ...grade, outdatedSteps: ['C2'] }, style).slice(1)).toEqual([
     "Every step has passed, but some haven't been graded since your last edit.",
     'To finish the lab: npm run grade lab1',
   ]);
@@ -268,7 +268,7 @@ test('the line of steps ticks no pass of earlier code', () => {
   const rows = whole.result.rows.map((row) => ({ ...row, steps: row.steps.slice(0, 1) }));
   const grade = { ...whole, result: { ...whole.result, rows } };
   const record = new Map(['A1', 'A2', 'A3', 'A4', 'A5'].map((id) => [id, 'complete' as const]));
-  expect(nextStepLines({ ...grade, record, unproven: ['A2', 'A4'] }, style)).toEqual([
+  expect(nextStepLines({ ...grade, record, outdatedSteps: ['A2', 'A4'] }, style)).toEqual([
     'A1 ✓  A2 old  A3 ✓  A4 old  A5 ✓  B1 call IDs ← you are here',
   ]);
 });

@@ -4,7 +4,7 @@ import {
   progressLines,
   type CourseState,
 } from '../../../formats/text/progress-lines.ts';
-import { findOpenLab, findStanding } from '../../../engine/grading/standing.ts';
+import { findUnfinishedLab, computeLabStatus } from '../../../engine/grading/lab-status.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
 
@@ -15,16 +15,20 @@ const courseWith = (steps: Readonly<Record<string, 'complete' | 'broken'>>): Cou
   LABS.filter(({ elective }) => !elective).map((lab) => ({
     lab,
     points: 0,
-    standing: findStanding({
+    status: computeLabStatus({
       lab,
       record: new Map(Object.entries({ lab1: steps, lab4: BEGUN }[lab.id] ?? {})),
-      unproven: lab.id === 'lab4' ? ['A1'] : [],
+      outdatedSteps: lab.id === 'lab4' ? ['A1'] : [],
     }),
   }));
 
-function passAll(lab: Lab, ...unproven: string[]): CourseState {
+function passAll(lab: Lab, ...outdatedSteps: string[]): CourseState {
   const steps = lab.parts.flatMap((part) => part.steps.map(({ id }) => [id, 'complete'] as const));
-  return { lab, points: 100, standing: findStanding({ lab, record: new Map(steps), unproven }) };
+  return {
+    lab,
+    points: 100,
+    status: computeLabStatus({ lab, record: new Map(steps), outdatedSteps }),
+  };
 }
 
 const BEGUN = { A1: 'complete' } as const;
@@ -53,7 +57,7 @@ test('the lines say what is done, what comes next, and what to check again', () 
 
 test('a step that was complete once takes no more hours', () => {
   const [all, half] = [courseWith({}), courseWith(HALF)].map((labs) =>
-    hoursLeft(labs.slice(0, 1).map(({ standing }) => standing)),
+    hoursLeft(labs.slice(0, 1).map(({ status }) => status)),
   );
   expect(all).toEqual([12, 18]);
   expect(half?.[1]).toBeLessThan(18);
@@ -63,7 +67,7 @@ test('after a complete lab, the next one follows, even if an earlier one is open
   const [lab1, lab2, lab3] = LABS;
   const findAfter = (done: Lab | undefined, last: Lab | undefined): Lab | undefined => {
     const labs = courseWith({}).map((one) => (one.lab === done ? passAll(one.lab) : one));
-    return findOpenLab(
+    return findUnfinishedLab(
       labs,
       labs.find(({ lab }) => lab === last),
     )?.lab;

@@ -6,7 +6,7 @@ import { findTopic } from '../../../cli/commands/hint/hint.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';
 import type { Grade } from '../../../engine/grade.ts';
 import { scoreParts, type ResultRow, type Verdict } from '../../../engine/grading/score.ts';
-import { findStanding } from '../../../engine/grading/standing.ts';
+import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
 import * as reports from '../../../engine/saved/grade-reports.ts';
 import * as records from '../../../engine/saved/record-file.ts';
 import { stampCode } from '../../../engine/saved/stamp-record.ts';
@@ -21,7 +21,7 @@ import type { GradeTarget } from '../../../kit/manifest.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';
 import type { PageResult } from '../../../site/editor/grading/page-grade.ts';
 import { createPageResult } from '../../../site/editor/grading/worker/page-result.ts';
-import { readHistory, toLabFacts } from '../../../site/editor/work/history.ts';
+import { readHistory, toGradingHistory } from '../../../site/editor/work/history.ts';
 import { renderFrontPage } from '../../../site/front-page.ts';
 import { readProgress } from '../../../site/progress.ts';
 
@@ -117,7 +117,8 @@ async function askAllPlaces(grades: readonly Graded[]): Promise<Record<string, u
     )?.[1],
     site: /Continue with Lab \d, step (\w\d)/.exec(text)?.[1],
     editor: page?.next?.id,
-    siteAfterEditor: page && findStanding({ lab: page.grade.lab, ...toLabFacts(stored) }).next?.id,
+    siteAfterEditor:
+      page && computeLabStatus({ lab: page.grade.lab, ...toGradingHistory(stored) }).next?.id,
   };
 }
 

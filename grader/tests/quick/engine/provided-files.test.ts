@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import {
-  modifiedProvidedFiles,
-  modifiedHarnessFiles,
+  describeModifiedGivenFiles,
+  describeModifiedHarnessFiles,
   currentChecksums,
 } from '../../../engine/programs/provided-files.ts';
 import { findSkeleton, findOriginal, parseOriginalName } from '../../../engine/loader/skeletons.ts';
@@ -24,19 +24,20 @@ const before = (file: string): string =>
   currentChecksums(LABS).replace(new RegExp(`^\\S+ (?=${file}$)`, 'm'), 'other ');
 
 test('a lab on changed given files is not graded, and each of them is named', () => {
-  expect(modifiedProvidedFiles(lab, currentChecksums(LABS))).toEqual([]);
-  expect(lines(modifiedProvidedFiles(lab, before('labs/lab1-rpc/bank.ts')))).toMatchInlineSnapshot(`
+  expect(describeModifiedGivenFiles(lab, currentChecksums(LABS))).toEqual([]);
+  expect(lines(describeModifiedGivenFiles(lab, before('labs/lab1-rpc/bank.ts'))))
+    .toMatchInlineSnapshot(`
     [
       "labs/lab1-rpc/bank.ts is a given file, and has been changed. Move your changes to a file",
       "of your own. Then restore the original: npm run reset -- --given",
     ]
   `);
-  expect(modifiedProvidedFiles(lab, before('labs/harness/world/network.ts'))).toEqual([]);
+  expect(describeModifiedGivenFiles(lab, before('labs/harness/world/network.ts'))).toEqual([]);
 });
 
 test('a grade on a changed harness says so, and names the files: changed, added or gone', () => {
-  expect(modifiedHarnessFiles(currentChecksums(LABS))).toEqual([]);
-  expect(lines(modifiedHarnessFiles(before('labs/harness/world/network.ts'))))
+  expect(describeModifiedHarnessFiles(currentChecksums(LABS))).toEqual([]);
+  expect(lines(describeModifiedHarnessFiles(before('labs/harness/world/network.ts'))))
     .toMatchInlineSnapshot(`
       [
         "Your copy of the harness differs from the course's: labs/harness/world/network.ts. On",
@@ -47,7 +48,7 @@ test('a grade on a changed harness says so, and names the files: changed, added 
   const others = currentChecksums(LABS)
     .split('\n')
     .filter((line) => !line.endsWith(added));
-  const [sentence] = modifiedHarnessFiles(others.join('\n') + `0 ${gone}\n`);
+  const [sentence] = describeModifiedHarnessFiles(others.join('\n') + `0 ${gone}\n`);
   expect(sentence).toContain(`the course's: ${added}, ${gone}. On another`);
 });
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { finishGrade, grade, solutionEntry, type OpenSuite } from '../../../engine/grade.ts';
+import { finishGrade, grade, solutionEntry, type SuitePool } from '../../../engine/grade.ts';
 import { createReplayTask } from '../../../engine/host/recheck-failures.ts';
 import { mutantFolder } from '../../../engine/paths.ts';
 import { openSubmission } from '../../../engine/programs/submission.ts';
@@ -14,7 +14,7 @@ import { loadKit } from '../../../labs/run-scenario.ts';
 import { openOneHost } from '../../support/open-one-host.ts';
 
 describe.each(LABS)('$id', (lab) => {
-  let pool: OpenSuite;
+  let pool: SuitePool;
   beforeAll(async () => {
     pool = await openOneHost(lab);
   });

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { findSkeleton } from '../../../engine/loader/skeletons.ts';
 import { ROOT } from '../../../engine/paths.ts';
-import { listWrittenFiles } from '../../../engine/programs/provided-files.ts';
+import { listStudentFiles } from '../../../engine/programs/provided-files.ts';
 import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
 import { readSolution } from '../../browser/read-solution.ts';
@@ -38,7 +38,7 @@ export class CourseCopy {
       if (name !== '.cache')
         fs.symlinkSync(path.join(ROOT, 'node_modules', name), this.#path(`node_modules/${name}`));
     fs.copyFileSync(path.join(ROOT, 'package-lock.json'), this.#path('package-lock.json'));
-    for (const file of listWrittenFiles(LABS)) {
+    for (const file of listStudentFiles(LABS)) {
       const skeleton = findSkeleton(file);
       if (skeleton !== undefined) fs.writeFileSync(this.#path(file), skeleton);
     }

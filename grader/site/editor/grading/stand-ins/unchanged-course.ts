@@ -1,3 +1,3 @@
 /** Nobody can change the given files or the harness of a page. */
-export const modifiedProvidedFiles = (): string[] => [];
-export const modifiedHarnessFiles = (): string[] => [];
+export const describeModifiedGivenFiles = (): string[] => [];
+export const describeModifiedHarnessFiles = (): string[] => [];

@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { finishGrade, grade, openSupervisor } from '../../../../engine/grade.ts';
+import { finishGrade, grade, openLabPool } from '../../../../engine/grade.ts';
 import { loadKit } from '../../../../labs/run-scenario.ts';
 import { labFolder } from '../../../../engine/paths.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
@@ -17,7 +17,7 @@ import { exitCode } from '../../../../cli/commands/grade/exit-code.ts';
 const lab = LABS[0] as Lab;
 const style = createStyle({ env: { NO_COLOR: '1' }, tty: false, columns: 100, platform: 'linux' });
 const kit = await loadKit(lab.id);
-const pool = await openSupervisor(lab, 1);
+const pool = await openLabPool(lab, 1);
 
 function put(files: BadSubmission['files']): void {
   for (const [file, text] of Object.entries(files)) {
@@ -39,7 +39,7 @@ async function printed({
   put(files);
   try {
     const result = await finishGrade(grade({ target: { lab }, only, seeds: 1 }, pool));
-    const rows = result.unreadable ? [] : result.rows.flatMap((row) => rowLines(row, style));
+    const rows = result.buildErrors ? [] : result.rows.flatMap((row) => rowLines(row, style));
     // A timeline stands below, after an empty line.
     const [said = ''] = failureSections(result, kit, style, false).join('\n').trim().split('\n\n');
     return { name, code: exitCode(result.rows, result), rows, said: said.split('\n') };

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../../../engine/paths.ts';
-import { listWrittenFiles } from '../../../../engine/programs/provided-files.ts';
+import { listStudentFiles } from '../../../../engine/programs/provided-files.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { linkPackages } from '../../../support/link-packages.ts';
 import { listReleases, unpackRelease } from '../../../support/releases/recording.ts';
@@ -10,7 +10,7 @@ import { Folder, withVersion } from './folders.ts';
 import { copyCourse, type } from './real-course.ts';
 import { updateUntilKilled } from './run-killed.ts';
 
-const WRITTEN = listWrittenFiles([findLab('lab1')]);
+const WRITTEN = listStudentFiles([findLab('lab1')]);
 
 /** Without git history (as in a download), falls back to a course with `update` removed. */
 function checkOut(release: string): Folder {

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { readWorkspaceRecord } from '../../../../cli/workspace/record.ts';
 import { ROOT } from '../../../../engine/paths.ts';
-import { listWrittenFiles } from '../../../../engine/programs/provided-files.ts';
+import { listStudentFiles } from '../../../../engine/programs/provided-files.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { linkPackages } from '../../../support/link-packages.ts';
 import { readSolution } from '../../../support/cli/bad-input/course.ts';
@@ -34,7 +34,7 @@ test(
     fs.rmSync(suite, { recursive: true });
     const chosen = readWorkspaceRecord(student.top)?.choices;
 
-    const written = listWrittenFiles([findLab('lab1')]).filter((file) => file !== UNTOUCHED);
+    const written = listStudentFiles([findLab('lab1')]).filter((file) => file !== UNTOUCHED);
     const work = Object.fromEntries(
       written.map((file) => [file, readSolution(file.replace('labs/lab1-rpc/', ''))]),
     );

@@ -10,7 +10,7 @@ import { runCommand } from '../../../../cli/main.ts';
 import { PACKED_HEADER } from '../../../../cli/workspace/pack-code.ts';
 import { COURSE_ARCHIVE, hashFile, readWorkspaceRecord } from '../../../../cli/workspace/record.ts';
 import { ROOT } from '../../../../engine/paths.ts';
-import { writeSuite } from '../../../../engine/suites/write-suite.ts';
+import { writeStandaloneSuite } from '../../../../engine/suites/write-suite.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
 import { listFiles } from './list-files.ts';
 
@@ -155,7 +155,7 @@ describe('a workspace with all labs', () => {
 describe('a handout', () => {
   const lab3 = LABS.find(({ id }) => id === 'lab3') as Lab;
   beforeAll(() => {
-    writeSuite(lab3, inTop('week-5'));
+    writeStandaloneSuite(lab3, inTop('week-5'));
     fs.writeFileSync(inTop('week-5/scenarios/3a-exam.ts'), 'export default "of the exam";');
   });
 

@@ -6,7 +6,7 @@ import { findMemoryLimit } from '../../../../engine/host/memory-limit.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { createReport } from '../../../../engine/saved/grade-reports.ts';
 import { hideScenarios } from '../../../../engine/suites/hide-scenarios.ts';
-import type { OutsideSuite } from '../../../../engine/suites/load-suite.ts';
+import type { CustomSuite } from '../../../../engine/suites/load-suite.ts';
 import { Classroom50, Ctrf, Gradescope, PrairieLearn } from '../../../support/formats/schemas.ts';
 import { canSeeProcesses, listChildren, signal } from './processes.ts';
 import { exitCode } from '../../../../cli/commands/grade/exit-code.ts';
@@ -56,7 +56,7 @@ describe.runIf(canSeeProcesses)('a host', () => {
   test('that is killed every time is not graded, in every format, even if hidden', async () => {
     const result = await gradeWith(kill, Infinity);
     expect(exitCode(result.rows, result)).toBe(2);
-    const manifest = { shows: 'nothing', showsFor: {} } as unknown as OutsideSuite['manifest'];
+    const manifest = { shows: 'nothing', showsFor: {} } as unknown as CustomSuite['manifest'];
     for (const report of [result, hideScenarios(result, { manifest })].map(createReport)) {
       const read = (format: keyof typeof FORMATS): unknown =>
         JSON.parse(FORMATS[format](report, context));

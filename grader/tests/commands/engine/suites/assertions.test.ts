@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { finishGrade, grade, solutionEntry, type Grade } from '../../../../engine/grade.ts';
 import { createReport } from '../../../../engine/saved/grade-reports.ts';
 import { hideScenarios } from '../../../../engine/suites/hide-scenarios.ts';
-import { loadSuite, openSuite } from '../../../../engine/suites/load-suite.ts';
+import { loadSuite, openSuitePool } from '../../../../engine/suites/load-suite.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { writeTestSuite } from '../../../support/write-test-suite.ts';
 
@@ -55,7 +55,7 @@ test("only a suite's failed assertions fail a program, and shows hides them", as
   const bodies = CASES.map(([body], i) => [`case-${i}`, `story.startServers(3); ${body}`]);
   const suite = await loadSuite(writeTestSuite('lab3', Object.fromEntries(bodies)), LABS);
   const { lab, kit } = suite;
-  const pool = openSuite(suite, 1);
+  const pool = openSuitePool(suite, 1);
   const asked = { target: { lab }, entry: solutionEntry(lab), shrinkWith: kit };
   const graded: Grade = await finishGrade(grade(asked, pool)).finally(() => pool.supervisor.end());
   for (const [i, [body, outcome]] of CASES.entries()) {

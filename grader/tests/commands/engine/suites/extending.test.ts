@@ -114,7 +114,7 @@ test("a suite's reference replaces ours in a check, a grade and the zip of a par
   fs.appendFileSync(path.join(folder, 'own/client.ts'), "console.log('changed');");
   expect(await checkSuite(suite, [])).toMatchObject({
     programs: ['own'],
-    scenarios: [{ refused: [] }],
+    scenarios: [{ rejected: [] }],
   });
   expect((await gradeSolution('lab1', folder, '--suites', folder)).score).toBe(5);
   await run('gradescope', 'lab1b', path.join(folder, 'a.zip'), '--suites', folder);
@@ -136,8 +136,8 @@ test('a check finds unfair tests, and tests that test nothing', async () => {
   };
   const folder = writeTestSuite('lab2', bodies, {}, { 'scenarios/draft.ts': '' });
   const { scenarios, warnings } = await checkSuite(await loadSuite(folder, LABS), []);
-  expect(scenarios[0]?.refused).toContainEqual({ program: 'closures', reason: 'broken' });
-  expect(scenarios[1]?.refused[0]?.reason).toBe('nondeterministic');
+  expect(scenarios[0]?.rejected).toContainEqual({ program: 'closures', reason: 'broken' });
+  expect(scenarios[1]?.rejected[0]?.reason).toBe('nondeterministic');
   expect(warnings).toEqual(
     [
       /^empty: .*skeleton/,

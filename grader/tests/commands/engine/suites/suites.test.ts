@@ -5,8 +5,8 @@ import { afterAll, describe, expect, test, vi } from 'vitest';
 import { finishGrade, grade, solutionEntry } from '../../../../engine/grade.ts';
 import { checkSuite, loadSuiteMutants } from '../../../../engine/suites/check-suite.ts';
 import { hideScenarios } from '../../../../engine/suites/hide-scenarios.ts';
-import { loadSuite, openSuite } from '../../../../engine/suites/load-suite.ts';
-import { writeStarterSuite, writeSuite } from '../../../../engine/suites/write-suite.ts';
+import { loadSuite, openSuitePool } from '../../../../engine/suites/load-suite.ts';
+import { writeAddOnSuite, writeStandaloneSuite } from '../../../../engine/suites/write-suite.ts';
 import { BundleError } from '../../../../engine/loader/bundle-submission.ts';
 import { mutantFolder } from '../../../../engine/paths.ts';
 import { readSubmission } from '../../../../engine/programs/submission.ts';
@@ -25,7 +25,7 @@ function createSuite(
 ): string {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'suite-'));
   folders.push(folder);
-  writeSuite(lab, folder);
+  writeStandaloneSuite(lab, folder);
   for (const [name, change] of Object.entries(texts)) {
     const file = path.join(folder, name);
     fs.writeFileSync(file, change(fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : ''));
@@ -36,12 +36,12 @@ function createSuite(
 test.each(LABS)('a new suite for $id passes the solution, and kills its mutant', async (lab) => {
   const suite = await loadSuite(createSuite(lab), LABS);
   const [mutant] = await loadSuiteMutants(suite);
-  const pool = openSuite(suite);
+  const pool = openSuitePool(suite);
   const run = (entry: string) => finishGrade(grade({ target: { lab: suite.lab }, entry }, pool));
   try {
     const [good, bad] = [await run(solutionEntry(lab)), await run(mutant?.entry ?? '')];
     expect([...new Set(good.rows.map(({ verdict }) => verdict))]).toEqual(['pass']);
-    expect(bad.unreadable).toBeUndefined();
+    expect(bad.buildErrors).toBeUndefined();
     expect(bad.rows.at(-1)?.failure?.violation?.rule).toBe(mutant?.declaration.rule);
   } finally {
     pool.supervisor.end();
@@ -52,9 +52,12 @@ test.each(LABS.filter(({ example }) => !example.start))(
   'the solution passes the first test of $id',
   async (lab) => {
     const folder = path.join(createSuite(lab), 'starter');
-    writeStarterSuite(lab, folder);
+    writeAddOnSuite(lab, folder);
     const suite = await loadSuite(folder, LABS);
-    const pool = openSuite({ ...suite, entries: suite.entries.filter((one) => !one.isBuiltIn) }, 1);
+    const pool = openSuitePool(
+      { ...suite, entries: suite.entries.filter((one) => !one.isBuiltIn) },
+      1,
+    );
     const asked = { target: { lab: suite.lab }, entry: solutionEntry(lab), seeds: 1 };
     const { rows } = await finishGrade(grade(asked, pool)).finally(() => pool.supervisor.end());
     expect(rows).toMatchObject([{ id: 'first-test', score: 5 }]);
@@ -73,7 +76,7 @@ async function checkScenario(text: (example: string) => string) {
   const suite = await loadSuite(folder, LABS);
   const lab = { ...suite.lab, seeds: { story: 1, swarm: 1 } };
   const { scenarios } = await checkSuite({ ...suite, lab }, []);
-  expect(scenarios[0]).toMatchObject({ id: '3a-minority', refused: [] });
+  expect(scenarios[0]).toMatchObject({ id: '3a-minority', rejected: [] });
   expect(scenarios[0]?.problem).toBeUndefined();
   return scenarios[1];
 }
@@ -127,14 +130,14 @@ test('rules of a suite are checked, and one that refuses correct programs is fou
   fs.writeFileSync(path.join(folder, 'rules/index.ts'), STRICT_RULE);
   const { scenarios, programs } = await checkSuite(await loadSuite(folder, LABS), []);
   expect(programs.join()).toContain('parts-a-to-d/');
-  expect(scenarios[0]?.refused).toHaveLength(programs.length);
-  expect(scenarios[0]?.refused[0]).toEqual({ program: 'solution', reason: 'sends-nothing' });
+  expect(scenarios[0]?.rejected).toHaveLength(programs.length);
+  expect(scenarios[0]?.rejected[0]).toEqual({ program: 'solution', reason: 'sends-nothing' });
 });
 
 test('students see of a scenario what the suite shows, and its points count', async () => {
   const suite = await loadSuite(createSuite(lab3), LABS);
   const [mutant] = await loadSuiteMutants(suite);
-  const pool = openSuite(suite);
+  const pool = openSuitePool(suite);
   const target = { lab: suite.lab };
   const result = await finishGrade(grade({ target, entry: mutant?.entry ?? '' }, pool));
   pool.supervisor.end();

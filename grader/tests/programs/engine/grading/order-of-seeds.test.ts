@@ -4,13 +4,13 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { rowLines } from '../../../../formats/text/grade-lines.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
-import { finishGrade, grade, type GradeOptions, type OpenSuite } from '../../../../engine/grade.ts';
+import { finishGrade, grade, type GradeOptions, type SuitePool } from '../../../../engine/grade.ts';
 import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
 import { isUntouchedLab } from '../../../../engine/programs/untouched-lab.ts';
 import type { RunTask } from '../../../../engine/host/protocol.ts';
 import type { TaskOutcome } from '../../../../engine/host/task-outcome.ts';
 import { findSkeleton } from '../../../../engine/loader/skeletons.ts';
-import { listLabFiles } from '../../../../engine/programs/lower-labs.ts';
+import { listLabFiles } from '../../../../engine/programs/dependency-labs.ts';
 import { mutantFolder, solutionEntry } from '../../../../engine/paths.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { openSubmission } from '../../../../engine/programs/submission.ts';
@@ -20,7 +20,7 @@ import { createSeed } from '../../../../engine/base/seeds.ts';
 const lab = findLab('lab1');
 const target = { lab };
 const WRONG = path.join(mutantFolder(lab), 'rpc-03-last-number-only.ts');
-let pool: OpenSuite;
+let pool: SuitePool;
 beforeAll(async () => {
   pool = await openOneHost(lab);
 });
@@ -96,7 +96,7 @@ test('only the course’s own skeletons are "not started" without a run', async 
     for (const file of listLabFiles(lab).written)
       fs.writeFileSync(path.join(folder, file), findSkeleton(`labs/${lab.folder}/${file}`) ?? '');
     expect(isUntouchedLab(lab, entry)).toBe(true);
-    const quick = await watchGrade({ target, entry, isUntouched: true });
+    const quick = await watchGrade({ target, entry, isSkeleton: true });
     const slow = await watchGrade({ target, entry });
     expect(quick.tasks).toEqual([]);
     const summarize = ({ rows }: typeof quick) => [

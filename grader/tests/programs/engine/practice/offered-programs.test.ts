@@ -2,9 +2,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { MAX_PUZZLES } from '../../../../cli/commands/fix.ts';
-import { finishGrade, grade, type OpenSuite } from '../../../../engine/grade.ts';
+import { finishGrade, grade, type SuitePool } from '../../../../engine/grade.ts';
 import { listPuzzles, openPuzzle, type NamedPuzzle } from '../../../../engine/puzzles/puzzles.ts';
-import { lowerLabs } from '../../../../engine/programs/lower-labs.ts';
+import { listDependencyLabs } from '../../../../engine/programs/dependency-labs.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 
@@ -12,8 +12,8 @@ import { openKeepingHost } from '../../../support/open-one-host.ts';
 const PART_TIMEOUT = 300_000;
 
 describe.each(LABS)('programs for $id', (lab) => {
-  const below = lowerLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};
-  let pool: OpenSuite;
+  const below = listDependencyLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};
+  let pool: SuitePool;
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });
@@ -29,9 +29,9 @@ describe.each(LABS)('programs for $id', (lab) => {
     const entry = path.join(folder, 'index.ts');
     const seeds = seed && Math.max(3, seed);
     const options = { target: { lab }, entry, only: puzzle.killers[0], seeds, ...below };
-    const { rows, unreadable } = await finishGrade(grade(options, pool));
+    const { rows, buildErrors } = await finishGrade(grade(options, pool));
     const [row] = rows;
-    const rule = unreadable?.[0] ?? row?.failure?.violation?.rule ?? row?.verdict;
+    const rule = buildErrors?.[0] ?? row?.failure?.violation?.rule ?? row?.verdict;
     return { rule, seed: row?.failure?.seed?.number };
   }
 

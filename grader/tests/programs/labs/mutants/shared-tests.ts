@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { solutionEntry, type OpenSuite } from '../../../../engine/grade.ts';
+import { solutionEntry, type SuitePool } from '../../../../engine/grade.ts';
 import { gradingFolder } from '../../../../engine/paths.ts';
 import { loadMutants } from '../../../../engine/programs/implementations.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
@@ -81,7 +81,7 @@ const ALWAYS_WAITING = [
 export async function testMutants(labId: string): Promise<void> {
   const lab = findLab(labId);
   const all = await loadMutants(lab);
-  let pool: OpenSuite;
+  let pool: SuitePool;
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { finishGrade, grade, type OpenSuite } from '../../../../engine/grade.ts';
-import { findStanding } from '../../../../engine/grading/standing.ts';
+import { finishGrade, grade, type SuitePool } from '../../../../engine/grade.ts';
+import { computeLabStatus } from '../../../../engine/grading/lab-status.ts';
 import type { ResultRow } from '../../../../engine/grading/score.ts';
 import { ROOT } from '../../../../engine/paths.ts';
 import { chooseAllScenarios } from '../../../../engine/suites/choose-scenarios.ts';
@@ -23,7 +23,7 @@ function targetsUpTo(lab: Lab, step: string): GradeTarget[] {
 /** Registers the tests of a lab's starting points. */
 export function testStartingPoints(labId: string): void {
   const lab = findLab(labId);
-  let pool: OpenSuite;
+  let pool: SuitePool;
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });
@@ -51,9 +51,9 @@ export function testStartingPoints(labId: string): void {
       const upToStep = rows.filter(({ id }) => ids.includes(id));
       // A challenge comes next only for a student who grades it alone.
       const own = upToStep.filter(({ part }) => step.startsWith(part));
-      const earlier = findStanding({ lab, rows: upToStep.filter((row) => !own.includes(row)) });
-      expect(earlier.steps.filter(({ found = 'pass' }) => found !== 'pass')).toEqual([]);
-      expect(findStanding({ lab, rows: own }).next?.id).toBe(step);
+      const earlier = computeLabStatus({ lab, rows: upToStep.filter((row) => !own.includes(row)) });
+      expect(earlier.steps.filter(({ lastResult = 'pass' }) => lastResult !== 'pass')).toEqual([]);
+      expect(computeLabStatus({ lab, rows: own }).next?.id).toBe(step);
     });
 
     /**

@@ -36,7 +36,7 @@ const PROGRAM: FailingProgram = {
   ],
   scenario: 'b',
   step: 'B1',
-  formerSteps: [],
+  completedSteps: [],
   solvedPuzzles: new Set(),
 };
 const find = (all: readonly KnownMistake[], changes: Partial<FailingProgram> = {}): string[] =>
@@ -57,7 +57,7 @@ test('a mistake must fail the same scenario, and is last if a killer of it passe
 test('a mistake of a later step is named only once that step is written', () => {
   const all = [known('later', 'B2', 'one', 'b'), known('unwritten', 'B3', 'one', 'b')];
   expect(find(all)).toEqual([]);
-  expect(find(all, { formerSteps: ['B2'] })).toEqual(['later']);
+  expect(find(all, { completedSteps: ['B2'] })).toEqual(['later']);
   const rows = [...PROGRAM.rows, row('f', 'B2', 'pass'), row('g', 'B3', 'pass')];
   expect(find(all, { rows })).toEqual(['later']);
   const past = [...PROGRAM.rows, row('h', 'C1', 'pass')];
@@ -67,10 +67,10 @@ test('a mistake of a later step is named only once that step is written', () => 
 
 test('the answer of a puzzle is kept back from when it is offered until it is solved', () => {
   const all = [{ ...known('answer', 'B1', 'one', 'b'), puzzle: 'name' }];
-  const formerSteps = ['B1', 'B2', 'B3', 'B4'];
-  expect(find(all, { formerSteps: ['B1'] })).toEqual(['answer']);
-  expect(find(all, { formerSteps })).toEqual([]);
-  expect(find(all, { formerSteps, solvedPuzzles: new Set(['name']) })).toEqual(['answer']);
+  const completedSteps = ['B1', 'B2', 'B3', 'B4'];
+  expect(find(all, { completedSteps: ['B1'] })).toEqual(['answer']);
+  expect(find(all, { completedSteps })).toEqual([]);
+  expect(find(all, { completedSteps, solvedPuzzles: new Set(['name']) })).toEqual(['answer']);
 });
 
 test('a scenario of which a suite shows only the claim leads to no mistake', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseTimes } from '../../../../tools/bench/grades/course-copy.ts';
 import { readArgs } from '../../../../cli/args/args.ts';
 import { findReportTopic } from '../../../../cli/commands/hint/hint-topic.ts';
-import { judgeSteps } from '../../../../engine/grading/step-status.ts';
+import { listStepsToRecord } from '../../../../engine/grading/history-updates.ts';
 import { quoteDashes } from '../../../../formats/text/terminal-style.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
@@ -36,7 +36,11 @@ test('one scenario that fails breaks its step; one that passes needs the others 
   const suite = ['x', 'y'].map((id) => ({ id, part, scenario: { steps: ['A1'] } }));
   const isDone = (verdicts: Readonly<Record<string, string>>): boolean | undefined => {
     const rows = [{ id: 'x', steps: ['A1'], verdict: verdicts['x'] }] as unknown as ResultRow[];
-    const steps = judgeSteps({ lab, rows }, suite as unknown as SuiteEntry[], (id) => verdicts[id]);
+    const steps = listStepsToRecord(
+      { lab, rows },
+      suite as unknown as SuiteEntry[],
+      (id) => verdicts[id],
+    );
     return steps.find(({ step }) => step === 'A1')?.done;
   };
   expect(isDone({ x: 'fail', y: 'pass' })).toBe(false);

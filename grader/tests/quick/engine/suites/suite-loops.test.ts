@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { ResultRow } from '../../../../engine/grading/score.ts';
 import { SUBMISSION_FILE } from '../../../../engine/loader/evaluate.ts';
-import type { OutsideSuite } from '../../../../engine/suites/load-suite.ts';
+import type { CustomSuite } from '../../../../engine/suites/load-suite.ts';
 import { locateSuiteError } from '../../../../engine/suites/suite-mistakes.ts';
 
 const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'suite-')));
@@ -23,7 +23,7 @@ test.each([
 ])('%s', (_, frames, isTraceStalled, verdict) => {
   const alarm = { kind: 'hung', limit: 5000, stack: frames.join('\n'), isTraceStalled };
   const row = { verdict: 'hung', failure: { text: '', places: [], alarm } } as unknown as ResultRow;
-  const placed = locateSuiteError(row, { folder } as OutsideSuite);
+  const placed = locateSuiteError(row, { folder } as CustomSuite);
   expect(placed.verdict).toBe(verdict);
   expect(placed.failure?.text?.includes('rules.ts:3')).toBe(verdict === 'broken');
 });

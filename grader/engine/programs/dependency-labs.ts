@@ -18,9 +18,9 @@ export const BaseSchema = z.union([
   z.literal(['solution', 'mine']),
   z.templateLiteral([z.string(), '.ts']),
 ]);
-export type Base = z.infer<typeof BaseSchema>;
+export type BaseOption = z.infer<typeof BaseSchema>;
 
-export const lowerLabs = ({ lower }: Lab): Lab[] => [...lower];
+export const listDependencyLabs = ({ lower }: Lab): Lab[] => [...lower];
 
 const isLabFolder = (name: string): boolean =>
   /^lab\d-/.test(name) && fs.existsSync(path.join(ROOT, 'grader/labs', name));
@@ -43,7 +43,7 @@ export const listLabFiles = ({ folder, given, parts }: Lab): Required<ProvidedFi
 });
 
 /** Returns a lower lab's entry file: by default, the student's copy next to the submission. */
-function findLowerEntry(lower: Lab, entry: string, base: Base | undefined): string {
+function findDependencyEntry(lower: Lab, entry: string, base: BaseOption | undefined): string {
   if (base === 'mine') return studentEntry(lower);
   if (base !== undefined && isFileOf(lower, base)) return resolveDisplayPath(base);
   const sibling = path.join(path.dirname(entry), '..', lower.folder, 'index.ts');
@@ -52,17 +52,21 @@ function findLowerEntry(lower: Lab, entry: string, base: Base | undefined): stri
   return usesSibling ? sibling : solutionEntry(lower);
 }
 
-export const chooseLowerPrograms = (lab: Lab, entry: string, base?: Base): LowerPrograms =>
+export const chooseDependencyPrograms = (
+  lab: Lab,
+  entry: string,
+  base?: BaseOption,
+): LowerPrograms =>
   Object.fromEntries(
-    lowerLabs(lab).map((lower) => {
+    listDependencyLabs(lab).map((lower) => {
       const given = listLabFiles(lower);
-      return [lower.id, { entry: findLowerEntry(lower, entry, base), given }];
+      return [lower.id, { entry: findDependencyEntry(lower, entry, base), given }];
     }),
   );
 
 /** Lists the lower labs that don't use the reference solution. */
 export const listStudentLabs = (lab: Lab, programs: LowerPrograms): Lab[] =>
-  lowerLabs(lab).filter((lower) => programs[lower.id]?.entry !== solutionEntry(lower));
+  listDependencyLabs(lab).filter((lower) => programs[lower.id]?.entry !== solutionEntry(lower));
 
 /** An unimplemented step of a lower lab, with the location of its `todo` if it has one. */
 export type MissingStep = {
@@ -91,7 +95,7 @@ export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): Mis
 }
 
 /** Returns a part's *blockers*: in each lower lab, the first unimplemented step that it needs. */
-export function findBlockers({ needs }: Part, missing: readonly MissingStep[]): MissingStep[] {
+export function findNeededSteps({ needs }: Part, missing: readonly MissingStep[]): MissingStep[] {
   const needed = missing.filter(({ lab, step }) =>
     needs[lab.id]?.some((prefix) => step.startsWith(prefix)),
   );
@@ -109,7 +113,7 @@ export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
   );
 
 /** Explains why some parts ran on the reference solution, with one sentence per missing step. */
-export function describeBlockers(
+export function describeMissingSteps(
   blockers: ReadonlyMap<Part, readonly MissingStep[]>,
   parts: readonly Part[],
 ): string[] {

@@ -11,14 +11,14 @@ export type RowState = Pick<ResultRow, 'steps' | 'verdict' | 'unclaimed' | 'isEd
 };
 
 /** A lab's grading history, from `.grades` or from browser storage. */
-export type LabFacts = {
+export type GradingHistory = {
   readonly lab: Pick<Lab, 'folder' | 'parts'>;
   /** The rows of the last grading run. */
   readonly rows?: readonly RowState[] | undefined;
   /** The steps that were ever complete (`broken`: failed since). If absent, only `rows` counts. */
   readonly record?: ReadonlyMap<string, 'complete' | 'broken'> | undefined;
   /** The steps in `record` that the current code hasn't passed. */
-  readonly unproven?: readonly string[] | undefined;
+  readonly outdatedSteps?: readonly string[] | undefined;
   /** Each scenario's latest verdict from any grading run, by scenario ID. */
   readonly verdicts?: ReadonlyMap<string, string> | undefined;
   /** Maps "PART FAULT" to whether that part's program claims to survive the fault. */
@@ -34,7 +34,7 @@ const showsCode = (verdict = 'not-started'): boolean =>
   verdict !== 'not-started' && verdict !== 'broken';
 
 /** Lists the parts in which grading has found code written by the student. */
-export const listStartedParts = ({ lab, rows = [], record, verdicts }: LabFacts): Part[] =>
+export const listStartedParts = ({ lab, rows = [], record, verdicts }: GradingHistory): Part[] =>
   lab.parts.filter(
     ({ id, steps, scenarios }) =>
       rows.some((row) => findPartId(row) === id && (row.isEdited || showsCode(row.verdict))) ||
@@ -50,11 +50,17 @@ const rankRow = ({ verdict, unclaimed }: RowState): number =>
  * parts, failures come first, then `todo`s, then unclaimed steps, and parts that the student hasn't
  * started are omitted unless none has been started.
  */
-export function listOpenRows<T extends RowState>(lab: LabFacts['lab'], rows: readonly T[]): T[] {
+export function listRemainingRows<T extends RowState>(
+  lab: GradingHistory['lab'],
+  rows: readonly T[],
+): T[] {
   const notPassed = rows.filter(({ verdict }) => verdict !== 'pass');
   if (!hasIndependentParts(lab)) return notPassed;
-  const begun = listStartedParts({ lab, rows }).map(({ id }) => id);
+  const startedIds = listStartedParts({ lab, rows }).map(({ id }) => id);
   return notPassed
-    .filter((row) => begun.length === 0 || begun.includes(findPartId(row)) || rankRow(row) === 0)
+    .filter(
+      (row) =>
+        startedIds.length === 0 || startedIds.includes(findPartId(row)) || rankRow(row) === 0,
+    )
     .toSorted((a, b) => rankRow(a) - rankRow(b));
 }

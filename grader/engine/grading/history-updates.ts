@@ -2,18 +2,18 @@
 import type { Lab } from '../../kit/manifest.ts';
 import type { SuiteEntry } from '../suites/choose-scenarios.ts';
 import type { Grade } from './grade-result.ts';
-import type { RowState } from './open-rows.ts';
+import type { RowState } from './remaining-rows.ts';
 import { stepProgress, type ResultRow, type StepProgress } from './score.ts';
 
 type FindVerdict = (id: string) => string | undefined;
 
 /** Lists the rows that should replace their scenario's latest recorded result. */
 export function listRowsToRecord(
-  { rows, unreadable, stopped }: Grade,
+  { rows, buildErrors, stopped }: Grade,
   findEarlier: FindVerdict,
   hasDefaultSeeds: boolean,
 ): ResultRow[] {
-  if (unreadable || stopped) return [];
+  if (buildErrors || stopped) return [];
   // With non-default seeds, always record a failure, but never let a pass overwrite a failure.
   const hasFailed = (id: string): boolean =>
     !['pass', 'not-started', undefined].includes(findEarlier(id));
@@ -27,7 +27,7 @@ export function listRowsToRecord(
  * Returns the step results to record. One failing scenario makes a step incomplete, but a step is
  * complete only if all its scenarios have passed, in this grading run or in earlier ones.
  */
-export function judgeSteps(
+export function listStepsToRecord(
   { lab, rows }: Pick<Grade, 'lab' | 'rows'>,
   suite: readonly SuiteEntry[],
   findLatest: FindVerdict,

@@ -7,7 +7,7 @@ import type { ResultRow } from './score.ts';
  * the starter code is unedited, or the program's *claim*, the list of faults that it says it
  * survives, omits one that the step needs. If both are true, the row points to the first step.
  */
-export function explainUnstarted(row: ResultRow, part: Part, submission: Submission): ResultRow {
+export function addNotStartedReason(row: ResultRow, part: Part, submission: Submission): ResultRow {
   if (row.verdict !== 'not-started' || !part.independent) return row;
   const isEdited = submission.isEdited(part);
   const { unclaimed, ...rest } = row;

@@ -8,40 +8,40 @@ import type { Part, Step } from '../../kit/manifest.ts';
 import {
   findPartId,
   listStartedParts,
-  listOpenRows,
-  type LabFacts,
+  listRemainingRows,
+  type GradingHistory,
   type RowState,
-} from './open-rows.ts';
+} from './remaining-rows.ts';
 
-export type { LabFacts };
+export type { GradingHistory };
 
-export type StepStanding = Step & {
+export type StepStatus = Step & {
   readonly part: Part;
   /** Across grading runs. `old`: passed with earlier code. `broken`: regressed. `open`: to do. */
-  readonly state: 'complete' | 'old' | 'broken' | 'open';
+  readonly state: 'complete' | 'outdated' | 'broken' | 'incomplete';
   /** The step's result in the last grading run, if that included the step. */
-  readonly found: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
+  readonly lastResult: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
   readonly unclaimed: UnclaimedFaults | undefined;
 };
 
-export type Standing = {
-  readonly steps: readonly StepStanding[];
+export type LabStatus = {
+  readonly steps: readonly StepStatus[];
   /** The parts in which grading has found code written by the student. */
-  readonly begun: readonly Part[];
+  readonly startedParts: readonly Part[];
   /** The parts to finish: all except challenges and skipped independent parts. */
-  readonly due: readonly Part[];
+  readonly requiredParts: readonly Part[];
   /** The step to work on. Undefined if every due step has passed, even with earlier code. */
-  readonly next: StepStanding | undefined;
+  readonly next: StepStatus | undefined;
   /** Whether the current code has passed every due step. */
   readonly isComplete: boolean;
 };
 
-export const hasPassed = ({ state }: StepStanding): boolean =>
-  state === 'complete' || state === 'old';
+export const hasPassed = ({ state }: StepStatus): boolean =>
+  state === 'complete' || state === 'outdated';
 
 /** Returns a step's unclaimed faults, if an earlier grading run recorded any. */
 function recallUnclaimed(
-  facts: LabFacts,
+  facts: GradingHistory,
   part: Part,
   { claims = [] }: Step,
 ): UnclaimedFaults | undefined {
@@ -52,12 +52,12 @@ function recallUnclaimed(
 }
 
 function judgeStep(
-  facts: LabFacts,
+  facts: GradingHistory,
   rows: readonly RowState[],
   part: Part,
   step: Step,
-): StepStanding {
-  const { record, unproven } = facts;
+): StepStatus {
+  const { record, outdatedSteps } = facts;
   const stepRows = rows.filter(({ steps }) => steps.includes(step.id));
   const partRows = rows.filter((row) => findPartId(row) === part.id);
   const notPassed = stepRows.filter(({ verdict }) => verdict !== 'pass');
@@ -72,19 +72,27 @@ function judgeStep(
     todoRows.find((row) => row.unclaimed) ?? {};
   const unwrittenKind = todoRows.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
   const failureKind = isUnwritten ? unwrittenKind : 'failure';
-  const found = notPassed.length > 0 ? failureKind : stepRows.length > 0 ? 'pass' : undefined;
+  const lastResult = notPassed.length > 0 ? failureKind : stepRows.length > 0 ? 'pass' : undefined;
   // The last run may have covered only part of the step, so prefer the record.
-  const recorded = record ? record.get(step.id) : found === 'pass' ? 'complete' : undefined;
-  const passState = unproven?.includes(step.id) ? 'old' : 'complete';
-  const isBroken = recorded !== undefined && (found === 'failure' || notPassed.length === 0);
+  const recorded = record ? record.get(step.id) : lastResult === 'pass' ? 'complete' : undefined;
+  const passState = outdatedSteps?.includes(step.id) ? 'outdated' : 'complete';
+  const isBroken = recorded !== undefined && (lastResult === 'failure' || notPassed.length === 0);
   const state =
-    recorded === 'complete' && notPassed.length === 0 ? passState : isBroken ? 'broken' : 'open';
-  return { ...step, part, state, found, unclaimed };
+    recorded === 'complete' && notPassed.length === 0
+      ? passState
+      : isBroken
+        ? 'broken'
+        : 'incomplete';
+  return { ...step, part, state, lastResult, unclaimed };
 }
 
 /** Of the independent parts, lists those begun. Falls back to those graded, and then to all. */
-function listDueParts({ lab }: LabFacts, begun: readonly Part[], graded: readonly Part[]): Part[] {
-  const chosen = [begun, graded].find((parts) => parts.length > 0) ?? lab.parts;
+function listRequiredParts(
+  { lab }: GradingHistory,
+  startedParts: readonly Part[],
+  graded: readonly Part[],
+): Part[] {
+  const chosen = [startedParts, graded].find((parts) => parts.length > 0) ?? lab.parts;
   return lab.parts.filter(
     (part) => !part.challenge && (!part.independent || chosen.includes(part)),
   );
@@ -96,60 +104,60 @@ function listDueParts({ lab }: LabFacts, begun: readonly Part[], graded: readonl
  * just never graded). 4: unclaimed. 5 and 6: like 2 and 3, but not known to be claimed.
  */
 function chooseNext(
-  facts: LabFacts,
-  steps: readonly StepStanding[],
+  facts: GradingHistory,
+  steps: readonly StepStatus[],
   parts: readonly Part[],
-): StepStanding | undefined {
-  const firstGraded = steps.find(({ found }) => found);
-  const sortKey = (step: StepStanding): number => {
-    const { id, part, state, found, claims = [] } = step;
-    if (found === 'failure') return 0;
-    if (found === 'todo') return part.independent ? 1 : 0;
-    if (found === 'unclaimed') return 4;
+): StepStatus | undefined {
+  const firstGraded = steps.find(({ lastResult }) => lastResult);
+  const sortKey = (step: StepStatus): number => {
+    const { id, part, state, lastResult, claims = [] } = step;
+    if (lastResult === 'failure') return 0;
+    if (lastResult === 'todo') return part.independent ? 1 : 0;
+    if (lastResult === 'unclaimed') return 4;
     const isClaimed = claims.every((fault) => facts.claims?.get(`${part.id} ${fault}`));
     const isAhead = part.independent ? part === firstGraded?.part : id >= (firstGraded?.id ?? '');
     return (isClaimed ? 2 : 5) + (state === 'broken' || isAhead ? 0 : 1);
   };
   const remaining = steps.filter((step) => parts.includes(step.part) && !hasPassed(step));
   const [next] = remaining.toSorted((a, b) => sortKey(a) - sortKey(b));
-  if (next?.found !== 'todo') return next;
+  if (next?.lastResult !== 'todo') return next;
   // The scenario may have stopped at the todo of a different step.
-  const row = listOpenRows(facts.lab, facts.rows ?? []).find(
+  const row = listRemainingRows(facts.lab, facts.rows ?? []).find(
     (open) => open.verdict === 'not-started' && open.steps.includes(next.id),
   );
   const todoStep = steps.find(({ id }) => id === row?.failure?.step);
-  return todoStep ? { ...todoStep, found: 'todo' } : next;
+  return todoStep ? { ...todoStep, lastResult: 'todo' } : next;
 }
 
-export function findStanding(facts: LabFacts): Standing {
+export function computeLabStatus(facts: GradingHistory): LabStatus {
   const { lab } = facts;
   // A scenario that couldn't be run says nothing about the program.
   const rows = (facts.rows ?? []).filter(({ verdict }) => verdict !== 'broken');
   const steps = lab.parts.flatMap((part) =>
     part.steps.map((step) => judgeStep(facts, rows, part, step)),
   );
-  const begun = listStartedParts(facts);
+  const startedParts = listStartedParts(facts);
   const graded = lab.parts.filter(({ id }) => rows.some((row) => findPartId(row) === id));
-  const due = listDueParts(facts, begun, graded);
+  const requiredParts = listRequiredParts(facts, startedParts, graded);
   // If the student graded only a challenge, show their progress in that challenge.
   const isInChallenge =
     graded.every(({ challenge }) => challenge) && rows.some(({ verdict }) => verdict !== 'pass');
-  const next = chooseNext(facts, steps, isInChallenge ? graded : due);
-  const isComplete = steps.every(({ part, state }) => !due.includes(part) || state === 'complete');
-  return { steps, begun, due, next, isComplete };
+  const next = chooseNext(facts, steps, isInChallenge ? graded : requiredParts);
+  const isComplete = steps.every(
+    ({ part, state }) => !requiredParts.includes(part) || state === 'complete',
+  );
+  return { steps, startedParts, requiredParts, next, isComplete };
 }
 
 /** Returns the first lab that has work left, starting at `current` and wrapping around. */
-export function findOpenLab<T extends { readonly standing: Standing }>(
+export function findUnfinishedLab<T extends { readonly status: LabStatus }>(
   labs: readonly T[],
   current: T | undefined,
 ): T | undefined {
   const start = current ? Math.max(0, labs.indexOf(current)) : 0;
-  return [...labs.slice(start), ...labs].find(
-    ({ standing }) => standing.next || !standing.isComplete,
-  );
+  return [...labs.slice(start), ...labs].find(({ status }) => status.next || !status.isComplete);
 }
 
 /** The step that a link to a lab opens: the next step, or else the first with an outdated pass. */
-export const findStepToOpen = ({ next, steps }: Standing): string =>
-  (next ?? steps.find(({ state }) => state === 'old'))?.id ?? 'A1';
+export const findStepToShow = ({ next, steps }: LabStatus): string =>
+  (next ?? steps.find(({ state }) => state === 'outdated'))?.id ?? 'A1';

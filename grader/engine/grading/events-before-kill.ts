@@ -9,14 +9,14 @@ const MAX_CPU_MS = 4000;
  * Recovers the events of a run whose worker process was killed, by rerunning it. To keep this
  * cheap, the rerun stops before the event that hangs, or after the first twentieth of a slow run.
  */
-export async function addEventsBeforeStop(
+export async function addEventsBeforeKill(
   row: ResultRow,
   program: Program,
   runner: Pick<TaskRunner, 'run'>,
 ): Promise<ResultRow> {
   const { id, failure } = row;
   const { alarm, seed } = failure ?? {};
-  if (!failure || failure.eventsBeforeStop || !seed || !alarm?.at) return row;
+  if (!failure || failure.eventsBeforeKill || !seed || !alarm?.at) return row;
   const rerun = await runner.run(program, {
     type: 'run',
     scenario: id,
@@ -30,5 +30,5 @@ export async function addEventsBeforeStop(
     maxCpuMs: MAX_CPU_MS,
   });
   const tail = rerun.kind === 'result' && rerun.result.passing?.tail;
-  return tail ? { ...row, failure: { ...failure, eventsBeforeStop: tail } } : row;
+  return tail ? { ...row, failure: { ...failure, eventsBeforeKill: tail } } : row;
 }
