@@ -74,7 +74,7 @@ export function gradeWithinBudget(
       return addBudgetRemark({ ...result, rows, parts }, defaults, budget);
     } finally {
       clearTimeout(timer);
-      pool.supervisor.forgetTasks();
+      pool.hosts.cancelTasks();
     }
   });
 }

@@ -2,7 +2,7 @@ import { readSingleName } from '../args/args.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { describeWhereChecked } from '../../engine/grading/describe-rule.ts';
 import { readNewestReport } from '../../engine/saved/grade-reports.ts';
-import { findLastBroken } from '../../engine/saved/last-broken-rule.ts';
+import { findLatestViolation } from '../../engine/saved/latest-violation.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import type { Rule } from '../../kit/monitor.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
@@ -57,7 +57,7 @@ export async function explainCommand({ words }: CommandLine<'explain'>): Promise
   const renamed = new Map(labs.toReversed().flatMap((lab) => Object.entries(lab.renamedRules)));
   const names = [...ids, ...renamed.keys()];
   const typed = readSingleName('explain', named ? words.slice(1) : words, names);
-  const last = typed === undefined && !named && current ? findLastBroken(LABS) : undefined;
+  const last = typed === undefined && !named && current ? findLatestViolation(LABS) : undefined;
   if (last) print(`When ${current?.id} was last graded, ${last.scenario} broke this rule:`, '');
   const word = last?.rule ?? (typed && (renamed.get(typed) ?? typed));
   if (word === undefined) {

@@ -4,7 +4,7 @@ import { displayPath, solutionFolder } from '../../engine/paths.ts';
 import {
   gradePuzzle,
   listPuzzles,
-  openPuzzle,
+  createPuzzleCopy,
   readSolvedPuzzles,
   recordSolvedPuzzle,
   type NamedPuzzle,
@@ -141,7 +141,7 @@ export async function fixCommand({ words, flags }: CommandLine<'fix'>): Promise<
   }
   const { part } = chosen.target;
   const name = part?.independent ? lab.id + part.id.toLowerCase() : (words[0] ?? lab.id);
-  const folder = await openPuzzle(name, `${chosen.number}`, chosen.puzzle);
+  const folder = await createPuzzleCopy(name, `${chosen.number}`, chosen.puzzle);
   const kit = await loadKit(lab.id);
   const result = await gradePuzzle(lab, kit, folder, chosen.puzzle);
   if (!result.buildErrors && result.rows.every(isPassed)) return celebrate(chosen, style);

@@ -50,7 +50,7 @@ const listKillers = ({ killers }: MutantResult): string =>
 export function formatMatrix(lab: Lab, all: readonly MutantResult[], salt: string): string {
   const survivors = all.filter(({ killers }) => killers.length === 0);
   const alive = survivors.map(({ name }) => name).join(', ');
-  const named = all.filter((one) => compareWithDeclaration(one).named);
+  const named = all.filter((one) => compareWithDeclaration(one).matchesRule);
   const first = firstKills(lab, all);
   const kills = (id: string) =>
     all.filter(({ killers }) => killers.some((one) => one.id === id)).length;
@@ -131,7 +131,7 @@ async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string):
       console.log(`    Part ${part} has ${waiting} points with the wait, and ${plain} without it.`);
     }
   } finally {
-    pool.supervisor.end();
+    pool.hosts.end();
   }
   console.log(
     `${ran} of ${all.length} waiting mutants ran with --salt ${salt}; ${escaped} escaped`,
@@ -153,17 +153,17 @@ export async function matrixCommand({ words, flags }: CommandLine<'matrix'>): Pr
     for (const mutant of await loadMutants(lab)) {
       const killed = await runMutant(pool, lab, mutant, 'all', salt);
       all.push(killed);
-      const { killed: dead, named } = compareWithDeclaration(killed);
+      const { killed: dead, matchesRule: named } = compareWithDeclaration(killed);
       const marks = `${dead ? '✓' : '✗'} ${named ? '✓' : '✗'}`;
       console.log(`${marks} ${mutant.name.padEnd(34)} ${listKillers(killed)}`);
     }
   } finally {
-    pool.supervisor.end();
+    pool.hosts.end();
   }
   const file = path.join(GRADES_FOLDER, 'matrix', `${lab.id}.md`);
   writeFileWhole(file, formatMatrix(lab, all, salt));
   const alive = all.filter((one) => !compareWithDeclaration(one).killed);
-  const named = all.filter((one) => compareWithDeclaration(one).named).length;
+  const named = all.filter((one) => compareWithDeclaration(one).matchesRule).length;
   console.log(
     `${all.length - alive.length} of ${all.length} killed as declared, ` +
       `${named} named the declared rule; written to ${displayPath(file)}`,

@@ -7,7 +7,11 @@ import { findTypedEntry } from '../args/typed-entry.ts';
 import { requestedBase, resolveTypedPath } from '../args/typed-path.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { ATTACH_HELP, DEBUG_PORT, assertPortFree } from '../terminal/inspector.ts';
-import { CapsuleError, readCapsule, type Capsule } from '../../engine/saved/capsule.ts';
+import {
+  SavedFailureError,
+  readSavedFailure,
+  type SavedFailure,
+} from '../../engine/saved/saved-failure-format.ts';
 import { finishGrade, grade, studentEntry, type GradeOptions } from '../../engine/grade.ts';
 import { readLastReport } from '../../engine/saved/grade-reports.ts';
 import { describeCourseChange } from '../../engine/saved/course-release.ts';
@@ -18,7 +22,7 @@ import { requireReferences } from '../../engine/suites/references.ts';
 import { RUN_ENDS } from '../../engine/grading/verdict.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { stepProgress, type Verdict } from '../../engine/grading/score.ts';
-import { shrinkCapsule } from '../../engine/shrink/shrink-capsule.ts';
+import { shrinkSavedFailure } from '../../engine/shrink/shrink-saved-failure.ts';
 import { loadSuite, openSuitePool, type CustomSuite } from '../../engine/suites/load-suite.ts';
 import { locateSuiteError } from '../../engine/suites/suite-mistakes.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
@@ -28,8 +32,8 @@ import { BundleError } from '../../engine/loader/bundle-submission.ts';
 import { findNearest } from '../args/did-you-mean.ts';
 import type { ReplayDivergence, RunWithTrace, Seed } from '../../engine/host/protocol.ts';
 import {
-  capsuleEntryFile,
-  replayCapsule,
+  savedEntryFile,
+  replayFailure,
   replayScenario,
   type ReplayReport,
   type ReplayOptions,
@@ -69,7 +73,7 @@ type ReplayRequest = {
   readonly known:
     | { readonly digest: string; readonly by: string; readonly release: string | undefined }
     | undefined;
-  readonly capsule?: Capsule;
+  readonly savedFailure?: SavedFailure;
   run(): Promise<ReplayReport>;
 };
 
@@ -77,7 +81,7 @@ const isKeptForSuite = (word: string): boolean =>
   resolveTypedPath(word).startsWith(SUITE_FAILURES_FOLDER + path.sep);
 
 /** @throws UsageError */
-function loadCapsule(word: string): { readonly saved: Capsule; readonly file: string } {
+function loadSavedFailure(word: string): { readonly saved: SavedFailure; readonly file: string } {
   const places = [word, path.join('.grades/failures', word)].map(resolveTypedPath);
   const file = places.find((place) => fs.existsSync(place));
   if (file === undefined) {
@@ -89,9 +93,9 @@ function loadCapsule(word: string): { readonly saved: Capsule; readonly file: st
     );
   }
   try {
-    return { saved: readCapsule(file, LABS), file };
+    return { saved: readSavedFailure(file, LABS), file };
   } catch (error) {
-    throw error instanceof CapsuleError ? new UsageError(error.message) : error;
+    throw error instanceof SavedFailureError ? new UsageError(error.message) : error;
   }
 }
 
@@ -114,9 +118,9 @@ function findSuiteFolder(word: string, suite: string, typed: string | undefined)
 }
 
 /** Without its rule, a run would look fixed. @throws UsageError */
-async function loadSuiteOfCapsule(
+async function loadSuiteOfFailure(
   word: string,
-  { suite: place, lab, scenario, rule }: Capsule,
+  { suite: place, lab, scenario, rule }: SavedFailure,
   { suites: typed }: Flags<'replay'>,
 ): Promise<CustomSuite | undefined> {
   if (place === undefined && typed)
@@ -135,23 +139,31 @@ async function loadSuiteOfCapsule(
   );
 }
 
-async function requestCapsuleReplay(word: string, flags: Flags<'replay'>): Promise<ReplayRequest> {
-  const { saved, file } = loadCapsule(word);
+async function requestSavedReplay(word: string, flags: Flags<'replay'>): Promise<ReplayRequest> {
+  const { saved, file } = loadSavedFailure(word);
   const lab = LABS.find(({ id }) => id === saved.lab);
   if (!lab)
     throw new UsageError(`${word} belongs to ${saved.lab}, but this course has no such lab.`);
   const other = await findTypedEntry(lab, flags);
   await restoreLikeNode(saved, file, other);
-  const suite = await loadSuiteOfCapsule(word, saved, flags);
-  const capsule = await shrinkCapsule(saved, lab, suite);
+  const suite = await loadSuiteOfFailure(word, saved, flags);
+  const savedFailure = await shrinkSavedFailure(saved, lab, suite);
   const [reference] = suite && flags.solution ? requireReferences(suite) : [];
-  const entry = reference?.entry ?? other ?? capsuleEntryFile(capsule);
-  const base = requestedBase(lab, flags) ?? (other ? undefined : capsule.base);
-  const { scenario: id, seed, digest } = capsule;
+  const entry = reference?.entry ?? other ?? savedEntryFile(savedFailure);
+  const base = requestedBase(lab, flags) ?? (other ? undefined : savedFailure.base);
+  const { scenario: id, seed, digest } = savedFailure;
   const options = { lab, suite, entry, base, ...readRunFlags(flags) };
-  const run = () => replayCapsule(capsule, options);
-  const known = { digest, by: 'the saved failure', release: capsule.release };
-  return { id, lab, seed: { number: seed.number, seed: seed.text }, options, known, capsule, run };
+  const run = () => replayFailure(savedFailure, options);
+  const known = { digest, by: 'the saved failure', release: savedFailure.release };
+  return {
+    id,
+    lab,
+    seed: { number: seed.number, seed: seed.text },
+    options,
+    known,
+    savedFailure,
+    run,
+  };
 }
 
 async function requestScenarioReplay(id: string, flags: Flags<'replay'>): Promise<ReplayRequest> {
@@ -207,7 +219,7 @@ async function findFailingSeed(
     const { rows } = await finishGrade(grade(options, pool));
     return rows[0]?.failure?.seed?.number;
   } finally {
-    pool.supervisor.end();
+    pool.hosts.end();
   }
 }
 
@@ -247,7 +259,7 @@ function readView({ node, from, to }: Flags<'replay'>): TimelineView {
 /** The timeline: what was asked for, or what led to the violation, or all. */
 function timelineLines(
   trace: Pick<RunWithTrace, 'tail'> & Partial<RunWithTrace>,
-  { capsule }: ReplayRequest,
+  { savedFailure }: ReplayRequest,
   view: TimelineView,
   form: 'diagram' | 'list',
   kit: LabKit,
@@ -263,7 +275,7 @@ function timelineLines(
   };
   const options = { width, unicode, showsWholeTexts: true, ...labels, ...view, ...around };
   // Older releases removed nodes while shrinking.
-  const removed = capsule?.removedNodes.join(', ');
+  const removed = savedFailure?.removedNodes.join(', ');
   const notice = removed ? wrapText(`This saved run leaves out ${removed}.`, width) : [];
   return [...notice, ...runTimelineLines(trace, options, form), ''];
 }
@@ -305,7 +317,7 @@ function runLines(
 /** Where a run diverged from its saved failure. */
 function divergenceLines(
   detour: ReplayDivergence,
-  { decisions }: Capsule,
+  { decisions }: SavedFailure,
   kit: LabKit,
   width: number,
 ): string[] {
@@ -325,13 +337,13 @@ function conclusionLines(
   kit: LabKit,
   style: TerminalStyle,
 ): string[] {
-  const { id, lab, seed, capsule } = wanted;
+  const { id, lab, seed, savedFailure } = wanted;
   const { replay } = replayed;
   const { suite } = wanted.options;
   const row = suite ? locateSuiteError(replayed.row, suite) : replayed.row;
   const step = stepOfFailure(row, stepProgress(lab, [row]), kit);
-  const passed = capsule
-    ? `fixed: the saved run of seed ${seed.number} no longer breaks ${capsule.rule}`
+  const passed = savedFailure
+    ? `fixed: the saved run of seed ${seed.number} no longer breaks ${savedFailure.rule}`
     : `seed ${seed.number} passes: ${row.title}`;
   if (row.verdict === 'pass' && replayed.trace?.run.isCut)
     return wrapText(
@@ -340,15 +352,16 @@ function conclusionLines(
       style.width,
     );
   // Another release may put other probes into the trace of the same run.
-  const isSameFailure = row.verdict === 'fail' && replayed.trace?.run.digest === capsule?.digest;
+  const isSameFailure =
+    row.verdict === 'fail' && replayed.trace?.run.digest === savedFailure?.digest;
   return [
     ...(row.verdict === 'pass'
       ? [`${style.green(`✓ ${id}`)}  ${passed}`]
       : row.verdict === 'not-started'
         ? notStartedLines(row, lab)
         : failureLines({ row, step, otherCount: 0 }, kit, style, 'explained')),
-    ...(capsule && replay?.divergence && !isSameFailure
-      ? divergenceLines(replay.divergence, capsule, kit, style.width)
+    ...(savedFailure && replay?.divergence && !isSameFailure
+      ? divergenceLines(replay.divergence, savedFailure, kit, style.width)
       : []),
   ];
 }
@@ -362,7 +375,7 @@ export async function replayCommand({ words, flags }: CommandLine<'replay'>): Pr
   const view = readView(flags);
   const kept = word.endsWith('.json');
   const request = flags.suites ? requestSuiteReplay : requestScenarioReplay;
-  const wanted = await (kept ? requestCapsuleReplay : request)(word, flags);
+  const wanted = await (kept ? requestSavedReplay : request)(word, flags);
   const style = detectStyle();
   const print = createPrinter(style);
   if (flags.inspect) {
@@ -383,7 +396,7 @@ export async function replayCommand({ words, flags }: CommandLine<'replay'>): Pr
     if (trace && flags.code) print(...codeLines(replayed, view, style), '');
     print(...conclusionLines(wanted, replayed, kit, style));
     if (trace) print(...runLines(trace, wanted, flags.verbose ?? false).map(style.dim));
-    const shown = { ...wanted, capsule: wanted.capsule, report: replayed };
+    const shown = { ...wanted, savedFailure: wanted.savedFailure, report: replayed };
     if (flags.open) print(...(await showRunPage(shown, kit)));
     return EXIT_CODES[row.verdict] ?? 1;
   } catch (error) {

@@ -15,8 +15,8 @@ export async function addEventsBeforeKill(
   runner: Pick<TaskRunner, 'run'>,
 ): Promise<ResultRow> {
   const { id, failure } = row;
-  const { alarm, seed } = failure ?? {};
-  if (!failure || failure.eventsBeforeKill || !seed || !alarm?.at) return row;
+  const { exceeded, seed } = failure ?? {};
+  if (!failure || failure.eventsBeforeKill || !seed || !exceeded?.at) return row;
   const rerun = await runner.run(program, {
     type: 'run',
     scenario: id,
@@ -26,7 +26,10 @@ export async function addEventsBeforeKill(
     tracesPassing: true,
     maxTail: SAMPLE_ROWS,
     studentLabs: program.studentLabs.map((lab) => lab.id),
-    earlyStop: { at: alarm.kind === 'slow' ? alarm.at / 20 : alarm.at - 0.001, graceEvents: 0 },
+    earlyStop: {
+      at: exceeded.kind === 'slow' ? exceeded.at / 20 : exceeded.at - 0.001,
+      graceEvents: 0,
+    },
     maxCpuMs: MAX_CPU_MS,
   });
   const tail = rerun.kind === 'result' && rerun.result.passing?.tail;

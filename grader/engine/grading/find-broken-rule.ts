@@ -3,7 +3,7 @@ import type { ResultRow } from './score.ts';
 /**
  * Looks for a rule violation that explains a `vacuous` row (one that missed a coverage condition).
  * If there is one, the row reports that rule and its run. The score and digests don't change.
- * @param runAgain runs the scenario with the rules from `withExplainingRules`
+ * @param runAgain runs the scenario with the rules from `withDiagnosticRules`
  */
 export async function findBrokenRule(
   row: ResultRow,

@@ -1,6 +1,6 @@
 /** Explains a run that had too many events or whose host (worker process) was killed. */
 import type { MessageCount, EventSample } from '../../kit/lab-kit.ts';
-import type { Alarm } from '../host/protocol.ts';
+import type { ExceededLimit } from '../host/protocol.ts';
 import type { FindPlaces, SourcePlace } from '../loader/stack-mapper.ts';
 import { isStorm } from '../run/event-sampler.ts';
 
@@ -17,13 +17,14 @@ export const locateSample = (sample: EventSample, findPlaces: FindPlaces): Locat
 });
 
 /** Time and memory run out over many events. The other limits are exceeded in a single event. */
-export const isCumulative = ({ kind }: Alarm): boolean => kind === 'slow' || kind === 'memory';
+export const isCumulative = ({ kind }: ExceededLimit): boolean =>
+  kind === 'slow' || kind === 'memory';
 
 /** With fewer events before the limit, the cause is slow events, not a storm (message flood). */
 const MIN_STORM_EVENTS = 40_000;
 
-export const isEndedByStorm = (alarm: Alarm, sample: EventSample | undefined): boolean =>
-  isCumulative(alarm) &&
-  alarm.events >= MIN_STORM_EVENTS &&
+export const isEndedByStorm = (exceeded: ExceededLimit, sample: EventSample | undefined): boolean =>
+  isCumulative(exceeded) &&
+  exceeded.events >= MIN_STORM_EVENTS &&
   sample !== undefined &&
   isStorm(sample);

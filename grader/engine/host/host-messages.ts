@@ -1,4 +1,4 @@
-import { HostMessage, WatchdogAlarm, type Alarm } from './protocol.ts';
+import { HostMessage, WatchdogAlarm, type ExceededLimit } from './protocol.ts';
 
 const INVALID_MESSAGE: HostMessage = { type: 'broken', error: 'the host sent an invalid message' };
 
@@ -7,7 +7,7 @@ export const parseHostMessage = (message: unknown): HostMessage =>
   HostMessage.safeParse(message).data ?? INVALID_MESSAGE;
 
 /** Parses the watchdog thread's alarm (an exceeded limit). Returns undefined if it's invalid. */
-export function parseAlarm(line: string): Alarm | undefined {
+export function parseAlarm(line: string): ExceededLimit | undefined {
   try {
     return WatchdogAlarm.safeParse(JSON.parse(line)).data;
   } catch {

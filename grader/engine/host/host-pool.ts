@@ -1,6 +1,6 @@
 import { MAX_TRIES } from '../faults/grader-fault.ts';
 import { isEndedByStorm } from '../grading/stopped-run.ts';
-import { EndlessLoops, type RunCode } from './loops/endless-loops.ts';
+import { EndlessLoops, type RunInHost } from './loops/endless-loops.ts';
 import type { Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
 
@@ -8,7 +8,7 @@ import type { TaskOutcome } from './task-outcome.ts';
 export type Host = {
   /** Resolves when the host is ready, or with the reason why it failed to start. */
   start(): Promise<TaskOutcome<Task> | { kind: 'ready' }>;
-  readonly run: RunCode;
+  readonly run: RunInHost;
   end(): void;
   readonly hasEnded: boolean;
   readonly taskCount: number;
@@ -27,8 +27,8 @@ type Job = {
   readonly code: string;
   readonly task: Task;
   readonly settle: (outcome: TaskOutcome<Task>) => void;
-  /** The job was canceled by `forgetTasks`. */
-  isForgotten?: true;
+  /** The job was canceled by `cancelTasks`. */
+  isCanceled?: true;
 };
 
 /** Whether an outcome is due to the program rather than its host, so a retry won't change it. */
@@ -37,9 +37,9 @@ function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: numbe
   if (outcome.kind !== 'hung') return true;
   // Retry a memory alarm if earlier tasks may have filled the host, unless a message storm caused
   // it, since any host would fail. Retry a V8 crash once: the machine may have lacked memory.
-  if (outcome.alarm.kind === 'memory')
-    return isFresh || isEndedByStorm(outcome.alarm, outcome.sample);
-  return outcome.alarm.kind !== 'died' || tries > 1;
+  if (outcome.exceeded.kind === 'memory')
+    return isFresh || isEndedByStorm(outcome.exceeded, outcome.sample);
+  return outcome.exceeded.kind !== 'died' || tries > 1;
 }
 
 /** Runs tasks: a pool of hosts, or a wrapper around one. */
@@ -112,11 +112,11 @@ export class HostPool {
     const outcome = await this.#loops.run(job.code, job.task, (...args) =>
       this.#runWithRetries(job, args),
     );
-    if (!job.isForgotten && !this.#ended) job.settle(outcome);
+    if (!job.isCanceled && !this.#ended) job.settle(outcome);
   }
 
-  async #runWithRetries(job: Job, args: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
-    const isCanceled = (): boolean => job.isForgotten === true || this.#ended;
+  async #runWithRetries(job: Job, args: Parameters<RunInHost>): Promise<TaskOutcome<Task>> {
+    const isCanceled = (): boolean => job.isCanceled === true || this.#ended;
     for (let tries = 1; !isCanceled(); tries++) {
       const host = await this.#takeHost(tries > 1);
       const isFresh = isHost(host) && host.taskCount === 0;
@@ -138,7 +138,7 @@ export class HostPool {
     return this.#idle.pop() ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
   }
 
-  async #runOn(host: Host, job: Job, args: Parameters<RunCode>): Promise<TaskOutcome<Task>> {
+  async #runOn(host: Host, job: Job, args: Parameters<RunInHost>): Promise<TaskOutcome<Task>> {
     this.#running.set(job, host);
     const outcome = await host.run(...args);
     this.#running.set(job, undefined);
@@ -157,11 +157,11 @@ export class HostPool {
    * Cancels all queued and running tasks, whose promises never settle. A run can take arbitrarily
    * long, so busy hosts are killed and fresh ones take the next tasks.
    */
-  forgetTasks(): void {
+  cancelTasks(): void {
     this.#queue.length = 0;
     this.#loops.forget();
     for (const [job, host] of this.#running) {
-      job.isForgotten = true;
+      job.isCanceled = true;
       host?.end();
     }
   }

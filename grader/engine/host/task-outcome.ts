@@ -1,5 +1,5 @@
 import type { EventSample } from '../../kit/lab-kit.ts';
-import type { Alarm, ResultOf, RunTask, Task } from './protocol.ts';
+import type { ExceededLimit, ResultOf, RunTask, Task } from './protocol.ts';
 
 /** The outcome of a task in a host (sandboxed worker): a result, or why there is none. */
 export type TaskOutcome<T extends Task = RunTask> =
@@ -7,7 +7,7 @@ export type TaskOutcome<T extends Task = RunTask> =
   /** The program exceeded a limit during the task. */
   | {
       readonly kind: 'hung';
-      readonly alarm: Alarm;
+      readonly exceeded: ExceededLimit;
       /** The number of seeds that had finished. */
       readonly done: number;
       /** The latest event sample from the interrupted run, if that run was very long. */

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { parse, type Node } from 'acorn';
 import { simple } from 'acorn-walk';
 import { installPackages } from '../install/install-packages.mjs';
-import { DIALECTS } from '../loader/dialects.ts';
+import { BUNDLING_MODES } from '../loader/bundling-modes.ts';
 import { realPath } from '../loader/find-file.ts';
 import { escapeRefusedText } from '../loader/refused-text.ts';
 import { displayPath, ROOT, WORKSPACE, packageFolder } from '../paths.ts';
@@ -20,7 +20,7 @@ const GLOBALS = [...SHIM_GLOBALS, ...PACKAGED_GLOBALS].map(
 const runtimeFile = (name: string): string => path.join(RUNTIME, `${name}.ts`);
 
 /** Installs the shims for Node's modules, and returns the folder with their node_modules. */
-export const installNodeModules = (): Promise<string> =>
+export const installShims = (): Promise<string> =>
   installPackages(path.join(ROOT, 'grader/engine/install/like-node'), 'the --like-node packages');
 
 /**
@@ -51,12 +51,12 @@ function declareAssignedNames(code: string): string {
  * readable file, so only an explicit command-line flag may enable this. @throws InstallError
  */
 export async function allowLikeNode(entry: string): Promise<void> {
-  const packages = await installNodeModules();
+  const packages = await installShims();
   const folders = [RUNTIME, path.join(packages, 'node_modules'), packageFolder('@noble/hashes')];
   const shimFolders = folders.map((folder) => displayPath(realPath(folder)));
   const isShim = (file: string): boolean =>
     file.startsWith('like-node:') || shimFolders.some((folder) => file.startsWith(`${folder}/`));
-  DIALECTS.set(entry, {
+  BUNDLING_MODES.set(entry, {
     chooseOptions: (coursePlugins, lower) => ({
       entryPoints: [],
       stdin: {

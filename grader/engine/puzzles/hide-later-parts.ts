@@ -24,7 +24,7 @@ export type ShownProgram = {
   /** The methods that may be shown from partly hidden classes, such as `raft.ts#countVotes`. */
   readonly methods: ReadonlySet<string>;
   /** The names that the lab's `index.ts` imports, which a puzzle must therefore export. */
-  readonly wanted: readonly (readonly [file: string, name: string])[];
+  readonly indexImports: readonly (readonly [file: string, name: string])[];
 };
 
 /** A top-level declaration, including its doc comment. */
@@ -107,7 +107,7 @@ async function writePartialClass(
 export class ${name} extends Rest {\n${methods.join('\n\n')}\n}`;
   const declarations = listDeclarations(text);
   const exported = declarations.filter((decl) =>
-    program.wanted.some(([from, imported]) => from === file && imported === decl.name),
+    program.indexImports.some(([from, imported]) => from === file && imported === decl.name),
   );
   const body = [classCode, ...exported.map((decl) => decl.text)].join('\n\n');
   // Also keep what `original` (the code without the bug) uses, since the fix may need it.
@@ -131,7 +131,7 @@ async function writeVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promise<S
     const stub = visibility === 'partly' ? await writePartialClass(file, puzzle, shown) : undefined;
     if (visibility === 'whole') visible.set(file, text);
     else if (stub !== undefined) visible.set(file, stub);
-    else if (shown.wanted.some(([from]) => from === file))
+    else if (shown.indexImports.some(([from]) => from === file))
       visible.set(file, `export * from '${toRestPath(file)}';\n`);
   }
   return visible;
@@ -177,5 +177,5 @@ export async function hideLaterParts(
   return { ...puzzle, files: visible, hidden, place: { ...place, first, last } };
 }
 
-export const makeUnreadable = async (text: string): Promise<string> =>
+export const obfuscate = async (text: string): Promise<string> =>
   (await transform(text, { loader: 'ts', minify: true, target: 'es2023' })).code;

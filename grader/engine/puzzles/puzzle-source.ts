@@ -3,7 +3,7 @@
  * a mutant (a module that overrides one method), and is inlined so that nothing gives it away.
  */
 
-import { readDecision, writeDecision } from './decision.ts';
+import { readBuggyFunction, createReplacementEdit } from './buggy-function.ts';
 
 /** File contents, keyed by file name. */
 export type SourceFiles = ReadonlyMap<string, string>;
@@ -98,17 +98,17 @@ async function findChange(files: SourceFiles, mutant: string): Promise<Change | 
   const override = readOverride(mutant);
   const original = override && findOriginal(files, override);
   if (original) return { ...original, text: override.text, name: override.method };
-  const decision = readDecision(mutant);
+  const decision = readBuggyFunction(mutant);
   if (!decision) return undefined;
   for (const [file, text] of files) {
-    const edit = await writeDecision(text, decision);
+    const edit = await createReplacementEdit(text, decision);
     if (edit) return { file, ...edit, name: decision.name };
   }
   return undefined;
 }
 
 /** Lists the names that a lab's `index.ts` imports, with the file that each comes from. */
-export const listWantedNames = (index: string): (readonly [file: string, name: string])[] =>
+export const listIndexImports = (index: string): (readonly [file: string, name: string])[] =>
   [...index.matchAll(/^import \{([^}]*)\} from '\.\/([\w-]+\.ts)'/gm)].flatMap(
     ([, names = '', file = '']) => names.split(',').map((name) => [file, name.trim()] as const),
   );
@@ -134,7 +134,7 @@ export type Puzzle = {
   /** The location of the bug. Line numbers start at 1. */
   readonly place: { readonly file: string; readonly first: number; readonly last: number };
   /** The name of the buggy method or function. */
-  readonly decision: string;
+  readonly functionName: string;
   /** The solution's correct version of that method or function. */
   readonly original: string;
 };
@@ -161,7 +161,7 @@ export async function makePuzzle(
   const files = new Map([...solution].map(([path, text]) => [path, toStudentImports(text)]));
   const beforeBug = toStudentImports(correctFile.slice(0, from));
   files.set(file, beforeBug + buggyCode + toStudentImports(correctFile.slice(to)));
-  const indexImports = listWantedNames(index).filter(([path]) => files.has(path));
+  const indexImports = listIndexImports(index).filter(([path]) => files.has(path));
   for (const [path, key] of indexImports) {
     const text = files.get(path) ?? '';
     if (hasExport(text, key)) continue;
@@ -178,7 +178,7 @@ export async function makePuzzle(
       indexImports.map(([path]) => path),
     ),
     place: { file, first, last: first + countLines(buggyCode) - 1 },
-    decision: name,
+    functionName: name,
     original: correctFile.slice(from, to),
   };
 }

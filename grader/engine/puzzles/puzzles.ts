@@ -17,12 +17,12 @@ import { addToRecord, readRecord } from '../saved/record-file.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import {
   hideLaterParts,
-  makeUnreadable,
+  obfuscate,
   toScriptName,
   type PartialPuzzle,
   type ShownProgram,
 } from './hide-later-parts.ts';
-import { listWantedNames, makePuzzle, type Puzzle, type SourceFiles } from './puzzle-source.ts';
+import { listIndexImports, makePuzzle, type Puzzle, type SourceFiles } from './puzzle-source.ts';
 import { chooseVisibility, findPartsUpTo } from './shown-files.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 import { renamePatiently } from '../install/rename-patiently.mjs';
@@ -106,9 +106,9 @@ export async function listPuzzles(lab: Lab, parts: readonly Part[]): Promise<Nam
       methods: new Set(
         candidates
           .filter((other) => shownParts.includes(other.part))
-          .map(({ puzzle }) => `${puzzle.place.file}#${puzzle.decision}`),
+          .map(({ puzzle }) => `${puzzle.place.file}#${puzzle.functionName}`),
       ),
-      wanted: listWantedNames(index),
+      indexImports: listIndexImports(index),
     };
     return candidates
       .filter((other) => other.part === part)
@@ -124,7 +124,7 @@ export async function listPuzzles(lab: Lab, parts: readonly Part[]): Promise<Nam
 }
 
 /** Creates the student's copy of a puzzle unless it exists, and returns its folder. */
-export async function openPuzzle(
+export async function createPuzzleCopy(
   target: string,
   name: string,
   { files, hidden }: PartialPuzzle,
@@ -136,7 +136,7 @@ export async function openPuzzle(
   fs.mkdirSync(path.join(unfinished, 'rest'), { recursive: true });
   for (const [file, text] of files) fs.writeFileSync(path.join(unfinished, file), text);
   for (const [file, text] of hidden)
-    fs.writeFileSync(path.join(unfinished, 'rest', toScriptName(file)), await makeUnreadable(text));
+    fs.writeFileSync(path.join(unfinished, 'rest', toScriptName(file)), await obfuscate(text));
   // Rename last, so that an interrupted command can't leave an incomplete copy.
   renamePatiently(unfinished, folder);
   return folder;
@@ -149,15 +149,15 @@ export async function gradePuzzle(
   folder: string,
   { killers }: NamedPuzzle,
 ): Promise<Grade> {
-  const { supervisor, suite } = await openLabPool(lab);
+  const { hosts, suite } = await openLabPool(lab);
   const scenarios = suite.filter(({ id }) => killers.includes(id));
   const entry = path.join(folder, 'index.ts');
   try {
     const base = listDependencyLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};
     const options = { target: { lab }, entry, shrinkWith: kit, ...base };
-    return await finishGrade(grade(options, { supervisor, suite: scenarios }));
+    return await finishGrade(grade(options, { hosts, suite: scenarios }));
   } finally {
-    supervisor.end();
+    hosts.end();
   }
 }
 

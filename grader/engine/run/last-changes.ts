@@ -22,7 +22,7 @@ import {
 } from '../../kit/state-changes.ts';
 import { cite } from '../../kit/values.ts';
 import { isReply, linkEvents } from './link-events.ts';
-import { describeStimulus, isStimulus, markCrashFree } from './proof-context.ts';
+import { describeNodeInput, isNodeInput, markCrashFree } from './proof-context.ts';
 
 /** Limits on the nodes per piece of state, and on the added rows. More would be distracting. */
 const MAX_NODES_OF_STATE = 2;
@@ -37,7 +37,7 @@ type Change = Omit<Proof, 'event'> & {
   readonly state: InvolvedState;
 };
 
-export const isAtOneOf = (rows: readonly Moment[], event: TraceEvent): boolean =>
+export const occursAtAny = (rows: readonly Moment[], event: TraceEvent): boolean =>
   'node' in event && rows.some(({ node, at }) => event.at === at && event.node === node);
 
 /** Truncates a row's text, and quotes NaN: plain data has no such number, so it's a string. */
@@ -112,7 +112,7 @@ function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proo
       : findChanges(run, state, () => true).slice(0, 1);
   });
   const changes = latest
-    .filter(({ event }, i) => !isAtOneOf([...run.violation.proof, ...latest.slice(0, i)], event))
+    .filter(({ event }, i) => !occursAtAny([...run.violation.proof, ...latest.slice(0, i)], event))
     .slice(0, MAX_CHANGES);
   const rows = changes.map(toProof);
   const saved = changes.find(({ state }) => state.showsTrigger);
@@ -131,9 +131,9 @@ function addStimulus(
   events: readonly TraceEvent[],
   labels: LabKit['labels'],
 ): Violation {
-  const event = events.filter(isStimulus).findLast((other) => isAtOneOf([violation], other));
+  const event = events.filter(isNodeInput).findLast((other) => occursAtAny([violation], other));
   if (!event) return violation;
-  const row = toProof(cite(event, fitInRow(describeStimulus(event, labels))));
+  const row = toProof(cite(event, fitInRow(describeNodeInput(event, labels))));
   return { ...violation, proof: [...violation.proof, row] };
 }
 

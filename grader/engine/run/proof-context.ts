@@ -25,15 +25,15 @@ export class ProofContext {
   readonly #restarts = new Map<NodeId, EventOf<'start'>>();
   readonly #stimuli = new Map<NodeId, EventOf<'deliver'> | EventOf<'invoke'>>();
   /** The crashes and restarts of all nodes. */
-  readonly downs: TraceEvent[] = [];
+  readonly crashesAndRestarts: TraceEvent[] = [];
 
   observe(event: TraceEvent): void {
-    if (isCrashOrRestart(event)) this.downs.push(event);
-    if (isStimulus(event)) this.#stimuli.set(event.node, event);
+    if (isCrashOrRestart(event)) this.crashesAndRestarts.push(event);
+    if (isNodeInput(event)) this.#stimuli.set(event.node, event);
     else if (event.type === 'start' && event.life > 1) this.#restarts.set(event.node, event);
   }
 
-  complete(violation: Violation, { labels }: Pick<LabKit, 'labels'>): Violation {
+  addContext(violation: Violation, { labels }: Pick<LabKit, 'labels'>): Violation {
     const { node, at, proof } = violation;
     const [restart, stimulus] = [this.#restarts.get(node), this.#stimuli.get(node)];
     const context: Proof[] = [];
@@ -44,13 +44,13 @@ export class ProofContext {
     if (restart && !isRestartShown && !isRestartOlder && proof.length < MAX_PROOF_ROWS)
       context.push(toProof(cite(restart, 'restarts')));
     if (stimulus && proof.length === 1 && at - stimulus.at <= MAX_REACTION_TIME)
-      context.push(toProof(cite(stimulus, describeStimulus(stimulus, labels))));
+      context.push(toProof(cite(stimulus, describeNodeInput(stimulus, labels))));
     return { ...violation, proof: [...context, ...proof].toSorted((a, b) => a.at - b.at) };
   }
 }
 
 /** A message or call that the program sees. It never sees a late reply. */
-export const isStimulus = (event: TraceEvent): event is EventOf<'deliver' | 'invoke'> =>
+export const isNodeInput = (event: TraceEvent): event is EventOf<'deliver' | 'invoke'> =>
   event.type === 'invoke' || (event.type === 'deliver' && !event.late);
 
 /** `life` numbers a node's incarnations from 1, so any later one is a restart. */
@@ -72,7 +72,7 @@ export function markCrashFree(
   return hasCrash ? violation : { ...violation, isCrashFree: true };
 }
 
-export function describeStimulus(
+export function describeNodeInput(
   event: EventOf<'deliver'> | EventOf<'invoke'>,
   { describe = describeMessage, describeCall }: TimelineLabels,
 ): string {

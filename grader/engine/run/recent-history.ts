@@ -1,6 +1,6 @@
 import type { TraceEvent } from '#harness';
 import type { LabKit, RunOutcome } from '../../kit/lab-kit.ts';
-import { addLastChanges, isAtOneOf } from './last-changes.ts';
+import { addLastChanges, occursAtAny } from './last-changes.ts';
 import { shortenEvent } from './shorten-event.ts';
 
 /** The history keeps between half of this size and all of it. */
@@ -28,13 +28,15 @@ export class RecentHistory {
   };
 
   /** Adds the causes to the proof (the violation's evidence), and its events to the kept `tail`. */
-  explain({ run, tail }: RunWithTail, kit: LabKit): RunWithTail {
+  addCauses({ run, tail }: RunWithTail, kit: LabKit): RunWithTail {
     if (!run.violation) return { run, tail };
     const events = [...this.#older, ...this.#newer];
     const violation = addLastChanges(run.violation, events, kit);
-    const missing = violation.proof.filter((row) => !tail.some((event) => isAtOneOf([row], event)));
+    const missing = violation.proof.filter(
+      (row) => !tail.some((event) => occursAtAny([row], event)),
+    );
     const earlier = events.filter(
-      (event) => event.type !== 'violation' && isAtOneOf(missing, event),
+      (event) => event.type !== 'violation' && occursAtAny(missing, event),
     );
     // Without its end event, a save would be drawn as lasting for the rest of the run.
     const openSaves = new Set(

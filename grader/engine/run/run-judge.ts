@@ -81,6 +81,10 @@ export class RunJudge {
     const winner = this.#violations.toSorted((a, b) => ruleIndex(a) - ruleIndex(b))[0];
     if (!winner) return undefined;
     const rule = this.#kit.rules.rules.find(({ id }) => id === winner.rule);
-    return markCrashFree(this.#context.complete(winner, this.#kit), rule, this.#context.downs);
+    return markCrashFree(
+      this.#context.addContext(winner, this.#kit),
+      rule,
+      this.#context.crashesAndRestarts,
+    );
   }
 }

@@ -54,11 +54,11 @@ export async function runMutant(
 /** Checks that the mutant failed every declared scenario, and the first with the declared rule. */
 export function compareWithDeclaration({ declaration, killers }: MutantResult): {
   killed: boolean;
-  named: boolean;
+  matchesRule: boolean;
 } {
   const first = killers.find(({ id }) => id === declaration.killers[0]);
   return {
     killed: declaration.killers.every((id) => killers.some((killer) => killer.id === id)),
-    named: first?.rule === declaration.rule,
+    matchesRule: first?.rule === declaration.rule,
   };
 }

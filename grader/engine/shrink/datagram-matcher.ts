@@ -49,7 +49,7 @@ export class DatagramMatcher {
   }
 
   /** Rewrites a script with this run's names, so that it reproduces the run without a matcher. */
-  rename(script: Script): Script {
+  renameDatagrams(script: Script): Script {
     const fates = script.fates.flatMap(([oldName, fate]) => {
       const name = this.#newNames.get(oldName);
       return name === undefined ? [] : [[name, fate] as const];

@@ -5,8 +5,8 @@ import type { ShrinkTrials } from './shrink-trials.ts';
 
 type FailingRun = { readonly script: Script; readonly sent: SentDatagrams };
 
-/** `mishaps` are faults that affect one datagram. */
-const KINDS = ['operations', 'faults', 'mishaps'] as const;
+/** `datagramFaults` are faults that affect one datagram. */
+const KINDS = ['operations', 'faults', 'datagramFaults'] as const;
 
 async function runMatched(
   script: Script,
@@ -14,8 +14,8 @@ async function runMatched(
   trials: ShrinkTrials,
 ): Promise<FailingRun | undefined> {
   const matcher = new DatagramMatcher(previous);
-  const failing = await trials.runIfFailing(script, matcher.match);
-  return failing && { script: matcher.rename(failing), sent: matcher.sent };
+  const failing = await trials.tryCandidate(script, matcher.match);
+  return failing && { script: matcher.renameDatagrams(failing), sent: matcher.sent };
 }
 
 /** Makes one pass, trying to remove each group of `size` adjacent pieces. */
@@ -26,7 +26,7 @@ async function sweep(
   trials: ShrinkTrials,
 ): Promise<FailingRun> {
   let best = run;
-  for (let kept = 0; !trials.stop;) {
+  for (let kept = 0; !trials.stopReason;) {
     const pieces = splitIntoPieces(best.script)[kind].slice(kept, kept + size);
     if (pieces.length === 0) break;
     const shorter = await runMatched(removePieces(best.script, pieces), best.sent, trials);
@@ -43,7 +43,7 @@ async function sweep(
 async function sweepAllSizes(run: FailingRun, trials: ShrinkTrials): Promise<FailingRun> {
   let best = run;
   const kindsLeft = new Set(KINDS);
-  for (let parts = 1; kindsLeft.size > 0 && !trials.stop; parts *= 2)
+  for (let parts = 1; kindsLeft.size > 0 && !trials.stopReason; parts *= 2)
     for (const kind of kindsLeft) {
       const size = Math.ceil(splitIntoPieces(best.script)[kind].length / parts);
       best = await sweep(best, kind, size, trials);

@@ -33,11 +33,11 @@ export type ScriptPiece =
 export const DATAGRAM_FAULTS = ['lost', 'held', 'altered', 'late', 'again'] as const;
 export type DatagramFault = (typeof DATAGRAM_FAULTS)[number];
 
-/** `mishaps` are faults that affect one datagram, and `faults` are all the others. */
+/** `datagramFaults` are faults that affect one datagram, and `faults` are all the others. */
 export type ScriptPieces = {
   readonly faults: readonly ScriptPiece[];
   readonly operations: readonly ScriptPiece[];
-  readonly mishaps: readonly ScriptPiece[];
+  readonly datagramFaults: readonly ScriptPiece[];
 };
 
 export function splitIntoPieces({ steps, fates, network }: Script): ScriptPieces {
@@ -54,7 +54,7 @@ export function splitIntoPieces({ steps, fates, network }: Script): ScriptPieces
     operations: steps.flatMap(({ action }, step): ScriptPiece[] =>
       action.do === 'invoke' ? [{ kind: 'operation', step }] : [],
     ),
-    mishaps: fates.flatMap(([datagram, fate]) =>
+    datagramFaults: fates.flatMap(([datagram, fate]) =>
       DATAGRAM_FAULTS.filter((kind) => fate[kind] !== undefined).map((kind) => ({
         kind,
         datagram,
@@ -134,7 +134,7 @@ export const removeNotes = (script: Script): Script => ({
 });
 
 /** All removable pieces except the application's calls. */
-export const faultPieces = (script: Script): readonly ScriptPiece[] => {
-  const { faults, mishaps } = splitIntoPieces(script);
-  return [...faults, ...mishaps];
+export const listFaultPieces = (script: Script): readonly ScriptPiece[] => {
+  const { faults, datagramFaults } = splitIntoPieces(script);
+  return [...faults, ...datagramFaults];
 };

@@ -2,13 +2,13 @@
 import { EventNames, type DatagramName, type Script, type TraceEvent } from '#harness';
 import { guardNamer } from '../../kit/guard-labels.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
-import { faultPieces } from './script-pieces.ts';
+import { listFaultPieces } from './script-pieces.ts';
 
 /** With more faults than this, a timeline doesn't try to show them all. */
 const MAX_SHOWN_FAULTS = 24;
 
 /** Whether an event shows a fault. Always false without `faultyMessages` (too many to show). */
-export const isOfFault = (
+export const isFaultEvent = (
   event: TraceEvent,
   faultyMessages: readonly number[] | undefined,
 ): boolean =>
@@ -21,7 +21,7 @@ export class ScriptedFaults {
   readonly #messages: number[] | undefined;
 
   constructor(script: Script, kit: Pick<LabKit, 'createMessageNamer'>) {
-    const faults = faultPieces(script);
+    const faults = listFaultPieces(script);
     this.#names = new EventNames(guardNamer(kit.createMessageNamer()));
     this.#datagrams = new Set(faults.flatMap((f) => ('datagram' in f ? f.datagram : [])));
     this.#messages = faults.length <= MAX_SHOWN_FAULTS ? [] : undefined;
@@ -35,7 +35,7 @@ export class ScriptedFaults {
       this.#messages.push(event.id);
   };
 
-  readonly contains = (event: TraceEvent): boolean => isOfFault(event, this.#messages);
+  readonly contains = (event: TraceEvent): boolean => isFaultEvent(event, this.#messages);
 
   get resultFields(): { readonly faultyMessages?: readonly number[] } {
     return this.#messages ? { faultyMessages: this.#messages } : {};

@@ -20,18 +20,18 @@ const withRoles = (script: Script, roles: NodeRoles): Script => ({
 /**
  * Shrinks the nodes' workloads (their roles) while the same rule is still violated. The lab
  * proposes the candidates, because the roles must stay consistent with each other.
- * @param runIfFailing returns the script truncated at the violation, or undefined if there is none
+ * @param tryCandidate returns the script truncated at the violation, or undefined if there is none
  */
 export async function simplifyRoles(
   script: Script,
-  propose: NonNullable<LabKit['simplifyRoles']>,
-  runIfFailing: (script: Script) => Promise<Script | undefined>,
+  proposeWorkloads: NonNullable<LabKit['simplifyRoles']>,
+  tryCandidate: (script: Script) => Promise<Script | undefined>,
 ): Promise<Script> {
   let simplest = script;
   for (let hasImproved = true; hasImproved;) {
     hasImproved = false;
-    for (const roles of propose(rolesOf(simplest))) {
-      const failing = await runIfFailing(withRoles(simplest, roles));
+    for (const roles of proposeWorkloads(rolesOf(simplest))) {
+      const failing = await tryCandidate(withRoles(simplest, roles));
       if (!failing) continue;
       simplest = failing;
       hasImproved = true;

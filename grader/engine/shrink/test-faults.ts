@@ -5,7 +5,7 @@
 import type { Millis, Script } from '#harness';
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import { RUN_ENDS } from '../grading/verdict.ts';
-import { faultPieces, limitEvents, removePieces } from './script-pieces.ts';
+import { listFaultPieces, limitEvents, removePieces } from './script-pieces.ts';
 import type { ShrinkTrials } from './shrink-trials.ts';
 
 /** A run is extended by its own length, but at least by this, which exceeds any rule's deadline. */
@@ -40,15 +40,18 @@ export async function testFaults(
   trials: ShrinkTrials,
   reduce: (script: Script) => Promise<Script>,
 ): Promise<TestedScript> {
-  const faults = faultPieces(script);
+  const faults = listFaultPieces(script);
   const runsWithoutFault: RunOutcome[] = [];
-  if (faults.length === 0 || (trials.stop && (trials.isLong || faults.length > MAX_TESTED_FAULTS)))
+  if (
+    faults.length === 0 ||
+    (trials.stopReason && (trials.isLong || faults.length > MAX_TESTED_FAULTS))
+  )
     return { script, runsWithoutFault };
   const events = trials.countEvents(script);
   if (2 * events > MAX_RUN_EVENTS) return { script, runsWithoutFault };
   for (const fault of faults) {
     const rest = removePieces(script, [fault]);
-    const run = await trials.runOn(extendScript(rest));
+    const run = await trials.runForReport(extendScript(rest));
     if (run && trials.isSameFailure(run) && run.events <= 1.5 * events + EVENTS_PER_FAULT) {
       const accepted = trials.accept(rest, run);
       return testFaults(await reduce(accepted), trials, reduce);

@@ -9,21 +9,21 @@ import type { CustomSuite } from './load-suite.ts';
 
 /** Attributes a hang to the suite. Rules run inside `env` calls, so it looks like the program's. */
 function locateSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
-  const { alarm, seed } = row.failure ?? {};
-  if (alarm?.kind !== 'hung' || !alarm.isTraceStalled) return undefined;
-  const [innermost = ''] = alarm.stack.split(`(${SUBMISSION_FILE}:`);
+  const { exceeded, seed } = row.failure ?? {};
+  if (exceeded?.kind !== 'hung' || !exceeded.isTraceStalled) return undefined;
+  const [innermost = ''] = exceeded.stack.split(`(${SUBMISSION_FILE}:`);
   const place = findSourceLine(innermost, folder);
   if (!place) return undefined;
   const text =
     `${displayPath(place.file)}:${place.line}: this line of the suite was running when an event ` +
-    `timed out after ${alarm.limit / 1000} s. Is there an infinite loop?`;
+    `timed out after ${exceeded.limit / 1000} s. Is there an infinite loop?`;
   return { ...row, verdict: 'broken', failure: { text, places: [], ...(seed && { seed }) } };
 }
 
 /** Points a row at the suite's line that threw or looped, which may be in a rule. */
 export function locateSuiteError(row: ResultRow, { folder }: CustomSuite): ResultRow {
   const { failure } = row;
-  if (failure?.alarm) return locateSuiteLoop(row, folder) ?? row;
+  if (failure?.exceeded) return locateSuiteLoop(row, folder) ?? row;
   if (row.verdict !== 'broken' || failure?.text === undefined) return row;
   const place = findSourceLine(failure.trace?.run.stack ?? '', folder);
   if (!place) return row;

@@ -1,8 +1,8 @@
 import type { TraceEvent } from '#harness';
-import { isAtOneOf } from '../../engine/run/last-changes.ts';
+import { occursAtAny } from '../../engine/run/last-changes.ts';
 import { linkEvents } from '../../engine/run/link-events.ts';
 import type { ShownRun } from '../../engine/run/shown-run.ts';
-import { isOfFault } from '../../engine/shrink/scripted-faults.ts';
+import { isFaultEvent } from '../../engine/shrink/scripted-faults.ts';
 import type { LowerLayer } from '../../kit/state-changes.ts';
 
 const findMessageId = (event: TraceEvent): number | undefined =>
@@ -23,7 +23,9 @@ export function withoutLowerLayer(
   const isOwn = (event: TraceEvent): boolean =>
     !lower.has(event) && !messages.has(findMessageId(event) ?? -1);
   const own = tail.filter((event) => isOwn(event) && event.type !== 'violation');
-  const bare = (violation?.proof ?? []).filter((row) => !own.some((one) => isAtOneOf([row], one)));
-  const isNamed = (event: TraceEvent): boolean => isOfFault(event, faultyMessages);
-  return tail.filter((event) => isOwn(event) || isAtOneOf(bare, event) || isNamed(event));
+  const bare = (violation?.proof ?? []).filter(
+    (row) => !own.some((one) => occursAtAny([row], one)),
+  );
+  const isNamed = (event: TraceEvent): boolean => isFaultEvent(event, faultyMessages);
+  return tail.filter((event) => isOwn(event) || occursAtAny(bare, event) || isNamed(event));
 }

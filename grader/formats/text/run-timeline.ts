@@ -1,5 +1,5 @@
 import { renderList, renderTimeline, type TimelineOptions, type TraceEvent } from '#harness';
-import { isOfFault } from '../../engine/shrink/scripted-faults.ts';
+import { isFaultEvent } from '../../engine/shrink/scripted-faults.ts';
 
 type TracePart = {
   readonly tail: readonly TraceEvent[];
@@ -31,7 +31,8 @@ export function runTimelineLines(
   const render = form === 'list' ? renderList : renderTimeline;
   // A message's arrival already shows that it was released.
   const isFolded = ({ type }: TraceEvent) => type === 'release' && options.foldsBroadcasts;
-  const pins = (one: TraceEvent): boolean => isOfFault(one, run.faultyMessages) && !isFolded(one);
+  const pins = (one: TraceEvent): boolean =>
+    isFaultEvent(one, run.faultyMessages) && !isFolded(one);
   const events = options.nodes ? run.tail : withoutNoise(run.tail);
   return render(events, { ...options, pins })
     .trimEnd()

@@ -1,6 +1,6 @@
 /** Tries one mutant in the runs that reach it, until one of them fails. */
 import type { RunTask } from '../../engine/host/protocol.ts';
-import type { Supervisor } from '../../engine/host/supervisor.ts';
+import type { ProcessPool } from '../../engine/host/process-pool.ts';
 import { judgeScenario } from '../../engine/grading/score.ts';
 import { brokenRule } from '../../engine/run/run-mutant.ts';
 import { countDefaultSeeds } from '../../engine/suites/choose-scenarios.ts';
@@ -42,12 +42,12 @@ export function orderRuns(
 
 export type Trial = {
   readonly lab: Lab;
-  readonly supervisor: Supervisor;
+  readonly hosts: ProcessPool;
   readonly salt: string | undefined;
 };
 
 async function runSeeds(
-  { supervisor }: Trial,
+  { hosts }: Trial,
   code: string,
   { entry, seed, ms }: ProbedRun,
   seeds: RunTask['seeds'],
@@ -61,10 +61,7 @@ async function runSeeds(
     studentLabs: [],
     maxCpuMs,
   };
-  const outcome = await supervisor.run(
-    { code },
-    { type: 'run', scenario: entry.id, seeds, ...cheap },
-  );
+  const outcome = await hosts.run({ code }, { type: 'run', scenario: entry.id, seeds, ...cheap });
   if (outcome.kind === 'broken' || outcome.kind === 'refused')
     throw new UsageError(`A mutant cannot be run in ${entry.id}: ${outcome.error}`);
   const row = judgeScenario(entry, seeds, seeds.length > 1, outcome, () => [], 1);

@@ -86,7 +86,7 @@ export class WaitingGrader {
 
   async grade(entry: string, only: readonly string[], wait?: Wait): Promise<readonly ResultRow[]> {
     const lab = this.#lab;
-    const { supervisor: pool, suite, runner: inner = pool } = this.#pool;
+    const { hosts: pool, suite, runner: inner = pool } = this.#pool;
     const submission = this.#submissions.get(entry) ?? (await openSubmission(lab, entry));
     this.#submissions.set(entry, submission);
     const wrapper = `(() => {${(await this.#wrapper).code}\nreturn ${EXPORTS_VARIABLE};})()`;

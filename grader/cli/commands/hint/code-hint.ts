@@ -1,7 +1,7 @@
 /** The first hint about a violation: more of the student's code that led up to it. */
 import { BundleError } from '../../../engine/loader/bundle-submission.ts';
 import { findDecisions } from '../../../engine/recording/decisions.ts';
-import { CapsuleError } from '../../../engine/saved/capsule.ts';
+import { SavedFailureError } from '../../../engine/saved/saved-failure-format.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';
 import { decisionLines } from '../../../formats/text/decision-lines.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
@@ -35,7 +35,7 @@ export async function codeHintLines(topic: StepTopic, style: TerminalStyle): Pro
       ...say(`More code: npm run replay ${capsule} -- --code`),
     ];
   } catch (error) {
-    if (error instanceof CapsuleError) return noRun;
+    if (error instanceof SavedFailureError) return noRun;
     if (!(error instanceof BundleError)) throw error;
     return say("Your code has changed, and now can't be run:", ...error.messages.slice(0, 3));
   }

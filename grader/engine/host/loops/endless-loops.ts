@@ -11,7 +11,7 @@ import type { TaskOutcome } from '../task-outcome.ts';
 import type { Loop } from './guard-loops.ts';
 
 /** Runs a task. `onStall` is called when an event is slow; returning true abandons the host. */
-export type RunCode = (
+export type RunInHost = (
   code: string,
   task: Task,
   onStall?: () => boolean,
@@ -53,13 +53,13 @@ export class EndlessLoops {
   async run(
     code: string,
     task: Task,
-    runCode: RunCode,
+    runInHost: RunInHost,
     mayWait = true,
   ): Promise<TaskOutcome<Task>> {
     const sentCode = this.#suspects.get(code)?.code ?? code;
     const ownTrial = deferred<void>();
     let waitFor: Promise<void> | undefined;
-    const outcome = await runCode(sentCode, task, () => {
+    const outcome = await runInHost(sentCode, task, () => {
       const suspect = this.#suspect(code);
       if (suspect.trial === ownTrial.promise) return false;
       if (mayWait)
@@ -67,11 +67,11 @@ export class EndlessLoops {
       if (!waitFor) suspect.trial ??= ownTrial.promise;
       return waitFor !== undefined;
     });
-    if (waitFor) return waitFor.then(() => this.run(code, task, runCode, false));
+    if (waitFor) return waitFor.then(() => this.run(code, task, runInHost, false));
     try {
-      const isNewHang = outcome.kind === 'hung' && outcome.alarm.kind !== 'looping';
+      const isNewHang = outcome.kind === 'hung' && outcome.exceeded.kind !== 'looping';
       return isNewHang && task.type === 'run'
-        ? await this.#probe(code, task, outcome, runCode)
+        ? await this.#probe(code, task, outcome, runInHost)
         : outcome;
     } finally {
       const suspect = this.#suspects.get(code);
@@ -87,15 +87,15 @@ export class EndlessLoops {
   }
 
   /** Finds which loop on a hang's stack is infinite, and points the hang's stack at that loop. */
-  async #probe(code: string, task: RunTask, hang: Hang, runCode: RunCode): Promise<Hang> {
-    const { alarm, done } = hang;
-    if (!['hung', 'memory', 'growing'].includes(alarm.kind)) return hang;
+  async #probe(code: string, task: RunTask, hang: Hang, runInHost: RunInHost): Promise<Hang> {
+    const { exceeded, done } = hang;
+    if (!['hung', 'memory', 'growing'].includes(exceeded.kind)) return hang;
     // The parser is rarely needed, and if it fails to load, grading is only slower.
     const parser = await import('./guard-loops.ts').catch(() => undefined);
     if (!parser) return hang;
     const { findLoops, guardLoops } = parser;
     const suspect = this.#suspect(code);
-    const stackLines = listBundleLines(alarm.stack);
+    const stackLines = listBundleLines(exceeded.stack);
     const loops = (suspect.loops ??= findLoops(code)).filter(({ firstLine, lastLine }) =>
       stackLines.some((line) => firstLine <= line && line <= lastLine),
     );
@@ -103,10 +103,10 @@ export class EndlessLoops {
     if (loops.length === 0 || suspect.probed.has(loopSetKey)) return hang;
     const seeds = task.seeds.slice(done, done + 1);
     const probe = { ...task, seeds, minSeeds: 1, probeMs: PROBE_MS, maxCpuMs: MAX_PROBE_CPU_MS };
-    const outcome = await runCode(guardLoops(code, loops), probe);
+    const outcome = await runInHost(guardLoops(code, loops), probe);
     // Ignore a long but finite loop that ran in an earlier event.
     const guardAlarm =
-      outcome.kind === 'hung' && outcome.alarm.events === alarm.events && outcome.alarm;
+      outcome.kind === 'hung' && outcome.exceeded.events === exceeded.events && outcome.exceeded;
     const loop = guardAlarm && loops.find(({ start }) => start === guardAlarm.loop);
     if (!guardAlarm || !loop) {
       suspect.probed.add(loopSetKey);
@@ -115,6 +115,6 @@ export class EndlessLoops {
     if (!suspect.endless.includes(loop)) suspect.endless.push(loop);
     suspect.code = guardLoops(code, suspect.endless);
     // The watchdog can pause anywhere in a loop, but a guard always stops at the loop's head.
-    return { ...hang, alarm: { ...alarm, stack: guardAlarm.stack } };
+    return { ...hang, exceeded: { ...exceeded, stack: guardAlarm.stack } };
   }
 }

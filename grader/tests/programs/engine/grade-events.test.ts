@@ -7,7 +7,7 @@ import type { ResultRow } from '../../../engine/grading/score.ts';
 import { sortRows } from '../../../engine/grading/sort-rows.ts';
 import { streamEvents } from '../../../engine/base/stream-events.ts';
 import type { SuiteEntry } from '../../../engine/suites/suite.ts';
-import { Supervisor } from '../../../engine/host/supervisor.ts';
+import { ProcessPool } from '../../../engine/host/process-pool.ts';
 
 const row = (id: string): GradeEvent => ({ type: 'row', row: { id } as ResultRow });
 
@@ -57,7 +57,7 @@ test('a stream ends with the error of its work, after the events before it', asy
 });
 
 test('a consumer that stops early, or throws, ends the hosts', async () => {
-  const end = vi.spyOn(Supervisor.prototype, 'end');
+  const end = vi.spyOn(ProcessPool.prototype, 'end');
   const lab = findLab('lab1');
   const options = { target: { lab }, entry: solutionEntry(lab), only: '1a-first-call', jobs: 1 };
   for await (const event of grade(options)) {

@@ -30,7 +30,7 @@ let pool: SuitePool;
 beforeAll(async () => {
   pool = await openOneHost(lab);
 });
-afterAll(() => pool.supervisor.end());
+afterAll(() => pool.hosts.end());
 
 const broken = (mutant: string, only: string) =>
   finishGrade(

@@ -13,7 +13,7 @@ beforeAll(async () => {
   pool = await openOneHost(lab);
   ({ program: solution } = await openSubmission(lab, solutionEntry(lab)));
 });
-afterAll(() => pool.supervisor.end());
+afterAll(() => pool.hosts.end());
 
 const digest = async (scenario: string, seed: string): Promise<string> => {
   const task = {
@@ -25,7 +25,7 @@ const digest = async (scenario: string, seed: string): Promise<string> => {
     maxTail: 1,
     tracesPassing: true,
   } as const;
-  const settled = await pool.supervisor.run(solution, task);
+  const settled = await pool.hosts.run(solution, task);
   if (settled.kind !== 'result' || !settled.result.passing)
     throw new Error(JSON.stringify(settled));
   return settled.result.passing.run.digest;
@@ -34,7 +34,7 @@ const digest = async (scenario: string, seed: string): Promise<string> => {
 test('200 runs of one seed are one run', async () => {
   const seeds = Array.from({ length: 200 }, () => ({ number: 1, seed: createSeed('1d-storm', 1) }));
   // Each is run twice and compared by the host; a difference would be a failure.
-  const settled = await pool.supervisor.run(solution, {
+  const settled = await pool.hosts.run(solution, {
     type: 'run',
     scenario: '1d-storm',
     seeds,

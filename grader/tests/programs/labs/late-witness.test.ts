@@ -40,11 +40,11 @@ test('a scenario is run at more seeds until a rare witness has been seen', async
 });
 
 test('with the numbers of its report, a grade runs the same seeds again', async () => {
-  const { supervisor, suite } = await openOneHost(lab);
+  const { hosts, suite } = await openOneHost(lab);
   const few = suite.map((one) => ({ ...one, scenario: { ...one.scenario, seeds: 1 } }));
   const run = async (seeds?: Record<string, number>) => {
     const asked = { target: { lab }, entry: solutionEntry(lab), only: '3b-any-history', seeds };
-    const { rows } = await finishGrade(grade(asked, { supervisor, suite: few }));
+    const { rows } = await finishGrade(grade(asked, { hosts, suite: few }));
     return rows[0];
   };
   try {
@@ -53,19 +53,19 @@ test('with the numbers of its report, a grade runs the same seeds again', async 
     const second = await run({ '3b-any-history': first?.seeds.asked ?? 0 });
     expect([second?.verdict, second?.digests]).toEqual([first?.verdict, first?.digests]);
   } finally {
-    supervisor.end();
+    hosts.end();
   }
 });
 
 test('fewer seeds neither excuse a missing witness nor miss a rare one', async () => {
-  const { supervisor, suite } = await openOneHost(lab);
+  const { hosts, suite } = await openOneHost(lab);
   const run = async (extra: Record<string, string>) => {
     const changed = suite.map((one) => {
       const witnesses = { ...one.scenario.witnesses, ...extra };
       return { ...one, scenario: { ...one.scenario, witnesses } };
     });
     const asked = { target: { lab }, entry: solutionEntry(lab), only: '3b-any-history', seeds: 1 };
-    return (await finishGrade(grade(asked, { supervisor, suite: changed }))).rows[0];
+    return (await finishGrade(grade(asked, { hosts, suite: changed }))).rows[0];
   };
   try {
     const rare = await run({});
@@ -73,6 +73,6 @@ test('fewer seeds neither excuse a missing witness nor miss a rare one', async (
     expect(rare?.seeds.ran).toBeGreaterThan(1);
     expect(await run({ never: 'it never happens' })).toMatchObject({ score: 0 });
   } finally {
-    supervisor.end();
+    hosts.end();
   }
 });

@@ -8,7 +8,7 @@ import { listFailedSteps } from '../../../formats/text/failures.ts';
 import { readStepHints } from '../../../cli/commands/hint/step-hints.ts';
 import type { Grade } from '../../../engine/grade.ts';
 import { createReport } from '../../../engine/saved/grade-reports.ts';
-import { findFirstBroken } from '../../../engine/saved/last-broken-rule.ts';
+import { findFirstViolation } from '../../../engine/saved/latest-violation.ts';
 import { labFolder } from '../../../engine/paths.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import { LABS } from '../../../labs/index.ts';
@@ -76,6 +76,6 @@ test('hints are about the rule and the step that the report shows first', async 
   const failures = listFailedSteps(grade, await loadKit('lab4'));
   const report = { ...createReport(grade), failures };
   const first = { scenario: '4a-first', rule: 'refusal-is-final', step: 'A3' };
-  expect(findFirstBroken(report)).toEqual(first);
-  expect(findFirstBroken(report, '4a-later')?.step).toBe('B1');
+  expect(findFirstViolation(report)).toEqual(first);
+  expect(findFirstViolation(report, '4a-later')?.step).toBe('B1');
 });

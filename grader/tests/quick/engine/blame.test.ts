@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Script, TraceEvent } from '#harness';
-import { findRemainingFaults } from '../../../engine/shrink/blame.ts';
+import { findRemainingFaults } from '../../../engine/shrink/remaining-faults.ts';
 import { ShrinkTrials } from '../../../engine/shrink/shrink-trials.ts';
 import { TraceTail } from '../../../engine/run/trace-tail.ts';
-import { isOfFault } from '../../../engine/shrink/scripted-faults.ts';
+import { isFaultEvent } from '../../../engine/shrink/scripted-faults.ts';
 import { runTimelineLines } from '../../../formats/text/run-timeline.ts';
 import type { FailureDetails } from '../../../engine/grading/score.ts';
 import { faultLines } from '../../../formats/text/fault-lines.ts';
@@ -89,12 +89,12 @@ test('a step whose event comes before its time stays in the script that is cut',
   const run = { verdict: 'fail', violation, at: 20, events: 1, digest: '', witnessed: [] } as const;
   const stepTimes = new Map([[crash, 10]]);
   const trials = new ShrinkTrials(violation, async () => ({ run, cost: 1, stepTimes }), {});
-  expect((await trials.runIfFailing(script))?.steps).toEqual([{ ...crash, at: 10 }]);
+  expect((await trials.tryCandidate(script))?.steps).toEqual([{ ...crash, at: 10 }]);
 });
 
 test('a timeline shows the faults that its report names, however long before its window', () => {
   const send = { type: 'send', node: 'c1', life: 1, to: 'bank', number: 0, bytes: 1 } as const;
-  const tail = new TraceTail(30, [], (event) => isOfFault(event, [2]));
+  const tail = new TraceTail(30, [], (event) => isFaultEvent(event, [2]));
   for (let id = 0; id < 100; id++) {
     tail.observe({ ...send, at: id, id, message: `m${id}` });
     tail.observe({ type: 'drop', at: id, id, from: 'c1', to: 'bank', why: 'loss' });

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT, solutionEntry } from '../../../engine/paths.ts';
-import { withExplainingRules } from '../../../engine/run/explaining-rules.ts';
+import { withDiagnosticRules } from '../../../engine/run/diagnostic-rules.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import { addRules } from '../../../kit/lab-kit.ts';
 import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';
@@ -35,5 +35,5 @@ test.each([
   const { extraRules: _own, ...usual } = scenarios['3a-one-vote'] ?? expect.unreachable();
   const scenario = { ...usual, options: { breaks: true } };
   const setup = { kit, scenario, program: await loadProgram(entry, lab) };
-  expect((await withExplainingRules(setup, ['seed'], scenarios)).extraRules).toEqual(added);
+  expect((await withDiagnosticRules(setup, ['seed'], scenarios)).extraRules).toEqual(added);
 });

@@ -13,7 +13,7 @@ test.each([
       runs++;
       return {
         kind: 'hung',
-        alarm: { kind: 'memory', events: 900_000 },
+        exceeded: { kind: 'memory', events: 900_000 },
         done: 0,
         sample,
       } as never;

@@ -78,7 +78,7 @@ test('the events of a cause are kept, however long ago they were', async () => {
   const history = new RecentHistory();
   EVICTION.forEach(history.observe);
   const run = { violation: TWICE } as RunOutcome;
-  const { tail } = history.explain(
+  const { tail } = history.addCauses(
     { run, tail: [event(30, 'bank', 'violation', TWICE)] },
     await loadKit('lab1'),
   );

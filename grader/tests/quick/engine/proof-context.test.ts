@@ -9,17 +9,17 @@ const proof = [{ at: 60, node: 'n1', text: 'does what it must not' }];
 const violation = { rule: 'rule', node: 'n1', at: 60, text: 'n1 did it', proof };
 
 /** The proof of n1's violation at 60 ms, after these events. */
-function complete(...events: readonly TraceEvent[]): string[] {
+function addContext(...events: readonly TraceEvent[]): string[] {
   const context = new ProofContext();
   for (const event of events) context.observe(event);
-  return context.complete(violation, { labels: {} }).proof.map(({ at, text }) => `${at} ${text}`);
+  return context.addContext(violation, { labels: {} }).proof.map(({ at, text }) => `${at} ${text}`);
 }
 
 const delivered = (at: number): TraceEvent =>
   ({ type: 'deliver', at, node: 'n1', from: 'n2', message }) as unknown as TraceEvent;
 
 test('a proof begins with the restart and the message that led to it', () => {
-  expect(complete({ type: 'start', at: 5, node: 'n1', life: 2 }, delivered(59))).toEqual([
+  expect(addContext({ type: 'start', at: 5, node: 'n1', life: 2 }, delivered(59))).toEqual([
     '5 restarts',
     '59 receives "ping" from n2',
     '60 does what it must not',
@@ -27,7 +27,7 @@ test('a proof begins with the restart and the message that led to it', () => {
 });
 
 test('a first life, and a message of long ago, explain nothing', () => {
-  expect(complete({ type: 'start', at: 0, node: 'n1', life: 1 }, delivered(1))).toHaveLength(1);
+  expect(addContext({ type: 'start', at: 0, node: 'n1', life: 1 }, delivered(1))).toHaveLength(1);
 });
 
 test.each([
@@ -38,14 +38,18 @@ test.each([
   const context = new ProofContext();
   context.observe({ type: 'start', at, node, life: 2 });
   const twoRows = { ...violation, proof: [{ at: 20, node: 'n1', text: 'begins' }, ...proof] };
-  const whole = context.complete(twoRows, { labels: {} });
+  const whole = context.addContext(twoRows, { labels: {} });
   expect(whole.proof.some((row) => row.at === at)).toBe(isInvolved);
-  const marked = markCrashFree(whole, { withoutCrash: { question: '?' } }, context.downs);
+  const marked = markCrashFree(
+    whole,
+    { withoutCrash: { question: '?' } },
+    context.crashesAndRestarts,
+  );
   expect(marked.isCrashFree ?? false).toBe(!isInvolved);
 });
 
 test('a late reply is never the message that led to a violation', () => {
-  expect(complete({ ...delivered(59), late: true } as TraceEvent)).toHaveLength(1);
+  expect(addContext({ ...delivered(59), late: true } as TraceEvent)).toHaveLength(1);
 });
 
 test("a timeline omits idle nodes, and doesn't repeat the violation's text", () => {

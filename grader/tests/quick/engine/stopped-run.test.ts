@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { judgeScenario, type ResultRow } from '../../../engine/grading/score.ts';
-import type { Alarm } from '../../../engine/host/protocol.ts';
+import type { ExceededLimit } from '../../../engine/host/protocol.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import { failureLines } from '../../../formats/text/failure-lines.ts';
@@ -70,8 +70,15 @@ test.each([
   ['is slow code, if its messages are rare', 600_000, 50, false],
 ])('a run that uses up its time %s, and has a timeline', (_, events, period, isStorm) => {
   const sample = { ...(samples[0] as EventSample), period };
-  const alarm: Alarm = { kind: 'slow', node: 'n1', events, at: 1800, limit: 30_000, stack: '' };
-  const outcome = { kind: 'hung', alarm, done: 0, sample } as const;
+  const exceeded: ExceededLimit = {
+    kind: 'slow',
+    node: 'n1',
+    events,
+    at: 1800,
+    limit: 30_000,
+    stack: '',
+  };
+  const outcome = { kind: 'hung', exceeded, done: 0, sample } as const;
   const text = report(judgeScenario(entry, [], true, outcome, findPlaces));
   expect(/Message storm[^]*most\s+messages,\s+and\s+why\?/.test(text)).toBe(isStorm);
   expect(/expensive\s+operation/.test(text)).toBe(!isStorm);

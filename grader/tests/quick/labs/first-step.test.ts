@@ -6,8 +6,11 @@ import { finishGrade, grade, solutionEntry, type SuitePool } from '../../../engi
 import { createReplayTask } from '../../../engine/host/recheck-failures.ts';
 import { mutantFolder } from '../../../engine/paths.ts';
 import { openSubmission } from '../../../engine/programs/submission.ts';
-import { parseCapsule, serializeCapsule } from '../../../engine/saved/capsule.ts';
-import { createCapsule } from '../../../engine/saved/saved-failures.ts';
+import {
+  parseSavedFailure,
+  serializeSavedFailure,
+} from '../../../engine/saved/saved-failure-format.ts';
+import { createSavedFailure } from '../../../engine/saved/saved-failures.ts';
 import type { MutantDeclaration } from '../../../kit/mutant.ts';
 import { LABS } from '../../../labs/index.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';
@@ -18,7 +21,7 @@ describe.each(LABS)('$id', (lab) => {
   beforeAll(async () => {
     pool = await openOneHost(lab);
   });
-  afterAll(() => pool.supervisor.end());
+  afterAll(() => pool.hosts.end());
 
   test('the solution passes the first step', async () => {
     const target = { lab, part: lab.parts[0] ?? expect.unreachable(), step: 'A1' };
@@ -38,11 +41,11 @@ describe.each(LABS)('$id', (lab) => {
     expect([row.score, row.failure?.violation?.rule]).toEqual([0, declaration.rule]);
 
     const saved = JSON.stringify(
-      serializeCapsule(createCapsule(row, { lab, entry }) ?? expect.unreachable()),
+      serializeSavedFailure(createSavedFailure(row, { lab, entry }) ?? expect.unreachable()),
     );
-    const capsule = parseCapsule(saved, 'the failure', LABS);
+    const capsule = parseSavedFailure(saved, 'the failure', LABS);
     const program = (await openSubmission(lab, entry)).forScenario(row.id);
-    expect(await pool.supervisor.run(program, createReplayTask(capsule, 1))).toMatchObject({
+    expect(await pool.hosts.run(program, createReplayTask(capsule, 1))).toMatchObject({
       result: { run: { digest: capsule.digest, violation: { rule: declaration.rule } } },
     });
   });

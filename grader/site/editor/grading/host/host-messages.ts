@@ -1,10 +1,10 @@
-import type { Alarm, Task } from '../../../../engine/host/protocol.ts';
+import type { ExceededLimit, Task } from '../../../../engine/host/protocol.ts';
 
 /** With the text of a program, if the host does not have it yet. */
 export type ToHost = { readonly task: Task; readonly code?: string };
 
 /** Where a run is. */
-export type RunPlace = Pick<Alarm, 'node' | 'events' | 'at'>;
+export type RunPlace = Pick<ExceededLimit, 'node' | 'events' | 'at'>;
 
 /** A worker that never returns can still post. */
 export type FromHost =

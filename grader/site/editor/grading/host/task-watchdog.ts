@@ -5,7 +5,7 @@ import {
   MAX_CPU_MS,
   STALL_MS,
 } from '../../../../engine/host/limits.ts';
-import type { Alarm, Task } from '../../../../engine/host/protocol.ts';
+import type { ExceededLimit, Task } from '../../../../engine/host/protocol.ts';
 import type { RunPlace } from './host-messages.ts';
 
 /** Processor time costs as much to measure, so that begins only after so many ms of silence. */
@@ -65,7 +65,7 @@ export class TaskWatchdog {
     return this.isStalled ? { ...this.#place, stack: this.#stack ?? '' } : undefined;
   }
 
-  addProcessorTime(ms: number, now: number): Alarm | undefined {
+  addProcessorTime(ms: number, now: number): ExceededLimit | undefined {
     if (this.#isSilent(now)) this.#silentCpuMs += ms;
     if (this.#isLate(now)) this.#lateCpuMs += ms;
     const where = { ...this.#place, stack: this.#stack ?? '' };

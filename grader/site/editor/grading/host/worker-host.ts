@@ -1,6 +1,6 @@
 /** Hosts that are workers: what `engine/host/host-process.ts` is on Node. */
 import type { Host, HostSource } from '../../../../engine/host/host-pool.ts';
-import type { Alarm, HostMessage, Task } from '../../../../engine/host/protocol.ts';
+import type { ExceededLimit, HostMessage, Task } from '../../../../engine/host/protocol.ts';
 import type { TaskOutcome } from '../../../../engine/host/task-outcome.ts';
 import { toV8Stack } from '../../../../engine/loader/to-v8-stack.ts';
 import type { EventSample } from '../../../../kit/lab-kit.ts';
@@ -95,8 +95,8 @@ class WorkerHost implements Host {
   }
 
   addProcessorTime(ms: number): void {
-    const alarm = this.watchdog?.addProcessorTime(ms, performance.now());
-    if (alarm) this.#stop(alarm);
+    const exceeded = this.watchdog?.addProcessorTime(ms, performance.now());
+    if (exceeded) this.#stop(exceeded);
     else if (this.watchdog?.isStalled && this.#onStall?.())
       this.#settle({ kind: 'broken', error: 'the task stalled and was abandoned' });
   }
@@ -107,13 +107,13 @@ class WorkerHost implements Host {
     resolve?.(outcome);
   }
 
-  #settleAsHung(alarm: Alarm): void {
-    this.#settle({ kind: 'hung', alarm, done: this.watchdog?.done ?? 0, sample: this.#sample });
+  #settleAsHung(exceeded: ExceededLimit): void {
+    this.#settle({ kind: 'hung', exceeded, done: this.watchdog?.done ?? 0, sample: this.#sample });
   }
 
   /** Ends the host for what its program does. */
-  #stop(alarm: Alarm): void {
-    this.#settleAsHung(alarm);
+  #stop(exceeded: ExceededLimit): void {
+    this.#settleAsHung(exceeded);
     this.end();
   }
 

@@ -44,7 +44,7 @@ test.each(LABS)('a new suite for $id passes the solution, and kills its mutant',
     expect(bad.buildErrors).toBeUndefined();
     expect(bad.rows.at(-1)?.failure?.violation?.rule).toBe(mutant?.declaration.rule);
   } finally {
-    pool.supervisor.end();
+    pool.hosts.end();
   }
 });
 
@@ -59,7 +59,7 @@ test.each(LABS.filter(({ example }) => !example.start))(
       1,
     );
     const asked = { target: { lab: suite.lab }, entry: solutionEntry(lab), seeds: 1 };
-    const { rows } = await finishGrade(grade(asked, pool)).finally(() => pool.supervisor.end());
+    const { rows } = await finishGrade(grade(asked, pool)).finally(() => pool.hosts.end());
     expect(rows).toMatchObject([{ id: 'first-test', score: 5 }]);
   },
 );
@@ -140,7 +140,7 @@ test('students see of a scenario what the suite shows, and its points count', as
   const pool = openSuitePool(suite);
   const target = { lab: suite.lab };
   const result = await finishGrade(grade({ target, entry: mutant?.entry ?? '' }, pool));
-  pool.supervisor.end();
+  pool.hosts.end();
   const show = (shows: 'everything' | 'claim' | 'nothing') =>
     hideScenarios(result, { manifest: { ...suite.manifest, shows } });
   expect(show('everything').rows[0]?.failure?.violation?.rule).toBe('leader-votes');

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { readJournals } from '../../../../../labs/harness/real/journal-file.ts';
-import { readCapsule } from '../../../../engine/saved/capsule.ts';
+import { readSavedFailure } from '../../../../engine/saved/saved-failure-format.ts';
 import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
 import { listFields } from '../../../support/releases/public-words.ts';
 import {
@@ -125,7 +125,7 @@ export function testRelease(release: string): void {
     expect(saved).toContain('.grades/failures/3a-minority.json');
     for (const file of saved) {
       const { rule: _, rules, ...written } = JSON.parse(clone.read(file));
-      expect(readCapsule(clone.path(file), LABS)).toMatchObject({
+      expect(readSavedFailure(clone.path(file), LABS)).toMatchObject({
         ...written,
         rules: { length: rules.length },
       });
@@ -137,7 +137,7 @@ export function testRelease(release: string): void {
     );
     clone.makeMistake();
     const same = await clone.type(line);
-    expect(same.stdout).toContain(`✗ ${readCapsule(clone.path(line.slice(7)), LABS).rule}`);
+    expect(same.stdout).toContain(`✗ ${readSavedFailure(clone.path(line.slice(7)), LABS).rule}`);
     expect(same.stdout).not.toMatch(/run differs from/);
     expect(same.code).toBe(1);
   });

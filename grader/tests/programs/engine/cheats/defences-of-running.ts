@@ -35,7 +35,7 @@ export const RUNNING_DEFENCES = {
   ),
   'short-answers': defence(
     'An answer of a host is not read to its end if it is too long.',
-    'grader/engine/host/host-answers.ts',
+    'grader/engine/host/message-pipe.ts',
     'if (length <= MAX_MESSAGE_BYTES) return;',
     'if (length < Infinity) return;',
   ),
@@ -78,8 +78,8 @@ export const RUNNING_DEFENCES = {
   'blame-by-event': defence(
     'What hangs in an event of a node is the fault of that node, whoever is on the stack.',
     'grader/engine/grading/score.ts',
-    "alarm.node === ''",
-    "alarm.stack !== ''",
+    "exceeded.node === ''",
+    "exceeded.stack !== ''",
   ),
   'whole-alarm': defence(
     'An alarm is read when all of it has come, and looked at before it is believed.',

@@ -24,11 +24,11 @@ let pool: SuitePool;
 beforeAll(async () => {
   pool = await openOneHost(lab);
 });
-afterAll(() => pool.supervisor.end());
+afterAll(() => pool.hosts.end());
 
 /** A grade, and the tasks that it has given to its hosts. */
 async function watchGrade(options: GradeOptions) {
-  const run = vi.spyOn(pool.supervisor, 'run');
+  const run = vi.spyOn(pool.hosts, 'run');
   const { rows } = await finishGrade(grade(options, pool));
   const tasks = run.mock.calls.map(([, task]) => task as RunTask);
   run.mockRestore();
@@ -57,7 +57,7 @@ const withoutCosts = (settled: TaskOutcome | undefined): unknown =>
 
 test.each([false, true])('batches find what one task finds; keepGoing: %s', async (keepGoing) => {
   const { program } = await openSubmission(lab, WRONG);
-  const run = (task: RunTask) => pool.supervisor.run(program, task);
+  const run = (task: RunTask) => pool.hosts.run(program, task);
   for (const scenario of ['1a-first-call', '1b-overtaken', '1b-swarm'])
     for (const minSeeds of [1, 3, 23]) {
       const seeds = Array.from({ length: minSeeds + 3 }, (_, i) => i + 1).map((number) => ({

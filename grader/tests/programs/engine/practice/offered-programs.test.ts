@@ -3,7 +3,11 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { MAX_PUZZLES } from '../../../../cli/commands/fix.ts';
 import { finishGrade, grade, type SuitePool } from '../../../../engine/grade.ts';
-import { listPuzzles, openPuzzle, type NamedPuzzle } from '../../../../engine/puzzles/puzzles.ts';
+import {
+  listPuzzles,
+  createPuzzleCopy,
+  type NamedPuzzle,
+} from '../../../../engine/puzzles/puzzles.ts';
 import { listDependencyLabs } from '../../../../engine/programs/dependency-labs.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
@@ -17,7 +21,7 @@ describe.each(LABS)('programs for $id', (lab) => {
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });
-  afterAll(() => pool.supervisor.end());
+  afterAll(() => pool.hosts.end());
 
   /**
    * The rule that a program breaks, if any, in the first scenario that its mistake fails, and at
@@ -42,7 +46,7 @@ describe.each(LABS)('programs for $id', (lab) => {
       expect(puzzles.length > 0 || part.challenge).toBe(true);
       for (const puzzle of puzzles) {
         const { name, place, original, declaration } = puzzle;
-        const folder = await openPuzzle('test', `${lab.id}-${name}`, puzzle);
+        const folder = await createPuzzleCopy('test', `${lab.id}-${name}`, puzzle);
         const wrong = await findBrokenRule(folder, puzzle);
         const file = path.join(folder, place.file);
         const lines = fs.readFileSync(file, 'utf8').split('\n');

@@ -9,7 +9,7 @@ import type { ScenarioResult, ShrunkRun } from '../../../../engine/host/protocol
 import type { TaskContext } from '../../../../engine/host/task-context.ts';
 import { loadMutants, type Mutant } from '../../../../engine/programs/implementations.ts';
 import { activeRules, runScript } from '../../../../engine/run/run.ts';
-import { faultPieces, removePieces } from '../../../../engine/shrink/script-pieces.ts';
+import { listFaultPieces, removePieces } from '../../../../engine/shrink/script-pieces.ts';
 import { countDefaultSeeds } from '../../../../engine/suites/choose-scenarios.ts';
 import { readSuite } from '../../../../engine/suites/suite.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
@@ -66,7 +66,7 @@ describe.each(banks.filter(({ tried }) => tried.length > 0))('$id', ({ lab, trie
       const other = ruleWithoutIt === story.run.violation?.rule ? 'sameRule' : 'otherRule';
       counts[isUntested ? 'untested' : ruleWithoutIt ? other : 'blamed']++;
       if (isUntested || ruleWithoutIt) continue;
-      const rest = removePieces(script, faultPieces(script).slice(i, i + 1));
+      const rest = removePieces(script, listFaultPieces(script).slice(i, i + 1));
       const longer = { ...rest, until: 3 * story.run.at + 90_000 };
       const run = await runScript({ kit, program, script: longer, rules, options });
       expect(run.violation, fault).toBeUndefined();

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { loadProgram } from '../../../../labs/run-scenario.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 import { mutantFolder } from '../../../../engine/paths.ts';
-import { findRemainingFaults } from '../../../../engine/shrink/blame.ts';
+import { findRemainingFaults } from '../../../../engine/shrink/remaining-faults.ts';
 import { shrinkScript } from '../../../../engine/shrink/shrink.ts';
 import type { RunScript } from '../../../../engine/shrink/shrink-trials.ts';
 import { describeSwarms, shorteningOf } from './swarms.ts';
@@ -34,7 +34,7 @@ test('a failure of what is said of a whole story is not shrunk', async () => {
   const { script, run } = await firstFailure('1a-herd', await mutant('a11-no-jitter'));
   if (!run.violation) throw new Error('no violation');
   const never: RunScript = async () => expect.unreachable();
-  expect(await shrinkScript(script, run.violation, never, { whole: true })).toMatchObject({
+  expect(await shrinkScript(script, run.violation, never, { needsWholeRun: true })).toMatchObject({
     script,
     runs: 0,
   });

@@ -85,7 +85,7 @@ export async function testMutants(labId: string): Promise<void> {
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });
-  afterAll(() => pool.supervisor.end());
+  afterAll(() => pool.hosts.end());
 
   test('each cause belongs to a mutant', () => {
     const causes = Object.keys(CAUSES).filter((key) => findLab(key.split(' ')[0] ?? '') === lab);
@@ -97,7 +97,7 @@ export async function testMutants(labId: string): Promise<void> {
     expect(killed.killers.map(({ id }) => id)).toEqual(
       expect.arrayContaining([...mutant.declaration.killers]),
     );
-    expect(compareWithDeclaration(killed).named, JSON.stringify(killed.killers)).toBe(true);
+    expect(compareWithDeclaration(killed).matchesRule, JSON.stringify(killed.killers)).toBe(true);
     const texts = killed.killers.flatMap((killer) => killer.texts);
     expect(texts.filter((text) => UNFINISHED_TEXT.test(text))).toEqual([]);
     expect(texts[0]).toMatch(CAUSES[`${lab.id} ${mutant.name}`] ?? /^/);

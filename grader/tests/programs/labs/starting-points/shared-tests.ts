@@ -27,7 +27,7 @@ export function testStartingPoints(labId: string): void {
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });
-  afterAll(() => pool.supervisor.end());
+  afterAll(() => pool.hosts.end());
 
   describe.each(startingPoints(lab))('$name', ({ step, entry }) => {
     const gradeOnly = async (only: string[], seeds?: number): Promise<readonly ResultRow[]> => {

@@ -74,5 +74,5 @@ test.each(SEEDS)('%s: without some calls, the others happen exactly as before', 
   // By their names alone, the datagrams get the fates of others.
   expect((await replay(shorter)).said).not.toEqual(expected);
   // A saved failure needs no matcher.
-  expect(await replay(matcher.rename(shorter))).toEqual(matched);
+  expect(await replay(matcher.renameDatagrams(shorter))).toEqual(matched);
 });

@@ -21,8 +21,11 @@ test.each([
   ['a loop of the program that sends all the time is its own', [RULE, PROGRAM], false, 'hung'],
   ['a loop of the program that the suite has called is its own', [PROGRAM, RULE], true, 'hung'],
 ])('%s', (_, frames, isTraceStalled, verdict) => {
-  const alarm = { kind: 'hung', limit: 5000, stack: frames.join('\n'), isTraceStalled };
-  const row = { verdict: 'hung', failure: { text: '', places: [], alarm } } as unknown as ResultRow;
+  const exceeded = { kind: 'hung', limit: 5000, stack: frames.join('\n'), isTraceStalled };
+  const row = {
+    verdict: 'hung',
+    failure: { text: '', places: [], exceeded },
+  } as unknown as ResultRow;
   const placed = locateSuiteError(row, { folder } as CustomSuite);
   expect(placed.verdict).toBe(verdict);
   expect(placed.failure?.text?.includes('rules.ts:3')).toBe(verdict === 'broken');

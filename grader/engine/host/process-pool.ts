@@ -73,7 +73,7 @@ class ProcessSource implements HostSource {
 }
 
 /** A pool whose hosts (sandboxed workers) are Node child processes. */
-export class Supervisor extends HostPool {
+export class ProcessPool extends HostPool {
   readonly #processes: ProcessSource;
 
   constructor(setup: HostSetup, options: PoolOptions = {}) {

@@ -5,11 +5,11 @@ import type { LowerPrograms } from './program-folder.ts';
 type Bundle = { readonly code: string; readonly inputs: readonly string[] };
 
 /** An alternative way to bundle a program. The result runs in the usual sandbox. */
-export type Dialect = {
+export type BundlingMode = {
   /** @param coursePlugins supply the course's files, and starter files for missing ones */
   chooseOptions(coursePlugins: readonly Plugin[], lower: LowerPrograms): BuildOptions;
   finish(bundle: Bundle): { readonly code: string; readonly shims: readonly string[] };
 };
 
 /** Keyed by the path of the program's `index.ts`. */
-export const DIALECTS = new Map<string, Dialect>();
+export const BUNDLING_MODES = new Map<string, BundlingMode>();

@@ -4,7 +4,7 @@
  */
 import { formatCode } from '../install/formatter.ts';
 
-export type Decision = {
+export type BuggyFunction = {
   readonly name: string;
   readonly parameters: string;
   readonly body: string;
@@ -30,7 +30,7 @@ function splitFunction(source: string): { signature: string; body: string } | un
 const TABLE_OVERRIDE = /\{(\s+)\.\.\.\w+Decisions,\s+(\w+): ([\s\S]*?),?\s+\}\)(?:;|\.start)/;
 
 /** Returns the decision function that a mutant replaces, if that is the mutant's only change. */
-export function readDecision(mutant: string): Decision | undefined {
+export function readBuggyFunction(mutant: string): BuggyFunction | undefined {
   const [, indent = '', name = '', value = ''] = TABLE_OVERRIDE.exec(mutant) ?? [];
   // Reject a second overridden entry.
   if (indent.startsWith('\n') && new RegExp(`,${indent}\\w`).test(value)) return undefined;
@@ -46,9 +46,9 @@ const listIdentifiers = (source: string): string[] => source.match(/\b[a-z]\w*/g
  * Returns the edit that writes a buggy decision function into `module`. Returns undefined if the
  * module doesn't declare the function, or uses different parameter names.
  */
-export async function writeDecision(
+export async function createReplacementEdit(
   module: string,
-  { name, parameters, body }: Decision,
+  { name, parameters, body }: BuggyFunction,
 ): Promise<{ from: number; to: number; text: string } | undefined> {
   const match = matchFunction(module, name);
   const original = match && splitFunction(match[1] ?? match[2] ?? '');

@@ -43,7 +43,7 @@ async function isImplemented(
  * purpose, and the safety rules of later steps that the program implements. Returns the same object
  * if there are none.
  */
-export async function withExplainingRules(
+export async function withDiagnosticRules(
   setup: Setup,
   seeds: readonly string[],
   scenarios: Readonly<Record<string, Scenario>>,

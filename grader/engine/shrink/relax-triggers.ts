@@ -46,18 +46,18 @@ function tieToFirstEvent(script: Script, ties: readonly EventTie[]): Script {
   return { ...script, steps };
 }
 
-type RunIfFailing = (script: Script) => Promise<Script | undefined>;
+type TryCandidate = (script: Script) => Promise<Script | undefined>;
 
 /** Applies `change` to as many ties as possible while the script still fails. */
 async function changeTies(
   script: Script,
   ties: readonly EventTie[],
   change: (script: Script, ties: readonly EventTie[]) => Script,
-  runIfFailing: RunIfFailing,
+  tryCandidate: TryCandidate,
 ): Promise<Script> {
   let changed = script;
   await ddmin(ties, async (kept) => {
-    const result = await runIfFailing(change(script, exclude(ties, kept)));
+    const result = await tryCandidate(change(script, exclude(ties, kept)));
     changed = result ?? changed;
     return result !== undefined;
   });
@@ -68,10 +68,10 @@ async function changeTies(
  * Removes a script's dependencies on events where possible. For example, an operation triggered by
  * a node's third restart gets a fixed time instead, so that the restarts can be removed.
  */
-export async function loosenTies(script: Script, runIfFailing: RunIfFailing): Promise<Script> {
-  const untied = await changeTies(script, findTies(script), removeEventTies, runIfFailing);
+export async function relaxTriggers(script: Script, tryCandidate: TryCandidate): Promise<Script> {
+  const untied = await changeTies(script, findTies(script), removeEventTies, tryCandidate);
   const nthTies = findTies(untied).filter(
     ({ kind, step }) => kind === 'step' && untied.steps[step]?.on?.includes('#'),
   );
-  return changeTies(untied, nthTies, tieToFirstEvent, runIfFailing);
+  return changeTies(untied, nthTies, tieToFirstEvent, tryCandidate);
 }

@@ -7,7 +7,7 @@ import type { HostMessage } from './protocol.ts';
  * The file descriptor on which a host (worker process) writes to its parent, one message per line.
  * Node's IPC won't do: it buffers a message of any size before the receiver can reject it.
  */
-export const ANSWER_PIPE = 5;
+export const MESSAGE_PIPE = 5;
 
 /** Far larger than any result that a person would read. */
 const MAX_MESSAGE_BYTES = 1 << 25;
@@ -16,7 +16,7 @@ const NEWLINE = 10;
 const TOO_LONG: HostMessage = { type: 'too-long' };
 
 /** Serializes a message as one line. An oversized message becomes a `too-long` message. */
-export function serializeAnswer(message: HostMessage): string {
+export function serializeHostMessage(message: HostMessage): string {
   let text = '';
   try {
     text = JSON.stringify(message);
@@ -28,9 +28,9 @@ export function serializeAnswer(message: HostMessage): string {
 }
 
 /** Sends a message to the parent. Call it only in a host. */
-export function sendAnswer(message: HostMessage): void {
-  const line = Buffer.from(serializeAnswer(message));
-  for (let sent = 0; sent < line.length;) sent += fs.writeSync(ANSWER_PIPE, line, sent);
+export function sendToParent(message: HostMessage): void {
+  const line = Buffer.from(serializeHostMessage(message));
+  for (let sent = 0; sent < line.length;) sent += fs.writeSync(MESSAGE_PIPE, line, sent);
 }
 
 function parseJson(line: string): unknown {
@@ -42,8 +42,11 @@ function parseJson(line: string): unknown {
 }
 
 /** Reads a host's unvalidated messages. Closes the pipe if a message exceeds the size limit. */
-export function readAnswers({ stdio }: ChildProcess, onMessage: (message: unknown) => void): void {
-  const pipe = stdio.at(ANSWER_PIPE) as Readable;
+export function readHostMessages(
+  { stdio }: ChildProcess,
+  onMessage: (message: unknown) => void,
+): void {
+  const pipe = stdio.at(MESSAGE_PIPE) as Readable;
   let chunks: Buffer[] = [];
   let length = 0;
   pipe.on('data', (data: Buffer) => {

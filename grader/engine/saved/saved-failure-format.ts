@@ -11,11 +11,11 @@ import { COURSE_VERSION } from '../base/seeds.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
 /** The version of the format below. Raise it when an older capsule would be misread. */
-export const CAPSULE_VERSION = 1;
+export const SAVED_FAILURE_VERSION = 1;
 
-const CapsuleFile = z.object({
+const SavedFailureSchema = z.object({
   format: z.literal('partial-failure/capsule'),
-  version: z.literal(CAPSULE_VERSION),
+  version: z.literal(SAVED_FAILURE_VERSION),
   /** The `COURSE_VERSION` that is part of every seed, as opposed to the package version. */
   course: z.string(),
   /** The package version that saved the file. Absent in files from 1.0.0. */
@@ -54,60 +54,65 @@ const CapsuleFile = z.object({
 });
 
 /** A saved failure: everything needed to replay a failing run without its scenario. */
-export type Capsule = Omit<z.infer<typeof CapsuleFile>, 'format' | 'version' | 'course'>;
+export type SavedFailure = Omit<
+  z.infer<typeof SavedFailureSchema>,
+  'format' | 'version' | 'course'
+>;
 
 /** A saved failure can't be replayed. The message says why, and what to do. */
-export class CapsuleError extends Error {}
+export class SavedFailureError extends Error {}
 
 const GRADE_AGAIN = 'Grade again: if the scenario fails, its failure is saved again.';
 
 /** Parses a saved failure, using `labs` to update renamed rule IDs. @throws StoredFileError */
-export function parseStoredCapsule(text: string, labs: readonly Lab[]): Capsule {
-  const capsule = parseStoredJson(text, {
+export function parseStoredFailure(text: string, labs: readonly Lab[]): SavedFailure {
+  const savedFailure = parseStoredJson(text, {
     what: 'a saved failure',
-    version: CAPSULE_VERSION,
-    schema: CapsuleFile,
-    isMeant: ({ format }) => format === 'partial-failure/capsule',
+    version: SAVED_FAILURE_VERSION,
+    schema: SavedFailureSchema,
+    isRecognized: ({ format }) => format === 'partial-failure/capsule',
   });
-  const { course, lab, rule, rules } = capsule;
+  const { course, lab, rule, rules } = savedFailure;
   if (course !== COURSE_VERSION)
     throw new StoredFileError(
       `is from version ${course} of the course, but this is version ${COURSE_VERSION}.`,
       Number(course) > Number(COURSE_VERSION),
     );
   const toCurrentId = (id: string): string => toCurrentRuleId(labs, lab, id);
-  return { ...capsule, rule: toCurrentId(rule), rules: rules.map(toCurrentId) };
+  return { ...savedFailure, rule: toCurrentId(rule), rules: rules.map(toCurrentId) };
 }
 
-function explainFailure(name: string, read: () => Capsule): Capsule {
+function explainFailure(name: string, read: () => SavedFailure): SavedFailure {
   try {
     return read();
   } catch (error) {
     if (!(error instanceof StoredFileError)) throw error;
-    throw new CapsuleError(`${name} ${error.message}${error.isNewer ? '' : ` ${GRADE_AGAIN}`}`);
+    throw new SavedFailureError(
+      `${name} ${error.message}${error.isNewer ? '' : ` ${GRADE_AGAIN}`}`,
+    );
   }
 }
 
-/** Parses a saved failure, using `name` in error messages. @throws CapsuleError */
-export const parseCapsule = (text: string, name: string, labs: readonly Lab[]): Capsule =>
-  explainFailure(name, () => parseStoredCapsule(text, labs));
+/** Parses a saved failure, using `name` in error messages. @throws SavedFailureError */
+export const parseSavedFailure = (text: string, name: string, labs: readonly Lab[]): SavedFailure =>
+  explainFailure(name, () => parseStoredFailure(text, labs));
 
-/** Reads a saved failure from a file. @throws CapsuleError */
-export const readCapsule = (file: string, labs: readonly Lab[]): Capsule =>
-  explainFailure(path.basename(file), () => parseStoredCapsule(readStoredText(file), labs));
+/** Reads a saved failure from a file. @throws SavedFailureError */
+export const readSavedFailure = (file: string, labs: readonly Lab[]): SavedFailure =>
+  explainFailure(path.basename(file), () => parseStoredFailure(readStoredText(file), labs));
 
-export const serializeCapsule = (capsule: Capsule): unknown => ({
+export const serializeSavedFailure = (savedFailure: SavedFailure): unknown => ({
   format: 'partial-failure/capsule',
-  version: CAPSULE_VERSION,
+  version: SAVED_FAILURE_VERSION,
   course: COURSE_VERSION,
-  ...capsule,
+  ...savedFailure,
   release: readCourseVersion(),
 });
 
 /** The result of replaying a saved failure against the current code. */
 export type RecheckedFailure = {
-  readonly capsule: Capsule;
+  readonly savedFailure: SavedFailure;
   /** Undefined if the replay ran out of time or the grader couldn't run it. */
   readonly replay: ReplayResult | undefined;
-  readonly isBroken: boolean;
+  readonly hasGraderFailed: boolean;
 };

@@ -1,7 +1,7 @@
 import { readNewestReport, type GradeReport } from './grade-reports.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-export type BrokenRule = {
+export type ReportedViolation = {
   readonly lab: Lab;
   readonly rule: string;
   readonly scenario: string;
@@ -12,10 +12,10 @@ export type BrokenRule = {
 };
 
 /** Returns the first violated rule in a report, optionally only for scenario `id`. */
-export function findFirstBroken(
+export function findFirstViolation(
   { scenarios, failures }: Pick<GradeReport, 'scenarios' | 'failures'>,
   id?: string,
-): Omit<BrokenRule, 'lab'> | undefined {
+): Omit<ReportedViolation, 'lab'> | undefined {
   const shown = (failures ?? []).flatMap(({ scenario, step }) =>
     scenarios.filter((row) => row.id === scenario).map((row) => ({ ...row, step })),
   );
@@ -31,9 +31,12 @@ export function findFirstBroken(
 }
 
 /** Returns the first violated rule in the newest report for these labs. */
-export function findLastBroken(labs: readonly Lab[], id?: string): BrokenRule | undefined {
+export function findLatestViolation(
+  labs: readonly Lab[],
+  id?: string,
+): ReportedViolation | undefined {
   const report = readNewestReport(labs);
   const lab = labs.find((other) => other.id === report?.lab);
-  const broken = report && findFirstBroken(report, id);
+  const broken = report && findFirstViolation(report, id);
   return lab && broken && { lab, ...broken };
 }
