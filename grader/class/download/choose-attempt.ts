@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
-import { digestProgram, isAbsent } from '../term/recall-attempts.ts';
+import { digestProgram, isOnlyInLedger } from '../term/merge-attempts.ts';
 import { toInstant, type Moment } from './parse-time.ts';
 import type { Attempt } from './read-hand-ins.ts';
 import { quote } from '../submission/items.ts';
@@ -22,7 +22,7 @@ export const showAttempt = ({ name, paths }: Attempt): string =>
 
 /** The same with its download, for attempts of several runs. */
 function showSource(attempt: Attempt, lab: Lab): string {
-  const { source = '' } = attempt.past?.entries[lab.id] ?? {};
+  const { source = '' } = attempt.history?.entries[lab.id] ?? {};
   const [first = attempt.name] = attempt.paths;
   return quote(path.posix.join(path.posix.basename(source), first));
 }
@@ -60,7 +60,7 @@ function compareAttempts(
   b: Attempt,
   { lab, findMoment, isChosen }: OrderEvidence,
 ): number {
-  const [one, other] = [a, b].map(({ past }) => past?.entries[lab.id]);
+  const [one, other] = [a, b].map(({ history }) => history?.entries[lab.id]);
   const isSamePlatform = a.sender.platform === b.sender.platform;
   const isPlain = isSamePlatform && !a.sender.platform;
   const [at, otherAt] = [findMoment(a), findMoment(b)];
@@ -86,28 +86,28 @@ function compareAttempts(
 }
 
 function listWarnings(counting: Attempt, earlier: readonly Attempt[], lab: Lab): string[] {
-  const own = counting.read.labs[lab.id];
+  const own = counting.parsed.labs[lab.id];
   const differing = earlier.filter(
     (one) =>
       digestProgram(one, lab) !== digestProgram(counting, lab) &&
-      (!isAbsent(one) || one.past?.entries[lab.id]?.replacedIn === undefined),
+      (!isOnlyInLedger(one) || one.history?.entries[lab.id]?.replacedIn === undefined),
   );
   const [first] = differing;
   if (!first || !own?.files) return [];
   const counts = `${showAttempt(counting)} counts for ${lab.id}`;
-  const present = differing.find((one) => !isAbsent(one));
-  if (isAbsent(counting) && present)
+  const present = differing.find((one) => !isOnlyInLedger(one));
+  if (isOnlyInLedger(counting) && present)
     return [
       `${showSource(counting, lab)} from an earlier run counts for ${lab.id}, because it is ` +
         `newer than ${showSource(present, lab)}.`,
     ];
-  if (!counting.sender.platform && isAbsent(first) && !isAbsent(counting))
+  if (!counting.sender.platform && isOnlyInLedger(first) && !isOnlyInLedger(counting))
     return [`${counts}, replacing ${showSource(first, lab)} from an earlier run.`];
   if (!counting.sender.platform)
     return [`${counts}, only because its file is newer than ${showAttempt(first)}.`];
   if (first.sender.key !== counting.sender.key)
     return [`${counts}, because it is newer than ${showAttempt(first)}.`];
-  const before = differing.flatMap(({ read }) => read.labs[lab.id] ?? []);
+  const before = differing.flatMap(({ parsed }) => parsed.labs[lab.id] ?? []);
   if (own.isUntouched && before.some(({ isUntouched }) => !isUntouched))
     return [`${counts}, but it contains only skeleton code, unlike an earlier attempt.`];
   const lost = listLabFiles(lab).written.filter(
@@ -121,7 +121,7 @@ export function chooseAttempt(
   evidence: OrderEvidence,
 ): AttemptChoice {
   const { lab } = evidence;
-  const holding = attempts.filter(({ read }) => read.labs[lab.id]);
+  const holding = attempts.filter(({ parsed }) => parsed.labs[lab.id]);
   if (holding.length === 0) return { superseded: [], warnings: [] };
   const latest = holding.reduce((best, one) =>
     compareAttempts(one, best, evidence) > 0 ? one : best,
@@ -140,7 +140,7 @@ export function chooseAttempt(
     return { counting: latest, superseded, warnings: listWarnings(latest, superseded, lab) };
   }
   const show = (one: Attempt): string =>
-    isAbsent(latest) || isAbsent(rival) ? showSource(one, lab) : showAttempt(one);
+    isOnlyInLedger(latest) || isOnlyInLedger(rival) ? showSource(one, lab) : showAttempt(one);
   const doubt =
     `${show(latest)} and ${show(rival)} contain different code, and it's unclear ` +
     'which was submitted last.';

@@ -1,5 +1,5 @@
 /** What each platform writes into the names of the files and folders in its download. */
-import { withoutArchiveEnd } from '../submission/archives.ts';
+import { stripArchiveExtension } from '../submission/archives.ts';
 import { parseMoment, toInstant, type Moment } from './parse-time.ts';
 
 export type Platform = 'Canvas' | 'Moodle' | 'Blackboard' | 'Brightspace' | 'Gradescope';
@@ -60,11 +60,11 @@ const MOODLE = /^((.*?)(?:_(\d+))?)_assignsubmission_[a-z]+(?:_(.*))?$/s;
 
 /** `Ada Lovelace_5201_assignsubmission_file`, as a folder, or before the name of each file. */
 function parseMoodle(name: string): ParsedName | undefined {
-  const [, key, text = '', number] = MOODLE.exec(withoutArchiveEnd(name)) ?? [];
+  const [, key, text = '', number] = MOODLE.exec(stripArchiveExtension(name)) ?? [];
   if (key === undefined) return undefined;
   const sender = { platform: 'Moodle', key, text, ...(number && { number }) } as const;
   const upload = MOODLE.exec(name)?.[4] ?? '';
-  return { sender, attempt: key, upload: withoutArchiveEnd(upload) === '' ? '' : upload };
+  return { sender, attempt: key, upload: stripArchiveExtension(upload) === '' ? '' : upload };
 }
 
 /** The word before the time is `attempt` in the language of the course. */
@@ -111,7 +111,7 @@ export function parsePlatformName(name: string): ParsedName | undefined {
 /** Reads a name that somebody has chosen: `ada`, `ada_lab3.zip`, or `ada_client.ts`. */
 export function parsePlainName(name: string, isFile: boolean): ParsedName {
   const [, owner, upload = ''] = (isFile && /^(.+)_([^_]+\.(?:ts|[cm]?js))$/s.exec(name)) || [];
-  const stem = withoutArchiveEnd(name);
+  const stem = stripArchiveExtension(name);
   const text = owner ?? (isFile && stem === name ? name.replace(/(?<=.)\.\w{1,5}$/, '') : stem);
   // A folder and a zip of one name are two attempts.
   return { sender: { key: text, text }, attempt: owner === undefined ? `/${name}` : owner, upload };

@@ -14,7 +14,7 @@ import {
   type Sender,
 } from './platform-names.ts';
 import { listZip } from '../submission/read-zip.ts';
-import { isArchive, openArchive, withoutArchiveEnd } from '../submission/archives.ts';
+import { isArchive, openArchive, stripArchiveExtension } from '../submission/archives.ts';
 import { findOriginalName } from '../submission/copy-names.ts';
 import {
   arrangeEntries,
@@ -34,7 +34,7 @@ import {
 } from '../submission/limits.ts';
 import { asSubmission, readLabs, type SubmittedLabs } from '../submission/read-labs.ts';
 import { UploadBudget } from '../submission/upload-budget.ts';
-import type { Past } from '../term/ledger.ts';
+import type { AttemptHistory } from '../term/ledger.ts';
 
 /** A submission that is graded. */
 export type HandIn = {
@@ -57,8 +57,8 @@ export type Attempt = Pick<ParsedName, 'sender' | 'moment' | 'order' | 'isLate'>
   /** The names that the student gave to them. */
   readonly uploads: readonly string[];
   readonly modified: number;
-  readonly read: SubmittedLabs;
-  readonly past?: Past;
+  readonly parsed: SubmittedLabs;
+  readonly history?: AttemptHistory;
 };
 
 /** Something in the download that is not a submission. */
@@ -67,7 +67,7 @@ export type OtherFile = { readonly path: string; readonly why: string; readonly 
 export type Download = { readonly attempts: Attempt[]; readonly others: OtherFile[] };
 
 export type DownloadOptions = {
-  readonly wanted: readonly Lab[];
+  readonly labsToGrade: readonly Lab[];
   /** The labs below the wanted ones are not used, as with `--base solution`. */
   readonly isOnReference?: boolean;
   readonly findRow?: ((name: string) => number | undefined) | undefined;
@@ -116,7 +116,7 @@ async function readParts(
   options: DownloadOptions,
 ) {
   const [first] = parts;
-  const { wanted, isIgnored, isOnReference = false } = options;
+  const { labsToGrade, isIgnored, isOnReference = false } = options;
   const problem = (text: string): SubmittedLabs => ({ labs: {}, problems: [{ path: '', text }] });
   if (first?.item.kind === 'link') return problem('It is a link. Only plain files are graded.');
   const budget =
@@ -128,7 +128,7 @@ async function readParts(
       ? asSubmission(first.item, budget)
       : { name: '', path: first?.attempt ?? '', items: restoreNames(parts) };
     return await readLabs(top, {
-      wanted,
+      labsToGrade,
       budget,
       isOnReference,
       isIgnored: (item) => isIgnored?.(item.path) ?? false,
@@ -150,22 +150,22 @@ async function readAttempt(
   const whole = parts.find(({ item }) => item.kind !== 'file' || isArchive(item))?.item;
   const receipt = parts.find(({ isReceipt }) => isReceipt);
   const orders = parts.flatMap(({ order }) => order ?? []);
-  const read = await readParts(parts, folder, options);
-  const archives = Object.values(read.labs).flatMap(({ paths }) =>
-    (paths[0] ?? '').split('/').filter((name) => withoutArchiveEnd(name) !== name),
+  const parsed = await readParts(parts, folder, options);
+  const archives = Object.values(parsed.labs).flatMap(({ paths }) =>
+    (paths[0] ?? '').split('/').filter((name) => stripArchiveExtension(name) !== name),
   );
   const uploads = [...parts.map(({ upload }) => upload), ...archives];
   return {
-    name: whole ? withoutArchiveEnd(whole.name) : first.attempt.replace(/^\//, ''),
+    name: whole ? stripArchiveExtension(whole.name) : first.attempt.replace(/^\//, ''),
     folder: folder.name,
     sender: receipt ? await readReceipt(receipt) : first.sender,
     moment: first.moment,
     order: orders.length > 0 ? findMax(orders) : undefined,
     ...(first.isLate !== undefined && { isLate: parts.some(({ isLate }) => isLate) }),
     paths: parts.map(({ item }) => item.path),
-    uploads: uploads.filter((name) => name !== '').map(withoutArchiveEnd),
+    uploads: uploads.filter((name) => name !== '').map(stripArchiveExtension),
     modified: findMax(parts.map(({ item }) => item.modified)),
-    read,
+    parsed,
   };
 }
 
@@ -177,7 +177,7 @@ function explainOther(named: NamedItem, options: DownloadOptions): OtherFile | u
   const other = (why: string): OtherFile => ({ path: item.path, why });
   if (isClutter(item.name)) return other('Created by an operating system or editor.');
   if (options.ownFiles?.includes(item.file ?? '')) return other('Used by npm run class.');
-  const names = [item.path, item.name, withoutArchiveEnd(item.name), attempt, sender.key];
+  const names = [item.path, item.name, stripArchiveExtension(item.name), attempt, sender.key];
   if (names.some((name) => options.isIgnored?.(name))) return other(IGNORED);
   if (sender.platform || upload !== '' || item.kind !== 'file' || isArchive(item)) return undefined;
   if (/^index\.html?$/i.test(item.name) || isGradescopeList(item))

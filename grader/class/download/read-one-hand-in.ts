@@ -14,13 +14,13 @@ export async function readOneHandIn(
 ): Promise<SubmittedLabs | RefusedError> {
   const { text } = parsePlainName(path.posix.basename(inner), false).sender;
   const findRow = (name: string): number | undefined => (name === text ? 0 : undefined);
-  const { attempts } = await readDownload(download, { wanted: [lab], findRow });
+  const { attempts } = await readDownload(download, { labsToGrade: [lab], findRow });
   const found =
     attempts.find(({ paths }) => paths.some((one) => `${inner}/`.startsWith(`${one}/`))) ??
     attempts.find(({ name }) => name === inner);
   const example = quote(attempts[0]?.paths[0] ?? '');
   return (
-    found?.read ??
+    found?.parsed ??
     new RefusedError(`${quote(inner)} isn't in the download, which has names such as ${example}.`)
   );
 }

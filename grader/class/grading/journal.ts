@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { UsageError } from '../../engine/base/usage-error.ts';
-import { isFalseZero, JobResult } from './grade-job.ts';
+import { isSuspectZero, JobResult } from './grade-job.ts';
 
 const JournalLine = z.strictObject({
   student: z.string(),
@@ -76,7 +76,7 @@ export class Journal {
   /** The result of one job, even if a later one has the same name. */
   findResult(student: string, column: string, key: string): JobResult | undefined {
     const line = this.#byKey.get(JSON.stringify([student, column]) + key);
-    return line && !isFalseZero(line.result) ? line.result : undefined;
+    return line && !isSuspectZero(line.result) ? line.result : undefined;
   }
 
   add(line: JournalLine): void {
@@ -86,7 +86,7 @@ export class Journal {
 
   find(student: string, column: string): JournalLine | undefined {
     const line = this.#latest.get(JSON.stringify([student, column]));
-    return line && !isFalseZero(line.result) ? line : undefined;
+    return line && !isSuspectZero(line.result) ? line : undefined;
   }
 
   /** A sentence about the lines that cannot be read, if there are any. */

@@ -36,7 +36,7 @@ export function acceptTitles(people: People, senders: readonly Sender[], matches
   });
   return matches.map((match, i): Match => {
     const own = places.get(senders[i]?.key ?? '') ?? {};
-    if (match.kind !== 'doubt' || !match.foreign || !(own.Canvas ?? own.before)) return match;
+    if (match.kind !== 'ambiguous' || !match.foreign || !(own.Canvas ?? own.before)) return match;
     const { rows, foreign } = match;
     const pick = (words: readonly string[] = []): string[] =>
       words.filter((word) => splitPlainWords(word).some((one) => foreign.includes(one)));

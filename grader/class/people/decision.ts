@@ -5,5 +5,5 @@ export type Decision = {
   readonly students: string;
   readonly note: string;
   /** "Line 3 of grades.decisions.csv" */
-  readonly place: string;
+  readonly location: string;
 };

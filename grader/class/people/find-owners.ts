@@ -3,18 +3,18 @@ import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { matchStudents } from './match-students.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
-import { explainRounding, type Roster } from './roster.ts';
+import { warnAboutRoundedIds, type Roster } from './roster.ts';
 import { quote } from '../submission/items.ts';
-import { isAbsent, listEntries } from '../term/recall-attempts.ts';
+import { isOnlyInLedger, listEntries } from '../term/merge-attempts.ts';
 import {
   findDecidedStudents,
   findNamedStudents,
   listDecidedNames,
   type Decisions,
-  type FindFormer,
+  type FindDropped,
 } from './decisions.ts';
 import type { Decision } from './decision.ts';
-import { createTeamFinder, findGroupLabel, type Place } from './teams.ts';
+import { createTeamFinder, findGroupLabel, type StudentKey } from './teams.ts';
 import type { Match } from './match-plain-name.ts';
 import { addTo, listRows, type People } from './people.ts';
 import { countKnownHeaders } from './roster-columns.ts';
@@ -24,7 +24,7 @@ import { normalizeId } from './spelling.ts';
 export type Owner = {
   /** Its place in the roster; undefined if it is added below the roster. */
   readonly row: number | undefined;
-  readonly place: Place;
+  readonly studentKey: StudentKey;
   /** A login if there is one, or else the name of the submission. */
   readonly id: string;
   /** "Ada Lovelace (ada)" */
@@ -37,15 +37,15 @@ export type Owner = {
 };
 
 /** An attempt that the roster does not place. One in doubt is not graded. */
-export type Question = {
+export type MatchProblem = {
   readonly attempt: Attempt;
-  readonly kind: 'doubt' | 'unknown';
+  readonly kind: 'ambiguous' | 'unknown';
   readonly text: string;
 };
 
 export type Owners = {
   readonly owners: readonly Owner[];
-  readonly questions: readonly Question[];
+  readonly matchProblems: readonly MatchProblem[];
   readonly people: People | undefined;
   /** The rows that the roster alone shows for each attempt. */
   readonly matched: ReadonlyMap<Attempt, readonly number[]>;
@@ -56,17 +56,17 @@ export type Owners = {
 };
 
 /** What earlier runs know. */
-export type Memory = {
+export type MatchHistory = {
   /** To whom they have given an attempt. */
-  readonly findOwners: (attempt: Attempt) => readonly { place: Place; label: string }[];
-  readonly findFormer: FindFormer;
-  readonly explainMove: (decision: Decision) => string | undefined;
+  readonly findPreviousOwners: (attempt: Attempt) => readonly Pick<Owner, 'studentKey' | 'label'>[];
+  readonly findDropped: FindDropped;
+  readonly checkRosterLine: (decision: Decision) => string | undefined;
 };
 
-export const NO_MEMORY: Memory = {
-  findOwners: () => [],
-  findFormer: () => [],
-  explainMove: () => undefined,
+export const NO_HISTORY: MatchHistory = {
+  findPreviousOwners: () => [],
+  findDropped: () => [],
+  checkRosterLine: () => undefined,
 };
 
 /** With the name of its download, a decision can tell `late/ada.zip` from an earlier `ada.zip`. */
@@ -87,20 +87,20 @@ export const listNames = (attempt: Attempt): string[] => [
 /** Whose an attempt is. One with a question has only candidates. */
 type Placed = {
   readonly attempt: Attempt;
-  readonly places: readonly Place[];
+  readonly keys: readonly StudentKey[];
   readonly question?: Match;
   /** The instructor has named its students, so no team is added. */
   readonly isDecided?: boolean;
   readonly warning?: string | undefined;
 };
 
-const onRoster = (places: readonly Place[]): number[] =>
-  places.filter((one) => typeof one === 'number');
+const onRoster = (keys: readonly StudentKey[]): number[] =>
+  keys.filter((one) => typeof one === 'number');
 
-const doubt = (attempt: Attempt, places: readonly Place[], why: string): Placed => ({
+const doubt = (attempt: Attempt, keys: readonly StudentKey[], why: string): Placed => ({
   attempt,
-  places: [],
-  question: { kind: 'doubt', rows: [...new Set(onRoster(places))], why },
+  keys: [],
+  question: { kind: 'ambiguous', rows: [...new Set(onRoster(keys))], why },
 });
 
 const MAX_CANDIDATES = 6;
@@ -108,7 +108,7 @@ const MAX_CANDIDATES = 6;
 function describeQuestion(people: People | undefined, match: Match): string {
   const names = match.rows.slice(0, MAX_CANDIDATES).map((row) => people?.describe(row));
   const candidates = names.join(' or ') + (match.rows.length > names.length ? ' or others' : '');
-  if (match.kind !== 'doubt')
+  if (match.kind !== 'ambiguous')
     return `Not on the roster.${names.length > 0 ? ` Does it belong to ${candidates}?` : ''}`;
   const count = names.length === 2 ? 'two' : 'several';
   const why = match.why ?? (names.length > 1 ? `The name matches ${count} students.` : '');
@@ -124,75 +124,77 @@ function assertRosterFits(roster: Roster, attempts: readonly Attempt[], placed: 
   const isStudent = (cell: string): boolean => senders.has(normalizeId(cell)) || /\w@\w/.test(cell);
   if (countKnownHeaders(header) === 0 && header.some(isStudent))
     throw new UsageError(`${file} needs a header row. Its first line is ${columns}.`);
-  if (placed.some(({ places, question }) => onRoster(question?.rows ?? places).length > 0)) return;
+  if (placed.some(({ keys, question }) => onRoster(question?.rows ?? keys).length > 0)) return;
   const [
     why = `Its columns are ${columns}. They must include the login, ID or full name used in ` +
       `submission names such as ${quote(attempts[0]?.name ?? '')}.`,
-  ] = explainRounding(roster);
+  ] = warnAboutRoundedIds(roster);
   throw new UsageError(`No submission matches a student in ${file}. ${why}`);
 }
 
 type Sources = {
   readonly people: People | undefined;
   readonly decisions: Decisions;
-  readonly memory: Memory;
+  readonly history: MatchHistory;
 };
 
 /** A new roster must not move an attempt from one student to another. */
-function placeByEvidence(attempt: Attempt, match: Match | undefined, memory: Memory): Placed {
-  const earlier = memory.findOwners(attempt);
-  const places = earlier.map(({ place }) => place);
-  if (places.length > 0 && (isAbsent(attempt) || !match || match.kind === 'unknown'))
-    return { attempt, places };
+function placeByEvidence(
+  attempt: Attempt,
+  match: Match | undefined,
+  history: MatchHistory,
+): Placed {
+  const earlier = history.findPreviousOwners(attempt);
+  const keys = earlier.map(({ studentKey }) => studentKey);
+  if (keys.length > 0 && (isOnlyInLedger(attempt) || !match || match.kind === 'unknown'))
+    return { attempt, keys };
   if (!match) {
     const members = attempt.sender.submitters?.map((one) => one.email || one.sid || one.name);
-    return { attempt, places: members ?? [attempt.sender.key] };
+    return { attempt, keys: members ?? [attempt.sender.key] };
   }
   if (match.kind !== 'found')
     return {
       attempt,
-      places: match.kind === 'unknown' ? [attempt.sender.key] : [],
+      keys: match.kind === 'unknown' ? [attempt.sender.key] : [],
       question: match,
     };
-  if (places.length === 0 || match.rows.some((row) => places.includes(row)))
-    return { attempt, places: match.rows, warning: match.warning };
+  if (keys.length === 0 || match.rows.some((row) => keys.includes(row)))
+    return { attempt, keys: match.rows, warning: match.warning };
   const names = earlier.map(({ label }) => label).join(' + ');
-  return doubt(attempt, [...match.rows, ...places], `An earlier roster matched it to ${names}.`);
+  return doubt(attempt, [...match.rows, ...keys], `An earlier roster matched it to ${names}.`);
 }
 
 /** A decision names a submission, or the student who has handed in for a team. */
-function applyDecision(placed: Placed, { people, decisions, memory }: Sources): Placed {
-  const { attempt, places, question } = placed;
-  const ids = places.flatMap((one) =>
-    typeof one === 'string' ? one : (people?.listIds(one) ?? []),
-  );
+function applyDecision(placed: Placed, { people, decisions, history }: Sources): Placed {
+  const { attempt, keys, question } = placed;
+  const ids = keys.flatMap((one) => (typeof one === 'string' ? one : (people?.listIds(one) ?? [])));
   const decision = decisions.find([...listNames(attempt), ...ids]);
   if (!decision) return placed;
-  if (!people) return { attempt, places: listDecidedNames(decision), isDecided: true };
-  const moved = memory.explainMove(decision);
-  if (moved) return doubt(attempt, question?.rows ?? places, moved);
+  if (!people) return { attempt, keys: listDecidedNames(decision), isDecided: true };
+  const moved = history.checkRosterLine(decision);
+  if (moved) return doubt(attempt, question?.rows ?? keys, moved);
   return {
     attempt,
-    places: findDecidedStudents(people, decision, memory.findFormer),
+    keys: findDecidedStudents(people, decision, history.findDropped),
     isDecided: true,
   };
 }
 
 /** The teams of the lines that name no submission, or one of the members. */
-function listDeclaredTeams({ people, decisions, memory }: Sources): Map<Decision, Place[]> {
-  const teams = decisions.lines.flatMap((line): [Decision, Place[]][] => {
+function listDeclaredTeams({ people, decisions, history }: Sources): Map<Decision, StudentKey[]> {
+  const teams = decisions.lines.flatMap((line): [Decision, StudentKey[]][] => {
     const { submission } = line;
-    const members: Place[] | undefined = !people
+    const members: StudentKey[] | undefined = !people
       ? listDecidedNames(line)
       : submission === ''
-        ? findDecidedStudents(people, line, memory.findFormer)
-        : findNamedStudents(people, line.students, memory.findFormer);
-    const named: Place[] = people
-      ? [...listRows(people.findId(submission)), ...memory.findFormer(submission)]
+        ? findDecidedStudents(people, line, history.findDropped)
+        : findNamedStudents(people, line.students, history.findDropped);
+    const named: StudentKey[] = people
+      ? [...listRows(people.findId(submission)), ...history.findDropped(submission)]
       : [submission];
     const isTeam = submission === '' || named.some((one) => members?.includes(one));
     if (!members || members.length < 2 || !isTeam) return [];
-    const moved = memory.explainMove(line);
+    const moved = history.checkRosterLine(line);
     if (moved && submission === '') throw new UsageError(moved);
     return moved ? [] : [[line, members]];
   });
@@ -203,20 +205,20 @@ function listDeclaredTeams({ people, decisions, memory }: Sources): Map<Decision
 function shareInTeams(all: readonly Placed[], sources: Sources): Placed[] {
   const { people, decisions } = sources;
   const known = all.filter(({ question }) => !question);
-  const groups = new Map<string, Place[]>();
-  for (const { attempt, places, isDecided } of known) {
+  const groups = new Map<string, StudentKey[]>();
+  for (const { attempt, keys, isDecided } of known) {
     const label = isDecided ? undefined : findGroupLabel(attempt);
     const listed = label === undefined ? [] : (people?.findExactGroup(label) ?? []);
-    const members = listed.some((row) => places.includes(row)) ? [...places, ...listed] : places;
+    const members = listed.some((row) => keys.includes(row)) ? [...keys, ...listed] : keys;
     if (label !== undefined)
       for (const one of members) addTo(groups, `${attempt.sender.number} ${label}`, one);
   }
   const declared = listDeclaredTeams(sources);
-  const uploaders = new Set(known.flatMap(({ places }) => places));
+  const uploaders = new Set(known.flatMap(({ keys }) => keys));
   for (const [line, members] of declared)
     if (line.submission === '' || members.some((one) => uploaders.has(one)))
       decisions.markUsed(line);
-  const named = [...declared.values(), ...known.map(({ places }) => places)].filter(
+  const named = [...declared.values(), ...known.map(({ keys }) => keys)].filter(
     (one) => one.length > 1,
   );
   const [findNamed, findTeams] = [
@@ -224,9 +226,9 @@ function shareInTeams(all: readonly Placed[], sources: Sources): Placed[] {
     createTeamFinder([...named, ...groups.values()]),
   ];
   return all.map((placed) => {
-    const { attempt, places } = placed;
+    const { attempt, keys } = placed;
     if (placed.question || placed.isDecided) return placed;
-    const [team = places, other] = findTeams(places);
+    const [team = keys, other] = findTeams(keys);
     if (other) return doubt(attempt, [...team, ...other], 'The submitter is on two teams.');
     const label = findGroupLabel(attempt);
     const isOpen =
@@ -234,26 +236,27 @@ function shareInTeams(all: readonly Placed[], sources: Sources): Placed[] {
     const open =
       `${quote(label ?? '')} is a group, but only the members who uploaded are ` +
       'known. List all its members in the decisions file.';
-    return { ...placed, places: team, ...(isOpen && { warning: open }) };
+    return { ...placed, keys: team, ...(isOpen && { warning: open }) };
   });
 }
 
 function createOwner(
-  place: Place,
+  studentKey: StudentKey,
   own: readonly Placed[],
-  asked: readonly Question[],
+  asked: readonly MatchProblem[],
   people?: People,
 ): Owner {
   const attempts = own.map(({ attempt }) => attempt);
   const warnings = own.flatMap(({ warning }) => warning ?? []);
-  if (typeof place === 'string') {
-    const [name = place, other] = new Set(attempts.map((one) => one.name));
+  if (typeof studentKey === 'string') {
+    const [name = studentKey, other] = new Set(attempts.map((one) => one.name));
     const [first] = attempts;
-    const isAlone = other === undefined && place === first?.sender.key && !first.sender.submitters;
-    const id = isAlone ? name : place;
+    const isAlone =
+      other === undefined && studentKey === first?.sender.key && !first.sender.submitters;
+    const id = isAlone ? name : studentKey;
     return {
       row: undefined,
-      place,
+      studentKey,
       id,
       label: id,
       attempts,
@@ -262,13 +265,13 @@ function createOwner(
     };
   }
   const remarks = asked
-    .filter(({ kind }) => kind === 'doubt' || attempts.length === 0)
+    .filter(({ kind }) => kind === 'ambiguous' || attempts.length === 0)
     .map(({ attempt, text }) => `${quote(attempt.name)}: ${text}`);
-  const label = people?.describe(place) ?? '';
+  const label = people?.describe(studentKey) ?? '';
   return {
-    row: place,
-    place,
-    id: people?.listIds(place)[0] ?? label,
+    row: studentKey,
+    studentKey,
+    id: people?.listIds(studentKey)[0] ?? label,
     label,
     attempts,
     remarks,
@@ -281,11 +284,11 @@ export function findOwners(
   roster: Roster | undefined,
   attempts: readonly Attempt[],
   decisions: Decisions,
-  memory = NO_MEMORY,
+  history = NO_HISTORY,
 ): Owners {
   const { people, matches = [] } = roster ? matchStudents(roster, attempts) : {};
   if (people) decisions.assertWholeTeams(people);
-  const sources = { people, decisions, memory };
+  const sources = { people, decisions, history };
   const members = new Set([...listDeclaredTeams(sources).values()].flat());
   // Canvas writes the name of a group beside the number of one member.
   const accept = ({ sender }: Attempt, match: Match | undefined): Match | undefined =>
@@ -293,34 +296,34 @@ export function findOwners(
       ? { kind: 'found', rows: match.rows }
       : match;
   const accepted = attempts.map((attempt, i) => accept(attempt, matches[i]));
-  const shown = attempts.map((attempt, i) => placeByEvidence(attempt, accepted[i], memory));
+  const shown = attempts.map((attempt, i) => placeByEvidence(attempt, accepted[i], history));
   const placed = shareInTeams(
     shown.map((one) => applyDecision(one, sources)),
     sources,
   );
   if (roster) assertRosterFits(roster, attempts, [...shown, ...placed]);
-  const [owned, asked] = [new Map<Place, Placed[]>(), new Map<Place, Question[]>()];
-  const questions: Question[] = [];
+  const [owned, asked] = [new Map<StudentKey, Placed[]>(), new Map<StudentKey, MatchProblem[]>()];
+  const matchProblems: MatchProblem[] = [];
   for (const one of placed) {
-    const { attempt, places, question: match } = one;
-    for (const place of places) addTo(owned, place, one);
+    const { attempt, keys, question: match } = one;
+    for (const studentKey of keys) addTo(owned, studentKey, one);
     if (!match || match.kind === 'found') continue;
     const question = { attempt, kind: match.kind, text: describeQuestion(people, match) };
-    questions.push(question);
-    for (const place of [...match.rows, ...places]) addTo(asked, place, question);
+    matchProblems.push(question);
+    for (const studentKey of [...match.rows, ...keys]) addTo(asked, studentKey, question);
   }
-  const create = (place: Place): Owner =>
-    createOwner(place, owned.get(place) ?? [], asked.get(place) ?? [], people);
-  const strangers = [...owned.keys()].filter((place) => typeof place === 'string').map(create);
+  const create = (studentKey: StudentKey): Owner =>
+    createOwner(studentKey, owned.get(studentKey) ?? [], asked.get(studentKey) ?? [], people);
+  const strangers = [...owned.keys()].filter((key) => typeof key === 'string').map(create);
   const owners = [
     ...[...(roster?.rows.keys() ?? [])].map(create),
     ...strangers.toSorted((a, b) => (a.id < b.id ? -1 : 1)),
   ];
   const certain = shown.filter((_, i) => !placed[i]?.isDecided);
-  const matched = new Map(certain.map(({ attempt, places }) => [attempt, onRoster(places)]));
+  const matched = new Map(certain.map(({ attempt, keys }) => [attempt, onRoster(keys)]));
   const chosen = new Set(attempts.filter((one) => decisions.find(listOwnNames(one))));
   const unchecked = placed.flatMap(({ attempt, question, isDecided }, i) =>
-    accepted[i]?.foreign && !question && !isDecided && !isAbsent(attempt) ? attempt : [],
+    accepted[i]?.foreign && !question && !isDecided && !isOnlyInLedger(attempt) ? attempt : [],
   );
-  return { owners, questions, people, matched, chosen, unchecked };
+  return { owners, matchProblems, people, matched, chosen, unchecked };
 }

@@ -45,8 +45,8 @@ export class LinePins {
    * @param people the rows of the roster for which a new decision was written, if it is another one
    * @returns why the decision cannot be trusted any more, if it cannot
    */
-  explainMove(
-    { submission, students, note, place }: Decision,
+  checkRosterLine(
+    { submission, students, note, location }: Decision,
     people: readonly (Person | undefined)[] = [],
   ): string | undefined {
     const places = this.#roster?.places ?? [];
@@ -60,7 +60,7 @@ export class LinePins {
       const moved = places[this.#people.findIndex((one) => isSame(then, one))];
       const where = moved === undefined ? '' : ` That student is now on line ${moved + 1}.`;
       return (
-        `${place} refers to line ${line} of the roster, which has since changed.${where} ` +
+        `${location} refers to line ${line} of the roster, which has since changed.${where} ` +
         'Correct the line number, or edit the note to confirm it.'
       );
     }

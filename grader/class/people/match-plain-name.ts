@@ -17,7 +17,7 @@ export type Match = {
       readonly warning?: string;
     }
   /** It is of one of these, perhaps. `why` is a sentence, if the rows do not explain the doubt. */
-  | { readonly kind: 'doubt'; readonly rows: readonly number[]; readonly why?: string }
+  | { readonly kind: 'ambiguous'; readonly rows: readonly number[]; readonly why?: string }
   /** It is of nobody on the roster, but these students have something in common with its name. */
   | { readonly kind: 'unknown'; readonly rows: readonly number[] }
 );
@@ -25,7 +25,7 @@ export type Match = {
 /** The match if exactly these rows fit. */
 export function judgeRows(people: People, rows: readonly number[], isByName = false): Match {
   if (rows.length === 0) return { kind: 'unknown', rows };
-  return people.areSame(rows) ? { kind: 'found', rows, isByName } : { kind: 'doubt', rows };
+  return people.areSame(rows) ? { kind: 'found', rows, isByName } : { kind: 'ambiguous', rows };
 }
 
 export const DISAGREEMENT = 'The ID and the name belong to different students.';
@@ -38,7 +38,7 @@ export function matchGroup(people: People, name: string, hasLostSigns = false): 
   const spell = (some: readonly number[]) => [...new Set(some.map((row) => people.readGroup(row)))];
   if (spell(rows).length === 1) return { kind: 'found', rows };
   const groups = spell(alike).map(quote).join(' and ');
-  return { kind: 'doubt', rows: alike, why: `The name is similar to the group ${groups}.` };
+  return { kind: 'ambiguous', rows: alike, why: `The name is similar to the group ${groups}.` };
 }
 
 export type NameContext = {
@@ -177,7 +177,7 @@ export function checkBeside(people: People, words: readonly string[], match: Mat
   ];
   if (agreeing.length > 1 || others.length <= agreeing.length) return match;
   const why = `The roster doesn't list ${quote(others.join(' '))} for this ID.`;
-  return { kind: 'doubt', rows: match.rows, why, foreign: others };
+  return { kind: 'ambiguous', rows: match.rows, why, foreign: others };
 }
 
 export function matchPlainName(people: People, name: string, context: NameContext): Match {
@@ -208,12 +208,12 @@ export function matchPlainName(people: People, name: string, context: NameContex
   const rows = [...new Set([...proven, ...listRows(rivals.flatMap(({ hits }) => hits))])];
   if (proven.length === 0 && named.length > 0) return judgeRows(people, named, true);
   const isContradicted = named.length > 0 && !proven.some((row) => named.includes(row));
-  if (isContradicted) return { kind: 'doubt', rows: [...rows, ...named] };
+  if (isContradicted) return { kind: 'ambiguous', rows: [...rows, ...named] };
   const isInProof = (i: number): boolean => proofs.some(({ from, to }) => from <= i && i < to);
   const rest = words.filter((word, i) => !isInProof(i) && !isFiller(word));
   const others = proven.length > 0 && canBeName ? findOthers(people, rest, proven) : [];
   if (others.length > 0)
-    return { kind: 'doubt', rows: [...new Set([...rows, ...others])], why: DISAGREEMENT };
+    return { kind: 'ambiguous', rows: [...new Set([...rows, ...others])], why: DISAGREEMENT };
   // Before a login, or before `lab1`, there may be the title of the course.
   const isTitle = (word: string): boolean =>
     /\d/.test(word) && (words[words.indexOf(word) + 1] ?? '').startsWith('lab');
@@ -222,5 +222,5 @@ export function matchPlainName(people: People, name: string, context: NameContex
   );
   const beside = canBeName && hasNumber ? rest.filter((word) => !isTitle(word)) : [];
   if (proven.length > 0) return checkBeside(people, beside, judgeRows(people, rows));
-  return { kind: rivals.length > 1 && rows.length > 1 ? 'doubt' : 'unknown', rows };
+  return { kind: rivals.length > 1 && rows.length > 1 ? 'ambiguous' : 'unknown', rows };
 }

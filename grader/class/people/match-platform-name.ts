@@ -42,7 +42,7 @@ function matchWholeName(people: People, name: string, order: NameOrder): Match {
     return judgeRows(people, inOrder, true);
   if (inOrder.length === 0 && (order.turned > order.inOrder || !hasFixedOrder))
     return judgeRows(people, turned, true);
-  return { kind: 'doubt', rows: [...new Set([...inOrder, ...turned])] };
+  return { kind: 'ambiguous', rows: [...new Set([...inOrder, ...turned])] };
 }
 
 /** Some sites put the login or the group before the name: `ada1 Ada Lovelace`. */
@@ -60,7 +60,8 @@ function matchLabel(people: People, { platform, text }: Sender, order: NameOrder
   });
   const rest = parts.filter((part) => people.findId(part).length === 0).join(' ');
   const others = byLogin.length > 0 ? findOthers(people, splitPlainWords(rest), byLogin) : [];
-  if (others.length > 0) return { kind: 'doubt', rows: [...byLogin, ...others], why: DISAGREEMENT };
+  if (others.length > 0)
+    return { kind: 'ambiguous', rows: [...byLogin, ...others], why: DISAGREEMENT };
   if (byLogin.length > 0)
     return checkBeside(people, splitPlainWords(rest), judgeRows(people, [...new Set(byLogin)]));
   return matchWholeName(people, text.split(' - ').at(-1) ?? '', order);
@@ -79,7 +80,7 @@ function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
   if (rows.length === 0 && label.kind === 'unknown') return label;
   if (rows.length === 0) {
     const why = `This name is on the roster, but not with the ID ${number}.`;
-    return { kind: 'doubt', rows: label.rows, why };
+    return { kind: 'ambiguous', rows: label.rows, why };
   }
   const isOfOther = label.kind !== 'unknown' && !label.rows.some((row) => rows.includes(row));
   const words = splitPlainWords(sender.text);
@@ -89,7 +90,7 @@ function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
   // Moodle gives new numbers for each assignment, so the worksheet may be that of another one.
   const ask = platform === 'Moodle' ? ' Is the worksheet from a different assignment?' : '';
   const why = `${DISAGREEMENT}${ask}`;
-  return { kind: 'doubt', rows: [...rows, ...label.rows], why };
+  return { kind: 'ambiguous', rows: [...rows, ...label.rows], why };
 }
 
 /** The address, the number and the name must agree, as far as the roster has them. */
@@ -101,7 +102,8 @@ function matchSubmitter(people: People, { name, sid, email }: Submitter): Match 
   const evidence = [...byId, listRows(asLogin), named].filter((rows) => rows.length > 0);
   const all = [...new Set(evidence.flat())];
   const agreed = all.filter((row) => evidence.every((rows) => rows.includes(row)));
-  if (agreed.length === 0 && all.length > 0) return { kind: 'doubt', rows: all, why: DISAGREEMENT };
+  if (agreed.length === 0 && all.length > 0)
+    return { kind: 'ambiguous', rows: all, why: DISAGREEMENT };
   // The beginning of an address, or a name, is weaker than an id.
   const hasAddress = agreed.some((row) => people.listIds(row).some((id) => id.includes('@')));
   const isProven = byId.flat().length > 0 || evidence.length > 1;
@@ -109,13 +111,13 @@ function matchSubmitter(people: People, { name, sid, email }: Submitter): Match 
   const hasNames = people.roster.columns.names.length > 0;
   if (isProven || isNameAlone || !hasNames || all.length === 0)
     return checkBeside(people, splitPlainWords(name), judgeRows(people, agreed));
-  return { kind: 'doubt', rows: agreed, why: `${quote(email)} isn't on the roster.` };
+  return { kind: 'ambiguous', rows: agreed, why: `${quote(email)} isn't on the roster.` };
 }
 
 function matchSubmitters(people: People, submitters: readonly Submitter[]): Match {
   const matches = submitters.map((one) => matchSubmitter(people, one));
   const rows = [...new Set(matches.flatMap((one) => one.rows))];
-  const doubt = matches.find(({ kind }) => kind === 'doubt');
+  const doubt = matches.find(({ kind }) => kind === 'ambiguous');
   if (doubt ?? rows.length === 0) return { ...(doubt ?? { kind: 'unknown' }), rows };
   const strangers = submitters.filter((_, i) => matches[i]?.kind === 'unknown');
   const names = strangers.map(({ name, email }) => quote(email || name)).join(', ');

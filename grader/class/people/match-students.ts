@@ -79,7 +79,7 @@ function compareReceipt(people: People, { fullName }: Sender, match: Match): Mat
   const named = listRows(people.findName(splitName(fullName)));
   if (named.length === 0) return checkBeside(people, splitPlainWords(fullName), match);
   if (named.some((row) => match.rows.includes(row))) return match;
-  return { kind: 'doubt', rows: [...match.rows, ...named], why: DISAGREEMENT };
+  return { kind: 'ambiguous', rows: [...match.rows, ...named], why: DISAGREEMENT };
 }
 
 function matchAll(people: People, claims: readonly Claim[]): Match[] {
@@ -100,7 +100,7 @@ function matchAll(people: People, claims: readonly Claim[]): Match[] {
       github.length > 0 ? matchRepositoryOfTeam(people, text, shared) : matchTeamName(people, text);
     if (!team) return match;
     const isOfOther = match.kind === 'found' && !match.rows.every((row) => team.rows.includes(row));
-    if (isOfOther) return { kind: 'doubt', rows: [...match.rows, ...team.rows] };
+    if (isOfOther) return { kind: 'ambiguous', rows: [...match.rows, ...team.rows] };
     return match.kind === 'found' && github.length === 0 ? match : team;
   };
   const matches = claims.map((claim): Match => {
@@ -142,7 +142,7 @@ function separateUsers(claims: readonly Claim[], matches: readonly Match[]): Mat
       match.kind === 'found' && match.isByName && match.rows.map(findRival).find(Boolean);
     if (!rival) return match;
     const why = `A different ${platform} user, "${rival.key}", matches the same roster row.`;
-    return { kind: 'doubt', rows: match.rows, why };
+    return { kind: 'ambiguous', rows: match.rows, why };
   });
 }
 

@@ -52,7 +52,7 @@ export function isSummaryRow({ rows, columns }: Roster, row: number): boolean {
 }
 
 /** A spreadsheet saves the number 202601000123 as 2.02601E+11. */
-export function explainRounding({ file, rows, columns }: Roster): string[] {
+export function warnAboutRoundedIds({ file, rows, columns }: Roster): string[] {
   const ids = rows.flatMap((row) => columns.ids.map((column) => row[column]?.trim() ?? ''));
   const id = ids.find((one) => /^\d([.,]\d+)?E\+\d+$/i.test(one));
   return id

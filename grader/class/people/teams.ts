@@ -3,7 +3,7 @@ import type { Attempt } from '../download/read-hand-ins.ts';
 import { addTo } from './people.ts';
 
 /** A row of the roster, or the key of somebody who is not on it. */
-export type Place = number | string;
+export type StudentKey = number | string;
 
 /** Brightspace writes the group before the member who has uploaded: `Team 4 - Ada Lovelace`. */
 export function findGroupLabel({ sender }: Attempt): string | undefined {
@@ -12,17 +12,17 @@ export function findGroupLabel({ sender }: Attempt): string | undefined {
 }
 
 /** Finds the largest of these teams that have all of some students. */
-export function createTeamFinder(teams: readonly (readonly Place[])[]) {
+export function createTeamFinder(teams: readonly (readonly StudentKey[])[]) {
   const distinct = new Map(
     teams.map((team) => [JSON.stringify([...new Set(team)].toSorted()), new Set(team)]),
   );
-  const byMember = new Map<Place, Set<Place>[]>();
+  const byMember = new Map<StudentKey, Set<StudentKey>[]>();
   for (const team of distinct.values()) for (const one of team) addTo(byMember, one, team);
-  return (students: readonly Place[]): Place[][] => {
+  return (students: readonly StudentKey[]): StudentKey[][] => {
     const holding = (byMember.get(students[0] ?? -1) ?? []).filter((team) =>
       students.every((one) => team.has(one)),
     );
-    const isWithin = (a: Set<Place>, b: Set<Place>): boolean =>
+    const isWithin = (a: Set<StudentKey>, b: Set<StudentKey>): boolean =>
       a !== b && [...a].every((one) => b.has(one));
     return holding.filter((a) => !holding.some((b) => isWithin(a, b))).map((team) => [...team]);
   };

@@ -14,9 +14,9 @@ import {
 import type { JobResult } from '../grading/grade-job.ts';
 import type { GradeColumn } from '../grading/grade-class.ts';
 import { readNumber } from '../tables/cells.ts';
-import { describeMark } from '../tables/grades-table.ts';
+import { describeManualGrade } from '../tables/grades-table.ts';
 import { formatMinutes, roundPoints, type Lateness } from '../term/lateness.ts';
-import type { StudentGrade } from '../term/settle-grades.ts';
+import type { StudentGrade } from '../term/compute-grades.ts';
 
 /** One student in one column. */
 export type ReportRow = {
@@ -99,14 +99,14 @@ function formatLateness(time: Lateness | undefined): string {
 }
 
 function formatRemarks({ student, grade }: ReportRow): string {
-  const { error, isKept, notes, problems } = grade;
+  const { error, isCarriedOver, notes, problems } = grade;
   const remarks = [
     ...(error === undefined ? [] : [`Not graded: ${error}`]),
-    ...(isKept ? ['The grade is from an earlier submission.'] : []),
+    ...(isCarriedOver ? ['The grade is from an earlier submission.'] : []),
     ...describeStudent(student),
     ...notes,
     ...problems,
-    ...describeMark(grade),
+    ...describeManualGrade(grade),
   ];
   const isMissing = remarks.length === 0 && student.attempts.length === 0;
   const text = isMissing ? 'No submission.' : remarks.join(' ');
@@ -118,13 +118,16 @@ function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly 
   // A number beside no program may be a spreadsheet's sum.
   const scores = rows
     .filter(({ grade }) => grade.result)
-    .flatMap(({ grade: { mark, score } }) => (mark === undefined ? score : readNumber(mark)) ?? [])
+    .flatMap(
+      ({ grade }) =>
+        (grade.manualGrade === undefined ? grade.score : readNumber(grade.manualGrade)) ?? [],
+    )
     .toSorted((a, b) => a - b);
   const heading = `<h2>${escapeHtml(name)}</h2>`;
   const students = formatTable('students', rows, [
     ['Student', ({ student }) => escapeHtml(student.label)],
-    ['Points', ({ grade }) => escapeHtml(`${grade.mark ?? grade.score ?? '–'}`)],
-    ['Submitted', ({ time }) => escapeHtml(time?.at ?? '')],
+    ['Points', ({ grade }) => escapeHtml(`${grade.manualGrade ?? grade.score ?? '–'}`)],
+    ['Submitted', ({ time }) => escapeHtml(time?.timeText ?? '')],
     ['Late', ({ time }) => formatLateness(time)],
     [
       'Files',

@@ -23,7 +23,7 @@ export type LabFolder = {
 
 export type SearchOptions = {
   /** The labs that will be graded. They decide if the names of the files fit several. */
-  readonly wanted: readonly Lab[];
+  readonly labsToGrade: readonly Lab[];
   readonly budget: UploadBudget;
   /** What the instructor wants to be left out. */
   readonly isIgnored?: (item: Item) => boolean;
@@ -64,10 +64,10 @@ export const looksLikeWork = (items: readonly Item[]): boolean =>
   listLabsFiles(items).length > 0;
 
 /** The lab that has most of these names. @throws RefusedError if they do not tell */
-function guessLab(items: readonly Item[], wanted: readonly Lab[]): Lab | undefined {
+function guessLab(items: readonly Item[], labsToGrade: readonly Lab[]): Lab | undefined {
   const counts = LABS.map((lab) => listOwnFiles(lab, items).length);
   const best = LABS.filter((_, i) => counts[i] === Math.max(1, ...counts));
-  const isWanted = (one: Lab): boolean => wanted.some(({ id }) => id === one.id);
+  const isWanted = (one: Lab): boolean => labsToGrade.some(({ id }) => id === one.id);
   const asked = best.length > 1 ? best.filter(isWanted) : best;
   const [lab, other] = asked.length > 1 ? asked.filter(({ elective }) => !elective) : asked;
   if (!best[0] || (lab && !other)) return lab;
@@ -91,20 +91,20 @@ async function hasFunction(item: Item, name: string, budget: UploadBudget): Prom
  */
 async function identifyLab(
   items: readonly Item[],
-  { wanted, budget }: SearchOptions,
+  { labsToGrade, budget }: SearchOptions,
 ): Promise<Lab | undefined> {
   const strangers = new Set<Item>();
   for (const lab of LABS)
     for (const item of listOwnFiles(lab, items)) {
       const name = lab.identifyingFunctions[findOriginalName(item.name)];
       if (name === undefined) continue;
-      const isWanted = wanted.some(({ id }) => id === lab.id);
-      if (isWanted && wanted.length === 1) return lab;
+      const isWanted = labsToGrade.some(({ id }) => id === lab.id);
+      if (isWanted && labsToGrade.length === 1) return lab;
       if (!(await hasFunction(item, name, budget))) strangers.add(item);
       else if (isWanted) return lab;
     }
   const telling = items.filter((item) => !strangers.has(item));
-  return guessLab(telling, wanted);
+  return guessLab(telling, labsToGrade);
 }
 
 /** Each solution of the course has this file, and no lab has it. */

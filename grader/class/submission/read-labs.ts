@@ -156,7 +156,7 @@ export async function readLabs(
   options: SearchOptions & { readonly isOnReference?: boolean },
 ): Promise<SubmittedLabs> {
   const { folders, problems } = await findLabFolders(top, options);
-  const needed = new Set(options.wanted.flatMap((lab) => [lab, ...listDependencyLabs(lab)]));
+  const needed = new Set(options.labsToGrade.flatMap((lab) => [lab, ...listDependencyLabs(lab)]));
   const labs: Record<string, HandedInLab> = {};
   for (const lab of needed) {
     const programs: Program[] = [];
@@ -182,13 +182,13 @@ export const listPrograms = ({ labs }: SubmittedLabs): Record<string, LabFiles> 
   );
 
 /** Why a submission has no program for any of these labs. */
-export function explainAbsence({ problems }: SubmittedLabs, wanted: readonly Lab[]): string {
+export function explainNoLab({ problems }: SubmittedLabs, labsToGrade: readonly Lab[]): string {
   if (problems.length > 0)
     return problems
       .map(({ text }) => text)
       .slice(0, 3)
       .join(' ');
-  const [lab, other] = wanted;
+  const [lab, other] = labsToGrade;
   if (!lab || other) return `No lab files found, such as labs/${LABS[0]?.folder}/client.ts.`;
   return `No ${lab.id} files found. Expected any of ${listLabFiles(lab).written.join(', ')}.`;
 }

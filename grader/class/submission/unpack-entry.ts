@@ -11,7 +11,7 @@ import { unpackLabs, writeLabs } from './unpack-labs.ts';
 import { openOnDisk, RefusedError } from './items.ts';
 import {
   asSubmission,
-  explainAbsence,
+  explainNoLab,
   listPrograms,
   readLabs,
   type SubmittedLabs,
@@ -56,7 +56,7 @@ function openSubmission(
 async function readSubmission(lab: Lab, file: string): Promise<SubmittedLabs | RefusedError> {
   const budget = new UploadBudget();
   try {
-    return await readLabs(openSubmission(lab, file, budget), { wanted: [lab], budget });
+    return await readLabs(openSubmission(lab, file, budget), { labsToGrade: [lab], budget });
   } catch (error) {
     if (error instanceof OverBudgetError) return error;
     throw error;
@@ -75,7 +75,7 @@ export async function unpackEntry(
   const read = await (inner === '' ? readSubmission(lab, file) : readOneHandIn(lab, file, inner));
   if (read instanceof RefusedError) return read;
   const own = read.labs[lab.id];
-  if (!own?.files) return new RefusedError(own?.refused ?? explainAbsence(read, [lab]));
+  if (!own?.files) return new RefusedError(own?.refused ?? explainNoLab(read, [lab]));
   const entry = path.join(keepCopy(listPrograms(read)), 'labs', lab.folder, 'index.ts');
   const remarks = Object.values(read.labs).flatMap((one) => one.remarks);
   return { entry, remarks: [...remarks, ...read.problems.map(({ text }) => text)] };

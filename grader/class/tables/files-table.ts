@@ -3,7 +3,7 @@ import type { ClassList, Student } from '../people/class-list.ts';
 import { showAttempt } from '../download/choose-attempt.ts';
 import { addTo } from '../people/people.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
-import { explainAbsence } from '../submission/read-labs.ts';
+import { explainNoLab } from '../submission/read-labs.ts';
 
 export const FILES_HEADER = ['file', 'student', 'outcome', 'why'];
 
@@ -15,10 +15,10 @@ function judgeFile(
   path: string,
   attempt: Attempt,
   owners: readonly Student[],
-  { wanted }: ClassList,
+  { labsToGrade }: ClassList,
 ): [Outcome, string] {
-  const { labs, problems } = attempt.read;
-  const counted = wanted
+  const { labs, problems } = attempt.parsed;
+  const counted = labsToGrade
     .filter(({ id }) => owners.some(({ counting }) => counting.get(id) === attempt))
     .flatMap(({ id }) => labs[id] ?? []);
   const hasFile = Object.values(labs).some(({ paths }) => paths.some((one) => isWithin(one, path)));
@@ -28,7 +28,7 @@ function judgeFile(
     counted.find((one) => one.refused !== undefined)?.refused;
   if (refused !== undefined) return ['refused', refused];
   if (counted.length > 0) return ['not used', 'Contains none of the graded files.'];
-  const [id = ''] = wanted.map((lab) => lab.id).filter((one) => labs[one]);
+  const [id = ''] = labsToGrade.map((lab) => lab.id).filter((one) => labs[one]);
   const doubt = owners.map(({ doubts }) => doubts.get(id)).find(Boolean);
   if (doubt) return ['in doubt', doubt];
   if (owners.some(({ tooLate }) => tooLate.get(id)?.includes(attempt)))
@@ -37,7 +37,7 @@ function judgeFile(
   if (later) return ['superseded', `${showAttempt(later)} counts.`];
   if (owners.length === 0) return ['not used', 'Excluded by the decisions file.'];
   if (labs[id]?.isUntouched) return ['not used', `Contains only skeleton code for ${id}.`];
-  return ['not used', explainAbsence(attempt.read, wanted)];
+  return ['not used', explainNoLab(attempt.parsed, labsToGrade)];
 }
 
 /** A row for each file and folder among the submissions. */
@@ -45,11 +45,11 @@ export function createFilesTable(list: ClassList): string[][] {
   const owners = new Map<Attempt, Student[]>();
   for (const student of list.students)
     for (const attempt of student.attempts) addTo(owners, attempt, student);
-  const questions = new Map(list.questions.map((one) => [one.attempt, one]));
+  const matchProblems = new Map(list.matchProblems.map((one) => [one.attempt, one]));
   const rows = list.download.attempts.flatMap((attempt) =>
     attempt.paths.map((path) => {
-      const [question, own] = [questions.get(attempt), owners.get(attempt) ?? []];
-      if (question?.kind === 'doubt') return [path, '', 'in doubt', question.text];
+      const [question, own] = [matchProblems.get(attempt), owners.get(attempt) ?? []];
+      if (question?.kind === 'ambiguous') return [path, '', 'in doubt', question.text];
       const [outcome, why] = judgeFile(path, attempt, own, list);
       const names = question ? '' : own.map(({ label }) => label).join(' + ');
       return [path, names, outcome, `${why} ${question?.text ?? ''}`.trim()];

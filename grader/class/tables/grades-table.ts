@@ -1,14 +1,14 @@
 /** The cells of the table of grades. */
 import { describeStudent, type ClassList, type Student } from '../people/class-list.ts';
 import type { StudentRecord } from '../term/ledger.ts';
-import type { ClassGrades, StudentGrade } from '../term/settle-grades.ts';
+import type { ClassGrades, StudentGrade } from '../term/compute-grades.ts';
 
 export const KEPT_GRADE = 'The grade is from an earlier submission.';
 
-export const describeMark = ({ mark, score }: StudentGrade): string[] =>
-  mark === undefined || score === undefined
+export const describeManualGrade = ({ manualGrade, score }: StudentGrade): string[] =>
+  manualGrade === undefined || score === undefined
     ? []
-    : [`Kept the manual grade "${mark}"; the computed score is ${score}.`];
+    : [`Kept the manual grade "${manualGrade}"; the computed score is ${score}.`];
 
 /** @param student undefined for somebody of whom only the ledger knows */
 export function composeRemarks(
@@ -19,15 +19,16 @@ export function composeRemarks(
   return [
     ...(student ? describeStudent(student) : []),
     ...record.grades.flatMap(({ key, remarks }) => (key === '' ? [] : remarks)),
-    ...(grades.some(({ isKept }) => isKept) ? [KEPT_GRADE] : []),
-    ...grades.flatMap(describeMark),
+    ...(grades.some(({ isCarriedOver }) => isCarriedOver) ? [KEPT_GRADE] : []),
+    ...grades.flatMap(describeManualGrade),
   ].join(' ');
 }
 
 /** The points that can be had in a column, as soon as anybody has a grade there. */
 export const findMaximum = (grades: ClassGrades, column: string): number | undefined =>
-  [...grades.values()].flat().find((one) => one.column.name === column && one.result && !one.isKept)
-    ?.result?.of;
+  [...grades.values()]
+    .flat()
+    .find((one) => one.column.name === column && one.result && !one.isCarriedOver)?.result?.of;
 
 /** The column of the roster in which a stranger's submission is named. */
 export function findNameColumn({ roster, people, students }: ClassList): number {

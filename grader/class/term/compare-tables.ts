@@ -5,15 +5,15 @@ import { parsePlainName, parsePlatformName } from '../download/platform-names.ts
 import type { Journal } from '../grading/journal.ts';
 import { addTo } from '../people/people.ts';
 import { pairPeople, type Person } from '../people/same-person.ts';
-import { withoutArchiveEnd } from '../submission/archives.ts';
+import { stripArchiveExtension } from '../submission/archives.ts';
 import { readCell } from '../tables/cells.ts';
 import type { ClassFiles } from '../tables/class-files.ts';
 import { parseCsv } from '../tables/csv.ts';
 import type { ComparedGrade } from '../tables/diff.ts';
-import { parseSavedName } from './adopt-old-table.ts';
+import { parseSavedName } from './import-old-table.ts';
 import { readLedger } from './ledger-file.ts';
 import type { Ledger } from './ledger.ts';
-import { wasListed } from './link-records.ts';
+import { wasOnRoster } from './link-records.ts';
 
 export type GradedStudent = {
   readonly id: string;
@@ -38,7 +38,7 @@ function listFromLedger({ students, entries }: Ledger, journal: Journal): Graded
     });
     const senders = named.flatMap(({ name }) => (name ? parseSavedName(name).sender.key : []));
     const { id, label, person } = record;
-    return { id, label: wasListed(record) ? label : undefined, person, senders, grades };
+    return { id, label: wasOnRoster(record) ? label : undefined, person, senders, grades };
   });
 }
 
@@ -50,14 +50,14 @@ function readLabels(file: string): Map<string, string[]> {
     const name = path.posix.basename(filePath);
     const { attempt } = parsePlatformName(name) ?? parsePlainName(name, true);
     if (students)
-      for (const alias of [withoutArchiveEnd(name), withoutArchiveEnd(filePath), attempt])
+      for (const alias of [stripArchiveExtension(name), stripArchiveExtension(filePath), attempt])
         labels.set(alias, students.split(' + '));
   }
   return labels;
 }
 
 function listFromJournal(files: ClassFiles, journal: Journal): GradedStudent[] {
-  const byName = readLabels(files.files);
+  const byName = readLabels(files.filesTable);
   const findSender = (name: string): string => parseSavedName(name).sender.key;
   const bySender = new Map([...byName].map(([name, students]) => [findSender(name), students]));
   const students = new Map<string, GradedStudent>();

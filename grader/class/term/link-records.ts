@@ -3,18 +3,18 @@
  * has changed. An `Owner` is a student or other submitter, together with their attempts.
  */
 import type { Attempt } from '../download/read-hand-ins.ts';
-import type { Memory, Owner, Owners } from '../people/find-owners.ts';
+import type { MatchHistory, Owner, Owners } from '../people/find-owners.ts';
 import { pairPeople, type Person } from '../people/same-person.ts';
 import { normalizeId, splitName } from '../people/spelling.ts';
-import type { Place } from '../people/teams.ts';
-import { findExtension, type Listed } from './lateness.ts';
+import type { StudentKey } from '../people/teams.ts';
+import { findExtension, type RosterTimes } from './lateness.ts';
 import { addRecord, type Ledger, type StudentRecord } from './ledger.ts';
-import { isAbsent, listEntries } from './recall-attempts.ts';
+import { isOnlyInLedger, listEntries } from './merge-attempts.ts';
 
-export type Records = Map<Place, StudentRecord>;
+export type Records = Map<StudentKey, StudentRecord>;
 
-/** Indexes records by `Place`: the roster row, or else a unique string, saved as `stranger`. */
-export function placeRecords(ledger: Ledger, people: readonly Person[]): Records {
+/** Indexes records by `StudentKey`: the roster row, or else a unique string, saved as `stranger`. */
+export function indexRecords(ledger: Ledger, people: readonly Person[]): Records {
   const indexByRow = pairPeople(
     ledger.students.map(({ person }) => person),
     people,
@@ -32,9 +32,9 @@ export function placeRecords(ledger: Ledger, people: readonly Person[]): Records
   return records;
 }
 
-export function recallOwners(records: Records): Memory['findOwners'] {
+export function createOwnerFinder(records: Records): MatchHistory['findPreviousOwners'] {
   const byNumber = new Map(
-    [...records].map(([place, { number, label }]) => [number, { place, label }]),
+    [...records].map(([studentKey, { number, label }]) => [number, { studentKey, label }]),
   );
   return (attempt) => {
     const numbers = new Set(listEntries(attempt).flatMap(({ owners }) => owners));
@@ -42,16 +42,16 @@ export function recallOwners(records: Records): Memory['findOwners'] {
   };
 }
 
-export const NOT_LISTED = 'Not on this roster.';
+export const NOT_ON_ROSTER = 'Not on this roster.';
 
 const NOBODY: Person = { name: '', ids: {}, others: {}, twin: '' };
 
 /** Whether the person was ever on a roster: `twin`, which numbers identical rows, is then set. */
-export const wasListed = ({ person }: StudentRecord): boolean => person.twin !== NOBODY.twin;
+export const wasOnRoster = ({ person }: StudentRecord): boolean => person.twin !== NOBODY.twin;
 
-export function createFormerFinder(records: Records): Memory['findFormer'] {
+export function createDroppedFinder(records: Records): MatchHistory['findDropped'] {
   const formerStudents = [...records].filter(
-    ([place, record]) => typeof place === 'string' && wasListed(record),
+    ([studentKey, record]) => typeof studentKey === 'string' && wasOnRoster(record),
   );
   return (name) => {
     const [id, words] = [normalizeId(name), splitName(name).toSorted().join(' ')];
@@ -59,17 +59,17 @@ export function createFormerFinder(records: Records): Memory['findFormer'] {
       ([, { person }]) =>
         Object.values(person.ids).includes(id) || (words !== '' && person.name === words),
     );
-    return matches.length === 1 ? matches.map(([place]) => place) : [];
+    return matches.length === 1 ? matches.map(([studentKey]) => studentKey) : [];
   };
 }
 
 /** If a submitter has since been added to the roster, detaches and returns their old record. */
-function takeUnlistedRecord(records: Records, { attempts }: Owner, usedPlaces: ReadonlySet<Place>) {
+function takeOldRecord(records: Records, { attempts }: Owner, ownerKeys: ReadonlySet<StudentKey>) {
   const key = attempts
     .map(({ sender }) => sender.key)
-    .find((sender) => records.has(sender) && !usedPlaces.has(sender));
+    .find((sender) => records.has(sender) && !ownerKeys.has(sender));
   const record = records.get(key ?? '');
-  if (key === undefined || !record || wasListed(record)) return undefined;
+  if (key === undefined || !record || wasOnRoster(record)) return undefined;
   records.delete(key);
   return record;
 }
@@ -84,25 +84,25 @@ export function linkOwners(
   { owners, people: rosterIndex }: Owners,
   people: readonly Person[],
 ): Owner[] {
-  const usedPlaces = new Set(owners.map(({ place }) => place));
+  const ownerKeys = new Set(owners.map(({ studentKey }) => studentKey));
   return owners.map((owner) => {
-    const { place, row, id, label } = owner;
+    const { studentKey, row, id, label } = owner;
     const record =
-      records.get(place) ??
-      (row === undefined ? undefined : takeUnlistedRecord(records, owner, usedPlaces)) ??
+      records.get(studentKey) ??
+      (row === undefined ? undefined : takeOldRecord(records, owner, ownerKeys)) ??
       addRecord(ledger, id, NOBODY);
-    records.set(place, record);
-    record.stranger = typeof place === 'string' ? place : undefined;
+    records.set(studentKey, record);
+    record.stranger = typeof studentKey === 'string' ? studentKey : undefined;
     record.person = people[row ?? -1] ?? record.person;
-    if (row === undefined && rosterIndex && wasListed(record))
-      return { ...owner, id: record.id, label: record.label, remarks: [NOT_LISTED] };
+    if (row === undefined && rosterIndex && wasOnRoster(record))
+      return { ...owner, id: record.id, label: record.label, remarks: [NOT_ON_ROSTER] };
     Object.assign(record, { id, label });
     return owner;
   });
 }
 
 /** Stores the roster's timestamp, which belongs to the student's last attempt on the platform. */
-export function recordTimes(attempts: readonly Attempt[], listed: Listed) {
+export function recordTimes(attempts: readonly Attempt[], listed: RosterTimes) {
   const moodleAttempts = attempts.filter(({ sender }) => sender.platform === 'Moodle');
   const entries = attempts.flatMap(listEntries);
   for (const attempt of moodleAttempts.length > 0 ? moodleAttempts : attempts)
@@ -114,7 +114,7 @@ export function recordTimes(attempts: readonly Attempt[], listed: Listed) {
           other.listed?.time === listed.time,
       );
       const time =
-        entry.listed?.time || (isAbsent(attempt) || belongsToOtherAttempt ? '' : listed.time);
+        entry.listed?.time || (isOnlyInLedger(attempt) || belongsToOtherAttempt ? '' : listed.time);
       // A status that mentions an extension applies to all of the student's attempts.
       const isOwnStatus = time === listed.time || findExtension(listed.status) !== undefined;
       const status = isOwnStatus ? listed.status : (entry.listed?.status ?? '');
@@ -129,22 +129,22 @@ export function recordOwners(
   result: Owners,
   attempts: readonly Attempt[],
 ): void {
-  const { owners, questions, matched } = result;
-  const problems = new Map(questions.map(({ attempt, kind }) => [attempt, kind]));
+  const { owners, matchProblems, matched } = result;
+  const problems = new Map(matchProblems.map(({ attempt, kind }) => [attempt, kind]));
   const isResolved = new Map(ledger.entries.map(({ number }) => [number, false]));
   for (const attempt of attempts)
     for (const entry of listEntries(attempt)) {
       const numbers = (matched.get(attempt) ?? []).flatMap((row) => records.get(row)?.number ?? []);
-      if (!isAbsent(attempt) || entry.owners.length === 0)
+      if (!isOnlyInLedger(attempt) || entry.owners.length === 0)
         entry.owners = numbers.length > 0 ? numbers : entry.owners;
       entry.isStranger = problems.get(attempt) === 'unknown'; // Not on the roster.
-      isResolved.set(entry.number, problems.get(attempt) !== 'doubt'); // A doubt needs review.
+      isResolved.set(entry.number, problems.get(attempt) !== 'ambiguous'); // A doubt needs review.
     }
-  const attemptsByPlace = new Map(owners.map((owner) => [owner.place, owner.attempts]));
-  for (const [place, record] of records) {
+  const attemptsByStudent = new Map(owners.map((owner) => [owner.studentKey, owner.attempts]));
+  for (const [studentKey, record] of records) {
     const ownEntries = new Set(
-      attemptsByPlace
-        .get(place)
+      attemptsByStudent
+        .get(studentKey)
         ?.flatMap(listEntries)
         .map(({ number }) => number),
     );

@@ -9,12 +9,12 @@ export type UploadCost = {
   readonly megabytes: number;
 };
 
-const wanted = [findLab('lab1')];
+const labsToGrade = [findLab('lab1')];
 const [time, memory] = [process.cpuUsage(), process.memoryUsage.rss()];
-const { attempts } = await readDownload(process.argv[2] ?? '', { wanted });
+const { attempts } = await readDownload(process.argv[2] ?? '', { labsToGrade });
 const { user, system } = process.cpuUsage(time);
 const cost: UploadCost = {
-  hasProgram: attempts[0]?.read.labs['lab1']?.files !== undefined,
+  hasProgram: attempts[0]?.parsed.labs['lab1']?.files !== undefined,
   seconds: (user + system) / 1e6,
   megabytes: (1024 * process.resourceUsage().maxRSS - memory) / 1e6,
 };

@@ -21,7 +21,7 @@ import { createRowFinder } from '../../../class/people/match-students.ts';
 import { Decisions } from '../../../class/people/decisions.ts';
 import { readDownload, type Download } from '../../../class/download/read-hand-ins.ts';
 import type { Roster } from '../../../class/people/roster.ts';
-import { withoutArchiveEnd } from '../../../class/submission/archives.ts';
+import { stripArchiveExtension } from '../../../class/submission/archives.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { nameClassFiles, type ClassFiles } from '../../../class/tables/class-files.ts';
 import { findGradebookColumn } from '../../../class/tables/gradebook-column.ts';
@@ -42,7 +42,7 @@ export function findDownload(typed: string | undefined): string {
     throw new UsageError('Specify the submissions folder: npm run class -- SUBMISSIONS/');
   const file = resolveTypedPath(typed);
   if (!fs.existsSync(file)) throw new UsageError(`There is no folder or archive ${typed}.`);
-  if (fs.statSync(file).isDirectory() || withoutArchiveEnd(file) !== file) return file;
+  if (fs.statSync(file).isDirectory() || stripArchiveExtension(file) !== file) return file;
   throw new UsageError(`${typed} is not a folder, zip or tar.gz of submissions.`);
 }
 
@@ -51,20 +51,20 @@ export async function readClass(
   download: string,
   targets: readonly GradeTarget[],
   sources: ClassSources & { readonly isOnReference?: boolean } = {},
-): Promise<{ found: Download; wanted: Lab[] }> {
+): Promise<{ found: Download; labsToGrade: Lab[] }> {
   const { roster, decisions = new Decisions(''), ownFiles = [], skipsElectives } = sources;
-  const wanted = [...new Set(targets.map(({ lab }) => lab))];
+  const labsToGrade = [...new Set(targets.map(({ lab }) => lab))];
   const found = await readDownload(download, {
-    wanted,
+    labsToGrade,
     isOnReference: sources.isOnReference ?? false,
     findRow: roster && createRowFinder(roster),
     isIgnored: (name) => decisions.isIgnored(name),
     ownFiles: ownFiles.filter((file) => fs.existsSync(file)).map((file) => fs.realpathSync(file)),
   });
   const isBegun = ({ id }: Lab): boolean =>
-    found.attempts.some(({ read }) => read.labs[id]?.isUntouched === false);
-  const taken = wanted.filter((lab) => !skipsElectives || !lab.elective || isBegun(lab));
-  if (found.attempts.length > 0) return { found, wanted: taken };
+    found.attempts.some(({ parsed }) => parsed.labs[id]?.isUntouched === false);
+  const taken = labsToGrade.filter((lab) => !skipsElectives || !lab.elective || isBegun(lab));
+  if (found.attempts.length > 0) return { found, labsToGrade: taken };
   const odd = found.others.filter(({ isOdd }) => isOdd).map((one) => quote(one.path));
   throw new UsageError(
     `No submissions found in ${download}. Expected a folder or zip for each student.` +

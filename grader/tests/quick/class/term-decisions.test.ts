@@ -6,14 +6,18 @@ import {
   explainUnknownPenalty,
   judgeLateness,
 } from '../../../class/term/lateness.ts';
-import { composeCell, overwriteManualGrade, applyRosterRow } from '../../../class/term/marks.ts';
+import {
+  composeCell,
+  overwriteManualGrade,
+  applyRosterRow,
+} from '../../../class/term/manual-grades.ts';
 
 const DUE = '2026-03-04 23:59';
 
 function judge({ at, due = DUE, ownDue, late = '10%/day', isLate, status = '' }) {
-  const past = { entries: { lab1: { listed: { time: '', status, due: '' } } } };
-  const terms = { late, due: parseMoment(due), ownDue: ownDue && parseMoment(ownDue) };
-  const time = judgeLateness({ moment: at && parseMoment(at), isLate, past }, 'lab1', terms);
+  const history = { entries: { lab1: { listed: { time: '', status, due: '' } } } };
+  const policy = { late, due: parseMoment(due), ownDue: ownDue && parseMoment(ownDue) };
+  const time = judgeLateness({ moment: at && parseMoment(at), isLate, history }, 'lab1', policy);
   return explainUnknownPenalty(time, late) ? 'doubt' : applyPenalty(80, time, late).points;
 }
 

@@ -4,10 +4,10 @@ import { parseDeadline, parseMoment, type Moment } from '../download/parse-time.
 import { quote } from '../submission/items.ts';
 import type { Decision } from './decision.ts';
 
-export type Change = Decision & {
+export type Override = Decision & {
   /** The column that it is for, in small letters and without spaces; empty for the only one. */
   readonly lab: string;
-  readonly typedLab: string;
+  readonly rawLab: string;
   readonly due?: Moment;
   readonly handedIn?: Moment;
   readonly points?: { readonly amount: number; readonly isTotal: boolean };
@@ -21,13 +21,13 @@ const POINTS = /^(?:(to) ?|([+-]) ?)?(\d+(?:[.,]\d\d?)?)$/i;
 /** What the command writes beside its questions. */
 const OWN_NOTE = /^(Not on the roster\.|No grade, because)/;
 
-export type ChangeCells = Readonly<Record<'lab' | 'due' | 'points' | 'handed in', string>>;
+export type OverrideCells = Readonly<Record<'lab' | 'due' | 'points' | 'handed in', string>>;
 
 /** @returns undefined if the line only says whose a submission is @throws UsageError */
-export function parseChange(line: Decision, cells: ChangeCells): Change | undefined {
+export function parseOverride(line: Decision, cells: OverrideCells): Override | undefined {
   const { lab, due, points, 'handed in': handedIn } = cells;
   const fail = (what: string): never => {
-    throw new UsageError(`${line.place}: ${what}`);
+    throw new UsageError(`${line.location}: ${what}`);
   };
   if (due + points + handedIn === '')
     return lab === ''
@@ -51,7 +51,7 @@ export function parseChange(line: Decision, cells: ChangeCells): Change | undefi
     ...line,
     students,
     lab: simplifyColumn(lab),
-    typedLab: lab,
+    rawLab: lab,
     ...(due && { due: readTime(due, parseDeadline) }),
     ...(handedIn && { handedIn: readTime(handedIn, parseMoment) }),
     ...(amount && {

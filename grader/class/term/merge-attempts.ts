@@ -1,20 +1,21 @@
 /**
  * Merges earlier runs' attempts (uploads) into a download, so that a partial download loses no
- * grades. The ledger (saved state) has an `Entry` for each attempt at each lab.
+ * grades. The ledger (saved state) has an `LedgerEntry` for each attempt at each lab.
  */
 import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
 import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
 import { addTo } from '../people/people.ts';
-import { explainAbsence } from '../submission/read-labs.ts';
-import { digestOf, type Entry, type Ledger } from './ledger.ts';
+import { explainNoLab } from '../submission/read-labs.ts';
+import { digestOf, type LedgerEntry, type Ledger } from './ledger.ts';
 
-/** Whether the attempt is known only from the ledger (its `past`), not from this download. */
-export const isAbsent = ({ past }: Attempt): boolean => past?.isAbsent === true;
-export const listEntries = ({ past }: Attempt): Entry[] => Object.values(past?.entries ?? {});
+/** Whether the attempt is known only from the ledger (its `history`), not from this download. */
+export const isOnlyInLedger = ({ history }: Attempt): boolean => history?.isOnlyInLedger === true;
+export const listEntries = ({ history }: Attempt): LedgerEntry[] =>
+  Object.values(history?.entries ?? {});
 
-const listColumns = (entry: Entry | undefined): readonly string[] =>
+const listColumns = (entry: LedgerEntry | undefined): readonly string[] =>
   entry?.columns ?? Object.keys(entry?.jobs ?? {});
 
 /** Whether the attempt was downloaded for one of these columns, or its columns aren't recorded. */
@@ -24,17 +25,17 @@ export const isForColumns = (attempt: Attempt, names: readonly string[]): boolea
     .some((columns) => columns.length === 0 || columns.some((name) => names.includes(name)));
 
 /** Hashes the code of a lab and the labs it depends on. Equal digests get equal grades. */
-export function digestProgram({ read, past }: Attempt, lab: Lab): string {
-  const program = read.labs[lab.id];
-  const dependencies = listDependencyLabs(lab).map(({ id }) => read.labs[id]?.files);
+export function digestProgram({ parsed, history }: Attempt, lab: Lab): string {
+  const program = parsed.labs[lab.id];
+  const dependencies = listDependencyLabs(lab).map(({ id }) => parsed.labs[id]?.files);
   return (
-    past?.entries[lab.id]?.digest ??
+    history?.entries[lab.id]?.digest ??
     (program ? digestOf(JSON.stringify([program.files, program.refused, dependencies])) : '')
   );
 }
 
 /** Whether the files match released starter code. For 1.2.0 ledgers, which lack `isUntouched`. */
-function hasSkeletons({ lab, files, digest }: Entry): boolean {
+function isStarterCode({ lab, files, digest }: LedgerEntry): boolean {
   const { folder } = LABS.find(({ id }) => id === lab) ?? {};
   let programs: Record<string, string>[] = [{}];
   for (const name of files) {
@@ -45,31 +46,31 @@ function hasSkeletons({ lab, files, digest }: Entry): boolean {
 }
 
 /** Reconstructs an attempt that isn't in the current download, with placeholder file contents. */
-export function recallAttempt(entry: Entry): Attempt {
-  const { lab, digest, refused, remarks, isUntouched = hasSkeletons(entry) } = entry;
+export function attemptFromEntry(entry: LedgerEntry): Attempt {
+  const { lab, digest, refused, remarks, isUntouched = isStarterCode(entry) } = entry;
   const files = Object.fromEntries(entry.files.map((name) => [name, '…']));
   const program = refused === undefined ? { files } : { refused };
   const labFiles = { ...program, paths: entry.attempt.paths, remarks, isUntouched };
-  const read = digest
+  const parsed = digest
     ? { labs: { [lab]: labFiles }, problems: [] }
     : { labs: {}, problems: [{ path: '', text: refused ?? '' }] };
-  return { ...entry.attempt, read, past: { entries: { [lab]: entry }, isAbsent: true } };
+  return { ...entry.attempt, parsed, history: { entries: { [lab]: entry }, isOnlyInLedger: true } };
 }
 
-function describeAttempt(full: Attempt, lab: Lab, wanted: readonly Lab[]) {
-  const { read, past: _, ...attempt } = full;
-  const program = read.labs[lab.id];
+function describeAttempt(full: Attempt, lab: Lab, labsToGrade: readonly Lab[]) {
+  const { parsed, history: _, ...attempt } = full;
+  const program = parsed.labs[lab.id];
   const remarks = [lab, ...listDependencyLabs(lab)].flatMap(
-    ({ id }) => read.labs[id]?.remarks ?? [],
+    ({ id }) => parsed.labs[id]?.remarks ?? [],
   );
-  const refused = program ? program.refused : explainAbsence(read, wanted);
+  const refused = program ? program.refused : explainNoLab(parsed, labsToGrade);
   const files = Object.keys(program?.files ?? {});
   return { lab: lab.id, attempt, files, refused, remarks, isUntouched: program?.isUntouched };
 }
 
 export type CurrentDownload = {
   readonly attempts: readonly Attempt[];
-  readonly wanted: readonly Lab[];
+  readonly labsToGrade: readonly Lab[];
   readonly columns: readonly string[];
   readonly source: string;
   /** Whether `attempts` is the whole download, rather than one student's part of it. */
@@ -77,12 +78,12 @@ export type CurrentDownload = {
 };
 
 /** Records a download's attempts in the ledger, and returns them along with earlier attempts. */
-export function recallAttempts(ledger: Ledger, download: CurrentDownload): Attempt[] {
-  const { attempts, wanted, source, isWhole } = download;
+export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attempt[] {
+  const { attempts, labsToGrade, source, isWhole } = download;
   const run = ++ledger.runs;
-  const byName = new Map<string, Entry[]>();
+  const byName = new Map<string, LedgerEntry[]>();
   for (const entry of ledger.entries) addTo(byName, `${entry.lab} ${entry.attempt.name}`, entry);
-  const recordAttempt = (attempt: Attempt, lab: Lab): Entry => {
+  const recordAttempt = (attempt: Attempt, lab: Lab): LedgerEntry => {
     const digest = digestProgram(attempt, lab);
     const sameName = byName.get(`${lab.id} ${attempt.name}`) ?? [];
     const known = sameName.find(
@@ -91,7 +92,7 @@ export function recallAttempts(ledger: Ledger, download: CurrentDownload): Attem
     for (const other of sameName)
       if (digest && other !== known && other.source === source) other.replacedIn = source;
     const columns = [...new Set([...listColumns(known), ...download.columns])];
-    const fields = { ...describeAttempt(attempt, lab, wanted), columns, source, last: run };
+    const fields = { ...describeAttempt(attempt, lab, labsToGrade), columns, source, last: run };
     const firstSeen = { first: run, modified: attempt.modified, replacedIn: undefined };
     // If the student went back to code that this same download had replaced, it counts as new.
     if (known) return Object.assign(known, fields, known.replacedIn === source && firstSeen);
@@ -103,24 +104,24 @@ export function recallAttempts(ledger: Ledger, download: CurrentDownload): Attem
     return entry;
   };
   const current = attempts.map((attempt): Attempt => {
-    const labs = wanted.filter(({ id }) => attempt.read.labs[id]);
-    const entries = (labs.length > 0 ? labs : wanted.slice(0, 1)).map((lab) => [
+    const labs = labsToGrade.filter(({ id }) => attempt.parsed.labs[id]);
+    const entries = (labs.length > 0 ? labs : labsToGrade.slice(0, 1)).map((lab) => [
       lab.id,
       recordAttempt(attempt, lab),
     ]);
-    return { ...attempt, past: { entries: Object.fromEntries(entries), isAbsent: false } };
+    return { ...attempt, history: { entries: Object.fromEntries(entries), isOnlyInLedger: false } };
   });
-  const isMissing = ({ lab, last }: Entry): boolean =>
-    last < run && wanted.some(({ id }) => id === lab);
-  const fileIdentity = ({ digest, modified }: Entry): string => `${digest} ${modified}`;
+  const isMissing = ({ lab, last }: LedgerEntry): boolean =>
+    last < run && labsToGrade.some(({ id }) => id === lab);
+  const fileIdentity = ({ digest, modified }: LedgerEntry): string => `${digest} ${modified}`;
   const newFiles = new Set(ledger.entries.filter(({ first }) => first === run).map(fileIdentity));
   // Forget attempts deleted from their download before grading, or renamed to match the roster.
-  const isWithdrawn = (entry: Entry): boolean =>
+  const isWithdrawn = (entry: LedgerEntry): boolean =>
     isWhole &&
     isMissing(entry) &&
     entry.source === source &&
     (Object.keys(entry.jobs).length === 0 ||
       (entry.isStranger === true && newFiles.has(fileIdentity(entry))));
   ledger.entries = ledger.entries.filter((entry) => !isWithdrawn(entry));
-  return [...current, ...ledger.entries.filter(isMissing).map(recallAttempt)];
+  return [...current, ...ledger.entries.filter(isMissing).map(attemptFromEntry)];
 }

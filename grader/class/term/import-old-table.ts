@@ -6,15 +6,15 @@ import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { parsePlainName, parsePlatformName, type ParsedName } from '../download/platform-names.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
-import { isFalseZero } from '../grading/grade-job.ts';
+import { isSuspectZero } from '../grading/grade-job.ts';
 import type { Journal, JournalLine } from '../grading/journal.ts';
 import type { Owner } from '../people/find-owners.ts';
 import { addTo } from '../people/people.ts';
 import { readNumber } from '../tables/cells.ts';
-import type { Entry, Ledger, StudentRecord } from './ledger.ts';
+import type { LedgerEntry, Ledger, StudentRecord } from './ledger.ts';
 import type { Records } from './link-records.ts';
-import { isPlaceholder } from './marks.ts';
-import { listEntries, recallAttempt } from './recall-attempts.ts';
+import { isPlaceholder } from './manual-grades.ts';
+import { listEntries, attemptFromEntry } from './merge-attempts.ts';
 
 /** Parses a journal line's `student`, which is a submission's name without the file extension. */
 export function parseSavedName(journalName: string): ParsedName {
@@ -22,7 +22,7 @@ export function parseSavedName(journalName: string): ParsedName {
   return parsePlatformName(`${name}.zip`) ?? parsePlainName(name, false);
 }
 
-function createEntry(ledger: Ledger, name: string, lab: string): Entry {
+function createEntry(ledger: Ledger, name: string, lab: string): LedgerEntry {
   const { sender, moment, order, isLate } = parseSavedName(name);
   const origin = { name, folder: '', paths: [name, `${name}.zip`], uploads: [], modified: 0 };
   const attempt = { ...origin, sender, moment, order, ...(isLate !== undefined && { isLate }) };
@@ -38,7 +38,7 @@ export type OldTable = {
   /** Maps a journal column to its lab and its column key in the table. */
   readonly findColumn: (name: string) => { lab: string; key: string } | undefined;
   /** Matches attempts to students, with or without the instructor's decisions file. */
-  readonly placeRecords: (
+  readonly indexRecords: (
     attempts: readonly Attempt[],
     useDecisions: boolean,
   ) => { owners: readonly Owner[]; records: Records };
@@ -49,15 +49,15 @@ const cellShowsScore = ({ byHand }: StudentRecord, line: JournalLine, table: Old
 
 /** Pairs each journal line with its ledger entry and student record, newest line first. */
 function matchLinesToStudents(
-  lines: ReadonlyMap<Entry, JournalLine[]>,
+  lines: ReadonlyMap<LedgerEntry, JournalLine[]>,
   table: OldTable,
   useDecisions: boolean,
 ) {
   try {
-    const recalled = [...lines.keys()].map(recallAttempt);
-    const { owners, records } = table.placeRecords(recalled, useDecisions);
-    return owners.flatMap(({ place, attempts }) => {
-      const record = records.get(place);
+    const recalled = [...lines.keys()].map(attemptFromEntry);
+    const { owners, records } = table.indexRecords(recalled, useDecisions);
+    return owners.flatMap(({ studentKey, attempts }) => {
+      const record = records.get(studentKey);
       if (!record) return [];
       return attempts
         .flatMap(listEntries)
@@ -72,7 +72,12 @@ function matchLinesToStudents(
 }
 
 /** Records the student's cell as a computed grade if it shows this journal line's score. */
-function adoptLine(record: StudentRecord, entry: Entry, line: JournalLine, table: OldTable): void {
+function importLine(
+  record: StudentRecord,
+  entry: LedgerEntry,
+  line: JournalLine,
+  table: OldTable,
+): void {
   const { column, key: job, result } = line;
   const key = table.findColumn(column)?.key ?? '';
   (record.written[key] ??= []).unshift(result.score);
@@ -81,7 +86,7 @@ function adoptLine(record: StudentRecord, entry: Entry, line: JournalLine, table
     : !record.grades.some((grade) => grade.column === column);
   if (!isShown) return;
   delete record.byHand[key];
-  if (isFalseZero(result)) return;
+  if (isSuspectZero(result)) return;
   const basis = { entry: entry.number, job, points: result.score, notes: [] };
   const { lab } = entry;
   record.grades.push({ column, lab, key, rule: {}, basis, score: result.score, remarks: [] });
@@ -89,9 +94,9 @@ function adoptLine(record: StudentRecord, entry: Entry, line: JournalLine, table
 }
 
 /** Converts cells that match the journal from manual grades (`byHand`) to computed grades. */
-export function adoptOldTable(ledger: Ledger, table: OldTable): void {
-  const entries = new Map<string, Entry>();
-  const linesByEntry = new Map<Entry, JournalLine[]>();
+export function importOldTable(ledger: Ledger, table: OldTable): void {
+  const entries = new Map<string, LedgerEntry>();
+  const linesByEntry = new Map<LedgerEntry, JournalLine[]>();
   for (const line of table.journal.history) {
     const lab = table.findColumn(line.column)?.lab;
     if (lab === undefined) continue;
@@ -110,11 +115,11 @@ export function adoptOldTable(ledger: Ledger, table: OldTable): void {
   }
   if (entries.size === 0) return;
   for (const { record, entry, line } of matchLinesToStudents(linesByEntry, table, true))
-    adoptLine(record, entry, line, table);
+    importLine(record, entry, line, table);
   // Retry without the decisions file: it may have reassigned work after the table was written.
   const rosterMatches = table.hasTable ? matchLinesToStudents(linesByEntry, table, false) : [];
   for (const { record, entry, line } of rosterMatches)
     if (entry.jobs[line.column] === undefined && cellShowsScore(record, line, table))
-      adoptLine(record, entry, line, table);
+      importLine(record, entry, line, table);
   ledger.entries.push(...[...entries.values()].filter(({ jobs }) => Object.keys(jobs).length > 0));
 }
