@@ -1,10 +1,13 @@
-/** Skips a step if the program's claim (the faults that it says it survives) doesn't cover it. */
+/** Skips an assignment step unless the program lists the step's faults in `claim.survives`. */
 import { TodoError, type LifeHandle, type TraceEvent } from '#harness';
 import { joinNames } from './values.ts';
 
 const UNCLAIMED = 'unclaimed';
 
-/** Aborts startup like `todo`. Lists the faults in a probe, an event that programs can't forge. */
+/**
+ * Throws a `TodoError` from a starting node (`life`), which marks `step` as not started. It first
+ * reports the missing faults in a *probe*, a trace event that student code can't emit.
+ */
 export function throwUnclaimed(life: LifeHandle, step: string, faults: readonly string[]): never {
   life.probe(UNCLAIMED, faults, 'now');
   throw Object.assign(new TodoError(step), {
@@ -16,6 +19,7 @@ export function throwUnclaimed(life: LifeHandle, step: string, faults: readonly 
 export const findUnclaimedFaults = (event: TraceEvent): readonly string[] | undefined =>
   event.type === 'probe' && event.name === UNCLAIMED ? (event.data as string[]) : undefined;
 
+/** Faults that a step requires, but that the program doesn't claim to tolerate. */
 export type UnclaimedFaults = {
   readonly faults: readonly string[];
   /** The student's file that declares the claim, as shown in reports. */

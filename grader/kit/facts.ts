@@ -1,17 +1,17 @@
-/** Tracks which nodes could run, and since when, so that rules don't blame a node unfairly. */
+/** Tracks node and network state from events, so that rules don't blame a node that can't run. */
 import type { DropReason, EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { ClockHistory } from './clock-history.ts';
 import { findDisturbance } from './disturbances.ts';
 
 /** Drop reasons that indicate a partitioned or blocked link. */
-const CUT_REASONS: ReadonlySet<DropReason> = new Set(['cut', 'blocked']);
+const PARTITION_REASONS: ReadonlySet<DropReason> = new Set(['cut', 'blocked']);
 
 /** Tracks one node's restarts, pauses and saves. Labs subclass it to track more state. */
 export class NodeFacts {
   readonly id: NodeId;
   readonly clock = new ClockHistory();
   isUp = false;
-  /** How many times the node has started. Each *life* lasts from a start to the next crash. */
+  /** The node's incarnation number: 1 after its first start, plus 1 for each restart. */
   life = 0;
   startedAt: Millis = 0;
   /** When the node last started or resumed. */
@@ -26,6 +26,7 @@ export class NodeFacts {
     this.id = id;
   }
 
+  /** Whether the node is up and not paused. It may still be waiting for its disk. */
   get isAwake(): boolean {
     return this.isUp && !this.#isPaused;
   }
@@ -35,7 +36,7 @@ export class NodeFacts {
     return this.#isPaused || this.openSaves > 0;
   }
 
-  /** A clock that stops while the node is blocked. Subtract two readings to get its run time. */
+  /** A clock that stops while `isBlocked`, so unlike `isAwake`, it also excludes disk waits. */
   awakeTime(now: Millis): Millis {
     return (this.#blockedSince ?? now) - this.#totalBlocked;
   }
@@ -84,7 +85,7 @@ export class WorldFacts<N extends NodeFacts> {
   /** When the current calm (fault-free) period began, if there is one. */
   calmSince: Millis | undefined;
   /** When each partitioned link last dropped a message. Drops are how partitions are detected. */
-  readonly #cutLinks = new Map<string, Millis>();
+  readonly #lastDropAt = new Map<string, Millis>();
   readonly #createNode: (id: NodeId) => N;
 
   constructor(createNode: (id: NodeId) => N) {
@@ -98,13 +99,13 @@ export class WorldFacts<N extends NodeFacts> {
   }
 
   get hasCutLinks(): boolean {
-    return this.#cutLinks.size > 0;
+    return this.#lastDropAt.size > 0;
   }
 
   /** When a partition last dropped a message between two nodes, in either direction. */
   lastCutBetween(a: NodeId, b: NodeId): Millis | undefined {
-    const [there, back] = [this.#cutLinks.get(`${a} ${b}`), this.#cutLinks.get(`${b} ${a}`)];
-    return there === undefined || back === undefined ? (there ?? back) : Math.max(there, back);
+    const [ab, ba] = [this.#lastDropAt.get(`${a} ${b}`), this.#lastDropAt.get(`${b} ${a}`)];
+    return ab === undefined || ba === undefined ? (ab ?? ba) : Math.max(ab, ba);
   }
 
   /** Updates the state from an event. Call this before passing the event to the lab's rules. */
@@ -123,7 +124,7 @@ export class WorldFacts<N extends NodeFacts> {
         return this.node(event.node).endSave(event.at);
       case 'calm':
         this.calmSince = event.at;
-        return this.#cutLinks.clear();
+        return this.#lastDropAt.clear();
       case 'fault':
         return this.#observeFault(event);
       case 'drop':
@@ -139,7 +140,7 @@ export class WorldFacts<N extends NodeFacts> {
   /** A partition affects only its link, but random loss restarts the calm period for all nodes. */
   #observeLoss(event: EventOf<'drop'>): void {
     const { why, from, to, at } = event;
-    if (CUT_REASONS.has(why)) this.#cutLinks.set(`${from} ${to}`, at);
+    if (PARTITION_REASONS.has(why)) this.#lastDropAt.set(`${from} ${to}`, at);
     else if (findDisturbance(event) === 'loss' && this.calmSince !== undefined) this.calmSince = at;
   }
 }

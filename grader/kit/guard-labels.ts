@@ -1,7 +1,4 @@
-/**
- * Wraps a lab's formatter so that it falls back to a generic formatter on malformed data, which is
- * common in failure reports.
- */
+/** Makes a lab's formatters fall back to generic ones, as failed runs often contain bad data. */
 import {
   defaultMessageName,
   describeMessage,

@@ -1,14 +1,14 @@
-/** Describes a mutant (a solution with one deliberate bug) and how the grader should catch it. */
+/** A *mutant* is a solution with one deliberate bug. This declares how the tests must catch it. */
 export type MutantDeclaration = {
   /** A label of the author's choice, such as the number of a bug report. */
   readonly bug?: string;
   /** The bug, in one sentence. */
   readonly mistake: string;
-  /** Scenarios that must fail on this mutant with the default number of seeds, for any seeds. */
+  /** IDs of scenarios that must catch the bug, whichever seeds are used (at the default count). */
   readonly killers: readonly [string, ...string[]];
-  /** The rule that the first failing scenario in `killers` must report. */
+  /** The ID of the rule (invariant) that the first failing scenario in `killers` must report. */
   readonly rule: string;
-  /** Points where an added delay fixes the bug, with the reason. `matrix --waits` skips them. */
+  /** Places where the delays that `npm run matrix -- --waits` inserts mask the bug, and why. */
   readonly curedByWaits?: { readonly [place in 'start' | 'call' | 'message']?: string };
 };
 

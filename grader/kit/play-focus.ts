@@ -3,15 +3,16 @@ import { createNewsFilter, type NodeId, type TraceEvent } from '#harness';
 export type EventPredicate = (event: TraceEvent) => boolean;
 
 /**
- * Selects the events that a play (a small demo run) shows by default. Violations and exceptions are
- * always shown. Ranges are given by events rather than times, because timing varies by program.
+ * Selects the events in the timeline of a *play*, a demo run whose outcome the student predicts.
+ * Violations and exceptions are always shown. Ranges use events, since times vary by program.
+ * @example focus: { nodes: ['c1', 'c2'], hide: ['send'] }
  */
 export type PlayFocus = {
   /** Only these nodes have a column. Their messages to and from other nodes are still shown. */
   readonly nodes?: readonly NodeId[];
   /** Hides everything before the first matching event. */
   readonly from?: EventPredicate;
-  /** Hides everything after the first match, searching from the event that reveals the answer. */
+  /** Hides everything after the first match at or after the event that settles the prediction. */
   readonly until?: EventPredicate;
   /** Ranges to hide: the events between the first `after` and the next `before`. */
   readonly skip?: readonly { readonly after: EventPredicate; readonly before: EventPredicate }[];
@@ -31,11 +32,11 @@ type IndexRange = readonly [first: number, last: number];
 function findSkippedRanges(
   { from, until, skip = [] }: PlayFocus,
   events: readonly TraceEvent[],
-  decisive: number,
+  outcomeIndex: number,
 ): IndexRange[] {
   const indexOf = (test: EventPredicate | undefined, startIndex: number): number =>
     events.findIndex((event, i) => i >= startIndex && test?.(event) === true);
-  const end = decisive < 0 ? -1 : indexOf(until, decisive);
+  const end = outcomeIndex < 0 ? -1 : indexOf(until, outcomeIndex);
   const gaps = skip.flatMap(({ after, before }): IndexRange[] => {
     const start = indexOf(after, 0);
     return start < 0 ? [] : [[start + 1, indexOf(before, start + 1) - 1]];
@@ -57,14 +58,14 @@ function findColumn(event: TraceEvent): NodeId | undefined {
   return isAtArrival ? event.to : event.from;
 }
 
-function createHideTest(
+function createHidePredicate(
   { hide = [], keep = [] }: PlayFocus,
   events: readonly TraceEvent[],
 ): EventPredicate {
-  const isOriginal = hide.includes('repeat') ? createNewsFilter(events) : () => true;
+  const isNotRepeat = hide.includes('repeat') ? createNewsFilter(events) : () => true;
   const isKept: EventPredicate = (event) => keep.some((test) => test(event));
   const matchesHide: EventPredicate = (event) =>
-    !isOriginal(event) ||
+    !isNotRepeat(event) ||
     hide.some((matcher) => (typeof matcher === 'string' ? matcher === event.type : matcher(event)));
   const hiddenMessageIds = new Set<unknown>(
     events.flatMap((event) =>
@@ -75,15 +76,15 @@ function createHideTest(
     !isKept(event) && (matchesHide(event) || ('id' in event && hiddenMessageIds.has(event.id)));
 }
 
-/** Returns the events to show. `decisive` indexes the event that reveals the answer, or is -1. */
+/** Returns the events to show. `outcomeIndex` is the event that settles the prediction, or -1. */
 export function applyFocus(
   focus: PlayFocus | undefined,
   events: readonly TraceEvent[],
-  decisive: number,
+  outcomeIndex: number,
 ): TraceEvent[] {
   if (!focus) return [...events];
-  const ranges = findSkippedRanges(focus, events, decisive);
-  const isHidden = createHideTest(focus, events);
+  const ranges = findSkippedRanges(focus, events, outcomeIndex);
+  const isHidden = createHidePredicate(focus, events);
   const shownSendIds = new Set<number>();
   return events.filter((event, i) => {
     const column = findColumn(event);
@@ -95,7 +96,7 @@ export function applyFocus(
       (!isSkipped || isContextEvent(event)) &&
       !isOrphan &&
       !isHidden(event);
-    const isShown = isInFocus || ['violation', 'bug'].includes(event.type);
+    const isShown = isInFocus || ['violation', 'bug'].includes(event.type); // 'bug': an exception
     if (isShown && event.type === 'send') shownSendIds.add(event.id);
     return isShown;
   });

@@ -1,17 +1,18 @@
+/** Demos for students: a *play* shows a single run, and an *experiment* tabulates many runs. */
 import type { LinkDials, TraceEvent } from '#harness';
 import type { RunOutcome } from './lab-kit.ts';
 import type { PlayFocus } from './play-focus.ts';
 import type { Scenario, ScenarioOf } from './scenario.ts';
 import type { Story } from './story.ts';
 
-/** A small demo run. The student predicts its outcome, watches it, and can then edit it. */
+/** A demo run. The student answers `question` to predict the outcome, and then watches the run. */
 export type Play = {
-  /** The value to pass to `--story`. */
+  /** Selects the play on the command line: `npm run play lab1 -- --story ID`. */
   readonly id: string;
   /** One or two sentences that introduce the run. */
   readonly opening: string;
   readonly question: string;
-  /** Short multiple-choice answers, in an order that doesn't reveal the correct one. */
+  /** Short multiple-choice answers, in an order that doesn't reveal which one is `correct`. */
   readonly choices: readonly string[];
   readonly correct: string;
   /** Matches the first event that reveals the answer. The timeline pauses before it. */
@@ -20,13 +21,12 @@ export type Play = {
   readonly answer: string;
   /** Shown instead of `answer` if no rule is violated. */
   readonly answerIfFixed?: string;
-  /** The location of the program that the nodes run, if it isn't the lab's own. */
+  /** Where to find the program that the nodes run, if the play brings its own. */
   readonly program?: string;
   /** The name of a mutant (a buggy solution) to run instead of the reference solution. */
   readonly misreading?: string;
   /**
-   * The name of a partial solution, from the lab's starting points, to run instead of the reference
-   * solution, which uses techniques that the play's readers haven't learned yet.
+   * A partial solution in `starting-points/`, run because the full one would spoil a later step.
    */
   readonly startingPoint?: string;
   /** Matches events to hide because they belong to a later step of the lab. */
@@ -57,12 +57,13 @@ export const quietNetwork: LinkDials = {
 
 /** The input to `createPlay`. */
 export type PlayDefinition<S extends Story> = Omit<Play, 'scenario'> & {
-  /** The step that the play needs. Until the student passes it, the reference solution runs. */
+  /** The assignment step that the play needs. Until it's done, the reference solution runs. */
   readonly step: string;
   /** Rules from a later step to check too, because the play demonstrates their violation. */
   readonly extraRules?: readonly string[];
   /** Rules that don't apply to the play's programs. */
   readonly ignoredRules?: readonly string[];
+  /** The script. `story` is the lab's API for starting nodes and injecting faults. */
   run(story: S): Promise<void>;
 };
 
@@ -79,10 +80,10 @@ function createScenario<S extends Story>(source: ScenarioSource<S>): Scenario {
     points: 0,
     title: `${id}, a play.`,
     note: '00-start-here',
-    shape: 'story',
-    witnesses: {},
+    shape: 'story', // Scripted, not randomized.
+    witnesses: {}, // No coverage conditions.
     extraRules,
-    checksPacing: true,
+    checksPacing: true, // Check the efficiency rules too.
     ignoredRules,
     network: quietNetwork,
     run,

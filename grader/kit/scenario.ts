@@ -2,10 +2,18 @@ import type { DiskDials, LinkDials, Millis, Plain } from '#harness';
 import type { Story } from './story.ts';
 import type { Costs } from './costs.ts';
 
-/** A single fault to explore: a lost, duplicated or delayed message, or a crash. */
+/** A `crash`, or a message that is `lost`, duplicated (`again`) or delayed (`late`). */
 export type ExploredFaultKind = 'lost' | 'again' | 'late' | 'crash';
 
-/** A test that runs in the simulator. Its ID is its file name. */
+/**
+ * A test that runs in the simulator, once per random seed. Its ID is its file name. `run` starts
+ * nodes and injects faults, while the grader checks the lab's *rules* (invariants) on every event.
+ * @example
+ *   export default defineScenario({
+ *     title: 'three servers commit a command.', steps: ['B3'], points: 5,
+ *     async run(story) { story.startServers(3); expect(await story.commit('a')).toBe(true); },
+ *   });
+ */
 export type Scenario = {
   /**
    * The assignment steps that the scenario tests, such as ['A2', 'A5']. It should start passing
@@ -15,40 +23,43 @@ export type Scenario = {
   readonly points: number;
   /** The behavior being tested, as a statement that can be true or false. */
   readonly title: string;
-  /** The relevant section of the notes, such as '05-exactly-once#keep-the-answer'. */
+  /** The section of the course notes to read, such as '05-exactly-once#keep-the-answer'. */
   readonly note: string;
   readonly cites?: string;
-  /** A story is scripted and runs with few seeds. A swarm is randomized and runs with many. */
+  /** 'story' is a scripted test, run with few seeds. 'swarm' is randomized and run with many. */
   readonly shape: 'story' | 'swarm';
-  /** Overrides the manifest's seed count, for example to run a low-yield swarm less often. */
+  /** How many seeds to run with. Defaults to the lab's setting for this `shape`. */
   readonly seeds?: number;
-  /** Coverage conditions, as name → description. Each must be reached with at least one seed. */
+  /**
+   * Coverage conditions, such as `{ lost: 'a reply was lost' }`. Call `story.witness('lost')` when
+   * one occurs. The scenario earns its points only if each occurs with at least one seed.
+   */
   readonly witnesses: Readonly<Record<string, string>>;
-  /** IDs of rules to check in addition to the default rules of the scenario's part. */
+  /** IDs of rules to check in addition to the lab's default rules for these `steps`. */
   readonly extraRules?: readonly string[];
-  /** Also checks all efficiency rules (`Rule.isPacing`). The default in suites, tests and plays. */
+  /** Also checks all efficiency rules (`Rule.isPacing`). Off by default in built-in scenarios. */
   readonly checksPacing?: boolean;
   /** IDs of rules that don't apply to this scenario. Give the reason in a comment. */
   readonly ignoredRules?: readonly string[];
   /**
-   * The grader reruns the first seed with one such fault at a time, for example dropping each
-   * message in turn. List only faults that the first of `steps` must already tolerate.
+   * Fault kinds to inject systematically: the grader reruns the first seed with one fault at a
+   * time, such as dropping each message in turn. List only kinds that `steps[0]` must tolerate.
    */
   readonly explores?: readonly ExploredFaultKind[];
   /** Parameters for rules, such as budgets. */
   readonly options?: Readonly<Record<string, Plain>>;
-  /** The costs that `story.measure` records. Reports show them even if the scenario passes. */
+  /** Metrics that `story.measure` records. Reports show them even if the scenario passes. */
   readonly costs?: Costs;
   readonly network?: Partial<LinkDials>;
   readonly disk?: Partial<DiskDials>;
   readonly limits?: { readonly time?: Millis; readonly events?: number };
-  /** Drives the run. The lab's rules check every event; a suite's scenario may also assert. */
+  /** The test body. `story` is the lab's scenario API; `ScenarioOf` supplies its type. */
   run(story: never): Promise<void>;
 };
 
 export type ScenarioOf<S extends Story> = Omit<Scenario, 'run'> & { run(story: S): Promise<void> };
 
-/** Returns the part of a scenario's first step, such as 'B' for 'B2'. */
+/** Returns the lab part that a scenario counts toward: 'B' if its first step is 'B2'. */
 export const partOfScenario = (scenario: Pick<Scenario, 'steps'>): string =>
   scenario.steps[0].charAt(0);
 

@@ -1,4 +1,7 @@
-/** Lets a lab identify the state involved in a violation, and the events that changed it. */
+/**
+ * A failure report shows a *proof*, with one row per event that demonstrates the violation. Since
+ * the bug often lies earlier, labs also add a row for the last change to the state involved.
+ */
 import { isFields, shorten, type Cells, type EventOf, type Plain, type TraceEvent } from '#harness';
 import type { Rule, Violation } from './monitor.ts';
 import { listDifferences, type Difference } from './differences.ts';
@@ -17,22 +20,22 @@ export type LinkedEvent = {
 export type FailedRun = {
   readonly violation: Violation;
   readonly rule: Rule;
-  /** The events that demonstrate the violation (its *proof*), newest first. */
+  /** The events in the proof, newest first. */
   readonly proving: readonly LinkedEvent[];
   /** The recorded events, oldest first. */
   readonly history: readonly LinkedEvent[];
 };
 
-/** State whose last change is added to the proof (the events that demonstrate a violation). */
+/** A piece of state involved in a violation, such as a key or a shard. */
 export type InvolvedState = {
   /**
-   * The label of the added row, such as `its last change of shard 3`. If the state changes again
-   * at the violation, the report replaces the word "last" in the label with "previous".
+   * The label of the row that shows the change, such as `its last change of shard 3`. If the state
+   * changes again at the violation, the report replaces the word "last" with "previous".
    */
   readonly caption: string;
   /** True for per-node state. Changes on nodes that the violation doesn't involve are ignored. */
   readonly isLocal?: boolean;
-  /** Whether to also show the request that arrived with a save. The bug may be in its sender. */
+  /** Whether to also show the request that triggered a save, since its sender may have the bug. */
   readonly showsTrigger?: (message: Plain) => boolean;
   /** Describes the event if it changes the state, such as `applies 7: put x v1`. */
   readonly describeChange: (event: LinkedEvent) => string | undefined;
@@ -71,14 +74,14 @@ function formatChange({ keys, path, expected: before, actual: after }: Differenc
 }
 
 /**
- * Describes a save's changes whose path or value has a string that `matches`, with additions last.
- * Students choose their own disk layout, so strings are the only clue to what a field is for.
+ * Summarizes a write to disk, listing only changes whose path or value contains a string that
+ * `matches`. Students choose their own disk layout, so strings are the only clue to its meaning.
  */
 export function describeSavedChange(
   { event, cellsBefore }: LinkedEvent,
   matches: (text: string) => boolean,
 ): string | undefined {
-  // Test for `cells` (keys on disk), not the type: a save can also survive a crash midway.
+  // Check for `cells` (the saved keys), since saves interrupted by a crash can have them too.
   if (!('cells' in event) || !cellsBefore) return undefined;
   const oldCells = Object.fromEntries(
     Object.entries(event.cells).map(([cell, value]) => [

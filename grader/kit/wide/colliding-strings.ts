@@ -1,4 +1,4 @@
-/** Generates pairs of strings that collide when a program joins them into one key. */
+/** Catches programs that build a key by joining two strings, as in `client + ':' + id`. */
 
 /** ASCII separators that programs commonly join with, including the empty string. */
 const SEPARATORS: readonly string[] = ['', '::', ...' ,:;/|-_.#@=+~$&\t\n\0\x01\x1f'];
@@ -6,8 +6,8 @@ const SEPARATORS: readonly string[] = ['', '::', ...' ,:;/|-_.#@=+~$&\t\n\0\x01\
 export type TextPair = readonly [first: string, second: string];
 
 /**
- * Returns two colliding pairs per separator, such as (`a4`, `a4:a4`) and (`a4:a4`, `a4`). They
- * collide whichever field comes first. Each separator gets its own strings.
+ * For each separator, returns two ways to split one string into a pair, such as (`a4`, `a4:a4`) and
+ * (`a4:a4`, `a4`). Both pairs join to the same key, whichever field comes first.
  * @param letters the first letters of the strings, used in rotation
  */
 export const splitTexts = (letters = 'a'): (readonly [TextPair, TextPair])[] =>

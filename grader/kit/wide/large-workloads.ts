@@ -1,7 +1,4 @@
-/**
- * Helpers for scenarios (`Story` is their API) with large workloads. The counts are just above the
- * round numbers that programs often use as hidden limits, such as a 128-entry cache.
- */
+/** Large test workloads. The `OVER_` counts just exceed limits that programs often hard-code. */
 import type { Millis, NodeId } from '#harness';
 import type { Story } from '../story.ts';
 import { seedNumber } from './scales.ts';

@@ -1,12 +1,13 @@
-/** Delivers stale duplicates of every kind of message. */
+/** Tests that a program tolerates stale duplicates, by redelivering messages much later. */
 import type { Intervention, Millis } from '#harness';
 import type { MomentOptions, RunFollower } from './run-follower.ts';
 import { drawDuration } from './scales.ts';
 
+/** The inherited options select which sent messages to duplicate. */
 export type LateCopyOptions = Omit<MomentOptions, 'after'> & {
-  /** The range of delays for a copy. Defaults to between 5 ms and 1 minute. */
+  /** The minimum and maximum delay of a copy. Defaults to 5 ms and 1 minute. */
   readonly late?: readonly [Millis, Millis];
-  /** The fraction of chosen messages that are delayed instead of copied. Defaults to 0. */
+  /** The probability of delaying the original message instead of a copy. Defaults to 0. */
   readonly originals?: number;
   /** The maximum number of copies per run. Defaults to 200. */
   readonly max?: number;
@@ -18,10 +19,13 @@ export type LateCopies = {
   release(count?: number): void;
 };
 
-/** Holds copies of each kind of message and delivers them later, or at `endAllFaults`. */
+/**
+ * Copies a random sample of each message type, and delivers each copy after a random delay or when
+ * the scenario ends all faults. `run`, from `followRun(story)`, watches the run for messages.
+ */
 export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}): LateCopies {
-  const { dice, story } = run;
-  const { late: delays = [5, 60_000], originals = 0, max = 200 } = options;
+  const { dice: random, story } = run;
+  const { late: delayRange = [5, 60_000], originals: delayOriginalChance = 0, max = 200 } = options;
   const { chance = (nth: number) => 3 / (nth + 3) } = options;
   const held = new Set<Intervention>();
   let count = 0;
@@ -31,18 +35,18 @@ export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}):
   run.atEachKind({ ...options, chance, after: ['send'] }, ({ event }) => {
     if (event.type !== 'send' || count >= max) return;
     count++;
-    // Observers run before interventions, so this filter still catches the current message.
+    // This callback runs before the network applies filters, so it can still catch this message.
     const match = { from: event.node, to: event.to, number: event.number };
-    const copy = story.nemesis[dice.chance(originals) ? 'hold' : 'holdCopy'](match);
+    const copy = story.nemesis[random.chance(delayOriginalChance) ? 'hold' : 'holdCopy'](match);
     held.add(copy);
-    void story.sleep(drawDuration(dice, ...delays)).then(() => deliver(copy));
+    void story.sleep(drawDuration(random, ...delayRange)).then(() => deliver(copy));
   });
   return {
     get count() {
       return count;
     },
     release: (limit = Infinity) =>
-      dice
+      random
         .shuffled([...held])
         .slice(0, limit)
         .forEach(deliver),

@@ -1,4 +1,4 @@
-/** Triggers faults in response to what the nodes do, rather than at fixed times. */
+/** Lets a scenario (a test) inject faults in response to what nodes do, not at fixed times. */
 import {
   createDice,
   type Dice,
@@ -12,12 +12,12 @@ import type { Story } from '../story.ts';
 import { kindOfMessage, kindOfSave } from './event-kinds.ts';
 
 /** The event types that can trigger a fault. */
-type MomentType = 'send' | 'deliver' | 'save' | 'durable';
-export type MomentEvent = EventOf<MomentType>;
+type TriggerType = 'send' | 'deliver' | 'save' | 'durable';
+export type TriggerEvent = EventOf<TriggerType>;
 
-/** An event that was picked to trigger a fault. */
+/** A trigger event: a send, delivery or save that was randomly picked as a point for a fault. */
 export type Moment = {
-  readonly event: MomentEvent;
+  readonly event: TriggerEvent;
   readonly node: NodeId;
   /** For example, `send rpc-reply AppendEntries success=false` or `durable log snapshot`. */
   readonly kind: string;
@@ -25,43 +25,44 @@ export type Moment = {
   readonly nth: number;
 };
 
+/** Controls how trigger events are picked. An event's *kind* is its type plus its data's shape. */
 export type MomentOptions = {
   /** The event types to react to. Defaults to all four. */
-  readonly after?: readonly MomentType[];
+  readonly after?: readonly TriggerType[];
   /** Only matching events are considered. */
-  readonly where?: (event: MomentEvent) => boolean;
+  readonly where?: (event: TriggerEvent) => boolean;
   /**
-   * The probability of choosing the nth event of a kind. By default it decreases with n, so that
-   * rare messages are chosen almost as often as heartbeats.
+   * The chance of picking the nth event of a kind. The default falls with n to favor rare kinds.
    */
   readonly chance?: (nth: number, kind: string) => number;
   /** Classifies messages, overriding the default classification by shape. */
   readonly kindOf?: (message: Plain) => string;
 };
 
-const ALL_MOMENTS: readonly MomentType[] = ['send', 'deliver', 'save', 'durable'];
+const ALL_TRIGGER_TYPES: readonly TriggerType[] = ['send', 'deliver', 'save', 'durable'];
 /** Kinds beyond this many count as `other`, in case payloads are mistaken for message types. */
 const MAX_KINDS = 200;
 
 const followerCounts = new WeakMap<Story, number>();
 
 /**
- * Reacts to a run's events until a calm period is declared or `stop` is called. It acts only
- * through the story, so its faults are recorded, replayed and shrunk like any others.
+ * Observes a run and calls back when it's time for a fault, until the scenario ends all faults (the
+ * `calm` event) or calls `stop`. Callbacks inject faults through `story`, the scenario's API, so
+ * those faults are recorded, replayed and minimized like any others.
  */
 export class RunFollower {
   readonly story: Story;
-  /** A separate random stream, so that adding a follower doesn't change `story.dice`. */
+  /** Its own random number generator, so that adding a follower doesn't affect `story.dice`. */
   readonly dice: Dice;
   readonly #until: Millis;
   #isStopped = false;
 
-  constructor(story: Story, lasting: Millis) {
+  constructor(story: Story, duration: Millis) {
     const index = (followerCounts.get(story) ?? 0) + 1;
     followerCounts.set(story, index);
     this.story = story;
     this.dice = createDice(story.seed, `follower ${index}`);
-    this.#until = story.now() + lasting;
+    this.#until = story.now() + duration;
     story.on('calm', () => this.stop());
   }
 
@@ -81,50 +82,50 @@ export class RunFollower {
     });
   }
 
-  /** Calls `act` in a separate event after `ms`, if the follower is still active. */
-  after(ms: Millis, act: () => void): void {
-    void this.story.sleep(ms).then(() => this.isActive && act());
+  /** Calls `action` in a separate event after `ms`, if the follower is still active. */
+  after(ms: Millis, action: () => void): void {
+    void this.story.sleep(ms).then(() => this.isActive && action());
   }
 
-  /** Calls `act` after a random delay of up to `within` ms, biased toward short delays. */
-  soon(within: Millis, act: () => void): void {
-    this.after(this.dice.uniform() ** 2 * within, act);
+  /** Calls `action` after a random delay of up to `within` ms, biased toward short delays. */
+  soon(within: Millis, action: () => void): void {
+    this.after(this.dice.uniform() ** 2 * within, action);
   }
 
-  /** Calls `act` whenever the number that `read` returns, such as a term, reaches a new maximum. */
+  /** Calls `action` whenever `read` returns a new maximum, such as a higher election term. */
   onRise<T extends TraceEvent['type']>(
     type: T,
     read: (event: EventOf<T>) => number | undefined,
-    act: (event: EventOf<T>) => void,
+    action: (event: EventOf<T>) => void,
   ): void {
     let highest = -Infinity;
     this.on(type, (event) => {
       const value = read(event);
       if (value === undefined || !(value > highest)) return;
       highest = value;
-      act(event);
+      action(event);
     });
   }
 
-  /** Calls `act` synchronously for a random sample of each kind of message and save. */
-  atEachKind(options: MomentOptions, act: (moment: Moment) => void): void {
+  /** Calls `action` synchronously for a random sample of each kind of message and save. */
+  atEachKind(options: MomentOptions, action: (moment: Moment) => void): void {
     const chanceScale = this.dice.pick([0.2, 0.5, 1]);
-    const { after = ALL_MOMENTS, where, kindOf = kindOfMessage } = options;
+    const { after = ALL_TRIGGER_TYPES, where, kindOf = kindOfMessage } = options;
     const { chance = (nth: number) => chanceScale / (nth + 2) } = options;
     const countByKind = new Map<string, number>();
-    const listener = (event: MomentEvent): void => {
+    const listener = (event: TriggerEvent): void => {
       if (where?.(event) === false || (event.type === 'send' && event.forged)) return;
       const shape = 'cells' in event ? kindOfSave(event.cells) : kindOf(event.message);
       const ownKind = `${event.type} ${shape}`;
       const kind = countByKind.has(ownKind) || countByKind.size < MAX_KINDS ? ownKind : 'other';
       const nth = (countByKind.get(kind) ?? 0) + 1;
       countByKind.set(kind, nth);
-      if (this.dice.chance(chance(nth, kind))) act({ event, node: event.node, kind, nth });
+      if (this.dice.chance(chance(nth, kind))) action({ event, node: event.node, kind, nth });
     };
     for (const type of after) this.on(type, listener);
   }
 }
 
-/** Creates a follower that is active for `for` ms, or until a calm period is declared. */
+/** Starts observing a run, for `options.for` ms or until the scenario ends all faults. */
 export const followRun = (story: Story, options: { for?: Millis } = {}): RunFollower =>
   new RunFollower(story, options.for ?? Infinity);

@@ -17,9 +17,6 @@ export function drawCount(dice: Dice, min = 1, max = 130): number {
   return dice.integer(low, high);
 }
 
-/**
- * Returns the 1-based index of a run's seed: 3 for `…/3`. Use it to run an expensive workload with
- * only a few seeds, but in every grading run.
- */
+/** Returns a seed's 1-based index (3 for `…/3`), to limit a costly workload to a few seeds. */
 export const seedNumber = ({ seed }: { readonly seed: string }): number =>
   Number(/\/(\d+)(\/|$)/.exec(seed)?.[1] ?? 1);

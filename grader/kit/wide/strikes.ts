@@ -1,4 +1,7 @@
-/** A *strike* crashes, pauses or isolates a node (a *victim*) right after it does something. */
+/**
+ * Injects a fault (a *strike*) of some type (a *harm*) into a node (a *victim*) right after it
+ * sends, receives or saves something. `run` comes from `followRun(story)`, and observes the test.
+ */
 import type { FaultKind, Millis, NodeId, EventOf } from '#harness';
 import type { MomentOptions, RunFollower } from './run-follower.ts';
 import { drawDuration } from './scales.ts';
@@ -19,6 +22,7 @@ type VictimOptions = {
   readonly max?: number;
 };
 
+/** `MomentOptions` selects the events that trigger a fault. */
 export type StrikeOptions = VictimOptions &
   MomentOptions & {
     /** The faults to choose from. Defaults to all except `death`. */
@@ -40,8 +44,8 @@ function toFault(harm: Harm, node: NodeId, nodes: readonly NodeId[]): FaultKind 
   return { kind: harm === 'pause' ? 'pause' : 'crash', node };
 }
 
-/** Returns a `strike` function that injects a fault unless that would exceed a limit. */
-function createStriker(run: RunFollower, options: VictimOptions & { maxDeaths?: number }) {
+/** Returns `inject`, which skips faults that would exceed a limit, and the list that it fills. */
+function createInjector(run: RunFollower, options: VictimOptions & { maxDeaths?: number }) {
   const { victims, lasting = [1, 2000], maxDown = 1, max = 30, maxDeaths = 1 } = options;
   const { world, nemesis } = run.story;
   const strikes: Strikes[number][] = [];
@@ -51,34 +55,34 @@ function createStriker(run: RunFollower, options: VictimOptions & { maxDeaths?: 
     if (!node) return false;
     return node.crashFaults + node.pauseFaults > 0 || (faultEndsAt.get(id) ?? 0) > world.now();
   };
-  const strike = (node: NodeId, harm: Harm, kind: string): void => {
+  const inject = (node: NodeId, harm: Harm, kind: string): void => {
     if (strikes.length >= max || isDown(node) || victims.filter(isDown).length >= maxDown) return;
     if (harm === 'death' && strikes.filter((old) => old.harm === harm).length >= maxDeaths) return;
     strikes.push({ node, harm, kind, at: world.now() });
     const fault = toFault(harm, node, [...world.nodes.keys()]);
-    if (harm === 'death') return void world.beginFault(fault); // The nemesis would end it.
+    if (harm === 'death') return void world.beginFault(fault); // `endAllFaults` can't end it.
     const duration = drawDuration(run.dice, ...lasting);
     faultEndsAt.set(node, world.now() + duration);
     nemesis.beginFault(fault, { for: duration });
   };
-  return { strikes, strike };
+  return { strikes, inject };
 }
 
 /**
- * Injects faults right after a victim sends, receives or saves, sampling each kind of event. A
- * crash after a send or a durable save happens before the node's next action.
+ * Injects faults after a random sample of each type of message and save, so that rare types are hit
+ * too. A crash after a send or a durable save happens before the node's next action.
  */
 export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): Strikes {
   const { victims, harms = TEMPORARY_HARMS, where } = options;
-  const { strikes, strike } = createStriker(run, options);
+  const { strikes, inject } = createInjector(run, options);
   run.atEachKind(
     { ...options, where: (event) => victims.includes(event.node) && (where?.(event) ?? true) },
     ({ event, node, kind }) => {
       const harm = run.dice.pick(harms);
       const isComplete = event.type === 'send' || event.type === 'durable';
-      if (isComplete && (harm === 'crash' || harm === 'death')) strike(node, harm, kind);
+      if (isComplete && (harm === 'crash' || harm === 'death')) inject(node, harm, kind);
       // Otherwise defer: a message must leave before its link is blocked, and a save must begin.
-      else run.after(0, () => strike(node, harm, kind));
+      else run.after(0, () => inject(node, harm, kind));
     },
   );
   return strikes;
@@ -97,10 +101,10 @@ export function strikeEachTime(
 ): Strikes {
   const { victims, harm, isTarget } = options;
   const limits = { ...options, maxDown: victims.length, maxDeaths: victims.length - 1 };
-  const { strikes, strike } = createStriker(run, limits);
+  const { strikes, inject } = createInjector(run, limits);
   run.on('probe', (event) => {
     if (victims.includes(event.node) && isTarget(event))
-      run.after(0, () => strike(event.node, harm, event.name));
+      run.after(0, () => inject(event.node, harm, event.name));
   });
   return strikes;
 }
