@@ -21,7 +21,7 @@ export class SealedNet implements Net {
     this.keys = keys;
   }
 
-  // ---- Decisions ----
+  // ---- Policy: what to do ----
 
   /** Each pair of nodes has its own key. With one shared key, nodes could impersonate others. */
   protected keyFor(peer: NodeId): string | undefined {
@@ -73,7 +73,7 @@ export class SealedNet implements Net {
     return message && this.isGenuine(received, message, from) ? message : undefined;
   }
 
-  // ---- Acting ----
+  // ---- Actions: carrying it out ----
 
   /** Drops a message to a peer that has no key, as if that node didn't exist. */
   send(to: NodeId, message: Plain): void {

@@ -1,6 +1,6 @@
 /**
- * The decision functions of Figures 2 and 13, in one table. The server calls them through this
- * table, so you can swap in a wrong version and see what breaks.
+ * The rules in Figures 2 and 13 of the Raft paper, as a table of pure functions. The server calls
+ * them through this table, so you can swap in a wrong version and see what breaks.
  */
 import { besideSnapshot, isNewSnapshot } from './snapshots.ts';
 import {
@@ -19,15 +19,15 @@ export const raftDecisions = {
   isUpToDate,
   mayGrantVote,
   isMajority,
-  matches,
-  merged,
+  matches, // AppendEntries' consistency check.
+  merged, // The follower's log after it accepts entries.
   followerCommit,
   conflictHint,
-  afterSuccess,
-  afterRefusal,
+  afterSuccess, // A follower's progress after it accepts an AppendEntries.
+  afterRefusal, // A follower's progress after it rejects one.
   majorityIndex,
   mayCommit,
-  besideSnapshot,
+  besideSnapshot, // The log that remains after a snapshot is installed.
   isNews: isNewSnapshot,
 };
 
