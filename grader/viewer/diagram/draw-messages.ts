@@ -43,7 +43,7 @@ export function drawStoppedMessages(drawing: Drawing, row: MomentRow, y: number)
     if (drawn.has(end)) return [];
     drawn.add(end);
     const style = `message lost${colourClass(drawing, i)}`;
-    const isHeld = !moment.fates.some(({ type }) => type === 'drop');
+    const isHeld = !moment.outcomes.some(({ type }) => type === 'drop');
     return [line(style, [from, y], [end, y]), mark('cross', [end, y], isHeld ? BARS : CROSS)];
   });
 }

@@ -24,8 +24,8 @@ const MIN_QUIET: Millis = 40;
 const LIFE_EVENTS: readonly TraceEvent['type'][] = ['crash', 'torn', 'start', 'pause', 'resume'];
 
 /** Whether the network has lost or kept what was sent: that has a row of its own. */
-export const isStopped = ({ fates, isCopyHeld }: TimelineEvent): boolean =>
-  fates.some(({ type }) => type === 'drop' || (type === 'hold' && !isCopyHeld));
+export const isStopped = ({ outcomes, isCopyHeld }: TimelineEvent): boolean =>
+  outcomes.some(({ type }) => type === 'drop' || (type === 'hold' && !isCopyHeld));
 
 class RowBuilder {
   readonly rows: Row[] = [];

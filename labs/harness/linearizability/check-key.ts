@@ -1,6 +1,6 @@
 import { hasReturned } from './event-list.ts';
 import { findForcedOrder } from './forced-order.ts';
-import { ANYTHING, NOTHING, type KeyHistory } from './key-history.ts';
+import { ANY_VALUE, NULL_VALUE, type KeyHistory } from './key-history.ts';
 import { KeyMachine } from './key-machine.ts';
 import { Search } from './search.ts';
 
@@ -41,19 +41,21 @@ export class KeyCheck {
 
 /**
  * Removes pending operations whose value was never observed, since a linearization never needs
- * them. Keeps them all if a compare-and-swap failed ('refusal') or may have failed ('maybe'),
- * because any write might explain that.
+ * them. Keeps them all if a compare-and-swap failed or may have failed, because any write might
+ * explain that.
  */
 function dropUnobservedWrites({ operations, values }: KeyHistory): KeyHistory {
   const completed = operations.filter(hasReturned);
-  const mayNeedAny = completed.some(({ effect }) => effect === 'refusal' || effect === 'maybe');
+  const mayNeedAny = completed.some(
+    ({ effect }) => effect === 'cas-failed' || effect === 'cas-unknown',
+  );
   if (completed.length === operations.length || mayNeedAny) return { operations, values };
   const observed = new Set(operations.map((op) => op.before));
-  observed.delete(ANYTHING);
-  // A written value may be observed inside a longer one, after appends. `NOTHING` is a deletion.
+  observed.delete(ANY_VALUE);
+  // A written value may be observed inside a longer one, after appends. `NULL_VALUE` is a deletion.
   const observedText = [...observed].map((value) => values.valueOf(value)).join('\n');
   const canBeRead = (value: number): boolean =>
-    value === NOTHING || observedText.includes(values.valueOf(value) as string);
+    value === NULL_VALUE || observedText.includes(values.valueOf(value) as string);
   const kept = operations.filter(
     (op) => hasReturned(op) || (op.effect !== 'read' && canBeRead(op.after)),
   );

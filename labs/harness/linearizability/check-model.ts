@@ -1,7 +1,7 @@
 import { canonical } from '../data/canonical.ts';
 import type { Plain } from '../env.ts';
 import { DEFAULT_BUDGET, type CheckOptions, type ModelOperation, type Verdict } from './history.ts';
-import { REFUSED, Search, type StateMachine } from './search.ts';
+import { IMPOSSIBLE, Search, type StateMachine } from './search.ts';
 import { shrinkList } from './shrink-list.ts';
 
 /** The sequential specification of an object, such as a queue or a lock. */
@@ -60,7 +60,7 @@ class ModelMachine<
     if (nextId === undefined) {
       const { input, output } = this.operations[operation] as ModelOperation<Input, Output>;
       const nextState = this.#model.step(this.#states[state] as State, input, output);
-      nextId = nextState === undefined ? REFUSED : this.#idOf(nextState);
+      nextId = nextState === undefined ? IMPOSSIBLE : this.#idOf(nextState);
       transitions[operation] = nextId;
     }
     return nextId;

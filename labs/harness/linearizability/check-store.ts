@@ -3,7 +3,7 @@ import { describeCore } from './describe-core.ts';
 import { findCore } from './find-core.ts';
 import { DEFAULT_BUDGET, type CheckOptions, type StoreOperation, type Verdict } from './history.ts';
 import {
-  ANYTHING,
+  ANY_VALUE,
   readOperation,
   ValueTable,
   type KeyHistory,
@@ -84,7 +84,7 @@ function explainViolation(illegal: KeyHistory, history: readonly StoreOperation[
   const core = findCore(illegal); // A small set of operations that shows the violation.
   const isReplyIgnored = ({ index, before }: KeyOperation): boolean => {
     const { answer, succeeded } = history[index] as StoreOperation;
-    return before === ANYTHING && (answer !== undefined || succeeded === true);
+    return before === ANY_VALUE && (answer !== undefined || succeeded === true);
   };
   return {
     status: 'no',

@@ -1,5 +1,5 @@
 import { KeyCheck } from './check-key.ts';
-import { ANYTHING, type KeyHistory, type KeyOperation, type ValueTable } from './key-history.ts';
+import { ANY_VALUE, type KeyHistory, type KeyOperation, type ValueTable } from './key-history.ts';
 import { shrinkList } from './shrink-list.ts';
 
 /** The search budget per attempt to remove operations. If it runs out, they are kept. */
@@ -7,14 +7,14 @@ const BUDGET_PER_CHECK = 2000;
 
 /** Whether the operation's reply constrains the value that the key held. */
 export function isConstraint({ effect, before, return: end }: KeyOperation): boolean {
-  if (effect === 'maybe' || effect === 'refusal') return end < Infinity;
-  return before !== ANYTHING && end < Infinity;
+  if (effect === 'cas-unknown' || effect === 'cas-failed') return end < Infinity;
+  return before !== ANY_VALUE && end < Infinity;
 }
 
 /** Discards an operation's reply, keeping only its write, if it has one. */
 function dropReply(operation: KeyOperation): KeyOperation[] {
-  if (operation.effect === 'write') return [{ ...operation, before: ANYTHING }];
-  return operation.effect === 'read' || operation.effect === 'refusal' ? [] : [operation];
+  if (operation.effect === 'write') return [{ ...operation, before: ANY_VALUE }];
+  return operation.effect === 'read' || operation.effect === 'cas-failed' ? [] : [operation];
 }
 
 /**
@@ -57,7 +57,8 @@ function findDependencies(
 ): (write: KeyOperation) => boolean {
   const replies = operations.filter(isConstraint);
   // A failed cas may depend on any write.
-  if (replies.some(({ effect }) => effect === 'refusal' || effect === 'maybe')) return () => true;
+  if (replies.some(({ effect }) => effect === 'cas-failed' || effect === 'cas-unknown'))
+    return () => true;
   const hasAppends = operations.some(({ effect }) => effect === 'append');
   const observed = new Set(replies.map((op) => op.before));
   const isNeeded = ({ effect, after }: KeyOperation): boolean => {
@@ -71,7 +72,7 @@ function findDependencies(
     });
   };
   // A cas with an unknown outcome that wrote a needed value also needs the value it expected.
-  const uncertain = operations.filter(({ effect }) => effect === 'maybe');
+  const uncertain = operations.filter(({ effect }) => effect === 'cas-unknown');
   for (let size = -1; size !== observed.size;) {
     size = observed.size;
     for (const op of uncertain) if (isNeeded(op)) observed.add(op.before);

@@ -1,8 +1,9 @@
-import { ANYTHING, NOTHING, type KeyHistory, type KeyOperation } from './key-history.ts';
-import { placeRefusals } from './place-refusals.ts';
-import { WriterTrace } from './trace-writers.ts';
+/** The linearizability checker's fast path, which `KeyCheck` tries before it searches. */
+import { ANY_VALUE, NULL_VALUE, type KeyHistory, type KeyOperation } from './key-history.ts';
+import { insertFailedCas } from './place-refusals.ts';
+import { WriterInference } from './trace-writers.ts';
 
-const NONE = -1;
+const NONE = -1; // In place of an operation index.
 
 /**
  * A chain of operations that must be adjacent in the linearization, because each observed the
@@ -21,7 +22,7 @@ type Block = {
 /** Groups one key's operations into blocks by the values that they observed. */
 class BlockBuilder {
   readonly #operations: readonly KeyOperation[];
-  readonly #trace: WriterTrace;
+  readonly #inferred: WriterInference;
   /** Indexed by value: its first reader, its last reader, and the write that replaced it. */
   readonly #firstReader: Int32Array;
   readonly #lastReader: Int32Array;
@@ -32,33 +33,33 @@ class BlockBuilder {
   #chainedCount = 0; // How many operations must end up in a block.
   /** The operations of all blocks, concatenated. */
   readonly sequence: number[] = [];
-  /** Failed compare-and-swaps (`refusal`), and reads of an unknown value. They're in no block. */
-  readonly failedCas: number[] = [];
+  /** The operations in no block: failed compare-and-swaps, and reads of an unknown value. */
+  readonly unchained: number[] = [];
 
-  constructor({ operations }: KeyHistory, trace: WriterTrace) {
+  constructor({ operations }: KeyHistory, inferred: WriterInference) {
     this.#operations = operations;
-    this.#trace = trace;
-    this.#firstReader = new Int32Array(trace.valueCount).fill(NONE);
-    this.#lastReader = new Int32Array(trace.valueCount).fill(NONE);
-    this.#successor = new Int32Array(trace.valueCount).fill(NONE);
+    this.#inferred = inferred;
+    this.#firstReader = new Int32Array(inferred.valueCount).fill(NONE);
+    this.#lastReader = new Int32Array(inferred.valueCount).fill(NONE);
+    this.#successor = new Int32Array(inferred.valueCount).fill(NONE);
     this.#nextReader = new Int32Array(operations.length).fill(NONE);
   }
 
   /** Returns undefined if two writes replaced the same value, or the values form a cycle. */
   build(): Block[] | undefined {
     for (let i = 0; i < this.#operations.length; i++)
-      if (this.#trace.happened[i] === 1 && !this.#chain(i)) return undefined;
-    const blocks = [{ ...this.#buildBlock(NONE, NOTHING), rank: -Infinity }]; // The initial value.
+      if (this.#inferred.tookEffect[i] === 1 && !this.#chain(i)) return undefined;
+    const blocks = [{ ...this.#buildBlock(NONE, NULL_VALUE), rank: -Infinity }]; // Initial value.
     for (const head of this.#heads)
-      blocks.push(this.#buildBlock(head, this.#trace.after[head] as number));
+      blocks.push(this.#buildBlock(head, this.#inferred.after[head] as number));
     return this.sequence.length === this.#chainedCount ? blocks : undefined;
   }
 
   #chain(i: number): boolean {
     const { effect } = this.#operations[i] as KeyOperation;
-    const observed = this.#trace.before[i] as number; // A value ID, or `ANYTHING` if unknown.
-    if (effect === 'refusal' || (effect === 'read' && observed === ANYTHING)) {
-      this.failedCas.push(i);
+    const observed = this.#inferred.before[i] as number; // A value ID, or `ANY_VALUE` if unknown.
+    if (effect === 'cas-failed' || (effect === 'read' && observed === ANY_VALUE)) {
+      this.unchained.push(i);
       return true;
     }
     this.#chainedCount++;
@@ -67,7 +68,7 @@ class BlockBuilder {
       if (previousReader === NONE) this.#firstReader[observed] = i;
       else this.#nextReader[previousReader] = i;
       this.#lastReader[observed] = i;
-    } else if (observed === ANYTHING) this.#heads.push(i);
+    } else if (observed === ANY_VALUE) this.#heads.push(i);
     else if (this.#successor[observed] !== NONE) return false;
     else this.#successor[observed] = i;
     return true;
@@ -85,7 +86,7 @@ class BlockBuilder {
       const successor = this.#successor[value] as number;
       if (successor === NONE) break;
       sequence.push(successor);
-      value = this.#trace.after[successor] as number;
+      value = this.#inferred.after[successor] as number;
     }
     let firstReturn = Infinity;
     let lastCall = -Infinity;
@@ -108,14 +109,14 @@ class BlockBuilder {
  * (To see why, consider the four combinations of `isForward`.)
  */
 export function findForcedOrder(history: KeyHistory): readonly number[] | 'no' | 'unclear' {
-  const trace = new WriterTrace(history);
-  const status = trace.run();
+  const inferred = new WriterInference(history);
+  const status = inferred.run();
   if (status === 'unclear') return 'unclear';
-  const rejectIfCertain = () => (trace.isCertain() ? 'no' : 'unclear');
-  if (status === 'no') return rejectIfCertain();
-  const builder = new BlockBuilder(history, trace);
+  const rejectUnlessAmbiguous = () => (inferred.hasUniqueWriters() ? 'no' : 'unclear');
+  if (status === 'no') return rejectUnlessAmbiguous();
+  const builder = new BlockBuilder(history, inferred);
   const blocks = builder.build();
-  if (!blocks) return rejectIfCertain();
+  if (!blocks) return rejectUnlessAmbiguous();
   if (blocks.length > 1)
     blocks.sort((a, b) =>
       a.rank === b.rank ? Number(a.isForward) - Number(b.isForward) : a.rank < b.rank ? -1 : 1,
@@ -123,9 +124,9 @@ export function findForcedOrder(history: KeyHistory): readonly number[] | 'no' |
   const order: number[] = [];
   for (const { start, end } of blocks)
     for (let i = start; i < end; i++) order.push(builder.sequence[i] as number);
-  if (!obeysRealTime(history, order)) return rejectIfCertain();
-  if (builder.failedCas.length === 0) return order;
-  return placeRefusals(history, trace, order, builder.failedCas) ?? 'unclear';
+  if (!obeysRealTime(history, order)) return rejectUnlessAmbiguous();
+  if (builder.unchained.length === 0) return order;
+  return insertFailedCas(history, inferred, order, builder.unchained) ?? 'unclear';
 }
 
 /** Checks that no operation returned before the call of one that precedes it in the order. */

@@ -2,9 +2,9 @@ import type { TimedOperation } from './event-list.ts';
 import type { StoreOperation, StoreValue } from './history.ts';
 
 /** A value of `before` meaning that the operation may have observed any value. */
-export const ANYTHING = -1;
+export const ANY_VALUE = -1;
 /** The ID of `null`, which is every key's initial value. */
-export const NOTHING = 0;
+export const NULL_VALUE = 0;
 
 /**
  * The normalized effect of an operation on its key, given its command and its reply.
@@ -12,10 +12,10 @@ export const NOTHING = 0;
  * - `read`: observed `before` and wrote nothing.
  * - `write`: observed `before` and wrote `after`.
  * - `append`: appended `after` to an unknown value.
- * - `maybe`: a compare-and-swap (cas) that wrote `after` only if the key held `before`.
- * - `refusal`: a failed cas. The key didn't hold `before`, and nothing was written.
+ * - `cas-unknown`: a compare-and-swap (cas) that wrote `after` only if the key held `before`.
+ * - `cas-failed`: a cas that wrote nothing, because the key didn't hold `before`.
  */
-export type Effect = 'read' | 'write' | 'append' | 'maybe' | 'refusal';
+export type Effect = 'read' | 'write' | 'append' | 'cas-unknown' | 'cas-failed';
 
 /** An operation on one key. `before` and `after` are values, as IDs in a `ValueTable`. */
 export type KeyOperation = TimedOperation & {
@@ -34,7 +34,7 @@ export type KeyHistory = {
 
 /** Interns the values of one key as integer IDs. */
 export class ValueTable {
-  readonly #ids = new Map<StoreValue, number>([[null, NOTHING]]);
+  readonly #ids = new Map<StoreValue, number>([[null, NULL_VALUE]]);
   readonly #values: StoreValue[] = [null];
   readonly #appended = new Map<number, number>(); // The memoized results of `append`.
 
@@ -77,7 +77,7 @@ export function readOperation(
 ): KeyOperation {
   const { operation, answer, succeeded, call, return: end } = source; // `answer` is the old value.
   let effect: Effect = 'read'; // Also covers a cas whose `answer` isn't the expected value.
-  let before = answer === undefined ? ANYTHING : values.idOf(answer);
+  let before = answer === undefined ? ANY_VALUE : values.idOf(answer);
   let after = before;
   if (operation.op === 'put') {
     effect = 'write';
@@ -88,7 +88,8 @@ export function readOperation(
   } else if (operation.op === 'cas' && (answer === undefined || answer === operation.expected)) {
     before = values.idOf(operation.expected);
     const hasFailed = answer === undefined && succeeded === false;
-    effect = hasFailed ? 'refusal' : answer === undefined && !succeeded ? 'maybe' : 'write';
+    if (hasFailed) effect = 'cas-failed';
+    else effect = answer === undefined && !succeeded ? 'cas-unknown' : 'write';
     after = hasFailed ? before : values.idOf(operation.value);
   }
   if (effect === 'write' && before === after) effect = 'read'; // It changed nothing.

@@ -1,9 +1,9 @@
-import { ANYTHING, NOTHING, type KeyHistory, type KeyOperation } from './key-history.ts';
-import { REFUSED, type StateMachine } from './search.ts';
+import { ANY_VALUE, NULL_VALUE, type KeyHistory, type KeyOperation } from './key-history.ts';
+import { IMPOSSIBLE, type StateMachine } from './search.ts';
 
-/** The state machine of a single key. The state is the ID of the key's current value. */
+/** The model of one key for the linearizability search. Its state is the current value's ID. */
 export class KeyMachine implements StateMachine {
-  readonly initial = NOTHING;
+  readonly initial = NULL_VALUE;
   readonly operations: readonly KeyOperation[];
   readonly #history: KeyHistory;
 
@@ -16,21 +16,21 @@ export class KeyMachine implements StateMachine {
     const { effect, before, after } = this.operations[operation] as KeyOperation;
     switch (effect) {
       case 'read':
-        return before === state || before === ANYTHING ? state : REFUSED;
+        return before === state || before === ANY_VALUE ? state : IMPOSSIBLE;
       case 'write':
-        return before === state || before === ANYTHING ? after : REFUSED;
+        return before === state || before === ANY_VALUE ? after : IMPOSSIBLE;
       case 'append':
-        return this.#history.values.append(state, after);
-      case 'maybe':
+        return this.#history.values.append(state, after); // Here `after` is the suffix.
+      case 'cas-unknown':
         return before === state ? after : state;
-      case 'refusal':
-        return before === state ? REFUSED : state;
+      case 'cas-failed':
+        return before === state ? IMPOSSIBLE : state;
     }
   }
 
   isRead(operation: number): boolean {
     const { effect } = this.operations[operation] as KeyOperation;
-    return effect === 'read' || effect === 'refusal';
+    return effect === 'read' || effect === 'cas-failed';
   }
 
   areEquivalent(a: number, b: number): boolean {

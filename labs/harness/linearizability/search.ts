@@ -2,14 +2,14 @@ import { ConfigurationSet } from './configuration-set.ts';
 import { EventList, hasReturned, type TimedOperation } from './event-list.ts';
 
 /** Returned by `step` if the operation's reply is impossible in the given state. */
-export const REFUSED = -1;
+export const IMPOSSIBLE = -1;
 
 /** A sequential model whose states are integer IDs. Equal states have equal IDs. */
 export interface StateMachine {
   readonly initial: number;
   /** Sorted by call time. */
   readonly operations: readonly TimedOperation[];
-  /** Returns the state after the operation, or `REFUSED`. */
+  /** Returns the state after the operation, or `IMPOSSIBLE`. */
   step(state: number, operation: number): number;
   /** True if the operation never changes the state. */
   isRead(operation: number): boolean;
@@ -97,7 +97,7 @@ export class Search {
     let event = next[head] as number;
     while (event < size) {
       const nextState = this.#machine.step(state, event);
-      if (nextState !== REFUSED) {
+      if (nextState !== IMPOSSIBLE) {
         if (this.#machine.isRead(event)) this.#linearize(event);
         else this.#addChoice(choices, event, nextState);
       }
@@ -136,10 +136,10 @@ export class Search {
     for (let event = next[head] as number; event < size; event = next[event] as number) {
       if (event === operation) continue;
       const afterBoth = this.#machine.step(afterP, event);
-      if (afterBoth === REFUSED) continue;
+      if (afterBoth === IMPOSSIBLE) continue;
       const afterX = this.#machine.step(state, event);
       if (afterX === afterBoth) continue;
-      if (afterX === REFUSED || this.#machine.step(afterX, operation) !== afterBoth) return true;
+      if (afterX === IMPOSSIBLE || this.#machine.step(afterX, operation) !== afterBoth) return true;
       // If both are pending, break the tie by index so that they don't postpone each other.
       if (event > operation && !hasReturned(this.#machine.operations[event] as TimedOperation))
         return true;

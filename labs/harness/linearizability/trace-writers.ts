@@ -1,4 +1,4 @@
-import { ANYTHING, NOTHING, type KeyHistory, type KeyOperation } from './key-history.ts';
+import { ANY_VALUE, NULL_VALUE, type KeyHistory, type KeyOperation } from './key-history.ts';
 
 /** `#writers` maps a value ID to the index of the non-append that wrote it, or to one of these. */
 const NOBODY = -1;
@@ -17,12 +17,12 @@ type AppendGroup = {
  * Infers the value that each operation read and wrote, provided that each observed value has only
  * one possible writer. A value is observed if an operation that definitely took effect read it.
  */
-export class WriterTrace {
+export class WriterInference {
   /** Indexed by operation: the key's value before and after it, as IDs in `history.values`. */
   readonly before: Int32Array;
   readonly after: Int32Array;
   /** 1 if the operation took effect, or 0 if it is pending and its write was never observed. */
-  readonly happened: Uint8Array;
+  readonly tookEffect: Uint8Array;
   readonly #history: KeyHistory;
   readonly #writers: Int32Array;
   readonly #isObserved: Uint8Array;
@@ -35,11 +35,11 @@ export class WriterTrace {
     this.#history = history;
     this.before = new Int32Array(operations.length);
     this.after = new Int32Array(operations.length);
-    this.happened = new Uint8Array(operations.length);
+    this.tookEffect = new Uint8Array(operations.length);
     // Each append may reveal one more value: the one that it appended to.
     this.valueCount = values.size + operations.length;
     this.#writers = new Int32Array(this.valueCount).fill(NOBODY);
-    this.#writers[NOTHING] = INITIAL;
+    this.#writers[NULL_VALUE] = INITIAL;
     this.#isObserved = new Uint8Array(this.valueCount);
   }
 
@@ -55,15 +55,15 @@ export class WriterTrace {
     for (let i = 0; i < operations.length; i++) {
       const { effect, before, after, return: returnTime } = operations[i] as KeyOperation;
       const hasReturned = returnTime < Infinity;
-      if (effect === 'maybe' && hasReturned) return 'unclear';
+      if (effect === 'cas-unknown' && hasReturned) return 'unclear';
       this.before[i] = before;
       this.after[i] = effect === 'append' ? UNSEEN : after;
       if (effect === 'append') this.#appends.push(i);
-      else if (effect !== 'read' && effect !== 'refusal' && before !== after)
+      else if (effect !== 'read' && effect !== 'cas-failed' && before !== after)
         this.#writers[after] = this.#writers[after] === NOBODY ? i : SEVERAL;
       if (!hasReturned) continue;
-      this.happened[i] = 1;
-      if (effect !== 'refusal') this.#observe(before);
+      this.tookEffect[i] = 1;
+      if (effect !== 'cas-failed') this.#observe(before);
     }
     // This is a worklist: `#traceWriter` adds values to it during the loop.
     for (const value of this.#observed) {
@@ -74,7 +74,7 @@ export class WriterTrace {
   }
 
   #observe(value: number): void {
-    if (value === ANYTHING || this.#isObserved[value] === 1) return;
+    if (value === ANY_VALUE || this.#isObserved[value] === 1) return;
     this.#isObserved[value] = 1;
     this.#observed.push(value);
   }
@@ -83,9 +83,9 @@ export class WriterTrace {
     const writer = this.#writers[value] as number;
     if (writer === SEVERAL) return 'unclear';
     if (writer === NOBODY) return this.#traceAppend(value);
-    if (writer === INITIAL || this.happened[writer] === 1) return 'yes';
+    if (writer === INITIAL || this.tookEffect[writer] === 1) return 'yes';
     // The writer is pending, but its value was observed, so it took effect.
-    this.happened[writer] = 1;
+    this.tookEffect[writer] = 1;
     this.#observe(this.before[writer] as number);
     return 'yes';
   }
@@ -104,7 +104,7 @@ export class WriterTrace {
     // Appending to '' can't be distinguished from appending to an absent key.
     if (prefix === '' && this.#canBeEmpty()) return 'unclear';
     const before = values.idOf(prefix === '' ? null : prefix);
-    this.happened[writer] = 1;
+    this.tookEffect[writer] = 1;
     this.before[writer] = before;
     this.after[writer] = value;
     this.#observe(before);
@@ -148,9 +148,9 @@ export class WriterTrace {
 
   /**
    * Whether each observed value has only one possible writer. `run` skips this expensive check, so
-   * call it before reporting a violation based on this trace.
+   * call it before reporting a violation based on the inferred values.
    */
-  isCertain(): boolean {
+  hasUniqueWriters(): boolean {
     return this.#observed.every((value) => {
       const appendCount = this.#findAppends(value).length;
       return appendCount === 0 || (appendCount === 1 && this.#writers[value] === NOBODY);

@@ -1,8 +1,8 @@
-/** Waits until the node's first `saves` saves are durable. `isOutward`: externally visible. */
+/** A side effect that is held back until `saveCount` of the node's saves are durable. */
 type Effect = {
-  readonly saves: number;
+  readonly saveCount: number;
   readonly perform: () => void;
-  readonly isOutward: boolean;
+  readonly isExternallyVisible: boolean;
 };
 
 /**
@@ -10,43 +10,43 @@ type Effect = {
  * durable. The node keeps running meanwhile. Effects that are still waiting at a crash are lost.
  */
 export class Gate {
-  #durable: number;
+  #durableCount: number;
   #waiting: Effect[] = [];
   #isRunning = true;
 
-  constructor(saves: number) {
-    this.#durable = saves;
+  constructor(saveCount: number) {
+    this.#durableCount = saveCount;
   }
 
-  /** Performs an externally visible effect once `saves` saves are durable. */
-  pass(saves: number, perform: () => void): void {
-    this.#add({ saves, perform, isOutward: true });
+  /** Performs an externally visible effect once `saveCount` saves are durable. */
+  runWhenDurable(saveCount: number, perform: () => void): void {
+    this.#add({ saveCount, perform, isExternallyVisible: true });
   }
 
-  /** Like `pass`, but for recording a disk event in order with the other effects. */
-  record(saves: number, perform: () => void): void {
-    this.#add({ saves, perform, isOutward: false });
+  /** Like `runWhenDurable`, but for tracing a disk event in order with the other effects. */
+  traceWhenDurable(saveCount: number, perform: () => void): void {
+    this.#add({ saveCount, perform, isExternallyVisible: false });
   }
 
   #add(effect: Effect): void {
     if (!this.#isRunning) return;
-    if (this.mustWait(effect.saves)) this.#waiting.push(effect);
+    if (this.mustWait(effect.saveCount)) this.#waiting.push(effect);
     else effect.perform();
   }
 
-  /** Whether an effect that depends on `saves` saves would have to wait. */
-  mustWait(saves: number): boolean {
-    return this.#waiting.length > 0 || saves > this.#durable;
+  /** Whether an effect that depends on `saveCount` saves would have to wait. */
+  mustWait(saveCount: number): boolean {
+    return this.#waiting.length > 0 || saveCount > this.#durableCount;
   }
 
   /** Whether an externally visible effect is waiting for a save. */
   get isBlocked(): boolean {
-    return this.#waiting.some(({ isOutward }) => isOutward);
+    return this.#waiting.some(({ isExternallyVisible }) => isExternallyVisible);
   }
 
-  setDurable(saves: number): void {
-    this.#durable = saves;
-    const firstBlocked = this.#waiting.findIndex((effect) => effect.saves > saves);
+  setDurable(saveCount: number): void {
+    this.#durableCount = saveCount;
+    const firstBlocked = this.#waiting.findIndex((effect) => effect.saveCount > saveCount);
     const ready = this.#waiting.splice(0, firstBlocked < 0 ? this.#waiting.length : firstBlocked);
     for (const { perform } of ready) if (this.#isRunning) perform();
   }

@@ -9,12 +9,12 @@ import type { Bug, MessageId, TraceEvent } from '../world/trace.ts';
 import { whenSettled } from '../world/untrusted-promise.ts';
 import type { Gate } from './gate.ts';
 import type { Journal } from './journal.ts';
-import { RunNumbers } from './run-numbers.ts';
+import { IdAllocator } from './run-numbers.ts';
 import type { TcpNetwork } from './tcp.ts';
 import type { Timers } from './timers.ts';
 import { toTraceLine, type TraceWriter } from './trace-writer.ts';
 
-type LifeParts = {
+type Dependencies = {
   readonly id: NodeId;
   readonly nodes: readonly NodeId[];
   readonly gate: Gate;
@@ -23,7 +23,7 @@ type LifeParts = {
   readonly timers: Timers;
   readonly trace: TraceWriter;
   readonly onEvent: (event: TraceEvent) => void;
-  readonly onBug: (where: string, bug: Bug) => void;
+  readonly onBug: (where: string, bug: Bug) => void; // A `Bug` is an uncaught error.
 };
 
 /** An `Omit` that distributes over the union. A `LifeEvent` is an event without its timestamp. */
@@ -36,10 +36,10 @@ type LifeEvent = Without<TraceEvent, 'at'>;
  */
 const readSharedClock = (): number => Number(process.hrtime.bigint() / 1000n) / 1000;
 
-/** One incarnation of a node, from start to crash, running as a real process. */
-export class RealLife {
-  readonly #parts: LifeParts;
-  readonly #ids: RunNumbers;
+/** One *life* (incarnation) of a node as a real process. Provides its `Env`. */
+export class ProcessLife {
+  readonly #deps: Dependencies;
+  readonly #ids: IdAllocator;
   readonly #receivers: Receiver[] = [];
   readonly #openCalls = new OpenCalls();
   readonly #sentCounts = new Map<NodeId, number>();
@@ -47,17 +47,17 @@ export class RealLife {
   #isAlive = true;
   #api: NodeApi = {};
 
-  constructor(parts: LifeParts) {
-    this.#parts = parts;
-    this.#ids = new RunNumbers(parts.nodes, parts.id, parts.journal.life);
+  constructor(deps: Dependencies) {
+    this.#deps = deps;
+    this.#ids = new IdAllocator(deps.nodes, deps.id, deps.journal.life);
   }
 
   get #identity(): { readonly node: NodeId; readonly life: number } {
-    return { node: this.#parts.id, life: this.#parts.journal.life };
+    return { node: this.#deps.id, life: this.#deps.journal.life };
   }
 
   start(boot: BootRealNode): void {
-    const { id: node, journal, trace } = this.#parts;
+    const { id: node, journal, trace } = this.#deps;
     trace.write({ type: 'disk', node, saves: journal.saves });
     this.#emit({ type: 'start', ...this.#identity });
     this.runGuarded('start', () => {
@@ -67,18 +67,18 @@ export class RealLife {
 
   end(): void {
     this.#isAlive = false;
-    this.#parts.gate.close();
+    this.#deps.gate.close();
   }
 
   #emit(event: LifeEvent): void {
     const stamped = { at: readSharedClock(), ...event } as TraceEvent;
-    this.#parts.trace.write(toTraceLine(stamped));
-    this.#parts.onEvent(stamped);
+    this.#deps.trace.write(toTraceLine(stamped));
+    this.#deps.onEvent(stamped);
   }
 
   /** Queues a side effect in the `gate`, which holds it until all earlier saves are durable. */
   #performEffect(perform: () => void): void {
-    if (this.#isAlive) this.#parts.gate.pass(this.#parts.journal.saves, perform);
+    if (this.#isAlive) this.#deps.gate.runWhenDurable(this.#deps.journal.saves, perform);
   }
 
   /**
@@ -86,7 +86,7 @@ export class RealLife {
    * `held` line, so that `readTrace` can recover the event if the process is killed.
    */
   #recordInternal(event: LifeEvent): void {
-    const { gate, journal, trace } = this.#parts;
+    const { gate, journal, trace } = this.#deps;
     if (!this.#isAlive) return;
     const { saves } = journal;
     if (gate.mustWait(saves)) {
@@ -97,13 +97,13 @@ export class RealLife {
   }
 
   #send(to: NodeId, { value: message, bytes }: PackedValue): void {
-    const { id: from, network, trace } = this.#parts;
+    const { id: from, network, trace } = this.#deps;
     this.#performEffect(() => {
       const id = this.#ids.next();
       const number = this.#sentCounts.get(to) ?? 0;
       this.#sentCounts.set(to, number + 1);
       this.#emit({ type: 'send', ...this.#identity, to, id, number, message, bytes });
-      trace.letOut(() => {
+      trace.runAfterFlush(() => {
         if (to === from) return void setImmediate(() => this.receive(from, id, message));
         const why = network.send(to, id, message);
         if (why) this.#emit({ type: 'drop', id, from, to, why });
@@ -112,7 +112,7 @@ export class RealLife {
   }
 
   #save(entries: PackedCells): void {
-    const { gate, journal, trace } = this.#parts;
+    const { gate, journal, trace } = this.#deps;
     if (!this.#isAlive) return;
     const saveIndex = journal.saves;
     const changes = journal.save(entries);
@@ -122,12 +122,12 @@ export class RealLife {
       Object.fromEntries(entries.map(([cell, packed]) => [cell, packed?.value ?? null])),
     );
     const bytes = entries.reduce((sum, [, packed]) => sum + (packed?.bytes ?? 0), 0);
-    gate.record(saveIndex, () => this.#emit({ type: 'save', ...fields, cells, bytes }));
-    gate.record(saveIndex + 1, () => this.#emit({ type: 'durable', ...fields, cells }));
+    gate.traceWhenDurable(saveIndex, () => this.#emit({ type: 'save', ...fields, cells, bytes }));
+    gate.traceWhenDurable(saveIndex + 1, () => this.#emit({ type: 'durable', ...fields, cells }));
   }
 
   /** Traces the program's own output, such as a call to `env.trace`. */
-  #say(text: string, details?: Plain): void {
+  #traceOutput(text: string, details?: Plain): void {
     const event = { type: 'say' as const, ...this.#identity, text };
     this.#performEffect(() => this.#emit(details === undefined ? event : { ...event, details }));
   }
@@ -136,7 +136,7 @@ export class RealLife {
     if (!this.#isAlive) return;
     const message = copyParsed(received);
     if (this.#receivers.length === 0) {
-      const drop = { type: 'drop' as const, id, from, to: this.#parts.id };
+      const drop = { type: 'drop' as const, id, from, to: this.#deps.id };
       return this.#performEffect(() => this.#emit({ ...drop, why: 'no-receiver' }));
     }
     this.#delivery = this.#ids.next();
@@ -159,7 +159,7 @@ export class RealLife {
         const value = copyPlain(result === undefined ? null : result, `${method}.result`);
         this.#performEffect(() => {
           this.#emit({ type: 'return', ...this.#identity, call, method, value });
-          this.#parts.trace.letOut(() => resolve(value));
+          this.#deps.trace.runAfterFlush(() => resolve(value));
         });
       };
       this.#recordInternal({ type: 'invoke', ...this.#identity, call, method, args });
@@ -190,7 +190,7 @@ export class RealLife {
     this.end();
     const error = toBug(thrown);
     this.#emit({ type: 'bug', ...this.#identity, where, error });
-    this.#parts.onBug(where, error);
+    this.#deps.onBug(where, error);
   }
 
   #createHandle(): RealLifeHandle {
@@ -200,13 +200,13 @@ export class RealLife {
         const copy = copyPlain(data, name);
         this.#recordInternal({ type: 'probe', ...this.#identity, name, data: copy });
       },
-      print: (text: string) => this.#say(text),
-      effect: (act: () => void) => this.#performEffect(() => this.#parts.trace.letOut(act)),
+      print: (text: string) => this.#traceOutput(text),
+      effect: (act: () => void) => this.#performEffect(() => this.#deps.trace.runAfterFlush(act)),
     });
   }
 
   #createEnv(): Env<never, never> {
-    const { id, timers, journal } = this.#parts;
+    const { id, timers, journal } = this.#deps;
     const host: EnvHost = {
       id,
       now: () => timers.now(),
@@ -217,7 +217,7 @@ export class RealLife {
       runGuarded: (where, body) => this.runGuarded(where, body),
       send: (to, packed) => this.#send(to, packed),
       addReceiver: (receiver) => void this.#receivers.push(receiver),
-      say: (text, details) => this.#say(text, details),
+      say: (text, details) => this.#traceOutput(text, details),
       load: (cell) => (Object.hasOwn(journal.cells, cell) ? journal.cells[cell] : undefined),
       save: (cells) => this.#save(cells),
       nextCallNumber: () => this.#ids.next(),

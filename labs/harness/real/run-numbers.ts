@@ -8,7 +8,7 @@ const IDS_PER_LIFE = 2 ** 32;
  * Generates message, call and delivery IDs that are unique across all nodes and restarts, so that a
  * reply to a call from before a restart can't match a new call.
  */
-export class RunNumbers {
+export class IdAllocator {
   #next: number;
 
   /** @param nodes all nodes in the cluster; each gets its own range of IDs */

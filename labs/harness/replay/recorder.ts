@@ -8,12 +8,12 @@ import type { WorldCore } from '../world/world-core.ts';
 import type { Network } from '../world/network.ts';
 
 /**
- * Records a run as a *script* (the scenario's actions, and what happened to each datagram), so that
- * it can be replayed without its scenario.
+ * Records a run as a `Script`, so that it can be replayed without its scenario. A script holds the
+ * scenario's actions and each datagram's `Fate`: whether and when the network delivered it.
  */
 export class Recorder {
   readonly #world: WorldCore;
-  readonly #dials: LinkDials;
+  readonly #initialLinkSettings: LinkDials;
   readonly #eventNames: EventNames;
   /** The names of the events being emitted. There may be several, since emits can nest. */
   readonly #currentEvents = new Map<TraceEvent, string>();
@@ -24,10 +24,10 @@ export class Recorder {
   readonly #fired: [string, Millis][] = [];
 
   /** Create the recorder before anything is done to the simulator. */
-  constructor(world: WorldCore & { readonly network: Network }, name: NameMessage) {
+  constructor(world: WorldCore & { readonly network: Network }, nameMessage: NameMessage) {
     this.#world = world;
-    this.#dials = world.network.dials;
-    this.#eventNames = new EventNames(name);
+    this.#initialLinkSettings = world.network.dials;
+    this.#eventNames = new EventNames(nameMessage);
     world.recorder = this;
     world.network.fateRecorder = {
       recordFate: (datagram, fate) => this.#recordFate(datagram, fate),
@@ -47,6 +47,7 @@ export class Recorder {
     this.#currentEvents.delete(event);
   }
 
+  /** Records an action and its trigger: a trace event (`on`), or an event count (`after`). */
   recordAction(action: ScriptAction): void {
     if (action.do === 'plan')
       for (const { when, id } of action.plan) if (when) this.#waitingFaults.add(id);
@@ -65,7 +66,7 @@ export class Recorder {
   get script(): Script {
     const { seed, disk, limits } = this.#world;
     const fates = [...this.#fates];
-    const network = this.#dials;
+    const network = this.#initialLinkSettings;
     return { seed, network, disk, limits, steps: this.#steps, fired: this.#fired, fates };
   }
 }

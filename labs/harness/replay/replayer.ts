@@ -19,21 +19,25 @@ type TimedStep = ScriptStep & { readonly after: number };
 const isTimed = (step: ScriptStep): step is TimedStep => step.after !== undefined;
 const toMicros = ({ at }: ScriptStep): number => Math.round(at * MICROS_PER_MS);
 
-/** Replays a recorded run: the scenario's steps, and each datagram's *fate* (loss or delay). */
+/**
+ * Replays a recorded run: the scenario's steps, and each datagram's *fate* (loss or delay). A step
+ * is triggered by a fixed time, a numbered event (`durable bank #3`: node `bank`'s third durable
+ * save), or an unnumbered event (`durable bank`: the first such save at or after the step's time).
+ */
 export class Replayer {
   readonly #world: World;
   readonly #boot: (node: NodeId, role: Plain) => BootNode;
   readonly #eventNames: EventNames;
-  /** Steps with a fixed time (see `StepTime`), in order. `#next` is the index of the next one. */
+  /** Steps with a fixed time, in order. `#next` is the index of the next one. */
   readonly #timedSteps: readonly TimedStep[];
   #next = 0;
   readonly #stepsByEvent = new Map<string, ScriptStep[]>();
-  /** Steps whose `on` has no `#N`. Each runs at the first such event at or after its `at` time. */
-  #waiting: readonly ScriptStep[];
+  /** The steps with an unnumbered trigger that haven't run yet. */
+  #waitingSteps: readonly ScriptStep[];
   readonly #fates: ReadonlyMap<DatagramName, Fate>;
-  /** When each step with a numbered `on` (`durable bank #3`) ran, which may be before its `at`. */
+  /** When each step with a numbered trigger ran, which may be earlier than its recorded time. */
   readonly tiedSteps = new Map<ScriptStep, number>();
-  readonly #held = new Map<DatagramName, Datagram>();
+  readonly #heldDatagrams = new Map<DatagramName, Datagram>();
 
   /** `boot` recreates a node's boot function from its `role`, its recorded configuration. */
   constructor(
@@ -48,7 +52,7 @@ export class Replayer {
     this.#eventNames = new EventNames(nameMessage, matchDatagram);
     this.#fates = new Map(fates);
     this.#timedSteps = steps.filter(isTimed);
-    this.#waiting = steps.filter(({ on }) => on !== undefined && !on.includes('#'));
+    this.#waitingSteps = steps.filter(({ on }) => on !== undefined && !on.includes('#'));
     for (const step of steps) {
       if (step.on === undefined || !step.on.includes('#')) continue;
       this.#stepsByEvent.set(step.on, [...(this.#stepsByEvent.get(step.on) ?? []), step]);
@@ -60,7 +64,7 @@ export class Replayer {
         this.tiedSteps.set(step, event.at);
         this.#perform(step.action);
       }
-      if (this.#waiting.length > 0)
+      if (this.#waitingSteps.length > 0)
         this.#doWaitingSteps(eventName.slice(0, eventName.lastIndexOf(' #')));
     });
     const { kernel } = world;
@@ -72,11 +76,14 @@ export class Replayer {
   #findFate(datagram: Datagram): Fate | undefined {
     const name = this.#eventNames.datagramKey(datagram.id);
     const fate = this.#fates.get(name);
-    if (fate?.held) this.#held.set(name, datagram);
+    if (fate?.held) this.#heldDatagrams.set(name, datagram);
     return fate;
   }
 
-  /** Runs due steps. Each waits for `step.after` events in its µs, or all if there are fewer. */
+  /**
+   * Runs the fixed-time steps that are due. A step runs after `step.after` of the simulator events
+   * at its timestamp, or after the last of them if there are fewer.
+   */
   #doDueSteps(): void {
     const { kernel } = this.#world;
     for (;;) {
@@ -85,7 +92,7 @@ export class Replayer {
       const mustWait = toMicros(step) === kernel.now && kernel.eventsThisInstant < step.after;
       if (mustWait && kernel.nextEventAt === kernel.now) return;
       this.#next++;
-      this.#world.currentLife = undefined;
+      this.#world.currentLife = undefined; // The scenario is acting, not a node.
       this.#perform(step.action);
     }
   }
@@ -93,9 +100,9 @@ export class Replayer {
   /** Runs the due steps that are waiting for an event with this name. */
   #doWaitingSteps(name: string): void {
     const now = this.#world.kernel.now;
-    const due = this.#waiting.filter((step) => step.on === name && toMicros(step) <= now);
+    const due = this.#waitingSteps.filter((step) => step.on === name && toMicros(step) <= now);
     if (due.length === 0) return;
-    this.#waiting = this.#waiting.filter((step) => !due.includes(step));
+    this.#waitingSteps = this.#waitingSteps.filter((step) => !due.includes(step));
     for (const { action } of due) this.#perform(action);
   }
 
@@ -132,8 +139,8 @@ export class Replayer {
   }
 
   #release(name: DatagramName, copy: number): void {
-    const datagram = this.#held.get(name);
-    this.#held.delete(name);
+    const datagram = this.#heldDatagrams.get(name);
+    this.#heldDatagrams.delete(name);
     if (datagram) this.#world.network.release(datagram, copy);
   }
 }

@@ -4,7 +4,7 @@ import type { LinkDials } from '../data/datagram.ts';
 import type { FaultKind, FaultPlan } from '../faults/plan.ts';
 import type { DiskDials } from '../world/world-options.ts';
 
-/** One action of a scenario, recorded as data for replay. */
+/** One action of a scenario, as data that `Recorder` writes and `Replayer` reads. */
 export type ScriptAction =
   /** Adds a node without starting it. `role` is the node's startup configuration. */
   | { readonly do: 'add'; readonly node: NodeId; readonly role: Plain }
@@ -19,6 +19,7 @@ export type ScriptAction =
   | { readonly do: 'begin'; readonly id: string; readonly fault: FaultKind; readonly for?: Millis }
   | { readonly do: 'end'; readonly id: string }
   | { readonly do: 'plan'; readonly plan: FaultPlan }
+  /** Changes the default link settings (*dials*), such as latency and loss rate. */
   | { readonly do: 'dials'; readonly dials: LinkDials }
   /** Sends a forged message that appears to come from `from`. */
   | {
@@ -28,8 +29,9 @@ export type ScriptAction =
       readonly message: Plain;
       readonly after: Millis;
     }
-  /** Delivers a held datagram, or its held copy. */
+  /** Delivers a datagram that the scenario held back, or a copy of one. */
   | { readonly do: 'release'; readonly datagram: DatagramName; readonly copy: number }
+  /** Declares a calm period, in which the nodes must make progress. */
   | { readonly do: 'calm' }
   | { readonly do: 'note'; readonly text: string }
   /** Ends the scenario. */
@@ -53,8 +55,8 @@ export type MatchDatagram = (name: DatagramName, at: Millis) => DatagramName;
 
 /**
  * When a step runs. With `after`, it runs after that many simulator events in the microsecond `at`.
- * With `on`, it runs during a trace event: `durable bank #3` is the third event with that name, and
- * `durable bank` is the first one at or after `at`.
+ * With `on`, it runs during a trace event: `durable bank #3` is node `bank`'s third durable save,
+ * and `durable bank` is its first one at or after `at`.
  */
 export type StepTime =
   | { readonly at: Millis; readonly after: number; readonly on?: never }

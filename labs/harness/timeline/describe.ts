@@ -274,15 +274,15 @@ export function describeEvent(event: TraceEvent, labels: TimelineLabels = {}): s
 
 /** Describes an event with its context, such as whether a message was dropped or duplicated. */
 export function describeTimelineEvent(entry: TimelineEvent, labels: TimelineLabels): string {
-  const { event, fates, isRepeated, cellsBefore } = entry;
+  const { event, outcomes, isRepeated, cellsBefore } = entry;
   const action = describeAction(event, labels, cellsBefore);
   const text = entry.isCopy ? `network's copy, ${action.replace(/^scripted, /, '')}` : action;
   if (event.type === 'deliver' && isRepeated) return `again, ${text}`;
   if (event.type !== 'send') return text;
-  const altered = fates.find((fate) => fate.type === 'tamper');
-  const dropped = fates.find((fate) => fate.type === 'drop');
+  const altered = outcomes.find((outcome) => outcome.type === 'tamper');
+  const dropped = outcomes.find((outcome) => outcome.type === 'drop');
   const copy = entry.isCopyHeld || dropped ? 'a copy ' : '';
-  const held = fates.some((fate) => fate.type === 'hold') ? `${copy}held, ` : '';
+  const held = outcomes.some((outcome) => outcome.type === 'hold') ? `${copy}held, ` : '';
   const fatePrefix = `${held}${dropped ? `${describeAction(dropped, labels)}, ` : ''}`;
   return `${fatePrefix}${text}${altered ? `, ${describeAction(altered, labels)}` : ''}`;
 }

@@ -4,7 +4,7 @@ import type { Cells, DropReason, EventOf, MessageId, TraceEvent } from '../world
 
 /** The state of a node, shown by its *lane* (its vertical line in a diagram). */
 export type LaneState = 'down' | 'up' | 'paused' | 'saving';
-type FateEvent = EventOf<'drop'> | EventOf<'hold'> | EventOf<'tamper'>;
+type OutcomeEvent = EventOf<'drop'> | EventOf<'hold'> | EventOf<'tamper'>;
 /** An active fault, and the column in which its bar is drawn. */
 export type ActiveFault = { readonly id: string; readonly column: number; readonly text: string };
 
@@ -12,7 +12,7 @@ export type ActiveFault = { readonly id: string; readonly column: number; readon
 export type TimelineEvent = {
   readonly event: TraceEvent;
   /** For a send: what the network immediately did with the datagram. */
-  fates: FateEvent[];
+  outcomes: OutcomeEvent[];
   /** For a delivery or release: when the datagram was sent. */
   readonly sentAt: Millis | undefined;
   /** For a delivery: whether the datagram was delivered before. */
@@ -78,7 +78,7 @@ class TraceFollower {
     const send = 'id' in event && event.type !== 'fault' ? this.#sends.get(event.id) : undefined;
     if (event.type === 'hold' || event.type === 'tamper' || event.type === 'drop') {
       if (send && !(event.type === 'drop' && AT_ARRIVAL.includes(event.why))) {
-        send.fates.push(event);
+        send.outcomes.push(event);
         return undefined;
       }
     }
@@ -87,7 +87,7 @@ class TraceFollower {
     if (event.type === 'release') this.#released.add(event.id);
     // Don't show a hold that is released in the same instant.
     if (event.type === 'release' && send?.event.at === event.at) {
-      send.fates = send.fates.filter((fate) => fate.type !== 'hold');
+      send.outcomes = send.outcomes.filter((outcome) => outcome.type !== 'hold');
       return undefined;
     }
     if (event.type === 'deliver' && send && !this.#released.has(event.id)) send.isCopyHeld = true;
@@ -105,7 +105,7 @@ class TraceFollower {
       event.type === 'send'
         ? this.#isCopy(event)
         : event.type === 'deliver' && send?.isCopy === true;
-    const entry = { event, fates: [], ...context, isCopy, isCopyHeld: false, isProof: false };
+    const entry = { event, outcomes: [], ...context, isCopy, isCopyHeld: false, isProof: false };
     if (event.type === 'send') this.#sends.set(event.id, entry);
     return entry;
   }

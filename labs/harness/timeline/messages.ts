@@ -6,7 +6,7 @@ import type { TimelineEntry } from './select.ts';
 import { clipText, makePrintable, textWidth } from './text.ts';
 import type { MessageId } from '../world/trace.ts';
 
-/** Draws messages in a diagram, as arrows or as pairs of endpoints marked with the same letter. */
+/** Draws messages between the nodes' lanes, as arrows or as two ends that share a letter. */
 export class MessageDrawing {
   readonly #layout: DiagramLayout;
   readonly #pairing: DatagramPairing;
@@ -20,9 +20,9 @@ export class MessageDrawing {
     return this.#pairing.letters.get(id) ?? '';
   }
 
-  /** A message from a hidden node is drawn at its delivery instead, unless it is dropped. */
-  isShownElsewhere({ event, fates }: EntryOf<'send'>): boolean {
-    return !this.#layout.lanes.has(event.node) && !fates.some((fate) => fate.type === 'drop');
+  /** If the sender has no lane, a message is drawn only at its delivery, unless it is dropped. */
+  isShownElsewhere({ event, outcomes }: EntryOf<'send'>): boolean {
+    return !this.#layout.lanes.has(event.node) && !outcomes.some(({ type }) => type === 'drop');
   }
 
   /** Whether two sends belong to the same broadcast and can share a row. */
@@ -31,10 +31,10 @@ export class MessageDrawing {
   ): boolean {
     if (!this.#layout.labels.foldsBroadcasts) return false;
     const [keyA, keyB] = pair.map((entry) => {
-      if (!isEntryOf(entry, 'send') || entry.fates.length > 0) return undefined;
+      if (!isEntryOf(entry, 'send') || entry.outcomes.length > 0) return undefined;
       const { id, node, at, message, forged } = entry.event;
-      const isPaired = this.#letter(id) !== '' || this.#pairing.arrows.has(id);
-      return isPaired || forged ? undefined : JSON.stringify([node, at, message]);
+      const isConnected = this.#letter(id) !== '' || this.#pairing.arrows.has(id);
+      return isConnected || forged ? undefined : JSON.stringify([node, at, message]);
     });
     return keyA !== undefined && keyA === keyB;
   }
@@ -42,14 +42,14 @@ export class MessageDrawing {
   /** @param others the other recipients, if this row shows a broadcast */
   drawSend(
     row: DiagramRow,
-    { event, fates }: EntryOf<'send'>,
+    { event, outcomes }: EntryOf<'send'>,
     label: string,
     others: readonly NodeId[] = [],
   ): void {
     const { lanes, glyphs } = this.#layout;
     const { node, to, id } = event;
     const [fromX, toX] = [lanes.get(node), lanes.get(to)];
-    const dropped = fates.some((fate) => fate.type === 'drop');
+    const dropped = outcomes.some(({ type }) => type === 'drop');
     if (fromX === undefined) return this.drawArrival(row, node, to, id, label, true);
     if (this.#pairing.arrows.has(id) && toX !== undefined)
       return this.#drawArrowStart(row, fromX, toX, id, label);
@@ -70,7 +70,7 @@ export class MessageDrawing {
     row: DiagramRow,
     { event, sentAt, isRepeated }: EntryOf<'deliver'>,
     label: string,
-    released: boolean,
+    wasHeld: boolean,
   ): void {
     const { lanes, glyphs, decimals } = this.#layout;
     const { id, node, from } = event;
@@ -79,12 +79,12 @@ export class MessageDrawing {
     if (this.#pairing.arrows.has(id) && !isRepeated && fromX !== undefined) {
       if (fromX < toX) row.draw(toX - 2, glyphs.fromLeft + glyphs.right);
       else row.draw(toX + 1, glyphs.left + glyphs.fromRight);
-      if (this.#fitsOnArrow(label, id, fromX, toX)) return;
+      if (this.#shouldLabelArrow(label, id, fromX, toX)) return;
       return row.writeAtNode(node, label, 'plain', fromX < toX ? 2 : 4);
     }
-    const isUnlinked = fromX !== undefined && sentAt !== undefined && !this.#letter(id);
-    const origin = isUnlinked ? `from ${from} at ${sentAt.toFixed(decimals)}, ` : '';
-    this.drawArrival(row, from, node, id, `${origin}${released ? 'released, ' : ''}${label}`);
+    const needsOrigin = fromX !== undefined && sentAt !== undefined && !this.#letter(id);
+    const origin = needsOrigin ? `from ${from} at ${sentAt.toFixed(decimals)}, ` : '';
+    this.drawArrival(row, from, node, id, `${origin}${wasHeld ? 'released, ' : ''}${label}`);
   }
 
   /** Draws a delivery, or a drop on arrival, that isn't connected to its send by an arrow. */
@@ -121,7 +121,7 @@ export class MessageDrawing {
     for (const lane of this.#layout.lanes.values()) if (lane > a && lane < b) row.draw(lane, cross);
     row.draw(x, x < toX ? outRight : outLeft);
     row.draw(x < toX ? b : a, x < toX ? turnRight : turnLeft);
-    const text = this.#fitsOnArrow(label, id, x, toX)
+    const text = this.#shouldLabelArrow(label, id, x, toX)
       ? `${this.#letter(id)} ${label}`.trim()
       : this.#letter(id);
     if (text === '') return;
@@ -129,8 +129,8 @@ export class MessageDrawing {
     row.draw(a + 2, ` ${clipped} `);
   }
 
-  /** Whether the label goes on the arrow: it fits, or has no more room beside the arrowhead. */
-  #fitsOnArrow(label: string, id: MessageId, fromX: number, toX: number): boolean {
+  /** True if the label fits on the arrow, or if the space beside the arrowhead is no larger. */
+  #shouldLabelArrow(label: string, id: MessageId, fromX: number, toX: number): boolean {
     const letter = this.#letter(id);
     const room = Math.abs(toX - fromX) - 7 - (letter === '' ? 0 : letter.length + 1);
     const labelWidth = textWidth(makePrintable(label, this.#layout.unicode));

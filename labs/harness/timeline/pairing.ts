@@ -32,7 +32,7 @@ function isArrow(
 ): boolean {
   const { id, node, to } = entry.event;
   const follows = isEntryOf(next, 'deliver') && next.event.id === id && !next.isRepeated;
-  return follows && entry.fates.length === 0 && node !== to && lanes.has(node) && lanes.has(to);
+  return follows && entry.outcomes.length === 0 && node !== to && lanes.has(node) && lanes.has(to);
 }
 
 export function pairDatagrams(

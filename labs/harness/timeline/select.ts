@@ -58,8 +58,8 @@ export type TimelineForm = 'diagram' | 'list';
  * Whether a diagram can draw a message event when one endpoint is hidden. Sends are drawn at the
  * sender, deliveries at the recipient, and drops at whichever endpoint is visible.
  */
-function hasColumn({ event, fates }: TimelineEvent, nodes: readonly NodeId[]): boolean {
-  const lost = fates.some(({ type }) => type === 'drop');
+function hasColumn({ event, outcomes }: TimelineEvent, nodes: readonly NodeId[]): boolean {
+  const lost = outcomes.some(({ type }) => type === 'drop');
   if (event.type === 'send') return lost || nodes.includes(event.node);
   if (event.type === 'deliver') return nodes.includes(event.node);
   return event.type !== 'release' || nodes.includes(event.to);

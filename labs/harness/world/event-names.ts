@@ -19,18 +19,19 @@ export const defaultMessageName: NameMessage = (message: Plain) => {
   return [kind, method].filter((word) => typeof word === 'string').join(' ');
 };
 
-/** Gives events stable names like `durable bank #3`, which tell a replay when to act. */
+/** Gives events stable names for replay: `durable bank #3` is node `bank`'s third durable save. */
 export class EventNames {
   readonly #nameMessage: NameMessage;
-  readonly #match: MatchDatagram;
+  readonly #toRecordedName: MatchDatagram;
   readonly #countOf = createCounter();
   readonly #datagrams = new Map<MessageId, DatagramName>();
 
-  constructor(name: NameMessage, match: MatchDatagram = (same) => same) {
-    this.#match = match;
-    this.#nameMessage = name;
+  constructor(nameMessage: NameMessage, toRecordedName: MatchDatagram = (name) => name) {
+    this.#toRecordedName = toRecordedName;
+    this.#nameMessage = nameMessage;
   }
 
+  /** Returns the name of a sent datagram: its link, its message's name and its occurrence. */
   datagramKey(id: MessageId): DatagramName {
     return this.#datagrams.get(id) ?? '';
   }
@@ -51,6 +52,6 @@ export class EventNames {
 
   #nameDatagram({ id, at, node: from, to, message, forged }: EventOf<'send'>): void {
     const name = `${from}>${to} ${forged ? 'forged' : this.#nameMessage(message, from, to)}`;
-    this.#datagrams.set(id, this.#match(`${name} ${this.#countOf(name)}`, at));
+    this.#datagrams.set(id, this.#toRecordedName(`${name} ${this.#countOf(name)}`, at));
   }
 }

@@ -11,30 +11,31 @@ export type Link = {
   readonly from: NodeId;
   readonly to: NodeId;
   /** A hash of the two endpoints, which is mixed into the run's overall hash (`RunDigest`). */
-  readonly key: number;
+  readonly hash: number;
   sentCount: number;
   /** Settings that override the network's. */
-  dials: LinkDials | undefined;
+  settings: LinkDials | undefined;
   /** The number of faults blocking this link. It works again when all of them have ended. */
   cutCount: number;
   /** When the link will finish sending its queued bytes, in µs. */
   freeAt: number;
-  readonly draws: LinkRandomStreams;
+  readonly streams: LinkRandomStreams;
 };
 
 function createLink(seed: string, from: NodeId, to: NodeId): Link {
   const name = `${from}>${to}`;
-  const draw = (kind: string) => new RandomStream(seed, kind, name);
-  const draws = {
-    loss: draw('loss'),
-    duplicate: draw('copy'),
-    latency: draw('latency'),
-    reorder: draw('late'),
-    delay: draw('lateness'),
-    tie: draw('tie'),
+  const createStream = (label: string) => new RandomStream(seed, label, name);
+  // Each label seeds its stream, so changing a label would change the outcome of every seed.
+  const streams = {
+    loss: createStream('loss'),
+    duplicate: createStream('copy'),
+    latency: createStream('latency'),
+    reorder: createStream('late'),
+    delay: createStream('lateness'),
+    tie: createStream('tie'),
   };
-  const key = hashText(name);
-  return { from, to, key, sentCount: 0, dials: undefined, cutCount: 0, freeAt: 0, draws };
+  const hash = hashText(name);
+  return { from, to, hash, sentCount: 0, settings: undefined, cutCount: 0, freeAt: 0, streams };
 }
 
 /** A network's links, created on demand. */
@@ -59,10 +60,10 @@ export class Links {
  * Queues a message, and returns when its last byte leaves (in µs), or undefined if the queue is
  * full. With unlimited bandwidth, a datagram takes no time but still waits behind large messages.
  */
-export function reserveBandwidth(link: Link, dials: LinkDials, bytes: number, now: number) {
+export function reserveBandwidth(link: Link, settings: LinkDials, bytes: number, now: number) {
   const start = Math.max(now, link.freeAt);
-  if (dials.bandwidth === undefined && bytes <= MAX_DATAGRAM) return start;
-  const { bandwidth = LARGE_MESSAGE_BANDWIDTH, queue = Infinity } = dials;
+  if (settings.bandwidth === undefined && bytes <= MAX_DATAGRAM) return start;
+  const { bandwidth = LARGE_MESSAGE_BANDWIDTH, queue = Infinity } = settings;
   const waiting = ((start - now) * bandwidth) / 1e6;
   if (waiting + bytes > queue) return undefined;
   link.freeAt = start + Math.round((bytes / bandwidth) * 1e6);

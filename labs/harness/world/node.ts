@@ -35,6 +35,7 @@ export class Node {
   timerCount = 0;
   drawCount = 0;
   saveCount = 0;
+  /** For `env.random`, tie-breaks between timers, and whether an interrupted save survives. */
   readonly streams: { readonly [name in 'random' | 'tie' | 'torn']: RandomStream };
 
   constructor(world: WorldCore, id: NodeId, index: number, boot: BootNode) {
@@ -53,7 +54,7 @@ export const product = (factors: readonly number[]): number =>
  * Overlapping slowdowns use the largest factor. If they were multiplied, four of them could stretch
  * a 1 ms save to minutes, long after the faults had ended.
  */
-const strongest = (slowdowns: readonly number[]): number => Math.max(1, ...slowdowns);
+const maxSlowdown = (slowdowns: readonly number[]): number => Math.max(1, ...slowdowns);
 
 /** One incarnation of a node, from start to crash: its processor, its clock and its `Env`. */
 export class Life {
@@ -81,6 +82,7 @@ export class Life {
     this.#visibleCells = { ...node.cells };
   }
 
+  /** Lets course code print text, and report state to the grader's checks (`probe`). */
   get handle(): LifeHandle {
     const { id } = this.#node;
     return Object.freeze({
@@ -97,7 +99,7 @@ export class Life {
         if (when === 'now') this.#trackEffect(emit);
         else this.#performEffect(emit);
       },
-      print: (text: string) => this.#performEffect(() => this.#emitTrace(text)),
+      print: (text: string) => this.#performEffect(() => this.#emitOutput(text)),
     });
   }
 
@@ -122,7 +124,8 @@ export class Life {
     this.#trackEffect(() => this.processor.whenIdle(perform));
   }
 
-  #emitTrace(text: string, details?: Plain): void {
+  /** Emits the program's own output, such as a call to `env.trace`. */
+  #emitOutput(text: string, details?: Plain): void {
     const event = { type: 'say' as const, node: this.#node.id, life: this.number, text };
     const at = this.#world.now();
     this.#world.emit(details === undefined ? { ...event, at } : { ...event, at, details });
@@ -153,14 +156,14 @@ export class Life {
     const minimum = ms > 0 ? 1 : 0;
     const rounded = Math.max(minimum, Math.round(this.clock.virtualDuration(ms * MICROS_PER_MS)));
     const duration = Math.min(rounded, Number.MAX_SAFE_INTEGER / 4);
-    this.#world.digest.add(duration ^ (node.index << 20) ^ 1);
-    const tie = this.#world.hasRandomOrder ? node.streams.tie.uint32(timerIndex) : 0;
+    this.#world.digest.add(duration ^ (node.index << 20) ^ 1); // Updates the hash of the run.
+    const tieBreak = this.#world.hasRandomOrder ? node.streams.tie.uint32(timerIndex) : 0;
     const { processor, clock } = this;
-    this.#trackEffect(() => processor.schedule(processor.idleAt + duration, tie, act, clock));
+    this.#trackEffect(() => processor.schedule(processor.idleAt + duration, tieBreak, act, clock));
   }
 
   #work(ms: Millis, step: () => void): void {
-    const duration = Math.round(ms * MICROS_PER_MS * strongest(this.#node.cpuSlowdowns));
+    const duration = Math.round(ms * MICROS_PER_MS * maxSlowdown(this.#node.cpuSlowdowns));
     this.#trackEffect(() => this.processor.work(duration, step));
   }
 
@@ -192,10 +195,9 @@ export class Life {
       world.emit({ at: world.now(), type: 'save', node: id, life, save, cells, bytes }),
     );
     const { latency, bandwidth } = world.disk;
-    const duration =
-      (latency * MICROS_PER_MS + (bytesWritten / bandwidth) * 1e6) * strongest(node.diskSlowdowns);
+    const normalDuration = latency * MICROS_PER_MS + (bytesWritten / bandwidth) * 1e6;
     this.processor.save(
-      Math.round(duration),
+      Math.round(normalDuration * maxSlowdown(node.diskSlowdowns)),
       () => {
         commit();
         world.emit({ at: world.now(), type: 'durable', node: id, life, save, cells });
@@ -228,7 +230,7 @@ export class Life {
       send: (to, packed) =>
         this.#performEffect(() => this.#network.send(id, this.number, to, packed)),
       addReceiver: (receiver) => void this.receivers.push(receiver),
-      say: (text, details) => this.#performEffect(() => this.#emitTrace(text, details)),
+      say: (text, details) => this.#performEffect(() => this.#emitOutput(text, details)),
       load: (cell) =>
         Object.hasOwn(this.#visibleCells, cell) ? this.#visibleCells[cell] : undefined,
       save: (cells) => this.#trackEffect(() => this.#save(cells)),

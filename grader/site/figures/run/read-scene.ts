@@ -31,7 +31,7 @@ export function readScene(
   changes: readonly RunChange[],
 ): Scene {
   const listEvents = (moments: typeof run.moments): TraceEvent[] =>
-    moments.flatMap(({ event, fates }) => [event, ...fates]);
+    moments.flatMap(({ event, outcomes }) => [event, ...outcomes]);
   const last = lastMoment(run, row);
   const events = listEvents(run.moments);
   const count = listEvents(run.moments.slice(0, last + 1)).length;
