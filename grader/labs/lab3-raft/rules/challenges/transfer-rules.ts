@@ -37,25 +37,28 @@ type Transfer = {
   readonly at: Millis;
   /** The term that is handed over. */
   readonly term: number;
-  /** Since when its TimeoutNow has had no reply. */
-  unansweredSince?: Millis | undefined;
+  /** When each TimeoutNow call without a prompt reply was sent, by call number. */
+  readonly unanswered: Map<Plain | undefined, Millis>;
   /** TimeoutNow, or the last request with which the successor has followed it. */
   stage?: keyof typeof STAGES;
 };
 
-const isTimeoutNow = (message: Plain): boolean =>
-  isFields(message) && message['method'] === 'TimeoutNow';
-
-function recordStage(transfer: Transfer, sender: NodeId, message: Plain): void {
-  const { kind, method } = isFields(message) ? message : {};
+function recordRequest(transfer: Transfer, { node, message, at }: EventOf<'send'>): void {
+  const { kind, method, call } = isFields(message) ? message : {};
   if (kind !== 'rpc') return;
-  if (sender === transfer.from && method === 'TimeoutNow') transfer.stage ??= method;
-  if (
-    sender === transfer.to &&
-    transfer.stage &&
-    (method === 'PreVote' || method === 'RequestVote')
-  )
+  if (node === transfer.from && method === 'TimeoutNow') {
+    transfer.stage ??= method;
+    transfer.unanswered.set(call, at);
+  }
+  if (node === transfer.to && transfer.stage && (method === 'PreVote' || method === 'RequestVote'))
     transfer.stage = method;
+}
+
+/** A slow reply doesn't count, because the leader may already have given up on the transfer. */
+function recordReply({ from, unanswered }: Transfer, event: EventOf<'deliver'>): void {
+  const { kind, call } = isFields(event.message) ? event.message : {};
+  const isPrompt = event.at - (unanswered.get(call) ?? -Infinity) < HEARTBEAT_INTERVAL;
+  if (event.node === from && kind === 'rpc-reply' && isPrompt) unanswered.delete(call);
 }
 
 class TransferRules extends Rules<Context> implements Monitor {
@@ -72,12 +75,7 @@ class TransferRules extends Rules<Context> implements Monitor {
     if (event.type === 'calm') this.#calm = true;
     if (event.type === 'fault' && event.phase === 'begin') this.#calm = false;
     if (event.type === 'resume') this.#resumed(event);
-    if (
-      event.type === 'deliver' &&
-      isTimeoutNow(event.message) &&
-      this.#transfer?.from === event.node
-    )
-      this.#transfer.unansweredSince = undefined;
+    if (event.type === 'deliver' && this.#transfer) recordReply(this.#transfer, event);
     if (event.type === 'send' && !event.forged) this.#sent(event);
     if (event.type === 'crash' && event.node === this.#transfer?.from) this.#transfer = undefined;
     if (event.type === 'return' && event.method === 'propose') this.#proposed(event);
@@ -90,10 +88,9 @@ class TransferRules extends Rules<Context> implements Monitor {
     if (request) request.at = at;
   }
 
-  #sent({ node, life, message, at }: EventOf<'send'>): void {
-    if (this.#transfer?.from === node && isTimeoutNow(message))
-      this.#transfer.unansweredSince ??= at;
-    if (this.#transfer) recordStage(this.#transfer, node, message);
+  #sent(event: EventOf<'send'>): void {
+    const { node, life, message } = event;
+    if (this.#transfer) recordRequest(this.#transfer, event);
     const term = isFromLeader(message) ? (messageTerm(message) ?? 0) : 0;
     if (term <= (this.#leader?.term ?? 0)) return;
     this.#leader = { node, life, term };
@@ -114,7 +111,7 @@ class TransferRules extends Rules<Context> implements Monitor {
       this.#transfer = undefined;
       return;
     }
-    const transfer = { event, from: node, life, to, at, term };
+    const transfer: Transfer = { event, from: node, life, to, at, term, unanswered: new Map() };
     this.#transfer = transfer;
     if (this.#calm) this.context.after(MAX_TRANSFER_MS, () => this.#isOver(transfer));
   }
@@ -138,8 +135,8 @@ class TransferRules extends Rules<Context> implements Monitor {
     ];
     const since = `${formatMs(at - transfer.at)} after starting a transfer to ${transfer.to}`;
     const isSameTerm = isFields(value) && value['term'] === transfer.term;
-    // A leader whose TimeoutNow gets no reply may conclude that the transfer has failed.
-    const hasFailed = at - (transfer.unansweredSince ?? at) >= HEARTBEAT_INTERVAL;
+    // A leader whose TimeoutNow gets no prompt reply may conclude that the transfer has failed.
+    const hasFailed = at - Math.min(...transfer.unanswered.values()) >= HEARTBEAT_INTERVAL;
     if (isSameTerm && !hasFailed && at - transfer.at < MAX_TRANSFER_MS)
       this.report(
         'pauses-during-transfer',
