@@ -45,8 +45,8 @@ export default defineScenario({
       within: () => dice.pick(deadlines) * dice.between(0.5, 1),
     });
     const calls = startTraffic(story, workload);
-    harassCalls(story, workload.busy, { crashing: nodes, surviving: ['bank'] });
-    const busy = story.sleepWhileStarted(workload.busy);
+    const faults = harassCalls(story, workload.busy, { crashing: nodes, surviving: ['bank'] });
+    const busy = faults.waitForResults();
     // The bank offers no such method, and says so whenever it is asked.
     const args = { account: 'alice', amount: dice.integer(1, 30) };
     void story.call('c1', 'closeAccount' as 'deposit', args, { within: 2 * BUSY });

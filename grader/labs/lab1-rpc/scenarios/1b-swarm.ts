@@ -84,14 +84,14 @@ export default defineScenario({
       within: () => (dice.chance(0.2) ? dice.between(50, 500) : 10_000),
     });
     const calls = startTraffic(story, workload);
-    harassCalls(story, workload.busy, { crashing: nodes, surviving: banks });
+    const faults = harassCalls(story, workload.busy, { crashing: nodes, surviving: banks });
     forgeStrangeExtras(story, nodes);
     for (let i = 0; i < 5; i++)
       nemesis.forge('stranger', 'bank', drawStrangeMessage(dice), dice.between(0, BUSY));
     for (const strange of STRANGE) {
       nemesis.forge(dice.pick(nodes), 'bank', strange, dice.between(0, BUSY));
     }
-    await story.sleepWhileStarted(workload.busy);
+    await faults.waitForResults();
     nemesis.endAllFaults();
     await story.sleep(1000);
     calls.stop();

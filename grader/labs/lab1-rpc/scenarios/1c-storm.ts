@@ -48,8 +48,7 @@ export default defineScenario({
     const patience = story.startsSlowly && { within: () => 120_000 };
     const workload = widenWorkload(story, { ...traffic, ...patience, busy: BUSY });
     const calls = startTraffic(story, workload);
-    harassCalls(story, workload.busy, { crashing: ['bank', ...nodes] });
-    await story.sleepWhileStarted(workload.busy);
+    await harassCalls(story, workload.busy, { crashing: ['bank', ...nodes] }).waitForResults();
     nemesis.endAllFaults();
     await story.sleep(500);
     calls.stop();

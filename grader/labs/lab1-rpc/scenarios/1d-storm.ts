@@ -100,8 +100,7 @@ export default defineScenario({
     );
     for (const node of victims) crashWhenBusy(story, node);
     const calls = startTraffic(story, { nodes: NODES, clients: 1, open: 2, gap: 800, calls: 15 });
-    harassCalls(story, busy, { crashing: [...victims, 'branch'] });
-    await story.sleepWhileStarted(busy);
+    await harassCalls(story, busy, { crashing: [...victims, 'branch'] }).waitForResults('outcome');
     nemesis.endAllFaults();
     calls.stop();
     await story.waitForCalls();

@@ -45,8 +45,7 @@ export default defineScenario({
     const traffic = { nodes: NODES, clients: 2, open: 4, gap: 500, calls: 20 };
     const workload = widenWorkload(story, { ...traffic, busy: 2500 });
     const calls = startTraffic(story, workload);
-    harassCalls(story, workload.busy, { crashing: ['bank', ...NODES] });
-    await story.sleepWhileStarted(workload.busy);
+    await harassCalls(story, workload.busy, { crashing: ['bank', ...NODES] }).waitForResults();
     nemesis.endAllFaults();
     await story.sleep(500);
     calls.stop();

@@ -1,5 +1,6 @@
 /** What the swarms share: runs of several sizes, and faults that follow them. */
 import type { Millis, NodeId } from '#harness';
+import type { Outcome } from '../../../../labs/lab1-rpc/types.ts';
 import {
   drawCount,
   drawDuration,
@@ -54,8 +55,13 @@ type Victims = {
   readonly surviving?: readonly NodeId[];
 };
 
-/** Until the calm: harm after each kind of message and save, starved calls, and late copies. */
-export function harassCalls(story: BankStory, busy: Millis, victims: Victims): void {
+type CallFaults = {
+  /** Waits `busy` ms, and then for three results, so that a slow program's replies meet faults. */
+  waitForResults(method?: 'call' | 'outcome'): Promise<void>;
+};
+
+/** Until the calm period: faults after each kind of event, starved calls, and late copies. */
+export function harassCalls(story: BankStory, busy: Millis, victims: Victims): CallFaults {
   const { crashing, surviving = [] } = victims;
   const run = followRun(story);
   const limits = { lasting: [2, busy / 2], maxDown: 2, max: 3 } as const;
@@ -66,4 +72,14 @@ export function harassCalls(story: BankStory, busy: Millis, victims: Victims): v
   const copies = keepLateCopies(run, { late: [50, 2 * busy], originals: 0.2, max: 40 });
   // A message from an earlier life does most harm when the new life has made its first calls.
   run.on('start', () => run.soon(busy / 4, () => copies.release(run.dice.integer(1, 6))));
+  return {
+    async waitForResults(method = 'call') {
+      let results = 0;
+      run.on('return', (event) => {
+        if (event.method === method && (event.value as Outcome).status !== 'unknown') results++;
+      });
+      await story.sleepWhileStarted(busy);
+      if (results < 3) await story.until(() => results >= 3, 5000);
+    },
+  };
 }
