@@ -1,4 +1,5 @@
 import { defineScenario, PuppetLeader, repeatTerm, startWithPuppets } from '#kit/lab3';
+import { seedNumber } from '#kit/wide';
 
 /** Longer than the longest election timeout. */
 const REFUSALS = 24;
@@ -14,16 +15,17 @@ export default defineScenario({
   extraRules: ['election-timeout'],
   witnesses: { refused: "n1 rejected its leader's AppendEntries requests for more than a second" },
   async run(story) {
-    startWithPuppets(story, 3);
+    startWithPuppets(story);
     const length = story.dice.integer(2, 6);
-    const leader = new PuppetLeader(story, 'n2', 2, repeatTerm(length, 1));
-    story.note(
-      "n2 is the leader. It never receives n1's rejections, so it keeps sending the same " +
-        'request.',
-    );
+    // The seeds combine a short or conflicting log with requests that carry zero entries or one.
+    if (seedNumber(story) % 4 >= 2)
+      await new PuppetLeader(story, 'n3', 1, repeatTerm(length, 1)).append(0, length);
+    const count = seedNumber(story) % 2;
+    const leader = new PuppetLeader(story, 'n2', 2, repeatTerm(length + 1, 2));
+    story.note("n2 is the leader. It never receives n1's rejections, so it repeats its request.");
     let refusals = 0;
     for (let n = 0; n < REFUSALS; n++) {
-      if ((await leader.append(length, 0)) === false) refusals++;
+      if ((await leader.append(length, count)) === false) refusals++;
       await story.sleep(45);
     }
     story.witness('refused', refusals === REFUSALS);

@@ -5,7 +5,17 @@ import {
   matchRequests,
   defineScenario,
   snapshotIndexOnDisk,
+  type RaftStory,
 } from '#kit/lab3';
+
+function copyAppends({ nemesis }: RaftStory, times: number, kind: 'entries' | 'heartbeats') {
+  return nemesis.holdCopy(
+    matchRequests('AppendEntries', {
+      times,
+      where: ({ entries }) => (entries.length > 0 ? 'entries' : 'heartbeats') === kind,
+    }),
+  );
+}
 
 export default defineScenario({
   steps: ['D1'],
@@ -17,8 +27,7 @@ export default defineScenario({
   witnesses: {
     edge: 'an AppendEntries started right after the snapshots of both its sender and its receiver',
     vote: 'a server whose entire log was covered by its snapshot requested votes',
-    overlap:
-      'a duplicate AppendEntries arrived with entries that the snapshot partly or fully covered',
+    overlap: 'a duplicate AppendEntries arrived whose prevLogIndex was inside a snapshot',
   },
   async run(story) {
     const { dice, nemesis, world } = story;
@@ -36,15 +45,13 @@ export default defineScenario({
       for (const id of dice.shuffled(servers)) await story.takeSnapshot(id);
     };
     for (let round = 1; round <= 3; round++) {
-      const copies = nemesis.holdCopy(
-        matchRequests('AppendEntries', { times: 3, where: ({ entries }) => entries.length > 0 }),
-      );
+      const copies = [copyAppends(story, 3, 'entries'), copyAppends(story, 2, 'heartbeats')];
       for (let n = dice.integer(5, 7); n > 0; n--) await reachAgreement(story);
 
       story.note('All servers snapshot their entire logs, and then receive more commands.');
       await trim(ids);
       await reachAgreement(story);
-      copies.release();
+      for (const copy of copies) copy.release();
       await story.sleep(20);
 
       story.note('The followers take snapshots, and a different server has to become leader.');

@@ -1,4 +1,5 @@
 import { reachAgreement, agreeAfterCalm, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['D3'],
@@ -23,9 +24,11 @@ export default defineScenario({
       story.witness('found', !own && snapshotIndexOnDisk(story, node) > 0);
     });
     const ids = story.startServers(3);
+    // This server stays down until the others restart, so it needs a snapshot that they loaded.
+    if (seedNumber(story) % 2 === 0) story.crash(dice.pick(ids));
     for (let n = dice.integer(6, 12); n > 0; n--) await reachAgreement(story);
     await story.sleep(100);
-    story.note('All servers take a snapshot. No more snapshots are taken after this.');
+    story.note('The running servers take a snapshot. No more snapshots are taken after this.');
     for (const id of ids) await story.takeSnapshot(id);
     for (let round = 1; round <= 3; round++) {
       for (let n = dice.integer(0, 2); n > 0; n--) await reachAgreement(story);
