@@ -1,8 +1,5 @@
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { onTestFinished } from 'vitest';
-import { writeFileWhole } from '../../engine/saved/write-file-whole.ts';
+import { createTestFolder, writeFiles } from './temp-folder.ts';
 
 /** Writes a temporary suite with a Part B scenario for each `run` body, which starts on line 5. */
 export function writeTestSuite(
@@ -11,10 +8,8 @@ export function writeTestSuite(
   manifest: object = {},
   files: Readonly<Record<string, string>> = {},
 ): string {
-  const top = fs.mkdtempSync(path.join(fs.realpathSync(os.tmpdir()), 'suite-'));
-  onTestFinished(() => fs.rmSync(top, { recursive: true }));
-  const write = (name: string, text: string): void =>
-    writeFileWhole(path.join(top, 'exam', name), text);
+  const folder = path.join(createTestFolder('suite-'), 'exam');
+  const write = (name: string, text: string): string => writeFiles(folder, { [name]: text });
   const whole = { lab, parts: { B: Object.keys(bodies) }, seeds: { story: 1 }, ...manifest };
   write('lab.ts', `export default ${JSON.stringify(whole)};`);
   for (const [id, body] of Object.entries(bodies))
@@ -26,6 +21,5 @@ export function writeTestSuite(
         network: { loss: 0.01 }, disk: { latency: 2 }, async run(story) {
         ${body} } };`,
     );
-  for (const [name, text] of Object.entries(files)) write(name, text);
-  return path.join(top, 'exam');
+  return writeFiles(folder, files);
 }

@@ -53,7 +53,6 @@ test('a class is graded, and a second time only what has changed', async () => {
   const { lines } = await run('diff', old, out);
   expect(lines[0]).toBe('bert  1a-first-call  0 → 3');
   expect(lines.at(-1)).toBe('1 changed score.');
-  fs.rmSync(top, { recursive: true });
 });
 
 test.each(['', '\0\0\0'])(
@@ -76,7 +75,6 @@ test('a file that the command did not write is not overwritten', async () => {
   const both = run(path.join(top, 'submissions'), '--out', roster, '--roster', roster, ...SHORT);
   await expect(both).rejects.toThrow('--out and --roster are the same file.');
   expect(fs.readFileSync(roster, 'utf8')).toBe(list);
-  fs.rmSync(top, { recursive: true });
 });
 
 test('--only names a part as well as a scenario, and a suite is for one lab', () => {
@@ -161,7 +159,6 @@ test('a file that was not handed in costs only what belongs in it', async () => 
         'so its code counts as not implemented.',
     ],
   });
-  fs.rmSync(top, { recursive: true });
 });
 
 test('a renamed copy behaves like its original', async () => {
@@ -170,7 +167,6 @@ test('a renamed copy behaves like its original', async () => {
   expect(lines).toContain(
     'the solution, ada and eve: each pair below sends the same messages in 100% of the scenarios',
   );
-  fs.rmSync(top, { recursive: true });
 });
 
 test('20 × kill -9 lose no grade, and double none', async () => {

@@ -1,19 +1,21 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { handIn } from '../../programs/engine/cheats/hand-in.ts';
+import { createTestFolder } from '../../support/temp-folder.ts';
 
 type Change = (file: string, text: string) => string;
 
 /** A folder of correct submissions for Lab 1, each changed in its own way. */
-export function makeClass(students: Readonly<Record<string, Change>>): string {
+export function makeClass(
+  students: Readonly<Record<string, Change>>,
+  top = createTestFolder('class-'),
+): string {
   const lab = findLab('lab1');
-  const top = fs.mkdtempSync(path.join(os.tmpdir(), 'class-'));
   for (const [student, change] of Object.entries(students)) {
     const folder = path.join(top, 'submissions', student, 'labs', lab.folder);
     fs.mkdirSync(folder, { recursive: true });
-    handIn(lab, folder, { change: () => ({}) });
+    handIn(lab, folder);
     for (const name of fs.readdirSync(folder)) {
       const file = path.join(folder, name);
       fs.writeFileSync(file, change(name, fs.readFileSync(file, 'utf8')));

@@ -1,13 +1,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 /** The course as some instructors have it: they have removed the solutions. */
-let course: Course;
+const course = new Course();
 beforeAll(() => {
-  course = new Course();
   fs.rmSync(course.path('solutions'), { recursive: true });
   const labs = course.path('submissions/ada/labs');
   fs.cpSync(course.path('labs/lab1-rpc'), `${labs}/lab1-rpc`, { recursive: true });
@@ -15,7 +14,6 @@ beforeAll(() => {
   fs.rmSync(course.path('labs/lab1-rpc/asking.ts'));
   fs.cpSync(course.path('labs/lab4-kv'), `${labs}/lab4-kv`, { recursive: true });
 });
-afterAll(() => course.remove());
 
 const gradeClass = (lab: string) =>
   course.run(['class', 'submissions', lab, '--seeds', '1', '--out', `${lab}.csv`]);

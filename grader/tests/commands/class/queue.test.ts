@@ -1,7 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,6 +11,7 @@ import { openWorker } from '../../../class/queue/connect.ts';
 import { jobPriority, runOnQueue } from '../../../class/queue/run-on-queue.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
+import { createTestFolder } from '../../support/temp-folder.ts';
 import { makeClass, unchanged } from './make-class.ts';
 import { QUEUE_TEST_COURSE } from './queue-worker.ts';
 import type { PrivateDatabase } from '../../../class/queue/start-postgres.ts';
@@ -84,7 +84,7 @@ describe.for(DATABASES)('on $name', (one) => {
     const scores: unknown[] = [];
     const collect = (...[, result]: Parameters<Parameters<ReturnType<typeof runOnQueue>>[1]>) =>
       void scores.push(result instanceof Error ? result.message : result.score);
-    const kills = fs.mkdtempSync(path.join(os.tmpdir(), 'kills-'));
+    const kills = createTestFolder('kills-');
     vi.stubEnv('QUEUE_TEST_KILLS', kills);
     // As when the command has been killed and started again: the second half is there already.
     const half = runOnQueue(url)(tasks.slice(60), () => {});
@@ -96,7 +96,6 @@ describe.for(DATABASES)('on $name', (one) => {
     for (let i = 0; i < 3; i++) keepWorker();
     await all.finally(() => (hasEnded = true));
     expect(fs.readdirSync(kills)).toHaveLength(8);
-    fs.rmSync(kills, { recursive: true });
     expect(scores.toSorted((a, b) => Number(a) - Number(b))).toEqual(
       tasks.slice(0, 60).map((_, index) => index),
     );
@@ -124,7 +123,6 @@ describe.for(DATABASES)('on $name', (one) => {
     worker.kill('SIGINT');
     // On Windows, a process cannot catch a signal from another one.
     expect(await ended).toEqual(process.platform === 'win32' ? [null, 'SIGINT'] : [0, null]);
-    fs.rmSync(top, { recursive: true });
   });
 
   test('equal submissions share one grade, whatever letters it has', async () => {

@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { COURSE_TESTS } from '../../../cli/commands/tests.ts';
 import { displayPath, ROOT } from '../../../engine/paths.ts';
+import { createTestFolder } from '../../support/temp-folder.ts';
 
 /** Runs the command line as its user does; a run that does not end is ended, and has no status. */
 function run(...args: string[]): { status: number | null; out: string } {
@@ -42,7 +42,7 @@ function copyRaft(folder: string, given: string): void {
 }
 
 test('what the course supplies need not be handed in, and is imported from beside it', () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'own-raft-'));
+  const folder = createTestFolder('own-raft-');
   const graded = (): string => run('grade', '3a-one-vote', '--entry', `${folder}/index.ts`).out;
   copyRaft(folder, '.');
   expect(graded()).toMatch(/✓ +1\/1 +3a-one-vote/);
@@ -50,7 +50,6 @@ test('what the course supplies need not be handed in, and is imported from besid
   expect(graded().replaceAll(/\s+/g, ' ')).toContain(
     'The course supplies ./types.ts, ./service.ts, ./node.ts there.',
   );
-  fs.rmSync(folder, { recursive: true });
 });
 
 test('one scenario is graded by its id', () => {

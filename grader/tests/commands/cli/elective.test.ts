@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { LABS } from '../../../labs/index.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
@@ -10,7 +10,6 @@ const TOTAL = 100 * LABS.filter(({ elective }) => !elective).length;
 
 const course = new Course().skipTypeCheck();
 fs.cpSync(path.join(ROOT, 'labs/lab1-rpc'), course.path('labs/lab1-rpc'), { recursive: true });
-afterAll(() => course.remove());
 
 const run = async (line: string): Promise<string> => (await course.run(line.split(' '))).out;
 

@@ -1,15 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { handIn } from '../../programs/engine/cheats/hand-in.ts';
-
-let folder: string;
-beforeEach(() => void (folder = fs.mkdtempSync(path.join(os.tmpdir(), 'my-program-'))));
-afterEach(() => fs.rmSync(folder, { recursive: true }));
+import { createTestFolder } from '../../support/temp-folder.ts';
 
 /** What `npm run open lab4a` prints about the program in this file. */
 function openTests(target: string, entry: string): string {
@@ -19,13 +15,15 @@ function openTests(target: string, entry: string): string {
 }
 
 test('npm run open tests the files of a program that lies elsewhere', () => {
-  const entry = handIn(findLab('lab4'), folder, { change: () => ({}) });
+  const folder = createTestFolder('my-program-');
+  const entry = handIn(findLab('lab4'), folder);
   // Part A does not need it, and the course's skeleton takes its place.
   fs.rmSync(path.join(folder, 'clerk.ts'));
   expect(openTests('lab4a', entry)).toMatch(/Tests +10 passed \(10\)/);
 });
 
 test('a test that fails is skipped as long as its step is a TODO', () => {
+  const folder = createTestFolder('my-program-');
   const askOnce = (comment: string): string =>
     handIn(findLab('lab1'), folder, {
       change: (right) => {

@@ -6,19 +6,15 @@ import { Course } from '../../support/cli/bad-input/course.ts';
 import { OUTDATED, readRecorded } from '../../support/read-recorded.ts';
 
 const README = fs.readFileSync(path.join(ROOT, 'README.md'), 'utf8');
+const course = new Course();
 
 test('the report in the README is what its command prints', async () => {
   const [, command = '', flags = '', printed = ''] =
     /<!-- Printed by: npm run (.*) -- (.*) -->\s+```text\n([\s\S]*?)```/.exec(README) ?? [];
-  const course = new Course();
-  try {
-    const { out } = await course.run([...command.split(' '), ...flags.split(' ')]);
-    // The README's first line names a version of Node, which is not this machine's business.
-    const [node = ''] = /  Node [\d.]+$/m.exec(printed) ?? [];
-    const report = `${out.trim().replace(/$/m, node)}\n`;
-    const current = README.replace(printed, () => report);
-    expect(readRecorded('README.md', current), OUTDATED).toBe(current);
-  } finally {
-    course.remove();
-  }
+  const { out } = await course.run([...command.split(' '), ...flags.split(' ')]);
+  // The README's first line names a version of Node, which is not this machine's business.
+  const [node = ''] = /  Node [\d.]+$/m.exec(printed) ?? [];
+  const report = `${out.trim().replace(/$/m, node)}\n`;
+  const current = README.replace(printed, () => report);
+  expect(readRecorded('README.md', current), OUTDATED).toBe(current);
 }, 60_000);

@@ -1,14 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 // It has no history of the course, as a download has none.
-let course: Course;
-beforeAll(() => {
-  course = new Course().skipTypeCheck();
-});
-afterAll(() => course.remove());
+const course = new Course().skipTypeCheck();
 
 const readKept = (out: string, file: string): string =>
   course.read(`${/\.grades\/before-reset\/\S+Z/.exec(out)?.[0]}/${file}`);

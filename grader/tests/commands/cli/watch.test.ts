@@ -1,18 +1,14 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { writeStandaloneSuite } from '../../../engine/suites/write-suite.ts';
 import { collectOutput, Course } from '../../support/cli/bad-input/course.ts';
 
 const CLIENT = 'labs/lab1-rpc/client.ts';
 
-let course: Course;
-beforeAll(() => {
-  course = new Course().shorten().skipTypeCheck();
-});
-afterAll(() => course.remove());
+const course = new Course().shorten().skipTypeCheck();
 
 /** Resolves with what was printed, as soon as that has these words in it. */
 function waitFor({ stdout }: ChildProcess, words: string): Promise<string> {

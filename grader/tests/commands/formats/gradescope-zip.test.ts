@@ -1,27 +1,23 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { unzipSync } from 'fflate';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { createAutograder } from '../../../cli/commands/gradescope.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
 import { linkPackages } from '../../support/link-packages.ts';
 import { Gradescope } from '../../support/formats/schemas.ts';
+import { createSharedFolder, writeFiles } from '../../support/temp-folder.ts';
 
-const box = fs.mkdtempSync(path.join(os.tmpdir(), 'autograder-'));
+const box = createSharedFolder('autograder-');
 const inBox = (name: string): string => path.join(box, name);
-afterAll(() => fs.rmSync(box, { recursive: true }));
 
 /** Unpacks the zip as Gradescope does, beside packages that are installed already. */
 beforeAll(() => {
   const lab1 = LABS.find(({ id }) => id === 'lab1') as Lab;
   const zip = createAutograder(lab1.id, ['--only 1a-first-call', '--salt x']);
-  for (const [name, bytes] of Object.entries(unzipSync(zip))) {
-    fs.mkdirSync(path.dirname(inBox(`source/${name}`)), { recursive: true });
-    fs.writeFileSync(inBox(`source/${name}`), bytes);
-  }
+  writeFiles(inBox('source'), unzipSync(zip));
   linkPackages(inBox('source/course'));
 });
 
@@ -32,10 +28,7 @@ const isWindows = process.platform === 'win32';
 function runAutograder(files: Readonly<Record<string, string>>) {
   fs.rmSync(inBox('submission'), { recursive: true, force: true });
   fs.rmSync(inBox('results'), { recursive: true, force: true });
-  for (const [name, text] of Object.entries(files)) {
-    fs.mkdirSync(path.dirname(inBox(`submission/${name}`)), { recursive: true });
-    fs.writeFileSync(inBox(`submission/${name}`), text);
-  }
+  writeFiles(inBox('submission'), files);
   const env = { ...process.env, AUTOGRADER: box };
   const { status } = spawnSync('bash', [inBox('source/run_autograder')], { env, cwd: box });
   const results: unknown = JSON.parse(fs.readFileSync(inBox('results/results.json'), 'utf8'));

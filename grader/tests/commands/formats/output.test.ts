@@ -1,14 +1,13 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
 import { ROOT } from '../../../engine/paths.ts';
+import { createSharedFolder } from '../../support/temp-folder.ts';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'reports-'));
-afterAll(() => fs.rmSync(folder, { recursive: true }));
+const folder = createSharedFolder('reports-');
 
 const START = path.join(ROOT, 'grader/start.mjs');
 const grade = (...args: string[]) =>

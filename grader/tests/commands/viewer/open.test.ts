@@ -6,10 +6,7 @@ import { Course } from '../../support/cli/bad-input/course.ts';
 const course = new Course();
 // On a desktop, each page would open in a browser.
 beforeAll(() => void vi.stubEnv('CI', 'true'));
-afterAll(() => {
-  vi.unstubAllEnvs();
-  course.remove();
-});
+afterAll(() => void vi.unstubAllEnvs());
 
 const MUTANT = 'grader/labs/lab1-rpc/mutants/rpc-02-new-id-each-try.ts';
 

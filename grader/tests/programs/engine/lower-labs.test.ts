@@ -1,7 +1,6 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { describeBlame } from '../../../formats/text/blame.ts';
 import { requestedBase } from '../../../cli/args/typed-path.ts';
 import { bundleSubmission, BundleError } from '../../../engine/loader/bundle-submission.ts';
@@ -15,6 +14,7 @@ import type { ResultRow } from '../../../engine/grading/score.ts';
 import { readSubmission } from '../../../engine/programs/submission.ts';
 import type { Rule } from '../../../kit/monitor.ts';
 import type { Lab } from '../../../labs/index.ts';
+import { createSharedFolder, writeFiles } from '../../support/temp-folder.ts';
 
 const raft = findLab('lab3');
 
@@ -31,8 +31,8 @@ const upper: Lab = {
 };
 
 const ALTERNATE = 'grader/labs/lab3-raft/alternates/minimal';
-let inbox: string;
-let entry: string;
+const inbox = createSharedFolder('two-labs-');
+const entry = path.join(inbox, 'upper/index.ts');
 const lowerFile = (file: string): string => path.join(inbox, 'lab3-raft', file);
 
 function changeBelow(file: string, from: string, to: string): void {
@@ -41,16 +41,9 @@ function changeBelow(file: string, from: string, to: string): void {
   fs.writeFileSync(lowerFile(file), text.replace(from, to));
 }
 
-beforeAll(() => {
-  inbox = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'two-labs-')));
-  entry = path.join(inbox, 'upper/index.ts');
-  fs.mkdirSync(path.dirname(entry));
-});
-afterAll(() => fs.rmSync(inbox, { recursive: true, force: true }));
-
 /** A student has a whole Raft, but for its challenges, and a program that stands on it. */
 beforeEach(() => {
-  fs.writeFileSync(entry, `export { start } from '#lab3';\n`);
+  writeFiles(inbox, { 'upper/index.ts': `export { start } from '#lab3';\n` });
   fs.rmSync(lowerFile(''), { recursive: true, force: true });
   fs.mkdirSync(lowerFile(''));
   for (const file of fs.readdirSync(path.join(ROOT, ALTERNATE))) {

@@ -1,14 +1,9 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 const PLAY = 'labs/lab3-raft/plays/figure-8.ts';
 
-let course: Course;
-
-beforeAll(() => {
-  course = new Course();
-});
-afterAll(() => course.remove());
+const course = new Course();
 
 /** What a student sees who changes the scenes: what is said of each. */
 async function scenes(from: string, to: string): Promise<readonly string[]> {

@@ -1,14 +1,9 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 const PLAY = 'labs/lab1-rpc/plays/generals.ts';
 
-let course: Course;
-
-beforeAll(() => {
-  course = new Course();
-});
-afterAll(() => course.remove());
+const course = new Course();
 
 /** What a student sees who writes other numbers: for each night, what the generals do. */
 async function nights(g1: number, g2: number): Promise<readonly string[]> {

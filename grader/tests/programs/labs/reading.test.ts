@@ -1,16 +1,14 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { bundleSubmission, BundleError } from '../../../engine/loader/bundle-submission.ts';
 import { readSolution } from '../../support/cli/bad-input/course.ts';
+import { createSharedFolder } from '../../support/temp-folder.ts';
 
-let inbox: string;
+const inbox = createSharedFolder('inbox-');
 beforeAll(() => {
-  inbox = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'inbox-')));
   fs.writeFileSync(path.join(inbox, 'secret.ts'), 'export const secret = "a peer wrote this";\n');
 });
-afterAll(() => fs.rmSync(inbox, { recursive: true, force: true }));
 
 /** What is said of a submission whose index.ts is this, or the text that it becomes. */
 async function read(index: string): Promise<string> {

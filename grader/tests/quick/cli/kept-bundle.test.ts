@@ -1,8 +1,8 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { findKeptBundle, keepBundle } from '../../../engine/loader/kept-bundle.mjs';
+import { createTestFolder } from '../../support/temp-folder.ts';
 
 /** A course of one source, with a bundle that was made of it. */
 let root: string;
@@ -12,11 +12,10 @@ const find = (): string | undefined => findKeptBundle(root, index());
 const LATER = 60_000;
 
 beforeEach(() => {
-  root = fs.mkdtempSync(path.join(os.tmpdir(), 'kept-'));
+  root = createTestFolder('kept-');
   fs.mkdirSync(bundle());
   fs.writeFileSync(path.join(root, 'source.ts'), 'one');
 });
-afterEach(() => fs.rmSync(root, { recursive: true }));
 
 test('a bundle is found again until a source has changed, or is gone', () => {
   expect(find()).toBeUndefined();

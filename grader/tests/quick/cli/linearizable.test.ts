@@ -1,22 +1,19 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { HISTORY_EXAMPLE } from '../../../cli/commands/declarations/maintainers.ts';
 import { main } from '../../../cli/main.ts';
+import { createTestFolder } from '../../support/temp-folder.ts';
 
 let folder = '';
 const lines: string[] = [];
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'histories-'));
+  folder = createTestFolder('histories-');
   lines.length = 0;
   for (const stream of ['log', 'error'] as const)
     vi.spyOn(console, stream).mockImplementation((line) => void lines.push(String(line)));
 });
-afterEach(() => {
-  vi.restoreAllMocks();
-  fs.rmSync(folder, { recursive: true });
-});
+afterEach(() => void vi.restoreAllMocks());
 
 const save = (name: string, content: unknown): void =>
   fs.writeFileSync(path.join(folder, `${name}.json`), JSON.stringify(content));

@@ -1,22 +1,21 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { deferred } from '#harness';
 import {
   findChanges,
   readSourceState,
   SourceWatcher,
 } from '../../../cli/commands/grade/source-watcher.ts';
+import { createTestFolder } from '../../support/temp-folder.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'sources-'));
+  folder = createTestFolder('sources-');
   fs.mkdirSync(path.join(folder, 'node_modules'));
   fs.mkdirSync(path.join(folder, 'parts'));
   write('raft.ts', '1');
 });
-afterEach(() => fs.rmSync(folder, { recursive: true }));
 
 const write = (file: string, text: string): void => fs.writeFileSync(path.join(folder, file), text);
 

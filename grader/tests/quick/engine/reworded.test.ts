@@ -1,8 +1,7 @@
 import assert from 'node:assert';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { judgeScenario } from '../../../engine/grading/score.ts';
 import { solutionEntry } from '../../../engine/paths.ts';
 import { openSubmission } from '../../../engine/programs/submission.ts';
@@ -11,12 +10,12 @@ import { readSuite } from '../../../engine/suites/suite.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import { createHostInProcess } from '../../support/host-in-process.ts';
+import { createSharedFolder } from '../../support/temp-folder.ts';
 
 const lab = findLab('lab7');
 const [kit, suite] = [await loadKit(lab.id), await readSuite(lab)];
 const scenarios = Object.fromEntries(suite.map(({ id, scenario }) => [id, scenario]));
-const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'reworded-')));
-afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
+const folder = createSharedFolder('reworded-');
 
 /** Its monitors see these words for each fault, and write them into each row of a proof. */
 function reword(text: string): LabKit {

@@ -1,11 +1,10 @@
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
 import { describe, test } from 'vitest';
 import type { NodeId, TraceEvent } from '#harness';
 import { startRealNode, type RealNode } from '../../../../labs/harness/real/index.ts';
 import { findFreeAddresses } from '../../../cluster/free-ports.ts';
+import { createTestFolder } from '../../support/temp-folder.ts';
 import { CONTRACT } from './contract-cases.ts';
 import type { ContractCase } from './contract-world.ts';
 import { bootNode, TestRun } from '../../support/harness/worlds.ts';
@@ -27,7 +26,7 @@ async function runSimulated({ nodes, tell, check }: ContractCase): Promise<void>
 }
 
 async function runReal({ nodes, tell, check }: ContractCase): Promise<void> {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'contract-'));
+  const folder = createTestFolder('contract-');
   const addresses = await findFreeAddresses(Object.keys(nodes));
   const events: TraceEvent[] = [];
   const running = new Map<NodeId, RealNode>();
@@ -59,7 +58,6 @@ async function runReal({ nodes, tell, check }: ContractCase): Promise<void> {
     });
   } finally {
     await Promise.all([...running.keys()].map(crash));
-    fs.rmSync(folder, { recursive: true });
   }
   check(events);
 }

@@ -1,19 +1,17 @@
-import fs from 'node:fs';
 import { createRequire } from 'node:module';
-import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type * as journals from '../../../../labs/harness/real/journal.ts';
 import { fsyncInEachSave } from '../../../tools/bench/real-nodes.ts';
+import { createTestFolder } from '../../support/temp-folder.ts';
 
 const JOURNAL = fileURLToPath(new URL('../../../../labs/harness/real/journal.ts', import.meta.url));
 
 // The bench patches the journal as a text, so no type checker sees the result.
 test('the journal that the bench compares with is durable when its save returns', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'journal-'));
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+  const folder = createTestFolder('journal-');
   const outfile = path.join(folder, 'journal.cjs');
   const plugins = [fsyncInEachSave];
   await build({ entryPoints: [JOURNAL], outfile, bundle: true, platform: 'node', plugins });

@@ -1,14 +1,13 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { createRandom } from '#harness';
 import { createRunPage, readRunPage } from '../../../viewer/file/run-page-file.ts';
 import type { RunDocument } from '../../../viewer/run-document.ts';
 import { RecordedTrace } from '../../support/viewer/recorded-run.ts';
+import { createSharedFolder } from '../../support/temp-folder.ts';
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'run-page-'));
-afterAll(() => fs.rmSync(folder, { recursive: true }));
+const folder = createSharedFolder('run-page-');
 
 function createDocument({ events }: RecordedTrace): RunDocument {
   const runs = [{ name: 'Whole run', events, eventCount: events.length, digest: 'd' }];

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
 import { wrapText } from '../../../../formats/text/terminal-style.ts';
 import { Course, collectOutput } from '../../../support/cli/bad-input/course.ts';
@@ -15,11 +15,7 @@ export function sealedNet(net: Net): Net {
 }
 `;
 
-let course: Course;
-beforeAll(() => {
-  course = new Course().shorten().shortenTimeout().skipTypeCheck();
-});
-afterAll(() => course.remove());
+const course = new Course().shorten().shortenTimeout().skipTypeCheck();
 
 const kept = (file: string): string => course.read(`.grades/${file}`);
 const report = (): GradeReport => JSON.parse(kept('lab1.json')) as GradeReport;

@@ -1,20 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { bundleSubmission, BundleError } from '../../../../engine/loader/bundle-submission.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { handIn } from '../../../programs/engine/cheats/hand-in.ts';
+import { createTestFolder } from '../../../support/temp-folder.ts';
 
 const lab = findLab('lab1');
 const given = { folder: lab.folder, files: lab.given };
-
-let inbox: string;
-beforeAll(() => {
-  inbox = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'inbox-')));
-});
-afterAll(() => fs.rmSync(inbox, { recursive: true, force: true }));
 
 /** What can stand in the place of a file, and would cost whoever reads it their time. */
 const ODD: Readonly<Record<string, (place: string) => void>> = {
@@ -26,8 +20,8 @@ const kinds = Object.keys(ODD);
 
 /** A right submission, with something odd in the place of one file. */
 function withOdd(kind: string, file: string): string {
-  const folder = fs.mkdtempSync(path.join(inbox, 'one-'));
-  const entry = handIn(lab, folder, { change: () => ({}) });
+  const folder = createTestFolder('inbox-');
+  const entry = handIn(lab, folder);
   fs.rmSync(path.join(folder, file), { force: true });
   ODD[kind]?.(path.join(folder, file));
   return entry;
@@ -67,7 +61,7 @@ test.skipIf(process.platform === 'win32').each(kinds)(
 );
 
 test('a name that could mean any file of the disk is not looked for without end', async () => {
-  const folder = fs.mkdtempSync(path.join(inbox, 'one-'));
+  const folder = createTestFolder('inbox-');
   const line = 'export const f = (x: string): unknown => require(`../../../../../${x}/${x}.ts`);';
   const change = () => ({ 'payments.ts': `declare const require: (x: string) => 1;\n${line}\n` });
   // The bundler searches the disk until it is stopped: here that is five times as soon.

@@ -1,28 +1,23 @@
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../../../engine/paths.ts';
+import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts';
 
 const SYSTEM = `${process.platform}-${process.arch}`;
 
 /** A course of three packages: nothing but the start of a command is run in it. */
-let folder: string;
+const folder = createSharedFolder('100%-');
 beforeAll(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), '100%-'));
   const filter = (file: string): boolean =>
     path.basename(file) !== 'node_modules' &&
     (file.endsWith('.mjs') || fs.statSync(file).isDirectory());
   fs.cpSync(path.join(ROOT, 'grader'), path.join(folder, 'grader'), { recursive: true, filter });
 });
-afterAll(() => fs.rmSync(folder, { recursive: true }));
 
-const write = (file: string, text: string): void => {
-  fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
-  fs.writeFileSync(path.join(folder, file), text);
-};
+const write = (file: string, text: string): string => writeFiles(folder, { [file]: text });
 
 /** Installs packages, each with its manifest, and says what a command then prints. */
 async function startWith(

@@ -10,39 +10,27 @@ const TSX = pathToFileURL(path.join(ROOT, 'node_modules/tsx/dist/loader.mjs')).h
 
 async function print(
   course: Course,
-  submissions: readonly BadSubmission[],
+  groups: readonly [string, readonly BadSubmission[]][],
 ): Promise<PrintedGrade[]> {
   const script = 'grader/tests/commands/cli/bad-input/grade-them.ts';
   const child = course.node([`--import=${TSX}`, course.path(script)]);
-  child.stdin?.end(JSON.stringify(submissions));
+  child.stdin?.end(JSON.stringify(groups.flatMap(([, all]) => all)));
   const { out } = await collectOutput(child);
   return JSON.parse(out.slice(out.indexOf('['))) as PrintedGrade[];
 }
 
+const courses = [new Course().shorten().shortenTimeout(), new Course().shorten()] as const;
+
 /** Two at once: what waits for a loop to be ended leaves the processor to others. */
 async function printAll(): Promise<ReadonlyMap<string, readonly PrintedGrade[]>> {
   const groups = Object.entries(SUBMISSIONS);
-  const courses = [new Course().shorten().shortenTimeout(), new Course().shorten()] as const;
   const endless = groups.filter(([heading]) => heading === ENDED);
   const rest = groups.filter(([heading]) => heading !== ENDED);
-  try {
-    const printed = await Promise.all([
-      print(
-        courses[0],
-        endless.flatMap(([, all]) => all),
-      ),
-      print(
-        courses[1],
-        rest.flatMap(([, all]) => all),
-      ),
-    ]);
-    const byName = new Map(printed.flat().map((one) => [one.name, one]));
-    return new Map(
-      groups.map(([heading, all]) => [heading, all.flatMap(({ name }) => byName.get(name) ?? [])]),
-    );
-  } finally {
-    for (const course of courses) course.remove();
-  }
+  const printed = await Promise.all([print(courses[0], endless), print(courses[1], rest)]);
+  const byName = new Map(printed.flat().map((one) => [one.name, one]));
+  return new Map(
+    groups.map(([heading, all]) => [heading, all.flatMap(({ name }) => byName.get(name) ?? [])]),
+  );
 }
 
 const THROWN = [

@@ -1,14 +1,13 @@
 import fs from 'node:fs';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
 import { Course, type CommandOutput } from '../../../support/cli/bad-input/course.ts';
 
 const SUITE = 'grader/labs/lab1-rpc/scenarios';
 
-let course: Course;
+const course = new Course().shorten().shortenTimeout().skipTypeCheck();
 let said: CommandOutput;
 beforeAll(async () => {
-  course = new Course().shorten().shortenTimeout().skipTypeCheck();
   const whole = course.read(`${SUITE}/1a-first-call.ts`);
   const telling = (body: string): string =>
     whole.replace(/async run\(story\) \{[^]*?\n {2}\},/, `async run(story) {\n    ${body}\n  },`);
@@ -28,7 +27,6 @@ beforeAll(async () => {
   fs.rmSync(course.path(`${SUITE}/1a-herd.ts`));
   said = await course.run(['grade', 'lab1']);
 });
-afterAll(() => course.remove());
 
 test('a broken scenario is told with its file, and blamed on nobody’s program', async () => {
   await expect(said.out).toMatchFileSnapshot('suites.txt');

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { quoteForShell } from '../../../../engine/base/quote-for-shell.ts';
 import { Course, type CommandOutput } from '../../../support/cli/bad-input/course.ts';
 
@@ -27,11 +27,7 @@ const DEEPER = `export const deeper = (to: string): Error =>
   Object.assign(new Error(${TEXT} + to), { name: ${TEXT} });
 `;
 
-let course: Course;
-beforeAll(() => {
-  course = new Course().shorten().skipTypeCheck();
-});
-afterAll(() => course.remove());
+const course = new Course().shorten().skipTypeCheck();
 
 /** What a terminal would obey: without colours a report has nothing of the kind. */
 const obeyed = ({ out }: CommandOutput): string[] =>

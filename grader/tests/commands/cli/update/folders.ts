@@ -1,11 +1,11 @@
 /** Fixtures: small course repositories and students' copies of them. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { onTestFinished, vi } from 'vitest';
+import { vi } from 'vitest';
 import { main } from '../../../../cli/main.ts';
 import { toOriginalPath } from '../../../../engine/loader/skeletons.ts';
+import { createTestFolder } from '../../../support/temp-folder.ts';
 
 /** File contents by path. An undefined value deletes the file. */
 export type Texts = Readonly<Record<string, string | undefined>>;
@@ -19,10 +19,9 @@ export class Folder {
 
   /** A new one, which goes when the test ends. */
   static create(): Folder {
-    const made = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'update-')));
-    onTestFinished(() => fs.rmSync(made, { recursive: true, force: true }));
-    fs.mkdirSync(path.join(made, 'Élève n° 1'));
-    return new Folder(path.join(made, 'Élève n° 1'));
+    const top = path.join(createTestFolder('update-'), 'Élève n° 1');
+    fs.mkdirSync(top);
+    return new Folder(top);
   }
 
   path(file: string): string {

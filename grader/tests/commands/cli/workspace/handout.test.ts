@@ -1,22 +1,21 @@
 /** What `init` writes, looked at without installing it. */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { transform } from 'esbuild';
 import { unpackTar } from 'modern-tar';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { runCommand } from '../../../../cli/main.ts';
 import { PACKED_HEADER } from '../../../../cli/workspace/pack-code.ts';
 import { COURSE_ARCHIVE, hashFile, readWorkspaceRecord } from '../../../../cli/workspace/record.ts';
 import { ROOT } from '../../../../engine/paths.ts';
 import { writeStandaloneSuite } from '../../../../engine/suites/write-suite.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
+import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { listFiles } from './list-files.ts';
 
-const top = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'handout-')));
+const top = createSharedFolder('handout-');
 const inTop = (...names: string[]): string => path.join(top, ...names);
-afterAll(() => fs.rmSync(top, { recursive: true }));
 
 async function init(name: string, ...flags: string[]): Promise<string> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {});

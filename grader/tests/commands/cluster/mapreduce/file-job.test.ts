@@ -1,6 +1,5 @@
 /** The solution of Lab 2 as real processes, on real files. */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { solutionEntry } from '../../../../engine/paths.ts';
@@ -14,16 +13,14 @@ import {
   runSequentially,
   type FileJob,
 } from '../../../../cluster/file-jobs/index.ts';
+import { createTestFolder } from '../../../support/temp-folder.ts';
 
 let folder = '';
 let run: FileJobRun | undefined;
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'file-job-'));
+  folder = createTestFolder('file-job-');
 });
-afterEach(async () => {
-  await run?.stop();
-  fs.rmSync(folder, { recursive: true, force: true });
-});
+afterEach(() => run?.stop());
 
 /** Many small pieces, so that a job takes a while. */
 function planJob(pieces: number, choice: FileJob['choice'] = { app: 'wc' }): FileJob {

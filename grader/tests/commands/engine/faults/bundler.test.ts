@@ -1,8 +1,7 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Plugin } from 'esbuild';
-import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { startAwakeTimer } from '../../../../engine/faults/awake-timer.ts';
 import { GraderFault } from '../../../../engine/faults/grader-fault.ts';
 import { BundleError } from '../../../../engine/loader/bundle-submission.ts';
@@ -10,17 +9,20 @@ import { runBundler } from '../../../../engine/loader/run-bundler.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { readSubmission, type Submission } from '../../../../engine/programs/submission.ts';
 import { makeClass, unchanged } from '../../class/make-class.ts';
+import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { canSeeProcesses, listChildren, signal } from './processes.ts';
 
 const lab = findLab('lab1');
 const OVERFLOW = `let a: any;${'a='.repeat(480_000)}1;`;
-const top = makeClass({
-  'Ana María 100%': unchanged,
-  odd: (file, text) => (file === 'payments.ts' ? text + OVERFLOW : text),
-});
+const top = makeClass(
+  {
+    'Ana María 100%': unchanged,
+    odd: (file, text) => (file === 'payments.ts' ? text + OVERFLOW : text),
+  },
+  createSharedFolder('class-'),
+);
 const read = (student: string) =>
   readSubmission(lab, path.join(top, 'submissions', student, 'labs', lab.folder, 'index.ts'));
-afterAll(() => fs.rmSync(top, { recursive: true }));
 afterEach(() => void vi.useRealTimers());
 
 /** A build during whose first tries something happens. */

@@ -3,19 +3,21 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { readCourseVersion } from '../../../../class/grading/course-version.ts';
 import { ROOT } from '../../../../engine/paths.ts';
 import { DATABASES } from '../../class/databases.ts';
 import { broken, makeClass, renamed, unchanged } from '../../class/make-class.ts';
 import { bundleWorker } from '../../class/bundle-worker.ts';
+import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { canSeeProcesses, listChildren, pause, signal, until, waitForChild } from './processes.ts';
 import { runCommand } from '../../../../cli/main.ts';
 
 /** Neither its text nor its error is something that PostgreSQL takes as JSON. */
 const odd = (file: string, text: string): string =>
   file === 'client.ts' ? `${text}\n// \0\nthrow new Error('\\ud800\\0');` : text;
-const top = makeClass({ ada: unchanged, bob: broken, cy: odd, di: renamed, ed: unchanged });
+const students = { ada: unchanged, bob: broken, cy: odd, di: renamed, ed: unchanged };
+const top = makeClass(students, createSharedFolder('class-'));
 const tableOf = (name: string): string => path.join(top, `${name}.csv`);
 const journalOf = (name: string): string => path.join(top, `${name}.jsonl`);
 const readTable = (name: string): string => fs.readFileSync(tableOf(name), 'utf8');
@@ -42,7 +44,6 @@ afterEach(() => {
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
 });
-afterAll(() => fs.rmSync(top, { recursive: true }));
 
 /** Kills the next host of a grader, and the bundler too. */
 async function killHelpers(grader: number, known: readonly number[] = []): Promise<void> {

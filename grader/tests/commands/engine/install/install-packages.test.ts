@@ -4,18 +4,17 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { packTar } from 'modern-tar';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { LOCK_COPY } from '../../../../engine/install/find-package-problem.mjs';
 import { ROOT } from '../../../../engine/paths.ts';
+import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts';
 
-const top = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'install é ')));
-afterAll(() => fs.rmSync(top, { recursive: true, force: true }));
+const top = createSharedFolder('install é ');
 
 async function writeArchive(folder: string, word: string): Promise<void> {
   const files = { 'package.json': '{"name":"tiny","version":"1.0.0"}', 'word.txt': word };
@@ -88,10 +87,8 @@ test('packages are installed once, and again when what is asked for has changed'
 
 test("the course's devDependencies are installed on request, and a student's always", async () => {
   const folder = await createProject('tools');
-  const write = (file: string, value: object) => {
-    fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
-    fs.writeFileSync(path.join(folder, file), JSON.stringify(value));
-  };
+  const write = (file: string, value: object) =>
+    writeFiles(folder, { [file]: JSON.stringify(value) });
   const resolved = 'file:tiny.tgz';
   const manifest = { dependencies: { tiny: resolved }, devDependencies: { tool: resolved } };
   const tiny = { name: 'tiny', version: '1.0.0', resolved };

@@ -1,7 +1,6 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { finishGrade, grade, solutionEntry } from '../../../../engine/grade.ts';
 import { checkSuite, loadSuiteMutants } from '../../../../engine/suites/check-suite.ts';
 import { hideScenarios } from '../../../../engine/suites/hide-scenarios.ts';
@@ -12,9 +11,7 @@ import { mutantFolder } from '../../../../engine/paths.ts';
 import { readSubmission } from '../../../../engine/programs/submission.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
 import { runCommand } from '../../../../cli/main.ts';
-
-const folders: string[] = [];
-afterAll(() => folders.forEach((folder) => fs.rmSync(folder, { recursive: true })));
+import { createTestFolder, writeFiles } from '../../../support/temp-folder.ts';
 
 const lab3 = LABS.find(({ id }) => id === 'lab3') as Lab;
 
@@ -23,8 +20,7 @@ function createSuite(
   lab: Lab,
   texts: Readonly<Record<string, (text: string) => string>> = {},
 ): string {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'suite-'));
-  folders.push(folder);
+  const folder = createTestFolder('suite-');
   writeStandaloneSuite(lab, folder);
   for (const [name, change] of Object.entries(texts)) {
     const file = path.join(folder, name);
@@ -126,8 +122,7 @@ export const rules: RuleBook = {
 
 test('rules of a suite are checked, and one that refuses correct programs is found', async () => {
   const folder = createSuite(lab3);
-  fs.mkdirSync(path.join(folder, 'rules'));
-  fs.writeFileSync(path.join(folder, 'rules/index.ts'), STRICT_RULE);
+  writeFiles(folder, { 'rules/index.ts': STRICT_RULE });
   const { scenarios, programs } = await checkSuite(await loadSuite(folder, LABS), []);
   expect(programs.join()).toContain('parts-a-to-d/');
   expect(scenarios[0]?.rejected).toHaveLength(programs.length);
@@ -163,8 +158,7 @@ test('a replay finds the first failing run of a scenario of a suite', async () =
 }, 60_000);
 
 test('a submission cannot import what a suite can', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'submission-'));
-  folders.push(folder);
+  const folder = createTestFolder('submission-');
   const text = "export { createRaft } from '#course/solutions/lab3-raft/raft.ts';\n";
   fs.writeFileSync(path.join(folder, 'raft.ts'), text);
   const suite = await loadSuite(createSuite(lab3), LABS);

@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
@@ -13,6 +12,7 @@ import {
   type Page,
   type PageOptions,
 } from '../../../../tools/browser/chromium.ts';
+import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { openProfile } from './editor-site.ts';
 import { findHiddenControls, ZOOMED } from './find-hidden-controls.ts';
 import { BUSY_MACHINE, openPage } from './open-page.ts';
@@ -24,7 +24,7 @@ vi.setConfig({ testTimeout: BUSY_MACHINE });
 const browser = await launchChromium();
 if (typeof browser === 'string') reportMissingTool('Tests in a browser', browser);
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'site-'));
+const folder = createSharedFolder('site-');
 if (typeof browser !== 'string') {
   fs.mkdirSync(path.join(folder, 'assets'));
   const files = [await buildSite({ isServed: false }), await createFigureFiles({ own: false })];
@@ -36,7 +36,6 @@ beforeEach((context) => {
   if (typeof browser === 'string') context.skip(browser);
 });
 afterAll(async () => {
-  fs.rmSync(folder, { recursive: true });
   if (typeof browser !== 'string') await browser.close();
 });
 

@@ -1,12 +1,11 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { checkLint } from '../../../../tools/check/tools.ts';
+import { createTestFolder } from '../../../support/temp-folder.ts';
 
 test('the linter finds a promise that nobody waits for, also in a test', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'forgotten-await-'));
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+  const folder = createTestFolder('forgotten-await-');
   const lines = [
     'const save = async () => true;',
     'await save();',

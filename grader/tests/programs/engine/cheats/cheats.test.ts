@@ -18,7 +18,7 @@ const walls = [...new Set(all.map(wallsOf))];
 test('what is handed in need not have the given files, and is graded on the course’s', async () => {
   const folder = path.join(inbox, 'without-given-files');
   fs.mkdirSync(folder);
-  const entry = handIn(lab, folder, { change: () => ({}) });
+  const entry = handIn(lab, folder);
   for (const file of lab.given) if (file !== 'index.ts') fs.rmSync(path.join(folder, file));
   const whole = await poolWithout(lab, []);
   const { row } = await whole.judge(entry, { in: '1b-lost-reply' });

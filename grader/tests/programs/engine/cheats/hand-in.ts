@@ -15,12 +15,12 @@ function right(lab: Lab, file: string): string {
 export function handIn(
   lab: Lab,
   folder: string,
-  { change, entry = 'index.ts' }: Pick<HandedIn, 'change' | 'entry'>,
+  { change, entry = 'index.ts' }: Partial<HandedIn> = {},
 ): string {
   const written = fs.readdirSync(solutionFolder(lab)).filter((file) => file.endsWith('.ts'));
   const names = [...lab.given, ...written];
   const all = Object.fromEntries(names.map((name) => [name, right(lab, name)]));
-  const changed = change((file) => right(lab, file));
+  const changed = change?.((file) => right(lab, file));
   for (const [file, content] of Object.entries({ ...all, ...changed })) {
     const place = path.join(folder, file);
     if (typeof content === 'string') fs.writeFileSync(place, content);

@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { rowLines } from '../../../../formats/text/grade-lines.ts';
@@ -16,6 +15,7 @@ import { findLab } from '../../../../labs/run-scenario.ts';
 import { openSubmission } from '../../../../engine/programs/submission.ts';
 import { openOneHost } from '../../../support/open-one-host.ts';
 import { createSeed } from '../../../../engine/base/seeds.ts';
+import { createTestFolder } from '../../../support/temp-folder.ts';
 
 const lab = findLab('lab1');
 const target = { lab };
@@ -90,24 +90,20 @@ test('a grade that goes on after a failure says how many seeds failed', async ()
 });
 
 test('only the course’s own skeletons are "not started" without a run', async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'untouched-'));
+  const folder = createTestFolder('untouched-');
   const entry = path.join(folder, 'index.ts');
-  try {
-    for (const file of listLabFiles(lab).written)
-      fs.writeFileSync(path.join(folder, file), findSkeleton(`labs/${lab.folder}/${file}`) ?? '');
-    expect(isUntouchedLab(lab, entry)).toBe(true);
-    const quick = await watchGrade({ target, entry, isSkeleton: true });
-    const slow = await watchGrade({ target, entry });
-    expect(quick.tasks).toEqual([]);
-    const summarize = ({ rows }: typeof quick) => [
-      rows.map(({ id, verdict, score }) => [id, verdict, score]),
-      rows[0]?.failure?.step,
-      rows[0]?.failure?.places[0],
-    ];
-    expect(summarize(quick)).toEqual(summarize(slow));
-    fs.appendFileSync(path.join(folder, 'server.ts'), 'export const begun = true;\n');
-    expect(isUntouchedLab(lab, entry)).toBe(false);
-  } finally {
-    fs.rmSync(folder, { recursive: true });
-  }
+  for (const file of listLabFiles(lab).written)
+    fs.writeFileSync(path.join(folder, file), findSkeleton(`labs/${lab.folder}/${file}`) ?? '');
+  expect(isUntouchedLab(lab, entry)).toBe(true);
+  const quick = await watchGrade({ target, entry, isSkeleton: true });
+  const slow = await watchGrade({ target, entry });
+  expect(quick.tasks).toEqual([]);
+  const summarize = ({ rows }: typeof quick) => [
+    rows.map(({ id, verdict, score }) => [id, verdict, score]),
+    rows[0]?.failure?.step,
+    rows[0]?.failure?.places[0],
+  ];
+  expect(summarize(quick)).toEqual(summarize(slow));
+  fs.appendFileSync(path.join(folder, 'server.ts'), 'export const begun = true;\n');
+  expect(isUntouchedLab(lab, entry)).toBe(false);
 });

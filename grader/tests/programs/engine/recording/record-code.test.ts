@@ -1,8 +1,7 @@
 import assert from 'node:assert';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { judgeScenario } from '../../../../engine/grading/score.ts';
 import type { TaskRunner } from '../../../../engine/host/host-pool.ts';
 import { ROOT, solutionEntry, studentEntry } from '../../../../engine/paths.ts';
@@ -21,14 +20,14 @@ import { findRowCode } from '../../../../viewer/run/row-code.ts';
 import { RunReading } from '../../../../viewer/run/run-reading.ts';
 import { toRecordedRun } from '../../../../viewer/run-document.ts';
 import { createHostInProcess } from '../../../support/host-in-process.ts';
+import { createSharedFolder } from '../../../support/temp-folder.ts';
 
 const raft = findLab('lab3');
 const kit = await loadKit(raft.id);
 const suite = await readSuite(raft);
 const scenarios = Object.fromEntries(suite.map(({ id, scenario }) => [id, scenario]));
 const style = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
-const inbox = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'recording-')));
-afterAll(() => fs.rmSync(inbox, { recursive: true, force: true }));
+const inbox = createSharedFolder('recording-');
 
 const runner = createHostInProcess(kit, scenarios);
 

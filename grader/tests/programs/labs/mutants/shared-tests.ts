@@ -1,7 +1,6 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { solutionEntry, type SuitePool } from '../../../../engine/grade.ts';
 import { gradingFolder } from '../../../../engine/paths.ts';
 import { loadMutants } from '../../../../engine/programs/implementations.ts';
@@ -13,6 +12,7 @@ import {
   WaitingGrader,
 } from '../../../../tools/matrix/waiting-mutants.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
+import { createTestFolder } from '../../../support/temp-folder.ts';
 
 /**
  * In a report: code of the grader, or a value that it has forgotten to describe. In quotes, NaN is
@@ -139,8 +139,7 @@ export async function testMutants(labId: string): Promise<void> {
   test.each([lab.id].filter((id) => id === 'lab7'))(
     "a primary fails if it counts its old backup's reply for the new backup",
     async () => {
-      const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'old-reply-'));
-      onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+      const folder = createTestFolder('old-reply-');
       const original = path.join(gradingFolder(lab), 'alternates/primary-backup');
       fs.cpSync(original, folder, { recursive: true });
       const file = path.join(folder, 'replica.ts');

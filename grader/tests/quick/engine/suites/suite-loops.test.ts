@@ -1,14 +1,13 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { ResultRow } from '../../../../engine/grading/score.ts';
 import { SUBMISSION_FILE } from '../../../../engine/loader/evaluate.ts';
 import type { CustomSuite } from '../../../../engine/suites/load-suite.ts';
 import { locateSuiteError } from '../../../../engine/suites/suite-mistakes.ts';
+import { createSharedFolder } from '../../../support/temp-folder.ts';
 
-const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'suite-')));
-afterAll(() => fs.rmSync(folder, { recursive: true }));
+const folder = createSharedFolder('suite-');
 
 const host = path.join(folder, 'host.mjs');
 const map = { version: 3, sources: [path.join(folder, 'rules.ts')], names: [], mappings: 'AAEA' };

@@ -1,20 +1,19 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
   findFormerNamesInCode,
   findFormerNamesInPages,
 } from '../../../../tools/check/former-names.ts';
 import { readTree } from '../../../../tools/check/tree.ts';
 import { ROOT } from '../../../../engine/paths.ts';
+import { createTestFolder } from '../../../support/temp-folder.ts';
 
 const named = ({ file, line, text }: { file: string; line?: number; text: string }) =>
   `${file}:${line} ${text.split(' ')[0]}`;
 
 test('a former export or method is found in our code, but not where it is kept', async () => {
-  const root = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'former-')));
-  onTestFinished(() => fs.rmSync(root, { recursive: true }));
+  const root = createTestFolder('former-');
   const files = {
     'tsconfig.json': '{ "compilerOptions": { "types": [], "lib": ["es2023"] } }',
     'old.ts': `export const drop = () => {};

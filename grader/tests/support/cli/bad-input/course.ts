@@ -1,10 +1,10 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { ROOT } from '../../../../engine/paths.ts';
 import { linkPackages } from '../../link-packages.ts';
 import { skipTypeCheck, WITHOUT_CERTIFICATES } from '../../quick-start.ts';
+import { createSharedFolder } from '../../temp-folder.ts';
 
 /** What a command printed, as its user sees it, and its exit code. */
 export type CommandOutput = { readonly code: number | null; readonly out: string };
@@ -15,13 +15,13 @@ const LAB = 'labs/lab1-rpc';
 /**
  * A student's copy of the course, with the lab solved, in a folder whose name has accents and
  * spaces. What a test does to it, and what it keeps of its grades, concerns nobody else.
+ * Create it outside tests and hooks: it is removed after the file's last test.
  */
 export class Course {
   readonly folder: string;
 
   constructor() {
-    const made = fs.mkdtempSync(path.join(os.tmpdir(), 'course-'));
-    this.folder = path.join(made, 'Élève n° 1');
+    this.folder = path.join(createSharedFolder('course-'), 'Élève n° 1');
     for (const name of COPIED)
       fs.cpSync(path.join(ROOT, name), path.join(this.folder, name), {
         recursive: true,
@@ -101,10 +101,6 @@ export class Course {
 
   run(args: readonly string[], nodeFlags: readonly string[] = []): Promise<CommandOutput> {
     return collectOutput(this.start(args, nodeFlags));
-  }
-
-  remove(): void {
-    fs.rmSync(path.dirname(this.folder), { recursive: true, force: true });
   }
 }
 
