@@ -1,6 +1,8 @@
 /**
  * The rules in Figures 2 and 13 of the Raft paper, as a table of pure functions. The server calls
- * them through this table, so you can swap in a wrong version and see what breaks.
+ * them through this table, so you can swap in a wrong version and see what breaks. `matches` is the
+ * log consistency check, `merged` and `besideSnapshot` return the log after new entries or a
+ * snapshot, and `afterSuccess` and `afterRefusal` return a follower's progress after its reply.
  */
 import { besideSnapshot, isNewSnapshot } from './snapshots.ts';
 import {
@@ -19,15 +21,15 @@ export const raftDecisions = {
   isUpToDate,
   mayGrantVote,
   isMajority,
-  matches, // AppendEntries' consistency check.
-  merged, // The follower's log after it accepts entries.
+  matches,
+  merged,
   followerCommit,
   conflictHint,
-  afterSuccess, // A follower's progress after it accepts an AppendEntries.
-  afterRefusal, // A follower's progress after it rejects one.
+  afterSuccess,
+  afterRefusal,
   majorityIndex,
   mayCommit,
-  besideSnapshot, // The log that remains after a snapshot is installed.
+  besideSnapshot,
   isNews: isNewSnapshot,
 };
 
