@@ -13,14 +13,15 @@ const GRACE_MS = 200;
 /** A longer timer would fire immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
+/** Warns if any scenario passed with fewer than its default number of seeds. */
 function addBudgetRemark(result: Grade, defaults: SeedCounts, budget: string): Grade {
-  const cut = result.rows.filter(
+  const short = result.rows.filter(
     ({ id, verdict, seeds }) => verdict === 'pass' && seeds.asked < (defaults[id] ?? 0),
   );
-  if (cut.length === 0) return result;
-  const fewest = Math.min(...cut.map(({ seeds }) => seeds.asked));
+  if (short.length === 0) return result;
+  const fewest = Math.min(...short.map(({ seeds }) => seeds.asked));
   const remark =
-    `${budget} reduced the seeds of ${cut.length} scenario${cut.length === 1 ? '' : 's'} to ` +
+    `${budget} reduced the seeds of ${short.length} scenario${short.length === 1 ? '' : 's'} to ` +
     `as few as ${fewest}. With all seeds, the score may be lower.`;
   return { ...result, seedsCut: true, remarks: [...(result.remarks ?? []), remark] };
 }
@@ -62,11 +63,12 @@ export function gradeWithinBudget(
       if (stopped && options.signal?.aborted) return { ...result, stopped };
       const budget = `The budget of ${budgetMs / 1000} s`;
       const error = `${budget} ran out before this scenario finished.`;
-      const cutOff = { kind: 'broken', error, interruptedBy: 'budget' } as const;
+      // `broken` means not graded: running out of budget doesn't count as the program's failure.
+      const timedOut = { kind: 'broken', error, interruptedBy: 'budget' } as const;
       const rows = chosen.map((entry): ResultRow => {
         const finished = result.rows.find(({ id }) => id === entry.id);
         if (finished) return finished;
-        const row = judgeScenario(entry, [], true, cutOff, () => [], seeds[entry.id]);
+        const row = judgeScenario(entry, [], true, timedOut, () => [], seeds[entry.id]);
         emit({ type: 'row', row });
         return row;
       });

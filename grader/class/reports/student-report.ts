@@ -61,13 +61,8 @@ export async function packReport(
   // Paths are shortened before the lines are wrapped.
   const shorten = <T>(value: T): T =>
     JSON.parse(JSON.stringify(value).replaceAll(JSON.stringify(folder).slice(1, -1), '')) as T;
-  const {
-    rows,
-    remarks = [],
-    substitutions = [],
-    buildErrors,
-    ...rest
-  } = hideSecrets(grade, suite);
+  const visible = hideSecrets(grade, suite);
+  const { rows, remarks = [], substitutions = [], buildErrors, ...rest } = visible;
   const result = {
     ...rest,
     ...shorten({ rows, remarks, substitutions, ...(buildErrors && { buildErrors }) }),

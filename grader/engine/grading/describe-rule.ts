@@ -1,19 +1,17 @@
 import type { Rule } from '../../kit/monitor.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/**
- * Says when a rule is checked: "in every scenario of lab1, from step B4 (cache results) on". A
- * coverage condition is a situation that a scenario must reach in order to test anything.
- */
+/** Says when a rule is checked: "in every scenario of lab1, from step B4 (cache results) on". */
 export function describeWhereChecked(rule: Rule, lab: Lab): string {
   const { lab: dependency, from: firstStep } = rule;
+  // Some rules only diagnose why a run never reached the situation that its scenario tests.
   if (rule.explainsVacuous)
     return `only to explain a scenario that missed a coverage condition, from step ${firstStep} on`;
-  const isOptIn = rule.onRequest || rule.isPacing;
-  const onBase = dependency === undefined ? '' : ` that runs on your ${dependency}`;
+  const isOptIn = rule.onRequest || rule.isPacing; // Efficiency (pacing) rules are opt-in too.
+  const dependencyClause = dependency === undefined ? '' : ` that runs on your ${dependency}`;
   const scope = isOptIn
     ? `in the scenarios of ${lab.id} that test it`
-    : `in every scenario of ${lab.id}${onBase}`;
+    : `in every scenario of ${lab.id}${dependencyClause}`;
   // A step ID such as B4 starts with the ID of its part.
   const part = lab.parts.find(({ id }) => firstStep.startsWith(id));
   if (!part) return scope;

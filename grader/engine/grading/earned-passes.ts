@@ -17,7 +17,7 @@ export function listNewStamps(
   suite: readonly SuiteEntry[],
   stamp: string,
 ): [scenario: string, stamp: string][] {
-  if (buildErrors || stopped) return []; // The code didn't build, or grading was interrupted.
+  if (buildErrors || stopped) return [];
   return suite.flatMap(({ id, scenario }): [string, string][] => {
     const row = rows.find((result) => result.id === id);
     if (!row || row.verdict === 'broken') return []; // `broken`: the scenario couldn't run.
@@ -55,10 +55,8 @@ export type PassHistory = {
 };
 
 /** Lists the steps that were complete at some point but that the current code hasn't passed. */
-export function listOutdatedSteps(
-  lab: Lab,
-  { suite, record, stamps, stamp }: PassHistory,
-): string[] {
+export function listOutdatedSteps(lab: Lab, passes: PassHistory): string[] {
+  const { suite, record, stamps, stamp } = passes;
   const stepStamps = findStepStamps(lab, suite, stamps);
   return listSteps(lab).filter((step) => record.has(step) && stepStamps.get(step) !== stamp);
 }
@@ -106,15 +104,16 @@ export function listPassingParts(
 }
 
 /**
- * Returns the IDs of the passing parts that get a second look (extra seeds). While a step is
- * unfinished, only newly `completed` parts do, or every edit would trigger one for finished parts.
+ * Returns the IDs of the passing parts to test with extra seeds (the *second look*). While the
+ * student is in the middle of a step, only parts that were just `completed` qualify. Otherwise
+ * every edit would retest all the finished parts.
  */
 export function chooseSecondLookParts(
   graded: Pick<Grade, 'lab' | 'rows'> & { target: GradeTarget; completed: readonly Part[] },
   passingParts: readonly PassingPart[],
 ): string[] {
   const { next } = computeLabStatus(graded);
-  const hasUnfinishedStep = (next?.lastResult ?? 'pass') !== 'pass'; // `lastResult`: its latest result.
+  const hasUnfinishedStep = (next?.lastResult ?? 'pass') !== 'pass';
   return (graded.target.part ? [graded.target.part] : graded.lab.parts)
     .filter((part) => passingParts.some((entry) => entry.part === part))
     .filter((part) => !hasUnfinishedStep || graded.completed.includes(part))

@@ -22,8 +22,8 @@ export async function addEventsBeforeKill(
     scenario: id,
     seeds: [{ number: seed.number, seed: seed.text }],
     keepGoing: false,
-    recheck: 0,
-    tracesPassing: true,
+    recheck: 0, // Skip the determinism check.
+    tracesPassing: true, // The rerun stops before anything fails, so it counts as passing.
     maxTail: SAMPLE_ROWS,
     studentLabs: program.studentLabs.map((lab) => lab.id),
     earlyStop: {
@@ -32,6 +32,6 @@ export async function addEventsBeforeKill(
     },
     maxCpuMs: MAX_CPU_MS,
   });
-  const tail = rerun.kind === 'result' && rerun.result.passing?.tail;
-  return tail ? { ...row, failure: { ...failure, eventsBeforeKill: tail } } : row;
+  const lastEvents = rerun.kind === 'result' && rerun.result.passing?.tail;
+  return lastEvents ? { ...row, failure: { ...failure, eventsBeforeKill: lastEvents } } : row;
 }

@@ -1,4 +1,4 @@
-/** Computes how a grading run changes scenario and step status, independently of storage. */
+/** Decides what a grading run adds to the student's history. The CLI and the editor store it. */
 import type { Lab } from '../../kit/manifest.ts';
 import type { SuiteEntry } from '../suites/choose-scenarios.ts';
 import type { Grade } from './grade-result.ts';
@@ -7,7 +7,7 @@ import { stepProgress, type ResultRow, type StepProgress } from './score.ts';
 
 type FindVerdict = (id: string) => string | undefined;
 
-/** Lists the rows that should replace their scenario's latest recorded result. */
+/** Lists the results to record. Those of scenarios that couldn't run (`broken`) are skipped. */
 export function listRowsToRecord(
   { rows, buildErrors, stopped }: Grade,
   findEarlier: FindVerdict,
@@ -39,7 +39,10 @@ export function listStepsToRecord(
   return stepProgress(lab, rows).filter(({ step, done }) => !done || isComplete(step));
 }
 
-/** Returns a step's new state, if changed. `broken`: regressed. `unwritten`: back to a `todo`. */
+/**
+ * Returns a step's new state, or undefined if it's unchanged. A step that was once complete becomes
+ * `broken` if it fails again, or `unwritten` if it's back to a `todo`.
+ */
 export function findNewStepState(
   record: ReadonlyMap<string, string>,
   { step, done, isUnwritten }: StepProgress,
@@ -49,7 +52,7 @@ export function findNewStepState(
   return done !== undefined && hasChanged ? state : undefined;
 }
 
-/** Maps "PART FAULT" to whether that part's program claims (declares) that it survives it. */
+/** Maps "PART FAULT" to whether that part's program declares that it survives the fault. */
 export function listClaims(lab: Lab, rows: readonly RowState[]): ReadonlyMap<string, boolean> {
   const steps = lab.parts.flatMap((part) => part.steps);
   const claimed = new Map<string, boolean>();

@@ -1,7 +1,6 @@
 /**
- * Computes a student's progress and next step, for the CLI, the site and the editor. *Challenges*
- * (extra parts) and *independent* (standalone) parts are optional. A step is *unclaimed* if it
- * tests a fault that the program doesn't claim to survive.
+ * Computes a student's progress in a lab and their next step, for the CLI, the site and the editor.
+ * Two kinds of parts are optional: challenges, and independent parts, which the student picks from.
  */
 import type { UnclaimedFaults } from '../../kit/claims.ts';
 import type { Part, Step } from '../../kit/manifest.ts';
@@ -17,10 +16,11 @@ export type { GradingHistory };
 
 export type StepStatus = Step & {
   readonly part: Part;
-  /** Across grading runs. `old`: passed with earlier code. `broken`: regressed. `open`: to do. */
+  /** Across grading runs. `outdated`: passed with older code. `broken`: has regressed. */
   readonly state: 'complete' | 'outdated' | 'broken' | 'incomplete';
   /** The step's result in the last grading run, if that included the step. */
   readonly lastResult: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
+  /** The faults that the step tests but that the program doesn't claim to survive. */
   readonly unclaimed: UnclaimedFaults | undefined;
 };
 
@@ -30,9 +30,9 @@ export type LabStatus = {
   readonly startedParts: readonly Part[];
   /** The parts to finish: all except challenges and skipped independent parts. */
   readonly requiredParts: readonly Part[];
-  /** The step to work on. Undefined if every due step has passed, even with earlier code. */
+  /** The step to work on. Undefined if all required steps have passed, even with older code. */
   readonly next: StepStatus | undefined;
-  /** Whether the current code has passed every due step. */
+  /** Whether the current code has passed every required step. */
   readonly isComplete: boolean;
 };
 
@@ -40,35 +40,36 @@ export const hasPassed = ({ state }: StepStatus): boolean =>
   state === 'complete' || state === 'outdated';
 
 /** Returns a step's unclaimed faults, if an earlier grading run recorded any. */
-function recallUnclaimed(
-  facts: GradingHistory,
+function readUnclaimedFaults(
+  history: GradingHistory,
   part: Part,
   { claims = [] }: Step,
 ): UnclaimedFaults | undefined {
   const isClaimed = (fault: string): boolean | undefined =>
-    facts.claims?.get(`${part.id} ${fault}`);
+    history.claims?.get(`${part.id} ${fault}`);
   if (!claims.some((fault) => isClaimed(fault) === false)) return undefined;
   return { faults: claims.filter((fault) => !isClaimed(fault)) };
 }
 
-function judgeStep(
-  facts: GradingHistory,
+function computeStepStatus(
+  history: GradingHistory,
   rows: readonly RowState[],
   part: Part,
   step: Step,
 ): StepStatus {
-  const { record, outdatedSteps } = facts;
+  const { record, outdatedSteps } = history;
   const stepRows = rows.filter(({ steps }) => steps.includes(step.id));
   const partRows = rows.filter((row) => findPartId(row) === part.id);
   const notPassed = stepRows.filter(({ verdict }) => verdict !== 'pass');
   const todoRows = notPassed.filter(({ verdict }) => verdict === 'not-started');
-  // A part's first step is also unwritten, despite failures, if it has a todo and nothing passes.
+  // Treat a part's first step as unwritten if it still has a `todo` and nothing in the part passes,
+  // even if some scenarios fail before they reach the `todo`.
   const isUnwritten =
     notPassed.length === todoRows.length ||
     (!partRows.some(({ verdict }) => verdict === 'pass') &&
       step === part.steps[0] &&
       partRows.some((row) => row.verdict === 'not-started' && row.failure?.step === step.id));
-  const { unclaimed = recallUnclaimed(facts, part, step) } =
+  const { unclaimed = readUnclaimedFaults(history, part, step) } =
     todoRows.find((row) => row.unclaimed) ?? {};
   const unwrittenKind = todoRows.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
   const failureKind = isUnwritten ? unwrittenKind : 'failure';
@@ -76,73 +77,74 @@ function judgeStep(
   // The last run may have covered only part of the step, so prefer the record.
   const recorded = record ? record.get(step.id) : lastResult === 'pass' ? 'complete' : undefined;
   const passState = outdatedSteps?.includes(step.id) ? 'outdated' : 'complete';
-  const isBroken = recorded !== undefined && (lastResult === 'failure' || notPassed.length === 0);
-  const state =
-    recorded === 'complete' && notPassed.length === 0
-      ? passState
-      : isBroken
-        ? 'broken'
-        : 'incomplete';
+  const hasRegressed =
+    recorded !== undefined && (lastResult === 'failure' || notPassed.length === 0);
+  const failState = hasRegressed ? 'broken' : 'incomplete';
+  const state = recorded === 'complete' && notPassed.length === 0 ? passState : failState;
   return { ...step, part, state, lastResult, unclaimed };
 }
 
-/** Of the independent parts, lists those begun. Falls back to those graded, and then to all. */
+/** Independent parts count only if started. Failing that, those graded count, or else all. */
 function listRequiredParts(
   { lab }: GradingHistory,
-  startedParts: readonly Part[],
+  started: readonly Part[],
   graded: readonly Part[],
 ): Part[] {
-  const chosen = [startedParts, graded].find((parts) => parts.length > 0) ?? lab.parts;
+  const chosen = [started, graded].find((parts) => parts.length > 0) ?? lab.parts;
   return lab.parts.filter(
     (part) => !part.challenge && (!part.independent || chosen.includes(part)),
   );
 }
 
 /**
- * Picks the step with the lowest key. 0: a failure or todo in the last grading run. 1: a todo in an
- * independent part. 2: regressed, or ahead of where that run began. 3: any other (it may be done,
- * just never graded). 4: unclaimed. 5 and 6: like 2 and 3, but not known to be claimed.
+ * Picks the step to work on. In order of priority:
+ * 0. A failure or `todo` in the last grading run.
+ * 1. A `todo` in an independent part.
+ * 2. A step that has regressed, or that is at or after the first step of the last grading run.
+ * 3. Any other step. It may be done, and just never graded.
+ * 4. A step that tests a fault that the program doesn't claim to survive.
+ * 5. Like 2 and then 3, but we don't know whether the program claims to survive the step's faults.
  */
 function chooseNext(
-  facts: GradingHistory,
+  history: GradingHistory,
   steps: readonly StepStatus[],
   parts: readonly Part[],
 ): StepStatus | undefined {
   const firstGraded = steps.find(({ lastResult }) => lastResult);
-  const sortKey = (step: StepStatus): number => {
+  const priority = (step: StepStatus): number => {
     const { id, part, state, lastResult, claims = [] } = step;
     if (lastResult === 'failure') return 0;
     if (lastResult === 'todo') return part.independent ? 1 : 0;
     if (lastResult === 'unclaimed') return 4;
-    const isClaimed = claims.every((fault) => facts.claims?.get(`${part.id} ${fault}`));
+    const isClaimed = claims.every((fault) => history.claims?.get(`${part.id} ${fault}`));
     const isAhead = part.independent ? part === firstGraded?.part : id >= (firstGraded?.id ?? '');
     return (isClaimed ? 2 : 5) + (state === 'broken' || isAhead ? 0 : 1);
   };
   const remaining = steps.filter((step) => parts.includes(step.part) && !hasPassed(step));
-  const [next] = remaining.toSorted((a, b) => sortKey(a) - sortKey(b));
+  const [next] = remaining.toSorted((a, b) => priority(a) - priority(b));
   if (next?.lastResult !== 'todo') return next;
   // The scenario may have stopped at the todo of a different step.
-  const row = listRemainingRows(facts.lab, facts.rows ?? []).find(
-    (open) => open.verdict === 'not-started' && open.steps.includes(next.id),
+  const row = listRemainingRows(history.lab, history.rows ?? []).find(
+    ({ verdict, steps: ids }) => verdict === 'not-started' && ids.includes(next.id),
   );
   const todoStep = steps.find(({ id }) => id === row?.failure?.step);
   return todoStep ? { ...todoStep, lastResult: 'todo' } : next;
 }
 
-export function computeLabStatus(facts: GradingHistory): LabStatus {
-  const { lab } = facts;
+export function computeLabStatus(history: GradingHistory): LabStatus {
+  const { lab } = history;
   // A scenario that couldn't be run says nothing about the program.
-  const rows = (facts.rows ?? []).filter(({ verdict }) => verdict !== 'broken');
+  const rows = (history.rows ?? []).filter(({ verdict }) => verdict !== 'broken');
   const steps = lab.parts.flatMap((part) =>
-    part.steps.map((step) => judgeStep(facts, rows, part, step)),
+    part.steps.map((step) => computeStepStatus(history, rows, part, step)),
   );
-  const startedParts = listStartedParts(facts);
+  const startedParts = listStartedParts(history);
   const graded = lab.parts.filter(({ id }) => rows.some((row) => findPartId(row) === id));
-  const requiredParts = listRequiredParts(facts, startedParts, graded);
+  const requiredParts = listRequiredParts(history, startedParts, graded);
   // If the student graded only a challenge, show their progress in that challenge.
   const isInChallenge =
     graded.every(({ challenge }) => challenge) && rows.some(({ verdict }) => verdict !== 'pass');
-  const next = chooseNext(facts, steps, isInChallenge ? graded : requiredParts);
+  const next = chooseNext(history, steps, isInChallenge ? graded : requiredParts);
   const isComplete = steps.every(
     ({ part, state }) => !requiredParts.includes(part) || state === 'complete',
   );

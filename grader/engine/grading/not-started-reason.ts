@@ -3,9 +3,10 @@ import type { Submission } from '../programs/submission.ts';
 import type { ResultRow } from './score.ts';
 
 /**
- * Adds the reason why a scenario of an independent (standalone, optional) part is `not-started`:
- * the starter code is unedited, or the program's *claim*, the list of faults that it says it
- * survives, omits one that the step needs. If both are true, the row points to the first step.
+ * Adds to a scenario's result (`row`) why it is `not-started`. This applies only to independent
+ * parts, which are optional and can be done in any order. The first reason that holds is used:
+ * 1. The part's starter code is unedited. The result then points to the part's first step.
+ * 2. The step tests a fault that the program doesn't declare in `survives` (it is `unclaimed`).
  */
 export function addNotStartedReason(row: ResultRow, part: Part, submission: Submission): ResultRow {
   if (row.verdict !== 'not-started' || !part.independent) return row;
@@ -20,7 +21,7 @@ export function addNotStartedReason(row: ResultRow, part: Part, submission: Subm
   const baseRow = { ...rest, ...(isEdited && { isEdited }) };
   if (!unclaimed) return baseRow;
   const { file, text } = submission.readFile(part.files[0] ?? '');
-  // The file may only re-export the claim from a different file.
-  const hasClaim = /^[^/*\n]*\bsurvives\b/m.test(text);
-  return { ...baseRow, unclaimed: { ...unclaimed, ...(hasClaim && { file }) } };
+  // The file may only re-export `survives` from a different file.
+  const declaresSurvives = /^[^/*\n]*\bsurvives\b/m.test(text);
+  return { ...baseRow, unclaimed: { ...unclaimed, ...(declaresSurvives && { file }) } };
 }

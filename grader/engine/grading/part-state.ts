@@ -1,4 +1,4 @@
-/** Predicates for a program's progress on a scenario or a part. */
+/** Predicates for a program's progress on a scenario (whose result is a *row*) or a lab part. */
 import type { PartScore, ResultRow } from './score.ts';
 
 export const isPassed = ({ verdict }: ResultRow): boolean => verdict === 'pass';
@@ -17,8 +17,10 @@ export function isUnimplementedPart(score: PartScore, parts: readonly PartScore[
   if (score.part.independent) return false;
   const previous = parts[parts.indexOf(score) - 1];
   // We can't tell if either part was only partly graded or has hidden scenarios.
-  const isWhole = ({ part, rows }: PartScore): boolean => rows.length === part.scenarios.length;
-  if (!previous || !isWhole(previous) || !isWhole(score) || score.rows.some(isPassed)) return false;
+  const isFullyGraded = ({ part, rows }: PartScore): boolean =>
+    rows.length === part.scenarios.length;
+  if (!previous || !isFullyGraded(previous) || !isFullyGraded(score) || score.rows.some(isPassed))
+    return false;
   return score.part.challenge === true || !isComplete(previous) || lacksFirstStep(score);
 }
 

@@ -1,6 +1,6 @@
 /**
- * Finds the *open* rows: scenarios left to pass. An *independent* part is standalone and optional.
- * A step is *unclaimed* if it tests a fault that the program doesn't claim to survive.
+ * Works out from a student's results (*rows*, one per scenario) which parts they have started and
+ * which scenarios they should work on next. Used by reports, hints and `computeLabStatus`.
  */
 import type { Lab, Part } from '../../kit/manifest.ts';
 import type { ResultRow } from './score.ts';
@@ -13,9 +13,9 @@ export type RowState = Pick<ResultRow, 'steps' | 'verdict' | 'unclaimed' | 'isEd
 /** A lab's grading history, from `.grades` or from browser storage. */
 export type GradingHistory = {
   readonly lab: Pick<Lab, 'folder' | 'parts'>;
-  /** The rows of the last grading run. */
+  /** The rows of the last grading run. Without a `record`, they alone decide what is complete. */
   readonly rows?: readonly RowState[] | undefined;
-  /** The steps that were ever complete (`broken`: failed since). If absent, only `rows` counts. */
+  /** The steps that were ever complete. A step that has regressed since is `broken`. */
   readonly record?: ReadonlyMap<string, 'complete' | 'broken'> | undefined;
   /** The steps in `record` that the current code hasn't passed. */
   readonly outdatedSteps?: readonly string[] | undefined;
@@ -30,25 +30,28 @@ export const hasIndependentParts = ({ parts }: Pick<Lab, 'parts'>): boolean =>
 
 export const findPartId = ({ steps: [step = ''] }: RowState): string => step.charAt(0);
 
-const showsCode = (verdict = 'not-started'): boolean =>
+/** `not-started` means that the run hit a `todo`, and `broken` that the scenario couldn't run. */
+const provesWorkStarted = (verdict = 'not-started'): boolean =>
   verdict !== 'not-started' && verdict !== 'broken';
 
 /** Lists the parts in which grading has found code written by the student. */
 export const listStartedParts = ({ lab, rows = [], record, verdicts }: GradingHistory): Part[] =>
   lab.parts.filter(
     ({ id, steps, scenarios }) =>
-      rows.some((row) => findPartId(row) === id && (row.isEdited || showsCode(row.verdict))) ||
+      rows.some(
+        (row) => findPartId(row) === id && (row.isEdited || provesWorkStarted(row.verdict)),
+      ) ||
       steps.some((step) => record?.has(step.id)) ||
-      scenarios.some((scenario) => showsCode(verdicts?.get(scenario))),
+      scenarios.some((scenario) => provesWorkStarted(verdicts?.get(scenario))),
   );
 
 const rankRow = ({ verdict, unclaimed }: RowState): number =>
   verdict !== 'not-started' ? 0 : unclaimed ? 2 : 1;
 
 /**
- * Lists the rows that haven't passed, in the order to work on them. In a lab with independent
- * parts, failures come first, then `todo`s, then unclaimed steps, and parts that the student hasn't
- * started are omitted unless none has been started.
+ * Lists the rows that haven't passed, in the order to work on them. If the student may choose among
+ * the parts (they are `independent`), those not started are omitted, unless none has been. Failures
+ * come first, then `todo`s, then tests of faults that the program doesn't claim to survive.
  */
 export function listRemainingRows<T extends RowState>(
   lab: GradingHistory['lab'],
@@ -56,11 +59,10 @@ export function listRemainingRows<T extends RowState>(
 ): T[] {
   const notPassed = rows.filter(({ verdict }) => verdict !== 'pass');
   if (!hasIndependentParts(lab)) return notPassed;
-  const startedIds = listStartedParts({ lab, rows }).map(({ id }) => id);
+  const started = listStartedParts({ lab, rows }).map(({ id }) => id);
   return notPassed
     .filter(
-      (row) =>
-        startedIds.length === 0 || startedIds.includes(findPartId(row)) || rankRow(row) === 0,
+      (row) => started.length === 0 || started.includes(findPartId(row)) || rankRow(row) === 0,
     )
     .toSorted((a, b) => rankRow(a) - rankRow(b));
 }

@@ -9,7 +9,7 @@ const MAX_EXPLAINED_SEEDS = 2;
 const BATCH_SIZE = 20;
 
 /** Merges the results of two batches, as if one task had run all their seeds. */
-function joinResults(earlier: ScenarioResult, later: ScenarioResult): ScenarioResult {
+function mergeResults(earlier: ScenarioResult, later: ScenarioResult): ScenarioResult {
   // Only the first failure is shown, so the others don't need their traces.
   const failures = later.failures.map((failure) =>
     earlier.failures.length > 0 ? { ...failure, tail: [] } : failure,
@@ -30,13 +30,18 @@ function joinResults(earlier: ScenarioResult, later: ScenarioResult): ScenarioRe
   };
 }
 
-function joinOutcomes(earlier: ScenarioResult | undefined, later: TaskOutcome): TaskOutcome {
+function mergeOutcomes(earlier: ScenarioResult | undefined, later: TaskOutcome): TaskOutcome {
   if (!earlier) return later;
   if (later.kind === 'hung') return { ...later, done: earlier.ran + later.done };
-  return later.kind === 'result' ? { ...later, result: joinResults(earlier, later.result) } : later;
+  return later.kind === 'result'
+    ? { ...later, result: mergeResults(earlier, later.result) }
+    : later;
 }
 
-/** The index of each batch's first seed. The last batch has the spare seeds (past `minSeeds`). */
+/**
+ * Returns the index of each batch's first seed. The seeds past `minSeeds` are spares, which run
+ * only until the scenario's coverage conditions (`witnesses`) are met. They go in the last batch.
+ */
 function listBatchStarts({ seeds, minSeeds = seeds.length }: RunTask): number[] {
   if (seeds.length === 1) return [0];
   if (minSeeds <= 1 + BATCH_SIZE) return [0, 1];
@@ -45,9 +50,9 @@ function listBatchStarts({ seeds, minSeeds = seeds.length }: RunTask): number[] 
 }
 
 /**
- * Runs a scenario's seeds in batches, which several hosts (workers) can take at once. The first
- * seed is a batch of its own, because most bugs show up there. Outcomes are joined in seed order,
- * so the result doesn't depend on which batch finishes first.
+ * Runs a scenario's seeds in batches, which several workers can take at once. The first seed is a
+ * batch of its own, because most bugs show up there. Outcomes are merged in seed order, so the
+ * result doesn't depend on which batch finishes first.
  */
 export class ScenarioRun {
   readonly #task: RunTask;
@@ -56,9 +61,9 @@ export class ScenarioRun {
   /** Outcomes that are waiting for an earlier batch. */
   readonly #finished = new Map<number, TaskOutcome>();
   /** The combined result so far. `#next` is the first batch that it doesn't include. */
-  #joined: ScenarioResult | undefined;
+  #merged: ScenarioResult | undefined;
   #next = 0;
-  #isLastWaiting = false;
+  #isLastBatchDeferred = false;
   #isSettled = false;
   #progress = 0;
 
@@ -75,42 +80,42 @@ export class ScenarioRun {
 
   /** A lower bound on the finished seeds, given the count that a running batch has reported. */
   countProgress(doneInBatch: number): number {
-    return (this.#progress = Math.max(this.#progress, (this.#joined?.ran ?? 0) + doneInBatch));
+    return (this.#progress = Math.max(this.#progress, (this.#merged?.ran ?? 0) + doneInBatch));
   }
 
   /** Exactly one call returns the scenario's outcome. The others return undefined. */
   async runBatch(batch: number): Promise<TaskOutcome | undefined> {
     if (this.#isSettled) return undefined;
     const lastBatch = this.#starts.length - 1;
-    // The last batch needs to know which witnesses (coverage conditions) the others met. Rather
-    // than block a host, return now: the call that completes the other batches will run it.
+    // The last batch needs to know which coverage conditions the others met. Rather than block a
+    // worker, return now: the call that completes the other batches will run it.
     if (batch === lastBatch && this.#next < lastBatch) {
-      this.#isLastWaiting = true;
+      this.#isLastBatchDeferred = true;
       return undefined;
     }
     this.#finished.set(batch, await this.#run(this.#createTask(batch)));
     for (let ready; !this.#isSettled && (ready = this.#finished.get(this.#next)); this.#next++) {
       this.#finished.delete(this.#next);
-      const outcome = joinOutcomes(this.#joined, ready);
-      this.#joined = outcome.kind === 'result' ? outcome.result : undefined;
+      const outcome = mergeOutcomes(this.#merged, ready);
+      this.#merged = outcome.kind === 'result' ? outcome.result : undefined;
       const hasFailed =
-        !this.#joined || (this.#joined.failures.length > 0 && !this.#task.keepGoing);
+        !this.#merged || (this.#merged.failures.length > 0 && !this.#task.keepGoing);
       this.#isSettled = hasFailed || this.#next === lastBatch;
       if (this.#isSettled) return outcome;
     }
-    return this.#isLastWaiting ? this.runBatch(lastBatch) : undefined;
+    return this.#isLastBatchDeferred ? this.runBatch(lastBatch) : undefined;
   }
 
   #createTask(batch: number): RunTask {
     const { seeds, minSeeds = seeds.length } = this.#task;
     const [from = 0, to] = this.#starts.slice(batch, batch + 2);
-    // Spare seeds only look for witnesses, which no longer matter after a failure.
-    const lastBatchEnd = this.#joined?.failures.length ? minSeeds : seeds.length;
+    // Spare seeds only add coverage, which no longer matters after a failure.
+    const lastBatchEnd = this.#merged?.failures.length ? minSeeds : seeds.length;
     return {
       ...this.#task,
       seeds: seeds.slice(from, to ?? lastBatchEnd),
       minSeeds: (to ?? minSeeds) - from,
-      ...(to === undefined && this.#joined && { witnessed: this.#joined.witnessed }),
+      ...(to === undefined && this.#merged && { witnessed: this.#merged.witnessed }),
       // Earlier seeds count toward the time allowance, as they would within a single task.
       ...(from > 1 && { maxCpuMs: MAX_CPU_MS + CPU_MS_PER_SEED * (from - 1) }),
     };

@@ -32,13 +32,12 @@ const MAX_MISTAKES = 3;
 const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
 
 /**
- * Whether the student has reached `step`. Past the current step, that means some of its scenarios
- * pass and none hits a `todo`, or a later step passes fully with no `todo` in any step before it.
+ * Whether the student has reached `step`. A step after the current one counts if either:
+ * - one of its scenarios passes, and none hits a `todo`, or
+ * - a still later step passes completely, and no step before that one hits a `todo`.
  */
-function hasReached(
-  { rows, step: current, completedSteps }: FailingProgram,
-  step: string,
-): boolean {
+function hasReached(program: FailingProgram, step: string): boolean {
+  const { rows, step: current, completedSteps } = program;
   if (step <= current || completedSteps.includes(step)) return true;
   const stepOf = ({ steps: [firstStep = ''] }: Symptom): string => firstStep;
   const listVerdicts = (matchesStep: (id: string) => boolean): string[] =>
@@ -56,15 +55,14 @@ function hasReached(
 }
 
 /** Whether this mistake would give away a puzzle that is unlocked but not yet solved. */
-function isOpenPuzzle({ puzzle, step }: KnownMistake, program: FailingProgram): boolean {
+function spoilsPuzzle({ puzzle, step }: KnownMistake, program: FailingProgram): boolean {
   if (puzzle === undefined || program.solvedPuzzles.has(puzzle)) return false;
   const steps = program.lab.parts.find(({ id }) => step.startsWith(id))?.steps ?? [];
   return steps.every(({ id }) => program.completedSteps.includes(id));
 }
 
 /**
- * Returns a sort key; higher is more similar. In order: the program fails all graded `killers` (the
- * scenarios that the mutant fails), it breaks the same rule, how many killers fail, same step.
+ * Returns a sort key; higher is more similar. `killers` are the scenarios that the mutant fails.
  */
 function scoreSimilarity({ killers, rule, step }: KnownMistake, program: FailingProgram): number[] {
   const { rows, scenario } = program;
@@ -72,8 +70,8 @@ function scoreSimilarity({ killers, rule, step }: KnownMistake, program: Failing
   const failed = graded.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'not-started');
   const askedRow = rows.find(({ id }) => id === scenario);
   return [
-    Number(failed.length === graded.length),
-    Number(askedRow !== undefined && nameFailure(askedRow) === rule),
+    Number(failed.length === graded.length), // The program fails all of them too.
+    Number(askedRow !== undefined && nameFailure(askedRow) === rule), // It violates the same rule.
     failed.length,
     Number(step === program.step),
   ];
@@ -102,7 +100,7 @@ export function findSimilarMistakes(
   const ranked = known
     .filter((mutant) => failureNames.has(mutant.rule) && reachedSteps.includes(mutant.step))
     .filter(({ killers }) => killers.includes(scenario))
-    .filter((mutant) => !isOpenPuzzle(mutant, program))
+    .filter((mutant) => !spoilsPuzzle(mutant, program))
     .map((mutant) => ({ mistake: mutant.mistake, similarity: scoreSimilarity(mutant, program) }))
     .toSorted((a, b) => compareSimilarity(a.similarity, b.similarity));
   return [...new Set(ranked.map(({ mistake }) => mistake))].slice(0, MAX_MISTAKES);

@@ -1,10 +1,13 @@
-/** Explains a run that had too many events or whose host (worker process) was killed. */
+/**
+ * Helpers for diagnosing a run that was stopped for exceeding a limit, such as on time, memory or
+ * events. An `EventSample` shows what the run was doing at the time.
+ */
 import type { MessageCount, EventSample } from '../../kit/lab-kit.ts';
 import type { ExceededLimit } from '../host/protocol.ts';
 import type { FindPlaces, SourcePlace } from '../loader/stack-mapper.ts';
 import { isStorm } from '../run/event-sampler.ts';
 
-/** A sample of a run's events, with its stacks mapped to source locations. */
+/** An `EventSample` in which each kind of message has source locations instead of a stack. */
 export type LocatedSample = Omit<EventSample, 'kinds'> & {
   readonly kinds: readonly (Omit<MessageCount, 'stack'> & {
     readonly places: readonly SourcePlace[];
@@ -16,11 +19,11 @@ export const locateSample = (sample: EventSample, findPlaces: FindPlaces): Locat
   kinds: sample.kinds.map(({ stack, ...kind }) => ({ ...kind, places: findPlaces(stack) })),
 });
 
-/** Time and memory run out over many events. The other limits are exceeded in a single event. */
+/** Whether the limit is one that a run approaches over many events, rather than within one. */
 export const isCumulative = ({ kind }: ExceededLimit): boolean =>
   kind === 'slow' || kind === 'memory';
 
-/** With fewer events before the limit, the cause is slow events, not a storm (message flood). */
+/** A run that hit a limit in fewer events than this had slow events, not a flood of messages. */
 const MIN_STORM_EVENTS = 40_000;
 
 export const isEndedByStorm = (exceeded: ExceededLimit, sample: EventSample | undefined): boolean =>

@@ -1,4 +1,7 @@
-/** Chooses the code to use for a submission's lower labs, the labs that its lab depends on. */
+/**
+ * Chooses the code for the labs that a lab depends on (`Lab.lower`): the student's own or the
+ * reference solution. For example, Lab 4 runs on the Raft from Lab 3.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
@@ -11,8 +14,8 @@ import { resolveDisplayPath, solutionEntry, studentEntry, ROOT } from '../paths.
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /**
- * The `--base` option: the reference solution, the student's own labs, or the path of one program,
- * relative to the course folder.
+ * The `--base` option, which selects the code for those labs: the reference solution, the student's
+ * own labs, or the path of one program, relative to the course folder.
  */
 export const BaseSchema = z.union([
   z.literal(['solution', 'mine']),
@@ -42,14 +45,14 @@ export const listLabFiles = ({ folder, given, parts }: Lab): Required<ProvidedFi
   written: [...new Set(parts.flatMap(({ files }) => files))],
 });
 
-/** Returns a lower lab's entry file: by default, the student's copy next to the submission. */
-function findDependencyEntry(lower: Lab, entry: string, base: BaseOption | undefined): string {
-  if (base === 'mine') return studentEntry(lower);
-  if (base !== undefined && isFileOf(lower, base)) return resolveDisplayPath(base);
-  const sibling = path.join(path.dirname(entry), '..', lower.folder, 'index.ts');
+/** Returns a dependency's entry file: by default, the student's copy next to the submission. */
+function findDependencyEntry(dep: Lab, entry: string, base: BaseOption | undefined): string {
+  if (base === 'mine') return studentEntry(dep);
+  if (base !== undefined && isFileOf(dep, base)) return resolveDisplayPath(base);
+  const sibling = path.join(path.dirname(entry), '..', dep.folder, 'index.ts');
   const usesSibling =
     base !== 'solution' && !isCourseFile(entry) && fs.existsSync(path.dirname(sibling));
-  return usesSibling ? sibling : solutionEntry(lower);
+  return usesSibling ? sibling : solutionEntry(dep);
 }
 
 export const chooseDependencyPrograms = (
@@ -58,24 +61,24 @@ export const chooseDependencyPrograms = (
   base?: BaseOption,
 ): LowerPrograms =>
   Object.fromEntries(
-    listDependencyLabs(lab).map((lower) => {
-      const given = listLabFiles(lower);
-      return [lower.id, { entry: findDependencyEntry(lower, entry, base), given }];
+    listDependencyLabs(lab).map((dep) => {
+      const given = listLabFiles(dep);
+      return [dep.id, { entry: findDependencyEntry(dep, entry, base), given }];
     }),
   );
 
-/** Lists the lower labs that don't use the reference solution. */
+/** Lists the dependencies that don't use the reference solution. */
 export const listStudentLabs = (lab: Lab, programs: LowerPrograms): Lab[] =>
-  listDependencyLabs(lab).filter((lower) => programs[lower.id]?.entry !== solutionEntry(lower));
+  listDependencyLabs(lab).filter((dep) => programs[dep.id]?.entry !== solutionEntry(dep));
 
-/** An unimplemented step of a lower lab, with the location of its `todo` if it has one. */
+/** An unimplemented step of a dependency, with the location of its `todo` if it has one. */
 export type MissingStep = {
   readonly lab: Lab;
   readonly step: string;
   readonly place?: SourcePlace;
 };
 
-/** Finds a lower lab's unimplemented steps by searching the bundled code, without running it. */
+/** Finds a dependency's unimplemented steps by searching the bundled code, without running it. */
 export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): MissingStep[] {
   const mapper = new StackMapper(map);
   const isStudentCode = (place: SourcePlace | undefined): place is SourcePlace =>
@@ -94,7 +97,7 @@ export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): Mis
   return [...todos, ...missingFunctions].toSorted((a, b) => (a.step < b.step ? -1 : 1));
 }
 
-/** Returns a part's *blockers*: in each lower lab, the first unimplemented step that it needs. */
+/** For each lab that a part depends on, returns the first missing step that the part needs. */
 export function findNeededSteps({ needs }: Part, missing: readonly MissingStep[]): MissingStep[] {
   const needed = missing.filter(({ lab, step }) =>
     needs[lab.id]?.some((prefix) => step.startsWith(prefix)),
@@ -114,12 +117,12 @@ export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
 
 /** Explains why some parts ran on the reference solution, with one sentence per missing step. */
 export function describeMissingSteps(
-  blockers: ReadonlyMap<Part, readonly MissingStep[]>,
+  byPart: ReadonlyMap<Part, readonly MissingStep[]>,
   parts: readonly Part[],
 ): string[] {
-  const missingSteps = new Set(parts.flatMap((part) => blockers.get(part) ?? []));
+  const missingSteps = new Set(parts.flatMap((part) => byPart.get(part) ?? []));
   return [...missingSteps].map((missing) => {
-    const ids = parts.filter((part) => blockers.get(part)?.includes(missing)).map(({ id }) => id);
+    const ids = parts.filter((part) => byPart.get(part)?.includes(missing)).map(({ id }) => id);
     const labName = formatLabNames([missing.lab.id]);
     const where = missing.place ? ` (${missing.place.file}:${missing.place.line})` : '';
     const partNames = `part${ids.length === 1 ? '' : 's'} ${joinNames(ids)}`;

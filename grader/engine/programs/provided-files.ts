@@ -1,3 +1,7 @@
+/**
+ * Detects edits to the files that the course provides: the harness (the simulator), and each lab's
+ * support files, which its manifest lists as `given`.
+ */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -7,10 +11,7 @@ import { listReleasedTexts } from '../loader/skeletons.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/**
- * Checksums of the *provided* files, which students shouldn't edit: the harness (the simulator) and
- * each lab's *given* files. `npm run check originals` maintains them.
- */
+/** The checksums of all provided files. `npm run check originals` maintains them. */
 export const CHECKSUMS_FILE = 'grader/engine/programs/provided-files.sha256';
 
 const readChecksums = (): string =>

@@ -7,7 +7,7 @@ import type { CorrectProgram } from '../programs/implementations.ts';
 
 type Suite = { readonly folder: string; readonly lab: Lab; readonly manifest: SuiteManifest };
 
-/** Lists a suite's own correct programs. Student and grading queue copies omit the files. */
+/** Lists a suite's own solutions. Copies of the suite for students or the queue lack the files. */
 export const listReferences = ({ folder, lab, manifest }: Suite): CorrectProgram[] =>
   manifest.references.map((name) => ({
     name,

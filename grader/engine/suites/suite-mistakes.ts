@@ -7,7 +7,10 @@ import { findSourceLine } from './find-source-line.ts';
 import { visibilityOf } from './hide-scenarios.ts';
 import type { CustomSuite } from './load-suite.ts';
 
-/** Attributes a hang to the suite. Rules run inside `env` calls, so it looks like the program's. */
+/**
+ * Blames the suite if the watchdog's `alarm` caught a hang in its code. Rules run inside the
+ * program's `env` calls, so a loop in a rule would otherwise look like a hang in the program.
+ */
 function locateSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
   const { exceeded, seed } = row.failure ?? {};
   if (exceeded?.kind !== 'hung' || !exceeded.isTraceStalled) return undefined;
@@ -45,7 +48,7 @@ function listUncheckedRules({ customRules, lab }: CustomSuite): string[] {
   });
 }
 
-/** Adds the suite's warnings and errors for a user who has it, without revealing hidden details. */
+/** Adds a suite's warnings and errors to a grade, without revealing what the suite hides. */
 export function addSuiteMistakes(graded: Grade, suite: CustomSuite): Grade {
   const warnings = graded.rows
     .filter(({ id }) => visibilityOf(suite, id) !== 'nothing')

@@ -86,7 +86,7 @@ export class WaitingGrader {
 
   async grade(entry: string, only: readonly string[], wait?: Wait): Promise<readonly ResultRow[]> {
     const lab = this.#lab;
-    const { hosts: pool, suite, runner: inner = pool } = this.#pool;
+    const { hosts, suite, runner: inner = hosts } = this.#pool;
     const submission = this.#submissions.get(entry) ?? (await openSubmission(lab, entry));
     this.#submissions.set(entry, submission);
     const wrapper = `(() => {${(await this.#wrapper).code}\nreturn ${EXPORTS_VARIABLE};})()`;
@@ -97,13 +97,7 @@ export class WaitingGrader {
       run: ({ code }, task) =>
         inner.run({ code: `${code}\n${EXPORTS_VARIABLE} = { start: ${start} };` }, task),
     };
-    const setup = {
-      suite,
-      submission,
-      programFlags: [],
-      hostPool: pool,
-      runner: wait ? runner : inner,
-    };
+    const setup = { suite, submission, programFlags: [], hosts, runner: wait ? runner : inner };
     const options = { target: { lab }, salt: this.#salt, showsOneRun: true };
     const chosen = chooseScenarios(suite, options.target, only);
     return (await finishGrade(gradeSubmission(chosen, setup, options))).rows;

@@ -24,11 +24,8 @@ const courseWith = (steps: Readonly<Record<string, 'complete' | 'broken'>>): Cou
 
 function passAll(lab: Lab, ...outdatedSteps: string[]): CourseState {
   const steps = lab.parts.flatMap((part) => part.steps.map(({ id }) => [id, 'complete'] as const));
-  return {
-    lab,
-    points: 100,
-    status: computeLabStatus({ lab, record: new Map(steps), outdatedSteps }),
-  };
+  const status = computeLabStatus({ lab, record: new Map(steps), outdatedSteps });
+  return { lab, points: 100, status };
 }
 
 const BEGUN = { A1: 'complete' } as const;
