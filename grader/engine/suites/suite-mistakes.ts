@@ -8,7 +8,7 @@ import { visibilityOf } from './hide-scenarios.ts';
 import type { CustomSuite } from './load-suite.ts';
 
 /**
- * Blames the suite if the watchdog's `alarm` caught a hang in its code. Rules run inside the
+ * Blames the suite if the watchdog caught a hang in its code. Rules run inside the
  * program's `env` calls, so a loop in a rule would otherwise look like a hang in the program.
  */
 function locateSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
