@@ -1,10 +1,11 @@
+/** Distributes tasks over sandboxed workers (*hosts*), both in Node and in the browser. */
 import { MAX_TRIES } from '../faults/grader-fault.ts';
 import { isEndedByStorm } from '../grading/stopped-run.ts';
 import { EndlessLoops, type RunInHost } from './loops/endless-loops.ts';
 import type { Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
 
-/** A sandboxed worker that runs one task at a time: a child process, or a browser's web worker. */
+/** A child process or a web worker, which runs one task at a time. */
 export type Host = {
   /** Resolves when the host is ready, or with the reason why it failed to start. */
   start(): Promise<TaskOutcome<Task> | { kind: 'ready' }>;
@@ -23,11 +24,10 @@ export type HostSource = {
 
 const isHost = (value: Host | TaskOutcome<Task>): value is Host => !('kind' in value);
 
-type Job = {
+type QueuedTask = {
   readonly code: string;
   readonly task: Task;
   readonly settle: (outcome: TaskOutcome<Task>) => void;
-  /** The job was canceled by `cancelTasks`. */
   isCanceled?: true;
 };
 
@@ -35,8 +35,9 @@ type Job = {
 function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: number): boolean {
   if (outcome.kind === 'broken') return outcome.interruptedBy === undefined;
   if (outcome.kind !== 'hung') return true;
-  // Retry a memory alarm if earlier tasks may have filled the host, unless a message storm caused
-  // it, since any host would fail. Retry a V8 crash once: the machine may have lacked memory.
+  // Out of memory: retry if earlier tasks may have used up this host's heap, unless the program
+  // flooded the network, which would exhaust any host. Retry a V8 crash (`died`) once, because the
+  // machine may have been short of memory.
   if (outcome.exceeded.kind === 'memory')
     return isFresh || isEndedByStorm(outcome.exceeded, outcome.sample);
   return outcome.exceeded.kind !== 'died' || tries > 1;
@@ -45,16 +46,16 @@ function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: numbe
 /** Runs tasks: a pool of hosts, or a wrapper around one. */
 export type TaskRunner = Pick<HostPool, 'run' | 'jobs'>;
 
-/** A task queue for up to `jobs` busy hosts. If a host dies, its task is retried on a fresh one. */
+/** A task queue. If a host dies, its task is retried on a fresh one. */
 export class HostPool {
   readonly #source: HostSource;
-  readonly jobs: number;
-  readonly #loops = new EndlessLoops();
-  readonly #queue: Job[] = [];
+  readonly jobs: number; // The maximum number of tasks that run at once, as in `--jobs`.
+  readonly #loops = new EndlessLoops(); // Makes repeated hangs in the same loop fail fast.
+  readonly #queue: QueuedTask[] = [];
   readonly #hosts = new Set<Host>();
   readonly #idle: Host[] = [];
-  /** The running jobs, each with its host once it has one. */
-  readonly #running = new Map<Job, Host | undefined>();
+  /** The running tasks, each with its host once it has one. */
+  readonly #running = new Map<QueuedTask, Host | undefined>();
   #busyCount = 0;
   #ended = false;
   onProgress: (scenario: string, done: number) => void = () => {};
@@ -94,29 +95,32 @@ export class HostPool {
       // The cast is safe because a host's result matches the type of its task.
       const settle = (outcome: TaskOutcome<Task>): void => resolve(outcome as TaskOutcome<T>);
       this.#queue.push({ code: bundle.code, task, settle });
-      if (this.#busyCount < this.jobs) void this.#runJobs();
+      if (this.#busyCount < this.jobs) void this.#drainQueue();
     });
   }
 
-  async #runJobs(): Promise<void> {
+  async #drainQueue(): Promise<void> {
     this.#busyCount++;
-    for (let job = this.#queue.shift(); job && !this.#ended; job = this.#queue.shift()) {
-      this.#running.set(job, undefined);
-      await this.#runJob(job);
-      this.#running.delete(job);
+    for (let queued = this.#queue.shift(); queued && !this.#ended; queued = this.#queue.shift()) {
+      this.#running.set(queued, undefined);
+      await this.#runQueued(queued);
+      this.#running.delete(queued);
     }
     this.#busyCount--;
   }
 
-  async #runJob(job: Job): Promise<void> {
-    const outcome = await this.#loops.run(job.code, job.task, (...args) =>
-      this.#runWithRetries(job, args),
+  async #runQueued(queued: QueuedTask): Promise<void> {
+    const outcome = await this.#loops.run(queued.code, queued.task, (...args) =>
+      this.#runWithRetries(queued, args),
     );
-    if (!job.isCanceled && !this.#ended) job.settle(outcome);
+    if (!queued.isCanceled && !this.#ended) queued.settle(outcome);
   }
 
-  async #runWithRetries(job: Job, args: Parameters<RunInHost>): Promise<TaskOutcome<Task>> {
-    const isCanceled = (): boolean => job.isCanceled === true || this.#ended;
+  async #runWithRetries(
+    queued: QueuedTask,
+    args: Parameters<RunInHost>,
+  ): Promise<TaskOutcome<Task>> {
+    const isCanceled = (): boolean => queued.isCanceled === true || this.#ended;
     for (let tries = 1; !isCanceled(); tries++) {
       const host = await this.#takeHost(tries > 1);
       const isFresh = isHost(host) && host.taskCount === 0;
@@ -124,7 +128,7 @@ export class HostPool {
         this.#release(host);
         break;
       }
-      const outcome = isHost(host) ? await this.#runOn(host, job, args) : host;
+      const outcome = isHost(host) ? await this.#runOn(host, queued, args) : host;
       if (tries === MAX_TRIES || isConclusive(outcome, isFresh, tries)) return outcome;
     }
     return { kind: 'broken', error: 'nobody waits for the task' };
@@ -133,15 +137,19 @@ export class HostPool {
   async #takeHost(mustBeNew: boolean): Promise<Host | TaskOutcome<Task>> {
     // Whatever killed one host may also have killed those started at the same time.
     if (mustBeNew) return this.#startHost();
-    // Skip idle hosts that have died: the watchdog's alarm can arrive after a host's reply.
+    // Skip idle hosts that have died: a host can be killed for a limit just after it replies.
     while (this.#idle.at(-1)?.hasEnded) this.#idle.pop();
     return this.#idle.pop() ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
   }
 
-  async #runOn(host: Host, job: Job, args: Parameters<RunInHost>): Promise<TaskOutcome<Task>> {
-    this.#running.set(job, host);
+  async #runOn(
+    host: Host,
+    queued: QueuedTask,
+    args: Parameters<RunInHost>,
+  ): Promise<TaskOutcome<Task>> {
+    this.#running.set(queued, host);
     const outcome = await host.run(...args);
-    this.#running.set(job, undefined);
+    this.#running.set(queued, undefined);
     // Otherwise a late reply could be mistaken for the result of the next task.
     if (outcome.kind === 'broken') host.end();
     this.#release(host);
@@ -160,8 +168,8 @@ export class HostPool {
   cancelTasks(): void {
     this.#queue.length = 0;
     this.#loops.forget();
-    for (const [job, host] of this.#running) {
-      job.isCanceled = true;
+    for (const [queued, host] of this.#running) {
+      queued.isCanceled = true;
       host?.end();
     }
   }

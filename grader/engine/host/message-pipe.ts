@@ -13,7 +13,7 @@ export const MESSAGE_PIPE = 5;
 const MAX_MESSAGE_BYTES = 1 << 25;
 
 const NEWLINE = 10;
-const TOO_LONG: HostMessage = { type: 'too-long' };
+const TOO_LARGE: HostMessage = { type: 'too-long' };
 
 /** Serializes a message as one line. An oversized message becomes a `too-long` message. */
 export function serializeHostMessage(message: HostMessage): string {
@@ -24,7 +24,7 @@ export function serializeHostMessage(message: HostMessage): string {
     // A RangeError means that the JSON exceeds V8's maximum string length.
     if (!(error instanceof RangeError)) throw error;
   }
-  return `${text === '' || text.length > MAX_MESSAGE_BYTES ? JSON.stringify(TOO_LONG) : text}\n`;
+  return `${text === '' || text.length > MAX_MESSAGE_BYTES ? JSON.stringify(TOO_LARGE) : text}\n`;
 }
 
 /** Sends a message to the parent. Call it only in a host. */
@@ -61,6 +61,6 @@ export function readHostMessages(
     if (length <= MAX_MESSAGE_BYTES) return;
     pipe.destroy();
     chunks = [];
-    onMessage(TOO_LONG);
+    onMessage(TOO_LARGE);
   });
 }

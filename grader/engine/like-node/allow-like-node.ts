@@ -1,6 +1,7 @@
 /**
- * Implements `--like-node`: the bundler accepts npm packages and CommonJS, and adds Node's globals,
- * implemented on top of `env`. All of this goes into the bundle, so the sandbox is unchanged.
+ * Implements `--like-node`, which grades a program that was written for Node. The bundler accepts
+ * npm packages and CommonJS, and replaces Node's globals and modules with shims that call the
+ * simulator. All of this goes into the bundle, so the sandbox is unchanged.
  */
 import path from 'node:path';
 import { parse, type Node } from 'acorn';
@@ -13,6 +14,7 @@ import { displayPath, ROOT, WORKSPACE, packageFolder } from '../paths.ts';
 import { resolveLikeNode, RUNTIME } from './resolve-like-node.ts';
 import { SHIM_GLOBALS, PACKAGED_GLOBALS } from './runtime/names.ts';
 
+/** Redirects each global to its shim: for example, `setTimeout` becomes `$node.setTimeout`. */
 const GLOBALS = [...SHIM_GLOBALS, ...PACKAGED_GLOBALS].map(
   (name) => [name, `$node.${name}`] as const,
 );
@@ -24,8 +26,9 @@ export const installShims = (): Promise<string> =>
   installPackages(path.join(ROOT, 'grader/engine/install/like-node'), 'the --like-node packages');
 
 /**
- * Generates the entry module. It defers loading until the node starts, as some modules read the
- * clock on load. `loadsEarly` loads at once, for labs whose grader reads properties of `start`.
+ * Generates the entry module. It defers loading the program until the node starts, because some
+ * modules read the clock on load. `beginLife` connects the shims to that node's `env`.
+ * @param loadsEarly load at once, for labs whose grader reads properties of `start`
  */
 const generateEntry = (entry: string, loadsEarly: boolean): string =>
   `import ${JSON.stringify(runtimeFile('globals'))};
@@ -47,8 +50,9 @@ function declareAssignedNames(code: string): string {
 }
 
 /**
- * Makes this process bundle `entry` with Node's module resolution. The program can then import any
- * readable file, so only an explicit command-line flag may enable this. @throws InstallError
+ * Enables `--like-node` for `entry` in this process. The program can then import any readable file,
+ * so only an explicit command-line flag may lead here.
+ * @throws InstallError
  */
 export async function allowLikeNode(entry: string): Promise<void> {
   const packages = await installShims();
@@ -57,10 +61,10 @@ export async function allowLikeNode(entry: string): Promise<void> {
   const isShim = (file: string): boolean =>
     file.startsWith('like-node:') || shimFolders.some((folder) => file.startsWith(`${folder}/`));
   BUNDLING_MODES.set(entry, {
-    chooseOptions: (coursePlugins, lower) => ({
+    chooseOptions: (coursePlugins, dependencies) => ({
       entryPoints: [],
       stdin: {
-        contents: generateEntry(entry, Object.keys(lower).length > 0),
+        contents: generateEntry(entry, Object.keys(dependencies).length > 0),
         resolveDir: WORKSPACE,
         sourcefile: 'like-node:entry',
       },
@@ -69,7 +73,7 @@ export async function allowLikeNode(entry: string): Promise<void> {
       define: { ...Object.fromEntries(GLOBALS), 'import.meta.url': '"file:///index.js"' },
       supported: { 'dynamic-import': false },
       keepNames: true,
-      plugins: [...coursePlugins, resolveLikeNode(entry, lower, packages)],
+      plugins: [...coursePlugins, resolveLikeNode(entry, dependencies, packages)],
     }),
     finish: ({ code, inputs }) => ({
       code: escapeRefusedText(declareAssignedNames(code)),

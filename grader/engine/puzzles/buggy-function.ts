@@ -1,6 +1,7 @@
 /**
  * Copies a buggy function from a mutant (a solution with a planted bug) into the solution's source,
- * to make a debugging puzzle. A *decision* is a function in a table such as `raftDecisions`.
+ * to make a debugging puzzle. This handles solutions that collect their key functions in an object,
+ * so that a mutant can override one: `{ ...raftDecisions, isMajority: buggyVersion }`.
  */
 import { formatCode } from '../install/formatter.ts';
 
@@ -27,30 +28,30 @@ function splitFunction(source: string): { signature: string; body: string } | un
 }
 
 /** Matches `{ ...raftDecisions, name: value })`, capturing the indent, name and value. */
-const TABLE_OVERRIDE = /\{(\s+)\.\.\.\w+Decisions,\s+(\w+): ([\s\S]*?),?\s+\}\)(?:;|\.start)/;
+const OVERRIDE = /\{(\s+)\.\.\.\w+Decisions,\s+(\w+): ([\s\S]*?),?\s+\}\)(?:;|\.start)/;
 
-/** Returns the decision function that a mutant replaces, if that is the mutant's only change. */
-export function readBuggyFunction(mutant: string): BuggyFunction | undefined {
-  const [, indent = '', name = '', value = ''] = TABLE_OVERRIDE.exec(mutant) ?? [];
+/** Returns the function that a mutant replaces, if that is the mutant's only change. */
+export function readBuggyFunction(mutantSource: string): BuggyFunction | undefined {
+  const [, indent = '', name = '', value = ''] = OVERRIDE.exec(mutantSource) ?? [];
   // Reject a second overridden entry.
   if (indent.startsWith('\n') && new RegExp(`,${indent}\\w`).test(value)) return undefined;
-  const match = /^\w+$/.test(value) ? matchFunction(mutant, value) : undefined;
+  const match = /^\w+$/.test(value) ? matchFunction(mutantSource, value) : undefined;
   const parts = splitFunction(match?.[1] ?? match?.[2] ?? value);
-  if (!parts || /^class /m.test(mutant) || /Decisions\b/.test(parts.body)) return undefined;
+  if (!parts || /^class /m.test(mutantSource) || /Decisions\b/.test(parts.body)) return undefined;
   return { name, parameters: parts.signature, body: parts.body };
 }
 
 const listIdentifiers = (source: string): string[] => source.match(/\b[a-z]\w*/g) ?? [];
 
 /**
- * Returns the edit that writes a buggy decision function into `module`. Returns undefined if the
+ * Returns the edit that replaces a module's function with the buggy one. Returns undefined if the
  * module doesn't declare the function, or uses different parameter names.
  */
 export async function createReplacementEdit(
-  module: string,
+  moduleSource: string,
   { name, parameters, body }: BuggyFunction,
 ): Promise<{ from: number; to: number; text: string } | undefined> {
-  const match = matchFunction(module, name);
+  const match = matchFunction(moduleSource, name);
   const original = match && splitFunction(match[1] ?? match[2] ?? '');
   if (!match || !original) return undefined;
   const used = listIdentifiers(parameters).filter((param) => listIdentifiers(body).includes(param));

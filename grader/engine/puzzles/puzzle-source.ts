@@ -2,7 +2,6 @@
  * Generates a puzzle: the reference solution with one bug for students to find. The bug comes from
  * a mutant (a module that overrides one method), and is inlined so that nothing gives it away.
  */
-
 import { readBuggyFunction, createReplacementEdit } from './buggy-function.ts';
 
 /** File contents, keyed by file name. */
@@ -93,16 +92,16 @@ function findOriginal(files: SourceFiles, { base, method }: Override): Span | un
   return undefined;
 }
 
-/** Converts a mutant's overridden method or *decision* (a pluggable function) into an edit. */
+/** Converts a mutant's overridden method or function into an edit of the solution. */
 async function findChange(files: SourceFiles, mutant: string): Promise<Change | undefined> {
   const override = readOverride(mutant);
   const original = override && findOriginal(files, override);
   if (original) return { ...original, text: override.text, name: override.method };
-  const decision = readBuggyFunction(mutant);
-  if (!decision) return undefined;
+  const buggyFunction = readBuggyFunction(mutant);
+  if (!buggyFunction) return undefined;
   for (const [file, text] of files) {
-    const edit = await createReplacementEdit(text, decision);
-    if (edit) return { file, ...edit, name: decision.name };
+    const edit = await createReplacementEdit(text, buggyFunction);
+    if (edit) return { file, ...edit, name: buggyFunction.name };
   }
   return undefined;
 }

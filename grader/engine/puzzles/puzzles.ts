@@ -31,8 +31,8 @@ export type NamedPuzzle = PartialPuzzle & {
   /** The mutant's name, which gives the bug away. */
   readonly name: string;
   readonly declaration: MutantDeclaration;
-  /** The scenarios that the bug fails, limited to the puzzle's part and those it builds on. */
-  readonly killers: readonly string[];
+  /** The scenarios that fail because of the bug, in the puzzle's part and those it builds on. */
+  readonly failingScenarios: readonly string[];
 };
 
 /** Has one line per solved puzzle, such as `lab3 a6-impatient`. */
@@ -78,6 +78,7 @@ async function listCandidates(lab: Lab, index: string): Promise<Candidate[]> {
   const loaded = await loadMutants(lab);
   const sources = readCourseSources(mutantFolder(lab));
   const mutants = listPuzzleNames(lab).flatMap((name) => loaded.filter((m) => m.name === name));
+  // A mutant belongs to the part with the first of its `killers`, the scenarios that catch it.
   const candidates = lab.parts.flatMap((part) =>
     mutants
       .filter(({ declaration }) => part.scenarios.includes(declaration.killers[0]))
@@ -114,16 +115,16 @@ export async function listPuzzles(lab: Lab, parts: readonly Part[]): Promise<Nam
       .filter((other) => other.part === part)
       .map(async ({ puzzle, mutant: { name, declaration } }) => {
         const trimmed = await hideLaterParts(puzzle, shown);
-        const killers = declaration.killers.filter((id) =>
+        const failingScenarios = declaration.killers.filter((id) =>
           shownParts.some(({ scenarios }) => scenarios.includes(id)),
         );
-        return trimmed ? [{ ...trimmed, name, declaration, killers }] : [];
+        return trimmed ? [{ ...trimmed, name, declaration, failingScenarios }] : [];
       });
   });
   return (await Promise.all(puzzles)).flat();
 }
 
-/** Creates the student's copy of a puzzle unless it exists, and returns its folder. */
+/** Creates the student's copy if needed, and returns its folder. Hidden code goes in `rest/`. */
 export async function createPuzzleCopy(
   target: string,
   name: string,
@@ -142,15 +143,15 @@ export async function createPuzzleCopy(
   return folder;
 }
 
-/** Grades the student's copy on the scenarios that the bug fails, without saving the results. */
+/** Grades the student's copy on the scenarios that expose the bug, without saving the results. */
 export async function gradePuzzle(
   lab: Lab,
   kit: LabKit,
   folder: string,
-  { killers }: NamedPuzzle,
+  { failingScenarios }: NamedPuzzle,
 ): Promise<Grade> {
   const { hosts, suite } = await openLabPool(lab);
-  const scenarios = suite.filter(({ id }) => killers.includes(id));
+  const scenarios = suite.filter(({ id }) => failingScenarios.includes(id));
   const entry = path.join(folder, 'index.ts');
   try {
     const base = listDependencyLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};

@@ -9,7 +9,7 @@ const withoutChallenges = (parts: readonly Part[]): Part[] =>
 
 /**
  * Returns `part` and the parts it builds on. Students must pass them all to see its puzzles. An
- * `independent` part builds on no other, and none builds on a challenge (an optional part).
+ * `independent` part builds on no other, and no part builds on a challenge (optional part).
  */
 export const findPartsUpTo = ({ parts }: Lab, part: Part): Part[] => [
   ...(part.independent ? [] : withoutChallenges(parts.slice(0, parts.indexOf(part)))),
@@ -24,10 +24,13 @@ export function chooseVisibility(lab: Lab, part: Part, file: string): Visibility
   // The puzzles of an independent part contain no files from other parts.
   if (part.independent) return 'whole';
   const shownParts = findPartsUpTo(lab, part);
-  const editors = lab.parts.filter(({ files }) => files.includes(file));
-  const required = withoutChallenges(editors.length > 0 ? editors : lab.parts);
-  // Ignore challenges that share a file with regular parts: their code is in separate files.
-  const owners = required.length > 0 ? required : editors;
-  if (owners.every((owner) => shownParts.includes(owner))) return 'whole';
-  return editors.some((editor) => shownParts.includes(editor)) ? 'partly' : 'hidden';
+  const partsEditingFile = lab.parts.filter(({ files }) => files.includes(file));
+  // A challenge may list a regular part's file, but its solution is in separate files. So a
+  // challenge matters here only if no regular part edits the file.
+  const regularParts = withoutChallenges(
+    partsEditingFile.length > 0 ? partsEditingFile : lab.parts,
+  );
+  const partsSolvedInFile = regularParts.length > 0 ? regularParts : partsEditingFile;
+  if (partsSolvedInFile.every((other) => shownParts.includes(other))) return 'whole';
+  return partsEditingFile.some((other) => shownParts.includes(other)) ? 'partly' : 'hidden';
 }

@@ -12,13 +12,13 @@ type Setup = Omit<RunOptions, 'seed'>;
 
 const MAX_TRIED_SCENARIOS = 3;
 
-const passesWithAllWitnesses = (
-  { verdict, witnessed }: RunOutcome,
-  { witnesses }: Scenario,
+const passesWithFullCoverage = (
+  { verdict, witnessed: metConditions }: RunOutcome,
+  { witnesses: conditions }: Scenario,
 ): boolean =>
-  verdict === 'pass' && Object.keys(witnesses).every((name) => witnessed.includes(name));
+  verdict === 'pass' && Object.keys(conditions).every((name) => metConditions.includes(name));
 
-/** Whether a scripted scenario of the step passes. If none does, its rules explain nothing. */
+/** Whether one of an assignment step's scripted (`story`) scenarios passes. */
 async function isImplemented(
   step: string,
   setup: Setup,
@@ -27,51 +27,45 @@ async function isImplemented(
   const ofStep = Object.entries(scenarios).filter(
     ([, { steps, shape }]) => steps[0].startsWith(step) && shape === 'story',
   );
-  for (const [id, scenario] of ofStep.slice(0, MAX_TRIED_SCENARIOS))
-    if (
-      passesWithAllWitnesses(
-        await runOnce({ ...setup, scenario, seed: createSeed(id, 1) }),
-        scenario,
-      )
-    )
-      return true;
+  for (const [id, scenario] of ofStep.slice(0, MAX_TRIED_SCENARIOS)) {
+    const run = await runOnce({ ...setup, scenario, seed: createSeed(id, 1) });
+    if (passesWithFullCoverage(run, scenario)) return true;
+  }
   return false;
 }
 
-/**
- * Returns the scenario with extra rules that may explain its failure: the rules meant for that
- * purpose, and the safety rules of later steps that the program implements. Returns the same object
- * if there are none.
- */
+/** Returns the scenario with extra rules to check, or the same object if there are none. */
 export async function withDiagnosticRules(
   setup: Setup,
   seeds: readonly string[],
   scenarios: Readonly<Record<string, Scenario>>,
 ): Promise<Scenario> {
   const { kit, scenario, studentLabs } = setup;
-  const isLater = ({ from }: Rule): boolean => from > lastStepOf(scenario);
+  const isLater = ({ from: firstStep }: Rule): boolean => firstStep > lastStepOf(scenario);
   const checked = activeRules(kit.rules, scenario, studentLabs);
-  let extraRules = kit.rules.rules.filter(
-    (rule) =>
-      !rule.lab &&
-      !checked.includes(rule) &&
-      (isLater(rule)
-        ? !rule.onRequest && !rule.judgesSpeed
-        : rule.explainsVacuous || rule.isPacing),
-  );
-  const widen = (rules: readonly Rule[]): Scenario =>
+  let extraRules = kit.rules.rules.filter((rule) => {
+    const isInherited = Boolean(rule.lab); // From an earlier lab.
+    if (isInherited || checked.includes(rule)) return false;
+    // From later steps, take the safety rules: those that aren't opt-in and don't limit speed.
+    if (isLater(rule)) return !rule.onRequest && !rule.judgesSpeed;
+    // Otherwise, take the rules that exist for this diagnosis, and the efficiency rules.
+    return rule.explainsVacuous || rule.isPacing;
+  });
+  const addRules = (rules: readonly Rule[]): Scenario =>
     withRules(
       scenario,
       rules.map(({ id }) => id),
     );
+  // Look for a violated rule. If its step isn't implemented yet, the violation is expected, so drop
+  // the rules from that step on and try again.
   for (const seed of seeds)
     while (extraRules.some(isLater)) {
-      const { violation } = await runOnce({ ...setup, scenario: widen(extraRules), seed });
+      const { violation } = await runOnce({ ...setup, scenario: addRules(extraRules), seed });
       const violated = extraRules.find(({ id }) => id === violation?.rule);
       if (!violated) break;
       if (!isLater(violated) || (await isImplemented(violated.from, setup, scenarios)))
-        return widen([violated]);
+        return addRules([violated]);
       extraRules = extraRules.filter(({ from }) => from < violated.from);
     }
-  return widen(extraRules.filter((rule) => !isLater(rule)));
+  return addRules(extraRules.filter((rule) => !isLater(rule)));
 }

@@ -1,7 +1,7 @@
 /**
- * Finds the events that last changed the state involved in a violation, and adds them as *rows* to
- * its *proof* (the events that demonstrate it). A rule only detects the symptom, and the cause is
- * often earlier and on a different node. Verdicts don't depend on this.
+ * Adds likely causes to a violation's *proof*, the list of cited events (*rows*) in a failure
+ * report. A rule only detects the symptom, such as a stale read. The cause is often the last change
+ * to the state involved, earlier and on a different node. Verdicts don't depend on this.
  */
 import {
   describeMessage,
@@ -24,8 +24,9 @@ import { cite } from '../../kit/values.ts';
 import { isReply, linkEvents } from './link-events.ts';
 import { describeNodeInput, isNodeInput, markCrashFree } from './proof-context.ts';
 
-/** Limits on the nodes per piece of state, and on the added rows. More would be distracting. */
-const MAX_NODES_OF_STATE = 2;
+/** For each variable, show changes on this many nodes at most; the violating node is exempt. */
+const MAX_NODES_PER_VARIABLE = 2;
+/** The total number of changes to show. More would be distracting. */
 const MAX_CHANGES = 3;
 /** Rows contain names and values from the program, which can be arbitrarily long. */
 const MAX_TEXT_LENGTH = 140;
@@ -37,10 +38,11 @@ type Change = Omit<Proof, 'event'> & {
   readonly state: InvolvedState;
 };
 
+/** Whether an event has the same node and time as one of the rows. */
 export const occursAtAny = (rows: readonly Moment[], event: TraceEvent): boolean =>
   'node' in event && rows.some(({ node, at }) => event.at === at && event.node === node);
 
-/** Truncates a row's text, and quotes NaN: plain data has no such number, so it's a string. */
+/** Truncates a row's text. Messages can't hold a numeric NaN, so it's shown as a string. */
 function fitInRow(description: string): string {
   const text = description.replaceAll(/(?<!")\bNaN\b/g, '"NaN"');
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text;
@@ -48,10 +50,11 @@ function fitInRow(description: string): string {
 
 /** Matches the nodes in the proof, the senders of its messages, and the nodes its text names. */
 function createInvolvedTest(
-  { violation, proving }: FailedRun,
+  { violation, proving: proofEvents }: FailedRun,
   lowerLayer: LowerLayer | undefined,
 ): (node: NodeId) => boolean {
-  const senders = proving
+  // Skip the messages of the layer that the lab builds on, such as Raft.
+  const senders = proofEvents
     .filter((linked) => !lowerLayer?.contains(linked))
     .flatMap(({ event }) => (event.type === 'deliver' ? [event.from] : []));
   const nodes = new Set([violation.node, ...violation.proof.map(({ node }) => node), ...senders]);
@@ -70,7 +73,7 @@ function findChanges(
     const { event } = linked;
     if (!('node' in event)) continue;
     const { at, node } = event;
-    const hasRoom = changes.size < MAX_NODES_OF_STATE || node === violation.node;
+    const hasRoom = changes.size < MAX_NODES_PER_VARIABLE || node === violation.node;
     const description =
       hasRoom && isRelevant(node) && !changes.has(node) ? state.describeChange(linked) : undefined;
     if (description === undefined) continue;
@@ -82,7 +85,10 @@ function findChanges(
   return [...changes.values()];
 }
 
-/** Finds a save's cause: a request answered as it ended, or a message received as it began. */
+/**
+ * Finds the message that caused a save: the request that the node replied to when the save
+ * completed, or else the message that was delivered when the save started.
+ */
 function findTrigger(
   history: readonly LinkedEvent[],
   { node, at, save }: EventOf<'durable'>,
@@ -115,6 +121,7 @@ function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proo
     .filter(({ event }, i) => !occursAtAny([...run.violation.proof, ...latest.slice(0, i)], event))
     .slice(0, MAX_CHANGES);
   const rows = changes.map(toProof);
+  // For some state, also show the request behind a save, because the bug may be in its sender.
   const saved = changes.find(({ state }) => state.showsTrigger);
   const cause = saved?.event.type === 'durable' ? findTrigger(run.history, saved.event) : undefined;
   if (!cause || cause.forged || isReply(cause.message)) return rows;
@@ -124,9 +131,10 @@ function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proo
 }
 
 /** Matches the error for a result that isn't plain data. It has no source line to point to. */
-const REFUSED_RESULT = /NotPlainError: \w+\.result\b/;
+const NON_PLAIN_RESULT = /NotPlainError: \w+\.result\b/;
 
-function addStimulus(
+/** Adds the message or call that the node was handling at the violation. */
+function addTriggeringEvent(
   violation: Violation,
   events: readonly TraceEvent[],
   labels: LabKit['labels'],
@@ -145,8 +153,8 @@ export function addLastChanges(
   const rule = kit.rules.rules.find(({ id }) => id === violation.rule);
   if (!rule) return violation;
   if (rule.id === NO_THROW)
-    return REFUSED_RESULT.test(violation.text)
-      ? addStimulus(violation, events, kit.labels)
+    return NON_PLAIN_RESULT.test(violation.text)
+      ? addTriggeringEvent(violation, events, kit.labels)
       : violation;
   // A late reply never reaches the program, so it can't have changed anything.
   const history = linkEvents(events).filter(({ event }) => !('late' in event));
@@ -157,9 +165,10 @@ export function addLastChanges(
     const rows = listRows({ violation, rule, history, proving }, kit);
     const proof = [...violation.proof, ...rows].toSorted((a, b) => a.at - b.at);
     const extended = { ...violation, proof };
+    // The proof now reaches further back, so check again that it involves no crash.
     return violation.isCrashFree ? markCrashFree(extended, rule, events) : extended;
   } catch {
-    // A lab's labels may throw on malformed data. The violation still stands.
+    // A lab's formatters may throw on malformed data. The violation still stands.
     return violation;
   }
 }

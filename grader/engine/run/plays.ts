@@ -1,13 +1,15 @@
+/** Loads a lab's *plays*, the runnable demos in the lecture notes, and finds their programs. */
 import path from 'node:path';
 import { providedProgramName, type Experiment, type Play } from '../../kit/plays.ts';
 import { gradingFolder, mutantFolder, solutionEntry } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** Returns the entry file of the course's program for a play (a demo from the notes). */
-export function courseEntry(lab: Lab, { misreading, startingPoint }: Play): string {
-  if (misreading !== undefined) return path.join(mutantFolder(lab), `${misreading}.ts`);
-  if (startingPoint === undefined) return solutionEntry(lab);
-  return path.join(gradingFolder(lab), 'starting-points', `${startingPoint}.ts`);
+/** Returns the entry file of the built-in program that a demo runs: by default, the solution. */
+export function courseEntry(lab: Lab, play: Play): string {
+  const { misreading: mutantName, startingPoint: starterName } = play;
+  if (mutantName !== undefined) return path.join(mutantFolder(lab), `${mutantName}.ts`);
+  if (starterName === undefined) return solutionEntry(lab);
+  return path.join(gradingFolder(lab), 'starting-points', `${starterName}.ts`);
 }
 
 /** Maps names to entry files for a lab's reference solution and the programs that its plays run. */

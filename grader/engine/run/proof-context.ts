@@ -14,37 +14,37 @@ import { cite } from '../../kit/values.ts';
 
 /** An action this soon after a message is probably a reaction to it. */
 const MAX_REACTION_TIME: Millis = 50;
-/** A proof with this many rows (cited events) is long enough without the restart. */
-const MAX_PROOF_ROWS = 5;
+/** A proof that cites this many events is long enough without the restart. */
+const MAX_PROOF_EVENTS = 5;
 
 /**
- * Tracks each node's last restart and last stimulus (message or call). A proof, a list of events,
- * shows that a rule was violated, but these preceding events often show why.
+ * Tracks each node's last restart and last input (message or call). A violation's *proof*, the
+ * events that it cites, shows that a rule was broken, but these preceding events often show why.
  */
 export class ProofContext {
   readonly #restarts = new Map<NodeId, EventOf<'start'>>();
-  readonly #stimuli = new Map<NodeId, EventOf<'deliver'> | EventOf<'invoke'>>();
-  /** The crashes and restarts of all nodes. */
+  readonly #lastInputs = new Map<NodeId, EventOf<'deliver'> | EventOf<'invoke'>>();
   readonly crashesAndRestarts: TraceEvent[] = [];
 
   observe(event: TraceEvent): void {
     if (isCrashOrRestart(event)) this.crashesAndRestarts.push(event);
-    if (isNodeInput(event)) this.#stimuli.set(event.node, event);
+    if (isNodeInput(event)) this.#lastInputs.set(event.node, event);
     else if (event.type === 'start' && event.life > 1) this.#restarts.set(event.node, event);
   }
 
+  /** Adds the violating node's last restart and last input to the proof, where they help. */
   addContext(violation: Violation, { labels }: Pick<LabKit, 'labels'>): Violation {
     const { node, at, proof } = violation;
-    const [restart, stimulus] = [this.#restarts.get(node), this.#stimuli.get(node)];
+    const [restart, input] = [this.#restarts.get(node), this.#lastInputs.get(node)];
     const context: Proof[] = [];
     const isRestartShown = proof.some((row) => restart && isEventOfRow(row, restart));
-    // A proof that has earlier rows already says where the relevant history begins.
+    // If the proof already reaches back before the violation, skip a restart that precedes it.
     const isRestartOlder =
       proof.some((row) => row.at < at) && proof.every((row) => row.at > (restart?.at ?? 0));
-    if (restart && !isRestartShown && !isRestartOlder && proof.length < MAX_PROOF_ROWS)
+    if (restart && !isRestartShown && !isRestartOlder && proof.length < MAX_PROOF_EVENTS)
       context.push(toProof(cite(restart, 'restarts')));
-    if (stimulus && proof.length === 1 && at - stimulus.at <= MAX_REACTION_TIME)
-      context.push(toProof(cite(stimulus, describeNodeInput(stimulus, labels))));
+    if (input && proof.length === 1 && at - input.at <= MAX_REACTION_TIME)
+      context.push(toProof(cite(input, describeNodeInput(input, labels))));
     return { ...violation, proof: [...context, ...proof].toSorted((a, b) => a.at - b.at) };
   }
 }
@@ -57,7 +57,7 @@ export const isNodeInput = (event: TraceEvent): event is EventOf<'deliver' | 'in
 const isCrashOrRestart = (event: TraceEvent): event is EventOf<'crash' | 'start'> =>
   event.type === 'crash' || (event.type === 'start' && event.life > 1);
 
-/** Sets `isCrashFree` if no node in the proof crashes or restarts from its first row on. */
+/** Sets `isCrashFree` if no node in the proof crashes or restarts from its first event on. */
 export function markCrashFree(
   { isCrashFree: _, ...violation }: Violation,
   rule: Pick<Rule, 'withoutCrash'> | undefined,

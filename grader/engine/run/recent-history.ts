@@ -9,13 +9,16 @@ const EVENT_BYTES = 300;
 
 const sizeOf = (event: TraceEvent): number => EVENT_BYTES + ('bytes' in event ? event.bytes : 0);
 
+/** Identifies a save. `life` numbers the node's incarnations. */
 const saveKey = (event: TraceEvent): string =>
   'save' in event ? `${event.node} ${event.life} ${event.save}` : '';
+/** A save either completes (`durable`) or is interrupted by a crash (`torn`). */
 const isEndOfSave = ({ type }: TraceEvent): boolean => type === 'durable' || type === 'torn';
 
+/** `tail` is the run's last events, which the report shows. */
 type RunWithTail = { readonly run: RunOutcome; readonly tail: readonly TraceEvent[] };
 
-/** Buffers far more of a failing run than a report keeps, to search for the violation's causes. */
+/** Buffers many more events than a report shows, to search them for a violation's causes. */
 export class RecentHistory {
   #older: TraceEvent[] = [];
   #newer: TraceEvent[] = [];
@@ -27,7 +30,7 @@ export class RecentHistory {
     if (this.#bytes > MAX_BYTES / 2) [this.#older, this.#newer, this.#bytes] = [this.#newer, [], 0];
   };
 
-  /** Adds the causes to the proof (the violation's evidence), and its events to the kept `tail`. */
+  /** Adds likely causes to the events that the violation cites, and adds those to `tail`. */
   addCauses({ run, tail }: RunWithTail, kit: LabKit): RunWithTail {
     if (!run.violation) return { run, tail };
     const events = [...this.#older, ...this.#newer];

@@ -1,3 +1,4 @@
+/** Grades a mutant (the solution with one deliberate bug), to check that scenarios catch it. */
 import { finishGrade, grade, type SuitePool } from '../grade.ts';
 import type { Implementation } from '../programs/implementations.ts';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
@@ -5,7 +6,6 @@ import { UsageError } from '../base/usage-error.ts';
 import type { ResultRow } from '../grading/score.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** The result of grading a mutant (the solution with one deliberate bug). */
 export type MutantResult = {
   readonly name: string;
   readonly declaration: MutantDeclaration;
@@ -22,7 +22,7 @@ export type MutantResult = {
 export const brokenRule = ({ failure, verdict }: ResultRow): string =>
   failure?.violation?.rule ?? verdict;
 
-function textsOf({ failure }: ResultRow): string[] {
+function listViolationTexts({ failure }: ResultRow): string[] {
   const { text = '', proof = [] } = failure?.violation ?? {};
   return [text, ...proof.map((row) => row.text)];
 }
@@ -45,15 +45,16 @@ export async function runMutant(
   const killers = failed.map((row) => ({
     id: row.id,
     rule: brokenRule(row),
-    texts: textsOf(row),
+    texts: listViolationTexts(row),
     seed: row.failure?.seed?.number ?? 0,
   }));
   return { name: mutant.name, declaration: mutant.declaration, killers };
 }
 
-/** Checks that the mutant failed every declared scenario, and the first with the declared rule. */
 export function compareWithDeclaration({ declaration, killers }: MutantResult): {
+  /** The mutant failed every scenario that its declaration lists. */
   killed: boolean;
+  /** It failed the first of them by violating the declared rule. */
   matchesRule: boolean;
 } {
   const first = killers.find(({ id }) => id === declaration.killers[0]);

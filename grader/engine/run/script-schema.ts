@@ -1,6 +1,6 @@
 /**
  * Validates scripts (recorded runs) from files and hosts. The types are in the harness, which can't
- * depend on packages. A missing action or fault kind is a compile error in the recording code.
+ * depend on packages. If this schema omits an action or a fault, the grader fails to compile.
  */
 import * as z from 'zod';
 import type {
@@ -34,11 +34,12 @@ const DistributionSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('exponential'), min: z.number(), mean: z.number() }),
 ]) satisfies z.ZodType<Distribution>;
 
-/** A network link's settings, which the harness calls dials. */
+/** A network link's settings, which the harness calls *dials*. */
 const dials = {
   latency: DistributionSchema,
   loss: z.number(),
   duplication: z.number(),
+  /** A fraction `part` of the datagrams gets the extra delay `later`. */
   reorder: z.object({ part: z.number(), later: DistributionSchema }).optional(),
   bandwidth: z.number().optional(),
   queue: z.number().optional(),
@@ -117,7 +118,7 @@ const ActionSchema = z.discriminatedUnion('do', [
     after: z.number(),
   }),
   z.object({ do: z.literal('release'), datagram: z.string(), copy: count }),
-  z.object({ do: z.literal('calm') }),
+  z.object({ do: z.literal('calm') }), // Starts a period without faults.
   z.object({ do: z.literal('note'), text: z.string() }),
   z.object({ do: z.literal('finish') }),
 ]) satisfies z.ZodType<ScriptAction>;
@@ -128,14 +129,14 @@ const StepSchema = z.union([
   z.object({ at, on: z.string(), action: ActionSchema }),
 ]) satisfies z.ZodType<ScriptStep>;
 
-/** What the network did to one datagram. `late` is extra delay, `again` a duplicate's latency. */
+/** What the network did to one datagram, which the harness calls its *fate*. */
 const FateSchema = z.strictObject({
   lost: z.enum(['loss', 'blocked']).exactOptional(),
   held: z.enum(['itself', 'copy']).exactOptional(),
   altered: PlainSchema.exactOptional(),
   latency: z.number().exactOptional(),
-  late: z.number().exactOptional(),
-  again: z.number().exactOptional(),
+  late: z.number().exactOptional(), // An extra delay.
+  again: z.number().exactOptional(), // The latency of a duplicate.
 } satisfies FieldSchemas<Fate>);
 
 export const ScriptSchema = z.object({
@@ -148,6 +149,7 @@ export const ScriptSchema = z.object({
   limits: z.object({ time: z.number(), events: z.number() }),
   until: z.number().exactOptional(),
   steps: z.array(StepSchema).readonly(),
+  /** The start time of each event-triggered fault, by fault ID. */
   fired: z.array(z.tuple([z.string(), z.number()]).readonly()).readonly(),
   fates: z.array(z.tuple([z.string(), FateSchema]).readonly()).readonly(),
 } satisfies FieldSchemas<Script>);

@@ -1,3 +1,4 @@
+/** Keeps a run's last events for a report, and hashes events to find where two runs diverge. */
 import { hashText, pack, type Proof, type TraceEvent } from '#harness';
 import type { ReplayDivergence, Divergence } from '../host/protocol.ts';
 import { shortenEvent } from './shorten-event.ts';
@@ -6,6 +7,7 @@ import { shortenEvent } from './shorten-event.ts';
 function omitUnhashedFields(event: TraceEvent): object {
   if (event.type === 'fault') return { ...event, kind: undefined };
   if (event.type === 'invoke') return { ...event, waitsSince: undefined };
+  // `think` is a scenario option that Lab 1 reports in its probe events.
   if (event.type === 'probe' && Object.hasOwn(Object(event.data) as object, 'think'))
     return { ...event, data: { ...(event.data as object), think: undefined } };
   return event;
@@ -99,8 +101,8 @@ export function findDivergence(
   return undefined;
 }
 
-/** Whether an event was decided outside the nodes: a fault, a call, or a network action. */
-function isDecision(event: TraceEvent): boolean {
+/** Whether an event comes from outside the nodes: a fault, a call, or a network action. */
+function isExternalInput(event: TraceEvent): boolean {
   switch (event.type) {
     case 'fault':
       return event.phase === 'begin';
@@ -116,9 +118,9 @@ function isDecision(event: TraceEvent): boolean {
 /** Compares a replay with the event hashes of the original run, as the events occur. */
 export class ReplayComparison {
   readonly hashes: number[] = []; // The replay's own event hashes so far.
-  decisions = 0; // The number of events so far that satisfy `isDecision`.
+  inputCount = 0; // The number of external inputs so far.
   divergence: ReplayDivergence | undefined;
-  #lastDecision: TraceEvent | undefined;
+  #lastInput: TraceEvent | undefined;
   readonly #recordedHashes: readonly number[];
 
   constructor(recordedHashes: readonly number[]) {
@@ -131,15 +133,16 @@ export class ReplayComparison {
     this.hashes.push(hash);
     if (this.#recordedHashes.length > 0 && this.#recordedHashes[this.hashes.length - 1] !== hash)
       this.#recordDivergence(event);
-    if (!isDecision(event)) return;
-    this.decisions++;
-    this.#lastDecision = event;
+    if (!isExternalInput(event)) return;
+    this.inputCount++;
+    this.#lastInput = event;
   };
 
-  #recordDivergence(one?: TraceEvent): void {
-    const after = this.#lastDecision && { after: this.#lastDecision };
-    const event = this.hashes.length + (one ? 0 : 1); // Without `one`, the replay ended early.
-    this.divergence ??= { event, decisions: this.decisions, ...after, ...(one && { one }) };
+  /** @param replayed the first event that differs, or undefined if the replay ended early */
+  #recordDivergence(replayed?: TraceEvent): void {
+    const after = this.#lastInput && { after: this.#lastInput };
+    const position = { event: this.hashes.length + (replayed ? 0 : 1), decisions: this.inputCount };
+    this.divergence ??= { ...position, ...after, ...(replayed && { one: replayed }) };
   }
 
   /** Call this when the run ends, to detect a replay that ended early. */

@@ -1,3 +1,4 @@
+/** Finds the violation that the student should fix next, for commands such as `explain`. */
 import { readNewestReport, type GradeReport } from './grade-reports.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
@@ -11,7 +12,7 @@ export type ReportedViolation = {
   readonly capsule?: string;
 };
 
-/** Returns the first violated rule in a report, optionally only for scenario `id`. */
+/** Returns the first violation in a report, optionally only for scenario `id`. */
 export function findFirstViolation(
   { scenarios, failures }: Pick<GradeReport, 'scenarios' | 'failures'>,
   id?: string,
@@ -30,13 +31,13 @@ export function findFirstViolation(
   return undefined;
 }
 
-/** Returns the first violated rule in the newest report for these labs. */
+/** Returns the first violation in the latest report for these labs. */
 export function findLatestViolation(
   labs: readonly Lab[],
   id?: string,
 ): ReportedViolation | undefined {
   const report = readNewestReport(labs);
   const lab = labs.find((other) => other.id === report?.lab);
-  const broken = report && findFirstViolation(report, id);
-  return lab && broken && { lab, ...broken };
+  const violation = report && findFirstViolation(report, id);
+  return lab && violation && { lab, ...violation };
 }

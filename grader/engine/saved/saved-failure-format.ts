@@ -1,4 +1,4 @@
-/** The file format of a saved failure, which the code calls a capsule. */
+/** The JSON format of a saved failure, which grading writes and `npm run replay` reads. */
 import path from 'node:path';
 import * as z from 'zod';
 import type { ReplayResult } from '../host/protocol.ts';
@@ -10,7 +10,7 @@ import { parseStoredJson, readStoredText, StoredFileError } from './stored-file.
 import { COURSE_VERSION } from '../base/seeds.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** The version of the format below. Raise it when an older capsule would be misread. */
+/** The version of the format below. Raise it when an older file would be misread. */
 export const SAVED_FAILURE_VERSION = 1;
 
 const SavedFailureSchema = z.object({
@@ -29,6 +29,7 @@ const SavedFailureSchema = z.object({
   seed: z.object({ number: z.int(), text: z.string() }),
   /** The path of the graded index.ts, relative to the workspace. */
   entry: z.string(),
+  /** The program was graded with `--like-node`, which allows npm packages and Node's APIs. */
   isLikeNode: z.boolean().optional(),
   /** The `--base` option that it was graded with. */
   base: BaseSchema.optional(),
@@ -82,7 +83,8 @@ export function parseStoredFailure(text: string, labs: readonly Lab[]): SavedFai
   return { ...savedFailure, rule: toCurrentId(rule), rules: rules.map(toCurrentId) };
 }
 
-function explainFailure(name: string, read: () => SavedFailure): SavedFailure {
+/** Calls `read`, and turns a problem with the file into a message for the student. */
+function withReadableErrors(name: string, read: () => SavedFailure): SavedFailure {
   try {
     return read();
   } catch (error) {
@@ -95,11 +97,11 @@ function explainFailure(name: string, read: () => SavedFailure): SavedFailure {
 
 /** Parses a saved failure, using `name` in error messages. @throws SavedFailureError */
 export const parseSavedFailure = (text: string, name: string, labs: readonly Lab[]): SavedFailure =>
-  explainFailure(name, () => parseStoredFailure(text, labs));
+  withReadableErrors(name, () => parseStoredFailure(text, labs));
 
 /** Reads a saved failure from a file. @throws SavedFailureError */
 export const readSavedFailure = (file: string, labs: readonly Lab[]): SavedFailure =>
-  explainFailure(path.basename(file), () => parseStoredFailure(readStoredText(file), labs));
+  withReadableErrors(path.basename(file), () => parseStoredFailure(readStoredText(file), labs));
 
 export const serializeSavedFailure = (savedFailure: SavedFailure): unknown => ({
   format: 'partial-failure/capsule',

@@ -1,3 +1,8 @@
+/**
+ * A coarse first shrinking pass for long runs, where each candidate is expensive. It removes groups
+ * of *pieces* (operations and faults) from a script (a recorded run). Unlike `ddmin`, it doesn't
+ * restart after each success, and it keeps datagram faults on the same datagrams.
+ */
 import type { Script } from '#harness';
 import { DatagramMatcher, type SentDatagrams } from './datagram-matcher.ts';
 import { removePieces, splitIntoPieces } from './script-pieces.ts';
@@ -5,10 +10,10 @@ import type { ShrinkTrials } from './shrink-trials.ts';
 
 type FailingRun = { readonly script: Script; readonly sent: SentDatagrams };
 
-/** `datagramFaults` are faults that affect one datagram. */
 const KINDS = ['operations', 'faults', 'datagramFaults'] as const;
 
-async function runMatched(
+/** Tries a script. Datagram names can shift between runs, so its faults are remapped. */
+async function tryWithRemapping(
   script: Script,
   previous: SentDatagrams,
   trials: ShrinkTrials,
@@ -29,7 +34,7 @@ async function sweep(
   for (let kept = 0; !trials.stopReason;) {
     const pieces = splitIntoPieces(best.script)[kind].slice(kept, kept + size);
     if (pieces.length === 0) break;
-    const shorter = await runMatched(removePieces(best.script, pieces), best.sent, trials);
+    const shorter = await tryWithRemapping(removePieces(best.script, pieces), best.sent, trials);
     if (shorter) best = shorter;
     else kept += size;
   }
@@ -37,7 +42,7 @@ async function sweep(
 }
 
 /**
- * Tries to remove all calls, faults or datagram faults at once, then halves, quarters and so on.
+ * Tries to remove all the pieces of one kind at once, then halves, quarters and so on.
  * The three kinds alternate, so that a kind that can't be reduced doesn't use up the budget.
  */
 async function sweepAllSizes(run: FailingRun, trials: ShrinkTrials): Promise<FailingRun> {
@@ -52,12 +57,8 @@ async function sweepAllSizes(run: FailingRun, trials: ShrinkTrials): Promise<Fai
   return best;
 }
 
-/**
- * A coarse first shrinking pass for long runs, where each candidate is expensive. Unlike `ddmin`,
- * it doesn't restart after each success, and it keeps datagram faults on the same datagrams.
- */
 export async function removeInBulk(script: Script, trials: ShrinkTrials): Promise<Script> {
-  let best = await runMatched(script, new Map(), trials);
+  let best = await tryWithRemapping(script, new Map(), trials);
   while (best) {
     const shorter = await sweepAllSizes(best, trials);
     if (shorter === best) return best.script;

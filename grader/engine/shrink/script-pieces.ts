@@ -33,7 +33,7 @@ export type ScriptPiece =
 export const DATAGRAM_FAULTS = ['lost', 'held', 'altered', 'late', 'again'] as const;
 export type DatagramFault = (typeof DATAGRAM_FAULTS)[number];
 
-/** `datagramFaults` are faults that affect one datagram, and `faults` are all the others. */
+/** `faults` are those that aren't tied to one datagram, such as crashes and partitions. */
 export type ScriptPieces = {
   readonly faults: readonly ScriptPiece[];
   readonly operations: readonly ScriptPiece[];
@@ -133,7 +133,7 @@ export const removeNotes = (script: Script): Script => ({
   steps: script.steps.filter(({ action }) => action.do !== 'note'),
 });
 
-/** All removable pieces except the application's calls. */
+/** Lists all removable pieces except the application's calls. */
 export const listFaultPieces = (script: Script): readonly ScriptPiece[] => {
   const { faults, datagramFaults } = splitIntoPieces(script);
   return [...faults, ...datagramFaults];

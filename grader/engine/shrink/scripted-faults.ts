@@ -7,7 +7,7 @@ import { listFaultPieces } from './script-pieces.ts';
 /** With more faults than this, a timeline doesn't try to show them all. */
 const MAX_SHOWN_FAULTS = 24;
 
-/** Whether an event shows a fault. Always false without `faultyMessages` (too many to show). */
+/** @param faultyMessages undefined if there are too many faults to show, so no event matches */
 export const isFaultEvent = (
   event: TraceEvent,
   faultyMessages: readonly number[] | undefined,
@@ -15,6 +15,7 @@ export const isFaultEvent = (
   faultyMessages !== undefined &&
   (event.type === 'fault' || ('id' in event && faultyMessages.includes(event.id)));
 
+/** Watches a replay, and collects the IDs of the messages that the script's faults affect. */
 export class ScriptedFaults {
   readonly #names: EventNames;
   readonly #datagrams: ReadonlySet<DatagramName>;

@@ -12,9 +12,9 @@ import type { ShrinkTrials } from './shrink-trials.ts';
 const MIN_EXTENSION: Millis = 30_000;
 /** A run that needs more events than this is inconclusive. */
 const MAX_RUN_EVENTS = 30_000;
-/** If shrinking stopped early, faults are tested only in short runs with at most this many. */
+/** If shrinking stopped early, only a short run with at most this many faults is tested. */
 const MAX_TESTED_FAULTS = 8;
-/** Removing a fault is worth making the run this many events longer. */
+/** Accept a run that is this many events longer if it has one fault fewer. */
 const EVENTS_PER_FAULT = 200;
 
 export type TestedScript = {
@@ -28,6 +28,7 @@ function extendScript(script: Script): Script {
   return { ...limitEvents(script, MAX_RUN_EVENTS), until: until + Math.max(until, MIN_EXTENSION) };
 }
 
+/** A run that fails only because it never finished (`RUN_ENDS`) says nothing about the fault. */
 const isConclusive = ({ verdict, violation }: RunOutcome): boolean =>
   verdict === 'pass' || (violation !== undefined && violation.rule !== RUN_ENDS);
 

@@ -1,8 +1,9 @@
 /**
- * Speeds up grading of programs with an infinite loop, which usually hangs many scenarios. The
- * first hang uses the full event timeout and kills its host (worker process). A *probe* reruns that
- * seed with *guards* (iteration counters) to find the loop, which then keeps its guard, so later
- * hangs take milliseconds. A program that never hangs isn't modified.
+ * Speeds up grading of programs with an infinite loop, which usually hangs many scenarios.
+ * 1. The first hang runs until the event timeout, and its host (worker process) is killed.
+ * 2. A *probe* reruns that seed with *guards* (iteration counters) to find the loop.
+ * 3. Later tasks run with a guard on that loop, so their hangs take only milliseconds.
+ * A program that never hangs isn't modified.
  */
 import { deferred } from '#harness';
 import { SUBMISSION_FILE } from '../../loader/evaluate.ts';
@@ -24,16 +25,16 @@ const MAX_PROBE_CPU_MS = 3000;
 
 type Hang = Extract<TaskOutcome<Task>, { kind: 'hung' }>;
 
-/** The state kept for a program that has had a slow event. */
-type Suspect = {
+/** What is known about the loops of a program that has had a slow event. */
+type LoopState = {
   /** The program's code, with guards added to its infinite loops. */
   code: string;
   readonly endless: Loop[];
   loops?: readonly Loop[];
   /** The sets of loops in which a probe found no infinite loop. */
   readonly probed: Set<string>;
-  /** Only one stalled task runs on to its timeout. Resolves once it has ended and been probed. */
-  trial?: Promise<void> | undefined;
+  /** Resolves when the one stalled task that is allowed to time out has ended and been probed. */
+  diagnosis?: Promise<void> | undefined;
 };
 
 const listBundleLines = (stack: string): number[] =>
@@ -43,28 +44,31 @@ const listBundleLines = (stack: string): number[] =>
     .map((rest) => Number.parseInt(rest, 10));
 
 export class EndlessLoops {
-  readonly #suspects = new Map<string, Suspect>();
+  readonly #states = new Map<string, LoopState>();
 
   forget(): void {
-    this.#suspects.clear();
+    this.#states.clear();
   }
 
-  /** With `mayWait`, a task that stalls is abandoned and rerun after a different task's probe. */
+  /**
+   * Runs a task. If it stalls while a different task's hang is being diagnosed, it's probably in
+   * the same loop. So if `mayWait`, it's abandoned, and rerun once that loop has a guard.
+   */
   async run(
     code: string,
     task: Task,
     runInHost: RunInHost,
     mayWait = true,
   ): Promise<TaskOutcome<Task>> {
-    const sentCode = this.#suspects.get(code)?.code ?? code;
-    const ownTrial = deferred<void>();
+    const sentCode = this.#states.get(code)?.code ?? code;
+    const ownDiagnosis = deferred<void>();
     let waitFor: Promise<void> | undefined;
     const outcome = await runInHost(sentCode, task, () => {
-      const suspect = this.#suspect(code);
-      if (suspect.trial === ownTrial.promise) return false;
+      const state = this.#getState(code);
+      if (state.diagnosis === ownDiagnosis.promise) return false;
       if (mayWait)
-        waitFor = suspect.trial ?? (suspect.code === sentCode ? undefined : Promise.resolve());
-      if (!waitFor) suspect.trial ??= ownTrial.promise;
+        waitFor = state.diagnosis ?? (state.code === sentCode ? undefined : Promise.resolve());
+      if (!waitFor) state.diagnosis ??= ownDiagnosis.promise;
       return waitFor !== undefined;
     });
     if (waitFor) return waitFor.then(() => this.run(code, task, runInHost, false));
@@ -74,47 +78,47 @@ export class EndlessLoops {
         ? await this.#probe(code, task, outcome, runInHost)
         : outcome;
     } finally {
-      const suspect = this.#suspects.get(code);
-      if (suspect?.trial === ownTrial.promise) suspect.trial = undefined;
-      ownTrial.resolve();
+      const state = this.#states.get(code);
+      if (state?.diagnosis === ownDiagnosis.promise) state.diagnosis = undefined;
+      ownDiagnosis.resolve();
     }
   }
 
-  #suspect(code: string): Suspect {
-    const suspect = this.#suspects.get(code) ?? { code, endless: [], probed: new Set() };
-    this.#suspects.set(code, suspect);
-    return suspect;
+  #getState(code: string): LoopState {
+    const state = this.#states.get(code) ?? { code, endless: [], probed: new Set() };
+    this.#states.set(code, state);
+    return state;
   }
 
   /** Finds which loop on a hang's stack is infinite, and points the hang's stack at that loop. */
   async #probe(code: string, task: RunTask, hang: Hang, runInHost: RunInHost): Promise<Hang> {
-    const { exceeded, done } = hang;
+    const { exceeded, done: finishedSeeds } = hang;
     if (!['hung', 'memory', 'growing'].includes(exceeded.kind)) return hang;
     // The parser is rarely needed, and if it fails to load, grading is only slower.
     const parser = await import('./guard-loops.ts').catch(() => undefined);
     if (!parser) return hang;
     const { findLoops, guardLoops } = parser;
-    const suspect = this.#suspect(code);
+    const state = this.#getState(code);
     const stackLines = listBundleLines(exceeded.stack);
-    const loops = (suspect.loops ??= findLoops(code)).filter(({ firstLine, lastLine }) =>
+    const loops = (state.loops ??= findLoops(code)).filter(({ firstLine, lastLine }) =>
       stackLines.some((line) => firstLine <= line && line <= lastLine),
     );
     const loopSetKey = loops.map(({ start }) => start).join();
-    if (loops.length === 0 || suspect.probed.has(loopSetKey)) return hang;
-    const seeds = task.seeds.slice(done, done + 1);
+    if (loops.length === 0 || state.probed.has(loopSetKey)) return hang;
+    const seeds = task.seeds.slice(finishedSeeds, finishedSeeds + 1);
     const probe = { ...task, seeds, minSeeds: 1, probeMs: PROBE_MS, maxCpuMs: MAX_PROBE_CPU_MS };
     const outcome = await runInHost(guardLoops(code, loops), probe);
     // Ignore a long but finite loop that ran in an earlier event.
-    const guardAlarm =
+    const caught =
       outcome.kind === 'hung' && outcome.exceeded.events === exceeded.events && outcome.exceeded;
-    const loop = guardAlarm && loops.find(({ start }) => start === guardAlarm.loop);
-    if (!guardAlarm || !loop) {
-      suspect.probed.add(loopSetKey);
+    const loop = caught && loops.find(({ start }) => start === caught.loop);
+    if (!caught || !loop) {
+      state.probed.add(loopSetKey);
       return hang;
     }
-    if (!suspect.endless.includes(loop)) suspect.endless.push(loop);
-    suspect.code = guardLoops(code, suspect.endless);
+    if (!state.endless.includes(loop)) state.endless.push(loop);
+    state.code = guardLoops(code, state.endless);
     // The watchdog can pause anywhere in a loop, but a guard always stops at the loop's head.
-    return { ...hang, exceeded: { ...exceeded, stack: guardAlarm.stack } };
+    return { ...hang, exceeded: { ...exceeded, stack: caught.stack } };
   }
 }

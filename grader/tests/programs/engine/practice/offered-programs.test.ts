@@ -32,7 +32,7 @@ describe.each(LABS)('programs for $id', (lab) => {
   async function findBrokenRule(folder: string, puzzle: NamedPuzzle, seed?: number) {
     const entry = path.join(folder, 'index.ts');
     const seeds = seed && Math.max(3, seed);
-    const options = { target: { lab }, entry, only: puzzle.killers[0], seeds, ...below };
+    const options = { target: { lab }, entry, only: puzzle.failingScenarios[0], seeds, ...below };
     const { rows, buildErrors } = await finishGrade(grade(options, pool));
     const [row] = rows;
     const rule = buildErrors?.[0] ?? row?.failure?.violation?.rule ?? row?.verdict;
