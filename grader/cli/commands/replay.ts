@@ -11,7 +11,7 @@ import {
   SavedFailureError,
   readSavedFailure,
   type SavedFailure,
-} from '../../engine/saved/saved-failure-format.ts';
+} from '../../engine/saved/failure-format.ts';
 import { finishGrade, grade, studentEntry, type GradeOptions } from '../../engine/grade.ts';
 import { readLastReport } from '../../engine/saved/grade-reports.ts';
 import { describeCourseChange } from '../../engine/saved/course-release.ts';
@@ -155,15 +155,8 @@ async function requestSavedReplay(word: string, flags: Flags<'replay'>): Promise
   const options = { lab, suite, entry, base, ...readRunFlags(flags) };
   const run = () => replayFailure(savedFailure, options);
   const known = { digest, by: 'the saved failure', release: savedFailure.release };
-  return {
-    id,
-    lab,
-    seed: { number: seed.number, seed: seed.text },
-    options,
-    known,
-    savedFailure,
-    run,
-  };
+  const savedSeed = { number: seed.number, seed: seed.text };
+  return { id, lab, seed: savedSeed, options, known, savedFailure, run };
 }
 
 async function requestScenarioReplay(id: string, flags: Flags<'replay'>): Promise<ReplayRequest> {

@@ -24,6 +24,7 @@ export type HostSource = {
 
 const isHost = (value: Host | TaskOutcome<Task>): value is Host => !('kind' in value);
 
+type RunArgs = Parameters<RunInHost>;
 type QueuedTask = {
   readonly code: string;
   readonly task: Task;
@@ -116,10 +117,7 @@ export class HostPool {
     if (!queued.isCanceled && !this.#ended) queued.settle(outcome);
   }
 
-  async #runWithRetries(
-    queued: QueuedTask,
-    args: Parameters<RunInHost>,
-  ): Promise<TaskOutcome<Task>> {
+  async #runWithRetries(queued: QueuedTask, args: RunArgs): Promise<TaskOutcome<Task>> {
     const isCanceled = (): boolean => queued.isCanceled === true || this.#ended;
     for (let tries = 1; !isCanceled(); tries++) {
       const host = await this.#takeHost(tries > 1);
@@ -142,11 +140,7 @@ export class HostPool {
     return this.#idle.pop() ?? (await (this.#startingHosts.shift() ?? this.#startHost()));
   }
 
-  async #runOn(
-    host: Host,
-    queued: QueuedTask,
-    args: Parameters<RunInHost>,
-  ): Promise<TaskOutcome<Task>> {
+  async #runOn(host: Host, queued: QueuedTask, args: RunArgs): Promise<TaskOutcome<Task>> {
     this.#running.set(queued, host);
     const outcome = await host.run(...args);
     this.#running.set(queued, undefined);

@@ -42,10 +42,7 @@ function parseJson(line: string): unknown {
 }
 
 /** Reads a host's unvalidated messages. Closes the pipe if a message exceeds the size limit. */
-export function readHostMessages(
-  { stdio }: ChildProcess,
-  onMessage: (message: unknown) => void,
-): void {
+export function readMessages({ stdio }: ChildProcess, onMessage: (message: unknown) => void): void {
   const pipe = stdio.at(MESSAGE_PIPE) as Readable;
   let chunks: Buffer[] = [];
   let length = 0;

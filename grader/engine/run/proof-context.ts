@@ -24,10 +24,10 @@ const MAX_PROOF_EVENTS = 5;
 export class ProofContext {
   readonly #restarts = new Map<NodeId, EventOf<'start'>>();
   readonly #lastInputs = new Map<NodeId, EventOf<'deliver'> | EventOf<'invoke'>>();
-  readonly crashesAndRestarts: TraceEvent[] = [];
+  readonly crashEvents: TraceEvent[] = []; // The crashes and restarts of all nodes.
 
   observe(event: TraceEvent): void {
-    if (isCrashOrRestart(event)) this.crashesAndRestarts.push(event);
+    if (isCrashOrRestart(event)) this.crashEvents.push(event);
     if (isNodeInput(event)) this.#lastInputs.set(event.node, event);
     else if (event.type === 'start' && event.life > 1) this.#restarts.set(event.node, event);
   }

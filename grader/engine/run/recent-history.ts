@@ -35,9 +35,7 @@ export class RecentHistory {
     if (!run.violation) return { run, tail };
     const events = [...this.#older, ...this.#newer];
     const violation = addLastChanges(run.violation, events, kit);
-    const missing = violation.proof.filter(
-      (row) => !tail.some((event) => occursAtAny([row], event)),
-    );
+    const missing = violation.proof.filter((row) => !tail.some((kept) => occursAtAny([row], kept)));
     const earlier = events.filter(
       (event) => event.type !== 'violation' && occursAtAny(missing, event),
     );

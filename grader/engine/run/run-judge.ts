@@ -81,10 +81,7 @@ export class RunJudge {
     const winner = this.#violations.toSorted((a, b) => ruleIndex(a) - ruleIndex(b))[0];
     if (!winner) return undefined;
     const rule = this.#kit.rules.rules.find(({ id }) => id === winner.rule);
-    return markCrashFree(
-      this.#context.addContext(winner, this.#kit),
-      rule,
-      this.#context.crashesAndRestarts,
-    );
+    const violation = this.#context.addContext(winner, this.#kit);
+    return markCrashFree(violation, rule, this.#context.crashEvents);
   }
 }

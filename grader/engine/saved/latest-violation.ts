@@ -2,7 +2,7 @@
 import { readNewestReport, type GradeReport } from './grade-reports.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-export type ReportedViolation = {
+export type LabViolation = {
   readonly lab: Lab;
   readonly rule: string;
   readonly scenario: string;
@@ -16,7 +16,7 @@ export type ReportedViolation = {
 export function findFirstViolation(
   { scenarios, failures }: Pick<GradeReport, 'scenarios' | 'failures'>,
   id?: string,
-): Omit<ReportedViolation, 'lab'> | undefined {
+): Omit<LabViolation, 'lab'> | undefined {
   const shown = (failures ?? []).flatMap(({ scenario, step }) =>
     scenarios.filter((row) => row.id === scenario).map((row) => ({ ...row, step })),
   );
@@ -32,10 +32,7 @@ export function findFirstViolation(
 }
 
 /** Returns the first violation in the latest report for these labs. */
-export function findLatestViolation(
-  labs: readonly Lab[],
-  id?: string,
-): ReportedViolation | undefined {
+export function findLatestViolation(labs: readonly Lab[], id?: string): LabViolation | undefined {
   const report = readNewestReport(labs);
   const lab = labs.find((other) => other.id === report?.lab);
   const violation = report && findFirstViolation(report, id);

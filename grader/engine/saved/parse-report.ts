@@ -41,7 +41,7 @@ export function parseReport(text: string, labs: readonly Lab[]): StoredReport {
     what: 'a report',
     version: 1,
     schema: StoredReport,
-    isRecognized: (fields) => 'lab' in fields || 'version' in fields,
+    matches: (fields) => 'lab' in fields || 'version' in fields,
   });
   for (const { failure } of report.scenarios) {
     if (failure?.rule !== undefined) failure.rule = toCurrentRuleId(labs, report.lab, failure.rule);

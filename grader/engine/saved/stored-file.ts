@@ -51,7 +51,7 @@ export type JsonFormat<T> = {
   readonly version: number;
   readonly schema: z.ZodType<T>;
   /** Whether a value looks like this kind of file, even if it's damaged. */
-  isRecognized(fields: Readonly<Record<string, unknown>>): boolean;
+  matches(fields: Readonly<Record<string, unknown>>): boolean;
 };
 
 /** Parses JSON, and checks its kind, version and schema. @throws StoredFileError */
@@ -63,7 +63,7 @@ export function parseStoredJson<T>(text: string, format: JsonFormat<T>): T {
     throw new StoredFileError(`is not ${format.what}: it is not JSON.`);
   }
   const fields = Object(value) as Readonly<Record<string, unknown>>;
-  if (!format.isRecognized(fields)) throw new StoredFileError(`is not ${format.what}.`);
+  if (!format.matches(fields)) throw new StoredFileError(`is not ${format.what}.`);
   const { version = format.version } = fields;
   if (typeof version === 'number' && version !== format.version) {
     const isNewer = version > format.version;

@@ -30,9 +30,9 @@ function useFixedTimes(script: Script, triggers: readonly Trigger[]): Script {
     if (ofStep.length === 0) return step;
     const { action } = step;
     const retime = ({ at, when, ...fault }: Fault): Fault => {
-      const trigger = ofStep.find((other) => other.kind === 'fault' && other.id === fault.id);
+      const found = ofStep.find((other) => other.kind === 'fault' && other.id === fault.id);
       return (
-        trigger?.kind === 'fault' ? { ...fault, at: trigger.at } : { ...fault, at, when }
+        found?.kind === 'fault' ? { ...fault, at: found.at } : { ...fault, at, when }
       ) as Fault;
     };
     const retimed = action.do === 'plan' ? { ...action, plan: action.plan.map(retime) } : action;

@@ -43,10 +43,8 @@ export async function testFaults(
 ): Promise<TestedScript> {
   const faults = listFaultPieces(script);
   const runsWithoutFault: RunOutcome[] = [];
-  if (
-    faults.length === 0 ||
-    (trials.stopReason && (trials.isLong || faults.length > MAX_TESTED_FAULTS))
-  )
+  const isTooCostly = trials.isLong || faults.length > MAX_TESTED_FAULTS;
+  if (faults.length === 0 || (trials.stopReason && isTooCostly))
     return { script, runsWithoutFault };
   const events = trials.countEvents(script);
   if (2 * events > MAX_RUN_EVENTS) return { script, runsWithoutFault };

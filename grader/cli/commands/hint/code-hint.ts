@@ -1,7 +1,7 @@
 /** The first hint about a violation: more of the student's code that led up to it. */
 import { BundleError } from '../../../engine/loader/bundle-submission.ts';
 import { findDecisions } from '../../../engine/recording/decisions.ts';
-import { SavedFailureError } from '../../../engine/saved/saved-failure-format.ts';
+import { SavedFailureError } from '../../../engine/saved/failure-format.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';
 import { decisionLines } from '../../../formats/text/decision-lines.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';

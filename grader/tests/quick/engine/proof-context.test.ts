@@ -40,11 +40,7 @@ test.each([
   const twoRows = { ...violation, proof: [{ at: 20, node: 'n1', text: 'begins' }, ...proof] };
   const whole = context.addContext(twoRows, { labels: {} });
   expect(whole.proof.some((row) => row.at === at)).toBe(isInvolved);
-  const marked = markCrashFree(
-    whole,
-    { withoutCrash: { question: '?' } },
-    context.crashesAndRestarts,
-  );
+  const marked = markCrashFree(whole, { withoutCrash: { question: '?' } }, context.crashEvents);
   expect(marked.isCrashFree ?? false).toBe(!isInvolved);
 });
 

@@ -6,10 +6,7 @@ import { finishGrade, grade, solutionEntry, type SuitePool } from '../../../engi
 import { createReplayTask } from '../../../engine/host/recheck-failures.ts';
 import { mutantFolder } from '../../../engine/paths.ts';
 import { openSubmission } from '../../../engine/programs/submission.ts';
-import {
-  parseSavedFailure,
-  serializeSavedFailure,
-} from '../../../engine/saved/saved-failure-format.ts';
+import { parseSavedFailure, serializeSavedFailure } from '../../../engine/saved/failure-format.ts';
 import { createSavedFailure } from '../../../engine/saved/saved-failures.ts';
 import type { MutantDeclaration } from '../../../kit/mutant.ts';
 import { LABS } from '../../../labs/index.ts';

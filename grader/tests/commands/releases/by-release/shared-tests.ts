@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { readJournals } from '../../../../../labs/harness/real/journal-file.ts';
-import { readSavedFailure } from '../../../../engine/saved/saved-failure-format.ts';
+import { readSavedFailure } from '../../../../engine/saved/failure-format.ts';
 import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
 import { listFields } from '../../../support/releases/public-words.ts';
 import {
