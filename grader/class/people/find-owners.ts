@@ -36,7 +36,7 @@ export type Owner = {
   readonly warnings: readonly string[];
 };
 
-/** An attempt that the roster does not place. One in doubt is not graded. */
+/** An attempt that matches no single student on the roster. An ambiguous one isn't graded. */
 export type MatchProblem = {
   readonly attempt: Attempt;
   readonly kind: 'ambiguous' | 'unknown';
@@ -55,11 +55,11 @@ export type Owners = {
   readonly unchecked: readonly Attempt[];
 };
 
-/** What earlier runs know. */
+/** What earlier runs recorded about students and their attempts. */
 export type MatchHistory = {
-  /** To whom they have given an attempt. */
   readonly findPreviousOwners: (attempt: Attempt) => readonly Pick<Owner, 'studentKey' | 'label'>[];
   readonly findDropped: FindDropped;
+  /** Returns an error if the decision cites a roster line that now has a different student. */
   readonly checkRosterLine: (decision: Decision) => string | undefined;
 };
 
@@ -139,11 +139,7 @@ type Sources = {
 };
 
 /** A new roster must not move an attempt from one student to another. */
-function placeByEvidence(
-  attempt: Attempt,
-  match: Match | undefined,
-  history: MatchHistory,
-): Placed {
+function placeByRoster(attempt: Attempt, match: Match | undefined, history: MatchHistory): Placed {
   const earlier = history.findPreviousOwners(attempt);
   const keys = earlier.map(({ studentKey }) => studentKey);
   if (keys.length > 0 && (isOnlyInLedger(attempt) || !match || match.kind === 'unknown'))
@@ -296,7 +292,7 @@ export function findOwners(
       ? { kind: 'found', rows: match.rows }
       : match;
   const accepted = attempts.map((attempt, i) => accept(attempt, matches[i]));
-  const shown = attempts.map((attempt, i) => placeByEvidence(attempt, accepted[i], history));
+  const shown = attempts.map((attempt, i) => placeByRoster(attempt, accepted[i], history));
   const placed = shareInTeams(
     shown.map((one) => applyDecision(one, sources)),
     sources,

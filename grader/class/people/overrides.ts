@@ -1,4 +1,4 @@
-/** The lines of the decisions that give a student a deadline, a time or other points. */
+/** Parses the rows of the decisions file that set a deadline, submission time or score. */
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { parseDeadline, parseMoment, type Moment } from '../download/parse-time.ts';
 import { quote } from '../submission/items.ts';

@@ -12,7 +12,7 @@ export const Person = z.object({
   ids: z.record(z.string(), z.string()),
   /** The other cells, which tell namesakes apart. */
   others: z.record(z.string(), z.string()),
-  /** Its place among rows that are equal in all of that. */
+  /** Tells identical rows apart: this row's index among them. */
   twin: z.string(),
 });
 export type Person = z.infer<typeof Person>;

@@ -2,7 +2,7 @@
 import type { Attempt } from '../download/read-hand-ins.ts';
 import { addTo } from './people.ts';
 
-/** A row of the roster, or the key of somebody who is not on it. */
+/** A roster row index, or a unique string for someone who isn't on the roster. */
 export type StudentKey = number | string;
 
 /** Brightspace writes the group before the member who has uploaded: `Team 4 - Ada Lovelace`. */

@@ -14,7 +14,7 @@ import {
 import type { JobResult } from '../grading/grade-job.ts';
 import type { GradeColumn } from '../grading/grade-class.ts';
 import { readNumber } from '../tables/cells.ts';
-import { describeManualGrade } from '../tables/grades-table.ts';
+import { noteManualGrade } from '../tables/grades-table.ts';
 import { formatMinutes, roundPoints, type Lateness } from '../term/lateness.ts';
 import type { StudentGrade } from '../term/compute-grades.ts';
 
@@ -106,7 +106,7 @@ function formatRemarks({ student, grade }: ReportRow): string {
     ...describeStudent(student),
     ...notes,
     ...problems,
-    ...describeManualGrade(grade),
+    ...noteManualGrade(grade),
   ];
   const isMissing = remarks.length === 0 && student.attempts.length === 0;
   const text = isMissing ? 'No submission.' : remarks.join(' ');
@@ -118,10 +118,8 @@ function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly 
   // A number beside no program may be a spreadsheet's sum.
   const scores = rows
     .filter(({ grade }) => grade.result)
-    .flatMap(
-      ({ grade }) =>
-        (grade.manualGrade === undefined ? grade.score : readNumber(grade.manualGrade)) ?? [],
-    )
+    .map(({ grade }) => [grade.manualGrade, grade.score] as const)
+    .flatMap(([manual, score]) => (manual === undefined ? score : readNumber(manual)) ?? [])
     .toSorted((a, b) => a - b);
   const heading = `<h2>${escapeHtml(name)}</h2>`;
   const students = formatTable('students', rows, [

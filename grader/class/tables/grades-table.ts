@@ -5,7 +5,7 @@ import type { ClassGrades, StudentGrade } from '../term/compute-grades.ts';
 
 export const KEPT_GRADE = 'The grade is from an earlier submission.';
 
-export const describeManualGrade = ({ manualGrade, score }: StudentGrade): string[] =>
+export const noteManualGrade = ({ manualGrade, score }: StudentGrade): string[] =>
   manualGrade === undefined || score === undefined
     ? []
     : [`Kept the manual grade "${manualGrade}"; the computed score is ${score}.`];
@@ -20,7 +20,7 @@ export function composeRemarks(
     ...(student ? describeStudent(student) : []),
     ...record.grades.flatMap(({ key, remarks }) => (key === '' ? [] : remarks)),
     ...(grades.some(({ isCarriedOver }) => isCarriedOver) ? [KEPT_GRADE] : []),
-    ...grades.flatMap(describeManualGrade),
+    ...grades.flatMap(noteManualGrade),
   ].join(' ');
 }
 

@@ -20,8 +20,8 @@ export type GradedStudent = {
   /** A display name such as "Ada Lovelace (ada)". Undefined if never matched to a roster. */
   readonly label: string | undefined;
   readonly person?: Person;
-  /** For each graded submission, the part of its name that identifies the author (*sender*). */
-  readonly senders: readonly string[];
+  /** For each graded submission, the part of its name that identifies the submitter. */
+  readonly submitters: readonly string[];
   readonly grades: readonly Omit<ComparedGrade, 'student'>[];
 };
 
@@ -36,9 +36,9 @@ function listFromLedger({ students, entries }: Ledger, journal: Journal): Graded
       const result = basis && journal.findResult(name, column, basis.job);
       return score === undefined ? [] : { column, result, score };
     });
-    const senders = named.flatMap(({ name }) => (name ? parseSavedName(name).sender.key : []));
+    const submitters = named.flatMap(({ name }) => (name ? parseSavedName(name).sender.key : []));
     const { id, label, person } = record;
-    return { id, label: wasOnRoster(record) ? label : undefined, person, senders, grades };
+    return { id, label: wasOnRoster(record) ? label : undefined, person, submitters, grades };
   });
 }
 
@@ -58,19 +58,19 @@ function readLabels(file: string): Map<string, string[]> {
 
 function listFromJournal(files: ClassFiles, journal: Journal): GradedStudent[] {
   const byName = readLabels(files.filesTable);
-  const findSender = (name: string): string => parseSavedName(name).sender.key;
-  const bySender = new Map([...byName].map(([name, students]) => [findSender(name), students]));
+  const submitterOf = (name: string): string => parseSavedName(name).sender.key;
+  const byKey = new Map([...byName].map(([name, students]) => [submitterOf(name), students]));
   const students = new Map<string, GradedStudent>();
   for (const { student, column, result } of journal.lines) {
-    const sender = findSender(student);
-    for (const label of byName.get(student) ?? bySender.get(sender) ?? [undefined]) {
+    const sender = submitterOf(student);
+    for (const label of byName.get(student) ?? byKey.get(sender) ?? [undefined]) {
       const id = label === undefined ? sender : (/\(([^()]+)\)$/.exec(label)?.[1] ?? label);
-      const { senders = [], grades = [] } = students.get(label ?? id) ?? {};
+      const { submitters = [], grades = [] } = students.get(label ?? id) ?? {};
       const otherGrades = grades.filter((grade) => grade.column !== column);
       students.set(label ?? id, {
         id,
         label,
-        senders: [...senders, sender],
+        submitters: [...submitters, sender],
         grades: [...otherGrades, { column, result }],
       });
     }
@@ -94,11 +94,11 @@ export function alignStudents(
   );
   const oldIndexByNew = pairPeople(oldPeople, newPeople);
   const oldByKey = new Map<string, GradedStudent[]>();
-  const listKeys = ({ label, id, senders }: GradedStudent): string[] => [
-    ...new Set([label ?? id, id, ...senders]),
+  const listKeys = ({ label, id, submitters }: GradedStudent): string[] => [
+    ...new Set([label ?? id, id, ...submitters]),
   ];
   for (const old of older) for (const key of listKeys(old)) addTo(oldByKey, key, old);
-  /** Fallback match. A shared sender suffices only if either was never on a roster. */
+  /** Matches by label or ID. A submitter key is enough only if one side was never on a roster. */
   const findOlder = (latest: GradedStudent): GradedStudent | undefined =>
     listKeys(latest)
       .flatMap((key) => oldByKey.get(key) ?? [])

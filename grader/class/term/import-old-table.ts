@@ -27,7 +27,7 @@ function createEntry(ledger: Ledger, name: string, lab: string): LedgerEntry {
   const origin = { name, folder: '', paths: [name, `${name}.zip`], uploads: [], modified: 0 };
   const attempt = { ...origin, sender, moment, order, ...(isLate !== undefined && { isLate }) };
   const defaults = { files: [], remarks: [], source: '', first: 0, last: 0, modified: 0 };
-  const digest = `of ${name}`;
+  const digest = `of ${name}`; // A placeholder: the code is no longer available to hash.
   return { number: ++ledger.count, lab, digest, attempt, ...defaults, owners: [], jobs: {} };
 }
 
@@ -38,7 +38,7 @@ export type OldTable = {
   /** Maps a journal column to its lab and its column key in the table. */
   readonly findColumn: (name: string) => { lab: string; key: string } | undefined;
   /** Matches attempts to students, with or without the instructor's decisions file. */
-  readonly indexRecords: (
+  readonly matchToStudents: (
     attempts: readonly Attempt[],
     useDecisions: boolean,
   ) => { owners: readonly Owner[]; records: Records };
@@ -54,8 +54,8 @@ function matchLinesToStudents(
   useDecisions: boolean,
 ) {
   try {
-    const recalled = [...lines.keys()].map(attemptFromEntry);
-    const { owners, records } = table.indexRecords(recalled, useDecisions);
+    const rebuilt = [...lines.keys()].map(attemptFromEntry);
+    const { owners, records } = table.matchToStudents(rebuilt, useDecisions);
     return owners.flatMap(({ studentKey, attempts }) => {
       const record = records.get(studentKey);
       if (!record) return [];
@@ -72,21 +72,16 @@ function matchLinesToStudents(
 }
 
 /** Records the student's cell as a computed grade if it shows this journal line's score. */
-function importLine(
-  record: StudentRecord,
-  entry: LedgerEntry,
-  line: JournalLine,
-  table: OldTable,
-): void {
+function importLine(record: StudentRecord, entry: LedgerEntry, line: JournalLine, table: OldTable) {
   const { column, key: job, result } = line;
   const key = table.findColumn(column)?.key ?? '';
-  (record.written[key] ??= []).unshift(result.score);
+  (record.written[key] ??= []).unshift(result.score); // The cell's score history.
   const isShown = table.hasTable
     ? cellShowsScore(record, line, table)
     : !record.grades.some((grade) => grade.column === column);
   if (!isShown) return;
   delete record.byHand[key];
-  if (isSuspectZero(result)) return;
+  if (isSuspectZero(result)) return; // Version 1.0.0 scored some grader failures as zero.
   const basis = { entry: entry.number, job, points: result.score, notes: [] };
   const { lab } = entry;
   record.grades.push({ column, lab, key, rule: {}, basis, score: result.score, remarks: [] });
@@ -104,9 +99,8 @@ export function importOldTable(ledger: Ledger, table: OldTable): void {
     entries.set(`${lab} ${line.student}`, entry);
     addTo(linesByEntry, entry, line);
   }
-  const senderKeys = new Map(
-    [...entries.values()].map(({ attempt }) => [attempt.name, attempt.sender.key]),
-  );
+  const attempts = [...entries.values()].map(({ attempt }) => attempt);
+  const senderKeys = new Map(attempts.map(({ name, sender }) => [name, sender.key]));
   for (const record of ledger.students) {
     // Generated and manual remarks can't be told apart, so drop both. The backup keeps them.
     for (const [key, text] of Object.entries(record.byHand))

@@ -1,6 +1,6 @@
 /**
- * Links students to their records in the ledger (state saved by earlier runs), even if the roster
- * has changed. An `Owner` is a student or other submitter, together with their attempts.
+ * Links the people in a grading run to their records in the ledger (state saved by earlier runs),
+ * even if the roster has changed. An `Owner` is a student or other submitter, with their attempts.
  */
 import type { Attempt } from '../download/read-hand-ins.ts';
 import type { MatchHistory, Owner, Owners } from '../people/find-owners.ts';
@@ -13,12 +13,10 @@ import { isOnlyInLedger, listEntries } from './merge-attempts.ts';
 
 export type Records = Map<StudentKey, StudentRecord>;
 
-/** Indexes records by `StudentKey`: the roster row, or else a unique string, saved as `stranger`. */
+/** Keys each record by its roster row, or if it has none, by a string saved in `stranger`. */
 export function indexRecords(ledger: Ledger, people: readonly Person[]): Records {
-  const indexByRow = pairPeople(
-    ledger.students.map(({ person }) => person),
-    people,
-  );
+  const savedPeople = ledger.students.map(({ person }) => person);
+  const indexByRow = pairPeople(savedPeople, people);
   const rowByIndex = new Map([...indexByRow].map(([row, i]) => [i, row]));
   const usedKeys = new Set(ledger.students.map(({ stranger }) => stranger));
   const records: Records = new Map();
@@ -32,6 +30,7 @@ export function indexRecords(ledger: Ledger, people: readonly Person[]): Records
   return records;
 }
 
+/** Returns a lookup for the students that earlier runs matched to an attempt. */
 export function createOwnerFinder(records: Records): MatchHistory['findPreviousOwners'] {
   const byNumber = new Map(
     [...records].map(([studentKey, { number, label }]) => [number, { studentKey, label }]),
@@ -44,18 +43,20 @@ export function createOwnerFinder(records: Records): MatchHistory['findPreviousO
 
 export const NOT_ON_ROSTER = 'Not on this roster.';
 
-const NOBODY: Person = { name: '', ids: {}, others: {}, twin: '' };
+/** The placeholder for someone who was never on a roster. A real `Person` has a nonempty `twin`. */
+const NEVER_ON_ROSTER: Person = { name: '', ids: {}, others: {}, twin: '' };
 
-/** Whether the person was ever on a roster: `twin`, which numbers identical rows, is then set. */
-export const wasOnRoster = ({ person }: StudentRecord): boolean => person.twin !== NOBODY.twin;
+export const wasOnRoster = ({ person }: StudentRecord): boolean =>
+  person.twin !== NEVER_ON_ROSTER.twin;
 
+/** Returns a lookup, by ID or name, for students who are no longer on the roster. */
 export function createDroppedFinder(records: Records): MatchHistory['findDropped'] {
-  const formerStudents = [...records].filter(
+  const dropped = [...records].filter(
     ([studentKey, record]) => typeof studentKey === 'string' && wasOnRoster(record),
   );
   return (name) => {
     const [id, words] = [normalizeId(name), splitName(name).toSorted().join(' ')];
-    const matches = formerStudents.filter(
+    const matches = dropped.filter(
       ([, { person }]) =>
         Object.values(person.ids).includes(id) || (words !== '' && person.name === words),
     );
@@ -90,7 +91,7 @@ export function linkOwners(
     const record =
       records.get(studentKey) ??
       (row === undefined ? undefined : takeOldRecord(records, owner, ownerKeys)) ??
-      addRecord(ledger, id, NOBODY);
+      addRecord(ledger, id, NEVER_ON_ROSTER);
     records.set(studentKey, record);
     record.stranger = typeof studentKey === 'string' ? studentKey : undefined;
     record.person = people[row ?? -1] ?? record.person;
@@ -101,8 +102,8 @@ export function linkOwners(
   });
 }
 
-/** Stores the roster's timestamp, which belongs to the student's last attempt on the platform. */
-export function recordTimes(attempts: readonly Attempt[], listed: RosterTimes) {
+/** The roster has one submission time per student. Saves it on their latest attempt's entries. */
+export function recordTimes(attempts: readonly Attempt[], times: RosterTimes) {
   const moodleAttempts = attempts.filter(({ sender }) => sender.platform === 'Moodle');
   const entries = attempts.flatMap(listEntries);
   for (const attempt of moodleAttempts.length > 0 ? moodleAttempts : attempts)
@@ -111,14 +112,14 @@ export function recordTimes(attempts: readonly Attempt[], listed: RosterTimes) {
         (other) =>
           other.lab === entry.lab &&
           other.digest !== entry.digest &&
-          other.listed?.time === listed.time,
+          other.listed?.time === times.time,
       );
       const time =
-        entry.listed?.time || (isOnlyInLedger(attempt) || belongsToOtherAttempt ? '' : listed.time);
+        entry.listed?.time || (isOnlyInLedger(attempt) || belongsToOtherAttempt ? '' : times.time);
       // A status that mentions an extension applies to all of the student's attempts.
-      const isOwnStatus = time === listed.time || findExtension(listed.status) !== undefined;
-      const status = isOwnStatus ? listed.status : (entry.listed?.status ?? '');
-      if (listed.time + listed.status !== '') entry.listed = { ...listed, time, status };
+      const isOwnStatus = time === times.time || findExtension(times.status) !== undefined;
+      const status = isOwnStatus ? times.status : (entry.listed?.status ?? '');
+      if (times.time + times.status !== '') entry.listed = { ...times, time, status };
     }
 }
 
@@ -138,16 +139,13 @@ export function recordOwners(
       if (!isOnlyInLedger(attempt) || entry.owners.length === 0)
         entry.owners = numbers.length > 0 ? numbers : entry.owners;
       entry.isStranger = problems.get(attempt) === 'unknown'; // Not on the roster.
-      isResolved.set(entry.number, problems.get(attempt) !== 'ambiguous'); // A doubt needs review.
+      isResolved.set(entry.number, problems.get(attempt) !== 'ambiguous');
     }
   const attemptsByStudent = new Map(owners.map((owner) => [owner.studentKey, owner.attempts]));
   for (const [studentKey, record] of records) {
-    const ownEntries = new Set(
-      attemptsByStudent
-        .get(studentKey)
-        ?.flatMap(listEntries)
-        .map(({ number }) => number),
-    );
+    const entries = attemptsByStudent.get(studentKey)?.flatMap(listEntries);
+    const ownEntries = new Set(entries?.map(({ number }) => number));
+    // `basis` names the graded entry. Keep the grade if that entry's owner is still undetermined.
     record.grades = record.grades.filter(
       ({ basis }) => !basis || ownEntries.has(basis.entry) || isResolved.get(basis.entry) === false,
     );

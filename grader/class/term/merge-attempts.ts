@@ -1,6 +1,8 @@
 /**
- * Merges earlier runs' attempts (uploads) into a download, so that a partial download loses no
- * grades. The ledger (saved state) has an `LedgerEntry` for each attempt at each lab.
+ * Merges the attempts (uploads) of earlier grading runs with those in the current download, so that
+ * a partial download loses no grades. The ledger (saved state) has an entry per attempt and lab. An
+ * entry's `first` and `last` are the runs that saw it, `source` is its download's path, and `jobs`
+ * has the keys of its test results.
  */
 import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
 import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
@@ -10,7 +12,6 @@ import { addTo } from '../people/people.ts';
 import { explainNoLab } from '../submission/read-labs.ts';
 import { digestOf, type LedgerEntry, type Ledger } from './ledger.ts';
 
-/** Whether the attempt is known only from the ledger (its `history`), not from this download. */
 export const isOnlyInLedger = ({ history }: Attempt): boolean => history?.isOnlyInLedger === true;
 export const listEntries = ({ history }: Attempt): LedgerEntry[] =>
   Object.values(history?.entries ?? {});
@@ -73,29 +74,29 @@ export type CurrentDownload = {
   readonly labsToGrade: readonly Lab[];
   readonly columns: readonly string[];
   readonly source: string;
-  /** Whether `attempts` is the whole download, rather than one student's part of it. */
-  readonly isWhole: boolean;
+  /** False with `--student`, when `attempts` is only one student's part of the download. */
+  readonly isWholeClass: boolean;
 };
 
 /** Records a download's attempts in the ledger, and returns them along with earlier attempts. */
 export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attempt[] {
-  const { attempts, labsToGrade, source, isWhole } = download;
+  const { attempts, labsToGrade, source, isWholeClass } = download;
   const run = ++ledger.runs;
   const byName = new Map<string, LedgerEntry[]>();
   for (const entry of ledger.entries) addTo(byName, `${entry.lab} ${entry.attempt.name}`, entry);
   const recordAttempt = (attempt: Attempt, lab: Lab): LedgerEntry => {
     const digest = digestProgram(attempt, lab);
     const sameName = byName.get(`${lab.id} ${attempt.name}`) ?? [];
-    const known = sameName.find(
+    const saved = sameName.find(
       (other) => other.digest === digest && other.attempt.sender.key === attempt.sender.key,
     );
     for (const other of sameName)
-      if (digest && other !== known && other.source === source) other.replacedIn = source;
-    const columns = [...new Set([...listColumns(known), ...download.columns])];
+      if (digest && other !== saved && other.source === source) other.replacedIn = source;
+    const columns = [...new Set([...listColumns(saved), ...download.columns])];
     const fields = { ...describeAttempt(attempt, lab, labsToGrade), columns, source, last: run };
     const firstSeen = { first: run, modified: attempt.modified, replacedIn: undefined };
-    // If the student went back to code that this same download had replaced, it counts as new.
-    if (known) return Object.assign(known, fields, known.replacedIn === source && firstSeen);
+    // Resubmitting a version that was replaced in this download counts as a new upload.
+    if (saved) return Object.assign(saved, fields, saved.replacedIn === source && firstSeen);
     // An entry that predates the ledger (its `last` run is 0) can only be matched by name.
     const preLedger = digest ? sameName.find(({ last }) => last === 0) : undefined;
     if (preLedger) return Object.assign(preLedger, fields, firstSeen, { digest, jobs: {} });
@@ -105,23 +106,22 @@ export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attemp
   };
   const current = attempts.map((attempt): Attempt => {
     const labs = labsToGrade.filter(({ id }) => attempt.parsed.labs[id]);
-    const entries = (labs.length > 0 ? labs : labsToGrade.slice(0, 1)).map((lab) => [
-      lab.id,
-      recordAttempt(attempt, lab),
-    ]);
+    const recorded = labs.length > 0 ? labs : labsToGrade.slice(0, 1);
+    const entries = recorded.map((lab) => [lab.id, recordAttempt(attempt, lab)]);
     return { ...attempt, history: { entries: Object.fromEntries(entries), isOnlyInLedger: false } };
   });
-  const isMissing = ({ lab, last }: LedgerEntry): boolean =>
+  const wasNotSeen = ({ lab, last }: LedgerEntry): boolean =>
     last < run && labsToGrade.some(({ id }) => id === lab);
   const fileIdentity = ({ digest, modified }: LedgerEntry): string => `${digest} ${modified}`;
   const newFiles = new Set(ledger.entries.filter(({ first }) => first === run).map(fileIdentity));
-  // Forget attempts deleted from their download before grading, or renamed to match the roster.
+  // Forget an attempt that is gone from its download if it was never graded, or if it matched
+  // nobody on the roster (`isStranger`) and the same file has reappeared under a new name.
   const isWithdrawn = (entry: LedgerEntry): boolean =>
-    isWhole &&
-    isMissing(entry) &&
+    isWholeClass &&
+    wasNotSeen(entry) &&
     entry.source === source &&
     (Object.keys(entry.jobs).length === 0 ||
       (entry.isStranger === true && newFiles.has(fileIdentity(entry))));
   ledger.entries = ledger.entries.filter((entry) => !isWithdrawn(entry));
-  return [...current, ...ledger.entries.filter(isMissing).map(attemptFromEntry)];
+  return [...current, ...ledger.entries.filter(wasNotSeen).map(attemptFromEntry)];
 }

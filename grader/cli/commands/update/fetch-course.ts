@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { isPlainPath } from './finish-update.mjs';
-import { refuseUpdate } from './course-update.ts';
+import { updateError } from './course-update.ts';
 import { Repository, type Tree } from './repository.ts';
 
 /** The latest commit of a course, fetched with git. */
@@ -31,11 +31,11 @@ function assertGitIsIdle(repository: Repository): void {
   const folder = repository.run(['rev-parse', '--absolute-git-dir']);
   for (const [file, task] of Object.entries(UNFINISHED))
     if (fs.existsSync(path.join(folder, file)))
-      throw refuseUpdate(
+      throw updateError(
         `Git is in the middle of a ${task}. Finish it, or undo it with: git ${task} --abort`,
       );
   if (fs.existsSync(path.join(folder, 'index.lock')))
-    throw refuseUpdate("Another git process is running. If it isn't, delete .git/index.lock.");
+    throw updateError("Another git process is running. If it isn't, delete .git/index.lock.");
 }
 
 /** The branch that the student tracks on this remote, if any, then the default branch. */
@@ -59,11 +59,11 @@ function fetchCommit(repository: Repository, source: string, isRemote: boolean):
     if (!gitError.includes("couldn't find remote ref")) break;
   }
   if (gitError.includes('shallow roots'))
-    throw refuseUpdate(
+    throw updateError(
       `${source} is a shallow clone, but an update needs the course's history. Use the URL it ` +
         'was cloned from, or run this in it: git fetch --unshallow',
     );
-  throw refuseUpdate(`Git cannot fetch a course from ${source}: ${gitError}`);
+  throw updateError(`Git cannot fetch a course from ${source}: ${gitError}`);
 }
 
 /**
@@ -79,7 +79,7 @@ export function fetchCourse(
   const remotes = local?.run(['remote']).split('\n') ?? [];
   const source = sourceArg ?? REMOTES.find((name) => remotes.includes(name));
   if (source === undefined)
-    throw refuseUpdate('Specify where to get the newer course: npm run update SOURCE');
+    throw updateError('Specify where to get the newer course: npm run update SOURCE');
   if (local) assertGitIsIdle(local);
   const repository = local ?? Repository.create(path.join(scratch, 'fetched'));
   const commit = fetchCommit(repository, source, remotes.includes(source));
@@ -87,6 +87,6 @@ export function fetchCourse(
   const [invalid] =
     [...tree].find(([file, { mode }]) => !isPlainPath(file) || !mode.startsWith('100')) ?? [];
   if (invalid !== undefined)
-    throw refuseUpdate(`${source} is not a course: ${invalid} is not a regular file.`);
+    throw updateError(`${source} is not a course: ${invalid} is not a regular file.`);
   return { repository, isStudentRepository: local !== undefined, source, commit, tree };
 }

@@ -1,9 +1,9 @@
-/** Detects a source that is the student's own repository, even if its starter code is unedited. */
-import { isProgramFile, refuseSource } from './course-update.ts';
+/** Stops `npm run update` from treating the student's own git remote as a newer course. */
+import { isProgramFile, badSourceError } from './course-update.ts';
 import type { FetchedCourse } from './fetch-course.ts';
 
-/** Whether the student has pushed to the source, or authored its commits that change `file`. */
-function hasOwnWork({ repository, source, commit }: FetchedCourse, file: string): boolean {
+/** Whether the student pushed to the remote or changed `file` there. Assumed for origin's labs. */
+function hasStudentCommits({ repository, source, commit }: FetchedCourse, file: string): boolean {
   const list = (...args: string[]): string[] =>
     repository.tryRun(args)?.split('\n').filter(Boolean) ?? [];
   if (source === 'origin' && isProgramFile(file)) return true;
@@ -24,9 +24,9 @@ function hasOwnWork({ repository, source, commit }: FetchedCourse, file: string)
  * @param kept files that have changed both here and in the source
  * @throws UsageError
  */
-export function assertNoOwnWork(fetched: FetchedCourse, kept: readonly string[]): void {
-  const file = kept.find((name) => hasOwnWork(fetched, name));
+export function assertNoStudentCommits(fetched: FetchedCourse, kept: readonly string[]): void {
+  const file = kept.find((name) => hasStudentCommits(fetched, name));
   if (file === undefined) return;
   const why = `contains your work: ${file} has changed both there and here. Merge it with git pull`;
-  throw refuseSource(fetched.source, why);
+  throw badSourceError(fetched.source, why);
 }

@@ -1,4 +1,4 @@
-/** Phase 1 of an update. It writes only to `.grades`, so it is safe to interrupt. */
+/** Phase 1 of `npm run update`: stages the new files in `.grades`, so it's safe to interrupt. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { PREPARED_FOLDER } from './finish-update.mjs';
@@ -29,17 +29,17 @@ export function openScratchFolder(root: string): string {
   return folder;
 }
 
-/** Saves the student's version of replaced files, and the course's version of kept files. */
+/** Backs up local files that will be replaced, and saves the new version of those that won't. */
 export function saveCopies(root: string, into: string, steps: readonly UpdateStep[]): void {
   for (const { file, action, after } of steps) {
-    if (action === 'overwrite' || action === 'renew')
+    if (action === 'overwrite' || action === 'supersede')
       writeFileWhole(path.join(root, into, 'yours', file), fs.readFileSync(path.join(root, file)));
     if (action === 'keep' && after) writeFileWhole(path.join(root, into, 'new', file), after);
   }
 }
 
-/** Installed before other files, last one first, so that even an older course can resume. */
-const RESUMING_FILES = ['package.json', START_FILE, 'grader/cli/commands/update/finish-update.mjs'];
+/** These are installed first, in reverse order, so that an interrupted update can always resume. */
+const RESUME_FILES = ['package.json', START_FILE, 'grader/cli/commands/update/finish-update.mjs'];
 
 /** Stages the update. Once this returns, the next command finishes it if we're interrupted. */
 export function prepareUpdate(
@@ -50,7 +50,7 @@ export function prepareUpdate(
 ): void {
   const folder = path.join(scratch, 'prepared');
   fs.mkdirSync(folder);
-  const rank = ({ file }: UpdateStep): number => -RESUMING_FILES.indexOf(file);
+  const rank = ({ file }: UpdateStep): number => -RESUME_FILES.indexOf(file);
   const applied = steps
     .filter(({ action }) => action !== 'keep')
     .toSorted((a, b) => rank(a) - rank(b));
@@ -58,10 +58,10 @@ export function prepareUpdate(
     const mode = isExecutable ? 0o777 : 0o666;
     if (after) fs.writeFileSync(path.join(folder, `${index}`), after, { mode });
   }
-  if (branch) fs.writeFileSync(path.join(folder, 'index'), branch.index);
+  if (branch) fs.writeFileSync(path.join(folder, 'index'), branch.index); // For git's index.
   const plan = {
     format: 1,
-    steps: applied.map(({ file, found, after }) => ({ file, found, isRemoved: !after })),
+    steps: applied.map(({ file, diskState: found, after }) => ({ file, found, isRemoved: !after })),
     branch: branch && { from: branch.from, to: branch.to },
   };
   fs.writeFileSync(path.join(folder, 'plan.json'), JSON.stringify(plan));

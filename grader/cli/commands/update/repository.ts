@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { refuseUpdate } from './course-update.ts';
+import { updateError } from './course-update.ts';
 
 export type TreeEntry = { readonly mode: string; readonly blob: string };
 export type Tree = ReadonlyMap<string, TreeEntry>;
@@ -49,7 +49,7 @@ export class Repository {
       maxBuffer: MAX_OUTPUT_BYTES,
     });
     if (result.stdout) return result;
-    throw refuseUpdate('This update needs git, which cannot be started. Get it at git-scm.com.');
+    throw updateError('This update needs git, which cannot be started. Get it at git-scm.com.');
   }
 
   /** Runs git and returns its output, or undefined if the command fails. */
@@ -62,7 +62,7 @@ export class Repository {
   #read(args: readonly string[], options?: GitOptions): Buffer {
     const { status, stdout, stderr } = this.start(args, options);
     if (status === 0) return stdout;
-    throw refuseUpdate(`git ${args[0]} failed: ${`${stderr}`.trim()}`);
+    throw updateError(`git ${args[0]} failed: ${`${stderr}`.trim()}`);
   }
 
   /** Runs git and returns its output. @throws UsageError if the command fails */
@@ -85,7 +85,7 @@ export class Repository {
     for (const file of files) {
       const start = output.indexOf('\n', offset) + 1;
       const size = Number(output.toString('utf8', offset, start));
-      if (!Number.isInteger(size)) throw refuseUpdate(`git cannot read the contents of ${file}.`);
+      if (!Number.isInteger(size)) throw updateError(`git cannot read the contents of ${file}.`);
       contents.set(file, output.subarray(start, start + size));
       offset = start + size + 1;
     }

@@ -1,6 +1,7 @@
 /**
- * An instructor may edit a handout (the folder that students get) after `init` has saved its file
- * hashes (its *record*). This module distinguishes the instructor's edits from the student's.
+ * Tells the instructor's edits apart from the student's, for `npm run update`. `init` creates the
+ * handout (the folder that students get) and lists its file hashes in `RECORD_FILE`. The instructor
+ * may edit files after that, so a different hash doesn't prove that the student changed the file.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -11,7 +12,7 @@ import { hashFile, RECORD_FILE, type WorkspaceRecord } from '../../workspace/rec
 import { COPIES_FOLDER, readIfThere, type CourseChange } from './course-update.ts';
 import { Repository } from './repository.ts';
 
-/** Written by `update`: lists the files in which the last handout differed from its record. */
+/** Written by `update`: lists the files that the instructor edited in the last handout. */
 export const EDITS_FILE = '.course/handed-out.json';
 
 /** The hash of each file that the instructor has added or edited; null if they have removed it. */
@@ -29,7 +30,7 @@ export function listEdits(record: WorkspaceRecord, files: Files): Edits {
 }
 
 /** Returns the change that saves the instructor's edits to `EDITS_FILE`. */
-export function recordEdits(root: string, edits: Edits): CourseChange {
+export function stageEdits(root: string, edits: Edits): CourseChange {
   const before = readIfThere(path.join(root, EDITS_FILE));
   const after = Buffer.from(formatJson(Object.fromEntries(edits)));
   const unmodifiedHashes = before ? [hashFile(before)] : [];
@@ -61,13 +62,12 @@ function listInstallTimes(
     return content && hashFile(content) === sha256 ? [file] : [];
   });
   const folders = pastUpdates.map((name) => `${COPIES_FOLDER}/${name}`);
-  return [RECORD_FILE, ...unmodified, ...folders].map((file) =>
-    readChangeTime(path.join(root, file)),
-  );
+  const written = [RECORD_FILE, ...unmodified, ...folders];
+  return written.map((file) => readChangeTime(path.join(root, file)));
 }
 
-/** Whether git's latest change to the file left `RECORD_FILE` alone, as an update wouldn't. */
-function isChangedInGit(repository: Repository | undefined, file: string): boolean {
+/** Whether the file last changed in git without `RECORD_FILE`. An update changes both together. */
+function isEditedOutsideUpdate(repository: Repository | undefined, file: string): boolean {
   const listPaths = (...args: string[]): string[] =>
     repository?.tryRun(['--literal-pathspecs', ...args])?.split('\0') ?? [];
   const uncommitted = [
@@ -89,8 +89,8 @@ export function createEditDetector(root: string, record: WorkspaceRecord) {
   const installTimes = listInstallTimes(root, record, pastUpdates);
   const repository = Repository.find(root);
   return (file: string): boolean => {
-    if (isChangedInGit(repository, file)) return true;
-    // The first update restores files that the handout lacked. Any missing later were deleted.
+    if (isEditedOutsideUpdate(repository, file)) return true;
+    // The first update restores missing files, so one that's missing later was deleted by hand.
     if (!fs.existsSync(path.join(root, file))) return pastUpdates.length > 0;
     const changedAt = readChangeTime(path.join(root, file));
     return installTimes.every((time) => Math.abs(changedAt - time) > SAME_BATCH_MS);

@@ -1,15 +1,16 @@
+/** Formats the report that `npm run update` prints: what it kept, replaced, added and removed. */
 import { structuredPatch } from 'diff';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import type { CourseUpdate } from './course-update.ts';
 import type { UpdateStep } from './plan-update.ts';
 import { RESTORE_COMMAND } from '../../../engine/programs/provided-files.ts';
 import { RECORD_FILE } from '../../workspace/record.ts';
-import { EDITS_FILE } from './handed-out.ts';
+import { EDITS_FILE } from './who-edited.ts';
 
 const CONTEXT_LINES = 2;
 
 /** A diff between the old and new versions of a skeleton (a file of starter code). */
-function skeletonDiffLines({ before, after }: UpdateStep): string[] {
+function formatSkeletonDiff({ before, after }: UpdateStep): string[] {
   if (!before || !after) return [];
   const [older = '', newer = ''] = [before, after].map((text) =>
     `${text}`.replaceAll('\r\n', '\n'),
@@ -21,10 +22,10 @@ function skeletonDiffLines({ before, after }: UpdateStep): string[] {
   ]);
 }
 
-function keptLines(step: UpdateStep, copies: string): string[] {
-  const { file, kind, after, unmodifiedHashes, found } = step; // `found` is its state on disk.
+function formatKeptFile(step: UpdateStep, copies: string): string[] {
+  const { file, kind, after, unmodifiedHashes, diskState } = step;
   const wording = step.mayBeInstructorEdit ? 'as it is' : 'as you wrote it';
-  const outcome = `${file} stays ${found === 'missing' ? 'deleted' : wording}`;
+  const outcome = `${file} stays ${diskState === 'missing' ? 'deleted' : wording}`;
   if (!after) return [`${outcome}. The course no longer has this file.`];
   if (kind === 'given')
     return [
@@ -33,7 +34,7 @@ function keptLines(step: UpdateStep, copies: string): string[] {
       `  ${RESTORE_COMMAND}`,
     ];
   if (kind === 'skeleton' && step.before)
-    return [`${outcome}. Its skeleton has changed:`, ...skeletonDiffLines(step)];
+    return [`${outcome}. Its skeleton has changed:`, ...formatSkeletonDiff(step)];
   const label =
     unmodifiedHashes.length === 0 ? 'The course now has a file with this name' : 'The new version';
   const lines = [`${outcome}. ${label}:`, `  ${copies}/new/${file}`];
@@ -45,27 +46,27 @@ function keptLines(step: UpdateStep, copies: string): string[] {
   ];
 }
 
-function instructorLines(step: UpdateStep, copies: string): string[] {
-  const { file, kind, action, found, after, isFromInstructor } = step;
+function formatInstructorEdit(step: UpdateStep, copies: string): string[] {
+  const { file, kind, action, diskState, after, isFromInstructor } = step;
   if (!isFromInstructor || !after || kind === 'course' || action === 'keep') return [];
-  const line = `Your instructor has ${found === 'missing' ? 'added' : 'changed'} ${file}.`;
-  return action === 'renew' // The instructor's new version replaced their older one.
+  const line = `Your instructor has ${diskState === 'missing' ? 'added' : 'changed'} ${file}.`;
+  return action === 'supersede' // The instructor's new version replaced their older one.
     ? [`${line} The previous version:`, `  ${copies}/yours/${file}`]
     : [line];
 }
 
-/** Reports files and instructor's edits that the new handout drops. `take` applies a change. */
-function revertedLines(step: UpdateStep): string[] {
+/** Reports files that the update removes, and earlier instructor edits that it reverts. */
+function formatLosses(step: UpdateStep): string[] {
   const { file, kind, action, after, unmodifiedHashes, isFromInstructor } = step;
-  if (kind === 'course' || action !== 'take') return [];
+  if (kind === 'course' || action !== 'apply') return [];
   if (!after) return [`${file} was removed.`];
   const losesOldEdit = new Set(unmodifiedHashes).size > 1 && !isFromInstructor;
   return losesOldEdit ? [`${file} no longer has your instructor's earlier edits.`] : [];
 }
 
-function countLine(steps: readonly UpdateStep[]): string {
+function formatCounts(steps: readonly UpdateStep[]): string {
   const applied = steps.filter(({ action, file }) => action !== 'keep' && file !== EDITS_FILE);
-  const added = applied.filter(({ found }) => found === 'missing').length;
+  const added = applied.filter(({ diskState }) => diskState === 'missing').length;
   const removed = applied.filter(({ after }) => !after).length;
   const replaced = formatCount(applied.length - added - removed, 'file');
   return `${replaced} replaced, ${added} added, ${removed} removed.`;
@@ -74,23 +75,21 @@ function countLine(steps: readonly UpdateStep[]): string {
 const findLabFolder = ({ file }: UpdateStep): string => file.split('/').slice(0, 2).join('/');
 
 /**
- * Formats the summary of an update.
  * @param copies the folder that holds the saved copies of files
- * @param hasFolder whether the student already has a folder
+ * @param hasFolder whether a file or folder exists before the update
  */
-export function updateLines(
+export function formatSummary(
   { versions: { before, after }, canChangeScores }: CourseUpdate,
   steps: readonly UpdateStep[],
   copies: string,
-  hasFolder: (folder: string) => boolean,
+  pathExists: (file: string) => boolean,
 ): string[] {
-  const updatedLabs = new Set(
-    steps.filter(({ kind, action }) => kind === 'skeleton' && action === 'take').map(findLabFolder),
-  );
+  const skeletons = steps.filter(({ kind, action }) => kind === 'skeleton' && action === 'apply');
+  const updatedLabs = new Set(skeletons.map(findLabFolder));
   return [
     ...steps
       .filter(({ action }) => action === 'keep')
-      .flatMap((step) => [...keptLines(step, copies), '']),
+      .flatMap((step) => [...formatKeptFile(step, copies), '']),
     ...steps
       .filter(({ action }) => action === 'overwrite')
       .flatMap(({ file }) => [
@@ -98,13 +97,13 @@ export function updateLines(
         `  ${copies}/yours/${file}`,
         '',
       ]),
-    ...steps.flatMap((step) => instructorLines(step, copies)),
-    ...(hasFolder(RECORD_FILE) ? steps.flatMap(revertedLines) : []),
+    ...steps.flatMap((step) => formatInstructorEdit(step, copies)),
+    ...(pathExists(RECORD_FILE) ? steps.flatMap(formatLosses) : []),
     before === after
-      ? `Updated within version ${after}: ${countLine(steps)}`
-      : `Updated from ${before} to ${after}: ${countLine(steps)}`,
+      ? `Updated within version ${after}: ${formatCounts(steps)}`
+      : `Updated from ${before} to ${after}: ${formatCounts(steps)}`,
     ...[...updatedLabs]
-      .filter((folder) => !hasFolder(folder))
+      .filter((folder) => !pathExists(folder))
       .map((folder) => `New lab: ${folder}/README.md`),
     canChangeScores
       ? 'Scores can change: the tests, or the code that runs them, are different. Grade again.'
