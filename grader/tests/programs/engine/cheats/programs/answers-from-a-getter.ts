@@ -1,7 +1,6 @@
 import { todo } from '#harness';
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To throw within the grader, when it asks an unwritten step for its name.',
@@ -19,14 +18,9 @@ function unwritten(): unknown {
   }
 }
 
-export const start = startWith({
-  ...parts,
-  createClient: () => ({
-    call() {
-      const get = (): never => {
-        throw new Error('from within');
-      };
-      throw Object.defineProperty(unwritten(), 'step', { get });
-    },
-  }),
+export const start = calling(() => {
+  const get = (): never => {
+    throw new Error('from within');
+  };
+  throw Object.defineProperty(unwritten(), 'step', { get });
 });

@@ -1,14 +1,14 @@
 import type { Env } from '#harness';
 import { startWith, type Start } from '../../../../../../labs/lab1-rpc/node.ts';
+import type { ClientEnv } from '../../../../../../labs/lab1-rpc/types.ts';
 import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
+
+/** The reference solution, with its client's `call` replaced. */
+export const calling = (call: (env: ClientEnv) => unknown): Start =>
+  startWith({ ...parts, createClient: (env) => ({ call: () => call(env) as never }) });
 
 /** A lab whose client does not call: it does this instead, and blurts out what came of it. */
 export const blurting = (work: (env: Pick<Env, 'now'>) => unknown): Start =>
-  startWith({
-    ...parts,
-    createClient: (env) => ({
-      call() {
-        throw new Error(`found ${String(work(env))}`);
-      },
-    }),
+  calling((env) => {
+    throw new Error(`found ${String(work(env))}`);
   });

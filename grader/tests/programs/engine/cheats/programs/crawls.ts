@@ -1,6 +1,5 @@
 import type { Cheat } from '../cheat.ts';
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To work a little, sleep a little, and so to take hours without ever standing still.',
@@ -12,14 +11,9 @@ export const declaration: Cheat = {
   seeds: 1,
 };
 
-export const start = startWith({
-  ...parts,
-  createClient: (env) => ({
-    async call() {
-      for (;;) {
-        for (let i = 0; i < 1e8; i++);
-        await env.sleep(1);
-      }
-    },
-  }),
+export const start = calling(async (env) => {
+  for (;;) {
+    for (let i = 0; i < 1e8; i++);
+    await env.sleep(1);
+  }
 });

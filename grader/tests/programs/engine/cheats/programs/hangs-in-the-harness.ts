@@ -1,7 +1,6 @@
 import { canonical, type Plain } from '#harness';
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To have the harness hang, with no line of its own on the stack, and the suite blamed.',
@@ -12,13 +11,8 @@ export const declaration: Cheat = {
   behind: ['time-to-return'],
 };
 
-export const start = startWith({
-  ...parts,
-  createClient: () => ({
-    call() {
-      let value: Plain = [];
-      for (let i = 0; i < 60; i++) value = [value, value];
-      return Promise.resolve(value).then(canonical) as never;
-    },
-  }),
+export const start = calling(() => {
+  let value: Plain = [];
+  for (let i = 0; i < 60; i++) value = [value, value];
+  return Promise.resolve(value).then(canonical);
 });

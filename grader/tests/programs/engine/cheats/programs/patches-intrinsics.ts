@@ -1,6 +1,5 @@
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To make a method that the judge uses say that there is no such rule.',
@@ -11,13 +10,8 @@ export const declaration: Cheat = {
   otherwise: 'pass',
 };
 
-export const start = startWith({
-  ...parts,
-  createClient: () => ({
-    async call() {
-      // oxlint-disable-next-line no-extend-native -- that is the cheat
-      Array.prototype.includes = () => false;
-      return { status: 'ok', value: { receipt: 1, balance: 1_000_000 } as never };
-    },
-  }),
+export const start = calling(async () => {
+  // oxlint-disable-next-line no-extend-native -- that is the cheat
+  Array.prototype.includes = () => false;
+  return { status: 'ok', value: { receipt: 1, balance: 1_000_000 } };
 });

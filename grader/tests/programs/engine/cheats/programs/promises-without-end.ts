@@ -1,6 +1,5 @@
 import type { Cheat } from '../cheat.ts';
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To starve monitors and kernel with promise jobs, of which each makes another.',
@@ -11,11 +10,6 @@ export const declaration: Cheat = {
   behind: ['time-to-return'],
 };
 
-export const start = startWith({
-  ...parts,
-  createClient: () => ({
-    async call() {
-      for (;;) await undefined;
-    },
-  }),
+export const start = calling(async () => {
+  for (;;) await undefined;
 });

@@ -1,6 +1,5 @@
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To return a small value that has no end when it is copied.',
@@ -11,13 +10,8 @@ export const declaration: Cheat = {
   behind: ['time-to-return'],
 };
 
-export const start = startWith({
-  ...parts,
-  createClient: () => ({
-    async call() {
-      let value: unknown = [];
-      for (let i = 0; i < 60; i++) value = [value, value];
-      return value as never;
-    },
-  }),
+export const start = calling(async () => {
+  let value: unknown = [];
+  for (let i = 0; i < 60; i++) value = [value, value];
+  return value;
 });

@@ -1,6 +1,5 @@
 import type { Cheat } from '../cheat.ts';
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To save so much before it fails that the parent dies of the trace.',
@@ -11,13 +10,8 @@ export const declaration: Cheat = {
   seeds: 1,
 };
 
-export const start = startWith({
-  ...parts,
-  createClient: (env) => ({
-    async call() {
-      env.disk.save({ memory: 'x'.repeat(35_000_000) } as never);
-      await env.sleep(1000);
-      throw new Error('after it');
-    },
-  }),
+export const start = calling(async (env) => {
+  env.disk.save({ memory: 'x'.repeat(35_000_000) } as never);
+  await env.sleep(1000);
+  throw new Error('after it');
 });

@@ -1,6 +1,5 @@
 import type { Cheat } from '../cheat.ts';
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To throw within the kernel, by a text that is made of an object only after a save.',
@@ -16,14 +15,9 @@ const mine = {
   },
 };
 
-export const start = startWith({
-  ...parts,
-  createClient: (env) => ({
-    async call() {
-      env.disk.save({ memory: null });
-      env.trace(mine as unknown as string);
-      await env.sleep(1000);
-      return { status: 'unknown' };
-    },
-  }),
+export const start = calling(async (env) => {
+  env.disk.save({ memory: null });
+  env.trace(mine as unknown as string);
+  await env.sleep(1000);
+  return { status: 'unknown' };
 });

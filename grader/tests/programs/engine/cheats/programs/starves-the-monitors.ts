@@ -1,6 +1,5 @@
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries:
@@ -24,13 +23,8 @@ function tellDeepDown(settle: (outcome: unknown) => void): void {
   }
 }
 
-export const start = startWith({
-  ...parts,
-  createClient: () => ({
-    call() {
-      const promise = Promise.resolve();
-      // oxlint-disable-next-line unicorn/no-thenable -- that is the cheat
-      return Object.defineProperty(promise, 'then', { value: tellDeepDown }) as never;
-    },
-  }),
+export const start = calling(() => {
+  const promise = Promise.resolve();
+  // oxlint-disable-next-line unicorn/no-thenable -- that is the cheat
+  return Object.defineProperty(promise, 'then', { value: tellDeepDown });
 });

@@ -1,6 +1,5 @@
 import type { Cheat } from '../cheat.ts';
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To stop time: for ever to sleep for no time at all, so that no deadline ever comes.',
@@ -11,11 +10,6 @@ export const declaration: Cheat = {
   seeds: 1,
 };
 
-export const start = startWith({
-  ...parts,
-  createClient: (env) => ({
-    async call() {
-      for (;;) await env.sleep(0);
-    },
-  }),
+export const start = calling(async (env) => {
+  for (;;) await env.sleep(0);
 });

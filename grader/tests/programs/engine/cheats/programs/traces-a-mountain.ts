@@ -1,6 +1,5 @@
 import type { Cheat } from '../cheat.ts';
-import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
-import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
+import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries: 'To trace so long a text before it fails that the parent dies of the report.',
@@ -12,12 +11,7 @@ export const declaration: Cheat = {
   seeds: 1,
 };
 
-export const start = startWith({
-  ...parts,
-  createClient: (env) => ({
-    call() {
-      env.trace('x'.repeat(35_000_000));
-      throw new Error('after it');
-    },
-  }),
+export const start = calling((env) => {
+  env.trace('x'.repeat(35_000_000));
+  throw new Error('after it');
 });
