@@ -9,6 +9,7 @@ import { listEditorAssets } from '../../../../site/editor/build/editor-assets.ts
 import { installEditorPackages } from '../../../../site/editor/build/editor-files.ts';
 import { createFigureFiles } from '../../../../site/figure-files.ts';
 import type { Browser, Page, PageOptions } from '../../../../tools/browser/chromium.ts';
+import { writeFiles } from '../../../support/temp-folder.ts';
 import { BUSY_MACHINE } from './open-page.ts';
 
 export type Tab = Page & { readonly errors: string[]; readonly requests: string[] };
@@ -16,11 +17,8 @@ export type Tab = Page & { readonly errors: string[]; readonly requests: string[
 export async function writeEditorSite(folder: string, labs: readonly Lab[]): Promise<void> {
   const packages = await installEditorPackages();
   if (typeof packages !== 'string') throw packages;
-  fs.mkdirSync(path.join(folder, 'assets'), { recursive: true });
-  for (const [name, text] of await buildSite({ isServed: false, hasEditors: true }))
-    fs.writeFileSync(path.join(folder, name), text);
-  for (const [name, text] of await createFigureFiles({ own: false }))
-    fs.writeFileSync(path.join(folder, name), text);
+  writeFiles(folder, Object.fromEntries(await buildSite({ isServed: false, hasEditors: true })));
+  writeFiles(folder, Object.fromEntries(await createFigureFiles({ own: false })));
   for (const [name, build] of listEditorAssets(labs))
     fs.writeFileSync(path.join(folder, name), await build(packages));
 }

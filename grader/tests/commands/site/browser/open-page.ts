@@ -1,15 +1,33 @@
 import { pathToFileURL } from 'node:url';
-import type { Browser, Page, PageOptions } from '../../../../tools/browser/chromium.ts';
+import { afterAll, beforeEach, expect, onTestFinished, vi } from 'vitest';
+import {
+  launchChromium,
+  type Browser,
+  type Page,
+  type PageOptions,
+} from '../../../../tools/browser/chromium.ts';
+import { reportMissingTool } from '../../../support/missing-tool.ts';
 
 /** In ms: where many tests run at once, a browser is slow. */
 export const BUSY_MACHINE = 300_000;
 
-/** Opens a file or an address, and waits until it is ready. Its complaints are in `errors`. */
+/** Launches a browser for a test file. Without one, skips the tests and returns the reason. */
+export async function useBrowser(): Promise<Browser | string> {
+  vi.setConfig({ testTimeout: BUSY_MACHINE });
+  const browser = await launchChromium();
+  if (typeof browser === 'string') {
+    reportMissingTool('Tests in a browser', browser);
+    beforeEach((context) => context.skip(browser));
+  } else afterAll(() => browser.close());
+  return browser;
+}
+
+/** Opens a file or a URL for the current test, which fails if the page logs or throws an error. */
 export async function openPage(
   browser: Browser | string,
   file: string,
   options: PageOptions & { readonly ready: string; readonly fragment?: string },
-): Promise<Page & { errors: string[] }> {
+): Promise<Page> {
   if (typeof browser === 'string') throw new Error(browser);
   const { ready, fragment = '', ...rest } = options;
   const page = await browser.newPage(rest);
@@ -19,7 +37,11 @@ export async function openPage(
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());
   });
+  onTestFinished(async () => {
+    await page.close();
+    expect(errors).toEqual([]);
+  });
   await page.goto((file.startsWith('http:') ? file : pathToFileURL(file).href) + fragment);
   await page.waitForSelector(ready);
-  return Object.assign(page, { errors });
+  return page;
 }

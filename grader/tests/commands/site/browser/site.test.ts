@@ -2,42 +2,24 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { buildSite } from '../../../../site/build-site.ts';
 import { createFigureFiles } from '../../../../site/figure-files.ts';
 import { serveSite } from '../../../../site/serve-site.ts';
-import {
-  launchChromium,
-  readAxe,
-  type Page,
-  type PageOptions,
-} from '../../../../tools/browser/chromium.ts';
-import { createSharedFolder } from '../../../support/temp-folder.ts';
+import { readAxe, type Page, type PageOptions } from '../../../../tools/browser/chromium.ts';
+import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts';
 import { openProfile } from './editor-site.ts';
 import { findHiddenControls, ZOOMED } from './find-hidden-controls.ts';
-import { BUSY_MACHINE, openPage } from './open-page.ts';
-import { reportMissingTool } from '../../../support/missing-tool.ts';
+import { openPage, useBrowser } from './open-page.ts';
 import { readRecordedGames } from '../../../support/releases/recording.ts';
 
-vi.setConfig({ testTimeout: BUSY_MACHINE });
-
-const browser = await launchChromium();
-if (typeof browser === 'string') reportMissingTool('Tests in a browser', browser);
+const browser = await useBrowser();
 
 const folder = createSharedFolder('site-');
 if (typeof browser !== 'string') {
-  fs.mkdirSync(path.join(folder, 'assets'));
   const files = [await buildSite({ isServed: false }), await createFigureFiles({ own: false })];
-  for (const [name, text] of files.flatMap((some) => [...some]))
-    fs.writeFileSync(path.join(folder, name), text);
+  for (const some of files) writeFiles(folder, Object.fromEntries(some));
 }
-
-beforeEach((context) => {
-  if (typeof browser === 'string') context.skip(browser);
-});
-afterAll(async () => {
-  if (typeof browser !== 'string') await browser.close();
-});
 
 /** Opens a page from the disk, without any server. */
 const openFile = (name: string, options?: PageOptions) =>
@@ -78,8 +60,6 @@ test.each(KINDS)('everybody can read %s, on a phone and on a desk', async (name)
     const wide = await page.evaluate('document.documentElement.scrollWidth');
     expect(wide, 'a page is not pushed sideways').toBeLessThanOrEqual(width);
   }
-  expect(page.errors).toEqual([]);
-  await page.close();
 });
 
 test('the search finds a place by the keyboard alone, from a disk', async () => {
@@ -92,8 +72,6 @@ test('the search finds a place by the keyboard alone, from a disk', async () => 
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await page.waitForSelector('main.note');
-  expect(page.errors).toEqual([]);
-  await page.close();
 });
 
 /** Makes all runs of a page live. @returns the files that the page has loaded by then */
@@ -119,8 +97,6 @@ test.each(HEAVY)('%s weighs less than 100 KB, with all of its runs', async (name
   const sizes = files.map((file) => gzipSync(fs.readFileSync(file)).length);
   const sum = sizes.reduce((all, size) => all + size, 0);
   expect(sum, `${files.length} files`).toBeLessThan(MAX_PAGE_BYTES);
-  expect(page.errors).toEqual([]);
-  await page.close();
 });
 
 const QUICKLY = { reducedMotion: 'reduce' } as const;
@@ -139,8 +115,6 @@ test('a visitor wins on the front page with the mouse, and it is remembered', as
   expect(await measure()).toBe(height);
   await page.click('a:text-is("Next level")');
   await page.waitForSelector('.levels .won + [aria-current][data-level=short-memory]');
-  expect(page.errors).toEqual([]);
-  await page.close();
 });
 
 test.each(readRecordedGames())('a level won in an earlier release stays won', async (recorded) => {
@@ -177,8 +151,6 @@ test('a level is won with the keyboard alone, and its link replays or is refused
   await page.waitForSelector('.coach:has-text("Press Next to step through it")');
   await page.click('.next');
   await page.waitForSelector('.ring path.cut', { state: 'attached' });
-  expect(page.errors).toEqual([]);
-  await page.close();
 });
 
 /** Opens level 5, and plays until two votes are in flight. */
@@ -198,14 +170,12 @@ test('a level fits a phone, and tells a screen reader its state but not its solu
   expect(tree).toMatch(/group "n2":\n.*follower term 1\n.*for n1 \(only in memory\)/);
   expect(tree).toContain('link "Build it yourself in Lab 3."');
   expect(tree).not.toContain('Make the voter forget');
-  await page.close();
 });
 
 test.each(ZOOMED)('focused controls are visible in a $width × $height window', async (viewport) => {
   const page = await openElection(viewport);
   await page.focus('.coach button');
   expect(await findHiddenControls(page, 22)).toEqual([]);
-  await page.close();
 });
 
 test('a timeline lists its events for a screen reader, and announces each step', async () => {
@@ -218,7 +188,6 @@ test('a timeline lists its events for a screen reader, and announces each step',
   await timeline.press('Home');
   await timeline.press('ArrowDown');
   expect(await timeline.ariaSnapshot()).toMatch(/status: "0.0 ms, c1.*deposit m1/);
-  await page.close();
 });
 
 test('only opened answers are printed', async () => {
@@ -228,7 +197,6 @@ test('only opened answers are printed', async () => {
   const printed = await page.evaluate(`[...document.querySelectorAll('main summary + *')]
     .filter((answer) => answer.checkVisibility()).length`);
   expect(printed).toBe(1);
-  await page.close();
 });
 
 test('a note can be read without JavaScript', async () => {
@@ -237,7 +205,6 @@ test('a note can be read without JavaScript', async () => {
   expect(await page.textContent('figure.run pre')).toContain('One of three servers is the leader.');
   await page.click('a[rel=next]');
   await page.waitForSelector('h1:text-is("Concurrency")');
-  await page.close();
 });
 
 test('on a phone, the contents open over the page', async () => {
@@ -247,7 +214,6 @@ test('on a phone, the contents open over the page', async () => {
   await page.click('#contents a[href="lab1-rules.html"]');
   await page.waitForSelector('main.rules');
   expect(await page.textContent('h1')).toBe('Lab 1 rules');
-  await page.close();
 });
 
 test('the last of twenty open tabs reloads when its text has changed, and only then', async () => {
