@@ -11,7 +11,7 @@ import {
 } from '../../../class/queue/start-postgres.ts';
 
 /** It saves nothing, so a crash loses all jobs. */
-async function startRedis(): Promise<PrivateDatabase> {
+export async function startRedis(): Promise<PrivateDatabase> {
   const port = await findFreePort();
   const args = [
     '--port',

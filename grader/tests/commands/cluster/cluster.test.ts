@@ -50,47 +50,34 @@ async function commit(cluster: Cluster, command: string, among = SERVERS): Promi
 }
 
 test('the solution of Lab 3 keeps what is committed through a kill and a partition', async () => {
-  const { cluster, ends, stop } = await startTestCluster({ roles });
-  try {
-    await commit(cluster, 'a');
-    const first = await until(() => findLeader(cluster));
-    await cluster.kill(first);
-    const others = SERVERS.filter((node) => node !== first);
-    await commit(cluster, 'b', others);
-    await cluster.restart(first);
-    expect(cluster.get(first)?.life).toBe(2);
-    const second = await until(() => findLeader(cluster));
-    cluster.partition(
-      [second],
-      SERVERS.filter((node) => node !== second),
-    );
-    await cluster.invoke(second, 'propose', 'lost');
-    await commit(
-      cluster,
-      'c',
-      SERVERS.filter((node) => node !== second),
-    );
-    cluster.partition();
-    await commit(cluster, 'd');
-    await until(() => SERVERS.every((node) => readApplied(cluster, node).at(-1)?.command === 'd'));
-    const orders = SERVERS.map((node) => {
-      const applied = new Map(readApplied(cluster, node).map((one) => [one.index, one.command]));
-      return [...applied.values()].filter((command, i, all) => all.indexOf(command) === i);
-    });
-    for (const order of orders) expect(order).toEqual(['a', 'b', 'c', 'd']);
-    expect(ends).toEqual([]);
-  } finally {
-    await stop();
-  }
+  const { cluster, ends } = await startTestCluster({ roles });
+  await commit(cluster, 'a');
+  const first = await until(() => findLeader(cluster));
+  await cluster.kill(first);
+  const others = SERVERS.filter((node) => node !== first);
+  await commit(cluster, 'b', others);
+  await cluster.restart(first);
+  expect(cluster.get(first)?.life).toBe(2);
+  const second = await until(() => findLeader(cluster));
+  const majority = SERVERS.filter((node) => node !== second);
+  cluster.partition([second], majority);
+  await cluster.invoke(second, 'propose', 'lost');
+  await commit(cluster, 'c', majority);
+  cluster.partition();
+  await commit(cluster, 'd');
+  await until(() => SERVERS.every((node) => readApplied(cluster, node).at(-1)?.command === 'd'));
+  const orders = SERVERS.map((node) => {
+    const applied = new Map(readApplied(cluster, node).map((one) => [one.index, one.command]));
+    return [...applied.values()].filter((command, i, all) => all.indexOf(command) === i);
+  });
+  for (const order of orders) expect(order).toEqual(['a', 'b', 'c', 'd']);
+  expect(ends).toEqual([]);
 });
 
 test('a message is sent before it arrives, by the traces of two processes', async () => {
-  const { cluster, stop } = await startTestCluster({ roles });
-  try {
-    await commit(cluster, 'a');
-  } finally {
-    await cluster.stop();
-  }
+  const { cluster } = await startTestCluster({ roles });
+  await commit(cluster, 'a');
+  await cluster.stop();
   const events = SERVERS.flatMap((node) => readTrace(cluster.folderOf(node)));
   const sends = new Map(
     events.flatMap((event) => (event.type === 'send' ? [[event.id, event] as const] : [])),
@@ -101,36 +88,27 @@ test('a message is sent before it arrives, by the traces of two processes', asyn
     expect(sends.get(id)).toMatchObject({ node: from, to: node, message });
     expect(sends.get(id)?.at).toBeLessThan(at);
   }
-  await stop();
 });
 
 test('a program that throws ends its node, and its line is named', async () => {
   const entry = path.join(ROOT, 'grader/tests/support/odd-programs/throws-when-told.ts');
-  const { cluster, ends, program, stop } = await startTestCluster({ roles, entry });
-  try {
-    expect(await cluster.invoke('n2', 'propose', 'throw')).toBe(undefined);
-    const [ended] = await until(() => (ends.length > 0 ? ends : undefined));
-    expect(ended && describeEnd(ended.node, ended.end, program.findPlaces)).toMatch(
-      /^n2 threw RangeError: as it was told \(grader\/tests\/\S+\/throws-when-told.ts:\d+\)$/,
-    );
-    expect(cluster.get('n2')).toBe(undefined);
-  } finally {
-    await stop();
-  }
+  const { cluster, ends, program } = await startTestCluster({ roles, entry });
+  expect(await cluster.invoke('n2', 'propose', 'throw')).toBe(undefined);
+  const [ended] = await until(() => (ends.length > 0 ? ends : undefined));
+  expect(ended && describeEnd(ended.node, ended.end, program.findPlaces)).toMatch(
+    /^n2 threw RangeError: as it was told \(grader\/tests\/\S+\/throws-when-told.ts:\d+\)$/,
+  );
+  expect(cluster.get('n2')).toBe(undefined);
 });
 
 test('a cut right after a start knows the group of the new node', async () => {
   // So slow that nobody is elected: a cut would choose the leader.
-  const { cluster, stop } = await startTestCluster({ roles, slower: 10_000 });
+  const { cluster } = await startTestCluster({ roles, slower: 10_000 });
   const said: string[] = [];
-  try {
-    await until(() => SERVERS.every((node) => cluster.get(node)?.row));
-    const session = new Session(cluster, roles, (line) => said.push(line));
-    for (const key of '11p') await session.press(key);
-    expect(said.at(-1)).toContain('n1 cannot reach the other nodes');
-  } finally {
-    await stop();
-  }
+  await until(() => SERVERS.every((node) => cluster.get(node)?.row));
+  const session = new Session(cluster, roles, (line) => said.push(line));
+  for (const key of '11p') await session.press(key);
+  expect(said.at(-1)).toContain('n1 cannot reach the other nodes');
 });
 
 test('a partition cuts off the leader of the largest group, with a minority', () => {

@@ -36,27 +36,23 @@ async function killLeaderMeanwhile(
   printed: RegExp,
 ): Promise<{ out: string; err: string; code: unknown }> {
   // Time enough for everything, also on a busy machine.
-  const { cluster, ends, stop } = await startTestCluster({
+  const { cluster, ends } = await startTestCluster({
     lab: findLab('lab4'),
     roles,
     slower: 5,
   });
-  try {
-    const { leader, followerPort } = await findServers(cluster);
-    const child = spawn(tool, ['-p', followerPort, ...args]);
-    const said = { out: '', err: '' };
-    child.stdout.on('data', (data: Buffer) => void (said.out += data.toString()));
-    child.stderr.on('data', (data: Buffer) => void (said.err += data.toString()));
-    const closed = once(child, 'close');
-    await Promise.race([closed, until(() => printed.test(said.out) || undefined)]);
-    expect(child.exitCode).toBe(null);
-    await cluster.kill(leader);
-    const [code] = (await closed) as unknown[];
-    expect(ends).toEqual([]);
-    return { ...said, code };
-  } finally {
-    await stop();
-  }
+  const { leader, followerPort } = await findServers(cluster);
+  const child = spawn(tool, ['-p', followerPort, ...args]);
+  const said = { out: '', err: '' };
+  child.stdout.on('data', (data: Buffer) => void (said.out += data.toString()));
+  child.stderr.on('data', (data: Buffer) => void (said.err += data.toString()));
+  const closed = once(child, 'close');
+  await Promise.race([closed, until(() => printed.test(said.out) || undefined)]);
+  expect(child.exitCode).toBe(null);
+  await cluster.kill(leader);
+  const [code] = (await closed) as unknown[];
+  expect(ends).toEqual([]);
+  return { ...said, code };
 }
 
 test('forty INCR print each number from 1 to 40 once while the leader is killed', async () => {
@@ -78,18 +74,14 @@ test('redis-benchmark ends normally while the leader is killed', async () => {
 });
 
 test('without a majority, redis-cli is told that the outcome is not known', async () => {
-  const { cluster, stop } = await startTestCluster({ lab: findLab('lab4'), roles });
-  try {
-    const port = await until(() => cluster.get('n1')?.row?.facts['redis'] || undefined);
-    await Promise.all([cluster.kill('n2'), cluster.kill('n3')]);
-    const { stdout } = spawnSync('redis-cli', ['-p', port, 'SET', 'x', '1'], {
-      encoding: 'utf8',
-    });
-    expect(stdout.trim()).toBe(
-      'CLUSTERDOWN no majority answered within 10 s; ' +
-        'the command may or may not have been executed',
-    );
-  } finally {
-    await stop();
-  }
+  const { cluster } = await startTestCluster({ lab: findLab('lab4'), roles });
+  const port = await until(() => cluster.get('n1')?.row?.facts['redis'] || undefined);
+  await Promise.all([cluster.kill('n2'), cluster.kill('n3')]);
+  const { stdout } = spawnSync('redis-cli', ['-p', port, 'SET', 'x', '1'], {
+    encoding: 'utf8',
+  });
+  expect(stdout.trim()).toBe(
+    'CLUSTERDOWN no majority answered within 10 s; ' +
+      'the command may or may not have been executed',
+  );
 });

@@ -1,6 +1,8 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { onTestFinished } from 'vitest';
 import type { NodeId } from '#harness';
 import { Cluster, type ClusterOptions } from '../../../cluster/cluster.ts';
 import type { NodeEnd } from '../../../cluster/node-handle.ts';
@@ -14,13 +16,13 @@ export type TestCluster = {
   readonly program: Program;
   /** Nodes that have ended by themselves. */
   readonly ends: readonly { readonly node: NodeId; readonly end: NodeEnd }[];
-  stop(): Promise<void>;
 };
 
-/** A cluster in a folder that goes with it. Its test stops it, whatever happens. */
+/** Starts a cluster in a temporary folder. `onEnd` schedules the removal of both. */
 export async function startTestCluster(
   options: Pick<ClusterOptions, 'roles'> &
     Partial<Omit<ClusterOptions, 'lab'>> & { readonly lab?: Lab; readonly entry?: string },
+  onEnd: (stop: () => Promise<void>) => void = onTestFinished,
 ): Promise<TestCluster> {
   const lab = options.lab ?? findLab('lab3');
   const { program } = await openSubmission(lab, options.entry ?? solutionEntry(lab));
@@ -33,15 +35,11 @@ export async function startTestCluster(
     onFailure: (node, end) => void ends.push({ node, end }),
     ...options,
   });
-  return {
-    cluster,
-    program,
-    ends,
-    async stop() {
-      await cluster.stop();
-      fs.rmSync(folder, { recursive: true });
-    },
-  };
+  onEnd(async () => {
+    await cluster.stop();
+    fs.rmSync(folder, { recursive: true });
+  });
+  return { cluster, program, ends };
 }
 
 /** Waits for as long as it takes: a busy machine is no failure. */
@@ -49,8 +47,6 @@ export async function until<T>(find: () => T | undefined | Promise<T | undefined
   for (;;) {
     const found = await find();
     if (found !== undefined && found !== false) return found;
-    await new Promise((resolve) => {
-      setTimeout(resolve, 20);
-    });
+    await sleep(20);
   }
 }
