@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { parseCsv } from '../../../class/tables/csv.ts';
 import { createJob, gradeJob } from '../../../class/grading/grade-job.ts';
 import { readSettings, readTargets } from '../../../cli/commands/class/read-class-args.ts';
@@ -9,20 +9,15 @@ import { findClassFiles } from '../../../class/tables/class-files.ts';
 import { labFolder } from '../../../engine/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import type { Lab } from '../../../labs/index.ts';
+import { captureOutput } from '../../support/capture-output.ts';
 import { broken, makeClass, renamed, unchanged } from './make-class.ts';
 import { makeFolder } from '../../support/class/try-class.ts';
 import { runCommand } from '../../../cli/main.ts';
 
-afterEach(() => void vi.restoreAllMocks());
-
 /** One scenario, few seeds: what is tested is not the grade. */
 const SHORT = ['--only', '1a-first-call', '--seeds', '2'];
 
-async function run(...args: string[]): Promise<{ code: number; lines: string[] }> {
-  const lines: string[] = [];
-  vi.spyOn(console, 'log').mockImplementation((line) => void lines.push(String(line)));
-  return { code: await runCommand('class', args), lines };
-}
+const run = (...args: string[]) => captureOutput(() => runCommand('class', args));
 
 test('a class is graded, and a second time only what has changed', async () => {
   const top = makeClass({ ada: unchanged, bert: broken });

@@ -1,6 +1,6 @@
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { finishGrade, grade, type SuitePool } from '../../../engine/grade.ts';
+import { afterAll, expect, test } from 'vitest';
+import { finishGrade, grade } from '../../../engine/grade.ts';
 import { loadKit, findLab } from '../../../labs/run-scenario.ts';
 import { mutantFolder, ROOT, solutionEntry } from '../../../engine/paths.ts';
 import { stepProgress, type ResultRow } from '../../../engine/grading/score.ts';
@@ -26,10 +26,7 @@ const style = (columns: number, env: Record<string, string> = {}): TerminalStyle
   createStyle({ env: { LANG: 'en_GB.UTF-8', ...env }, tty: true, columns, platform: 'linux' });
 const plain = (columns: number): TerminalStyle => style(columns, { NO_COLOR: '1' });
 
-let pool: SuitePool;
-beforeAll(async () => {
-  pool = await openOneHost(lab);
-});
+const pool = await openOneHost(lab);
 afterAll(() => pool.hosts.end());
 
 const broken = (mutant: string, only: string) =>

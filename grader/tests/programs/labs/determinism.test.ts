@@ -1,18 +1,14 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { solutionEntry, type SuitePool } from '../../../engine/grade.ts';
+import { afterAll, expect, test } from 'vitest';
+import { solutionEntry } from '../../../engine/grade.ts';
 import { findLab, runScenario } from '../../../labs/run-scenario.ts';
-import { openSubmission, type Program } from '../../../engine/programs/submission.ts';
+import { openSubmission } from '../../../engine/programs/submission.ts';
 import { openOneHost } from '../../support/open-one-host.ts';
 import { createSeed } from '../../../engine/base/seeds.ts';
 
 const lab = findLab('lab1');
 
-let solution: Program;
-let pool: SuitePool;
-beforeAll(async () => {
-  pool = await openOneHost(lab);
-  ({ program: solution } = await openSubmission(lab, solutionEntry(lab)));
-});
+const { program: solution } = await openSubmission(lab, solutionEntry(lab));
+const pool = await openOneHost(lab);
 afterAll(() => pool.hosts.end());
 
 const digest = async (scenario: string, seed: string): Promise<string> => {

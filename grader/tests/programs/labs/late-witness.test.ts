@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { finishGrade, grade, solutionEntry } from '../../../engine/grade.ts';
 import { performTask } from '../../../engine/host/host-tasks.ts';
 import type { ScenarioResult } from '../../../engine/host/protocol.ts';
@@ -41,24 +41,22 @@ test('a scenario is run at more seeds until a rare witness has been seen', async
 
 test('with the numbers of its report, a grade runs the same seeds again', async () => {
   const { hosts, suite } = await openOneHost(lab);
+  onTestFinished(() => hosts.end());
   const few = suite.map((one) => ({ ...one, scenario: { ...one.scenario, seeds: 1 } }));
   const run = async (seeds?: Record<string, number>) => {
     const asked = { target: { lab }, entry: solutionEntry(lab), only: '3b-any-history', seeds };
     const { rows } = await finishGrade(grade(asked, { hosts, suite: few }));
     return rows[0];
   };
-  try {
-    const first = await run();
-    expect(first?.seeds.ran).toBeGreaterThan(1);
-    const second = await run({ '3b-any-history': first?.seeds.asked ?? 0 });
-    expect([second?.verdict, second?.digests]).toEqual([first?.verdict, first?.digests]);
-  } finally {
-    hosts.end();
-  }
+  const first = await run();
+  expect(first?.seeds.ran).toBeGreaterThan(1);
+  const second = await run({ '3b-any-history': first?.seeds.asked ?? 0 });
+  expect([second?.verdict, second?.digests]).toEqual([first?.verdict, first?.digests]);
 });
 
 test('fewer seeds neither excuse a missing witness nor miss a rare one', async () => {
   const { hosts, suite } = await openOneHost(lab);
+  onTestFinished(() => hosts.end());
   const run = async (extra: Record<string, string>) => {
     const changed = suite.map((one) => {
       const witnesses = { ...one.scenario.witnesses, ...extra };
@@ -67,12 +65,8 @@ test('fewer seeds neither excuse a missing witness nor miss a rare one', async (
     const asked = { target: { lab }, entry: solutionEntry(lab), only: '3b-any-history', seeds: 1 };
     return (await finishGrade(grade(asked, { hosts, suite: changed }))).rows[0];
   };
-  try {
-    const rare = await run({});
-    expect(rare?.verdict).toBe('pass');
-    expect(rare?.seeds.ran).toBeGreaterThan(1);
-    expect(await run({ never: 'it never happens' })).toMatchObject({ score: 0 });
-  } finally {
-    hosts.end();
-  }
+  const rare = await run({});
+  expect(rare?.verdict).toBe('pass');
+  expect(rare?.seeds.ran).toBeGreaterThan(1);
+  expect(await run({ never: 'it never happens' })).toMatchObject({ score: 0 });
 });

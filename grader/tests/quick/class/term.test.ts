@@ -1,6 +1,6 @@
 /** Updating a grade table: late work, manual grades, roster changes and decisions. */
 import fs from 'node:fs';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { readOneHandIn } from '../../../class/download/read-one-hand-in.ts';
 import { formatCsv } from '../../../class/tables/csv.ts';
 import { classCommand } from '../../../cli/commands/class/class.ts';
@@ -18,6 +18,7 @@ import {
   type ClassRun,
   type Files,
 } from '../../support/class/try-class.ts';
+import { captureOutput } from '../../support/capture-output.ts';
 
 const start = (roster: string, files: Files, more: Files = {}): string =>
   makeFolder({ 'roster.csv': roster, ...within('in', files), ...more });
@@ -34,11 +35,8 @@ const blackboard = (login: string, day: string): string =>
 const LATE = { due: '2026-03-04', late: '10%/day' };
 
 async function diff(top: string, older: string, newer: string): Promise<string> {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
-  await classCommand({ words: ['diff', `${top}/${older}`, `${top}/${newer}`], flags: {} });
-  const said = log.mock.calls.join('\n');
-  log.mockRestore();
-  return said;
+  const words = ['diff', `${top}/${older}`, `${top}/${newer}`];
+  return (await captureOutput(() => classCommand({ words, flags: {} }))).lines.join('\n');
 }
 
 test('grading late work, a second lab or a second table preserves existing results', async () => {

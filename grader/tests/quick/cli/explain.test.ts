@@ -1,17 +1,13 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { main } from '../../../cli/main.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';
+import { captureOutput } from '../../support/capture-output.ts';
 
 async function said(...words: string[]): Promise<string> {
-  const lines: string[] = [];
-  vi.spyOn(console, 'log').mockImplementation((text) => void lines.push(String(text)));
-  expect(await main(['explain', ...words])).toBe(0);
+  const { code, lines } = await captureOutput(() => main(['explain', ...words]));
+  expect(code).toBe(0);
   return lines.join('\n');
 }
-
-afterEach(() => {
-  vi.restoreAllMocks();
-});
 
 test('a rule is explained: its sentence, where it is argued, what to read', async () => {
   expect(await said('at-most-once')).toMatchSnapshot();

@@ -1,8 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { main } from '../../../cli/main.ts';
 import { ROOT } from '../../../engine/paths.ts';
+import { captureOutput } from '../../support/capture-output.ts';
 
 const { scripts } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as {
   scripts: Record<string, string>;
@@ -12,13 +13,10 @@ const commands = Object.keys(scripts).filter(
 );
 
 async function printed(...args: string[]): Promise<string[]> {
-  const lines: string[] = [];
-  vi.spyOn(console, 'log').mockImplementation((line) => void lines.push(String(line)));
-  expect(await main(args)).toBe(0);
+  const { code, lines } = await captureOutput(() => main(args));
+  expect(code).toBe(0);
   return lines;
 }
-
-afterEach(() => void vi.restoreAllMocks());
 
 test.each(commands)('%s has a help with examples, which fits into 80 columns', async (name) => {
   const lines = await printed(name, '--help');

@@ -1,19 +1,14 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { main } from '../../../../cli/main.ts';
+import { captureOutput } from '../../../support/capture-output.ts';
 
 /** A command line that cannot be done, in one process with the test: nothing is run for it. */
 async function said(line: string): Promise<string> {
-  const lines: string[] = [];
-  vi.spyOn(console, 'log').mockImplementation((text) => void lines.push(String(text)));
-  vi.spyOn(console, 'error').mockImplementation((text) => void lines.push(String(text)));
-  const code = await main(line.split(' '));
+  const { code, lines } = await captureOutput(() => main(line.split(' ')), ['log', 'error']);
   return `$ ${line}  (exit ${code})\n${lines.join('\n')}\n`;
 }
 
-afterEach(() => {
-  vi.restoreAllMocks();
-  vi.unstubAllEnvs();
-});
+afterEach(() => void vi.unstubAllEnvs());
 
 const LINES = [
   'grdae lab1',

@@ -2,10 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { vi } from 'vitest';
 import { main } from '../../../../cli/main.ts';
 import { toOriginalPath } from '../../../../engine/loader/skeletons.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
+import { captureOutput } from '../../../support/capture-output.ts';
 
 /** File contents by path. An undefined value deletes the file. */
 export type Texts = Readonly<Record<string, string | undefined>>;
@@ -80,12 +80,8 @@ export class Folder {
 
   /** Lets the course of these tests update this folder. */
   async update(...args: readonly string[]): Promise<{ code: number; out: string }> {
-    const lines: string[] = [];
-    const spies = (['log', 'error'] as const).map((name) =>
-      vi.spyOn(console, name).mockImplementation((line) => void lines.push(String(line))),
-    );
-    const code = await main(['update', ...args, '--into', this.top]);
-    for (const spy of spies) spy.mockRestore();
+    const update = () => main(['update', ...args, '--into', this.top]);
+    const { code, lines } = await captureOutput(update, ['log', 'error']);
     return { code, out: lines.join('\n').replaceAll(/\d{4}-[\d-]+T[\d.-]+Z/g, 'TIME') };
   }
 }

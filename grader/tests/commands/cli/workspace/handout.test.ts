@@ -4,7 +4,7 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { transform } from 'esbuild';
 import { unpackTar } from 'modern-tar';
-import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { runCommand } from '../../../../cli/main.ts';
 import { PACKED_HEADER } from '../../../../cli/workspace/pack-code.ts';
 import { COURSE_ARCHIVE, hashFile, readWorkspaceRecord } from '../../../../cli/workspace/record.ts';
@@ -12,20 +12,14 @@ import { ROOT } from '../../../../engine/paths.ts';
 import { writeStandaloneSuite } from '../../../../engine/suites/write-suite.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
 import { createSharedFolder } from '../../../support/temp-folder.ts';
+import { captureOutput } from '../../../support/capture-output.ts';
 import { listFiles } from './list-files.ts';
 
 const top = createSharedFolder('handout-');
 const inTop = (...names: string[]): string => path.join(top, ...names);
 
-async function init(name: string, ...flags: string[]): Promise<string> {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
-  try {
-    await runCommand('init', [inTop(name), ...flags]);
-    return log.mock.calls.join('\n');
-  } finally {
-    log.mockRestore();
-  }
-}
+const init = async (name: string, ...flags: string[]): Promise<string> =>
+  (await captureOutput(() => runCommand('init', [inTop(name), ...flags]))).lines.join('\n');
 
 type Texts = ReadonlyMap<string, string>;
 

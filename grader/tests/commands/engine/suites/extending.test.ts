@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { readCourseVersion } from '../../../../class/grading/course-version.ts';
 import { encodeSuite, loadQueuedSuite } from '../../../../class/queue/queued-suite.ts';
 import { runCommand } from '../../../../cli/main.ts';
@@ -12,17 +12,12 @@ import { loadSuite } from '../../../../engine/suites/load-suite.ts';
 import { readSuiteFiles } from '../../../../engine/suites/suite-files.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { writeTestSuite } from '../../../support/write-test-suite.ts';
+import { captureOutput } from '../../../support/capture-output.ts';
 
 const CALL = "story.addBank(); story.addClients(['c1']); await story.deposit('c1');";
 
-async function run(name: 'grade' | 'gradescope', ...args: string[]): Promise<void> {
-  const print = vi.spyOn(console, 'log').mockReturnValue();
-  try {
-    await runCommand(name, args);
-  } finally {
-    print.mockRestore();
-  }
-}
+const run = (name: 'grade' | 'gradescope', ...args: string[]) =>
+  captureOutput(() => runCommand(name, args));
 
 async function gradeSolution(
   target: string,

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { finishGrade, grade, solutionEntry } from '../../../../engine/grade.ts';
 import { checkSuite, loadSuiteMutants } from '../../../../engine/suites/check-suite.ts';
 import { hideScenarios } from '../../../../engine/suites/hide-scenarios.ts';
@@ -12,6 +12,7 @@ import { readSubmission } from '../../../../engine/programs/submission.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
 import { runCommand } from '../../../../cli/main.ts';
 import { createTestFolder, writeFiles } from '../../../support/temp-folder.ts';
+import { captureOutput } from '../../../support/capture-output.ts';
 
 const lab3 = LABS.find(({ id }) => id === 'lab3') as Lab;
 
@@ -33,15 +34,12 @@ test.each(LABS)('a new suite for $id passes the solution, and kills its mutant',
   const suite = await loadSuite(createSuite(lab), LABS);
   const [mutant] = await loadSuiteMutants(suite);
   const pool = openSuitePool(suite);
+  onTestFinished(() => pool.hosts.end());
   const run = (entry: string) => finishGrade(grade({ target: { lab: suite.lab }, entry }, pool));
-  try {
-    const [good, bad] = [await run(solutionEntry(lab)), await run(mutant?.entry ?? '')];
-    expect([...new Set(good.rows.map(({ verdict }) => verdict))]).toEqual(['pass']);
-    expect(bad.buildErrors).toBeUndefined();
-    expect(bad.rows.at(-1)?.failure?.violation?.rule).toBe(mutant?.declaration.rule);
-  } finally {
-    pool.hosts.end();
-  }
+  const [good, bad] = [await run(solutionEntry(lab)), await run(mutant?.entry ?? '')];
+  expect([...new Set(good.rows.map(({ verdict }) => verdict))]).toEqual(['pass']);
+  expect(bad.buildErrors).toBeUndefined();
+  expect(bad.rows.at(-1)?.failure?.violation?.rule).toBe(mutant?.declaration.rule);
 });
 
 test.each(LABS.filter(({ example }) => !example.start))(
@@ -148,13 +146,12 @@ test('students see of a scenario what the suite shows, and its points count', as
 test('a replay finds the first failing run of a scenario of a suite', async () => {
   const folder = createSuite(lab3);
   const entry = path.join(mutantFolder(lab3), 're-02-half-is-enough.ts');
-  const print = vi.spyOn(console, 'log').mockReturnValue();
   const replay = (id: string) => runCommand('replay', [id, '--suites', folder, '--entry', entry]);
-  expect(await replay('3a-minority')).toBe(1);
-  expect(print.mock.calls.flat().join('\n')).toContain('✗ leader-votes (A2)');
+  const { code, lines } = await captureOutput(() => replay('3a-minority'));
+  expect(code).toBe(1);
+  expect(lines.join('\n')).toContain('✗ leader-votes (A2)');
   // The course has it, and the suite does not.
   await expect(replay('3a-one-vote')).rejects.toThrow('There is no scenario "3a-one-vote"');
-  print.mockRestore();
 }, 60_000);
 
 test('a submission cannot import what a suite can', async () => {

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { rowLines } from '../../../../formats/text/grade-lines.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
-import { finishGrade, grade, type GradeOptions, type SuitePool } from '../../../../engine/grade.ts';
+import { finishGrade, grade, type GradeOptions } from '../../../../engine/grade.ts';
 import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
 import { isUntouchedLab } from '../../../../engine/programs/untouched-lab.ts';
 import type { RunTask } from '../../../../engine/host/protocol.ts';
@@ -20,10 +20,7 @@ import { createTestFolder } from '../../../support/temp-folder.ts';
 const lab = findLab('lab1');
 const target = { lab };
 const WRONG = path.join(mutantFolder(lab), 'rpc-03-last-number-only.ts');
-let pool: SuitePool;
-beforeAll(async () => {
-  pool = await openOneHost(lab);
-});
+const pool = await openOneHost(lab);
 afterAll(() => pool.hosts.end());
 
 /** A grade, and the tasks that it has given to its hosts. */
