@@ -2,8 +2,8 @@
 import {
   box,
   caption,
+  horizontal,
   lane,
-  line,
   link,
   message,
   text,
@@ -133,13 +133,7 @@ const chain: Figure = {
     link([320, 70], [320, 110], 1, 'blue'),
     text([378, 60], 'answers', 'green'),
     link([378, 110], [378, 70], 1, 'green'),
-    line(
-      [
-        [16, 206],
-        [404, 206],
-      ],
-      'lane',
-    ),
+    horizontal(206, 16, 404, 'lane'),
     caption(
       240,
       'Each server has a prefix of the writes of the one before it.\n' +

@@ -1,15 +1,16 @@
 /** Figures of calls, messages and clocks: notes 03 to 06. */
 import {
-  arrow,
   box,
   caption,
   cross,
   dot,
+  horizontal,
   lane,
-  line,
+  link,
   lostMessage,
   message,
   text,
+  vertical,
   type Figure,
   type Figures,
   type Shapes,
@@ -53,15 +54,7 @@ const requestFates: Figure = {
       dot([server, 171], 'green'),
       lostMessage(server, client, 190, 'reply'),
     ]),
-    [142, 278].map((x) =>
-      line(
-        [
-          [x, 52],
-          [x, 250],
-        ],
-        'lane dashed',
-      ),
-    ),
+    [142, 278].map((x) => vertical(x, 52, 250, 'lane dashed')),
     box([16, 266, 388, 34], 'The client sees the same each time: no reply.', 'dim plain'),
   ],
 };
@@ -77,13 +70,7 @@ const drawRetries = (
     const y = top + 22 + index * 17;
     return [
       text([26, y], `c${index + 1}`, 'dim'),
-      line(
-        [
-          [48, y],
-          [404, y],
-        ],
-        'lane',
-      ),
+      horizontal(y, 48, 404, 'lane'),
       times.map((time) => dot([48 + time * 22, y], tone)),
     ];
   }),
@@ -117,13 +104,7 @@ const backoff: Figure = {
     ]),
     text([48, 316], 'each dot is a request', 'dim start'),
     text([346, 316], 'time', 'dim end'),
-    arrow(
-      [
-        [354, 316],
-        [404, 316],
-      ],
-      'dim',
-    ),
+    link([354, 316], [404, 316], 0, 'dim'),
   ],
 };
 
@@ -166,13 +147,7 @@ const twoGenerals: Figure = {
   height: 302,
   shapes: [
     drawGenerals(46, 168, false),
-    line(
-      [
-        [210, 50],
-        [210, 246],
-      ],
-      'lane dashed',
-    ),
+    vertical(210, 50, 246, 'lane dashed'),
     drawGenerals(252, 374, true),
     caption(
       272,
@@ -207,10 +182,7 @@ function drawDoor(clock: 'lamport' | 'vector'): Shapes {
     lane(210, 'c2', 58, 324),
     lane(310, 'store', 58, 324),
     DOOR_MESSAGES.map(([from, sent, to, arrived]) =>
-      arrow([
-        [from + half, sent],
-        [to - half - 1, arrived],
-      ]),
+      link([from + half, sent], [to - half - 1, arrived], 0),
     ),
     DOOR_EVENTS.map(({ x, y, name, tone = 'dim', ...stamps }) => [
       box([x - half, y - 12, 2 * half, 24], stamps[clock], clock === 'vector' ? tone : 'blue'),

@@ -1,5 +1,14 @@
 /** Figures that show the numbers of a run: note 07. */
-import { dot, line, text, type Figure, type Point, type Shapes } from './shapes.ts';
+import {
+  dot,
+  horizontal,
+  line,
+  text,
+  vertical,
+  type Figure,
+  type Point,
+  type Shapes,
+} from './shapes.ts';
 
 type Axis = { readonly name: string; readonly end: number; readonly step: number };
 type Chart = { readonly axes: Shapes; place(value: Point): Point };
@@ -37,29 +46,11 @@ function createChart(across: Axis, up: Axis): Chart {
     ),
     listTicks(across).map((tick) => {
       const [x] = place([tick, 0]);
-      return [
-        line(
-          [
-            [x, BOTTOM],
-            [x, BOTTOM + 4],
-          ],
-          'dim',
-        ),
-        text([x, BOTTOM + 15], `${tick}`, 'dim'),
-      ];
+      return [vertical(x, BOTTOM, BOTTOM + 4, 'dim'), text([x, BOTTOM + 15], `${tick}`, 'dim')];
     }),
     listTicks(up).map((tick) => {
       const [, y] = place([0, tick]);
-      return [
-        line(
-          [
-            [LEFT - 4, y],
-            [LEFT, y],
-          ],
-          'dim',
-        ),
-        text([LEFT - 8, y], `${tick}`, 'dim end'),
-      ];
+      return [horizontal(y, LEFT - 4, LEFT, 'dim'), text([LEFT - 8, y], `${tick}`, 'dim end')];
     }),
     text([(LEFT + RIGHT) / 2, BOTTOM + 36], across.name),
     text([16, TOP - 22], up.name, 'ink start'),

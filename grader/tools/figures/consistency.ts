@@ -6,9 +6,10 @@ import {
   circle,
   cross,
   dot,
-  line,
+  horizontal,
   link,
   text,
+  vertical,
   type Figure,
   type Figures,
   type Shapes,
@@ -19,24 +20,12 @@ const drawCalls = (first: string, second: string): Shapes => [
   text([16, 52], 'Each bar runs from a call to its answer.', 'dim start'),
   ['c1', 'c2', 'c3'].map((name, index) => [
     text([16, 90 + index * 44], name, 'ink start bold'),
-    line(
-      [
-        [40, 90 + index * 44],
-        [404, 90 + index * 44],
-      ],
-      'lane',
-    ),
+    horizontal(90 + index * 44, 40, 404, 'lane'),
   ]),
   box([52, 75, 300, 30], 'put v1: found nothing', 'blue'),
   box([68, 119, 124, 30], `get: found ${first}`, 'orange'),
   box([256, 163, 132, 30], `get: found ${second}`, 'purple'),
-  arrow(
-    [
-      [40, 218],
-      [404, 218],
-    ],
-    'dim',
-  ),
+  link([40, 218], [404, 218], 0, 'dim'),
   text([404, 232], 'time', 'dim end'),
 ];
 
@@ -56,13 +45,7 @@ const linearizable: Figure = {
   shapes: [
     drawCalls('nothing', 'v1'),
     LINEARIZATION.map(([x, y, name, tone]) => [
-      line(
-        [
-          [x, y],
-          [x, 218],
-        ],
-        `${tone} dashed`,
-      ),
+      vertical(x, y, 218, `${tone} dashed`),
       dot([x, y], tone),
       dot([x, 218], tone),
       text([x, 235], name, `${tone} bold`),
@@ -84,34 +67,10 @@ const notLinearizable: Figure = {
   height: 328,
   shapes: [
     drawCalls('v1', 'nothing'),
-    line(
-      [
-        [192, 149],
-        [192, 218],
-      ],
-      'orange dashed',
-    ),
-    line(
-      [
-        [256, 193],
-        [256, 218],
-      ],
-      'purple dashed',
-    ),
-    line(
-      [
-        [52, 218],
-        [192, 218],
-      ],
-      'orange thick',
-    ),
-    line(
-      [
-        [256, 218],
-        [352, 218],
-      ],
-      'purple thick',
-    ),
+    vertical(192, 149, 218, 'orange dashed'),
+    vertical(256, 193, 218, 'purple dashed'),
+    horizontal(218, 52, 192, 'orange thick'),
+    horizontal(218, 256, 352, 'purple thick'),
     cross([224, 218]),
     text([122, 244], 'c2 needs the put\nto take effect here', 'orange'),
     text([304, 244], 'c3 needs it\nhere', 'purple'),
@@ -131,54 +90,27 @@ const cap: Figure = {
     'not linearizable, or give no answer, which is consistent but not available.',
   height: 356,
   shapes: [
-    line(
-      [
-        [236, 66],
-        [236, 204],
-      ],
-      'red thick dashed',
-    ),
+    vertical(236, 66, 204, 'red thick dashed'),
     text([236, 54], 'partition (P)', 'red bold'),
     circle([62, 88], 17, 'c1', 'dim'),
-    arrow(
-      [
-        [62, 105],
-        [62, 147],
-      ],
-      'green',
-    ),
+    link([62, 105], [62, 147], 0, 'green'),
     text([70, 124], 'put v2: done', 'green start'),
     box([30, 148, 64, 46], 'n1\nhas v2', 'green'),
     link([94, 171], [126, 171], 1, 'green'),
     box([126, 148, 64, 46], 'n2\nhas v2', 'green'),
-    line(
-      [
-        [190, 171],
-        [222, 171],
-      ],
-      'red dashed',
-    ),
+    horizontal(171, 190, 222, 'red dashed'),
     cross([222, 171]),
     circle([320, 88], 17, 'c2', 'dim'),
-    arrow([
-      [320, 105],
-      [320, 147],
-    ]),
+    link([320, 105], [320, 147], 0),
     text([328, 124], 'later: get', 'ink start'),
     box([288, 148, 64, 46], 'n3\nhas v1', 'orange'),
-    line([
-      [320, 194],
-      [320, 222],
-    ]),
+    vertical(320, 194, 222),
     arrow([
       [320, 222],
       [110, 222],
       [110, 245],
     ]),
-    arrow([
-      [320, 222],
-      [320, 245],
-    ]),
+    link([320, 222], [320, 245], 0),
     box([16, 246, 188, 68], 'n3 gives no answer:\nconsistent (C),\nbut not available', 'blue'),
     text([210, 234], 'or', 'ink bold'),
     box([216, 246, 188, 68], 'n3 answers v1:\navailable (A),\nbut not consistent', 'orange'),

@@ -1,13 +1,12 @@
 /** Figures of replicas without a leader: notes 25 and 26. */
 import {
   around,
-  arrow,
   box,
   caption,
   circle,
-  line,
   link,
   text,
+  vertical,
   type Figure,
   type Figures,
   type Point,
@@ -53,13 +52,7 @@ const gossip: Figure = {
     text([54, 412], 'has the write', 'ink start'),
     circle([172, 412], 8, '', 'orange thick'),
     text([186, 412], 'gets it now', 'ink start'),
-    arrow(
-      [
-        [280, 412],
-        [308, 412],
-      ],
-      'dim dashed',
-    ),
+    link([280, 412], [308, 412], 0, 'dim dashed'),
     text([314, 412], 'no news', 'ink start'),
     caption(440, 'The number doubles at first, but later most pushes are wasted.'),
   ],
@@ -92,30 +85,12 @@ const versionVectors: Figure = {
   shapes: [
     ['of n1', 'of n2', 'of n3'].map((name, row) => text([16, 89 + row * 32], name, 'dim start')),
     drawWrites(62, 'n3', [3, 0, 7], [5, 0, 6]),
-    line(
-      [
-        [236, 48],
-        [236, 172],
-      ],
-      'lane',
-    ),
+    vertical(236, 48, 172, 'lane'),
     drawWrites(250, 'n1', [5, 0, 6], [3, 0, 7]),
     text([236, 190], 'n1:4 and n1:5', 'orange'),
-    arrow(
-      [
-        [330, 202],
-        [142, 202],
-      ],
-      'orange',
-    ),
+    link([330, 202], [142, 202], 0, 'orange'),
     text([236, 220], 'n3:7', 'orange'),
-    arrow(
-      [
-        [142, 232],
-        [330, 232],
-      ],
-      'orange',
-    ),
+    link([142, 232], [330, 232], 0, 'orange'),
     caption(
       264,
       'Each sends only the writes that the other lacks.\n' +
@@ -132,39 +107,15 @@ const siblings: Figure = {
     'of violet, at a replica that has both, supersedes both.',
   height: 322,
   shapes: [
-    line(
-      [
-        [210, 66],
-        [210, 122],
-      ],
-      'red thick dashed',
-    ),
+    vertical(210, 66, 122, 'red thick dashed'),
     text([210, 54], 'partition', 'red'),
     box([30, 72, 150, 44], 'put red at n1\nn1:1', 'orange'),
     box([240, 72, 150, 44], 'put blue at n2\nn2:1', 'blue'),
-    arrow(
-      [
-        [105, 116],
-        [160, 167],
-      ],
-      'orange',
-    ),
-    arrow(
-      [
-        [315, 116],
-        [260, 167],
-      ],
-      'blue',
-    ),
+    link([105, 116], [160, 167], 0, 'orange'),
+    link([315, 116], [260, 167], 0, 'blue'),
     text([210, 145], 'merge', 'dim'),
     box([90, 168, 240, 44], 'neither supersedes the other:\na read finds red and blue', 'dim'),
-    arrow(
-      [
-        [210, 212],
-        [210, 259],
-      ],
-      'purple',
-    ),
+    link([210, 212], [210, 259], 0, 'purple'),
     text([220, 235], 'put violet', 'purple start'),
     box([90, 260, 240, 44], 'violet supersedes n1:1 and n2:1:\na read finds only violet', 'purple'),
   ],

@@ -1,9 +1,9 @@
 /** What the programs of Labs 4 and 5 consist of: notes 18 and 19. */
 import {
-  arrow,
   box,
   caption,
   frame,
+  link,
   text,
   type Figure,
   type Figures,
@@ -21,69 +21,33 @@ const lab4Layers: Figure = {
   shapes: [
     frame([16, 46, 388, 52], 'client'),
     box([310, 56, 84, 32], 'program', 'dim'),
-    arrow([
-      [310, 72],
-      [223, 72],
-    ]),
+    link([310, 72], [223, 72], 0),
     text([268, 61], '1. call'),
     box([102, 56, 120, 32], 'clerk', 'blue'),
     frame([16, 136, 254, 222], 'leader'),
-    arrow([
-      [132, 88],
-      [132, 163],
-    ]),
+    link([132, 88], [132, 163], 0),
     text([124, 117], '2. request', 'ink end'),
-    arrow([
-      [192, 164],
-      [192, 89],
-    ]),
+    link([192, 164], [192, 89], 0),
     text([200, 117], '5. answer', 'ink start'),
     box([28, 164, 230, 32], 'server', 'blue'),
-    arrow([
-      [92, 196],
-      [92, 223],
-    ]),
-    arrow([
-      [122, 224],
-      [122, 197],
-    ]),
+    link([92, 196], [92, 223], 0),
+    link([122, 224], [122, 197], 0),
     box([28, 224, 118, 42], 'replica', 'blue'),
-    arrow([
-      [146, 245],
-      [177, 245],
-    ]),
+    link([146, 245], [177, 245], 0),
     box([178, 224, 80, 42], 'store and\nsessions', 'green'),
-    arrow([
-      [102, 266],
-      [102, 311],
-    ]),
+    link([102, 266], [102, 311], 0),
     text([96, 289], '3. propose', 'ink end'),
-    arrow([
-      [126, 312],
-      [126, 267],
-    ]),
+    link([126, 312], [126, 267], 0),
     text([134, 289], '4. commit, apply', 'ink start'),
     box([28, 312, 230, 34], 'Raft (Lab 3): the log', 'orange'),
     frame([294, 136, 110, 222], 'each follower'),
     box([306, 164, 86, 42], 'store and\nsessions', 'green'),
-    arrow([
-      [349, 234],
-      [349, 207],
-    ]),
+    link([349, 234], [349, 207], 0),
     box([306, 234, 86, 32], 'replica', 'blue'),
-    arrow([
-      [326, 312],
-      [326, 267],
-    ]),
+    link([326, 312], [326, 267], 0),
     text([334, 289], '4. apply', 'ink start'),
     box([306, 312, 86, 34], 'Raft', 'orange'),
-    arrow(
-      [
-        [258, 329],
-        [305, 329],
-      ],
-      'orange thick',
-    ),
+    link([258, 329], [305, 329], 0, 'orange thick'),
     caption(384, 'The same commands in the same order give the same store.'),
   ],
 };
@@ -107,38 +71,14 @@ const lab5Layers: Figure = {
     box([26, 74, 184, 30], 'a Lab 4 clerk for each shard', 'blue'),
     box([26, 108, 184, 30], 'route', 'blue'),
     box([260, 108, 144, 30], 'controller', 'purple'),
-    arrow(
-      [
-        [150, 138],
-        [150, 197],
-      ],
-      'blue',
-    ),
+    link([150, 138], [150, 197], 0, 'blue'),
     text([143, 173], 'reads\nthe map', 'blue end'),
-    arrow(
-      [
-        [280, 138],
-        [280, 197],
-      ],
-      'purple',
-    ),
+    link([280, 138], [280, 197], 0, 'purple'),
     text([273, 173], 'writes the\nnext map', 'purple end'),
     box([126, 198, 178, 60], 'directory: a Lab 4 store\nconfig/1, config/2, …', 'dim'),
-    arrow(
-      [
-        [40, 138],
-        [40, 275],
-      ],
-      'blue',
-    ),
+    link([40, 138], [40, 275], 0, 'blue'),
     text([47, 228], 'get, put,\nappend,\ncas', 'blue start'),
-    arrow(
-      [
-        [384, 138],
-        [384, 275],
-      ],
-      'purple',
-    ),
+    link([384, 138], [384, 275], 0, 'purple'),
     text([377, 228], 'freeze,\ninstall,\ndelete', 'purple end'),
     frame([16, 276, 388, 148], 'groups, each of several servers'),
     drawGroup(28, 'g1', '0 to 3'),

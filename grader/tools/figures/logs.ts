@@ -1,9 +1,10 @@
 /** Figures of logs, as rows of boxes: notes 11 to 15. */
 import {
-  arrow,
   box,
   caption,
+  horizontal,
   line,
+  link,
   text,
   type Figure,
   type Figures,
@@ -73,13 +74,7 @@ const upToDate: Figure = {
   shapes: [
     text([16, 66], 'voter', 'ink start bold'),
     drawLog([88, 66], 't1 t1 t2 t2', 32),
-    line(
-      [
-        [16, 92],
-        [404, 92],
-      ],
-      'lane',
-    ),
+    horizontal(92, 16, 404, 'lane'),
     CANDIDATES.map(([entries, verdict, tone], index) => {
       const y = 118 + index * 38;
       return [
@@ -221,13 +216,7 @@ const snapshot: Figure = {
     text([16, 94], 'before', 'ink start bold'),
     drawCommands(72, 1),
     drawBracket(68, 291, 128, 'committed and applied', 'green'),
-    arrow(
-      [
-        [180, 153],
-        [180, 175],
-      ],
-      'green',
-    ),
+    link([180, 153], [180, 175], 0, 'green'),
     text([16, 212], 'after', 'ink start bold'),
     box(
       [68, 176, 223, 72],

@@ -1,5 +1,5 @@
 /** The data flow of a job: note 09. */
-import { arrow, box, line, text, type Figure, type Shapes } from './shapes.ts';
+import { box, line, link, text, type Figure, type Shapes } from './shapes.ts';
 
 const MAPS = [
   { x: 84, input: 'the cat', lists: ['cat 1', 'the 1'] },
@@ -13,26 +13,14 @@ const REDUCES = [
 
 const drawMap = ({ x, input, lists }: (typeof MAPS)[number], task: number): Shapes => [
   box([x, 48, 100, 28], input, 'dim'),
-  arrow([
-    [x + 50, 76],
-    [x + 50, 98],
-  ]),
+  link([x + 50, 76], [x + 50, 98], 0),
   box([x, 98, 100, 28], `map ${task}`, 'purple'),
   REDUCES.map((reduce, index) => {
     const middle = x + 24 + index * 52;
     return [
-      arrow([
-        [middle, 126],
-        [middle, 148],
-      ]),
+      link([middle, 126], [middle, 148], 0),
       box([middle - 24, 148, 48, 28], lists[index] ?? '', reduce.tone),
-      arrow(
-        [
-          [middle, 176],
-          [reduce.x + 22 + task * 28, 247],
-        ],
-        reduce.tone,
-      ),
+      link([middle, 176], [reduce.x + 22 + task * 28, 247], 0, reduce.tone),
     ];
   }),
 ];
@@ -61,10 +49,7 @@ export const mapReduce: Figure = {
     MAPS.map(drawMap),
     REDUCES.map(({ x, tone, output }, task) => [
       box([x, 248, 100, 28], `reduce ${task}`, tone),
-      arrow([
-        [x + 50, 276],
-        [x + 50, 298],
-      ]),
+      link([x + 50, 276], [x + 50, 298], 0),
       box([x, 298, 100, 28], output, 'dim'),
     ]),
     text(

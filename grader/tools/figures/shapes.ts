@@ -63,6 +63,18 @@ export const dot = (at: Point, tone: Tone): Shapes => circle(at, 4, '', `${tone}
 export const line = (points: readonly Point[], look: Look = 'ink'): Shapes =>
   `<polyline class="${look}" points="${formatPoints(points)}"/>`;
 
+export const horizontal = (y: number, from: number, to: number, look?: Look): Shapes =>
+  line(
+    [from, to].map((x): Point => [x, y]),
+    look,
+  );
+
+export const vertical = (x: number, from: number, to: number, look?: Look): Shapes =>
+  line(
+    [from, to].map((y): Point => [x, y]),
+    look,
+  );
+
 /** The point at this distance from `from`, on the way to `to`. */
 export function towards(from: Point, to: Point, distance: number): Point {
   const [across, down] = [to[0] - from[0], to[1] - from[1]];
@@ -98,24 +110,12 @@ export const cross = (at: Point): Shapes =>
 /** A node of a diagram in which time runs downwards, as it does in a run. */
 export const lane = (x: number, name: string, top: number, bottom: number): Shapes => [
   text([x, top], name, 'ink bold'),
-  line(
-    [
-      [x, top + 13],
-      [x, bottom],
-    ],
-    'lane',
-  ),
+  vertical(x, top + 13, bottom, 'lane'),
 ];
 
 /** A message between two lanes, which arrives a little later than it was sent. */
 export const message = (from: number, to: number, y: number, words: string, tone: Tone): Shapes => [
-  arrow(
-    [
-      [from, y],
-      [to, y + 12],
-    ],
-    tone,
-  ),
+  link([from, y], [to, y + 12], 0, tone),
   text([(from + to) / 2, y - 8], words, tone),
 ];
 
