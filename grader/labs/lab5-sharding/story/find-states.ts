@@ -15,15 +15,19 @@ import type {
   LowerLayer,
   InvolvedState,
 } from '../../../kit/state-changes.ts';
+import { isFields } from '../../../kit/values.ts';
 import { formatStep } from './labels.ts';
 import { parseStep, parseStepReply } from './wire.ts';
 
 /** A clerk breaks these wherever the shard is. */
 const CLERK_RULES = /(ends-by-deadline|honest-outcome|returns-own-answer|asks-seldom)$/;
 
+/** The shard of the latest request in the proof that has one, or else the shard of its key. */
 function findShard(run: FailedRun): Shard | undefined {
-  const named = /\b[sS]hard (\d+)/.exec(run.violation.text)?.[1];
-  if (named !== undefined) return Number(named);
+  for (const { event, request = event } of run.proving) {
+    const args = 'message' in request && isFields(request.message) && request.message['args'];
+    if (isFields(args) && typeof args['shard'] === 'number') return args['shard'];
+  }
   const key = findRequestInQuestion(run)?.operation.key;
   return key === undefined ? undefined : shardOf(key);
 }

@@ -9,6 +9,7 @@ import {
 } from '../../../../../labs/lab5-sharding/types.ts';
 import { cite } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
+import { formatStep } from '../../story/labels.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { AnsweredStep, RunFacts, RunWatcher } from '../facts/run-facts.ts';
 
@@ -39,6 +40,8 @@ class StorageRule extends RulesWithFacts<Context, RunFacts> {
   readonly #applied = new Map<GroupId, number>();
   /** By group and shard: up to which entry the group has deleted it. */
   readonly #deleted = new Map<string, number>();
+  /** By group and shard: the last migration step that the group confirmed. */
+  readonly #lastSteps = new Map<string, AnsweredStep>();
 
   recordWrite({ args }: EventOf<'invoke'>): void {
     const operation = args[1] as Operation;
@@ -59,11 +62,13 @@ class StorageRule extends RulesWithFacts<Context, RunFacts> {
       this.#applied.set(group, Math.max(index, this.#applied.get(group) ?? 0));
   }
 
-  recordStep({ step: { method, args, to }, reply }: AnsweredStep): void {
+  recordStep(answered: AnsweredStep): void {
+    const { method, args, to } = answered.step;
     const group = this.facts.groupOf(to);
-    if (group === undefined || reply.status !== 'ok') return;
+    if (group === undefined || answered.reply.status !== 'ok') return;
     if (method === 'InstallShard') this.#expectDelete(args);
     const place = `${group} ${args.shard}`;
+    this.#lastSteps.set(place, answered);
     // What is older is ignored, and answered with ok.
     if (args.num !== this.facts.map.lastMoveOf(args.shard)?.num) return;
     if (method === 'DeleteShard') this.#deleted.set(place, this.#applied.get(group) ?? 0);
@@ -92,7 +97,9 @@ class StorageRule extends RulesWithFacts<Context, RunFacts> {
       const said =
         `Shard ${shard} has left ${group} and its new owner has installed it, but a snapshot of ` +
         `${node} still contains "${text}", which was written to that shard.`;
+      const last = this.#lastSteps.get(`${group} ${shard}`);
       this.report('keeps-nothing', node, said, [
+        ...(last ? [cite(last.event, `replies ok to ${formatStep(last.step)}`)] : []),
         cite(event, `saves a snapshot up to entry ${snapshot.lastIncludedIndex}`),
       ]);
     }
