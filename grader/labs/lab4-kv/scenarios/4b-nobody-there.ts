@@ -7,6 +7,7 @@ export default defineScenario({
   title: 'without a majority, a call ends at its deadline with `unknown`.',
   note: '18-replicated-kv#ask-again',
   shape: 'story',
+  extraRules: ['ends-by-deadline'],
   witnesses: {
     unknown: 'a call returned unknown',
     executed: 'a write that had returned unknown took effect later',

@@ -74,6 +74,7 @@ export const transactionRuleTexts = [
     id: 'tx/ends-by-deadline',
     sentence: 'A transaction returns no later than its deadline.',
     from: 'D1',
+    isPacing: true,
     judgesSpeed: true,
     note: `${TRANSACTIONS}#it-blocks`,
     question: 'What was your clerk waiting for when the deadline passed?',

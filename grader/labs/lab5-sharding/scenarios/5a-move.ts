@@ -15,7 +15,7 @@ async function planLargeMap(story: ShardStory, config: Config): Promise<void> {
 export default defineScenario({
   steps: ['A2'],
   points: 2,
-  title: 'a move reassigns one shard and changes nothing else.',
+  title: 'a move reassigns one shard, and no change moves more shards than necessary.',
   note: '19-sharding#the-map',
   shape: 'story',
   extraRules: ['few-moves'],

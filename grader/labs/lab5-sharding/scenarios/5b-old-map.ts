@@ -7,7 +7,7 @@ export default defineScenario({
   note: '19-sharding#find-the-group',
   shape: 'story',
   // If the program already moves shards, a wrong move is what leaves the clerk waiting.
-  extraRules: ['moves-by-the-map'],
+  extraRules: ['moves-by-the-map', 'ends-by-deadline'],
   witnesses: { refused: 'a clerk was called again after five new configurations' },
   async run(story) {
     story.startCluster({ groups: 3 });
