@@ -25,33 +25,14 @@ export type RunningTraffic = { stop(): void };
 
 const ACCOUNTS = ['alice', 'bob', 'carol'];
 
-/** Makes one call of a drawn method. */
-async function makeRandomCall(
-  story: BankStory,
-  node: NodeId,
-  options: { readonly client: number; readonly to: NodeId; readonly within?: Millis },
-): Promise<void> {
-  const { dice } = story;
+function drawOrdinaryCall({ dice }: BankStory): DrawnCall {
   const account = dice.pick(ACCOUNTS);
   const amount = dice.integer(1, 30);
-  switch (dice.pick(['deposit', 'deposit', 'transfer', 'setOwner', 'balance'])) {
-    case 'deposit':
-      await story.call(node, 'deposit', { account, amount }, options);
-      return;
-    case 'transfer':
-      await story.call(
-        node,
-        'transfer',
-        { from: account, to: dice.pick(ACCOUNTS), amount },
-        options,
-      );
-      return;
-    case 'setOwner':
-      await story.call(node, 'setOwner', { account, owner: `owner ${amount}` }, options);
-      return;
-    default:
-      await story.call(node, 'balance', { account }, options);
-  }
+  const method = dice.pick(['deposit', 'deposit', 'transfer', 'setOwner', 'balance'] as const);
+  if (method === 'deposit') return { method, args: { account, amount } };
+  if (method === 'setOwner') return { method, args: { account, owner: `owner ${amount}` } };
+  if (method === 'balance') return { method, args: { account } };
+  return { method, args: { from: account, to: dice.pick(ACCOUNTS), amount } };
 }
 
 /** Begins at once. Ends when all calls have been made, or when it is stopped. */
@@ -68,9 +49,8 @@ export function startTraffic(story: BankStory, options: TrafficOptions): Running
       left--;
       const to = banks.length > 1 ? dice.pick(banks) : (banks[0] ?? 'bank');
       const callOptions = { client, to, ...(within && { within: within() }) };
-      const drawn = options.drawCall?.();
-      if (drawn) await story.call(node, drawn.method, drawn.args, callOptions);
-      else await makeRandomCall(story, node, callOptions);
+      const { method, args } = options.drawCall?.() ?? drawOrdinaryCall(story);
+      await story.call(node, method, args, callOptions);
     }
   };
   const begin = (node: NodeId, life: number): void => {

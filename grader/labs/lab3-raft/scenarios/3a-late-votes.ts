@@ -13,13 +13,9 @@ export default defineScenario({
   },
   async run(story) {
     const { dice } = story;
-    const puppets = dice
-      .pick([
-        ['n2', 'n3'],
-        ['n2', 'n3', 'n4', 'n5'],
-      ])
-      .map((id) => story.puppet(id));
-    story.startServers(puppets.length + 1, { puppets: puppets.map(({ id }) => id) });
+    const ids = ['n2', 'n3', 'n4', 'n5'].slice(0, dice.pick([2, 4]));
+    const puppets = ids.map((id) => story.puppet(id));
+    story.startServers(ids.length + 1, { puppets: ids });
     const [first] = puppets;
     const asked = () =>
       first?.receivedRequests.filter(({ method }) => method === 'RequestVote') ?? [];

@@ -32,9 +32,6 @@ export default defineScenario({
     story.note('In a later term, all four candidates request votes at once.');
     const later = term + dice.integer(1, 3);
     const all = await Promise.all(candidates.map((one) => one.requestVote('n1', { term: later })));
-    story.witness(
-      'together',
-      all.every((reply) => reply !== undefined),
-    );
+    story.witness('together', !all.includes(undefined));
   },
 });

@@ -4,21 +4,17 @@ import {
   agreeAfterCalm,
   hasCommandOnDisk,
   matchReplies,
-  matchRequests,
+  matchEntries,
   defineScenario,
   type RaftStory,
 } from '#kit/lab3';
 
 type Three = readonly [NodeId, NodeId, NodeId];
 
-/** What a leader sends with entries, to whomever. */
-const carrying = (from: NodeId) =>
-  matchRequests('AppendEntries', { from, where: ({ entries }) => entries.length > 0 });
-
 /** A leader takes commands that reach nobody. Returns the last. */
 async function alone(story: RaftStory, leader: NodeId, count: number): Promise<string> {
   await story.makeLeader(leader);
-  const lost = story.nemesis.drop(carrying(leader));
+  const lost = story.nemesis.drop(matchEntries({ from: leader }));
   const commands = Array.from({ length: count }, () => story.nextCommand());
   await Promise.all(commands.map((command) => story.propose(leader, command)));
   const last = commands.at(-1) ?? '';
@@ -75,7 +71,7 @@ export default defineScenario({
 
     story.note(`${s1} leads again. Its new entries reach nobody, and the late replies arrive.`);
     await story.makeLeader(s1);
-    const lost = nemesis.drop(carrying(s1));
+    const lost = nemesis.drop(matchEntries({ from: s1 }));
     const commands = Array.from({ length: 8 }, () => story.nextCommand());
     await Promise.all(commands.map((command) => story.propose(s1, command)));
     await story.until(() => hasCommandOnDisk(story, s1, commands.at(-1) ?? ''), 500);

@@ -4,15 +4,12 @@ import {
   agreeAfterCalm,
   hasCommandOnDisk,
   matchReplies,
-  matchRequests,
+  matchEntries,
   defineScenario,
   type RaftStory,
 } from '#kit/lab3';
 
 type Five = readonly [NodeId, NodeId, NodeId, NodeId, NodeId];
-
-const carrying = (from: NodeId, to: readonly NodeId[]) =>
-  matchRequests('AppendEntries', { from, to, where: ({ entries }) => entries.length > 0 });
 
 /** The leader makes entries, and waits until a follower has them. */
 async function makes(
@@ -31,7 +28,7 @@ async function tail(story: RaftStory, five: Five): Promise<{ learn(): void; ther
   const [s1, s2, ...rest] = five;
   const some = (): string[] =>
     Array.from({ length: dice.integer(5, 7) }, () => story.nextCommand());
-  const lost = nemesis.drop(carrying(s1, rest));
+  const lost = nemesis.drop(matchEntries({ from: s1, to: rest }));
   const acknowledged = await makes(story, five, some());
   await story.sleep(100);
   const more = some();
@@ -87,7 +84,7 @@ export default defineScenario({
     story.note(`${s1} leads again. Its next command reaches only ${s3}.`);
     learn();
     story.witness('again', there && story.isLeader(s1));
-    const lost = nemesis.drop(carrying(s1, [s2, s4, s5]));
+    const lost = nemesis.drop(matchEntries({ from: s1, to: [s2, s4, s5] }));
     const command = story.nextCommand();
     await story.propose(s1, command);
     await story.until(() => hasCommandOnDisk(story, s3, command), 500);

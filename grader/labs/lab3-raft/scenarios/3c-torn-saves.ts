@@ -26,12 +26,9 @@ export default defineScenario({
       const leader = (await story.waitForLeader()) ?? 'n1';
       saving = leader;
       const node = dice.chance(0.5) ? leader : dice.pick(ids);
-      const when = { event: 'save', node, nth: dice.integer(1, 2), after: dice.between(0, 1) };
-      nemesis.beginFaultWhen(
-        { ...when, event: 'save' },
-        { kind: 'crash', node },
-        dice.between(30, 300),
-      );
+      const [nth, after] = [dice.integer(1, 2), dice.between(0, 1)];
+      const crash = { kind: 'crash', node } as const;
+      nemesis.beginFaultWhen({ event: 'save', node, nth, after }, crash, dice.between(30, 300));
       for (let n = dice.integer(2, 4); n > 0; n--) void story.propose(leader);
       await story.sleep(dice.between(20, 200));
     }

@@ -28,13 +28,10 @@ export default defineScenario({
     for (let round = 1; round <= 3; round++) {
       for (let n = dice.integer(8, 12); n > 0; n--) await reachAgreement(story);
       story.note('All servers crash, and then restart one at a time.');
-      const logs = ids.map(
-        (id) => world.cellsOnDisk(id)['log'] as { entries?: unknown[] } | undefined,
-      );
-      const behind = ids.some(
-        (id, i) => snapshotIndexOnDisk(story, id) > 0 && (logs[i]?.entries?.length ?? 0) > 0,
-      );
-      story.witness('behind', behind);
+      for (const id of ids) {
+        const log = story.diskOf(id)['log'] as { entries?: unknown[] } | undefined;
+        story.witness('behind', snapshotIndexOnDisk(story, id) > 0 && !!log?.entries?.length);
+      }
       story.crash(...ids);
       await story.sleep(dice.between(10, 100));
       for (const id of dice.shuffled(ids)) {

@@ -2,20 +2,16 @@ import type { NodeId } from '#harness';
 import {
   reachAgreement,
   agreeAfterCalm,
+  matchEntries,
   matchRequests,
   defineScenario,
   snapshotIndexOnDisk,
-  type RaftStory,
 } from '#kit/lab3';
 
-function copyAppends({ nemesis }: RaftStory, times: number, kind: 'entries' | 'heartbeats') {
-  return nemesis.holdCopy(
-    matchRequests('AppendEntries', {
-      times,
-      where: ({ entries }) => (entries.length > 0 ? 'entries' : 'heartbeats') === kind,
-    }),
-  );
-}
+const HEARTBEATS = matchRequests('AppendEntries', {
+  times: 2,
+  where: ({ entries }) => entries.length === 0,
+});
 
 export default defineScenario({
   steps: ['D1'],
@@ -45,7 +41,7 @@ export default defineScenario({
       for (const id of dice.shuffled(servers)) await story.takeSnapshot(id);
     };
     for (let round = 1; round <= 3; round++) {
-      const copies = [copyAppends(story, 3, 'entries'), copyAppends(story, 2, 'heartbeats')];
+      const copies = [nemesis.holdCopy(matchEntries({ times: 3 })), nemesis.holdCopy(HEARTBEATS)];
       for (let n = dice.integer(5, 7); n > 0; n--) await reachAgreement(story);
 
       story.note('All servers snapshot their entire logs, and then receive more commands.');

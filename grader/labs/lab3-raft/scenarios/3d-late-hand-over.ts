@@ -16,9 +16,7 @@ export default defineScenario({
     const { dice } = story;
     story.on('durable', ({ node, cells }) => {
       const { lastIncludedIndex = 0 } = (cells['snapshot'] ?? {}) as { lastIncludedIndex?: number };
-      const log = story.world.cellsOnDisk(node)['log'] as
-        | { entries?: readonly unknown[] }
-        | undefined;
+      const log = story.diskOf(node)['log'] as { entries?: unknown[] } | undefined;
       story.witness('behind', lastIncludedIndex > 0 && (log?.entries?.length ?? 0) > 0);
     });
     const after = dice.between(10, 80);

@@ -32,10 +32,7 @@ export default defineScenario({
     }
     for (let n = 0; n < 8; n++) await reachAgreement(story);
     await story.sleep(100);
-    story.witness(
-      'trimmed',
-      ids.every((id) => snapshotIndexOnDisk(story, id) >= 30),
-    );
+    story.witness('trimmed', Math.min(...ids.map((id) => snapshotIndexOnDisk(story, id))) >= 30);
     await agreeAfterCalm(story);
   },
 });

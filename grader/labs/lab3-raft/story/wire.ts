@@ -44,6 +44,10 @@ export const matchRequests = <M extends Method>(
     which,
   );
 
+/** Matches the AppendEntries requests that carry entries, but not heartbeats. */
+export const matchEntries = (which: Omit<MessageFilter<never>, 'where'>): DatagramFilter =>
+  matchRequests('AppendEntries', { ...which, where: ({ entries }) => entries.length > 0 });
+
 /** Matches the replies to one method; with `where`, those that say such a thing. */
 export const matchReplies = <M extends Method>(
   method: M,
