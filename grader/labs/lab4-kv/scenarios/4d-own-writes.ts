@@ -10,7 +10,7 @@ export default defineScenario({
   note: '18-replicated-kv#session-reads',
   cites: 'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994)',
   shape: 'story',
-  extraRules: ['answers-session-reads'],
+  extraRules: ['answers-session-reads', 'ends-by-deadline'],
   witnesses: {
     minority: 'a session read was answered by a server without a majority',
     behind: 'a clerk could reach only a server that lacked what the clerk had read or written',
