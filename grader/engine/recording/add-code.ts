@@ -3,7 +3,7 @@ import type { ResultRow } from '../grading/score.ts';
 import { ASSERTION } from '../grading/verdict.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 import type { Program } from '../programs/submission.ts';
-import { findDecisions } from './decisions.ts';
+import { rankDecisions } from './decisions.ts';
 import { findProofPlaces } from './proof-code.ts';
 import { recordCode, type Extent } from './record-code.ts';
 import type { RunCode } from './run-code.ts';
@@ -14,7 +14,7 @@ export function addProofPlaces(row: ResultRow, code: RunCode | undefined): Resul
   const violation = failure?.story ? failure.story.run.violation : failure?.violation;
   if (!failure || !violation || !code || violation.rule === ASSERTION) return row;
   const proofPlaces = findProofPlaces(code, violation.proof);
-  const [decision] = findDecisions(code, violation);
+  const decision = rankDecisions(code, violation).main;
   return { ...row, failure: { ...failure, proofPlaces, decision, failedCalls: code.failedCalls } };
 }
 

@@ -17,7 +17,7 @@ import type { CodePlace, Effect, FailedCall, NoCode, RunCode } from './run-code.
 const MAX_TURNS = { whole: 2000, tail: MAX_TRACE_EVENTS, proof: 300 } as const;
 export type Extent = keyof typeof MAX_TURNS;
 
-const MAX_CPU_MS: Readonly<Record<Extent, number>> = { whole: 20_000, tail: 5000, proof: 5000 };
+const MAX_CPU_MS: Readonly<Record<Extent, number>> = { whole: 20_000, tail: 5000, proof: 20_000 };
 
 /** Limits on instrumentation: the code size (far above any real lab's) and the CPU time. */
 const MAX_CODE_LENGTH = 1_000_000;

@@ -32,7 +32,7 @@ export function measureDistances(code: RunCode, violation: ViolationMoment): num
 }
 
 /** Each turn's sites that react to a fault: a first disk read after a restart, or a timeout. */
-export function findReactions({ turns, sites, functions, isStuck }: RunCode): ProbeSite[][] {
+export function findFaultReactions({ turns, sites, functions, isStuck }: RunCode): ProbeSite[][] {
   const sinceRestart = new Map<string, Set<ProbeSite>>();
   const isLoad = ({ owner, line }: ProbeSite) =>
     functions[owner]?.lines[line - functions[owner].first]?.includes('disk.load');

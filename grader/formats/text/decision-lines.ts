@@ -38,7 +38,7 @@ export function functionLines(decision: Decision, style: TerminalStyle, indent =
 
 /** The hint that lists more functions, most relevant first. */
 export function decisionLines(decisions: readonly Decision[], style: TerminalStyle): string[] {
-  if (decisions.length === 0) return ['  No other code of yours is involved in this failure.'];
+  if (decisions.length === 0) return ['  There is no other function to show.'];
   const legend = "Most relevant first, with values after «. This code isn't necessarily wrong.";
   return [
     ...wrapText(legend, style.width, '  ').map(style.dim),

@@ -1,6 +1,6 @@
 /** The first hint about a violation: more of the student's code that led up to it. */
 import { BundleError } from '../../../engine/loader/bundle-submission.ts';
-import { findDecisions } from '../../../engine/recording/decisions.ts';
+import { findDecisions, rankDecisions } from '../../../engine/recording/decisions.ts';
 import { SavedFailureError } from '../../../engine/saved/failure-format.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';
 import { decisionLines } from '../../../formats/text/decision-lines.ts';
@@ -28,8 +28,10 @@ export async function codeHintLines(topic: StepTopic, style: TerminalStyle): Pro
       return say(`Your code has changed, and this run now ${change}. Grade again.`);
     }
     if (!code) return say(describeNoCode(whyNoCode), `See the full run: ${command}`);
-    // A report shows the first function.
-    const decisions = findDecisions(code, violation).slice(isReported ? 1 : 0);
+    // The report has already shown the main function.
+    const decisions = isReported
+      ? rankDecisions(code, violation).others
+      : findDecisions(code, violation);
     return [
       ...decisionLines(decisions, style),
       ...say(`More code: npm run replay ${capsule} -- --code`),

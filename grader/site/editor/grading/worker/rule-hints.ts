@@ -1,6 +1,6 @@
 /** The first hint about a violation, as `npm run hint` gives it. */
 import type { ResultRow } from '../../../../engine/grading/score.ts';
-import { findDecisions } from '../../../../engine/recording/decisions.ts';
+import { rankDecisions } from '../../../../engine/recording/decisions.ts';
 import { shownRun } from '../../../../engine/run/shown-run.ts';
 import { decisionLines } from '../../../../formats/text/decision-lines.ts';
 import { HINT_TEXTS } from '../../../../formats/text/hint-texts.ts';
@@ -16,8 +16,8 @@ export function listRuleHints(
   const violation = row?.failure && shownRun(row.failure)?.violation;
   if (!row?.failure || !violation) return [];
   const code = row.failure.code?.[row.failure.story ? 'story' : 'trace'];
-  // The report already shows the first function.
-  const others = code ? findDecisions(code, violation).slice(1) : [];
+  // The report already shows the main function.
+  const others = code ? rankDecisions(code, violation).others : [];
   if (others.length === 0) return [];
   return [{ title: HINT_TEXTS.decisions, lines: decisionLines(others, style) }];
 }

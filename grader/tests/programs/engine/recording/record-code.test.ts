@@ -116,7 +116,7 @@ test('a turn knows the one that sent its message, and the one that began its wai
   expect(reply?.resumes).toEqual([voter?.sender]);
   assert(trace.run.violation);
   const names = findDecisions(code, trace.run.violation).map(({ name }) => name);
-  expect(names.slice(0, 2)).toEqual(['requestVote', 'countVotes']);
+  expect(names.slice(0, 2)).toEqual(['countVotes', 'requestVote']);
   expect(names).toContain('isMajority');
   expect(text).toContain('count > 1');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findDecisions } from '../../../../engine/recording/decisions.ts';
+import { findDecisions, rankDecisions } from '../../../../engine/recording/decisions.ts';
 import type { RunCode, Turn } from '../../../../engine/recording/run-code.ts';
 import { measureDistances } from '../../../../engine/recording/turn-distances.ts';
 import { proofCodeLines } from '../../../../formats/text/code-lines.ts';
@@ -123,6 +123,18 @@ test('code that acts on a timeout comes first, unlike a reply, a plain retry or 
   expect(findFirst({ value: 'true' })).toBe('answer');
   expect(findFirst({ isChange: false })).toBe('answer');
   expect(findFirst({}, true)).toBe('answer');
+});
+
+test('the report shows the function that mentions the violation, and otherwise none', () => {
+  const [code, violation] = createRun(
+    ...['tick', 'ping', 'send'].map((name) => ({ node: 'n1', name })),
+    { node: 'n1', name: 'grant', text: 'if (this.votedFor === null) return;' },
+    { node: 'n1', name: 'watermark', text: 'if (a < b) return;', sender: 3 },
+  );
+  const rank = (text: string) => rankDecisions(code, { ...violation, text });
+  expect(rank('n1 voted twice.').main?.name).toBe('grant');
+  expect(rank('The arguments changed.').main).toBeUndefined();
+  expect(rank('The arguments changed.').others[0]?.name).toBe('watermark');
 });
 
 test('a constructor that only copies an argument is not listed', () => {
