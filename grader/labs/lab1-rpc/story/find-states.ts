@@ -36,7 +36,7 @@ const BOOKS_RULES = [
 ];
 
 const BOOKS: InvolvedState = {
-  caption: 'its last change of the books',
+  caption: 'its last change to the books',
   isLocal: true,
   describeChange: (one) => describeSavedChange(one, (text) => text === 'books'),
 };
@@ -77,5 +77,5 @@ export const findStates: FindStates = ({ rule, violation, history }) => {
   };
   // The call's own messages are in the proof already.
   const showsTrigger = (message: Plain): boolean => !isFields(message) || message['id'] !== id;
-  return [{ caption: `its last change for ${memo} or its client`, showsTrigger, describeChange }];
+  return [{ caption: `this change involves ${memo} or its client`, showsTrigger, describeChange }];
 };

@@ -44,8 +44,8 @@ function findTaskState({ violation, history }: FailedRun): InvolvedState[] {
     const asked = request ? `, in reply to "${describeMessage(request.message)}"` : '';
     news.set(one, `receives "${describeMessage(event.message)}" from ${event.from}${asked}`);
   }
-  const caption = 'the last message about this task, ignoring repeats';
-  return [{ caption, describeChange: (one) => news.get(one) }];
+  // The match is approximate, so the caption doesn't claim that the message concerns the task.
+  return [{ caption: 'shown for context', describeChange: (one) => news.get(one) }];
 }
 
 /** In a slow or stalled job, the latest message needn't concern the task that is to blame. */

@@ -34,7 +34,7 @@ function findShard(run: FailedRun): Shard | undefined {
 
 /** The commands in a log are the student's. The reply to a step shows that a group has taken it. */
 const createShardState = (shard: Shard, needsMove: boolean): InvolvedState => ({
-  caption: `its last step for shard ${shard}`,
+  caption: `its last ok for shard ${shard}`,
   describeChange({ event, request }) {
     if (event.type !== 'send' || parseStepReply(event.message)?.reply.status !== 'ok')
       return undefined;

@@ -70,7 +70,7 @@ const TWICE = violate('at-most-once', 'bank', 30, 'bank made two entries for dep
 test('Lab 1 shows the save that dropped a client, and the request that led to it', async () => {
   expect(await listRows('lab1', TWICE, EVICTION)).toEqual([
     '10 c2 sends "request deposit m10 [bert/1]" to bank',
-    '12 bank saves memory.anna gone (its previous change for m1 or its client)',
+    '12 bank saves memory.anna gone (this change involves m1 or its client)',
   ]);
 });
 
@@ -98,7 +98,7 @@ test('Lab 2 shows the earlier report of the same task, and no other', async () =
     [
       '3 coordinator receives "Reduce reply done" from w1, ' +
         'in reply to "Reduce {partition: 3}" ' +
-        '(the previous message about this task, ignoring repeats)',
+        '(shown for context)',
     ],
   );
 });
@@ -166,7 +166,7 @@ test('Labs 4 and 5 show the last changes on the server that answered the client'
   expect(await listRows('lab4', STALE, STALE_READ)).toEqual([ofKey]);
   expect(await listRows('lab5', STALE, STALE_READ)).toEqual([
     ofKey,
-    `12 g1 replies ok to DeleteShard ${SHARD} for 2 (its last step for shard ${SHARD})`,
+    `12 g1 replies ok to DeleteShard ${SHARD} for 2 (its last ok for shard ${SHARD})`,
   ]);
 });
 

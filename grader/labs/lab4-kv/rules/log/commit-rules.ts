@@ -218,11 +218,14 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const text = describeDifference(other, copy);
     if (!restored) return this.report('replicas-agree', server, text, events);
     const { lastIncludedIndex } = restored.data as { readonly lastIncludedIndex: number };
-    const restores = cite(restored, `restores entries 1 to ${lastIncludedIndex % LOG_SPAN}`);
+    const restores = cite(
+      restored,
+      `is told to restore entries 1 to ${lastIncludedIndex % LOG_SPAN}`,
+    );
     this.report(
       'replicas-agree',
       server,
-      `${text} ${restored.node} restored a snapshot earlier.`,
+      `${text} ${restored.node} was told to restore a snapshot earlier.`,
       [...events, restores].toSorted((a, b) => a.at - b.at),
     );
   }

@@ -197,7 +197,7 @@ describe('replicas-agree', () => {
     run.probe('n1', 'restore', { lastIncludedIndex: 1, data: {} }).peek('n1', null);
     expect(run.brokenRules).toEqual(['replicas-agree']);
     expect(run.violations[0]?.text).toContain(
-      'key x held v1 on n1 the first time, but now it holds nothing. n1 restored a snapshot',
+      'key x held v1 on n1 the first time, but now it holds nothing. n1 was told to restore a',
     );
   });
 

@@ -85,12 +85,13 @@ class CopyRules extends Rules<Context> {
     const { index, operation, confirmed } = last;
     const origin = writes.findLast((one) => value && one.confirmed?.value === value);
     const text =
-      `After ${server} restored a snapshot up to entry ${applied}, key ${formatKey(key)} holds ` +
+      `After ${server} was told to restore a snapshot up to entry ${applied}, key ` +
+      `${formatKey(key)} holds ` +
       `${formatValue(value)}${origin ? `, the value from entry ${origin.index}` : ''}. It should ` +
       `hold ${formatValue(confirmed.value)}, the value from entry ${index}.`;
     const events = [
       cite(confirmed.event, `confirms entry ${index}: ${formatOperation(operation)}`),
-      cite(restored.event, `restores entries 1 to ${applied}`),
+      cite(restored.event, `is told to restore entries 1 to ${applied}`),
       cite(event, `holds ${formatValue(value)}`),
     ];
     this.report(
