@@ -1,18 +1,18 @@
 import type { NodeId } from '#harness';
 import { escapeControlChars } from '../engine/base/escape-control-chars.ts';
-import type { SourcePlace } from '../engine/loader/stack-mapper.ts';
+import type { SourceLocation } from '../engine/loader/stack-mapper.ts';
 import type { NodeEnd } from './node-handle.ts';
 
 /** Says why a node has ended by itself: its disk, its port, or a line of its program. */
 export function describeEnd(
   node: NodeId,
   end: NodeEnd,
-  findPlaces: (stack: string) => readonly SourcePlace[],
+  findStudentFrames: (stack: string) => readonly SourceLocation[],
 ): string {
   if (end.type === 'killed') return `${node} was killed by another process (${end.signal}).`;
   if (end.type === 'failed') return escapeControlChars(end.text);
   const { where, error } = end;
-  const [place] = findPlaces(error.stack);
+  const [place] = findStudentFrames(error.stack);
   const at = place ? `${place.file}:${place.line}` : where;
   if (error.step !== undefined)
     return `${node} reached step ${error.step}, which is not implemented yet (${at}).`;

@@ -76,7 +76,7 @@ export async function fitSeedsToBudget(
     fs.existsSync(file),
   );
   if (!hasReference || maxSeeds.every(([, most]) => most === 1)) return defaults;
-  const workers = Math.min(pool.hosts.jobs, maxSeeds.length);
+  const workers = Math.min(pool.workers.jobs, maxSeeds.length);
   const findTimeLeft = (): number => (end - performance.now()) * workers;
   const oneSeedEach = Object.fromEntries(maxSeeds.map(([id]) => [id, 1]));
   const msPerSeed = new Map<string, number>();

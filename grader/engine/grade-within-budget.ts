@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { GradeEvent } from './grading/grade-events.ts';
 import { finishGrade, grade, type Grade, type GradeOptions, type SuitePool } from './grade.ts';
 import { resolveOnAbort } from './base/resolve-on-abort.ts';
-import { judgeScenario, scoreParts, type ResultRow } from './grading/score.ts';
+import { judgeScenario, scoreParts, type GradedScenario } from './grading/score.ts';
 import { streamEvents } from './base/stream-events.ts';
 import { chooseSeeds } from './grading/run-scenarios.ts';
 import { fitSeedsToBudget, type SeedCounts } from './fit-seeds.ts';
@@ -65,7 +65,7 @@ export function gradeWithinBudget(
       const error = `${budget} ran out before this scenario finished.`;
       // `broken` means not graded: running out of budget doesn't count as the program's failure.
       const timedOut = { kind: 'broken', error, interruptedBy: 'budget' } as const;
-      const rows = chosen.map((entry): ResultRow => {
+      const rows = chosen.map((entry): GradedScenario => {
         const finished = result.rows.find(({ id }) => id === entry.id);
         if (finished) return finished;
         const row = judgeScenario(entry, [], true, timedOut, () => [], seeds[entry.id]);
@@ -76,7 +76,7 @@ export function gradeWithinBudget(
       return addBudgetRemark({ ...result, rows, parts }, defaults, budget);
     } finally {
       clearTimeout(timer);
-      pool.hosts.cancelTasks();
+      pool.workers.cancelTasks();
     }
   });
 }

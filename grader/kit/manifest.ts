@@ -87,9 +87,9 @@ export type LabManifest = z.input<typeof Manifest>;
  */
 export function createLabs(
   manifests: readonly LabManifest[],
-  isHandedOut: (lab: LabManifest) => boolean = () => true,
+  isInStudentCopy: (lab: LabManifest) => boolean = () => true,
 ): Lab[] {
-  const hasRequiredLab = manifests.some((lab) => isHandedOut(lab) && !lab.elective);
+  const hasRequiredLab = manifests.some((lab) => isInStudentCopy(lab) && !lab.elective);
   const labs: Lab[] = [];
   for (const lab of z.array(Manifest).parse(manifests)) {
     const lower = labs.filter(({ id }) => lab.parts.some(({ needs }) => needs[id] !== undefined));

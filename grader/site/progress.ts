@@ -1,10 +1,10 @@
 /** How far the student has come, as `.grades/` says. */
 import { computeLabStatus } from '../engine/grading/lab-status.ts';
 import { readClaimRecord } from '../engine/saved/claim-record.ts';
-import { isHandedOut } from '../engine/install/handout.ts';
+import { isInStudentCopy } from '../engine/install/handout.ts';
 import { findCurrentLab, readBestScore, readLastReport } from '../engine/saved/grade-reports.ts';
 import { countLatestPoints, readScenarioRecord } from '../engine/saved/scenario-record.ts';
-import { findOutdatedParts } from '../engine/saved/stamp-record.ts';
+import { findOutdatedParts } from '../engine/saved/pass-record.ts';
 import { readStepRecord } from '../engine/saved/step-record.ts';
 import type { CourseState } from '../formats/text/progress-lines.ts';
 import { LABS, type Lab, type Part } from '../labs/index.ts';
@@ -59,7 +59,7 @@ export function readLabProgress(lab: Lab): LabProgress {
 }
 
 export const createEmptyProgress = (): Progress => ({
-  labs: LABS.filter(isHandedOut).map((lab) => ({
+  labs: LABS.filter(isInStudentCopy).map((lab) => ({
     lab,
     points: 0,
     status: computeLabStatus({ lab }),
@@ -68,7 +68,7 @@ export const createEmptyProgress = (): Progress => ({
 });
 
 export function readProgress(): Progress {
-  const labs = LABS.filter(isHandedOut).map(readLabProgress);
+  const labs = LABS.filter(isInStudentCopy).map(readLabProgress);
   const last = findCurrentLab(labs.flatMap(({ lab, isTaken }) => (isTaken ? [lab] : [])));
   const current = labs.find(({ lab }) => lab === last);
   return { labs, ...(current && { current }) };

@@ -5,7 +5,7 @@ import { createStyle } from '../../formats/text/terminal-style.ts';
 import { escapeLine } from '../../engine/base/escape-control-chars.ts';
 import type { Grade } from '../../engine/grade.ts';
 import { activeRules } from '../../engine/run/run.ts';
-import type { ResultRow } from '../../engine/grading/score.ts';
+import type { GradedScenario } from '../../engine/grading/score.ts';
 import { shownRun } from '../../engine/run/shown-run.ts';
 import { readSuite } from '../../engine/suites/suite.ts';
 import { hideScenarios } from '../../engine/suites/hide-scenarios.ts';
@@ -24,7 +24,7 @@ export type StudentReport = {
 const FILE_STYLE = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
 
 /** The command that replays a run needs the salt, and a folder that is gone. */
-function withoutReplay(row: ResultRow): ResultRow {
+function withoutReplay(row: GradedScenario): GradedScenario {
   if (!row.failure) return row;
   const { replay: _, ...failure } = row.failure;
   return { ...row, failure };
@@ -43,7 +43,7 @@ async function findRun(grade: Grade, kit: LabKit, suite: CustomSuite | undefined
     ({ id, sentence, question }) => ({ id, sentence, ...(question && { question }) }),
   );
   const { tail: events, eventCount, digest } = run;
-  const name = row.failure?.story ? 'Shrunk run' : 'Whole run';
+  const name = row.failure?.shrunkRun ? 'Shrunk run' : 'Whole run';
   const runs = [{ name, events, eventCount, digest }];
   return packDocument({ lab: grade.lab.id, scenario: row.id, title: row.title, rules, runs });
 }

@@ -23,7 +23,7 @@ export type ObserveOptions = { readonly only?: string; readonly jobs?: number | 
 /** Runs every scenario of a lab or part once on each program, at the same seed for all. */
 export async function createObserver(target: GradeTarget, { only, jobs }: ObserveOptions) {
   const { lab } = target;
-  const { hosts, suite } = await openLabPool(lab, jobs);
+  const { workers, suite } = await openLabPool(lab, jobs);
   const chosen = chooseScenarios(suite, target, only);
 
   async function observe(entry: string): Promise<Behaviours> {
@@ -31,16 +31,16 @@ export async function createObserver(target: GradeTarget, { only, jobs }: Observ
     if (submission instanceof BundleError) return new Map();
     const behaviours = new Map<string, readonly string[]>();
     let hangs = 0;
-    await runConcurrently(chosen, hosts.jobs, async ({ id }) => {
+    await runConcurrently(chosen, workers.jobs, async ({ id }) => {
       if (hangs >= MAX_HANGS) return;
-      const settled = await hosts.run(submission.forScenario(id), {
+      const settled = await workers.run(submission.forScenario(id), {
         type: 'run',
         scenario: id,
         seeds: [{ number: 1, seed: createSeed(id, 1, 'behaviour') }],
         keepGoing: true,
-        recheck: 0,
-        maxTail: MAX_EVENTS,
-        tracesPassing: true,
+        recheckFraction: 0,
+        maxTailEvents: MAX_EVENTS,
+        tracesPassingRuns: true,
       });
       if (settled.kind === 'hung') hangs++;
       const run =
@@ -63,6 +63,6 @@ export async function createObserver(target: GradeTarget, { only, jobs }: Observ
       }
     },
     observeSolution: (): Promise<Behaviours> => observe(solutionEntry(lab)),
-    end: (): void => hosts.end(),
+    end: (): void => workers.end(),
   };
 }

@@ -3,7 +3,7 @@ import { readTarget } from '../args/targets.ts';
 import { openLabPool } from '../../engine/grade.ts';
 import { loadMutants } from '../../engine/programs/implementations.ts';
 import { displayPath, GRADES_FOLDER, ROOT } from '../../engine/paths.ts';
-import { writeFileWhole } from '../../engine/saved/write-file-whole.ts';
+import { writeFileAtomically } from '../../engine/saved/write-file-atomically.ts';
 import { isKill } from '../../tools/matrix/records.ts';
 import { runMechanical } from '../../tools/matrix/run-mechanical.ts';
 import {
@@ -100,7 +100,7 @@ async function runMechanicalMatrix(lab: Lab, flags: Flags<'matrix'>): Promise<nu
     },
   });
   const all = await Promise.all(LABS.map(readLabMutants));
-  writeFileWhole(path.join(ROOT, SUMMARY_FILE), formatSummary(all));
+  writeFileAtomically(path.join(ROOT, SUMMARY_FILE), formatSummary(all));
   const own = all.filter((one) => one.lab.id === lab.id);
   const problems = own.flatMap(findRecordProblems);
   for (const problem of problems) console.log(formatProblem(problem));
@@ -131,7 +131,7 @@ async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string):
       console.log(`    Part ${part} has ${waiting} points with the wait, and ${plain} without it.`);
     }
   } finally {
-    pool.hosts.end();
+    pool.workers.end();
   }
   console.log(
     `${ran} of ${all.length} waiting mutants ran with --salt ${salt}; ${escaped} escaped`,
@@ -158,10 +158,10 @@ export async function matrixCommand({ words, flags }: CommandLine<'matrix'>): Pr
       console.log(`${marks} ${mutant.name.padEnd(34)} ${listKillers(killed)}`);
     }
   } finally {
-    pool.hosts.end();
+    pool.workers.end();
   }
   const file = path.join(GRADES_FOLDER, 'matrix', `${lab.id}.md`);
-  writeFileWhole(file, formatMatrix(lab, all, salt));
+  writeFileAtomically(file, formatMatrix(lab, all, salt));
   const alive = all.filter((one) => !compareWithDeclaration(one).killed);
   const named = all.filter((one) => compareWithDeclaration(one).matchesRule).length;
   console.log(

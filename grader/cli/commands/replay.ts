@@ -19,7 +19,7 @@ import { loadSavedFailures, SUITE_FAILURES_FOLDER } from '../../engine/saved/sav
 import { resolveDisplayPath } from '../../engine/paths.ts';
 import { suiteFlag } from '../../engine/programs/program-flags.ts';
 import { requireReferences } from '../../engine/suites/references.ts';
-import { RUN_ENDS } from '../../engine/grading/verdict.ts';
+import { TERMINATION_RULE } from '../../engine/grading/verdict.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { stepProgress, type Verdict } from '../../engine/grading/score.ts';
 import { shrinkSavedFailure } from '../../engine/shrink/shrink-saved-failure.ts';
@@ -27,7 +27,7 @@ import { loadSuite, openSuitePool, type CustomSuite } from '../../engine/suites/
 import { locateSuiteError } from '../../engine/suites/suite-mistakes.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
-import type { BaseOption } from '../../engine/programs/dependency-labs.ts';
+import type { DependencySource } from '../../engine/programs/dependency-labs.ts';
 import { BundleError } from '../../engine/loader/bundle-submission.ts';
 import { findNearest } from '../args/did-you-mean.ts';
 import type { ReplayDivergence, RunWithTrace, Seed } from '../../engine/host/protocol.ts';
@@ -52,7 +52,7 @@ import { createSeed } from '../../engine/base/seeds.ts';
 type FailedRun = {
   readonly number: number;
   readonly digest?: string;
-  readonly base?: BaseOption;
+  readonly base?: DependencySource;
   readonly release?: string | undefined;
 };
 
@@ -131,7 +131,7 @@ async function loadSuiteOfFailure(
   const suite = await loadSuite(findSuiteFolder(word, place, typed), LABS);
   const entry = suite.entries.find(({ id }) => id === scenario && suite.lab.id === lab);
   if (entry?.loadError) throw new UsageError(entry.loadError);
-  const hasRule = rule === RUN_ENDS || suite.kit.rules.rules.some(({ id }) => id === rule);
+  const hasRule = rule === TERMINATION_RULE || suite.kit.rules.rules.some(({ id }) => id === rule);
   if (entry && hasRule) return suite;
   throw new UsageError(
     `The suite no longer has ${entry ? `the rule ${rule}` : `the scenario ${scenario}`}. ` +
@@ -212,7 +212,7 @@ async function findFailingSeed(
     const { rows } = await finishGrade(grade(options, pool));
     return rows[0]?.failure?.seed?.number;
   } finally {
-    pool.hosts.end();
+    pool.workers.end();
   }
 }
 
@@ -318,7 +318,7 @@ function divergenceLines(
   const last = after ? `, which was "${describeEvent(after, kit.labels)}"` : '';
   const now = one ? `at ${one.at} ms ${describeEvent(one, kit.labels)}` : 'nothing more happens';
   return wrapText(
-    `The run differs from the recorded one after decision ${detour.decisions} of ` +
+    `The run differs from the recorded one after decision ${detour.inputCount} of ` +
       `${decisions}${last}. Event ${event} is now different: ${now}.`,
     width,
   );

@@ -1,6 +1,6 @@
 import { escapeLine } from '../../engine/base/escape-control-chars.ts';
 import type { GradeEvent } from '../../engine/grading/grade-events.ts';
-import type { ResultRow } from '../../engine/grading/score.ts';
+import type { GradedScenario } from '../../engine/grading/score.ts';
 
 /** After so many ms without a word, people ask themselves whether a command still runs. */
 const MAX_SILENCE = 20_000;
@@ -41,7 +41,7 @@ export class SignOfLife {
   }
 
   /** The report comes only at the end, but this much is known now. */
-  showFailure({ id, verdict, failure }: ResultRow): void {
+  showFailure({ id, verdict, failure }: GradedScenario): void {
     const rule = failure?.violation?.rule;
     const what = rule === undefined ? `does not pass (${verdict})` : `breaks ${rule}`;
     const text = escapeLine(`… still grading: ${id} ${what}`);

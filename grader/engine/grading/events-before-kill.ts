@@ -1,7 +1,7 @@
 import type { TaskRunner } from '../host/host-pool.ts';
 import type { Program } from '../programs/submission.ts';
 import { SAMPLE_ROWS } from '../run/event-sampler.ts';
-import type { ResultRow } from './score.ts';
+import type { GradedScenario } from './score.ts';
 
 const MAX_CPU_MS = 4000;
 
@@ -10,10 +10,10 @@ const MAX_CPU_MS = 4000;
  * cheap, the rerun stops before the event that hangs, or after the first twentieth of a slow run.
  */
 export async function addEventsBeforeKill(
-  row: ResultRow,
+  row: GradedScenario,
   program: Program,
   runner: Pick<TaskRunner, 'run'>,
-): Promise<ResultRow> {
+): Promise<GradedScenario> {
   const { id, failure } = row;
   const { exceeded, seed } = failure ?? {};
   if (!failure || failure.eventsBeforeKill || !seed || !exceeded?.at) return row;
@@ -22,9 +22,9 @@ export async function addEventsBeforeKill(
     scenario: id,
     seeds: [{ number: seed.number, seed: seed.text }],
     keepGoing: false,
-    recheck: 0, // Skip the determinism check.
-    tracesPassing: true, // The rerun stops before anything fails, so it counts as passing.
-    maxTail: SAMPLE_ROWS,
+    recheckFraction: 0, // Skip the determinism check.
+    tracesPassingRuns: true, // The rerun stops before anything fails, so it counts as passing.
+    maxTailEvents: SAMPLE_ROWS,
     studentLabs: program.studentLabs.map((lab) => lab.id),
     earlyStop: {
       at: exceeded.kind === 'slow' ? exceeded.at / 20 : exceeded.at - 0.001,

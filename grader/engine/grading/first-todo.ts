@@ -1,6 +1,6 @@
-import type { SourcePlace } from '../loader/stack-mapper.ts';
+import type { SourceLocation } from '../loader/stack-mapper.ts';
 import type { ReadLabFile } from '../programs/submission.ts';
-import type { ResultRow } from './score.ts';
+import type { GradedScenario } from './score.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
 /** Matches `export function may(` and `export const may = `. */
@@ -13,7 +13,7 @@ const findDeclaredName = (line: string): string | undefined =>
   (FUNCTION.exec(line) ?? METHOD.exec(line))?.slice(1).find(Boolean);
 
 /** `above` is the enclosing function's body up to the `todo`, without comments. */
-type Todo = Omit<SourcePlace, 'file'> & { readonly above: string };
+type Todo = Omit<SourceLocation, 'file'> & { readonly above: string };
 
 /** Finds each `todo` of a step in a file's text, along with its enclosing function. */
 export function findTodos(text: string, step: string): Todo[] {
@@ -32,7 +32,7 @@ export function findTodos(text: string, step: string): Todo[] {
  * Adds the locations of a step's `todo`s to a row, in the order to implement them rather than the
  * order a run reaches them: by the part's file order, with functions that call the others last.
  */
-export function addFirstTodo(row: ResultRow, lab: Lab, readFile: ReadLabFile): ResultRow {
+export function addFirstTodo(row: GradedScenario, lab: Lab, readFile: ReadLabFile): GradedScenario {
   const step = row.failure?.step;
   if (!row.failure || step === undefined) return row;
   const { files = [] } = lab.parts.find(({ steps }) => steps.some(({ id }) => id === step)) ?? {};

@@ -3,7 +3,7 @@ import type { Lab } from '../../kit/manifest.ts';
 import type { SuiteEntry } from '../suites/choose-scenarios.ts';
 import type { Grade } from './grade-result.ts';
 import type { RowState } from './remaining-rows.ts';
-import { stepProgress, type ResultRow, type StepProgress } from './score.ts';
+import { stepProgress, type GradedScenario, type StepProgress } from './score.ts';
 
 type FindVerdict = (id: string) => string | undefined;
 
@@ -12,7 +12,7 @@ export function listRowsToRecord(
   { rows, buildErrors, stopped }: Grade,
   findEarlier: FindVerdict,
   hasDefaultSeeds: boolean,
-): ResultRow[] {
+): GradedScenario[] {
   if (buildErrors || stopped) return [];
   // With non-default seeds, always record a failure, but never let a pass overwrite a failure.
   const hasFailed = (id: string): boolean =>

@@ -1,9 +1,9 @@
 /** Predicates for a program's progress on a scenario (whose result is a *row*) or a lab part. */
-import type { PartScore, ResultRow } from './score.ts';
+import type { PartScore, GradedScenario } from './score.ts';
 
-export const isPassed = ({ verdict }: ResultRow): boolean => verdict === 'pass';
-export const isNotStarted = ({ verdict }: ResultRow): boolean => verdict === 'not-started';
-export const hasFailed = (row: ResultRow): boolean => !isPassed(row) && !isNotStarted(row);
+export const isPassed = ({ verdict }: GradedScenario): boolean => verdict === 'pass';
+export const isNotStarted = ({ verdict }: GradedScenario): boolean => verdict === 'not-started';
+export const hasFailed = (row: GradedScenario): boolean => !isPassed(row) && !isNotStarted(row);
 
 const lacksFirstStep = ({ part, rows }: PartScore): boolean =>
   rows.some((row) => isNotStarted(row) && row.failure?.step === part.steps[0]?.id);

@@ -3,10 +3,10 @@
  * which scenarios they should work on next. Used by reports, hints and `computeLabStatus`.
  */
 import type { Lab, Part } from '../../kit/manifest.ts';
-import type { ResultRow } from './score.ts';
+import type { GradedScenario } from './score.ts';
 
 /** The fields of a result row that a stored report also has. */
-export type RowState = Pick<ResultRow, 'steps' | 'verdict' | 'unclaimed' | 'isEdited'> & {
+export type RowState = Pick<GradedScenario, 'steps' | 'verdict' | 'unclaimed' | 'isEdited'> & {
   readonly failure?: { readonly step?: string | undefined } | undefined;
 };
 

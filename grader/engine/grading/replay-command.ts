@@ -1,15 +1,15 @@
 import { escapeControlChars } from '../base/escape-control-chars.ts';
-import type { ResultRow } from './score.ts';
+import type { GradedScenario } from './score.ts';
 
 /** The salt (a secret mixed into seeds) must not reach students, so reports show a placeholder. */
 const HIDDEN_SALT = '--salt …';
 
 /** Adds the `npm run replay` command that reproduces a row's failure. */
 export function addReplayCommand(
-  row: ResultRow,
+  row: GradedScenario,
   programFlags: readonly string[],
   salt: string | undefined,
-): ResultRow {
+): GradedScenario {
   const { failure } = row;
   if (!failure?.seed && row.verdict !== 'vacuous') return row;
   const seed = failure?.seed?.number ?? 1;

@@ -128,9 +128,9 @@ export class ScenarioRun {
       ...this.#task,
       seeds,
       minSeeds: seeds.length,
-      recheck: 0,
+      recheckFraction: 0,
       keepGoing: false,
-      explainsVacuous: true,
+      addsDiagnosticRules: true,
     });
   }
 }

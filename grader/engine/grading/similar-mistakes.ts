@@ -1,7 +1,7 @@
 /** Finds mutants (solutions with one deliberate bug) that fail like a student's program. */
 import type { Lab } from '../../kit/manifest.ts';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
-import type { ResultRow } from './score.ts';
+import type { GradedScenario } from './score.ts';
 
 /** A mutant's declaration, and the first step in which a program can make its mistake. */
 export type KnownMistake = Omit<MutantDeclaration, 'bug'> & {
@@ -11,7 +11,7 @@ export type KnownMistake = Omit<MutantDeclaration, 'bug'> & {
 };
 
 /** One scenario's verdict and violated rule. */
-export type Symptom = Pick<ResultRow, 'id' | 'steps' | 'verdict'> & {
+export type Symptom = Pick<GradedScenario, 'id' | 'steps' | 'verdict'> & {
   readonly rule: string | undefined;
 };
 

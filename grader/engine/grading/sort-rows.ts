@@ -1,5 +1,5 @@
 import type { GradeEvent } from './grade-events.ts';
-import type { ResultRow } from './score.ts';
+import type { GradedScenario } from './score.ts';
 
 /**
  * Passes events through, but reorders `row` events to match `ids`. Rows that are still buffered
@@ -8,8 +8,8 @@ import type { ResultRow } from './score.ts';
 export async function* sortRows(
   ids: readonly string[],
   events: AsyncIterable<GradeEvent>,
-): AsyncGenerator<GradeEvent, ResultRow[]> {
-  const rows = new Map<string, ResultRow>();
+): AsyncGenerator<GradeEvent, GradedScenario[]> {
+  const rows = new Map<string, GradedScenario>();
   const waiting = [...ids];
   for await (const event of events) {
     if (event.type !== 'row') yield event;

@@ -4,19 +4,22 @@
  */
 import type { MessageCount, EventSample } from '../../kit/lab-kit.ts';
 import type { ExceededLimit } from '../host/protocol.ts';
-import type { FindPlaces, SourcePlace } from '../loader/stack-mapper.ts';
+import type { FindStudentFrames, SourceLocation } from '../loader/stack-mapper.ts';
 import { isStorm } from '../run/event-sampler.ts';
 
 /** An `EventSample` in which each kind of message has source locations instead of a stack. */
 export type LocatedSample = Omit<EventSample, 'kinds'> & {
   readonly kinds: readonly (Omit<MessageCount, 'stack'> & {
-    readonly places: readonly SourcePlace[];
+    readonly places: readonly SourceLocation[];
   })[];
 };
 
-export const locateSample = (sample: EventSample, findPlaces: FindPlaces): LocatedSample => ({
+export const locateSample = (
+  sample: EventSample,
+  findStudentFrames: FindStudentFrames,
+): LocatedSample => ({
   ...sample,
-  kinds: sample.kinds.map(({ stack, ...kind }) => ({ ...kind, places: findPlaces(stack) })),
+  kinds: sample.kinds.map(({ stack, ...kind }) => ({ ...kind, places: findStudentFrames(stack) })),
 });
 
 /** Whether the limit is one that a run approaches over many events, rather than within one. */

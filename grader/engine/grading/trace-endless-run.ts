@@ -1,11 +1,11 @@
 import type { TaskRunner } from '../host/host-pool.ts';
-import type { ResultRow } from './score.ts';
+import type { GradedScenario } from './score.ts';
 import type { Submission } from '../programs/submission.ts';
 import { MAX_TRACE_EVENTS } from '../run/trace-tail.ts';
 import { isTooLongToRepeat } from '../run/run.ts';
 import { addEventsBeforeKill } from './events-before-kill.ts';
 
-const lacksTrace = ({ verdict, failure }: ResultRow): boolean =>
+const lacksTrace = ({ verdict, failure }: GradedScenario): boolean =>
   failure?.trace?.isUntraced
     ? !isTooLongToRepeat(failure.trace.run)
     : verdict === 'hung' && !failure?.eventsBeforeKill;
@@ -16,11 +16,11 @@ const lacksTrace = ({ verdict, failure }: ResultRow): boolean =>
  * worker process was killed has no trace either.
  */
 export async function traceEndlessRun(
-  rows: readonly ResultRow[],
+  rows: readonly GradedScenario[],
   isShown: (id: string) => boolean,
   submission: Submission,
   runner: TaskRunner,
-): Promise<readonly ResultRow[]> {
+): Promise<readonly GradedScenario[]> {
   const row = rows.find((other) => lacksTrace(other) && isShown(other.id));
   const failure = row?.failure;
   if (!row || !failure) return rows;
@@ -35,8 +35,8 @@ export async function traceEndlessRun(
     scenario: row.id,
     seeds: [{ number, seed }],
     keepGoing: false,
-    recheck: 0,
-    maxTail: MAX_TRACE_EVENTS,
+    recheckFraction: 0,
+    maxTailEvents: MAX_TRACE_EVENTS,
     studentLabs: program.studentLabs.map(({ id }) => id),
     knownOutcome: run,
   });

@@ -10,5 +10,5 @@ export type Handout = {
 export const HANDOUT = undefined as Handout | undefined;
 
 /** Whether students get this lab. Other labs are packed too, since labs depend on each other. */
-export const isHandedOut = ({ id }: { readonly id: string }): boolean =>
+export const isInStudentCopy = ({ id }: { readonly id: string }): boolean =>
   HANDOUT?.labs.includes(id) ?? true;

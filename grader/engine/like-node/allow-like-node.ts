@@ -75,7 +75,7 @@ export async function allowLikeNode(entry: string): Promise<void> {
       keepNames: true,
       plugins: [...coursePlugins, resolveLikeNode(entry, dependencies, packages)],
     }),
-    finish: ({ code, inputs }) => ({
+    postProcess: ({ code, inputs }) => ({
       code: escapeRefusedText(declareAssignedNames(code)),
       shims: inputs.filter(isShim),
     }),

@@ -1,12 +1,12 @@
-import type { SourcePlace } from './stack-mapper.ts';
+import type { SourceLocation } from './stack-mapper.ts';
 
 /** Maps a position in the bundle to its source position. Lines and columns start at 1. */
-export type FindSource = (line: number, column: number) => SourcePlace | undefined;
+export type FindSource = (line: number, column: number) => SourceLocation | undefined;
 
 /** A match in a bundle. `place` is undefined for generated code. */
 export type BundleMatch = {
   readonly match: RegExpExecArray;
-  readonly place: SourcePlace | undefined;
+  readonly place: SourceLocation | undefined;
 };
 
 /** Finds all matches of `pattern` in a bundle (which has no comments), with source positions. */

@@ -27,7 +27,7 @@ const REFUSED_PATTERNS: readonly {
   },
 ];
 
-export function findRefusedText(code: string, findSource: FindSource): string[] {
+export function findForbiddenSyntax(code: string, findSource: FindSource): string[] {
   const messages = REFUSED_PATTERNS.flatMap(({ label, pattern, hint }) =>
     findInBundle(code, pattern, findSource).map(({ place }) => {
       const where = place ? `${place.file}:${place.line}: ` : '';

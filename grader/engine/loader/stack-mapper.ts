@@ -5,9 +5,9 @@ import { decodedMappings, TraceMap, traceSegment } from '@jridgewell/trace-mappi
 import { WORKSPACE, displayPath } from '../paths.ts';
 import { SUBMISSION_FILE } from './evaluate.ts';
 
-export type FindPlaces = (stack: string) => readonly SourcePlace[];
+export type FindStudentFrames = (stack: string) => readonly SourceLocation[];
 
-export type SourcePlace = {
+export type SourceLocation = {
   readonly file: string;
   readonly line: number;
   readonly column: number;
@@ -28,7 +28,7 @@ export const toShownFile = (source: string): string =>
   displayPath(path.resolve(WORKSPACE, decodeSource(source)));
 
 /** Keeps only the first frame for each line, which collapses recursion. */
-const dedupeByLine = (places: readonly SourcePlace[]): SourcePlace[] =>
+const dedupeByLine = (places: readonly SourceLocation[]): SourceLocation[] =>
   places.filter(
     ({ file, line }, i) => places.findIndex((p) => p.file === file && p.line === line) === i,
   );
@@ -45,14 +45,14 @@ export class StackMapper {
   }
 
   /** The student's frames, innermost first, or those of the course if the student has none. */
-  studentPlaces(stack: string): SourcePlace[] {
+  findStudentFrames(stack: string): SourceLocation[] {
     const frames = this.#allPlaces(stack);
     const studentFrames = frames.filter(({ file }) => !this.#providedFiles.includes(file));
     return dedupeByLine(studentFrames.length > 0 ? studentFrames : frames);
   }
 
-  #allPlaces(stack: string): SourcePlace[] {
-    const places: SourcePlace[] = [];
+  #allPlaces(stack: string): SourceLocation[] {
+    const places: SourceLocation[] = [];
     for (const line of stack.split('\n')) {
       // For example, `at async Client.get (submission.js:12:5)`.
       const frame = /^\s*at (?:(?:async )?(.*?) \()?[^()]*?submission\.js:(\d+):(\d+)\)?$/.exec(
@@ -66,19 +66,19 @@ export class StackMapper {
   }
 
   /** Like `originalPlace`, but returns undefined for a line that the bundler generated. */
-  exactPlace(line: number, column: number): SourcePlace | undefined {
+  exactPlace(line: number, column: number): SourceLocation | undefined {
     return line < 1 ? undefined : this.#toPlace(traceSegment(this.#map, line - 1, column - 1));
   }
 
   /** Maps a position in the bundle to its source position. Lines and columns start at 1. */
-  originalPlace(line: number, column: number): SourcePlace | undefined {
+  originalPlace(line: number, column: number): SourceLocation | undefined {
     const prevLine = decodedMappings(this.#map).findLast(
       (row, i) => i < line - 1 && row.length > 0,
     );
     return this.exactPlace(line, column) ?? this.#toPlace(prevLine?.at(-1));
   }
 
-  #toPlace(segment: readonly number[] | null | undefined): SourcePlace | undefined {
+  #toPlace(segment: readonly number[] | null | undefined): SourceLocation | undefined {
     const [, sourceIndex = -1, line = 0, column = 0] = segment ?? [];
     const source = this.#map.sources[sourceIndex];
     if (typeof source !== 'string') return undefined;

@@ -9,7 +9,7 @@ import { labFolder, ROOT } from '../paths.ts';
 export const TABLE_RUNNER = 'grader/engine/open-tests/table-runner.ts';
 
 /** Returns the paths of the open test files that import the student's code. */
-export function findTableFiles(lab: Lab, parts = lab.parts): string[] {
+export function findTableTestFiles(lab: Lab, parts = lab.parts): string[] {
   const folder = labFolder(lab);
   const isOfPart = (name: string): boolean =>
     name.endsWith('.test.ts') && parts.some(({ id }) => name.startsWith(`${id.toLowerCase()}-`));

@@ -8,8 +8,12 @@ import * as z from 'zod';
 import { joinNames } from '../../kit/values.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { findInBundle } from '../loader/find-in-bundle.ts';
-import { isCourseFile, type LowerPrograms, type ProvidedFiles } from '../loader/program-folder.ts';
-import { StackMapper, type SourcePlace } from '../loader/stack-mapper.ts';
+import {
+  isCourseFile,
+  type DependencyPrograms,
+  type ProvidedFiles,
+} from '../loader/program-folder.ts';
+import { StackMapper, type SourceLocation } from '../loader/stack-mapper.ts';
 import { resolveDisplayPath, solutionEntry, studentEntry, ROOT } from '../paths.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 
@@ -21,7 +25,7 @@ export const BaseSchema = z.union([
   z.literal(['solution', 'mine']),
   z.templateLiteral([z.string(), '.ts']),
 ]);
-export type BaseOption = z.infer<typeof BaseSchema>;
+export type DependencySource = z.infer<typeof BaseSchema>;
 
 export const listDependencyLabs = ({ lower }: Lab): Lab[] => [...lower];
 
@@ -46,7 +50,7 @@ export const listLabFiles = ({ folder, given, parts }: Lab): Required<ProvidedFi
 });
 
 /** Returns a dependency's entry file: by default, the student's copy next to the submission. */
-function findDependencyEntry(dep: Lab, entry: string, base: BaseOption | undefined): string {
+function findDependencyEntry(dep: Lab, entry: string, base: DependencySource | undefined): string {
   if (base === 'mine') return studentEntry(dep);
   if (base !== undefined && isFileOf(dep, base)) return resolveDisplayPath(base);
   const sibling = path.join(path.dirname(entry), '..', dep.folder, 'index.ts');
@@ -58,8 +62,8 @@ function findDependencyEntry(dep: Lab, entry: string, base: BaseOption | undefin
 export const chooseDependencyPrograms = (
   lab: Lab,
   entry: string,
-  base?: BaseOption,
-): LowerPrograms =>
+  base?: DependencySource,
+): DependencyPrograms =>
   Object.fromEntries(
     listDependencyLabs(lab).map((dep) => {
       const given = listLabFiles(dep);
@@ -68,20 +72,20 @@ export const chooseDependencyPrograms = (
   );
 
 /** Lists the dependencies that don't use the reference solution. */
-export const listStudentLabs = (lab: Lab, programs: LowerPrograms): Lab[] =>
+export const listStudentLabs = (lab: Lab, programs: DependencyPrograms): Lab[] =>
   listDependencyLabs(lab).filter((dep) => programs[dep.id]?.entry !== solutionEntry(dep));
 
 /** An unimplemented step of a dependency, with the location of its `todo` if it has one. */
 export type MissingStep = {
   readonly lab: Lab;
   readonly step: string;
-  readonly place?: SourcePlace;
+  readonly place?: SourceLocation;
 };
 
 /** Finds a dependency's unimplemented steps by searching the bundled code, without running it. */
 export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): MissingStep[] {
   const mapper = new StackMapper(map);
-  const isStudentCode = (place: SourcePlace | undefined): place is SourcePlace =>
+  const isStudentCode = (place: SourceLocation | undefined): place is SourceLocation =>
     place !== undefined &&
     isFileOf(lab, place.file) &&
     !lab.given.includes(path.basename(place.file));

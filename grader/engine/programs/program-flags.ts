@@ -2,10 +2,14 @@ import type { Lab } from '../../kit/manifest.ts';
 import { quoteForShell } from '../base/quote-for-shell.ts';
 import { BUNDLING_MODES } from '../loader/bundling-modes.ts';
 import { displayPath, solutionEntry } from '../paths.ts';
-import type { BaseOption } from './dependency-labs.ts';
+import type { DependencySource } from './dependency-labs.ts';
 
 /** Returns the command-line flags that select a program, for commands that a report suggests. */
-export const programFlags = (lab: Lab, entry: string | undefined, base?: BaseOption): string[] => [
+export const programFlags = (
+  lab: Lab,
+  entry: string | undefined,
+  base?: DependencySource,
+): string[] => [
   ...(entry === undefined ? [] : [entryFlag(lab, entry)]),
   ...(BUNDLING_MODES.has(entry ?? '') ? ['--like-node'] : []),
   ...(base === undefined ? [] : [`--base ${quoteForShell(base)}`]),

@@ -150,15 +150,15 @@ export async function gradePuzzle(
   folder: string,
   { failingScenarios }: NamedPuzzle,
 ): Promise<Grade> {
-  const { hosts, suite } = await openLabPool(lab);
+  const { workers, suite } = await openLabPool(lab);
   const scenarios = suite.filter(({ id }) => failingScenarios.includes(id));
   const entry = path.join(folder, 'index.ts');
   try {
     const base = listDependencyLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};
     const options = { target: { lab }, entry, shrinkWith: kit, ...base };
-    return await finishGrade(grade(options, { hosts, suite: scenarios }));
+    return await finishGrade(grade(options, { workers, suite: scenarios }));
   } finally {
-    hosts.end();
+    workers.end();
   }
 }
 

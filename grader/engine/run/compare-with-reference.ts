@@ -1,6 +1,6 @@
 import type { RunTask } from '../host/protocol.ts';
 import { runConcurrently } from '../base/run-concurrently.ts';
-import type { DependencyContext, ResultRow } from '../grading/score.ts';
+import type { DependencyContext, GradedScenario } from '../grading/score.ts';
 import type { Program, Submission } from '../programs/submission.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 
@@ -26,12 +26,12 @@ export function chooseComparedSeeds(
  * reference solutions instead, so that the report can say which lab has the bug.
  */
 export async function compareWithReference(
-  rows: readonly ResultRow[],
+  rows: readonly GradedScenario[],
   seedsOf: (id: string) => RunTask['seeds'],
   submission: Submission,
   runner: TaskRunner,
-): Promise<ResultRow[]> {
-  const failed = rows.filter(({ failure }) => failure?.below);
+): Promise<GradedScenario[]> {
+  const failed = rows.filter(({ failure }) => failure?.dependencyContext);
   const program = failed.length > 0 && (await submission.bundleOnReference?.());
   if (!program) return [...rows];
   const results = new Map<string, DependencyContext['reference']>();
@@ -45,8 +45,14 @@ export async function compareWithReference(
   });
   return rows.map((row) => {
     const reference = results.get(row.id);
-    if (!row.failure?.below || !reference) return row;
-    return { ...row, failure: { ...row.failure, below: { ...row.failure.below, reference } } };
+    if (!row.failure?.dependencyContext || !reference) return row;
+    return {
+      ...row,
+      failure: {
+        ...row.failure,
+        dependencyContext: { ...row.failure.dependencyContext, reference },
+      },
+    };
   });
 }
 
@@ -62,8 +68,8 @@ async function runOnReference(
     scenario,
     seeds,
     keepGoing: true,
-    recheck: 0,
-    maxTail: 1,
+    recheckFraction: 0,
+    maxTailEvents: 1,
     maxCpuMs: MAX_CPU_MS,
   });
   if (outcome.kind !== 'result') return undefined;

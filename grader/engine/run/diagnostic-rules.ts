@@ -49,7 +49,7 @@ export async function withDiagnosticRules(
     // From later steps, take the safety rules: those that aren't opt-in and don't limit speed.
     if (isLater(rule)) return !rule.onRequest && !rule.judgesSpeed;
     // Otherwise, take the rules that exist for this diagnosis, and the efficiency rules.
-    return rule.explainsVacuous || rule.isPacing;
+    return rule.explainsVacuous || rule.isEfficiencyRule;
   });
   const addRules = (rules: readonly Rule[]): Scenario =>
     withRules(

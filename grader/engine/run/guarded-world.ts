@@ -18,7 +18,7 @@ const descend = (frames: number): number => (frames === 0 ? 0 : 1 + descend(fram
  */
 export class GuardedWorld extends World {
   /** The first error thrown by the course's code. The run stops after that event. */
-  ownError: { readonly error: unknown } | undefined;
+  graderError: { readonly error: unknown } | undefined;
 
   constructor({ observers = [], ...options }: WorldOptions) {
     super(options);
@@ -43,7 +43,7 @@ export class GuardedWorld extends World {
   }
 
   #fail(error: unknown): void {
-    this.ownError ??= { error };
+    this.graderError ??= { error };
     this.stop();
   }
 

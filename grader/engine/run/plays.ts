@@ -5,7 +5,7 @@ import { gradingFolder, mutantFolder, solutionEntry } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
 /** Returns the entry file of the built-in program that a demo runs: by default, the solution. */
-export function courseEntry(lab: Lab, play: Play): string {
+export function findPlayEntry(lab: Lab, play: Play): string {
   const { misreading: mutantName, startingPoint: starterName } = play;
   if (mutantName !== undefined) return path.join(mutantFolder(lab), `${mutantName}.ts`);
   if (starterName === undefined) return solutionEntry(lab);
@@ -17,7 +17,7 @@ export const findCoursePrograms = async (lab: Lab): Promise<ReadonlyMap<string, 
   new Map([
     ['reference', solutionEntry(lab)],
     ...(await loadPlays(lab)).map(
-      (play) => [providedProgramName(play), courseEntry(lab, play)] as const,
+      (play) => [providedProgramName(play), findPlayEntry(lab, play)] as const,
     ),
   ]);
 

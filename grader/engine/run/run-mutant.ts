@@ -3,7 +3,7 @@ import { finishGrade, grade, type SuitePool } from '../grade.ts';
 import type { Implementation } from '../programs/implementations.ts';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
 import { UsageError } from '../base/usage-error.ts';
-import type { ResultRow } from '../grading/score.ts';
+import type { GradedScenario } from '../grading/score.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
 export type MutantResult = {
@@ -19,10 +19,10 @@ export type MutantResult = {
   }[];
 };
 
-export const brokenRule = ({ failure, verdict }: ResultRow): string =>
+export const brokenRule = ({ failure, verdict }: GradedScenario): string =>
   failure?.violation?.rule ?? verdict;
 
-function listViolationTexts({ failure }: ResultRow): string[] {
+function listViolationTexts({ failure }: GradedScenario): string[] {
   const { text = '', proof = [] } = failure?.violation ?? {};
   return [text, ...proof.map((row) => row.text)];
 }

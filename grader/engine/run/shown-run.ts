@@ -12,17 +12,17 @@ export type ShownRun = {
   readonly faultyMessages?: readonly number[] | undefined;
 };
 
-/** Returns the run that reports show: the shrunk run (`story`), or else the original (`trace`). */
-export function shownRun({ violation, trace, story }: FailureDetails): ShownRun | undefined {
-  const shown = story ?? trace;
+/** Returns the run that reports show: the shrunk run, or else the original (`trace`). */
+export function shownRun({ violation, trace, shrunkRun }: FailureDetails): ShownRun | undefined {
+  const shown = shrunkRun ?? trace;
   if (!shown) return undefined;
   const { run, tail, eventCount } = shown;
   return {
     // For the original run, use `violation`, which is escaped, rather than the trace's copy.
-    violation: story ? run.violation : violation,
+    violation: shrunkRun ? run.violation : violation,
     digest: run.digest,
     tail,
     eventCount,
-    faultyMessages: story?.faultyMessages,
+    faultyMessages: shrunkRun?.faultyMessages,
   };
 }

@@ -141,7 +141,10 @@ export class ReplayComparison {
   /** @param replayed the first event that differs, or undefined if the replay ended early */
   #recordDivergence(replayed?: TraceEvent): void {
     const after = this.#lastInput && { after: this.#lastInput };
-    const position = { event: this.hashes.length + (replayed ? 0 : 1), decisions: this.inputCount };
+    const position = {
+      event: this.hashes.length + (replayed ? 0 : 1),
+      inputCount: this.inputCount,
+    };
     this.divergence ??= { ...position, ...after, ...(replayed && { one: replayed }) };
   }
 

@@ -1,6 +1,6 @@
 /** Records the costs (such as message counts) of the student's code in scenarios that it passed. */
 import type { Measurements } from '../../kit/costs.ts';
-import type { ResultRow } from '../grading/score.ts';
+import type { GradedScenario } from '../grading/score.ts';
 import { addToRecord, readRecord } from './record-file.ts';
 
 /** Measurements by scenario ID, oldest first. */
@@ -26,7 +26,7 @@ export function readCostRecord(lab: string): CostRecord {
 /** Appends changed costs of passing scenarios. A program may be cheap only because it's wrong. */
 export function recordCosts(
   lab: string,
-  rows: readonly Pick<ResultRow, 'id' | 'verdict' | 'costs'>[],
+  rows: readonly Pick<GradedScenario, 'id' | 'verdict' | 'costs'>[],
 ): void {
   const passed = rows.filter(({ verdict, costs }) => verdict === 'pass' && costs);
   if (passed.length === 0) return;

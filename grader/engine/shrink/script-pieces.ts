@@ -134,7 +134,7 @@ export const removeNotes = (script: Script): Script => ({
 });
 
 /** Lists all removable pieces except the application's calls. */
-export const listFaultPieces = (script: Script): readonly ScriptPiece[] => {
+export const listScriptFaults = (script: Script): readonly ScriptPiece[] => {
   const { faults, datagramFaults } = splitIntoPieces(script);
   return [...faults, ...datagramFaults];
 };

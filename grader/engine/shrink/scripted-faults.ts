@@ -2,7 +2,7 @@
 import { EventNames, type DatagramName, type Script, type TraceEvent } from '#harness';
 import { guardNamer } from '../../kit/guard-labels.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
-import { listFaultPieces } from './script-pieces.ts';
+import { listScriptFaults } from './script-pieces.ts';
 
 /** With more faults than this, a timeline doesn't try to show them all. */
 const MAX_SHOWN_FAULTS = 24;
@@ -22,7 +22,7 @@ export class ScriptedFaults {
   readonly #messages: number[] | undefined;
 
   constructor(script: Script, kit: Pick<LabKit, 'createMessageNamer'>) {
-    const faults = listFaultPieces(script);
+    const faults = listScriptFaults(script);
     this.#names = new EventNames(guardNamer(kit.createMessageNamer()));
     this.#datagrams = new Set(faults.flatMap((f) => ('datagram' in f ? f.datagram : [])));
     this.#messages = faults.length <= MAX_SHOWN_FAULTS ? [] : undefined;

@@ -4,8 +4,8 @@
  */
 import type { Millis, Script } from '#harness';
 import type { RunOutcome } from '../../kit/lab-kit.ts';
-import { RUN_ENDS } from '../grading/verdict.ts';
-import { listFaultPieces, limitEvents, removePieces } from './script-pieces.ts';
+import { TERMINATION_RULE } from '../grading/verdict.ts';
+import { listScriptFaults, limitEvents, removePieces } from './script-pieces.ts';
 import type { ShrinkTrials } from './shrink-trials.ts';
 
 /** A run is extended by its own length, but at least by this, which exceeds any rule's deadline. */
@@ -28,9 +28,9 @@ function extendScript(script: Script): Script {
   return { ...limitEvents(script, MAX_RUN_EVENTS), until: until + Math.max(until, MIN_EXTENSION) };
 }
 
-/** A run that fails only because it never finished (`RUN_ENDS`) says nothing about the fault. */
+/** A run that fails only because it never finished (`TERMINATION_RULE`) says nothing about the fault. */
 const isConclusive = ({ verdict, violation }: RunOutcome): boolean =>
-  verdict === 'pass' || (violation !== undefined && violation.rule !== RUN_ENDS);
+  verdict === 'pass' || (violation !== undefined && violation.rule !== TERMINATION_RULE);
 
 /**
  * Reruns the script without each fault in turn, and drops the faults that prove unnecessary.
@@ -41,7 +41,7 @@ export async function testFaults(
   trials: ShrinkTrials,
   reduce: (script: Script) => Promise<Script>,
 ): Promise<TestedScript> {
-  const faults = listFaultPieces(script);
+  const faults = listScriptFaults(script);
   const runsWithoutFault: RunOutcome[] = [];
   const isTooCostly = trials.isLong || faults.length > MAX_TESTED_FAULTS;
   if (faults.length === 0 || (trials.stopReason && isTooCostly))

@@ -1,6 +1,6 @@
 import type { Visibility, SuiteManifest } from '../../kit/suite.ts';
 import { explainNotGraded } from '../faults/not-graded.ts';
-import type { PartScore, ResultRow } from '../grading/score.ts';
+import type { PartScore, GradedScenario } from '../grading/score.ts';
 import type { Grade } from '../grading/grade-result.ts';
 
 export type HidingSuite = { readonly manifest: Pick<SuiteManifest, 'shows' | 'showsFor'> };
@@ -10,14 +10,14 @@ export const visibilityOf = ({ manifest }: HidingSuite, id: string): Visibility 
   (Object.hasOwn(manifest.showsFor, id) && manifest.showsFor[id]) || manifest.shows;
 
 /** Removes the replay command, which needs the suite that students don't have. */
-function withoutReplay(row: ResultRow): ResultRow {
+function withoutReplay(row: GradedScenario): GradedScenario {
   if (!row.failure) return row;
   const { replay: _, ...failure } = row.failure;
   return { ...row, failure };
 }
 
 /** Adds the suite's flag to the replay command, for a user who has the suite. */
-export function withSuiteFlag(row: ResultRow, flag: string): ResultRow {
+export function withSuiteFlag(row: GradedScenario, flag: string): GradedScenario {
   const { failure } = row;
   if (failure?.replay === undefined) return row;
   const replay = `${failure.replay}${failure.replay.includes(' -- ') ? '' : ' --'} ${flag}`;
@@ -25,7 +25,7 @@ export function withSuiteFlag(row: ResultRow, flag: string): ResultRow {
 }
 
 /** Keeps the title and verdict but no rule, seed or run. New fields are hidden by default. */
-function showVerdictOnly(row: ResultRow): ResultRow {
+function showVerdictOnly(row: GradedScenario): GradedScenario {
   const { id, part, steps, title, note, points, score, verdict, seeds } = row;
   const { digests, unclaimed, isEdited } = row;
   return {
@@ -53,7 +53,7 @@ function showVerdictOnly(row: ResultRow): ResultRow {
  * @param flag the command-line flag that selects the suite, if the reader has the suite
  */
 export function hideScenarios(grade: Grade, suite: HidingSuite, flag?: string): Grade {
-  const show = (rows: readonly ResultRow[]): ResultRow[] =>
+  const show = (rows: readonly GradedScenario[]): GradedScenario[] =>
     rows.flatMap((row) => {
       const visibility = visibilityOf(suite, row.id);
       if (visibility === 'everything')

@@ -1,6 +1,6 @@
 /** Adds errors in a suite's own code to a grading report, for the suite's author. */
 import type { Grade } from '../grading/grade-result.ts';
-import type { ResultRow } from '../grading/score.ts';
+import type { GradedScenario } from '../grading/score.ts';
 import { SUBMISSION_FILE } from '../loader/evaluate.ts';
 import { displayPath } from '../paths.ts';
 import { findSourceLine } from './find-source-line.ts';
@@ -11,7 +11,7 @@ import type { CustomSuite } from './load-suite.ts';
  * Blames the suite if the watchdog caught a hang in its code. Rules run inside the
  * program's `env` calls, so a loop in a rule would otherwise look like a hang in the program.
  */
-function locateSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined {
+function locateSuiteLoop(row: GradedScenario, folder: string): GradedScenario | undefined {
   const { exceeded, seed } = row.failure ?? {};
   if (exceeded?.kind !== 'hung' || !exceeded.isTraceStalled) return undefined;
   const [innermost = ''] = exceeded.stack.split(`(${SUBMISSION_FILE}:`);
@@ -24,7 +24,7 @@ function locateSuiteLoop(row: ResultRow, folder: string): ResultRow | undefined 
 }
 
 /** Points a row at the suite's line that threw or looped, which may be in a rule. */
-export function locateSuiteError(row: ResultRow, { folder }: CustomSuite): ResultRow {
+export function locateSuiteError(row: GradedScenario, { folder }: CustomSuite): GradedScenario {
   const { failure } = row;
   if (failure?.exceeded) return locateSuiteLoop(row, folder) ?? row;
   if (row.verdict !== 'broken' || failure?.text === undefined) return row;
@@ -57,7 +57,7 @@ export function addSuiteMistakes(graded: Grade, suite: CustomSuite): Grade {
   if (suite.entries.some(({ id }) => visibilityOf(suite, id) !== 'everything')) return grade;
   const rows = grade.rows.map((row) => locateSuiteError(row, suite));
   const broken = rows.filter(({ verdict }) => verdict === 'broken');
-  const isSuiteError = (row: ResultRow): boolean =>
+  const isSuiteError = (row: GradedScenario): boolean =>
     !grade.rows.includes(row) ||
     suite.entries.some((entry) => entry.id === row.id && entry.loadError);
   const blamesSuite = !grade.stopped && broken.length > 0 && broken.every(isSuiteError);

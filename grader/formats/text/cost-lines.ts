@@ -1,5 +1,5 @@
 import type { CostRecord } from '../../engine/saved/cost-record.ts';
-import type { PartScore, ResultRow } from '../../engine/grading/score.ts';
+import type { PartScore, GradedScenario } from '../../engine/grading/score.ts';
 import {
   compareWithKnown,
   hasKnownProtocols,
@@ -15,12 +15,12 @@ import { hasFailed, isUnimplementedPart } from '../../engine/grading/part-state.
 const TITLE = 'Costs (worst seed)';
 const HEADINGS = ['now', 'limit', 'your best', 'reference'];
 
-function findBest({ id }: ResultRow, name: string, record?: CostRecord): number | undefined {
+function findBest({ id }: GradedScenario, name: string, record?: CostRecord): number | undefined {
   const values = record?.get(id)?.flatMap((one) => one[name] ?? []) ?? [];
   return values.length > 0 ? values.reduce((a, b) => Math.min(a, b)) : undefined;
 }
 
-function comparisonLines(measured: readonly ResultRow[], style: TerminalStyle): string[] {
+function comparisonLines(measured: readonly GradedScenario[], style: TerminalStyle): string[] {
   const { headings, rows } = compareWithKnown(
     measured.map(({ part, costs = [] }) => ({ part, costs })),
   );
@@ -39,7 +39,7 @@ function comparisonLines(measured: readonly ResultRow[], style: TerminalStyle): 
 
 /** A table, without the columns that would be empty. */
 function referenceLines(
-  rows: readonly ResultRow[],
+  rows: readonly GradedScenario[],
   record: CostRecord | undefined,
   style: TerminalStyle,
 ): string[] {
@@ -80,7 +80,7 @@ function referenceLines(
 export function selectCosts(parts: readonly PartScore[]): readonly PartScore[] {
   if (!parts.some((one) => !isUnimplementedPart(one, parts) && one.rows.some(hasFailed)))
     return parts;
-  const hideCosts = (row: ResultRow): ResultRow =>
+  const hideCosts = (row: GradedScenario): GradedScenario =>
     row.costs?.some(isOverLimit) ? row : { ...row, costs: [] };
   return parts.map((part) => ({ ...part, rows: part.rows.map(hideCosts) }));
 }

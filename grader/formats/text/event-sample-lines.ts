@@ -13,12 +13,12 @@ export const asksForPause = ({ sample, violation }: FailureDetails): boolean =>
 
 /** Counts each kind of message, and names the line that sends it. */
 export function eventSampleLines(failure: FailureDetails, { width, dim }: TerminalStyle): string[] {
-  const { sample, story } = failure;
+  const { sample, shrunkRun } = failure;
   if (!sample?.messages) return [];
   const { ms, messages, kinds } = sample;
   const when = ms ? `within ${formatMs(ms)}` : 'in one instant';
   const sum = `${formatCount(messages, 'message')} ${when}`;
-  const run = story?.runs ? 'the original run' : 'this run';
+  const run = shrunkRun?.runs ? 'the original run' : 'this run';
   return [
     ...wrapText(`Late in ${run}, the nodes sent ${sum}:`, width, '  '),
     ...kinds.flatMap(({ name, nodes, count, places }) => {

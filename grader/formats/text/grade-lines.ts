@@ -1,4 +1,4 @@
-import type { ResultRow } from '../../engine/grading/score.ts';
+import type { GradedScenario } from '../../engine/grading/score.ts';
 import { quoteFaults } from '../../kit/claims.ts';
 import { formatReferenceRun } from './blame.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
@@ -26,19 +26,19 @@ const VERDICT_TEXTS = {
   broken: 'grader error',
 } as const;
 
-function describeVerdict({ verdict, failure, unclaimed, isEdited }: ResultRow): string {
+function describeVerdict({ verdict, failure, unclaimed, isEdited }: GradedScenario): string {
   if (unclaimed) return `not claimed: add ${quoteFaults(unclaimed)}`;
   if (isEdited === false) return 'not started';
   return failure?.interruptedBy ? 'not graded' : VERDICT_TEXTS[verdict];
 }
 
-function verdictColor({ verdict }: ResultRow, style: TerminalStyle): (text: string) => string {
+function verdictColor({ verdict }: GradedScenario, style: TerminalStyle): (text: string) => string {
   if (verdict === 'pass') return style.green;
   return verdict === 'not-started' ? style.dim : style.red;
 }
 
 /** "seed 5 of 8"; if the grade went on after that seed, how many failed. */
-function describeSeeds({ seeds, failure }: ResultRow): string {
+function describeSeeds({ seeds, failure }: GradedScenario): string {
   const number = failure?.seed?.number ?? 1;
   if (failure?.failedSeeds !== undefined && seeds.ran > 1)
     return `${failure.failedSeeds} of ${seeds.ran} seeds failed, first seed ${number}`;
@@ -52,12 +52,12 @@ const MIN_TITLE_WIDTH = 20;
  * The row of a scenario: mark, points, id, its claim, and how far it came. If that leaves no room
  * for the claim, it goes below.
  */
-export function rowLines(row: ResultRow, style: TerminalStyle): string[] {
+export function rowLines(row: GradedScenario, style: TerminalStyle): string[] {
   const { verdict, score, points, id, failure } = row;
   const head = `  ${VERDICT_MARKS[verdict]} ${`${score}/${points}`.padStart(4)}  ${id.padEnd(22)} `;
   const where = describeSeeds(row);
   const rule = failure?.violation?.rule ?? describeVerdict(row);
-  const reference = failure?.below && formatReferenceRun(failure.below);
+  const reference = failure?.dependencyContext && formatReferenceRun(failure.dependencyContext);
   const tail = verdict === 'pass' ? '' : [rule, where, reference].filter(Boolean).join(', ');
   const fit = (room: number): string =>
     verdictColor(row, style)(head) +

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { isHandedOut } from '../../engine/install/handout.ts';
+import { isInStudentCopy } from '../../engine/install/handout.ts';
 import { ROOT, solutionEntry } from '../../engine/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { LAB_OF, type Level } from './level.ts';
@@ -12,7 +12,7 @@ export const findLabOf = (system: Level['system']): Lab | undefined =>
 /** The files of a level's program, and of the correct one. None, if this course lacks one. */
 export function findProgramFiles({ system, mutant }: Level): string[] {
   const lab = findLabOf(system);
-  if (!lab || !isHandedOut(lab)) return [];
+  if (!lab || !isInStudentCopy(lab)) return [];
   const correct = solutionEntry(lab);
   const mistaken = mutant && path.join(ROOT, `grader/labs/${lab.folder}/mutants/${mutant}.ts`);
   const files = [mistaken ?? correct, correct];

@@ -8,18 +8,18 @@ export type MemoryBench = { readonly id: string; readonly memory: readonly numbe
 
 /** Memory of one host over many seeds of the swarm that makes the most events. */
 export async function benchMemory(lab: Lab, seeds: number): Promise<MemoryBench> {
-  const { hosts, suite } = await openLabPool(lab, 1);
+  const { workers, suite } = await openLabPool(lab, 1);
   try {
     const { program } = await openSubmission(lab, solutionEntry(lab));
     const run = async (id: string, from: number, count: number) => {
       const numbers = Array.from({ length: count }, (_, i) => from + i);
-      const settled = await hosts.run(program, {
+      const settled = await workers.run(program, {
         type: 'run',
         scenario: id,
         seeds: numbers.map((n) => ({ number: n, seed: createSeed(id, n) })),
         keepGoing: true,
-        recheck: 0,
-        maxTail: 1,
+        recheckFraction: 0,
+        maxTailEvents: 1,
       });
       if (settled.kind !== 'result') throw new Error(`${id}: ${JSON.stringify(settled)}`);
       return settled.result;
@@ -34,6 +34,6 @@ export async function benchMemory(lab: Lab, seeds: number): Promise<MemoryBench>
       memory.push((await run(id, from, Math.min(1000, seeds - from + 1))).memory);
     return { id, memory };
   } finally {
-    hosts.end();
+    workers.end();
   }
 }

@@ -42,12 +42,12 @@ export function orderRuns(
 
 export type Trial = {
   readonly lab: Lab;
-  readonly hosts: ProcessPool;
+  readonly workers: ProcessPool;
   readonly salt: string | undefined;
 };
 
 async function runSeeds(
-  { hosts }: Trial,
+  { workers }: Trial,
   code: string,
   { entry, seed, ms }: ProbedRun,
   seeds: RunTask['seeds'],
@@ -56,12 +56,12 @@ async function runSeeds(
   const cheap = {
     minSeeds: 1,
     keepGoing: false,
-    recheck: 0,
-    maxTail: 1,
+    recheckFraction: 0,
+    maxTailEvents: 1,
     studentLabs: [],
     maxCpuMs,
   };
-  const outcome = await hosts.run({ code }, { type: 'run', scenario: entry.id, seeds, ...cheap });
+  const outcome = await workers.run({ code }, { type: 'run', scenario: entry.id, seeds, ...cheap });
   if (outcome.kind === 'broken' || outcome.kind === 'refused')
     throw new UsageError(`A mutant cannot be run in ${entry.id}: ${outcome.error}`);
   const row = judgeScenario(entry, seeds, seeds.length > 1, outcome, () => [], 1);

@@ -70,7 +70,7 @@ export async function runMechanical(lab: Lab, options: MechanicalOptions): Promi
   };
   const probe = await createProber(lab, sources, mutations);
   const programs = new Map<Mutation, string>();
-  const { hosts, suite } = await openLabPool(lab, 1);
+  const { workers, suite } = await openLabPool(lab, 1);
   const lastSeed = Math.max(...suite.map(({ scenario }) => countDefaultSeeds(lab, scenario)));
   try {
     for (let number = 1; number <= Math.min(lastSeed, options.seeds ?? lastSeed); number++) {
@@ -88,7 +88,7 @@ export async function runMechanical(lab: Lab, options: MechanicalOptions): Promi
         programs.set(mutation, code);
         const reaching = orderRuns(mutation, runs, listKills(mutations, results));
         const passed = (findProgress(mutation)?.runs ?? 0) + reaching.length;
-        const kill = await findKiller({ lab, hosts, salt }, code, reaching);
+        const kill = await findKiller({ lab, workers, salt }, code, reaching);
         const result = kill ?? { seeds: number, runs: passed, on };
         results[mutation.id] = result;
         writeResults(lab, results, ids);
@@ -97,6 +97,6 @@ export async function runMechanical(lab: Lab, options: MechanicalOptions): Promi
     }
     writeResults(lab, results, ids);
   } finally {
-    hosts.end();
+    workers.end();
   }
 }

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { drawUniform, type Millis } from '#harness';
 import type { SuitePool } from '../../engine/grade.ts';
 import { finishGrade, gradeSubmission } from '../../engine/grading/grade-submission.ts';
-import type { ResultRow } from '../../engine/grading/score.ts';
+import type { GradedScenario } from '../../engine/grading/score.ts';
 import type { TaskRunner } from '../../engine/host/host-pool.ts';
 import { bundleSubmission } from '../../engine/loader/bundle-submission.ts';
 import { EXPORTS_VARIABLE } from '../../engine/loader/evaluate.ts';
@@ -84,9 +84,13 @@ export class WaitingGrader {
     this.#salt = salt;
   }
 
-  async grade(entry: string, only: readonly string[], wait?: Wait): Promise<readonly ResultRow[]> {
+  async grade(
+    entry: string,
+    only: readonly string[],
+    wait?: Wait,
+  ): Promise<readonly GradedScenario[]> {
     const lab = this.#lab;
-    const { hosts, suite, runner: inner = hosts } = this.#pool;
+    const { workers, suite, runner: inner = workers } = this.#pool;
     const submission = this.#submissions.get(entry) ?? (await openSubmission(lab, entry));
     this.#submissions.set(entry, submission);
     const wrapper = `(() => {${(await this.#wrapper).code}\nreturn ${EXPORTS_VARIABLE};})()`;
@@ -97,7 +101,7 @@ export class WaitingGrader {
       run: ({ code }, task) =>
         inner.run({ code: `${code}\n${EXPORTS_VARIABLE} = { start: ${start} };` }, task),
     };
-    const setup = { suite, submission, programFlags: [], hosts, runner: wait ? runner : inner };
+    const setup = { suite, submission, programFlags: [], workers, runner: wait ? runner : inner };
     const options = { target: { lab }, salt: this.#salt, showsOneRun: true };
     const chosen = chooseScenarios(suite, options.target, only);
     return (await finishGrade(gradeSubmission(chosen, setup, options))).rows;

@@ -7,7 +7,7 @@ import type { Network } from './network.ts';
 import type { BootNode } from './boot.ts';
 import { Life, Node } from './node.ts';
 import { pack } from '../data/plain.ts';
-import type { Storyteller } from '../replay/storyteller.ts';
+import type { ScenarioRunner } from '../replay/scenario-runner.ts';
 import type { DropReason } from './trace.ts';
 
 /** Starts, crashes and pauses nodes, and delivers their input. A `Life` is one incarnation. */
@@ -130,7 +130,12 @@ export class Nodes {
   }
 
   /** Calls a node's method on behalf of the scenario. See `World.invoke`. */
-  invoke(story: Storyteller, node: NodeId, method: string, args: readonly Plain[]): Promise<Plain> {
+  invoke(
+    runner: ScenarioRunner,
+    node: NodeId,
+    method: string,
+    args: readonly Plain[],
+  ): Promise<Plain> {
     const core = this.#core;
     const { life } = this.get(node);
     const { promise, resolve } = deferred<Plain>();
@@ -144,7 +149,7 @@ export class Nodes {
         core.digest.add(call ^ 0x7e7);
         core.digest.add(hash);
         core.emit({ at: core.now(), type: 'return', node, life: number, call, method, value });
-        story.runEvent(() => resolve(value));
+        runner.runEvent(() => resolve(value));
       });
     };
     life.processor.schedule(core.kernel.now, 0, () => {

@@ -10,7 +10,7 @@ import type { Node } from './node.ts';
 import { Nodes } from './nodes.ts';
 import { copyPlain } from '../data/plain.ts';
 import type { FaultKind, FaultPlan } from '../faults/plan.ts';
-import { Storyteller } from '../replay/storyteller.ts';
+import { ScenarioRunner } from '../replay/scenario-runner.ts';
 import type { RunEnd, WorldOptions } from './world-options.ts';
 
 const MICROS_PER_MS = 1000;
@@ -20,7 +20,7 @@ export class World extends WorldCore {
   readonly network: Network;
   readonly #nodes = new Nodes(this, () => this.network);
   readonly #faults: FaultScheduler;
-  readonly #storyteller: Storyteller;
+  readonly #scenarioRunner: ScenarioRunner;
 
   constructor(options: WorldOptions) {
     super(options);
@@ -30,8 +30,8 @@ export class World extends WorldCore {
     );
     this.#faults = new FaultScheduler(this, this.network, this.#nodes);
     const { kernel } = this;
-    this.#storyteller = new Storyteller(kernel, {
-      enter: () => (this.currentLife = undefined),
+    this.#scenarioRunner = new ScenarioRunner(kernel, {
+      beforeCode: () => (this.currentLife = undefined),
       onEnd: () => this.finish(),
     });
     kernel.hooks = {
@@ -39,7 +39,7 @@ export class World extends WorldCore {
       afterEvent: () => {
         if (this.unfinishedEffects > 0) this.currentLife?.life.reportStackOverflow();
         this.watchdog?.leaveNode();
-        this.#storyteller.checkConditions();
+        this.#scenarioRunner.checkConditions();
       },
     };
   }
@@ -86,7 +86,7 @@ export class World extends WorldCore {
   invoke(id: NodeId, method: string, ...args: readonly unknown[]): Promise<Plain> {
     const copies = args.map((arg, i) => copyPlain(arg, `${method}[${i}]`));
     this.recorder?.recordAction({ do: 'invoke', node: id, method, args: copies });
-    return this.#nodes.invoke(this.#storyteller, id, method, copies);
+    return this.#nodes.invoke(this.#scenarioRunner, id, method, copies);
   }
 
   get faultsInForce(): readonly FaultKind[] {
@@ -132,7 +132,7 @@ export class World extends WorldCore {
 
   #handleRejection(reason: unknown): void {
     const { currentLife } = this;
-    if (!currentLife) return this.#storyteller.fail(reason);
+    if (!currentLife) return this.#scenarioRunner.fail(reason);
     this.reportBug(currentLife, UNHANDLED_REJECTION, reason);
   }
 
@@ -143,12 +143,12 @@ export class World extends WorldCore {
 
   /** Waits for `ms` of virtual time. For use by scenarios. */
   sleep(ms: Millis): Promise<void> {
-    return this.#storyteller.sleep(ms);
+    return this.#scenarioRunner.sleep(ms);
   }
 
   /** Waits for a condition, checking it after each event. Returns false after `within` ms. */
   until(ready: () => boolean, within: Millis): Promise<boolean> {
-    return this.#storyteller.until(ready, within);
+    return this.#scenarioRunner.until(ready, within);
   }
 
   /** Declares a *calm period*, in which the nodes must make progress. It doesn't end any faults. */
@@ -172,8 +172,8 @@ export class World extends WorldCore {
    * Runs a scenario to completion. If the scenario throws, the error is in the result. Rejects only
    * if the harness or an observer throws.
    */
-  run(story: () => Promise<void>): Promise<RunEnd> {
-    this.#storyteller.runStory(story);
+  run(scenario: () => Promise<void>): Promise<RunEnd> {
+    this.#scenarioRunner.start(scenario);
     return this.runScheduled();
   }
 
@@ -188,7 +188,7 @@ export class World extends WorldCore {
       at: this.now(),
       events: this.kernel.eventCount,
       digest: this.digest.toString(),
-      ...this.#storyteller.failure,
+      ...this.#scenarioRunner.failure,
     };
   }
 }

@@ -1,11 +1,11 @@
 /** What a grade leaves in `.grades`. If that cannot be written, the grade counts all the same. */
 import {
   listPassingParts,
-  listNewStamps,
+  listHashUpdates,
   listOutdatedSteps,
   planRecheck,
-} from '../../../engine/grading/earned-passes.ts';
-import { readStamps, recordStamps } from '../../../engine/saved/stamp-record.ts';
+} from '../../../engine/grading/pass-history.ts';
+import { readPassingHashes, recordPassingHashes } from '../../../engine/saved/pass-record.ts';
 import {
   saveBestScore,
   saveOtherReport,
@@ -15,7 +15,7 @@ import {
 } from '../../../engine/saved/grade-reports.ts';
 import type { Grade } from '../../../engine/grade.ts';
 import { saveFailures } from '../../../engine/saved/saved-failures.ts';
-import type { ResultRow } from '../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../engine/grading/score.ts';
 import { readClaimRecord } from '../../../engine/saved/claim-record.ts';
 import { readScenarioRecord } from '../../../engine/saved/scenario-record.ts';
 import { readStepRecord } from '../../../engine/saved/step-record.ts';
@@ -35,9 +35,9 @@ export function trySavingFailures(
   { rows, lab, base }: Grade,
   entry: string,
   suite: CustomSuite | undefined,
-): readonly ResultRow[] {
+): readonly GradedScenario[] {
   // What is kept can be read.
-  const isHidden = ({ id }: ResultRow): boolean =>
+  const isHidden = ({ id }: GradedScenario): boolean =>
     suite !== undefined && visibilityOf(suite, id) !== 'everything';
   const program = { lab, entry, base, suite };
   try {
@@ -85,12 +85,12 @@ export function trySettingCurrentLab({ isOwnCode, result }: FinishedGrade): void
 const notSavedText = (why: string): string =>
   `The report could not be saved in .grades: ${why}. The score shown here is still correct.`;
 
-/** @param stamp that of the code, when the grade began */
+/** @param codeHash the hash of the code when grading began */
 export async function trySavingReport(
   report: GradeReport,
   result: Grade,
   { options: { target, only }, hasUsualRuns, hasDefaultSeeds }: GradeRequest,
-  stamp: string,
+  codeHash: string,
 ): Promise<KeptScores> {
   if (result.stopped && result.rows.length === 0) return NOTHING_KEPT;
   try {
@@ -101,21 +101,21 @@ export async function trySavingReport(
     const entries = await readSuite(lab);
     const best = saveReport(report, isWhole, recordLatestResults(result, entries, hasDefaultSeeds));
     const completed = isUsual ? savePartScores(result) : [];
-    const before = readStamps(lab);
-    recordStamps(lab, listNewStamps(result, entries, stamp));
+    const before = readPassingHashes(lab);
+    recordPassingHashes(lab, listHashUpdates(result, entries, codeHash));
     const passes = {
       suite: entries,
-      record: readStepRecord(lab.id),
-      stamps: readStamps(lab),
-      stamp,
+      stepRecord: readStepRecord(lab.id),
+      passingHashes: readPassingHashes(lab),
+      codeHash,
     };
     const recheck = only === undefined ? planRecheck(result, target, passes) : undefined;
     if (hasUsualRuns) recordCosts(lab.id, result.rows);
     // One scenario that passes does not show where the student is.
     const isTooLittle = typeof only === 'string' && result.rows.every(isPassed);
-    const record = isTooLittle ? undefined : passes.record;
-    const isUnearned = (row: ResultRow): boolean =>
-      isPassed(row) && passes.stamps.get(row.id) !== stamp;
+    const record = isTooLittle ? undefined : passes.stepRecord;
+    const isUnearned = (row: GradedScenario): boolean =>
+      isPassed(row) && passes.passingHashes.get(row.id) !== codeHash;
     return {
       ...(best !== undefined && { best }),
       ...(record && { record }),
@@ -125,7 +125,7 @@ export async function trySavingReport(
       verdicts: new Map([...readScenarioRecord(lab)].map(([id, { verdict }]) => [id, verdict])),
       claims: readClaimRecord(lab),
       hasTooFewSeeds: !hasDefaultSeeds && result.rows.some(isUnearned),
-      green: listPassingParts(result, [before, passes.stamps], stamp),
+      green: listPassingParts(result, [before, passes.passingHashes], codeHash),
       completed,
       fileErrors: [],
     };

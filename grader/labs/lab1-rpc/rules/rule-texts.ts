@@ -51,7 +51,7 @@ const table = [
     sentence: 'A call ends no later than its deadline.',
     from: 'A2',
     judgesSpeed: true,
-    isPacing: true,
+    isEfficiencyRule: true,
     note: `${RPC}#every-call-ends`,
     question: 'Which code ends a call at its deadline, and when does it run?',
   },
@@ -70,7 +70,7 @@ const table = [
     sentence: 'While a call is pending, its client sends a request at least every two seconds.',
     from: 'A3',
     judgesSpeed: true,
-    isPacing: true,
+    isEfficiencyRule: true,
     note: `${RPC}#timeouts`,
     question:
       'How long can your client wait between two requests? What if the very first request is lost?',
@@ -102,7 +102,7 @@ const table = [
     id: 'quiet-after-end',
     sentence: 'A client sends no more requests for a call that has ended.',
     from: 'A',
-    isPacing: true,
+    isEfficiencyRule: true,
     note: `${RPC}#every-call-ends`,
     question:
       'What marks a call as ended, and does your client check that right before each request?',

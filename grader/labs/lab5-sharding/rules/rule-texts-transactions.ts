@@ -74,7 +74,7 @@ export const transactionRuleTexts = [
     id: 'tx/ends-by-deadline',
     sentence: 'A transaction returns no later than its deadline.',
     from: 'D1',
-    isPacing: true,
+    isEfficiencyRule: true,
     judgesSpeed: true,
     note: `${TRANSACTIONS}#it-blocks`,
     question: 'What was your clerk waiting for when the deadline passed?',
@@ -84,7 +84,7 @@ export const transactionRuleTexts = [
     sentence:
       'On a fault-free network, a client sends its decision to every shard where it locked keys.',
     from: 'D1',
-    isPacing: true,
+    isEfficiencyRule: true,
     judgesSpeed: true,
     note: `${TRANSACTIONS}#locks`,
     question: 'Where does your clerk release its locks after a transaction ends?',

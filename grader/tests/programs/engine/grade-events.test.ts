@@ -3,13 +3,13 @@ import type { GradeEvent } from '../../../engine/grading/grade-events.ts';
 import { finishGrade, grade, solutionEntry } from '../../../engine/grade.ts';
 import { orderTasks } from '../../../engine/grading/run-scenarios.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
-import type { ResultRow } from '../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../engine/grading/score.ts';
 import { sortRows } from '../../../engine/grading/sort-rows.ts';
 import { streamEvents } from '../../../engine/base/stream-events.ts';
 import type { SuiteEntry } from '../../../engine/suites/suite.ts';
 import { ProcessPool } from '../../../engine/host/process-pool.ts';
 
-const row = (id: string): GradeEvent => ({ type: 'row', row: { id } as ResultRow });
+const row = (id: string): GradeEvent => ({ type: 'row', row: { id } as GradedScenario });
 
 async function readAll<T>(events: AsyncIterable<T>): Promise<T[]> {
   const all: T[] = [];

@@ -10,7 +10,7 @@ import { ROOT, solutionEntry } from '../../../engine/paths.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import { activeRules } from '../../../engine/run/run.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
-import type { ResultRow } from '../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../engine/grading/score.ts';
 import { readSubmission } from '../../../engine/programs/submission.ts';
 import type { Rule } from '../../../kit/monitor.ts';
 import type { Lab } from '../../../labs/index.ts';
@@ -84,8 +84,8 @@ test('a submission runs on the lab beside it', async () => {
 test('a broken rule of the lab below is said to be a mistake of that lab', async () => {
   changeBelow('follower.ts', 'free && upToDate', 'upToDate');
   const { rows } = await gradeOne('3a-one-vote');
-  const [row] = rows as [ResultRow];
-  expect(row.failure?.below?.reference).toEqual({ asked: 3, passed: 3 });
+  const [row] = rows as [GradedScenario];
+  expect(row.failure?.dependencyContext?.reference).toEqual({ asked: 3, passed: 3 });
   const rule = { id: row.failure?.violation?.rule, lab: 'lab3' } as Rule;
   expect(describeBlame(row, rule)).toBe(
     'The bug is in your Lab 3, not in your Lab 4: it breaks a rule of Lab 3. ' +
@@ -99,8 +99,8 @@ test('a broken rule of the lab below is said to be a mistake of that lab', async
 test('what fails on the reference too is not blamed on the lab below', async () => {
   writeLyingProgram();
   const { rows } = await gradeOne('3b-agreement');
-  const [row] = rows as [ResultRow];
-  expect(row.failure?.below?.reference?.passed).toBe(0);
+  const [row] = rows as [GradedScenario];
+  expect(row.failure?.dependencyContext?.reference?.passed).toBe(0);
   const rule = { id: row.failure?.violation?.rule, lab: 'lab3' } as Rule;
   expect(describeBlame(row, rule)).toBeUndefined();
 });
@@ -111,7 +111,7 @@ test('a part that does not stand on a lower lab is not compared with its referen
   const target = { lab: { ...upper, parts } };
   const { rows } = await gradeOne('3b-agreement', { target });
   expect(rows[0]?.failure?.violation).toBeDefined();
-  expect(rows[0]?.failure?.below).toBeUndefined();
+  expect(rows[0]?.failure?.dependencyContext).toBeUndefined();
 });
 
 test('where a step is missing below, the parts that need it run on the reference', async () => {
@@ -162,7 +162,7 @@ test('the rules of a lab below are checked, unless its reference is there', asyn
   const base = 'grader/labs/lab3-raft/mutants/re-02-half-is-enough.ts';
   const options = { target: { lab }, entry: solutionEntry(lab), base, shrinkWith: kit } as const;
   const { rows } = await gradeOne('4a-first-writes', options);
-  expect(rows[0]?.failure?.story?.run.violation?.rule).toBe('raft/leader-votes');
+  expect(rows[0]?.failure?.shrunkRun?.run.violation?.rule).toBe('raft/leader-votes');
 });
 
 test('a lab on two labs, one of which stands on the other, has each of them once', async () => {

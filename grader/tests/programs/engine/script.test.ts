@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Script } from '#harness';
 import { solutionEntry } from '../../../engine/grade.ts';
 import { activeRules, runOnce, runScript } from '../../../engine/run/run.ts';
-import { RUN_ENDS } from '../../../engine/grading/verdict.ts';
+import { TERMINATION_RULE } from '../../../engine/grading/verdict.ts';
 import type { LabKit, NodeProgram, RunOutcome } from '../../../kit/lab-kit.ts';
 import type { Scenario } from '../../../kit/scenario.ts';
 import { loadKit, findLab, loadProgram } from '../../../labs/run-scenario.ts';
@@ -27,7 +27,7 @@ async function twice(
   const scripts: Script[] = [];
   const onScript = (script: Script): void => void scripts.push(script);
   const run = await runOnce({ kit, scenario, program, seed, onScript });
-  if (scripts.length === 0 && run.violation?.rule === RUN_ENDS) return undefined;
+  if (scripts.length === 0 && run.violation?.rule === TERMINATION_RULE) return undefined;
   const again = await runScript({
     kit,
     program,

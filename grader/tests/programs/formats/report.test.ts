@@ -3,7 +3,7 @@ import { afterAll, expect, test } from 'vitest';
 import { finishGrade, grade } from '../../../engine/grade.ts';
 import { loadKit, findLab } from '../../../labs/run-scenario.ts';
 import { mutantFolder, ROOT, solutionEntry } from '../../../engine/paths.ts';
-import { stepProgress, type ResultRow } from '../../../engine/grading/score.ts';
+import { stepProgress, type GradedScenario } from '../../../engine/grading/score.ts';
 import { createReport } from '../../../engine/saved/grade-reports.ts';
 import { failureSections } from '../../../formats/text/failures.ts';
 import { gradeReportLines } from '../../../formats/text/grade-report.ts';
@@ -27,7 +27,7 @@ const style = (columns: number, env: Record<string, string> = {}): TerminalStyle
 const plain = (columns: number): TerminalStyle => style(columns, { NO_COLOR: '1' });
 
 const pool = await openOneHost(lab);
-afterAll(() => pool.hosts.end());
+afterAll(() => pool.workers.end());
 
 const broken = (mutant: string, only: string) =>
   finishGrade(
@@ -121,11 +121,17 @@ test('what was not reached is explained only if no rule is broken', async () => 
 
 test('each other rule that the part breaks is named once, and none of another part', async () => {
   const result = await broken('a2-any-reply', '1a-crossed-replies');
-  const [row] = result.rows as [ResultRow];
-  const breaking = (id: string, step: string, rule: string): ResultRow => {
+  const [row] = result.rows as [GradedScenario];
+  const breaking = (id: string, step: string, rule: string): GradedScenario => {
     const violation = { rule, node: 'c1', at: 1, text: `It shows in ${step}.`, proof: [] };
     const failure = { places: [], violation, trace: { run: {}, tail: [] } };
-    return { ...row, id, part: step.charAt(0), steps: [step], failure } as unknown as ResultRow;
+    return {
+      ...row,
+      id,
+      part: step.charAt(0),
+      steps: [step],
+      failure,
+    } as unknown as GradedScenario;
   };
   const rows = [
     row,
@@ -151,7 +157,7 @@ test('each other rule that the part breaks is named once, and none of another pa
 
 test('a grade of one part lists what passed, and one of the whole lab does not', () => {
   const rows = [{ id: '1a-first-call', title: 'a call returns.', verdict: 'pass', seeds: {} }];
-  const both = [...rows, { ...rows[0], id: '1a-no-reply' }] as unknown as ResultRow[];
+  const both = [...rows, { ...rows[0], id: '1a-no-reply' }] as unknown as GradedScenario[];
   const parts = lab.parts.map((part) => ({ part, rows: both, score: 0, of: 0 }));
   const list = (some: typeof parts): string => partLines(some, plain(100), false).join('\n');
   expect(list(parts.slice(0, 1))).toMatch(/✓ .* 1a-first-call/);

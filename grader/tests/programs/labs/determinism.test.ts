@@ -9,7 +9,7 @@ const lab = findLab('lab1');
 
 const { program: solution } = await openSubmission(lab, solutionEntry(lab));
 const pool = await openOneHost(lab);
-afterAll(() => pool.hosts.end());
+afterAll(() => pool.workers.end());
 
 const digest = async (scenario: string, seed: string): Promise<string> => {
   const task = {
@@ -17,11 +17,11 @@ const digest = async (scenario: string, seed: string): Promise<string> => {
     scenario,
     seeds: [{ number: 1, seed }],
     keepGoing: true,
-    recheck: 0,
-    maxTail: 1,
-    tracesPassing: true,
+    recheckFraction: 0,
+    maxTailEvents: 1,
+    tracesPassingRuns: true,
   } as const;
-  const settled = await pool.hosts.run(solution, task);
+  const settled = await pool.workers.run(solution, task);
   if (settled.kind !== 'result' || !settled.result.passing)
     throw new Error(JSON.stringify(settled));
   return settled.result.passing.run.digest;
@@ -30,13 +30,13 @@ const digest = async (scenario: string, seed: string): Promise<string> => {
 test('200 runs of one seed are one run', async () => {
   const seeds = Array.from({ length: 200 }, () => ({ number: 1, seed: createSeed('1d-storm', 1) }));
   // Each is run twice and compared by the host; a difference would be a failure.
-  const settled = await pool.hosts.run(solution, {
+  const settled = await pool.workers.run(solution, {
     type: 'run',
     scenario: '1d-storm',
     seeds,
     keepGoing: true,
-    recheck: 1,
-    maxTail: 1,
+    recheckFraction: 1,
+    maxTailEvents: 1,
   });
   if (settled.kind !== 'result') throw new Error(JSON.stringify(settled));
   expect(settled.result).toMatchObject({ ran: 200, passed: 200, failures: [] });

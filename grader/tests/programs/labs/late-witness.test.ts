@@ -26,7 +26,7 @@ test('a scenario is run at more seeds until a rare witness has been seen', async
     reportProgress() {},
   };
   const run = async (minSeeds: number) => {
-    const settings = { keepGoing: false, recheck: 0, maxTail: 1 };
+    const settings = { keepGoing: false, recheckFraction: 0, maxTailEvents: 1 };
     const task = { type: 'run', scenario: entry.id, seeds, minSeeds, ...settings } as const;
     const result = (await performTask(task, context)) as ScenarioResult;
     const outcome = { kind: 'result', result } as const;
@@ -40,12 +40,12 @@ test('a scenario is run at more seeds until a rare witness has been seen', async
 });
 
 test('with the numbers of its report, a grade runs the same seeds again', async () => {
-  const { hosts, suite } = await openOneHost(lab);
-  onTestFinished(() => hosts.end());
+  const { workers, suite } = await openOneHost(lab);
+  onTestFinished(() => workers.end());
   const few = suite.map((one) => ({ ...one, scenario: { ...one.scenario, seeds: 1 } }));
   const run = async (seeds?: Record<string, number>) => {
     const asked = { target: { lab }, entry: solutionEntry(lab), only: '3b-any-history', seeds };
-    const { rows } = await finishGrade(grade(asked, { hosts, suite: few }));
+    const { rows } = await finishGrade(grade(asked, { workers, suite: few }));
     return rows[0];
   };
   const first = await run();
@@ -55,15 +55,15 @@ test('with the numbers of its report, a grade runs the same seeds again', async 
 });
 
 test('fewer seeds neither excuse a missing witness nor miss a rare one', async () => {
-  const { hosts, suite } = await openOneHost(lab);
-  onTestFinished(() => hosts.end());
+  const { workers, suite } = await openOneHost(lab);
+  onTestFinished(() => workers.end());
   const run = async (extra: Record<string, string>) => {
     const changed = suite.map((one) => {
       const witnesses = { ...one.scenario.witnesses, ...extra };
       return { ...one, scenario: { ...one.scenario, witnesses } };
     });
     const asked = { target: { lab }, entry: solutionEntry(lab), only: '3b-any-history', seeds: 1 };
-    return (await finishGrade(grade(asked, { hosts, suite: changed }))).rows[0];
+    return (await finishGrade(grade(asked, { workers, suite: changed }))).rows[0];
   };
   const rare = await run({});
   expect(rare?.verdict).toBe('pass');

@@ -3,7 +3,7 @@ import { exitCode, exitCodeOfBegunParts } from '../../../cli/commands/grade/exit
 import { findReportTopic } from '../../../cli/commands/hint/hint-topic.ts';
 import { addNotStartedReason } from '../../../engine/grading/not-started-reason.ts';
 import { findFirstFailure } from '../../../engine/grading/order-failures.ts';
-import { scoreParts, type ResultRow, type Verdict } from '../../../engine/grading/score.ts';
+import { scoreParts, type GradedScenario, type Verdict } from '../../../engine/grading/score.ts';
 import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
 import { listClaims } from '../../../engine/grading/history-updates.ts';
 import { createReport } from '../../../engine/saved/grade-reports.ts';
@@ -27,20 +27,22 @@ type State = Verdict | 'unclaimed';
 /** Parts A and B are skeletons. A step of part C passes, unless `states` says otherwise. */
 function gradeWith(states: Readonly<Record<string, State>>, target = ''): FinishedGrade {
   const chosen = suite.filter(({ scenario }) => scenario.steps[0]?.startsWith(target));
-  const rows = chosen.map(({ id, part, scenario: { steps, title, note, points } }): ResultRow => {
-    const [step = ''] = steps;
-    const state = part.id === 'C' ? (states[step] ?? states['C'] ?? 'pass') : 'not-started';
-    const seeds = { asked: 1, ran: 1, passed: 0 };
-    const row = { id, part: part.id, steps, title, note, points, seeds, score: 0 };
-    const base = { ...row, events: 0, virtual: 0, wall: 0 };
-    const unstarted = { ...base, verdict: 'not-started', isEdited: part.id === 'C' } as const;
-    if (state === 'pass') return { ...base, verdict: state, score: points };
-    if (state === 'not-started')
-      return { ...unstarted, failure: { step: `${part.id}1`, places: [] } };
-    const unclaimed = { faults: [step === 'C4' ? 'death' : 'restart'], file: FILE };
-    if (state === 'unclaimed') return { ...unstarted, unclaimed, failure: { step, places: [] } };
-    return { ...base, verdict: state, failure: { text: 'What happened.', places: [] } };
-  });
+  const rows = chosen.map(
+    ({ id, part, scenario: { steps, title, note, points } }): GradedScenario => {
+      const [step = ''] = steps;
+      const state = part.id === 'C' ? (states[step] ?? states['C'] ?? 'pass') : 'not-started';
+      const seeds = { asked: 1, ran: 1, passed: 0 };
+      const row = { id, part: part.id, steps, title, note, points, seeds, score: 0 };
+      const base = { ...row, events: 0, virtual: 0, wall: 0 };
+      const unstarted = { ...base, verdict: 'not-started', isEdited: part.id === 'C' } as const;
+      if (state === 'pass') return { ...base, verdict: state, score: points };
+      if (state === 'not-started')
+        return { ...unstarted, failure: { step: `${part.id}1`, places: [] } };
+      const unclaimed = { faults: [step === 'C4' ? 'death' : 'restart'], file: FILE };
+      if (state === 'unclaimed') return { ...unstarted, unclaimed, failure: { step, places: [] } };
+      return { ...base, verdict: state, failure: { text: 'What happened.', places: [] } };
+    },
+  );
   const result = { lab, rows, parts: scoreParts(lab, rows, suite) };
   const nothing = { typeErrors: [], fileErrors: [], fixed: [], completed: [] };
   return { result, isOwnCode: true, asked: rows.length, ...nothing };

@@ -9,7 +9,7 @@ import { findNextLab, labLine, totalLines } from '../../../formats/text/overview
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 import { labFolder } from '../../../engine/paths.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
-import type { PartScore, ResultRow, Verdict } from '../../../engine/grading/score.ts';
+import type { PartScore, GradedScenario, Verdict } from '../../../engine/grading/score.ts';
 import { LABS, type Part } from '../../../labs/index.ts';
 
 const style = createStyle({ env: {}, tty: false, columns: 80, platform: 'linux' });
@@ -30,7 +30,7 @@ function gradeWith(verdicts: readonly Verdict[], completed = ''): FinishedGrade 
       seeds: { asked: 1, run: 1 },
       verdict,
       ...(verdict === 'not-started' && { failure }),
-    })) as unknown as ResultRow[];
+    })) as unknown as GradedScenario[];
     return { part, rows, of: rows.length, score: verdict === 'pass' ? rows.length : 0 };
   });
   return {
@@ -63,7 +63,7 @@ test('a student who has begun is never told "not started", but where each todo i
   const grade = gradeWith([]);
   const todos = ['first', 'second'].map((name, i) => ({ file: 'a.ts', line: 9 - i, name }));
   const failure = { step: 'A1', places: todos.toReversed(), todos };
-  const rows = grade.result.rows.map((row) => ({ ...row, failure })) as unknown as ResultRow[];
+  const rows = grade.result.rows.map((row) => ({ ...row, failure })) as unknown as GradedScenario[];
   const begun = { ...grade, result: { ...grade.result, rows } };
   const kit = await loadKit('lab1');
   expect(gradeReportLines(begun, kit, style, false).slice(1, -1)).toEqual([
@@ -80,7 +80,7 @@ test.each([undefined, { step: 'nonsense', places: [] }])(
   'a scenario whose failure is hidden, or names no step, leads to its own step',
   (failure) => {
     const grade = gradeWith([]);
-    const rows = grade.result.rows.map((row) => ({ ...row, failure })) as ResultRow[];
+    const rows = grade.result.rows.map((row) => ({ ...row, failure })) as GradedScenario[];
     const [first] = nextStepLines({ ...grade, result: { ...grade.result, rows } }, style);
     expect(first).toBe('Next: step A1 (match).');
   },

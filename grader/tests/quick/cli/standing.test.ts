@@ -5,11 +5,11 @@ import { readGradeRequest } from '../../../cli/commands/grade/grade-request.ts';
 import { findTopic } from '../../../cli/commands/hint/hint.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';
 import type { Grade } from '../../../engine/grade.ts';
-import { scoreParts, type ResultRow, type Verdict } from '../../../engine/grading/score.ts';
+import { scoreParts, type GradedScenario, type Verdict } from '../../../engine/grading/score.ts';
 import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
 import * as reports from '../../../engine/saved/grade-reports.ts';
 import * as records from '../../../engine/saved/record-file.ts';
-import { stampCode } from '../../../engine/saved/stamp-record.ts';
+import { hashLabCode } from '../../../engine/saved/pass-record.ts';
 import { recordSteps } from '../../../engine/saved/step-record.ts';
 import { chooseScenarios, type SuiteEntry } from '../../../engine/suites/choose-scenarios.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
@@ -34,7 +34,7 @@ type Graded = readonly [target: string, findings?: Findings, code?: 'earlier cod
 
 function createGrade(target: GradeTarget, suite: readonly SuiteEntry[], findings: Findings): Grade {
   const rows = chooseScenarios(suite, target, undefined).map(
-    ({ id, part, scenario }): ResultRow => {
+    ({ id, part, scenario }): GradedScenario => {
       const { title, note, points } = scenario;
       const steps = target.step ? [target.step] : scenario.steps;
       const [step = ''] = steps;
@@ -88,7 +88,7 @@ async function askAllPlaces(grades: readonly Graded[]): Promise<Record<string, u
     const target = parseTarget(name, []);
     const [suite, kit] = await Promise.all([readSuite(target.lab), loadKit(target.lab.id)]);
     const result = createGrade(target, suite, findings);
-    const stamp = code ? '0123456789abcdef' : stampCode(target.lab);
+    const stamp = code ? '0123456789abcdef' : hashLabCode(target.lab);
     const report = { ...reports.createReport(result), failures: listFailedSteps(result, kit) };
     const request = readGradeRequest(target, {}, { entry: undefined, remarks: [] });
     const kept = await trySavingReport(report, result, request, stamp);

@@ -31,7 +31,7 @@ test.each([
   ];
   const found = findRemainingFaults({ script, runsWithoutFault: [] }, { events, describe: String });
   const left = found.flatMap(({ kind, fault }) => (kind === 'network' ? [] : { kind, fault }));
-  const story = {
+  const shrunkRun = {
     runs: 1,
     faultyMessages: [1],
     end: 'minimal',
@@ -40,7 +40,7 @@ test.each([
     tail: events,
     faults: { left },
   };
-  const failure = { places: [], violation: {}, story } as unknown as FailureDetails;
+  const failure = { places: [], violation: {}, shrunkRun } as unknown as FailureDetails;
   expect(faultLines(failure, {}, STYLE)).toEqual([
     `  Injected fault: request m1 from c1 to bank ${words}.`,
   ]);

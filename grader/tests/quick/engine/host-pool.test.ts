@@ -22,6 +22,6 @@ test.each([
     hasEnded: true,
     onProgress() {},
   });
-  await new HostPool({ createHost }, 1).run({ code: '' }, { type: 'tables' } as never);
+  await new HostPool({ createHost }, 1).run({ code: '' }, { type: 'openTests' } as never);
   expect(runs).toBe(tries);
 });

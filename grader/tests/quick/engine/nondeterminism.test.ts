@@ -45,8 +45,8 @@ const task = {
   scenario: entry.id,
   seeds,
   keepGoing: false,
-  recheck: 1,
-  maxTail: 10,
+  recheckFraction: 1,
+  maxTailEvents: 10,
 } as const;
 
 test('where the runs of a nondeterministic program part is named', async () => {

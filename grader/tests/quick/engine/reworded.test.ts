@@ -67,11 +67,11 @@ async function judge(entry: string, id: string, judging: LabKit) {
   const program = (await openSubmission(lab, entry)).forPart('A');
   const host = createHostInProcess(judging, scenarios);
   const seeds = [1, 2].map((number) => ({ number, seed: `seed ${number}` }));
-  const task = { scenario: id, seeds, keepGoing: false, recheck: 0, maxTail: 400 };
-  const settled = await host.run(program, { type: 'run', ...task, explainsVacuous: false });
+  const task = { scenario: id, seeds, keepGoing: false, recheckFraction: 0, maxTailEvents: 400 };
+  const settled = await host.run(program, { type: 'run', ...task, addsDiagnosticRules: false });
   const scenario = suite.find((one) => one.id === id);
   assert(scenario);
-  const judged = judgeScenario(scenario, seeds, false, settled, program.findPlaces);
+  const judged = judgeScenario(scenario, seeds, false, settled, program.findStudentFrames);
   const { verdict, failure } = await addCode(judged, program, host, 'proof');
   const lines = failure?.proofPlaces?.map(({ at, node, verb, line }) => [at, node, verb, line]);
   return { verdict, rule: failure?.violation?.rule, lines: lines ?? [] };

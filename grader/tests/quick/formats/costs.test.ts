@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { PartScore, ResultRow } from '../../../engine/grading/score.ts';
+import type { PartScore, GradedScenario } from '../../../engine/grading/score.ts';
 import { FORMATS } from '../../../formats/index.ts';
 import { costLines } from '../../../formats/text/cost-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
@@ -17,7 +17,7 @@ const COSTS = {
 function createRow(id: string, verdict: 'pass' | 'fail', measured: Measurements) {
   const [sample] = sampleReport.scenarios;
   return { ...sample, id, verdict, costs: listCosts(COSTS, measured) } as Omit<
-    ResultRow,
+    GradedScenario,
     'failure'
   >;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createDice, defaultMessageName, Recorder, Replayer, type Plain } from '#harness';
 import * as wide from '#kit/wide';
-import { listFaultPieces, removePieces } from '../../../engine/shrink/script-pieces.ts';
+import { listScriptFaults, removePieces } from '../../../engine/shrink/script-pieces.ts';
 import { Story } from '../../../kit/story.ts';
 import { bootNode, TestRun } from '../../support/harness/worlds.ts';
 
@@ -54,9 +54,9 @@ test('event-triggered faults replay exactly and can all be removed', async () =>
       void new Replayer(run.world, what, defaultMessageName, () => pinger);
       return { run, end: await run.world.runScheduled() };
     };
-    expect(listFaultPieces(script).length).toBeGreaterThan(5);
+    expect(listScriptFaults(script).length).toBeGreaterThan(5);
     expect((await replay(script)).end.digest).toBe(digest);
-    const { run } = await replay(removePieces(script, listFaultPieces(script)));
+    const { run } = await replay(removePieces(script, listScriptFaults(script)));
     expect([...run.of('fault'), ...run.of('hold'), ...run.of('release')]).toEqual([]);
   }
 });

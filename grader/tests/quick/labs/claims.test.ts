@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { TodoError } from '#harness';
 import { FAULTS } from '../../../../labs/lab7-project/types.ts';
 import { runOnce, runScript } from '../../../engine/run/run.ts';
-import { addedNodes, listFaultPieces } from '../../../engine/shrink/script-pieces.ts';
+import { addedNodes, listScriptFaults } from '../../../engine/shrink/script-pieces.ts';
 import { shrinkScript } from '../../../engine/shrink/shrink.ts';
 import { lab7 } from '../../../labs/lab7-project/lab.ts';
 import { defineWorld, kit } from '../../../labs/lab7-project/story/index.ts';
@@ -91,5 +91,5 @@ test('the shortest run of a failover shows the death, and leaves out no server',
   };
   const { script } = await shrinkScript(long, violation, run);
   expect(addedNodes(script)).toEqual(addedNodes(long));
-  expect(listFaultPieces(script)).toMatchObject([{ fault: { kind: 'crash', node: 'n1' } }]);
+  expect(listScriptFaults(script)).toMatchObject([{ fault: { kind: 'crash', node: 'n1' } }]);
 });

@@ -18,7 +18,7 @@ describe.each(LABS)('$id', (lab) => {
   beforeAll(async () => {
     pool = await openOneHost(lab);
   });
-  afterAll(() => pool.hosts.end());
+  afterAll(() => pool.workers.end());
 
   test('the solution passes the first step', async () => {
     const target = { lab, part: lab.parts[0] ?? expect.unreachable(), step: 'A1' };
@@ -42,7 +42,7 @@ describe.each(LABS)('$id', (lab) => {
     );
     const capsule = parseSavedFailure(saved, 'the failure', LABS);
     const program = (await openSubmission(lab, entry)).forScenario(row.id);
-    expect(await pool.hosts.run(program, createReplayTask(capsule, 1))).toMatchObject({
+    expect(await pool.workers.run(program, createReplayTask(capsule, 1))).toMatchObject({
       result: { run: { digest: capsule.digest, violation: { rule: declaration.rule } } },
     });
   });

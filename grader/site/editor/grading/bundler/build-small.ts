@@ -12,7 +12,7 @@ import type {
   OnResolveResult,
   PluginBuild,
 } from 'esbuild';
-import { findRefusedText } from '../../../../engine/loader/refused-text.ts';
+import { findForbiddenSyntax } from '../../../../engine/loader/refused-text.ts';
 import { BundlerDoubt } from './bundler-doubt.ts';
 import { LINKER_PREFIX, readModule, type ModuleImport, type SourceModule } from './read-module.ts';
 
@@ -133,7 +133,7 @@ export async function buildSmall(options: BuildOptions): Promise<BuiltProgram> {
   linker.addLine(`var ${globalName} = ${(await linker.link(entry))?.variable};`);
   const code = linker.lines.join('\n');
   // esbuild leaves out most comments and what nobody uses, so it may not have such a text.
-  if (findRefusedText(code, () => undefined).length > 0)
+  if (findForbiddenSyntax(code, () => undefined).length > 0)
     throw new BundlerDoubt('it has a text that may be refused');
   const sources = linker.files.map((file) => path.relative(absWorkingDir, file));
   const urls = sources.map((file) => file.replaceAll('%', '%25'));

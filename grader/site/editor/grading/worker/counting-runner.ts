@@ -8,9 +8,9 @@ export function createCountingRunner(
   counts: Map<string, FaultCount>,
 ): TaskRunner {
   const run: TaskRunner['run'] = async (program, task) => {
-    const { type, recheck } = task as Task & { readonly recheck?: number };
+    const { type, recheckFraction } = task as Task & { readonly recheckFraction?: number };
     // The other tasks repeat runs, to explain them.
-    if (type !== 'run' || !recheck) return pool.run(program, task);
+    if (type !== 'run' || !recheckFraction) return pool.run(program, task);
     const settled = await pool.run(program, { ...task, countsFaults: true });
     const result = settled.kind === 'result' ? (settled.result as ResultOf<Task>) : undefined;
     if (result && 'scenario' in result && result.faults) {

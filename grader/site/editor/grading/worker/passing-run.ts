@@ -20,9 +20,9 @@ export async function recordPassingRun(
     scenario,
     seeds: [seed],
     keepGoing: false,
-    recheck: 0,
-    tracesPassing: true,
-    maxTail: MAX_EVENTS,
+    recheckFraction: 0,
+    tracesPassingRuns: true,
+    maxTailEvents: MAX_EVENTS,
     studentLabs,
   });
   const trace = settled.kind === 'result' ? settled.result.passing : undefined;

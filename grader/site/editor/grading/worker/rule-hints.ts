@@ -1,5 +1,5 @@
 /** The first hint about a violation, as `npm run hint` gives it. */
-import type { ResultRow } from '../../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../../engine/grading/score.ts';
 import { rankDecisions } from '../../../../engine/recording/decisions.ts';
 import { shownRun } from '../../../../engine/run/shown-run.ts';
 import { decisionLines } from '../../../../formats/text/decision-lines.ts';
@@ -11,11 +11,11 @@ const terminal = { env: { FORCE_COLOR: '1' }, tty: false, columns: 250, platform
 const style = { ...createStyle(terminal), width: terminal.columns };
 
 export function listRuleHints(
-  row: ResultRow | undefined,
+  row: GradedScenario | undefined,
 ): { readonly title: string; readonly lines: readonly string[] }[] {
   const violation = row?.failure && shownRun(row.failure)?.violation;
   if (!row?.failure || !violation) return [];
-  const code = row.failure.code?.[row.failure.story ? 'story' : 'trace'];
+  const code = row.failure.code?.[row.failure.shrunkRun ? 'shrunkRun' : 'trace'];
   // The report already shows the main function.
   const others = code ? rankDecisions(code, violation).others : [];
   if (others.length === 0) return [];

@@ -51,5 +51,5 @@ async function printed({
 const all: PrintedGrade[] = [];
 for (const one of JSON.parse(fs.readFileSync(0, 'utf8')) as BadSubmission[])
   all.push(await printed(one));
-pool.hosts.end();
+pool.workers.end();
 console.log(JSON.stringify(all));

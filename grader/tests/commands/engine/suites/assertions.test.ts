@@ -57,7 +57,7 @@ test("only a suite's failed assertions fail a program, and shows hides them", as
   const { lab, kit } = suite;
   const pool = openSuitePool(suite, 1);
   const asked = { target: { lab }, entry: solutionEntry(lab), shrinkWith: kit };
-  const graded: Grade = await finishGrade(grade(asked, pool)).finally(() => pool.hosts.end());
+  const graded: Grade = await finishGrade(grade(asked, pool)).finally(() => pool.workers.end());
   for (const [i, [body, outcome]] of CASES.entries()) {
     const { verdict, failure } = graded.rows[i] ?? {};
     expect.soft(`${verdict} ${failure?.violation?.text ?? failure?.text}`, body).toMatch(outcome);

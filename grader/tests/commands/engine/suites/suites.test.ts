@@ -34,7 +34,7 @@ test.each(LABS)('a new suite for $id passes the solution, and kills its mutant',
   const suite = await loadSuite(createSuite(lab), LABS);
   const [mutant] = await loadSuiteMutants(suite);
   const pool = openSuitePool(suite);
-  onTestFinished(() => pool.hosts.end());
+  onTestFinished(() => pool.workers.end());
   const run = (entry: string) => finishGrade(grade({ target: { lab: suite.lab }, entry }, pool));
   const [good, bad] = [await run(solutionEntry(lab)), await run(mutant?.entry ?? '')];
   expect([...new Set(good.rows.map(({ verdict }) => verdict))]).toEqual(['pass']);
@@ -53,7 +53,7 @@ test.each(LABS.filter(({ example }) => !example.start))(
       1,
     );
     const asked = { target: { lab: suite.lab }, entry: solutionEntry(lab), seeds: 1 };
-    const { rows } = await finishGrade(grade(asked, pool)).finally(() => pool.hosts.end());
+    const { rows } = await finishGrade(grade(asked, pool)).finally(() => pool.workers.end());
     expect(rows).toMatchObject([{ id: 'first-test', score: 5 }]);
   },
 );
@@ -133,7 +133,7 @@ test('students see of a scenario what the suite shows, and its points count', as
   const pool = openSuitePool(suite);
   const target = { lab: suite.lab };
   const result = await finishGrade(grade({ target, entry: mutant?.entry ?? '' }, pool));
-  pool.hosts.end();
+  pool.workers.end();
   const show = (shows: 'everything' | 'claim' | 'nothing') =>
     hideScenarios(result, { manifest: { ...suite.manifest, shows } });
   expect(show('everything').rows[0]?.failure?.violation?.rule).toBe('leader-votes');

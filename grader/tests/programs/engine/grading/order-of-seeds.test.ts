@@ -21,11 +21,11 @@ const lab = findLab('lab1');
 const target = { lab };
 const WRONG = path.join(mutantFolder(lab), 'rpc-03-last-number-only.ts');
 const pool = await openOneHost(lab);
-afterAll(() => pool.hosts.end());
+afterAll(() => pool.workers.end());
 
 /** A grade, and the tasks that it has given to its hosts. */
 async function watchGrade(options: GradeOptions) {
-  const run = vi.spyOn(pool.hosts, 'run');
+  const run = vi.spyOn(pool.workers, 'run');
   const { rows } = await finishGrade(grade(options, pool));
   const tasks = run.mock.calls.map(([, task]) => task as RunTask);
   run.mockRestore();
@@ -54,7 +54,7 @@ const withoutCosts = (settled: TaskOutcome | undefined): unknown =>
 
 test.each([false, true])('batches find what one task finds; keepGoing: %s', async (keepGoing) => {
   const { program } = await openSubmission(lab, WRONG);
-  const run = (task: RunTask) => pool.hosts.run(program, task);
+  const run = (task: RunTask) => pool.workers.run(program, task);
   for (const scenario of ['1a-first-call', '1b-overtaken', '1b-swarm'])
     for (const minSeeds of [1, 3, 23]) {
       const seeds = Array.from({ length: minSeeds + 3 }, (_, i) => i + 1).map((number) => ({
@@ -67,8 +67,8 @@ test.each([false, true])('batches find what one task finds; keepGoing: %s', asyn
         seeds,
         minSeeds,
         keepGoing,
-        recheck: 0,
-        maxTail: 1,
+        recheckFraction: 0,
+        maxTailEvents: 1,
       } as const;
       const split = new ScenarioRun(task, run);
       // With several hosts, the turn of the other seeds may come before the first has ended.

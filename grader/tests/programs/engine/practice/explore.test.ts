@@ -16,7 +16,7 @@ test('a grade explores a short story, and what it finds is a failure like any ot
   const { rows } = await finishGrade(grade({ target: { lab }, entry, only, shrinkWith: kit }));
   const [{ verdict, seeds, failure } = fail()] = rows;
   expect([verdict, seeds.ran, failure?.violation?.rule]).toEqual(['fail', 1, 'one-vote']);
-  expect(failure?.story?.run.violation?.rule).toBe('one-vote');
+  expect(failure?.shrunkRun?.run.violation?.rule).toBe('one-vote');
 
   const seed = { number: 1, seed: createSeed(only, 1) };
   const replayed = await replayScenario(only, seed, { lab, entry });
@@ -37,9 +37,9 @@ test('a vote that is not saved needs one crash to be found, where a grade has no
   });
   expect(doesPass).toBe(true);
   expect(failure?.failure?.violation?.rule).toBe('one-vote');
-  const kinds = failure?.failure?.story?.faults.left.map(({ kind }) => kind);
+  const kinds = failure?.failure?.shrunkRun?.faults.left.map(({ kind }) => kind);
   expect(kinds?.toSorted()).toEqual(['crash', 'forged', 'forged']);
-  expect(failure?.failure?.capsule).toBe('.grades/explored/3a-one-vote.json');
+  expect(failure?.failure?.savedFailurePath).toBe('.grades/explored/3a-one-vote.json');
 }, 60_000);
 
 test('the solution passes with every plan of at most two faults', async () => {

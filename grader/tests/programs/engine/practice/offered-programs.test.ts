@@ -21,7 +21,7 @@ describe.each(LABS)('programs for $id', (lab) => {
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });
-  afterAll(() => pool.hosts.end());
+  afterAll(() => pool.workers.end());
 
   /**
    * The rule that a program breaks, if any, in the first scenario that its mistake fails, and at

@@ -42,13 +42,20 @@ async function writeRaft(from: string, to: string): Promise<Program> {
 }
 
 /** The first of some seeds that fails, with its code. */
-async function fail(program: Program, id: string, explainsVacuous = false) {
+async function fail(program: Program, id: string, addsDiagnosticRules = false) {
   const seeds = [1, 2, 3].map((number) => ({ number, seed: `seed ${number}` }));
-  const task = { scenario: id, seeds, keepGoing: false, recheck: 0, maxTail: 400, explainsVacuous };
+  const task = {
+    scenario: id,
+    seeds,
+    keepGoing: false,
+    recheckFraction: 0,
+    maxTailEvents: 400,
+    addsDiagnosticRules,
+  };
   const settled = await runner.run(program, { type: 'run', ...task });
   const entry = suite.find((one) => one.id === id);
   assert(entry);
-  const judged = judgeScenario(entry, seeds, false, settled, program.findPlaces);
+  const judged = judgeScenario(entry, seeds, false, settled, program.findStudentFrames);
   const row = await addCode(judged, program, runner, 'tail');
   const { violation, trace, code, proofPlaces = [], decision } = row.failure ?? {};
   assert(violation && trace && code?.trace);

@@ -9,7 +9,7 @@ import type { ScenarioResult, ShrunkRun } from '../../../../engine/host/protocol
 import type { TaskContext } from '../../../../engine/host/task-context.ts';
 import { loadMutants, type Mutant } from '../../../../engine/programs/implementations.ts';
 import { activeRules, runScript } from '../../../../engine/run/run.ts';
-import { listFaultPieces, removePieces } from '../../../../engine/shrink/script-pieces.ts';
+import { listScriptFaults, removePieces } from '../../../../engine/shrink/script-pieces.ts';
 import { countDefaultSeeds } from '../../../../engine/suites/choose-scenarios.ts';
 import { readSuite } from '../../../../engine/suites/suite.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
@@ -36,13 +36,20 @@ async function findShortest(lab: Lab, { entry, declaration }: Mutant) {
     number: i + 1,
     seed: createSeed(id, i + 1),
   }));
-  const task = { scenario: id, seeds, keepGoing: false, recheck: 0, maxTail: 1, studentLabs: [] };
+  const task = {
+    scenario: id,
+    seeds,
+    keepGoing: false,
+    recheckFraction: 0,
+    maxTailEvents: 1,
+    studentLabs: [],
+  };
   const { failures } = (await performTask({ type: 'run', ...task }, context)) as ScenarioResult;
   const [script, violation] = [failures[0]?.script, failures[0]?.run.violation];
   if (!script || !violation) return undefined;
   const rules = activeRules(kit.rules, scenario, []).map((rule) => rule.id);
-  const search = { script, violation, rules, options: scenario.options ?? {}, maxTail: 400 };
-  const story = await performTask({ type: 'shrink', ...search, isBrief: false }, context);
+  const search = { script, violation, rules, options: scenario.options ?? {}, maxTailEvents: 400 };
+  const story = await performTask({ type: 'shrink', ...search, truncateOnly: false }, context);
   return { kit, program, story: story as ShrunkRun };
 }
 
@@ -66,7 +73,7 @@ describe.each(banks.filter(({ tried }) => tried.length > 0))('$id', ({ lab, trie
       const other = ruleWithoutIt === story.run.violation?.rule ? 'sameRule' : 'otherRule';
       counts[isUntested ? 'untested' : ruleWithoutIt ? other : 'blamed']++;
       if (isUntested || ruleWithoutIt) continue;
-      const rest = removePieces(script, listFaultPieces(script).slice(i, i + 1));
+      const rest = removePieces(script, listScriptFaults(script).slice(i, i + 1));
       const longer = { ...rest, until: 3 * story.run.at + 90_000 };
       const run = await runScript({ kit, program, script: longer, rules, options });
       expect(run.violation, fault).toBeUndefined();

@@ -15,7 +15,7 @@ test.each([
 ])('the solution of %s passes on the %s Raft', async (labId, raft) => {
   const lab = findLab(labId);
   const pool = await openOneHost(lab);
-  onTestFinished(() => pool.hosts.end());
+  onTestFinished(() => pool.workers.end());
   const base = path.join(RAFTS, `${raft}.ts`);
   const options = { target: { lab }, entry: solutionEntry(lab), base };
   const { rows } = await finishGrade(grade({ ...options, seeds: 1 }, pool));

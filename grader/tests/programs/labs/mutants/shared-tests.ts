@@ -85,7 +85,7 @@ export async function testMutants(labId: string): Promise<void> {
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });
-  afterAll(() => pool.hosts.end());
+  afterAll(() => pool.workers.end());
 
   test('each cause belongs to a mutant', () => {
     const causes = Object.keys(CAUSES).filter((key) => findLab(key.split(' ')[0] ?? '') === lab);

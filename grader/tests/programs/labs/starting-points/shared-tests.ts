@@ -2,7 +2,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { finishGrade, grade, type SuitePool } from '../../../../engine/grade.ts';
 import { computeLabStatus } from '../../../../engine/grading/lab-status.ts';
-import type { ResultRow } from '../../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../../engine/grading/score.ts';
 import { ROOT } from '../../../../engine/paths.ts';
 import { chooseAllScenarios } from '../../../../engine/suites/choose-scenarios.ts';
 import type { GradeTarget } from '../../../../kit/manifest.ts';
@@ -27,10 +27,13 @@ export function testStartingPoints(labId: string): void {
   beforeAll(async () => {
     pool = await openKeepingHost(lab);
   });
-  afterAll(() => pool.hosts.end());
+  afterAll(() => pool.workers.end());
 
   describe.each(startingPoints(lab))('$name', ({ step, entry }) => {
-    const gradeOnly = async (only: string[], seeds?: number): Promise<readonly ResultRow[]> => {
+    const gradeOnly = async (
+      only: string[],
+      seeds?: number,
+    ): Promise<readonly GradedScenario[]> => {
       const options = { target: { lab }, entry: path.join(ROOT, entry), only, seeds };
       // As in `npm run grade`: a long run that is only too slow is not repeated for its trace.
       const graded = grade({ ...options, showsOneRun: true }, pool);
@@ -40,7 +43,7 @@ export function testStartingPoints(labId: string): void {
       chooseAllScenarios(pool.suite, targetsUpTo(lab, step)).map(({ id }) => id);
 
     /** At one seed. In the parts before its step, such a program is complete. */
-    let rows: readonly ResultRow[];
+    let rows: readonly GradedScenario[];
     beforeAll(async () => {
       const toCome = pool.suite.filter(({ part }) => part.id >= step.charAt(0));
       rows = await gradeOnly([...listUpToStep(), ...toCome.map(({ id }) => id)], 1);

@@ -7,7 +7,7 @@ import { quoteDashes } from '../../../../formats/text/terminal-style.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
 import { countLatestPoints, type LatestResult } from '../../../../engine/saved/scenario-record.ts';
-import type { ResultRow } from '../../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../../engine/grading/score.ts';
 import type { SuiteEntry } from '../../../../engine/suites/suite.ts';
 import type { Part } from '../../../../labs/index.ts';
 
@@ -35,7 +35,9 @@ test.each([
 test('one scenario that fails breaks its step; one that passes needs the others too', () => {
   const suite = ['x', 'y'].map((id) => ({ id, part, scenario: { steps: ['A1'] } }));
   const isDone = (verdicts: Readonly<Record<string, string>>): boolean | undefined => {
-    const rows = [{ id: 'x', steps: ['A1'], verdict: verdicts['x'] }] as unknown as ResultRow[];
+    const rows = [
+      { id: 'x', steps: ['A1'], verdict: verdicts['x'] },
+    ] as unknown as GradedScenario[];
     const steps = listStepsToRecord(
       { lab, rows },
       suite as unknown as SuiteEntry[],

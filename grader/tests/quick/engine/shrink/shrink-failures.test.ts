@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ShrinkTask } from '../../../../engine/host/protocol.ts';
 import { findLab, loadKit } from '../../../../labs/run-scenario.ts';
-import type { ResultRow } from '../../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../../engine/grading/score.ts';
 import { shrinkFailures } from '../../../../engine/shrink/shrink-failures.ts';
 import { readSuite } from '../../../../engine/suites/suite.ts';
 import type { TaskOutcome } from '../../../../engine/host/task-outcome.ts';
@@ -13,13 +13,13 @@ const rows = IDS.map((id) => ({ id, failure: { violation, trace: { script: {} } 
 /** Which searches were made, if these scenarios are shown. */
 async function listSearches(isShown?: (id: string) => boolean): Promise<string[]> {
   const searches: string[] = [];
-  const run = (id: string, { isBrief }: ShrinkTask): Promise<TaskOutcome<ShrinkTask>> => {
-    searches.push(`${id} ${isBrief ? 'briefly' : 'long'}`);
+  const run = (id: string, { truncateOnly }: ShrinkTask): Promise<TaskOutcome<ShrinkTask>> => {
+    searches.push(`${id} ${truncateOnly ? 'briefly' : 'long'}`);
     const result = { run: { violation }, faults: {}, end: 'put-off' };
     return Promise.resolve({ kind: 'result', result } as unknown as TaskOutcome<ShrinkTask>);
   };
   const [suite, kit] = [await readSuite(findLab('lab1')), await loadKit('lab1')];
-  await shrinkFailures(rows as unknown as ResultRow[], suite, kit, run, () => {}, isShown);
+  await shrinkFailures(rows as unknown as GradedScenario[], suite, kit, run, () => {}, isShown);
   return searches;
 }
 

@@ -35,10 +35,23 @@ test("a suite's scenario passes, and its author reads the warning", async () => 
   const scenario = createScenario([]);
   const { program } = await openSubmission(lab, entry);
   const seeds = [{ number: 1, seed: 'one' }];
-  const task = { type: 'run', scenario: 'mine', seeds, keepGoing: false, recheck: 0, maxTail: 0 };
+  const task = {
+    type: 'run',
+    scenario: 'mine',
+    seeds,
+    keepGoing: false,
+    recheckFraction: 0,
+    maxTailEvents: 0,
+  };
   const host = createHostInProcess(await loadKit(lab.id), { mine: scenario });
   const mine = { id: 'mine', part: lab.parts[0], scenario };
-  const row = judgeScenario(mine, seeds, false, await host.run(program, task), program.findPlaces);
+  const row = judgeScenario(
+    mine,
+    seeds,
+    false,
+    await host.run(program, task),
+    program.findStudentFrames,
+  );
   const suite = { lab, entries: [mine], manifest: { shows: 'claim', showsFor: {} } };
   const { remarks } = addSuiteMistakes({ rows: [row] }, suite);
   expect([row.verdict, remarks]).toEqual(['pass', [`mine: ${WARNING}`]]);

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import type { ResultRow } from '../../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../../engine/grading/score.ts';
 import { SUBMISSION_FILE } from '../../../../engine/loader/evaluate.ts';
 import type { CustomSuite } from '../../../../engine/suites/load-suite.ts';
 import { locateSuiteError } from '../../../../engine/suites/suite-mistakes.ts';
@@ -24,7 +24,7 @@ test.each([
   const row = {
     verdict: 'hung',
     failure: { text: '', places: [], exceeded },
-  } as unknown as ResultRow;
+  } as unknown as GradedScenario;
   const placed = locateSuiteError(row, { folder } as CustomSuite);
   expect(placed.verdict).toBe(verdict);
   expect(placed.failure?.text?.includes('rules.ts:3')).toBe(verdict === 'broken');

@@ -6,18 +6,21 @@ const MICROS_PER_MS = 1000;
 
 type Waiter = { readonly isReady: () => boolean; readonly resolve: (ready: boolean) => void };
 
-/** Runs a *story* (a scenario's code) in the simulator, and implements its `sleep` and `until`. */
-export class Storyteller {
+/** Runs a scenario's code in the simulator, and implements its `sleep` and `until`. */
+export class ScenarioRunner {
   readonly #kernel: Kernel;
   readonly #beforeCode: () => void;
   readonly #onEnd: () => void;
   #waiters: Waiter[] = [];
   #failure: { readonly error: unknown } | undefined;
 
-  /** `enter` is called before scenario code runs, and `onEnd` when the scenario succeeds. */
-  constructor(kernel: Kernel, { enter, onEnd }: { enter: () => void; onEnd: () => void }) {
+  /** `beforeCode` is called before scenario code runs, and `onEnd` when the scenario succeeds. */
+  constructor(
+    kernel: Kernel,
+    { beforeCode, onEnd }: { beforeCode: () => void; onEnd: () => void },
+  ) {
     this.#kernel = kernel;
-    this.#beforeCode = enter;
+    this.#beforeCode = beforeCode;
     this.#onEnd = onEnd;
   }
 
@@ -64,10 +67,10 @@ export class Storyteller {
   }
 
   /** Starts a scenario. The run ends when the scenario does. */
-  runStory(story: () => Promise<void>): void {
+  start(scenario: () => Promise<void>): void {
     this.runEvent(() => {
-      const storyEnd = (async () => story())();
-      storyEnd.then(
+      const scenarioEnd = (async () => scenario())();
+      scenarioEnd.then(
         () => this.#onEnd(),
         (error: unknown) => this.fail(error),
       );
