@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#harness';
-import type { RunCode } from '../engine/recording/run-code.ts';
+import type { Recording } from '../engine/recording/recording.ts';
 
 /** A rule that the runs are judged by, in the words of the lab. */
 export type JudgingRule = {
@@ -29,7 +29,7 @@ export type RecordedRun<Events = readonly TraceEvent[]> = {
   readonly isComparison?: true;
   readonly partings?: readonly Parting[];
   /** The student's own code: a page that others get has none. */
-  readonly code?: RunCode;
+  readonly recording?: Recording;
 };
 
 /** What a page shows: the runs of one scenario, the first of them first. */
@@ -56,13 +56,13 @@ type TracedRun = {
 export const toRecordedRun = (
   name: string,
   { tail, eventCount, run }: TracedRun,
-  code?: RunCode,
+  recording?: Recording,
 ): RecordedRun => ({
   name,
   events: tail,
   eventCount,
   digest: run.digest,
-  ...(code && { code }),
+  ...(recording && { recording }),
 });
 
 /** Leaves out all else that a lab says of a rule. */

@@ -101,10 +101,10 @@ function loadSavedFailure(word: string): { readonly saved: SavedFailure; readonl
 
 function readRunFlags(
   flags: Flags<'replay'>,
-): Pick<ReplayOptions, 'inspect' | 'recordingExtent' | 'to'> {
+): Pick<ReplayOptions, 'inspect' | 'recordingScope' | 'to'> {
   const isWhole = flags.code || flags.open;
   const inspect = flags.inspect ? DEBUG_PORT : undefined;
-  return { inspect, recordingExtent: isWhole ? 'whole' : 'proof', to: flags.to };
+  return { inspect, recordingScope: isWhole ? 'whole' : 'proof', to: flags.to };
 }
 
 /** A suite runs with full privileges, so a file that someone sent must not be able to choose it. */
@@ -275,15 +275,15 @@ function timelineLines(
 
 /** The code behind the proof, or that of the part of the run that was asked for. */
 function codeLines(
-  { code, whyNoCode, trace }: ReplayReport,
+  { recording, whyNoRecording, trace }: ReplayReport,
   view: TimelineView,
   style: TerminalStyle,
 ): string[] {
-  if (!code) return wrapText(describeNoCode(whyNoCode), style.width);
+  if (!recording) return wrapText(describeNoCode(whyNoRecording), style.width);
   const violation = Object.keys(view).length === 0 ? trace?.run.violation : undefined;
   const lines = violation
-    ? proofCodeLines(code, violation, style)
-    : windowCodeLines(code, view, style);
+    ? proofCodeLines(recording, violation, style)
+    : windowCodeLines(recording, view, style);
   return [style.bold('The code that ran'), ...lines];
 }
 

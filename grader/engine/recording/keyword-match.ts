@@ -3,7 +3,7 @@
  * function that mentions `prevLogIndex` is more likely to explain a rejected `prevLogIndex`.
  */
 import type { Violation } from '../../kit/monitor.ts';
-import type { CodeFunction } from './run-code.ts';
+import type { CodeFunction } from './recording.ts';
 
 /** Words are compared by their first letters, so that "refuses" matches `refusal`. */
 const STEM_LENGTH = 5;

@@ -1,49 +1,52 @@
-/** Follows a violation backwards through a run's turns (one node's handling of one event). */
-import { findProofTurns, findTurnsAt, type ViolationMoment } from './proof-code.ts';
-import type { ProbeSite, RunCode, Turn } from './run-code.ts';
+/** Traces a violation back through a run's turns (handler executions), for rank-suspects.ts. */
+import { findEvidenceTurns, findTurnsAt, type ViolationEvidence } from './evidence.ts';
+import type { ProbeSite, Recording, Turn } from './recording.ts';
 
-/** What each step backwards adds to a distance. Only their proportions matter. */
-const TO_PROOF = 0.5;
-const TO_SOURCE = 0.25;
-const TO_EARLIER_TURN = 1.5;
-const TO_ANY_TURN = 4;
+const EVIDENCE_DISTANCE = 0.5; // For a turn behind an event that the violation cites.
+const CAUSE_STEP = 0.25; // Added for each step back to a turn's direct cause.
+const SAME_NODE_STEP = 1.5; // Added for a step back to any earlier turn of the same node.
+const MAX_DISTANCE = 4; // For an unrelated turn.
 
 const listCauses = ({ sender, resumes = [] }: Turn): number[] => [sender ?? [], resumes].flat();
 
 /**
  * Each turn's causal distance from a violation. A turn leads back to the sender of its message, to
- * the turns whose `await` it ends, and more weakly to earlier turns, which built its node's state.
+ * the turns that it resumes, and more weakly to earlier turns, which built its node's state.
  */
-export function measureDistances(code: RunCode, violation: ViolationMoment): number[] {
-  const proving = new Set(findProofTurns(code, violation).proving);
-  const last = new Set(findTurnsAt(code, violation));
-  const distances = code.turns.map((turn): number =>
-    last.has(turn) ? 0 : proving.has(turn) ? TO_PROOF : TO_ANY_TURN,
+export function measureDistances(recording: Recording, violation: ViolationEvidence): number[] {
+  const evidence = new Set(findEvidenceTurns(recording, violation).evidence);
+  const last = new Set(findTurnsAt(recording, violation));
+  const distances = recording.turns.map((turn): number =>
+    last.has(turn) ? 0 : evidence.has(turn) ? EVIDENCE_DISTANCE : MAX_DISTANCE,
   );
-  const nodeDistances = new Map([[violation.node, TO_EARLIER_TURN]]);
-  for (const [i, turn] of [...code.turns.entries()].toReversed()) {
-    const nodeDistance = nodeDistances.get(turn.node) ?? TO_ANY_TURN;
+  const nodeDistances = new Map([[violation.node, SAME_NODE_STEP]]);
+  for (const [i, turn] of [...recording.turns.entries()].toReversed()) {
+    const nodeDistance = nodeDistances.get(turn.node) ?? MAX_DISTANCE;
     const distance = (distances[i] = Math.min(distances[i] ?? nodeDistance, nodeDistance));
-    nodeDistances.set(turn.node, Math.min(nodeDistance, distance + TO_EARLIER_TURN));
+    nodeDistances.set(turn.node, Math.min(nodeDistance, distance + SAME_NODE_STEP));
     for (const cause of listCauses(turn).filter((index) => index < i))
-      distances[cause] = Math.min(distances[cause] ?? 0, distance + TO_SOURCE);
+      distances[cause] = Math.min(distances[cause] ?? 0, distance + CAUSE_STEP);
   }
   return distances;
 }
 
-/** Each turn's sites that react to a fault: a first disk read after a restart, or a timeout. */
-export function findFaultReactions({ turns, sites, functions, isStuck }: RunCode): ProbeSite[][] {
+/**
+ * For each turn, lists the sites (instrumented locations) at which it handled a fault: a first disk
+ * read after a restart, or an `await` that resumed because a call timed out.
+ */
+export function findFaultSites({ turns, sites, functions, isStuck }: Recording): ProbeSite[][] {
   const sinceRestart = new Map<string, Set<ProbeSite>>();
-  const isLoad = ({ owner, line }: ProbeSite) =>
-    functions[owner]?.lines[line - functions[owner].first]?.includes('disk.load');
+  const isLoad = ({ funcIndex, line }: ProbeSite) =>
+    functions[funcIndex]?.lines[line - functions[funcIndex].first]?.includes('disk.load');
   return turns.map(({ node, cause, resumes = [], visits }) => {
     if (cause?.isRestart) sinceRestart.set(node, new Set());
     const seen = sinceRestart.get(node);
-    // A call timed out if a timer resumed it with undefined. In a stall, that's just a symptom.
+    // A call timed out if a timer (a turn with no `cause`) resumed it with undefined. If the
+    // violation is a lack of progress, ignore timeouts: they are its effect, not its cause.
     const effects = cause || isStuck ? [] : resumes.flatMap((i) => turns[i]?.effects ?? []);
-    const calls = effects.filter(({ verb }) => verb === 'called').map(({ places }) => places[0]);
-    const empty = visits.filter(({ values }) => values.includes('undefined'));
-    const isTimeout = empty.some(({ site }) => calls.some((at) => at?.line === sites[site]?.line));
+    const calls = effects.filter(({ verb }) => verb === 'called').map(({ stack }) => stack[0]);
+    const isCall = (site: number) => calls.some((call) => call?.line === sites[site]?.line);
+    const isTimeout = visits.some((v) => v.values.includes('undefined') && isCall(v.site));
     const isNew = (site: ProbeSite) => seen?.has(site) === false && seen.add(site);
     const ran = visits.flatMap(({ site }) => sites[site] ?? []);
     return ran.filter((site) => (site.kind === 'resume' ? isTimeout : isLoad(site) && isNew(site)));

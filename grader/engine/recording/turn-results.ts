@@ -14,11 +14,11 @@ export class TurnResults {
   /** The return values of async functions. */
   readonly #promised: PromisedResult[] = [];
 
-  /** @param isPassedOn whether the returned value is the result of another call */
-  add(site: number, value: unknown, isPassedOn: boolean, isAsync: boolean): void {
+  /** @param isForwarded whether the returned value is the result of another call */
+  add(site: number, value: unknown, isForwarded: boolean, isAsync: boolean): void {
     // Credit the line that first returned an object. Primitives could be equal by coincidence.
     const isObject = typeof value === 'object' && value !== null;
-    const origin = isPassedOn && isObject && this.last?.value === value ? this.last.site : site;
+    const origin = isForwarded && isObject && this.last?.value === value ? this.last.site : site;
     this.last = { site: origin, value };
     if (isAsync && this.#promised.length < MAX_RESULTS) this.#promised.push({ ...this.last });
   }

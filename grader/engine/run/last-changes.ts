@@ -1,7 +1,7 @@
 /**
- * Adds likely causes to a violation's *proof*, the list of cited events (*rows*) in a failure
- * report. A rule only detects the symptom, such as a stale read. The cause is often the last change
- * to the state involved, earlier and on a different node. Verdicts don't depend on this.
+ * Adds likely causes to the events that a failure report cites (`violation.proof`; each `Proof` is
+ * one citation). A rule only detects the symptom, such as a stale read. The cause is often the last
+ * change to the state involved, earlier and on a different node. Verdicts don't depend on this.
  */
 import {
   describeMessage,
@@ -24,37 +24,37 @@ import { cite } from '../../kit/values.ts';
 import { isReply, linkEvents } from './link-events.ts';
 import { describeNodeInput, isNodeInput, markCrashFree } from './proof-context.ts';
 
-/** For each variable, show changes on this many nodes at most; the violating node is exempt. */
-const MAX_NODES_PER_VARIABLE = 2;
+/** Limits the nodes shown per piece of state, such as a key. The blamed node is always shown. */
+const MAX_NODES_PER_STATE = 2;
 /** The total number of changes to show. More would be distracting. */
 const MAX_CHANGES = 3;
-/** Rows contain names and values from the program, which can be arbitrarily long. */
+/** Citations contain names and values from the program, which can be arbitrarily long. */
 const MAX_TEXT_LENGTH = 140;
 
 type Kit = Pick<LabKit, 'findStates' | 'labels' | 'lowerLayer' | 'rules'>;
-type Moment = Pick<Proof, 'node' | 'at'>;
+type NodeAndTime = Pick<Proof, 'node' | 'at'>;
 type Change = Omit<Proof, 'event'> & {
   readonly event: TraceEvent;
   readonly state: InvolvedState;
 };
 
-/** Whether an event has the same node and time as one of the rows. */
-export const occursAtAny = (rows: readonly Moment[], event: TraceEvent): boolean =>
-  'node' in event && rows.some(({ node, at }) => event.at === at && event.node === node);
+/** Whether an event has the same node and time as one of the citations. */
+export const occursAtAny = (citations: readonly NodeAndTime[], event: TraceEvent): boolean =>
+  'node' in event && citations.some(({ node, at }) => event.at === at && event.node === node);
 
-/** Truncates a row's text. Messages can't hold a numeric NaN, so it's shown as a string. */
-function fitInRow(description: string): string {
+/** Truncates a citation, and quotes NaN: in a message, it can only have been the string "NaN". */
+function clipText(description: string): string {
   const text = description.replaceAll(/(?<!")\bNaN\b/g, '"NaN"');
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text;
 }
 
-/** Matches the nodes in the proof, the senders of its messages, and the nodes its text names. */
-function createInvolvedTest(
-  { violation, proving: proofEvents }: FailedRun,
+/** A node is involved if the violation cites it, cites a message from it, or mentions it. */
+function createInvolvedPredicate(
+  { violation, proving: citedEvents }: FailedRun,
   lowerLayer: LowerLayer | undefined,
 ): (node: NodeId) => boolean {
   // Skip the messages of the layer that the lab builds on, such as Raft.
-  const senders = proofEvents
+  const senders = citedEvents
     .filter((linked) => !lowerLayer?.contains(linked))
     .flatMap(({ event }) => (event.type === 'deliver' ? [event.from] : []));
   const nodes = new Set([violation.node, ...violation.proof.map(({ node }) => node), ...senders]);
@@ -73,14 +73,14 @@ function findChanges(
     const { event } = linked;
     if (!('node' in event)) continue;
     const { at, node } = event;
-    const hasRoom = changes.size < MAX_NODES_PER_VARIABLE || node === violation.node;
+    const hasRoom = changes.size < MAX_NODES_PER_STATE || node === violation.node;
     const description =
       hasRoom && isRelevant(node) && !changes.has(node) ? state.describeChange(linked) : undefined;
     if (description === undefined) continue;
     const { caption } = state;
     const note = changedAtViolation.has(node) ? caption.replace(/\blast\b/, 'previous') : caption;
     if (at >= violation.at) changedAtViolation.add(node);
-    else changes.set(node, { at, node, event, state, text: `${fitInRow(description)} (${note})` });
+    else changes.set(node, { at, node, event, state, text: `${clipText(description)} (${note})` });
   }
   return [...changes.values()];
 }
@@ -109,8 +109,9 @@ function findTrigger(
   return sent?.type === 'send' ? sent : undefined;
 }
 
-function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proof[] {
-  const isInvolved = createInvolvedTest(run, lowerLayer);
+/** Cites the last changes to the state that, by the lab's `findStates`, the violation involves. */
+function citeChanges(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proof[] {
+  const isInvolved = createInvolvedPredicate(run, lowerLayer);
   const latest = (findStates?.(run) ?? []).flatMap((state) => {
     const onInvolvedNodes = findChanges(run, state, isInvolved);
     return onInvolvedNodes.length > 0 || state.isLocal
@@ -120,14 +121,15 @@ function listRows(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proo
   const changes = latest
     .filter(({ event }, i) => !occursAtAny([...run.violation.proof, ...latest.slice(0, i)], event))
     .slice(0, MAX_CHANGES);
-  const rows = changes.map(toProof);
+  const citations = changes.map(toProof);
   // For some state, also show the request behind a save, because the bug may be in its sender.
   const saved = changes.find(({ state }) => state.showsTrigger);
   const cause = saved?.event.type === 'durable' ? findTrigger(run.history, saved.event) : undefined;
-  if (!cause || cause.forged || isReply(cause.message)) return rows;
-  if (!saved?.state.showsTrigger?.(cause.message)) return rows;
-  const messageText = fitInRow((labels.describe ?? describeMessage)(cause.message));
-  return [toProof(cite(cause, `sends "${messageText}" to ${cause.to}`)), ...rows];
+  if (!cause || cause.forged || isReply(cause.message)) return citations;
+  const shouldShowTrigger = saved?.state.showsTrigger;
+  if (!shouldShowTrigger?.(cause.message)) return citations;
+  const messageText = clipText((labels.describe ?? describeMessage)(cause.message));
+  return [toProof(cite(cause, `sends "${messageText}" to ${cause.to}`)), ...citations];
 }
 
 /** Matches the error for a result that isn't plain data. It has no source line to point to. */
@@ -141,8 +143,8 @@ function addTriggeringEvent(
 ): Violation {
   const event = events.filter(isNodeInput).findLast((other) => occursAtAny([violation], other));
   if (!event) return violation;
-  const row = toProof(cite(event, fitInRow(describeNodeInput(event, labels))));
-  return { ...violation, proof: [...violation.proof, row] };
+  const citation = toProof(cite(event, clipText(describeNodeInput(event, labels))));
+  return { ...violation, proof: [...violation.proof, citation] };
 }
 
 export function addLastChanges(
@@ -158,14 +160,14 @@ export function addLastChanges(
       : violation;
   // A late reply never reaches the program, so it can't have changed anything.
   const history = linkEvents(events).filter(({ event }) => !('late' in event));
-  const proving = history
-    .filter(({ event }) => violation.proof.some((row) => isEventOfRow(row, event)))
+  const citedEvents = history
+    .filter(({ event }) => violation.proof.some((citation) => isEventOfRow(citation, event)))
     .toReversed();
   try {
-    const rows = listRows({ violation, rule, history, proving }, kit);
-    const proof = [...violation.proof, ...rows].toSorted((a, b) => a.at - b.at);
+    const citations = citeChanges({ violation, rule, history, proving: citedEvents }, kit);
+    const proof = [...violation.proof, ...citations].toSorted((a, b) => a.at - b.at);
     const extended = { ...violation, proof };
-    // The proof now reaches further back, so check again that it involves no crash.
+    // The citations now reach further back, so check again that no crash is involved.
     return violation.isCrashFree ? markCrashFree(extended, rule, events) : extended;
   } catch {
     // A lab's formatters may throw on malformed data. The violation still stands.

@@ -1,5 +1,5 @@
 /** Explains a stall: the calls that were refused, timed out, or were answered too late. */
-import type { FailedCall } from '../../engine/recording/run-code.ts';
+import type { FailedCall } from '../../engine/recording/recording.ts';
 import { formatMs, joinNames } from '../../kit/values.ts';
 import { formatCount } from './format-count.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
@@ -34,7 +34,8 @@ const isTimeout = ([call]: readonly FailedCall[]): number =>
 function groupCalls(calls: readonly FailedCall[]): FailedCall[][] {
   const groups = new Map<string, FailedCall[]>();
   for (const call of calls.toSorted((a, b) => b.at - a.at)) {
-    const key = [call.method, describeOutcome(call), call.place?.file, call.place?.line].join();
+    const { method, location } = call;
+    const key = [method, describeOutcome(call), location?.file, location?.line].join();
     groups.set(key, [...(groups.get(key) ?? []), call]);
   }
   const sorted = [...groups.values()].toSorted(
@@ -47,13 +48,13 @@ function groupCalls(calls: readonly FailedCall[]): FailedCall[][] {
 function groupLines(group: readonly FailedCall[], { width, dim }: TerminalStyle): string[] {
   const [last] = group;
   if (!last) return [];
-  const { method, text, at, place } = last;
+  const { method, text, at, location } = last;
   const count = sumCounts(group);
   const [from, to] = [group.map(({ node }) => node), group.map((one) => one.to)].map(formatNodes);
   const calls = count === 1 ? `"${text}"` : formatCount(count, `${method} call`);
   const nodes = from === to ? `between ${from}` : `from ${from} to ${to}`;
   const sent = count === 1 ? 'sent' : `last: "${text}"`;
-  const line = place ? `, ${place.file}:${place.line} (${place.name})` : '';
+  const line = location ? `, ${location.file}:${location.line} (${location.name})` : '';
   return [
     ...wrapText(`${calls} ${nodes} ${describeOutcome(last)}`, width, '    '),
     ...wrapText(`${sent} at ${formatMs(at)}${line}`, width, '      ').map(dim),

@@ -1,9 +1,9 @@
 import type { TimelineLabels } from '#harness';
 import {
-  findPlaceOfRow,
-  findProofPlaces,
-  type ProofPlace,
-} from '../../engine/recording/proof-code.ts';
+  findLineOfEvent,
+  findEvidenceLines,
+  type EvidenceLine,
+} from '../../engine/recording/evidence.ts';
 import { toFileName } from '../../engine/recording/turn-listing.ts';
 import { formatTime } from '../diagram/draw-texts.ts';
 import type { RunDocument } from '../run-document.ts';
@@ -50,8 +50,8 @@ export class Header {
     const verdict = violation
       ? [html('strong', {}, `${violation.rule} broken by ${violation.node}: `), violation.text]
       : [`This run breaks no rule.${this.#isCutShort(runIndex) ? CUT_SHORT : ''}`];
-    const code = this.#shown.runs[runIndex]?.code;
-    const places = code ? findProofPlaces(code, run.proof) : [];
+    const recording = this.#shown.runs[runIndex]?.recording;
+    const places = recording ? findEvidenceLines(recording, run.proof) : [];
     const bars = findCallBars(run, this.#labels);
     const drawn = new Set(bars.flatMap(({ begin, end }) => [begin, end]));
     const others = run.proof.filter(({ moment }) => !drawn.has(moment));
@@ -98,9 +98,9 @@ export class Header {
     return [html('p', { class: 'cut' }, `Only the last ${shown} of ${all} events are shown.`)];
   }
 
-  #createProof(row: ProofMoment, places: readonly ProofPlace[]): HTMLElement {
+  #createProof(row: ProofMoment, places: readonly EvidenceLine[]): HTMLElement {
     const { at, text, node, moment } = row;
-    const place = findPlaceOfRow(places, row);
+    const place = findLineOfEvent(places, row);
     const attributes = { class: 'proof', title: text };
     const one =
       moment < 0

@@ -1,4 +1,4 @@
-import type { RunCode } from '../../engine/recording/run-code.ts';
+import type { Recording } from '../../engine/recording/recording.ts';
 import { findRowCode } from '../run/row-code.ts';
 import type { RunModel } from '../run/run-model.ts';
 import { CodePanel } from './code-panel.ts';
@@ -32,10 +32,10 @@ export class SidePanels {
     this.#clusterTab.setAttribute('aria-pressed', String(!isCode));
   }
 
-  update(code: RunCode | undefined, run: RunModel, row: number): void {
-    this.element.classList.toggle('has-code', code !== undefined);
+  update(recording: Recording | undefined, run: RunModel, row: number): void {
+    this.element.classList.toggle('has-code', recording !== undefined);
     if (run === this.#shown?.run && row === this.#shown.row) return;
     this.#shown = { run, row };
-    if (code) this.#code.show(code, findRowCode(code, run, row));
+    if (recording) this.#code.show(recording, findRowCode(recording, run, row));
   }
 }

@@ -65,8 +65,8 @@ export class RunReading {
     return this.#runIndex;
   }
 
-  get code(): RecordedRun['code'] {
-    return this.#runs[this.#runIndex]?.code;
+  get recording(): RecordedRun['recording'] {
+    return this.#runs[this.#runIndex]?.recording;
   }
 
   get filter(): RunFilter {
@@ -193,7 +193,7 @@ export class RunReading {
    */
   moveToEvidence(): void {
     const { proof, moments, rowOf } = this.#run;
-    const { code } = this;
+    const { recording } = this;
     const blamed = findViolation(moments)?.node;
     const own = proof.flatMap(({ moment }) => {
       const event = moments[moment]?.event;
@@ -201,7 +201,7 @@ export class RunReading {
       return isOwn ? (rowOf[moment] ?? []) : [];
     });
     const withCode = own.filter(
-      (row) => code && findRowCode(code, this.#run, row).turns.length > 0,
+      (row) => recording && findRowCode(recording, this.#run, row).turns.length > 0,
     );
     const rows = withCode.length > 0 ? withCode : own;
     if (rows.length > 0) this.select(Math.max(...rows));

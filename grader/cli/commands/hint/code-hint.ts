@@ -1,9 +1,9 @@
 /** The first hint about a violation: more of the student's code that led up to it. */
 import { BundleError } from '../../../engine/loader/bundle-submission.ts';
-import { findDecisions, rankDecisions } from '../../../engine/recording/decisions.ts';
+import { listSuspects, rankSuspects } from '../../../engine/recording/rank-suspects.ts';
 import { SavedFailureError } from '../../../engine/saved/failure-format.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';
-import { decisionLines } from '../../../formats/text/decision-lines.ts';
+import { suspectLines } from '../../../formats/text/suspect-lines.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
 import { replaySavedFailure } from '../../terminal/replay-saved-failure.ts';
 import type { StepTopic } from './hint-topic.ts';
@@ -19,7 +19,8 @@ export async function codeHintLines(topic: StepTopic, style: TerminalStyle): Pro
   );
   if (capsule === undefined) return noRun;
   try {
-    const { row, code, whyNoCode } = (await replaySavedFailure(capsule, lab, 'proof')).report;
+    const { row, recording, whyNoRecording } = (await replaySavedFailure(capsule, lab, 'proof'))
+      .report;
     if (row.verdict === 'pass')
       return say('Your code has changed, and this run now passes. Grade again.');
     const violation = row.failure?.violation;
@@ -27,13 +28,13 @@ export async function codeHintLines(topic: StepTopic, style: TerminalStyle): Pro
       const change = violation ? `breaks ${violation.rule}` : 'ends differently';
       return say(`Your code has changed, and this run now ${change}. Grade again.`);
     }
-    if (!code) return say(describeNoCode(whyNoCode), `See the full run: ${command}`);
+    if (!recording) return say(describeNoCode(whyNoRecording), `See the full run: ${command}`);
     // The report has already shown the main function.
-    const decisions = isReported
-      ? rankDecisions(code, violation).others
-      : findDecisions(code, violation);
+    const suspects = isReported
+      ? rankSuspects(recording, violation).others
+      : listSuspects(recording, violation);
     return [
-      ...decisionLines(decisions, style),
+      ...suspectLines(suspects, style),
       ...say(`More code: npm run replay ${capsule} -- --code`),
     ];
   } catch (error) {

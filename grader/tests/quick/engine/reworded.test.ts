@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { judgeScenario } from '../../../engine/grading/score.ts';
 import { solutionEntry } from '../../../engine/paths.ts';
 import { openSubmission } from '../../../engine/programs/submission.ts';
-import { addCode } from '../../../engine/recording/add-code.ts';
+import { addEvidence } from '../../../engine/recording/add-evidence.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
@@ -72,8 +72,8 @@ async function judge(entry: string, id: string, judging: LabKit) {
   const scenario = suite.find((one) => one.id === id);
   assert(scenario);
   const judged = judgeScenario(scenario, seeds, false, settled, program.findStudentFrames);
-  const { verdict, failure } = await addCode(judged, program, host, 'proof');
-  const lines = failure?.proofPlaces?.map(({ at, node, verb, line }) => [at, node, verb, line]);
+  const { verdict, failure } = await addEvidence(judged, program, host, 'proof');
+  const lines = failure?.evidenceLines?.map(({ at, node, verb, line }) => [at, node, verb, line]);
   return { verdict, rule: failure?.violation?.rule, lines: lines ?? [] };
 }
 

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import type { RunCode, Turn } from '../../../engine/recording/run-code.ts';
+import type { Turn } from '../../../engine/recording/recording.ts';
 import { listLineMarks } from '../../../viewer/run/line-marks.ts';
 
 const FILES = ['labs/lab3-raft/raft.ts', 'labs/lab4-kv/replica.ts', 'labs/lab4-kv/server.ts'];
 
 test('an editor opens at the innermost line of an act that is in the graded lab', () => {
   const functions = FILES.map((file) => ({ name: 'f', file, first: 1, lines: ['f();'] }));
-  const places = FILES.map((_, owner) => ({ owner, line: 1 }));
-  const effect = { event: 'e', type: 'save', at: 0, verb: 'saved', text: '', places };
+  const stack = FILES.map((_, funcIndex) => ({ funcIndex, line: 1 }));
+  const effect = { event: 'e', type: 'save', at: 0, verb: 'saved', text: '', stack };
   const turns: Turn[] = [{ node: 'n1', at: 0, visits: [], effects: [effect] }];
-  const code: RunCode = { functions, sites: [], turns, completeFrom: 0, waits: [], isStuck: false };
+  const recording = { functions, sites: [], turns, completeFrom: 0, waits: [], isStuck: false };
   const row = {
     turns,
     events: new Set('e'),
@@ -17,6 +17,6 @@ test('an editor opens at the innermost line of an act that is in the graded lab'
     earlier: [],
     isBeforeRecording: false,
   };
-  const findFirst = (lab: string) => listLineMarks(code, row, lab)[0]?.file;
+  const findFirst = (lab: string) => listLineMarks(recording, row, lab)[0]?.file;
   expect(['lab3', 'lab4'].map(findFirst)).toEqual(FILES.slice(0, 2));
 });

@@ -1,7 +1,7 @@
 import type { TaskRunner } from '../../../../engine/host/host-pool.ts';
 import type { Seed } from '../../../../engine/host/protocol.ts';
 import type { Program } from '../../../../engine/programs/submission.ts';
-import { recordCode } from '../../../../engine/recording/record-code.ts';
+import { recordExecution } from '../../../../engine/recording/record-execution.ts';
 import { toRecordedRun, WHOLE_RUN, type RecordedRun } from '../../../../viewer/run-document.ts';
 
 /** Of a longer run, the page gets the last events. */
@@ -31,6 +31,6 @@ export async function recordPassingRun(
   return toRecordedRun(
     WHOLE_RUN,
     trace,
-    await recordCode(runner, program, told, trace.run, 'whole'),
+    await recordExecution(runner, program, told, trace.run, 'whole'),
   );
 }

@@ -1,8 +1,8 @@
 /** The first hint about a violation, as `npm run hint` gives it. */
 import type { GradedScenario } from '../../../../engine/grading/score.ts';
-import { rankDecisions } from '../../../../engine/recording/decisions.ts';
+import { rankSuspects } from '../../../../engine/recording/rank-suspects.ts';
 import { shownRun } from '../../../../engine/run/shown-run.ts';
-import { decisionLines } from '../../../../formats/text/decision-lines.ts';
+import { suspectLines } from '../../../../formats/text/suspect-lines.ts';
 import { HINT_TEXTS } from '../../../../formats/text/hint-texts.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
 
@@ -15,9 +15,9 @@ export function listRuleHints(
 ): { readonly title: string; readonly lines: readonly string[] }[] {
   const violation = row?.failure && shownRun(row.failure)?.violation;
   if (!row?.failure || !violation) return [];
-  const code = row.failure.code?.[row.failure.shrunkRun ? 'shrunkRun' : 'trace'];
+  const recording = row.failure.recordings?.[row.failure.shrunkRun ? 'shrunkRun' : 'trace'];
   // The report already shows the main function.
-  const others = code ? rankDecisions(code, violation).others : [];
+  const others = recording ? rankSuspects(recording, violation).others : [];
   if (others.length === 0) return [];
-  return [{ title: HINT_TEXTS.decisions, lines: decisionLines(others, style) }];
+  return [{ title: HINT_TEXTS.decisions, lines: suspectLines(others, style) }];
 }

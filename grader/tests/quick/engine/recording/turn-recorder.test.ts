@@ -17,7 +17,7 @@ async function record(lines: readonly string[], methods: readonly string[]) {
   // oxlint-disable-next-line no-implied-eval, no-new-func -- the text is the subject
   const start = new Function('require', 'sleep', `${code}\nreturn { ${methods.join()} };`);
   const boot: BootNode = (env) => start(() => ({ codeProbes }), env.sleep(5));
-  const recorder = new TurnRecorder({ maxTurns: 100, moments: [] });
+  const recorder = new TurnRecorder({ maxTurns: 100, keyEvents: [] });
   const options = { watchdog: recorder.extend(watchdog), observers: [recorder.observe] };
   const world = new World({ seed: '', ...options });
   listenToProbes(recorder);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { findDecisions, rankDecisions } from '../../../../engine/recording/decisions.ts';
-import type { RunCode, Turn } from '../../../../engine/recording/run-code.ts';
+import { listSuspects, rankSuspects } from '../../../../engine/recording/rank-suspects.ts';
+import type { Recording, Turn } from '../../../../engine/recording/recording.ts';
 import { measureDistances } from '../../../../engine/recording/turn-distances.ts';
 import { proofCodeLines } from '../../../../formats/text/code-lines.ts';
-import { decisionLines } from '../../../../formats/text/decision-lines.ts';
+import { suspectLines } from '../../../../formats/text/suspect-lines.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
 
 const style = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
@@ -13,7 +13,7 @@ type Step = Partial<Turn> & {
   name: string;
   text?: string;
   isTrue?: boolean;
-  isChange?: boolean;
+  isWrite?: boolean;
   value?: string;
 };
 
@@ -34,11 +34,11 @@ function createRun(...steps: readonly Step[]) {
       ...(name === 'raft' && { isInDependency: true as const }),
     };
   });
-  const sites = names.map((name, owner) => {
-    const isChange = steps.some((one) => one.name === name && one.isChange);
-    return { kind: 'condition', owner, line: 1, ...(isChange && { isChange }) } as const;
+  const sites = names.map((name, funcIndex) => {
+    const isWrite = steps.some((one) => one.name === name && one.isWrite);
+    return { kind: 'condition', funcIndex, line: 1, ...(isWrite && { isWrite }) } as const;
   });
-  const code: RunCode = {
+  const recording: Recording = {
     functions,
     sites,
     turns,
@@ -47,11 +47,11 @@ function createRun(...steps: readonly Step[]) {
     isStuck: false,
   };
   const end = { node: steps.at(-1)?.node ?? '', at: steps.length - 1 };
-  return [code, { ...end, rule: 'any', text: '', proof: [] }] as const;
+  return [recording, { ...end, rule: 'any', text: '', proof: [] }] as const;
 }
 
 const listNames = (...steps: readonly Step[]): string[] =>
-  findDecisions(...createRun(...steps)).map(({ name }) => name);
+  listSuspects(...createRun(...steps)).map(({ name }) => name);
 
 /** A server asks a primary, which an earlier message has made that. */
 const RELAY = createRun(
@@ -65,7 +65,7 @@ const RELAY = createRun(
 
 test('an answer is followed along its messages, and then to what has made the state', () => {
   expect(measureDistances(...RELAY)).toEqual([2, 1.75, 0.25, 0.25, 4, 0]);
-  const first = findDecisions(...RELAY)
+  const first = listSuspects(...RELAY)
     .slice(0, 4)
     .map(({ name }) => name);
   expect(first).toEqual(['answer', 'ask', 'execute', 'learn']);
@@ -75,11 +75,11 @@ test('an answer is followed along its messages, and then to what has made the st
 test('each function is listed once, with its turn closest to the violation', () => {
   const pings = [true, false, false].map((isTrue) => ({ node: 'n1', name: 'ping', isTrue }));
   const run = createRun(...pings, { node: 'n1', name: 'answer' });
-  expect(findDecisions(...run).map(({ at }) => at)).toEqual([3, 2]);
+  expect(listSuspects(...run).map(({ at }) => at)).toEqual([3, 2]);
 });
 
 const RESTART = { event: '', text: '', isRestart: true } as const;
-const LOAD = { name: 'restore', text: 'this.vote = disk.load();', isChange: true } as const;
+const LOAD = { name: 'restore', text: 'this.vote = disk.load();', isWrite: true } as const;
 
 test('a restart that uses the disk, and a choice, count more than sorting messages does', () => {
   const names = listNames(
@@ -95,7 +95,7 @@ test('a restart that uses the disk, and a choice, count more than sorting messag
 test('the first disk read after a restart comes first, even if it is lazy and remote', () => {
   const load = { node: 'n2', ...LOAD };
   const findFirst = (start: Partial<Turn>) =>
-    findDecisions(
+    listSuspects(
       ...createRun({ node: 'n2', name: 'start', ...start }, load, load, {
         node: 'n1',
         name: 'answer',
@@ -107,31 +107,32 @@ test('the first disk read after a restart comes first, even if it is lazy and re
 });
 
 test('code that acts on a timeout comes first, unlike a reply, a plain retry or a stall', () => {
-  const places = [{ owner: 1, line: 1 }];
-  const call = { event: '', type: 'send', at: 0, verb: 'called', text: '', places };
+  const stack = [{ funcIndex: 1, line: 1 }];
+  const call = { event: '', type: 'send', at: 0, verb: 'called', text: '', stack };
   const findFirst = (resumed: Partial<Step>, isStuck = false) => {
-    const [code, violation] = createRun(
+    const [recording, violation] = createRun(
       { node: 'n2', name: 'ask', effects: [call] },
-      { node: 'n2', name: 'resume', resumes: [0], value: 'undefined', isChange: true, ...resumed },
+      { node: 'n2', name: 'resume', resumes: [0], value: 'undefined', isWrite: true, ...resumed },
       { node: 'n1', name: 'answer', sender: 1 },
     );
-    const sites = code.sites.with(1, { ...code.sites[1], kind: 'resume', owner: 1, line: 1 });
-    return findDecisions({ ...code, sites, isStuck }, violation)[0]?.name;
+    const site = { ...recording.sites[1], kind: 'resume', funcIndex: 1, line: 1 } as const;
+    const sites = recording.sites.with(1, site);
+    return listSuspects({ ...recording, sites, isStuck }, violation)[0]?.name;
   };
   expect(findFirst({})).toBe('resume');
   expect(findFirst({ cause: { event: '', text: 'a reply' } })).toBe('answer');
   expect(findFirst({ value: 'true' })).toBe('answer');
-  expect(findFirst({ isChange: false })).toBe('answer');
+  expect(findFirst({ isWrite: false })).toBe('answer');
   expect(findFirst({}, true)).toBe('answer');
 });
 
 test('the report shows the function that mentions the violation, and otherwise none', () => {
-  const [code, violation] = createRun(
+  const [recording, violation] = createRun(
     ...['tick', 'ping', 'send'].map((name) => ({ node: 'n1', name })),
     { node: 'n1', name: 'grant', text: 'if (this.votedFor === null) return;' },
     { node: 'n1', name: 'watermark', text: 'if (a < b) return;', sender: 3 },
   );
-  const rank = (text: string) => rankDecisions(code, { ...violation, text });
+  const rank = (text: string) => rankSuspects(recording, { ...violation, text });
   expect(rank('n1 voted twice.').main?.name).toBe('grant');
   expect(rank('The arguments changed.').main).toBeUndefined();
   expect(rank('The arguments changed.').others[0]?.name).toBe('watermark');
@@ -148,7 +149,7 @@ test('a hint is short, fits the terminal, and begins with the graded lab', () =>
   ]);
   const text = `if (${'isLong && '.repeat(30)}true) return;`;
   const many = Array.from({ length: 40 }, (_, i) => ({ node: 'n1', name: `f${i}`, text }));
-  const lines = decisionLines(findDecisions(...createRun(...many)), style);
+  const lines = suspectLines(listSuspects(...createRun(...many)), style);
   expect(lines.filter((line) => line.includes(' ran on '))).toHaveLength(4);
   expect(lines.filter(({ length }) => length > style.width)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** Renders the student's functions that are most relevant to a violation, with their values. */
-import type { DecidingLine, Decision } from '../../engine/recording/decisions.ts';
+import type { ExecutedLine, Suspect } from '../../engine/recording/rank-suspects.ts';
 import { formatMs } from '../../kit/values.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
@@ -11,7 +11,7 @@ const cut = (text: string, width: number): string =>
   text.length > width ? `${text.slice(0, width - 1)}…` : text;
 
 /** A source line and its values take at most two rows each. */
-function sourceLines({ line, text, values }: DecidingLine, style: TerminalStyle): string[] {
+function sourceLines({ line, text, values }: ExecutedLine, style: TerminalStyle): string[] {
   const fit = (words: string): string[] => {
     const [row = '', ...rest] = wrapText(words, style.width, INDENT);
     const second = `${INDENT}  ${rest.map((one) => one.trim()).join(' ')}`;
@@ -27,8 +27,8 @@ function sourceLines({ line, text, values }: DecidingLine, style: TerminalStyle)
     : [...rows, last, ...fit(note).map(style.yellow)];
 }
 
-export function functionLines(decision: Decision, style: TerminalStyle, indent = '  '): string[] {
-  const { name, file, node, at, lines } = decision;
+export function functionLines(suspect: Suspect, style: TerminalStyle, indent = '  '): string[] {
+  const { name, file, node, at, lines } = suspect;
   const heading = `${name} ran on ${node} at ${formatMs(at)} (${file}:${lines[0]?.line}):`;
   return [
     ...wrapText(heading, style.width, indent).map((row) => row.replace(name, style.bold)),
@@ -37,11 +37,11 @@ export function functionLines(decision: Decision, style: TerminalStyle, indent =
 }
 
 /** The hint that lists more functions, most relevant first. */
-export function decisionLines(decisions: readonly Decision[], style: TerminalStyle): string[] {
-  if (decisions.length === 0) return ['  There is no other function to show.'];
+export function suspectLines(suspects: readonly Suspect[], style: TerminalStyle): string[] {
+  if (suspects.length === 0) return ['  There is no other function to show.'];
   const legend = "Most relevant first, with values after «. This code isn't necessarily wrong.";
   return [
     ...wrapText(legend, style.width, '  ').map(style.dim),
-    ...decisions.slice(0, MAX_HINT_FUNCTIONS).flatMap((one) => functionLines(one, style)),
+    ...suspects.slice(0, MAX_HINT_FUNCTIONS).flatMap((one) => functionLines(one, style)),
   ];
 }

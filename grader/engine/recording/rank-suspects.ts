@@ -1,48 +1,48 @@
 /**
  * Chooses which of the student's functions a failure report and its hint show. It doesn't know the
  * bug: it ranks each function that ran by how close it was to the violation in the causal chain, by
- * how much it decided, and by the keywords that it shares with the violation.
+ * the branches and assignments that it ran, and by the keywords that it shares with the violation.
  */
 import type { Millis, NodeId } from '#harness';
 import type { Violation } from '../../kit/monitor.ts';
 import { createKeywordScorer } from './keyword-match.ts';
 import { PROMISE } from './preview-value.ts';
-import type { CodeFunction, ProbeSite, RunCode, SiteVisit, Turn } from './run-code.ts';
-import { findFaultReactions, measureDistances } from './turn-distances.ts';
+import type { CodeFunction, ProbeSite, Recording, SiteVisit, Turn } from './recording.ts';
+import { findFaultSites, measureDistances } from './turn-distances.ts';
 import { formatValues } from './turn-listing.ts';
 
 /** A line that ran, with the values of its conditions and assignments. */
-export type DecidingLine = {
+export type ExecutedLine = {
   readonly line: number;
   readonly text: string;
   readonly values: string;
 };
 
 /** What one function did in one *turn*, a node's handling of one event. */
-export type Decision = Pick<CodeFunction, 'name' | 'file'> & {
+export type Suspect = Pick<CodeFunction, 'name' | 'file'> & {
   /** The turn's index. */
   readonly turn: number;
   readonly node: NodeId;
   readonly at: Millis;
   /** In source order. */
-  readonly lines: readonly DecidingLine[];
+  readonly lines: readonly ExecutedLine[];
 };
 
-export type RankedDecisions = {
-  /** The best function, unless nothing but its timing connects it to the violation. */
-  readonly main: Decision | undefined;
-  /** The remaining functions, best first. */
-  readonly others: readonly Decision[];
+export type RankedSuspects = {
+  /** The most suspicious function, unless nothing but its timing connects it to the violation. */
+  readonly main: Suspect | undefined;
+  /** The remaining functions, most suspicious first. */
+  readonly others: readonly Suspect[];
 };
 
-const MAX_DECISIONS = 9;
+const MAX_SUSPECTS = 9;
 const MAX_LINES = 4;
-/** Reacting to a fault can corrupt state long before the violation, so distance counts for less. */
-const REACTION_DISTANCE_FACTOR = 0.25;
+/** Handling a fault can corrupt state long before the violation, so distance counts for less. */
+const FAULT_DISTANCE_FACTOR = 0.25;
 /** The keyword score of one word that at most a quarter of the program's functions contain. */
 const MIN_KEYWORD_SCORE = Math.log(4);
 
-/** Scores, in the units of `measureDistances`. A function gets the score of its best line. */
+/** Suspicion points for a line. A function starts with the points of its highest-scoring line. */
 const LINE_SCORES = {
   condition: 1,
   /** Added if the line compares sizes or picks among values. */
@@ -51,15 +51,15 @@ const LINE_SCORES = {
   parameter: -0.5,
   /** In a stall, a task is still waiting at this line. */
   blocked: 1.5,
-  /** The line reacts to a fault. Shrinking keeps only the faults that the failure needs. */
-  reaction: 4,
+  /** It handles a restart or a timeout. A shrunk run has only the faults that the failure needs. */
+  handlesFault: 4,
 } as const;
 
-/** Adjustments to a function's score. */
+/** Points added to a function's score. Its causal distance from the violation is subtracted. */
 const FUNCTION_SCORES = {
-  /** Times the logarithm of its number of conditions and assignments. */
+  /** The weight of log(number of lines that ran a condition or an assignment). */
   size: 0.5,
-  /** Times the square root of the keyword score of its executed lines, and of its name. */
+  /** The weights of sqrt(keyword score), for its executed lines and for its name alone. */
   keywords: 1,
   nameKeywords: 0.5,
   /** It ran on a node other than the one that the rule blames. */
@@ -86,23 +86,22 @@ const HASH_VALUE = /^-?\d{8,}($| [<>])/;
 function scoreSite(site: ProbeSite, text: string): number {
   if (site.kind === 'parameter') return LINE_SCORES.parameter;
   const choice = CHOOSES.test(text) ? LINE_SCORES.choice : 0;
-  if (site.isChange) return choice + LINE_SCORES.assignment;
+  if (site.isWrite) return choice + LINE_SCORES.assignment;
   if (site.kind !== 'condition') return choice > 0 ? LINE_SCORES.condition + choice : 0;
   return DISPATCHES.test(text) ? 0 : choice + LINE_SCORES.condition;
 }
 
-const isConditionOrChange = ([{ kind, isChange }]: Visit): boolean =>
-  isChange ?? kind === 'condition';
+const isConditionOrWrite = ([{ kind, isWrite }]: Visit): boolean => isWrite ?? kind === 'condition';
 
-/** False for all visits of a function that only forwards its arguments to an async one. */
-const isInformative = ([{ kind, isChange }, { values }]: Visit): boolean =>
-  isChange ??
+/** Whether the visit shows a write, an `await` or a useful value. A mere wrapper has none. */
+const isInformative = ([{ kind, isWrite }, { values }]: Visit): boolean =>
+  isWrite ??
   (kind === 'return'
     ? values.some((value) => ![PROMISE, 'undefined', '{…}'].includes(value))
     : kind === 'wait' || (kind !== 'parameter' && values.length > 0));
 
-const isChangeOrResult = (visit: Visit): boolean =>
-  visit[0].isChange ?? (visit[0].kind === 'return' && isInformative(visit));
+const isWriteOrResult = (visit: Visit): boolean =>
+  visit[0].isWrite ?? (visit[0].kind === 'return' && isInformative(visit));
 
 const isHash = ([{ kind }, { values }]: Visit): boolean =>
   /return|condition/.test(kind) && HASH_VALUE.test(values[0] ?? '');
@@ -119,26 +118,26 @@ function groupBy<T>(items: readonly T[], findKey: (item: T) => number): Map<numb
 const byScore = (a: { score: number }, b: { score: number }): number => b.score - a.score;
 
 /** Scores each function that ran in a turn by its own lines, which are listed best first. */
-function scoreCalls(code: RunCode, turn: Turn, reactions: readonly ProbeSite[]) {
+function scoreCalls(recording: Recording, turn: Turn, faultSites: readonly ProbeSite[]) {
   const isBlocked = ([, { site }]: Visit): boolean =>
-    code.isStuck &&
-    code.waits.some((wait) => wait.node === turn.node && wait.site === site && wait.open > 0);
+    recording.isStuck &&
+    recording.waits.some((wait) => wait.node === turn.node && wait.site === site && wait.open > 0);
   const turnVisits = turn.visits.flatMap((visit): Visit[] => {
-    const site = code.sites[visit.site];
+    const site = recording.sites[visit.site];
     return site ? [[site, visit]] : [];
   });
-  return [...groupBy(turnVisits, ([{ owner }]) => owner)].flatMap(([owner, visits]) => {
-    const func = code.functions[owner];
+  return [...groupBy(turnVisits, ([{ funcIndex }]) => funcIndex)].flatMap(([funcIndex, visits]) => {
+    const func = recording.functions[funcIndex];
     if (!func) return [];
     // A condition shows the values that matter, and so the arguments add little.
     const hasCondition = visits.some(([{ kind }]) => kind === 'condition');
-    const isShown = ([{ kind, isChange }, { values }]: Visit): boolean =>
-      isChange ?? (values.length > 0 && !(hasCondition && kind === 'parameter'));
-    // A getter decides nothing, and a plain retry neither changes nor returns anything.
-    const acts = visits.some(isConditionOrChange) && visits.some(isChangeOrResult);
-    const isReaction = ([site]: Visit): boolean => acts && reactions.includes(site);
+    const isShown = ([{ kind, isWrite }, { values }]: Visit): boolean =>
+      isWrite ?? (values.length > 0 && !(hasCondition && kind === 'parameter'));
+    // Rules out a getter (no branch or write) and a plain retry (no write or result).
+    const hasEffect = visits.some(isConditionOrWrite) && visits.some(isWriteOrResult);
+    const isAtFaultSite = ([site]: Visit): boolean => hasEffect && faultSites.includes(site);
     const scoreVisit = (visit: Visit, text: string): number => {
-      if (isReaction(visit)) return LINE_SCORES.reaction;
+      if (isAtFaultSite(visit)) return LINE_SCORES.handlesFault;
       return isBlocked(visit) ? LINE_SCORES.blocked : scoreSite(visit[0], text);
     };
     const lines = [...groupBy(visits, ([{ line }]) => line)]
@@ -151,29 +150,30 @@ function scoreCalls(code: RunCode, turn: Turn, reactions: readonly ProbeSite[]) 
       .filter(({ text }) => func.name !== 'constructor' || !COPIES_ARGUMENT.test(text))
       .toSorted(byScore);
     if (!lines.slice(0, MAX_LINES).some((line) => line.visits.some(isInformative))) return [];
-    const size = lines.filter((line) => line.visits.some(isConditionOrChange)).length;
+    const size = lines.filter((line) => line.visits.some(isConditionOrWrite)).length;
     const score =
       (lines[0]?.score ?? 0) +
       FUNCTION_SCORES.size * Math.log(Math.max(1, size)) +
       (visits.some(isHash) ? FUNCTION_SCORES.hash : 0);
-    return [{ func, lines, score, reacts: visits.some(isReaction), waits: visits.some(isBlocked) }];
+    const handlesFault = visits.some(isAtFaultSite);
+    return [{ func, lines, score, handlesFault, waits: visits.some(isBlocked) }];
   });
 }
 
 /** Ranks the functions that ran. Each is listed once, with its most relevant turn. */
-export function rankDecisions(code: RunCode, violation: Violation): RankedDecisions {
-  if (code.blamesGivenCode) return { main: undefined, others: [] };
-  const distances = measureDistances(code, violation);
-  const hasRestart = code.turns.some(({ cause }) => cause?.isRestart);
-  const reactions = findFaultReactions(code);
-  const scoreKeywords = createKeywordScorer(code.functions, violation);
-  const calls = code.turns.map((turn, index) =>
-    scoreCalls(code, turn, reactions[index] ?? []).map(({ func, lines, ...call }) => {
+export function rankSuspects(recording: Recording, violation: Violation): RankedSuspects {
+  if (recording.blamesProvidedCode) return { main: undefined, others: [] };
+  const distances = measureDistances(recording, violation);
+  const hasRestart = recording.turns.some(({ cause }) => cause?.isRestart);
+  const faultSites = findFaultSites(recording);
+  const scoreKeywords = createKeywordScorer(recording.functions, violation);
+  const calls = recording.turns.map((turn, index) =>
+    scoreCalls(recording, turn, faultSites[index] ?? []).map(({ func, lines, ...call }) => {
       // A callback has no name of its own, so the enclosing function's name counts too.
-      const name = `${func.name} ${code.functions[func.outer ?? -1]?.name ?? ''}`;
+      const name = `${func.name} ${recording.functions[func.outer ?? -1]?.name ?? ''}`;
       const keywords = scoreKeywords([name, ...lines.map(({ text }) => text)].join(' '));
       const otherNode = turn.node === violation.node ? 0 : FUNCTION_SCORES.otherNode;
-      const distanceFactor = call.reacts && !code.isStuck ? REACTION_DISTANCE_FACTOR : 1;
+      const distanceFactor = call.handlesFault && !recording.isStuck ? FAULT_DISTANCE_FACTOR : 1;
       const score =
         call.score +
         distanceFactor * (otherNode - (distances[index] ?? 0)) +
@@ -181,7 +181,7 @@ export function rankDecisions(code: RunCode, violation: Violation): RankedDecisi
         FUNCTION_SCORES.nameKeywords * Math.sqrt(scoreKeywords(name)) +
         (!hasRestart && PERSISTS.test(func.name) ? FUNCTION_SCORES.persists : 0) +
         (func.isInDependency ? FUNCTION_SCORES.dependency : 0);
-      const isRelated = call.reacts || call.waits || keywords >= MIN_KEYWORD_SCORE;
+      const isRelated = call.handlesFault || call.waits || keywords >= MIN_KEYWORD_SCORE;
       return { func, lines, turn, index, score, isRelated };
     }),
   );
@@ -192,8 +192,8 @@ export function rankDecisions(code: RunCode, violation: Violation): RankedDecisi
     .flat()
     .toSorted(byScore)
     .filter(({ func }) => !seen.has(func) && seen.add(func))
-    .slice(0, MAX_DECISIONS);
-  const decisions = best.map(({ turn: { node, at }, index, func: { name, file }, lines }) => ({
+    .slice(0, MAX_SUSPECTS);
+  const suspects = best.map(({ turn: { node, at }, index, func: { name, file }, lines }) => ({
     name,
     file,
     turn: index,
@@ -204,12 +204,12 @@ export function rankDecisions(code: RunCode, violation: Violation): RankedDecisi
       .toSorted((a, b) => a.line - b.line)
       .map(({ line, text, visits }) => ({ line, text, values: formatValues(visits) })),
   }));
-  const main = best[0]?.isRelated ? decisions.shift() : undefined;
-  return { main, others: decisions };
+  const main = best[0]?.isRelated ? suspects.shift() : undefined;
+  return { main, others: suspects };
 }
 
-/** All ranked functions, best first. */
-export function findDecisions(code: RunCode, violation: Violation): readonly Decision[] {
-  const { main, others } = rankDecisions(code, violation);
+/** All ranked functions, most suspicious first. */
+export function listSuspects(recording: Recording, violation: Violation): readonly Suspect[] {
+  const { main, others } = rankSuspects(recording, violation);
   return main ? [main, ...others] : others;
 }

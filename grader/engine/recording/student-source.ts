@@ -7,7 +7,7 @@ import { readPlainFile } from '../loader/plain-file.ts';
 import { findProgramFolder, isCourseFile, type LabProgram } from '../loader/program-folder.ts';
 import { toShownFile } from '../loader/stack-mapper.ts';
 import { displayPath, PUZZLES_FOLDER, WORKSPACE } from '../paths.ts';
-import type { OwnSource } from './run-code.ts';
+import type { StudentSource } from './recording.ts';
 
 /** In a puzzle (a find-the-bug exercise), `rest` holds the solutions to later parts of the lab. */
 const isHiddenByPuzzle = (file: string): boolean =>
@@ -20,15 +20,15 @@ const tidyLine = (line: string): string =>
   (line.length > MAX_LINE_LENGTH ? '…' : '');
 
 /** @param programs the graded program, followed by the labs it depends on */
-export function openOwnSource(
+export function readStudentSource(
   { map, shims }: SubmissionBundle,
   programs: readonly LabProgram[],
-): OwnSource {
+): StudentSource {
   const folders = programs.filter(({ entry }) => !isCourseFile(entry)).map(findProgramFolder);
   const givenFiles = folders.flatMap(({ root, given: { files = [] } = {} }) =>
     files.map((file) => path.join(root, file)),
   );
-  const isOwn = (file: string): boolean =>
+  const isShown = (file: string): boolean =>
     (shims
       ? !shims.includes(displayPath(file))
       : folders.some(({ root }) => isInside(file, root))) &&
@@ -40,7 +40,7 @@ export function openOwnSource(
     const shownPath = toShownFile(source ?? '');
     const file = path.resolve(WORKSPACE, shownPath);
     // Prefer the source map's copy, because the file may have been edited since it was bundled.
-    const text = isOwn(file) ? (sourcesContent?.[i] ?? readPlainFile(file).text) : undefined;
+    const text = isShown(file) ? (sourcesContent?.[i] ?? readPlainFile(file).text) : undefined;
     const lines = text?.split(/\r\n|[\n\r\u2028\u2029]/).map(tidyLine);
     const isInDependency = !shims && !isInside(file, folders[0]?.root ?? '');
     return lines ? { file: shownPath, lines, ...(isInDependency && { isInDependency }) } : null;

@@ -1,4 +1,4 @@
-/** Maps positions in a bundle to lines in the student's files. */
+/** Reads a bundle's source map, to find the student's line for each location to instrument. */
 import {
   decodedMappings,
   GREATEST_LOWER_BOUND,
@@ -11,22 +11,22 @@ import {
 } from '@jridgewell/trace-mapping';
 import type { AnyNode } from 'acorn';
 import type { TextEdit } from '../base/apply-edits.ts';
-import type { CodeFunction, OwnSource } from './run-code.ts';
+import type { CodeFunction, StudentSource } from './recording.ts';
 
 /** A line in one of the student's files. Line numbers start at 1. */
-export type WrittenPlace = NonNullable<OwnSource['files'][number]> & { readonly line: number };
+export type StudentLine = NonNullable<StudentSource['files'][number]> & { readonly line: number };
 
-export class BundlePlaces {
+export class BundleSourceMap {
   readonly #map: TraceMap;
-  readonly #files: OwnSource['files'];
+  readonly #files: StudentSource['files'];
 
-  constructor({ mappings, files }: OwnSource) {
+  constructor({ mappings, files }: StudentSource) {
     const sources = files.map((_, i) => String(i));
     this.#map = new TraceMap({ version: 3, names: [], sources, mappings } as SourceMapInput);
     this.#files = files;
   }
 
-  #find(line: number, column: number, bias: Bias = GREATEST_LOWER_BOUND): WrittenPlace | undefined {
+  #find(line: number, column: number, bias: Bias = GREATEST_LOWER_BOUND): StudentLine | undefined {
     const position = originalPositionFor(this.#map, { line, column, bias });
     const file = this.#files[Number(position.source ?? -1)];
     return file && position.line !== null ? { ...file, line: position.line } : undefined;
@@ -36,46 +36,49 @@ export class BundlePlaces {
    * Returns a node's first line, using the first source map entry inside the node. The `if` in an
    * `else if` has no entry of its own, and the preceding entry belongs to the other branch.
    */
-  findStart({ loc }: AnyNode): WrittenPlace | undefined {
+  findStart({ loc }: AnyNode): StudentLine | undefined {
     if (!loc) return undefined;
     const { start, end } = loc;
     const entry = traceSegment(this.#map, start.line - 1, start.column);
     const lastColumn = start.line === end.line ? end.column - 1 : Number.MAX_SAFE_INTEGER;
     const hasEntry = traceSegment(this.#map, start.line - 1, lastColumn) !== entry;
-    const isAhead = hasEntry && entry?.[0] !== start.column;
-    return this.#find(start.line, start.column, isAhead ? LEAST_UPPER_BOUND : undefined);
+    const isMappedAfterStart = hasEntry && entry?.[0] !== start.column;
+    return this.#find(start.line, start.column, isMappedAfterStart ? LEAST_UPPER_BOUND : undefined);
   }
 
-  findEnd({ loc }: AnyNode): WrittenPlace | undefined {
+  findEnd({ loc }: AnyNode): StudentLine | undefined {
     return loc ? this.#find(loc.end.line, Math.max(0, loc.end.column - 1)) : undefined;
   }
 
-  /** Computes `InstrumentedCode.places`. `edits` must be sorted by offset and add no lines. */
-  listAfterEdits(
+  /**
+   * Lists the segments of each line of the edited bundle as [column, function index, source line],
+   * or as [column] outside the student's functions. `edits` must be sorted and add no lines.
+   */
+  mapEditedCode(
     code: string,
     edits: readonly TextEdit[],
     functions: readonly CodeFunction[],
   ): number[][][] {
     // Inner functions come later in the list, so they override outer ones for shared lines.
-    const owners = new Map(
-      functions.flatMap(({ file, first, lines }, owner) =>
-        lines.map((_, i) => [`${file}:${first + i}`, owner] as const),
+    const functionByLine = new Map(
+      functions.flatMap(({ file, first, lines }, funcIndex) =>
+        lines.map((_, i) => [`${file}:${first + i}`, funcIndex] as const),
       ),
     );
     const starts = [...code.matchAll(/.*(?:\r\n|[^]|$)/g)].map(({ index }) => index);
     let next = 0;
-    return decodedMappings(this.#map).map((segments, row) => {
-      const start = starts[row] ?? code.length;
+    return decodedMappings(this.#map).map((segments, lineIndex) => {
+      const start = starts[lineIndex] ?? code.length;
       while ((edits[next]?.at ?? Infinity) < start) next++;
       let shift = 0;
-      const places = segments.map(([column, source = -1, line = 0]) => {
+      const mappings = segments.map(([column, source = -1, line = 0]) => {
         for (let edit = edits[next]; edit && edit.at < start + column; edit = edits[++next])
           shift += edit.text.length - ((edit.end ?? edit.at) - edit.at);
-        const owner = owners.get(`${this.#files[source]?.file}:${line + 1}`);
-        return owner === undefined ? [column + shift] : [column + shift, owner, line + 1];
+        const funcIndex = functionByLine.get(`${this.#files[source]?.file}:${line + 1}`);
+        return funcIndex === undefined ? [column + shift] : [column + shift, funcIndex, line + 1];
       });
-      return places.filter(
-        (place, i) => place[1] !== places[i - 1]?.[1] || place[2] !== places[i - 1]?.[2],
+      return mappings.filter(
+        (mapping, i) => mapping[1] !== mappings[i - 1]?.[1] || mapping[2] !== mappings[i - 1]?.[2],
       );
     });
   }
