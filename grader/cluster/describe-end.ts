@@ -7,12 +7,12 @@ import type { NodeEnd } from './node-handle.ts';
 export function describeEnd(
   node: NodeId,
   end: NodeEnd,
-  findStudentFrames: (stack: string) => readonly SourceLocation[],
+  mapStack: (stack: string) => readonly SourceLocation[],
 ): string {
   if (end.type === 'killed') return `${node} was killed by another process (${end.signal}).`;
   if (end.type === 'failed') return escapeControlChars(end.text);
   const { where, error } = end;
-  const [place] = findStudentFrames(error.stack);
+  const [place] = mapStack(error.stack);
   const at = place ? `${place.file}:${place.line}` : where;
   if (error.step !== undefined)
     return `${node} reached step ${error.step}, which is not implemented yet (${at}).`;

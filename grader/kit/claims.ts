@@ -8,18 +8,14 @@ const UNCLAIMED = 'unclaimed';
  * Throws a `TodoError` from a starting node (`life`), which marks `step` as not started. It first
  * reports the missing faults in a *probe*, a trace event that student code can't emit.
  */
-export function skipUnclaimedStep(
-  life: LifeHandle,
-  step: string,
-  faults: readonly string[],
-): never {
+export function skipStep(life: LifeHandle, step: string, faults: readonly string[]): never {
   life.probe(UNCLAIMED, faults, 'now');
   throw Object.assign(new TodoError(step), {
     message: `claim.survives omits ${faults.join(', ')}`,
   });
 }
 
-/** Returns the faults that `skipUnclaimedStep` reported, or undefined for any other event. */
+/** Returns the faults that `skipStep` reported, or undefined for any other event. */
 export const findUnclaimedFaults = (event: TraceEvent): readonly string[] | undefined =>
   event.type === 'probe' && event.name === UNCLAIMED ? (event.data as string[]) : undefined;
 

@@ -83,7 +83,7 @@ function createScenario<S extends Story>(source: ScenarioSource<S>): Scenario {
     shape: 'story', // Scripted, not randomized.
     witnesses: {}, // No coverage conditions.
     extraRules,
-    checksEfficiency: true, // Check the efficiency rules too.
+    checksEfficiency: true,
     ignoredRules,
     network: quietNetwork,
     run,

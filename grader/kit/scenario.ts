@@ -37,7 +37,7 @@ export type Scenario = {
   readonly witnesses: Readonly<Record<string, string>>;
   /** IDs of rules to check in addition to the lab's default rules for these `steps`. */
   readonly extraRules?: readonly string[];
-  /** Also checks all efficiency rules (`Rule.isEfficiencyRule`). Off by default in built-in scenarios. */
+  /** Also checks all efficiency rules. Off by default in built-in scenarios. */
   readonly checksEfficiency?: boolean;
   /** IDs of rules that don't apply to this scenario. Give the reason in a comment. */
   readonly ignoredRules?: readonly string[];

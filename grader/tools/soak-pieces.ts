@@ -35,7 +35,7 @@ async function runNextSeeds(
   });
   const settled = await runner.run(
     { code: submission },
-    { type: 'run', scenario, seeds, keepGoing: true, recheckFraction: 0.05, maxTailEvents: 1 },
+    { type: 'run', scenario, seeds, keepGoing: true, rerunRate: 0.05, tailSize: 1 },
   );
   if (settled.kind !== 'result') return JSON.stringify(settled);
   const failures = settled.result.failures.map(

@@ -38,9 +38,9 @@ export async function createObserver(target: GradeTarget, { only, jobs }: Observ
         scenario: id,
         seeds: [{ number: 1, seed: createSeed(id, 1, 'behaviour') }],
         keepGoing: true,
-        recheckFraction: 0,
-        maxTailEvents: MAX_EVENTS,
-        tracesPassingRuns: true,
+        rerunRate: 0,
+        tailSize: MAX_EVENTS,
+        tracesPasses: true,
       });
       if (settled.kind === 'hung') hangs++;
       const run =

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { writeFileAtomically } from '../../engine/saved/write-file-atomically.ts';
+import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
 import { LABS } from '../../labs/index.ts';
 import type { HandedInLabs } from './choose-files.ts';
 
@@ -9,7 +9,7 @@ import type { HandedInLabs } from './choose-files.ts';
 export function writeLabs(top: string, labs: HandedInLabs): void {
   for (const lab of LABS)
     for (const [file, text] of Object.entries(labs[lab.id] ?? {}))
-      writeFileAtomically(path.join(top, 'labs', lab.folder, file), text);
+      writeFileAtomic(path.join(top, 'labs', lab.folder, file), text);
 }
 
 /** Writes what was handed in into a folder of its own. The caller removes it. */

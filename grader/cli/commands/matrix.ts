@@ -3,7 +3,7 @@ import { readTarget } from '../args/targets.ts';
 import { openLabPool } from '../../engine/grade.ts';
 import { loadMutants } from '../../engine/programs/implementations.ts';
 import { displayPath, GRADES_FOLDER, ROOT } from '../../engine/paths.ts';
-import { writeFileAtomically } from '../../engine/saved/write-file-atomically.ts';
+import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
 import { isKill } from '../../tools/matrix/records.ts';
 import { runMechanical } from '../../tools/matrix/run-mechanical.ts';
 import {
@@ -100,7 +100,7 @@ async function runMechanicalMatrix(lab: Lab, flags: Flags<'matrix'>): Promise<nu
     },
   });
   const all = await Promise.all(LABS.map(readLabMutants));
-  writeFileAtomically(path.join(ROOT, SUMMARY_FILE), formatSummary(all));
+  writeFileAtomic(path.join(ROOT, SUMMARY_FILE), formatSummary(all));
   const own = all.filter((one) => one.lab.id === lab.id);
   const problems = own.flatMap(findRecordProblems);
   for (const problem of problems) console.log(formatProblem(problem));
@@ -161,7 +161,7 @@ export async function matrixCommand({ words, flags }: CommandLine<'matrix'>): Pr
     pool.workers.end();
   }
   const file = path.join(GRADES_FOLDER, 'matrix', `${lab.id}.md`);
-  writeFileAtomically(file, formatMatrix(lab, all, salt));
+  writeFileAtomic(file, formatMatrix(lab, all, salt));
   const alive = all.filter((one) => !compareWithDeclaration(one).killed);
   const named = all.filter((one) => compareWithDeclaration(one).matchesRule).length;
   console.log(

@@ -7,7 +7,7 @@ export function describeWhereChecked(rule: Rule, lab: Lab): string {
   // Some rules only diagnose why a run never reached the situation that its scenario tests.
   if (rule.explainsVacuous)
     return `only to explain a scenario that missed a coverage condition, from step ${firstStep} on`;
-  const isOptIn = rule.onRequest || rule.isEfficiencyRule; // Efficiency (pacing) rules are opt-in too.
+  const isOptIn = rule.onRequest || rule.isEfficiencyRule;
   const dependencyClause = dependency === undefined ? '' : ` that runs on your ${dependency}`;
   const scope = isOptIn
     ? `in the scenarios of ${lab.id} that test it`

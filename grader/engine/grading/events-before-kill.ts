@@ -22,9 +22,9 @@ export async function addEventsBeforeKill(
     scenario: id,
     seeds: [{ number: seed.number, seed: seed.text }],
     keepGoing: false,
-    recheckFraction: 0, // Skip the determinism check.
-    tracesPassingRuns: true, // The rerun stops before anything fails, so it counts as passing.
-    maxTailEvents: SAMPLE_ROWS,
+    rerunRate: 0, // Skip the determinism check.
+    tracesPasses: true, // The rerun stops before anything fails, so it counts as passing.
+    tailSize: SAMPLE_ROWS,
     studentLabs: program.studentLabs.map((lab) => lab.id),
     earlyStop: {
       at: exceeded.kind === 'slow' ? exceeded.at / 20 : exceeded.at - 0.001,

@@ -128,7 +128,7 @@ export class ScenarioRun {
       ...this.#task,
       seeds,
       minSeeds: seeds.length,
-      recheckFraction: 0,
+      rerunRate: 0,
       keepGoing: false,
       addsDiagnosticRules: true,
     });

@@ -4,7 +4,7 @@
  */
 import type { MessageCount, EventSample } from '../../kit/lab-kit.ts';
 import type { ExceededLimit } from '../host/protocol.ts';
-import type { FindStudentFrames, SourceLocation } from '../loader/stack-mapper.ts';
+import type { MapStack, SourceLocation } from '../loader/stack-mapper.ts';
 import { isStorm } from '../run/event-sampler.ts';
 
 /** An `EventSample` in which each kind of message has source locations instead of a stack. */
@@ -14,12 +14,9 @@ export type LocatedSample = Omit<EventSample, 'kinds'> & {
   })[];
 };
 
-export const locateSample = (
-  sample: EventSample,
-  findStudentFrames: FindStudentFrames,
-): LocatedSample => ({
+export const locateSample = (sample: EventSample, mapStack: MapStack): LocatedSample => ({
   ...sample,
-  kinds: sample.kinds.map(({ stack, ...kind }) => ({ ...kind, places: findStudentFrames(stack) })),
+  kinds: sample.kinds.map(({ stack, ...kind }) => ({ ...kind, places: mapStack(stack) })),
 });
 
 /** Whether the limit is one that a run approaches over many events, rather than within one. */

@@ -35,8 +35,8 @@ export async function traceEndlessRun(
     scenario: row.id,
     seeds: [{ number, seed }],
     keepGoing: false,
-    recheckFraction: 0,
-    maxTailEvents: MAX_TRACE_EVENTS,
+    rerunRate: 0,
+    tailSize: MAX_TRACE_EVENTS,
     studentLabs: program.studentLabs.map(({ id }) => id),
     knownOutcome: run,
   });

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { OnResolveArgs, OnResolveResult, Plugin, PluginBuild } from 'esbuild';
 import { NODE_MODULES } from '../language/assert.ts';
 import { findFile, realPath } from '../loader/find-file.ts';
-import type { DependencyPrograms } from '../loader/program-folder.ts';
+import type { Dependencies } from '../loader/program-folder.ts';
 import { ROOT } from '../paths.ts';
 
 export const RUNTIME = path.join(ROOT, 'grader/engine/like-node/runtime');
@@ -87,11 +87,7 @@ async function findModule(
  * @param lower the programs for the labs that this one depends on, imported as `#lab3` and so on
  * @param packages the folder whose node_modules contains the shims
  */
-export const resolveLikeNode = (
-  entry: string,
-  lower: DependencyPrograms,
-  packages: string,
-): Plugin => ({
+export const resolveLikeNode = (entry: string, lower: Dependencies, packages: string): Plugin => ({
   name: 'like-node',
   setup(hooks) {
     hooks.onResolve({ filter: /.*/ }, (request) => {

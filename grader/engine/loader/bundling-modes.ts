@@ -1,13 +1,13 @@
 /** A registry of alternative bundling modes, such as `--like-node`. Submissions can't add to it. */
 import type { BuildOptions, Plugin } from 'esbuild';
-import type { DependencyPrograms } from './program-folder.ts';
+import type { Dependencies } from './program-folder.ts';
 
 type Bundle = { readonly code: string; readonly inputs: readonly string[] };
 
 /** An alternative way to bundle a program. The result runs in the usual sandbox. */
 export type BundlingMode = {
   /** @param coursePlugins supply the course's files, and starter files for missing ones */
-  chooseOptions(coursePlugins: readonly Plugin[], lower: DependencyPrograms): BuildOptions;
+  chooseOptions(coursePlugins: readonly Plugin[], lower: Dependencies): BuildOptions;
   postProcess(bundle: Bundle): { readonly code: string; readonly shims: readonly string[] };
 };
 

@@ -15,7 +15,7 @@ export type ProvidedFiles = {
 export type LabProgram = { readonly entry: string; readonly given?: ProvidedFiles };
 
 /** The programs for the labs that a submission depends on. `#lab3` resolves to the key `lab3`. */
-export type DependencyPrograms = { readonly [lab: string]: Required<LabProgram> };
+export type Dependencies = { readonly [lab: string]: Required<LabProgram> };
 
 export type ProgramFolder = {
   /** The program's own folder. It may only import files from there. */

@@ -5,7 +5,7 @@ import { decodedMappings, TraceMap, traceSegment } from '@jridgewell/trace-mappi
 import { WORKSPACE, displayPath } from '../paths.ts';
 import { SUBMISSION_FILE } from './evaluate.ts';
 
-export type FindStudentFrames = (stack: string) => readonly SourceLocation[];
+export type MapStack = (stack: string) => readonly SourceLocation[];
 
 export type SourceLocation = {
   readonly file: string;
@@ -45,7 +45,7 @@ export class StackMapper {
   }
 
   /** The student's frames, innermost first, or those of the course if the student has none. */
-  findStudentFrames(stack: string): SourceLocation[] {
+  mapStack(stack: string): SourceLocation[] {
     const frames = this.#allPlaces(stack);
     const studentFrames = frames.filter(({ file }) => !this.#providedFiles.includes(file));
     return dedupeByLine(studentFrames.length > 0 ? studentFrames : frames);

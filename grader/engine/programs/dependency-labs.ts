@@ -8,11 +8,7 @@ import * as z from 'zod';
 import { joinNames } from '../../kit/values.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { findInBundle } from '../loader/find-in-bundle.ts';
-import {
-  isCourseFile,
-  type DependencyPrograms,
-  type ProvidedFiles,
-} from '../loader/program-folder.ts';
+import { isCourseFile, type Dependencies, type ProvidedFiles } from '../loader/program-folder.ts';
 import { StackMapper, type SourceLocation } from '../loader/stack-mapper.ts';
 import { resolveDisplayPath, solutionEntry, studentEntry, ROOT } from '../paths.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
@@ -63,7 +59,7 @@ export const chooseDependencyPrograms = (
   lab: Lab,
   entry: string,
   base?: DependencySource,
-): DependencyPrograms =>
+): Dependencies =>
   Object.fromEntries(
     listDependencyLabs(lab).map((dep) => {
       const given = listLabFiles(dep);
@@ -72,7 +68,7 @@ export const chooseDependencyPrograms = (
   );
 
 /** Lists the dependencies that don't use the reference solution. */
-export const listStudentLabs = (lab: Lab, programs: DependencyPrograms): Lab[] =>
+export const listStudentLabs = (lab: Lab, programs: Dependencies): Lab[] =>
   listDependencyLabs(lab).filter((dep) => programs[dep.id]?.entry !== solutionEntry(dep));
 
 /** An unimplemented step of a dependency, with the location of its `todo` if it has one. */

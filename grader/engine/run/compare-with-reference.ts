@@ -31,7 +31,7 @@ export async function compareWithReference(
   submission: Submission,
   runner: TaskRunner,
 ): Promise<GradedScenario[]> {
-  const failed = rows.filter(({ failure }) => failure?.dependencyContext);
+  const failed = rows.filter(({ failure }) => failure?.dependencies);
   const program = failed.length > 0 && (await submission.bundleOnReference?.());
   if (!program) return [...rows];
   const results = new Map<string, DependencyContext['reference']>();
@@ -45,14 +45,9 @@ export async function compareWithReference(
   });
   return rows.map((row) => {
     const reference = results.get(row.id);
-    if (!row.failure?.dependencyContext || !reference) return row;
-    return {
-      ...row,
-      failure: {
-        ...row.failure,
-        dependencyContext: { ...row.failure.dependencyContext, reference },
-      },
-    };
+    if (!row.failure?.dependencies || !reference) return row;
+    const dependencies = { ...row.failure.dependencies, reference };
+    return { ...row, failure: { ...row.failure, dependencies } };
   });
 }
 
@@ -68,8 +63,8 @@ async function runOnReference(
     scenario,
     seeds,
     keepGoing: true,
-    recheckFraction: 0,
-    maxTailEvents: 1,
+    rerunRate: 0,
+    tailSize: 1,
     maxCpuMs: MAX_CPU_MS,
   });
   if (outcome.kind !== 'result') return undefined;

@@ -141,10 +141,8 @@ export class ReplayComparison {
   /** @param replayed the first event that differs, or undefined if the replay ended early */
   #recordDivergence(replayed?: TraceEvent): void {
     const after = this.#lastInput && { after: this.#lastInput };
-    const position = {
-      event: this.hashes.length + (replayed ? 0 : 1),
-      inputCount: this.inputCount,
-    };
+    const event = this.hashes.length + (replayed ? 0 : 1);
+    const position = { event, inputCount: this.inputCount };
     this.divergence ??= { ...position, ...after, ...(replayed && { one: replayed }) };
   }
 

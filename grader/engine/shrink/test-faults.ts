@@ -28,7 +28,7 @@ function extendScript(script: Script): Script {
   return { ...limitEvents(script, MAX_RUN_EVENTS), until: until + Math.max(until, MIN_EXTENSION) };
 }
 
-/** A run that fails only because it never finished (`TERMINATION_RULE`) says nothing about the fault. */
+/** A run that fails only because it never finished says nothing about the fault. */
 const isConclusive = ({ verdict, violation }: RunOutcome): boolean =>
   verdict === 'pass' || (violation !== undefined && violation.rule !== TERMINATION_RULE);
 

@@ -57,7 +57,7 @@ export function rowLines(row: GradedScenario, style: TerminalStyle): string[] {
   const head = `  ${VERDICT_MARKS[verdict]} ${`${score}/${points}`.padStart(4)}  ${id.padEnd(22)} `;
   const where = describeSeeds(row);
   const rule = failure?.violation?.rule ?? describeVerdict(row);
-  const reference = failure?.dependencyContext && formatReferenceRun(failure.dependencyContext);
+  const reference = failure?.dependencies && formatReferenceRun(failure.dependencies);
   const tail = verdict === 'pass' ? '' : [rule, where, reference].filter(Boolean).join(', ');
   const fit = (room: number): string =>
     verdictColor(row, style)(head) +

@@ -18,8 +18,8 @@ export async function benchMemory(lab: Lab, seeds: number): Promise<MemoryBench>
         scenario: id,
         seeds: numbers.map((n) => ({ number: n, seed: createSeed(id, n) })),
         keepGoing: true,
-        recheckFraction: 0,
-        maxTailEvents: 1,
+        rerunRate: 0,
+        tailSize: 1,
       });
       if (settled.kind !== 'result') throw new Error(`${id}: ${JSON.stringify(settled)}`);
       return settled.result;

@@ -48,7 +48,7 @@ async function measureWrites(plugins: readonly Plugin[]): Promise<number> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-'));
   let failure: string | undefined;
   const onFailure = (node: NodeId, end: NodeEnd): void => {
-    failure ??= describeEnd(node, end, program.findStudentFrames);
+    failure ??= describeEnd(node, end, program.mapStack);
   };
   const { roles } = load;
   const cluster = await Cluster.start({

@@ -56,8 +56,8 @@ async function runSeeds(
   const cheap = {
     minSeeds: 1,
     keepGoing: false,
-    recheckFraction: 0,
-    maxTailEvents: 1,
+    rerunRate: 0,
+    tailSize: 1,
     studentLabs: [],
     maxCpuMs,
   };

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { displayPath, mutantFolder } from '../../engine/paths.ts';
-import { writeFileAtomically } from '../../engine/saved/write-file-atomically.ts';
+import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { scenarioIds, type Lab } from '../../labs/index.ts';
 
@@ -63,5 +63,5 @@ export function writeResults(lab: Lab, results: Results, ids: readonly string[])
   const lines = ids
     .filter((id) => results[id])
     .map((id) => `${JSON.stringify(id)}: ${JSON.stringify(results[id])}`);
-  writeFileAtomically(resultsFile(lab), `{\n${lines.join(',\n')}\n}\n`);
+  writeFileAtomic(resultsFile(lab), `{\n${lines.join(',\n')}\n}\n`);
 }

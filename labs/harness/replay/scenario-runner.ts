@@ -15,10 +15,7 @@ export class ScenarioRunner {
   #failure: { readonly error: unknown } | undefined;
 
   /** `beforeCode` is called before scenario code runs, and `onEnd` when the scenario succeeds. */
-  constructor(
-    kernel: Kernel,
-    { beforeCode, onEnd }: { beforeCode: () => void; onEnd: () => void },
-  ) {
+  constructor(kernel: Kernel, beforeCode: () => void, onEnd: () => void) {
     this.#kernel = kernel;
     this.#beforeCode = beforeCode;
     this.#onEnd = onEnd;

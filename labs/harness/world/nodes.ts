@@ -130,12 +130,7 @@ export class Nodes {
   }
 
   /** Calls a node's method on behalf of the scenario. See `World.invoke`. */
-  invoke(
-    runner: ScenarioRunner,
-    node: NodeId,
-    method: string,
-    args: readonly Plain[],
-  ): Promise<Plain> {
+  invoke(runner: ScenarioRunner, node: NodeId, method: string, args: Plain[]): Promise<Plain> {
     const core = this.#core;
     const { life } = this.get(node);
     const { promise, resolve } = deferred<Plain>();

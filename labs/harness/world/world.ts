@@ -30,10 +30,8 @@ export class World extends WorldCore {
     );
     this.#faults = new FaultScheduler(this, this.network, this.#nodes);
     const { kernel } = this;
-    this.#scenarioRunner = new ScenarioRunner(kernel, {
-      beforeCode: () => (this.currentLife = undefined),
-      onEnd: () => this.finish(),
-    });
+    const leaveNodeCode = (): void => void (this.currentLife = undefined);
+    this.#scenarioRunner = new ScenarioRunner(kernel, leaveNodeCode, () => this.finish());
     kernel.hooks = {
       onRejection: (reason) => this.#handleRejection(reason),
       afterEvent: () => {

@@ -1,6 +1,6 @@
 /** Holds what others read of the commands against their declarations. */
 import path from 'node:path';
-import { writeFileAtomically } from '../../../engine/saved/write-file-atomically.ts';
+import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
 import type { Problem } from '../../../tools/check/problem.ts';
 import type { FileTree } from '../../../tools/check/tree.ts';
 import { COMMANDS } from '../declarations/index.ts';
@@ -41,6 +41,6 @@ export function checkCommands(tree: FileTree, fixIn?: string): Problem[] {
     const text = "doesn't match the command declarations. Run: npm run check -- --fix";
     return [...problems, { file: PAGE, text }];
   }
-  writeFileAtomically(path.join(fixIn, PAGE), page);
+  writeFileAtomic(path.join(fixIn, PAGE), page);
   return problems;
 }

@@ -5,7 +5,7 @@ import {
   listOutdatedSteps,
   planRecheck,
 } from '../../../engine/grading/pass-history.ts';
-import { readPassingHashes, recordPassingHashes } from '../../../engine/saved/pass-record.ts';
+import { readPassHashes, recordPassHashes } from '../../../engine/saved/pass-record.ts';
 import {
   saveBestScore,
   saveOtherReport,
@@ -101,12 +101,12 @@ export async function trySavingReport(
     const entries = await readSuite(lab);
     const best = saveReport(report, isWhole, recordLatestResults(result, entries, hasDefaultSeeds));
     const completed = isUsual ? savePartScores(result) : [];
-    const before = readPassingHashes(lab);
-    recordPassingHashes(lab, listHashUpdates(result, entries, codeHash));
+    const before = readPassHashes(lab);
+    recordPassHashes(lab, listHashUpdates(result, entries, codeHash));
     const passes = {
       suite: entries,
       stepRecord: readStepRecord(lab.id),
-      passingHashes: readPassingHashes(lab),
+      hashes: readPassHashes(lab),
       codeHash,
     };
     const recheck = only === undefined ? planRecheck(result, target, passes) : undefined;
@@ -115,7 +115,7 @@ export async function trySavingReport(
     const isTooLittle = typeof only === 'string' && result.rows.every(isPassed);
     const record = isTooLittle ? undefined : passes.stepRecord;
     const isUnearned = (row: GradedScenario): boolean =>
-      isPassed(row) && passes.passingHashes.get(row.id) !== codeHash;
+      isPassed(row) && passes.hashes.get(row.id) !== codeHash;
     return {
       ...(best !== undefined && { best }),
       ...(record && { record }),
@@ -125,7 +125,7 @@ export async function trySavingReport(
       verdicts: new Map([...readScenarioRecord(lab)].map(([id, { verdict }]) => [id, verdict])),
       claims: readClaimRecord(lab),
       hasTooFewSeeds: !hasDefaultSeeds && result.rows.some(isUnearned),
-      green: listPassingParts(result, [before, passes.passingHashes], codeHash),
+      green: listPassingParts(result, [before, passes.hashes], codeHash),
       completed,
       fileErrors: [],
     };

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import { displayPath, GRADES_FOLDER, WORKSPACE } from '../../../engine/paths.ts';
 import { describeWriteError } from '../../../engine/saved/write-errors.ts';
-import { writeFileAtomically } from '../../../engine/saved/write-file-atomically.ts';
+import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
 
 /**
  * Gives files of the student other texts; a file without a text is removed. What was in their
@@ -22,7 +22,7 @@ export function replaceFiles(texts: ReadonlyMap<string, string | undefined>): st
       const options = { recursive: true, filter: () => true };
       if (found) fs.cpSync(here, path.join(kept, file), options);
       if (text === undefined || found?.isDirectory()) fs.rmSync(here, { recursive: true });
-      if (text !== undefined) writeFileAtomically(here, text);
+      if (text !== undefined) writeFileAtomic(here, text);
     } catch (error) {
       const others = fs.existsSync(kept) ? ` Your previous files are in ${displayPath(kept)}.` : '';
       throw new UsageError(`${file} cannot be replaced: ${describeWriteError(error)}.${others}`);

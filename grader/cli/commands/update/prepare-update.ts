@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { PREPARED_FOLDER } from './finish-update.mjs';
-import { writeFileAtomically } from '../../../engine/saved/write-file-atomically.ts';
+import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
 import { type BranchMove, START_FILE } from './course-update.ts';
 import type { UpdateStep } from './plan-update.ts';
 import { renamePatiently } from '../../../engine/install/rename-patiently.mjs';
@@ -33,11 +33,8 @@ export function openScratchFolder(root: string): string {
 export function saveCopies(root: string, into: string, steps: readonly UpdateStep[]): void {
   for (const { file, action, after } of steps) {
     if (action === 'overwrite' || action === 'supersede')
-      writeFileAtomically(
-        path.join(root, into, 'yours', file),
-        fs.readFileSync(path.join(root, file)),
-      );
-    if (action === 'keep' && after) writeFileAtomically(path.join(root, into, 'new', file), after);
+      writeFileAtomic(path.join(root, into, 'yours', file), fs.readFileSync(path.join(root, file)));
+    if (action === 'keep' && after) writeFileAtomic(path.join(root, into, 'new', file), after);
   }
 }
 

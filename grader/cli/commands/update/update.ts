@@ -8,7 +8,7 @@ import { UsageError } from '../../../engine/base/usage-error.ts';
 import { isInside } from '../../../engine/loader/find-file.ts';
 import { ROOT, WORKSPACE } from '../../../engine/paths.ts';
 import { describeWriteError } from '../../../engine/saved/write-errors.ts';
-import { writeFileAtomically } from '../../../engine/saved/write-file-atomically.ts';
+import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
 import { finishUpdate, PREPARED_FOLDER } from './finish-update.mjs';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
@@ -86,7 +86,7 @@ function prepare(root: string, scratch: string, update: CourseUpdate, mayOverwri
   const copies = `${COPIES_FOLDER}/${new Date().toISOString().replaceAll(':', '-')}`;
   const lines = formatSummary(update, steps, copies, (dir) => fs.existsSync(path.join(root, dir)));
   saveCopies(root, copies, steps);
-  writeFileAtomically(path.join(root, copies, 'summary.txt'), `${lines.join('\n')}\n`);
+  writeFileAtomic(path.join(root, copies, 'summary.txt'), `${lines.join('\n')}\n`);
   prepareUpdate(root, scratch, steps, branch);
   return lines;
 }

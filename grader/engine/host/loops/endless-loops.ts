@@ -106,13 +106,8 @@ export class EndlessLoops {
     const loopSetKey = loops.map(({ start }) => start).join();
     if (loops.length === 0 || state.probed.has(loopSetKey)) return hang;
     const seeds = task.seeds.slice(finishedSeeds, finishedSeeds + 1);
-    const probe = {
-      ...task,
-      seeds,
-      minSeeds: 1,
-      loopGraceMs: PROBE_MS,
-      maxCpuMs: MAX_PROBE_CPU_MS,
-    };
+    const limits = { loopGraceMs: PROBE_MS, maxCpuMs: MAX_PROBE_CPU_MS };
+    const probe = { ...task, seeds, minSeeds: 1, ...limits };
     const outcome = await runInHost(guardLoops(code, loops), probe);
     // Ignore a long but finite loop that ran in an earlier event.
     const caught =

@@ -5,7 +5,7 @@ import {
   type Fault,
   type Workload,
 } from '../../../../labs/lab7-project/types.ts';
-import { skipUnclaimedStep } from '../../../kit/claims.ts';
+import { skipStep } from '../../../kit/claims.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 import { joinNames } from '../../../kit/values.ts';
 import { CLAIM, quote, type ClaimProbe } from '../rules/calls.ts';
@@ -58,7 +58,7 @@ export function createServerBoot(program: NodeProgram, role: Plain): BootNode {
     const survives = readClaim(server['claim'], creator);
     const api = bindMethods(server, creator, methods);
     const missing = need?.claims.filter((fault) => !survives.includes(fault as Fault)) ?? [];
-    if (need && missing.length > 0) skipUnclaimedStep(life, need.step, missing);
+    if (need && missing.length > 0) skipStep(life, need.step, missing);
     life.probe(CLAIM, { survives, servers: servers.length } satisfies ClaimProbe, 'now');
     return api;
   };

@@ -95,7 +95,7 @@ test('a program that throws ends its node, and its line is named', async () => {
   const { cluster, ends, program } = await startTestCluster({ roles, entry });
   expect(await cluster.invoke('n2', 'propose', 'throw')).toBe(undefined);
   const [ended] = await until(() => (ends.length > 0 ? ends : undefined));
-  expect(ended && describeEnd(ended.node, ended.end, program.findStudentFrames)).toMatch(
+  expect(ended && describeEnd(ended.node, ended.end, program.mapStack)).toMatch(
     /^n2 threw RangeError: as it was told \(grader\/tests\/\S+\/throws-when-told.ts:\d+\)$/,
   );
   expect(cluster.get('n2')).toBe(undefined);

@@ -85,7 +85,7 @@ test('a broken rule of the lab below is said to be a mistake of that lab', async
   changeBelow('follower.ts', 'free && upToDate', 'upToDate');
   const { rows } = await gradeOne('3a-one-vote');
   const [row] = rows as [GradedScenario];
-  expect(row.failure?.dependencyContext?.reference).toEqual({ asked: 3, passed: 3 });
+  expect(row.failure?.dependencies?.reference).toEqual({ asked: 3, passed: 3 });
   const rule = { id: row.failure?.violation?.rule, lab: 'lab3' } as Rule;
   expect(describeBlame(row, rule)).toBe(
     'The bug is in your Lab 3, not in your Lab 4: it breaks a rule of Lab 3. ' +
@@ -100,7 +100,7 @@ test('what fails on the reference too is not blamed on the lab below', async () 
   writeLyingProgram();
   const { rows } = await gradeOne('3b-agreement');
   const [row] = rows as [GradedScenario];
-  expect(row.failure?.dependencyContext?.reference?.passed).toBe(0);
+  expect(row.failure?.dependencies?.reference?.passed).toBe(0);
   const rule = { id: row.failure?.violation?.rule, lab: 'lab3' } as Rule;
   expect(describeBlame(row, rule)).toBeUndefined();
 });
@@ -111,7 +111,7 @@ test('a part that does not stand on a lower lab is not compared with its referen
   const target = { lab: { ...upper, parts } };
   const { rows } = await gradeOne('3b-agreement', { target });
   expect(rows[0]?.failure?.violation).toBeDefined();
-  expect(rows[0]?.failure?.dependencyContext).toBeUndefined();
+  expect(rows[0]?.failure?.dependencies).toBeUndefined();
 });
 
 test('where a step is missing below, the parts that need it run on the reference', async () => {

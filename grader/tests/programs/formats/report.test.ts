@@ -125,13 +125,8 @@ test('each other rule that the part breaks is named once, and none of another pa
   const breaking = (id: string, step: string, rule: string): GradedScenario => {
     const violation = { rule, node: 'c1', at: 1, text: `It shows in ${step}.`, proof: [] };
     const failure = { places: [], violation, trace: { run: {}, tail: [] } };
-    return {
-      ...row,
-      id,
-      part: step.charAt(0),
-      steps: [step],
-      failure,
-    } as unknown as GradedScenario;
+    const fields = { id, part: step.charAt(0), steps: [step], failure };
+    return { ...row, ...fields } as unknown as GradedScenario;
   };
   const rows = [
     row,

@@ -17,9 +17,9 @@ const digest = async (scenario: string, seed: string): Promise<string> => {
     scenario,
     seeds: [{ number: 1, seed }],
     keepGoing: true,
-    recheckFraction: 0,
-    maxTailEvents: 1,
-    tracesPassingRuns: true,
+    rerunRate: 0,
+    tailSize: 1,
+    tracesPasses: true,
   } as const;
   const settled = await pool.workers.run(solution, task);
   if (settled.kind !== 'result' || !settled.result.passing)
@@ -35,8 +35,8 @@ test('200 runs of one seed are one run', async () => {
     scenario: '1d-storm',
     seeds,
     keepGoing: true,
-    recheckFraction: 1,
-    maxTailEvents: 1,
+    rerunRate: 1,
+    tailSize: 1,
   });
   if (settled.kind !== 'result') throw new Error(JSON.stringify(settled));
   expect(settled.result).toMatchObject({ ran: 200, passed: 200, failures: [] });

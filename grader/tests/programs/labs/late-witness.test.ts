@@ -26,7 +26,7 @@ test('a scenario is run at more seeds until a rare witness has been seen', async
     reportProgress() {},
   };
   const run = async (minSeeds: number) => {
-    const settings = { keepGoing: false, recheckFraction: 0, maxTailEvents: 1 };
+    const settings = { keepGoing: false, rerunRate: 0, tailSize: 1 };
     const task = { type: 'run', scenario: entry.id, seeds, minSeeds, ...settings } as const;
     const result = (await performTask(task, context)) as ScenarioResult;
     const outcome = { kind: 'result', result } as const;

@@ -45,8 +45,8 @@ const task = {
   scenario: entry.id,
   seeds,
   keepGoing: false,
-  recheckFraction: 1,
-  maxTailEvents: 10,
+  rerunRate: 1,
+  tailSize: 10,
 } as const;
 
 test('where the runs of a nondeterministic program part is named', async () => {

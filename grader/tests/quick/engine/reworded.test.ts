@@ -67,11 +67,11 @@ async function judge(entry: string, id: string, judging: LabKit) {
   const program = (await openSubmission(lab, entry)).forPart('A');
   const host = createHostInProcess(judging, scenarios);
   const seeds = [1, 2].map((number) => ({ number, seed: `seed ${number}` }));
-  const task = { scenario: id, seeds, keepGoing: false, recheckFraction: 0, maxTailEvents: 400 };
+  const task = { scenario: id, seeds, keepGoing: false, rerunRate: 0, tailSize: 400 };
   const settled = await host.run(program, { type: 'run', ...task, addsDiagnosticRules: false });
   const scenario = suite.find((one) => one.id === id);
   assert(scenario);
-  const judged = judgeScenario(scenario, seeds, false, settled, program.findStudentFrames);
+  const judged = judgeScenario(scenario, seeds, false, settled, program.mapStack);
   const { verdict, failure } = await addEvidence(judged, program, host, 'proof');
   const lines = failure?.evidenceLines?.map(({ at, node, verb, line }) => [at, node, verb, line]);
   return { verdict, rule: failure?.violation?.rule, lines: lines ?? [] };

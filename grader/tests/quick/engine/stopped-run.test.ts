@@ -41,7 +41,7 @@ const watchdog = {
   leaveNode: ignore,
   onSample: (sample: EventSample) => void samples.push(sample),
 };
-const findStudentFrames = (stack: string) =>
+const mapStack = (stack: string) =>
   /at (\w+\.)?spin\b/.test(stack) ? [{ file: 'spin.ts', line: 7, column: 1, name: 'spin' }] : [];
 const report = (row: GradedScenario): string =>
   failureLines({ row, step: 'A1', otherCount: 0 }, kit, STYLE, 'whole').join('\n');
@@ -56,7 +56,7 @@ test('a run that reaches the limit of events counts its messages, and names thei
   const [requests, replies] =
     run.stretch?.kinds.toSorted((a, b) => (a.name < b.name ? -1 : 1)) ?? [];
   expect(requests).toMatchObject({ name: 'Ping', nodes: ['n1'] });
-  expect(findStudentFrames(requests?.stack ?? '')).toHaveLength(1);
+  expect(mapStack(requests?.stack ?? '')).toHaveLength(1);
   expect(replies).toMatchObject({ name: 'replies to Ping', nodes: ['n2', 'n3'] });
   expect(run.stretch?.messages).toBe((requests?.count ?? 0) + (replies?.count ?? 0));
   // A round is a save of 1 ms, and two messages of 10 ms.
@@ -79,7 +79,7 @@ test.each([
     stack: '',
   };
   const outcome = { kind: 'hung', exceeded, done: 0, sample } as const;
-  const text = report(judgeScenario(entry, [], true, outcome, findStudentFrames));
+  const text = report(judgeScenario(entry, [], true, outcome, mapStack));
   expect(/Message storm[^]*most\s+messages,\s+and\s+why\?/.test(text)).toBe(isStorm);
   expect(/expensive\s+operation/.test(text)).toBe(!isStorm);
   expect(text).toMatch(/\d+ Ping, from n1\n +sent at spin.ts:7 \(spin\)/);

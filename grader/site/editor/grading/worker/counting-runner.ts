@@ -8,9 +8,9 @@ export function createCountingRunner(
   counts: Map<string, FaultCount>,
 ): TaskRunner {
   const run: TaskRunner['run'] = async (program, task) => {
-    const { type, recheckFraction } = task as Task & { readonly recheckFraction?: number };
+    const { type, rerunRate } = task as Task & { readonly rerunRate?: number };
     // The other tasks repeat runs, to explain them.
-    if (type !== 'run' || !recheckFraction) return pool.run(program, task);
+    if (type !== 'run' || !rerunRate) return pool.run(program, task);
     const settled = await pool.run(program, { ...task, countsFaults: true });
     const result = settled.kind === 'result' ? (settled.result as ResultOf<Task>) : undefined;
     if (result && 'scenario' in result && result.faults) {

@@ -20,9 +20,9 @@ export async function recordPassingRun(
     scenario,
     seeds: [seed],
     keepGoing: false,
-    recheckFraction: 0,
-    tracesPassingRuns: true,
-    maxTailEvents: MAX_EVENTS,
+    rerunRate: 0,
+    tracesPasses: true,
+    tailSize: MAX_EVENTS,
     studentLabs,
   });
   const trace = settled.kind === 'result' ? settled.result.passing : undefined;

@@ -97,7 +97,7 @@ test('a text that ends every bundler is blamed, and no other with it', async () 
 test('a place has the name of its folder, and not that of a URL', async () => {
   const { program } = (await read('Ana María 100%')) as Submission;
   const line = program.code.split('\n').findIndex((text) => text.includes('learnFrom(call)')) + 1;
-  const [place] = program.findStudentFrames(`    at f (submission.js:${line}:9)`);
+  const [place] = program.mapStack(`    at f (submission.js:${line}:9)`);
   expect(place?.file).toMatch(/\/Ana María 100%\/labs\/lab1-rpc\/client\.ts$/);
 });
 

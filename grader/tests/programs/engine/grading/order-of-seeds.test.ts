@@ -67,8 +67,8 @@ test.each([false, true])('batches find what one task finds; keepGoing: %s', asyn
         seeds,
         minSeeds,
         keepGoing,
-        recheckFraction: 0,
-        maxTailEvents: 1,
+        rerunRate: 0,
+        tailSize: 1,
       } as const;
       const split = new ScenarioRun(task, run);
       // With several hosts, the turn of the other seeds may come before the first has ended.

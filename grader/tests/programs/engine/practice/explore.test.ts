@@ -39,7 +39,7 @@ test('a vote that is not saved needs one crash to be found, where a grade has no
   expect(failure?.failure?.violation?.rule).toBe('one-vote');
   const kinds = failure?.failure?.shrunkRun?.faults.left.map(({ kind }) => kind);
   expect(kinds?.toSorted()).toEqual(['crash', 'forged', 'forged']);
-  expect(failure?.failure?.savedFailurePath).toBe('.grades/explored/3a-one-vote.json');
+  expect(failure?.failure?.savedPath).toBe('.grades/explored/3a-one-vote.json');
 }, 60_000);
 
 test('the solution passes with every plan of at most two faults', async () => {

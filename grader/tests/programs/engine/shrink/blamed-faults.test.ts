@@ -36,19 +36,13 @@ async function findShortest(lab: Lab, { entry, declaration }: Mutant) {
     number: i + 1,
     seed: createSeed(id, i + 1),
   }));
-  const task = {
-    scenario: id,
-    seeds,
-    keepGoing: false,
-    recheckFraction: 0,
-    maxTailEvents: 1,
-    studentLabs: [],
-  };
+  const settings = { keepGoing: false, rerunRate: 0, tailSize: 1, studentLabs: [] };
+  const task = { scenario: id, seeds, ...settings };
   const { failures } = (await performTask({ type: 'run', ...task }, context)) as ScenarioResult;
   const [script, violation] = [failures[0]?.script, failures[0]?.run.violation];
   if (!script || !violation) return undefined;
   const rules = activeRules(kit.rules, scenario, []).map((rule) => rule.id);
-  const search = { script, violation, rules, options: scenario.options ?? {}, maxTailEvents: 400 };
+  const search = { script, violation, rules, options: scenario.options ?? {}, tailSize: 400 };
   const story = await performTask({ type: 'shrink', ...search, truncateOnly: false }, context);
   return { kit, program, story: story as ShrunkRun };
 }

@@ -35,23 +35,11 @@ test("a suite's scenario passes, and its author reads the warning", async () => 
   const scenario = createScenario([]);
   const { program } = await openSubmission(lab, entry);
   const seeds = [{ number: 1, seed: 'one' }];
-  const task = {
-    type: 'run',
-    scenario: 'mine',
-    seeds,
-    keepGoing: false,
-    recheckFraction: 0,
-    maxTailEvents: 0,
-  };
+  const settings = { keepGoing: false, rerunRate: 0, tailSize: 0 };
+  const task = { type: 'run', scenario: 'mine', seeds, ...settings };
   const host = createHostInProcess(await loadKit(lab.id), { mine: scenario });
   const mine = { id: 'mine', part: lab.parts[0], scenario };
-  const row = judgeScenario(
-    mine,
-    seeds,
-    false,
-    await host.run(program, task),
-    program.findStudentFrames,
-  );
+  const row = judgeScenario(mine, seeds, false, await host.run(program, task), program.mapStack);
   const suite = { lab, entries: [mine], manifest: { shows: 'claim', showsFor: {} } };
   const { remarks } = addSuiteMistakes({ rows: [row] }, suite);
   expect([row.verdict, remarks]).toEqual(['pass', [`mine: ${WARNING}`]]);

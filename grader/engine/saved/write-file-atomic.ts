@@ -3,7 +3,7 @@ import path from 'node:path';
 import { renamePatiently } from '../install/rename-patiently.mjs';
 
 /** Writes a file atomically, because commands may write it concurrently or be killed midway. */
-export function writeFileAtomically(file: string, text: string | Uint8Array): void {
+export function writeFileAtomic(file: string, text: string | Uint8Array): void {
   fs.mkdirSync(path.dirname(file), { recursive: true });
   const temp = `${file}.${process.pid}.part`;
   try {
