@@ -1,15 +1,18 @@
-/** Skips an assignment step unless the program lists the step's faults in `claim.survives`. */
+/**
+ * A student's program can declare, in `claim.survives`, which faults it tolerates. The grader skips
+ * an assignment step that injects any other fault. Such a fault is *unclaimed*.
+ */
 import { TodoError, type LifeHandle, type TraceEvent } from '#harness';
 import { joinNames } from './values.ts';
 
 const UNCLAIMED = 'unclaimed';
 
 /**
- * Throws a `TodoError` from a starting node (`life`), which marks `step` as not started. It first
- * reports the missing faults in a *probe*, a trace event that student code can't emit.
+ * Call this while a node is starting. It throws a `TodoError`, which marks `step` as not started,
+ * after reporting the faults in a *probe*, a trace event that student code can't emit.
  */
-export function skipStep(life: LifeHandle, step: string, faults: readonly string[]): never {
-  life.probe(UNCLAIMED, faults, 'now');
+export function skipStep(node: LifeHandle, step: string, faults: readonly string[]): never {
+  node.probe(UNCLAIMED, faults, 'now');
   throw Object.assign(new TodoError(step), {
     message: `claim.survives omits ${faults.join(', ')}`,
   });

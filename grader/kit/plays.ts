@@ -1,4 +1,4 @@
-/** Demos for students: a *play* shows a single run, and an *experiment* tabulates many runs. */
+/** Demos for `npm run play`: a *play* shows one run, and an *experiment* tabulates many runs. */
 import type { LinkDials, TraceEvent } from '#harness';
 import type { RunOutcome } from './lab-kit.ts';
 import type { PlayFocus } from './play-focus.ts';
@@ -25,9 +25,7 @@ export type Play = {
   readonly program?: string;
   /** The name of a mutant (a buggy solution) to run instead of the reference solution. */
   readonly misreading?: string;
-  /**
-   * A partial solution in `starting-points/`, run because the full one would spoil a later step.
-   */
+  /** A partial solution in `starting-points/`, for when the full one would spoil a later step. */
   readonly startingPoint?: string;
   /** Matches events to hide because they belong to a later step of the lab. */
   readonly isOfLaterStep?: (event: TraceEvent) => boolean;
@@ -79,7 +77,7 @@ function createScenario<S extends Story>(source: ScenarioSource<S>): Scenario {
     steps: [step],
     points: 0,
     title: `${id}, a play.`,
-    note: '00-start-here',
+    note: '00-start-here', // The section of the course notes to read.
     shape: 'story', // Scripted, not randomized.
     witnesses: {}, // No coverage conditions.
     extraRules,
@@ -96,7 +94,7 @@ export function createPlay<S extends Story>(definition: PlayDefinition<S>): Play
   return { ...shown, scenario: createScenario(definition) };
 }
 
-/** Matches a `story.note` that starts with the given text. Useful for `isDecisive`. */
+/** Matches an annotation (`story.note`) that starts with the given text. For `isDecisive`. */
 export const isNote =
   (beginning: string) =>
   (event: TraceEvent): boolean =>

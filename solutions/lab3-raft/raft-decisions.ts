@@ -1,8 +1,6 @@
 /**
  * The rules in Figures 2 and 13 of the Raft paper, as a table of pure functions. The server calls
- * them through this table, so you can swap in a wrong version and see what breaks. `matches` is the
- * log consistency check, `merged` and `besideSnapshot` return the log after new entries or a
- * snapshot, and `afterSuccess` and `afterRefusal` return a follower's progress after its reply.
+ * them through this table, so you can swap in a wrong version and see what breaks.
  */
 import { besideSnapshot, isNewSnapshot } from './snapshots.ts';
 import {
@@ -21,16 +19,16 @@ export const raftDecisions = {
   isUpToDate,
   mayGrantVote,
   isMajority,
-  matches,
-  merged,
+  matches, // The log consistency check of AppendEntries.
+  merged, // The log after receiving entries.
   followerCommit,
   conflictHint,
-  afterSuccess,
-  afterRefusal,
+  afterSuccess, // A follower's progress after it accepts entries.
+  afterRefusal, // A follower's progress after it rejects them.
   majorityIndex,
   mayCommit,
-  besideSnapshot,
-  isNews: isNewSnapshot,
+  besideSnapshot, // The log that remains after receiving a snapshot.
+  isNews: isNewSnapshot, // Whether a snapshot goes beyond the committed entries.
 };
 
 export type Decisions = typeof raftDecisions;

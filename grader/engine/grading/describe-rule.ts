@@ -1,10 +1,10 @@
 import type { Rule } from '../../kit/monitor.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** Says when a rule is checked: "in every scenario of lab1, from step B4 (cache results) on". */
+/** Says when a rule (an invariant) is checked: "in every scenario of lab1, from step B4 on". */
 export function describeWhereChecked(rule: Rule, lab: Lab): string {
   const { lab: dependency, from: firstStep } = rule;
-  // Some rules only diagnose why a run never reached the situation that its scenario tests.
+  // A run is *vacuous* if it never reached the situation that its scenario tests.
   if (rule.explainsVacuous)
     return `only to explain a scenario that missed a coverage condition, from step ${firstStep} on`;
   const isOptIn = rule.onRequest || rule.isEfficiencyRule;

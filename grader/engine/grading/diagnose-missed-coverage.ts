@@ -1,16 +1,16 @@
 import type { GradedScenario } from './score.ts';
 
 /**
- * Looks for a rule violation that explains a `vacuous` row (one that missed a coverage condition).
- * If there is one, the row reports that rule and its run. The score and digests don't change.
- * @param runAgain runs the scenario with the rules from `withDiagnosticRules`
+ * Handles a scenario whose runs never reached the situation that it tests (the verdict `vacuous`).
+ * The cause is often a bug that the scenario's own rules don't detect, so this reruns it with extra
+ * rules. If one is violated, the result shows that violation instead, with the same score.
  */
 export async function diagnoseMissedCoverage(
-  row: GradedScenario,
-  runAgain: () => Promise<GradedScenario>,
+  result: GradedScenario,
+  rerunWithExtraRules: () => Promise<GradedScenario>,
 ): Promise<GradedScenario> {
-  if (row.verdict !== 'vacuous') return row;
-  const { verdict, failure } = await runAgain();
-  if (verdict !== 'fail' || !failure?.violation) return row;
-  return { ...row, verdict, failure: { ...failure, isFromDiagnosticRerun: true } };
+  if (result.verdict !== 'vacuous') return result;
+  const { verdict, failure } = await rerunWithExtraRules();
+  if (verdict !== 'fail' || !failure?.violation) return result;
+  return { ...result, verdict, failure: { ...failure, isFromDiagnosticRerun: true } };
 }

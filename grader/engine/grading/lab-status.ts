@@ -1,6 +1,7 @@
 /**
  * Computes a student's progress in a lab and their next step, for the CLI, the site and the editor.
  * Two kinds of parts are optional: challenges, and independent parts, which the student picks from.
+ * A *row* is one scenario's result. `claims` are faults that a program must declare it survives.
  */
 import type { UnclaimedFaults } from '../../kit/claims.ts';
 import type { Part, Step } from '../../kit/manifest.ts';
@@ -16,7 +17,7 @@ export type { GradingHistory };
 
 export type StepStatus = Step & {
   readonly part: Part;
-  /** Across grading runs. `outdated`: passed with older code. `broken`: has regressed. */
+  /** Over all grading runs. `outdated`: passed with older code. `broken`: passed, then failed. */
   readonly state: 'complete' | 'outdated' | 'broken' | 'incomplete';
   /** The step's result in the last grading run, if that included the step. */
   readonly lastResult: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
@@ -57,7 +58,7 @@ function computeStepStatus(
   part: Part,
   step: Step,
 ): StepStatus {
-  const { record, outdatedSteps } = history;
+  const { record: savedStates, outdatedSteps } = history;
   const stepRows = rows.filter(({ steps }) => steps.includes(step.id));
   const partRows = rows.filter((row) => findPartId(row) === part.id);
   const notPassed = stepRows.filter(({ verdict }) => verdict !== 'pass');
@@ -74,8 +75,9 @@ function computeStepStatus(
   const unwrittenKind = todoRows.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
   const failureKind = isUnwritten ? unwrittenKind : 'failure';
   const lastResult = notPassed.length > 0 ? failureKind : stepRows.length > 0 ? 'pass' : undefined;
-  // The last run may have covered only part of the step, so prefer the record.
-  const recorded = record ? record.get(step.id) : lastResult === 'pass' ? 'complete' : undefined;
+  // The last run may have covered only part of the step, so prefer the saved state.
+  const lastState = lastResult === 'pass' ? 'complete' : undefined;
+  const recorded = savedStates ? savedStates.get(step.id) : lastState;
   const passState = outdatedSteps?.includes(step.id) ? 'outdated' : 'complete';
   const hasRegressed =
     recorded !== undefined && (lastResult === 'failure' || notPassed.length === 0);
@@ -84,7 +86,7 @@ function computeStepStatus(
   return { ...step, part, state, lastResult, unclaimed };
 }
 
-/** Independent parts count only if started. Failing that, those graded count, or else all. */
+/** Requires the started independent parts; if none, those last graded; if none, all of them. */
 function listRequiredParts(
   { lab }: GradingHistory,
   started: readonly Part[],
@@ -103,7 +105,8 @@ function listRequiredParts(
  * 2. A step that has regressed, or that is at or after the first step of the last grading run.
  * 3. Any other step. It may be done, and just never graded.
  * 4. A step that tests a fault that the program doesn't claim to survive.
- * 5. Like 2 and then 3, but we don't know whether the program claims to survive the step's faults.
+ * 5. Same as 2, but the program isn't known to claim the step's faults.
+ * 6. Same as 3, but the program isn't known to claim the step's faults.
  */
 function chooseNext(
   history: GradingHistory,
@@ -111,14 +114,15 @@ function chooseNext(
   parts: readonly Part[],
 ): StepStatus | undefined {
   const firstGraded = steps.find(({ lastResult }) => lastResult);
+  const firstGradedId = firstGraded?.id ?? '';
   const priority = (step: StepStatus): number => {
     const { id, part, state, lastResult, claims = [] } = step;
     if (lastResult === 'failure') return 0;
     if (lastResult === 'todo') return part.independent ? 1 : 0;
     if (lastResult === 'unclaimed') return 4;
     const isClaimed = claims.every((fault) => history.claims?.get(`${part.id} ${fault}`));
-    const isAhead = part.independent ? part === firstGraded?.part : id >= (firstGraded?.id ?? '');
-    return (isClaimed ? 2 : 5) + (state === 'broken' || isAhead ? 0 : 1);
+    const isAtOrAfterGraded = part.independent ? part === firstGraded?.part : id >= firstGradedId;
+    return (isClaimed ? 2 : 5) + (state === 'broken' || isAtOrAfterGraded ? 0 : 1);
   };
   const remaining = steps.filter((step) => parts.includes(step.part) && !hasPassed(step));
   const [next] = remaining.toSorted((a, b) => priority(a) - priority(b));

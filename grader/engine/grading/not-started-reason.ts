@@ -1,6 +1,6 @@
 import type { Part } from '../../kit/manifest.ts';
 import type { Submission } from '../programs/submission.ts';
-import type { GradedScenario } from './score.ts';
+import type { GradedScenario as Row } from './score.ts';
 
 /**
  * Adds to a scenario's result (`row`) why it is `not-started`. This applies only to independent
@@ -8,11 +8,7 @@ import type { GradedScenario } from './score.ts';
  * 1. The part's starter code is unedited. The result then points to the part's first step.
  * 2. The step tests a fault that the program doesn't declare in `survives` (it is `unclaimed`).
  */
-export function addNotStartedReason(
-  row: GradedScenario,
-  part: Part,
-  submission: Submission,
-): GradedScenario {
+export function addNotStartedReason(row: Row, part: Part, submission: Submission): Row {
   if (row.verdict !== 'not-started' || !part.independent) return row;
   const isEdited = submission.isEdited(part);
   const { unclaimed, ...rest } = row;

@@ -61,9 +61,7 @@ function spoilsPuzzle({ puzzle, step }: KnownMistake, program: FailingProgram): 
   return steps.every(({ id }) => program.completedSteps.includes(id));
 }
 
-/**
- * Returns a sort key; higher is more similar. `killers` are the scenarios that the mutant fails.
- */
+/** Returns a sort key; higher is more similar. `killers` are the scenarios that catch a mutant. */
 function scoreSimilarity({ killers, rule, step }: KnownMistake, program: FailingProgram): number[] {
   const { rows, scenario } = program;
   const graded = rows.filter(({ id, verdict }) => killers.includes(id) && verdict !== 'broken');

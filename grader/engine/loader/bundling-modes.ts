@@ -6,8 +6,9 @@ type Bundle = { readonly code: string; readonly inputs: readonly string[] };
 
 /** An alternative way to bundle a program. The result runs in the usual sandbox. */
 export type BundlingMode = {
-  /** @param coursePlugins supply the course's files, and starter files for missing ones */
-  chooseOptions(coursePlugins: readonly Plugin[], lower: Dependencies): BuildOptions;
+  /** `coursePlugins` resolve course-provided files, and use starter files for missing ones. */
+  chooseOptions(coursePlugins: readonly Plugin[], dependencies: Dependencies): BuildOptions;
+  /** Returns the final code. `shims` lists the input files that imitate Node's APIs. */
   postProcess(bundle: Bundle): { readonly code: string; readonly shims: readonly string[] };
 };
 

@@ -1,6 +1,7 @@
 /**
- * Finds a rule that explains why a scenario missed a coverage condition. A rule that the scenario
- * doesn't normally check, even one from a later step, may identify the underlying bug.
+ * Helps to diagnose a *vacuous* run, one that never reached the situation that its scenario tests.
+ * A rule (an invariant) that the scenario doesn't normally check may identify the underlying bug,
+ * even if the rule belongs to a later step of the assignment. `rule.from` is that step.
  */
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import type { Rule } from '../../kit/monitor.ts';
@@ -41,15 +42,13 @@ export async function withDiagnosticRules(
   scenarios: Readonly<Record<string, Scenario>>,
 ): Promise<Scenario> {
   const { kit, scenario, studentLabs } = setup;
-  const isLater = ({ from: firstStep }: Rule): boolean => firstStep > lastStepOf(scenario);
+  const isLater = (rule: Rule): boolean => rule.from > lastStepOf(scenario);
   const checked = activeRules(kit.rules, scenario, studentLabs);
   let extraRules = kit.rules.rules.filter((rule) => {
     const isInherited = Boolean(rule.lab); // From an earlier lab.
     if (isInherited || checked.includes(rule)) return false;
-    // From later steps, take the safety rules: those that aren't opt-in and don't limit speed.
-    if (isLater(rule)) return !rule.onRequest && !rule.judgesSpeed;
-    // Otherwise, take the rules that exist for this diagnosis, and the efficiency rules.
-    return rule.explainsVacuous || rule.isEfficiencyRule;
+    const isSafetyRule = !rule.onRequest && !rule.judgesSpeed; // Not opt-in, and no time bound.
+    return isLater(rule) ? isSafetyRule : rule.explainsVacuous || rule.isEfficiencyRule;
   });
   const addRules = (rules: readonly Rule[]): Scenario =>
     withRules(

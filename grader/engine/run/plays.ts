@@ -4,12 +4,12 @@ import { providedProgramName, type Experiment, type Play } from '../../kit/plays
 import { gradingFolder, mutantFolder, solutionEntry } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** Returns the entry file of the built-in program that a demo runs: by default, the solution. */
+/** Returns the entry file that a play runs: a buggy mutant, a partial or the full solution. */
 export function findPlayEntry(lab: Lab, play: Play): string {
-  const { misreading: mutantName, startingPoint: starterName } = play;
+  const { misreading: mutantName, startingPoint: partialSolution } = play;
   if (mutantName !== undefined) return path.join(mutantFolder(lab), `${mutantName}.ts`);
-  if (starterName === undefined) return solutionEntry(lab);
-  return path.join(gradingFolder(lab), 'starting-points', `${starterName}.ts`);
+  if (partialSolution === undefined) return solutionEntry(lab);
+  return path.join(gradingFolder(lab), 'starting-points', `${partialSolution}.ts`);
 }
 
 /** Maps names to entry files for a lab's reference solution and the programs that its plays run. */
@@ -21,6 +21,7 @@ export const findCoursePrograms = async (lab: Lab): Promise<ReadonlyMap<string, 
     ),
   ]);
 
+/** The exports of a lab's `play.ts`. An experiment tabulates the results of many runs. */
 export type PlayFile = {
   readonly plays: readonly Play[];
   readonly experiments?: readonly Experiment[];

@@ -31,9 +31,7 @@ export type MomentOptions = {
   readonly after?: readonly TriggerType[];
   /** Only matching events are considered. */
   readonly where?: (event: TriggerEvent) => boolean;
-  /**
-   * The chance of picking the nth event of a kind. The default falls with n to favor rare kinds.
-   */
+  /** The chance of picking the nth event of a kind. By default, it falls to favor rare kinds. */
   readonly chance?: (nth: number, kind: string) => number;
   /** Classifies messages, overriding the default classification by shape. */
   readonly kindOf?: (message: Plain) => string;

@@ -2,10 +2,10 @@ import type { LinkDials } from '#harness';
 import type { Story } from '../story.ts';
 
 /**
- * Starts a *calm* (fault-free) period on a slow network: ends all faults, then applies the settings
- * in `link`. The program must then make progress, so `link` must stay within the lab's limits.
+ * For a scenario (`Story`) that tests progress on a slow network. Ends all faults, and applies the
+ * latency and loss settings in `link`, which must stay within the lab's limits.
  */
-export function beginSlowCalm({ nemesis, world }: Story, link: LinkDials): void {
-  nemesis.endAllFaults();
+export function beginSlowCalm({ nemesis: faults, world }: Story, link: LinkDials): void {
+  faults.endAllFaults();
   world.setDials(link);
 }

@@ -1,6 +1,7 @@
 /**
- * Injects a fault (a *strike*) of some type (a *harm*) into a node (a *victim*) right after it
- * sends, receives or saves something. `run` comes from `followRun(story)`, and observes the test.
+ * Helpers for scenarios that inject a fault into a node right after it sends, receives or saves
+ * something, when a fault is most likely to expose a bug. For example:
+ * `strikeAfterEachKind(followRun(story), { victims: ['n1', 'n2'], harms: ['crash'] })`.
  */
 import type { FaultKind, Millis, NodeId, EventOf } from '#harness';
 import type { MomentOptions, RunFollower } from './run-follower.ts';
@@ -12,18 +13,19 @@ import { drawDuration } from './scales.ts';
  */
 export type Harm = 'crash' | 'pause' | 'silence' | 'mute' | 'deaf' | 'death';
 
-type VictimOptions = {
+type TargetOptions = {
+  /** The nodes that may get a fault. */
   readonly victims: readonly NodeId[];
   /** The range of fault durations. Defaults to between 1 ms and 2 s. */
   readonly lasting?: readonly [Millis, Millis];
-  /** The maximum number of victims that are faulty at the same time. Defaults to 1. */
+  /** The maximum number of nodes that are faulty at the same time. Defaults to 1. */
   readonly maxDown?: number;
   /** The maximum number of faults per run. Defaults to 30. */
   readonly max?: number;
 };
 
 /** `MomentOptions` selects the events that trigger a fault. */
-export type StrikeOptions = VictimOptions &
+export type StrikeOptions = TargetOptions &
   MomentOptions & {
     /** The faults to choose from. Defaults to all except `death`. */
     readonly harms?: readonly Harm[];
@@ -34,7 +36,7 @@ export type StrikeOptions = VictimOptions &
 /** The faults injected so far, for coverage checks. `kind` describes the triggering event. */
 export type Strikes = readonly { node: NodeId; harm: Harm; kind: string; at: Millis }[];
 
-const TEMPORARY_HARMS: readonly Harm[] = ['crash', 'pause', 'silence', 'mute', 'deaf'];
+const TEMPORARY_FAULTS: readonly Harm[] = ['crash', 'pause', 'silence', 'mute', 'deaf'];
 
 function toFault(harm: Harm, node: NodeId, nodes: readonly NodeId[]): FaultKind {
   const others = nodes.filter((other) => other !== node);
@@ -45,10 +47,10 @@ function toFault(harm: Harm, node: NodeId, nodes: readonly NodeId[]): FaultKind 
 }
 
 /** Returns `inject`, which skips faults that would exceed a limit, and the list that it fills. */
-function createInjector(run: RunFollower, options: VictimOptions & { maxDeaths?: number }) {
+function createInjector(run: RunFollower, options: TargetOptions & { maxDeaths?: number }) {
   const { victims, lasting = [1, 2000], maxDown = 1, max = 30, maxDeaths = 1 } = options;
   const { world, nemesis } = run.story;
-  const strikes: Strikes[number][] = [];
+  const injected: Strikes[number][] = [];
   const faultEndsAt = new Map<NodeId, Millis>();
   const isDown = (id: NodeId): boolean => {
     const node = world.nodes.get(id);
@@ -56,16 +58,16 @@ function createInjector(run: RunFollower, options: VictimOptions & { maxDeaths?:
     return node.crashFaults + node.pauseFaults > 0 || (faultEndsAt.get(id) ?? 0) > world.now();
   };
   const inject = (node: NodeId, harm: Harm, kind: string): void => {
-    if (strikes.length >= max || isDown(node) || victims.filter(isDown).length >= maxDown) return;
-    if (harm === 'death' && strikes.filter((old) => old.harm === harm).length >= maxDeaths) return;
-    strikes.push({ node, harm, kind, at: world.now() });
+    if (injected.length >= max || isDown(node) || victims.filter(isDown).length >= maxDown) return;
+    if (harm === 'death' && injected.filter((old) => old.harm === harm).length >= maxDeaths) return;
+    injected.push({ node, harm, kind, at: world.now() });
     const fault = toFault(harm, node, [...world.nodes.keys()]);
     if (harm === 'death') return void world.beginFault(fault); // `endAllFaults` can't end it.
     const duration = drawDuration(run.dice, ...lasting);
     faultEndsAt.set(node, world.now() + duration);
     nemesis.beginFault(fault, { for: duration });
   };
-  return { strikes, inject };
+  return { injected, inject };
 }
 
 /**
@@ -73,8 +75,8 @@ function createInjector(run: RunFollower, options: VictimOptions & { maxDeaths?:
  * too. A crash after a send or a durable save happens before the node's next action.
  */
 export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): Strikes {
-  const { victims, harms = TEMPORARY_HARMS, where } = options;
-  const { strikes, inject } = createInjector(run, options);
+  const { victims, harms = TEMPORARY_FAULTS, where } = options;
+  const { injected, inject } = createInjector(run, options);
   run.atEachKind(
     { ...options, where: (event) => victims.includes(event.node) && (where?.(event) ?? true) },
     ({ event, node, kind }) => {
@@ -85,37 +87,37 @@ export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): S
       else run.after(0, () => inject(node, harm, kind));
     },
   );
-  return strikes;
+  return injected;
 }
 
 /**
- * Injects a fault whenever a victim emits a probe (an event for the grader) matching `isTarget`,
+ * Injects a fault whenever a target emits a probe (an event for the grader) matching `isTarget`,
  * such as the start of a given task. That task then fails repeatedly, whichever node attempts it.
  */
 export function strikeEachTime(
   run: RunFollower,
-  options: Omit<VictimOptions, 'maxDown'> & {
+  options: Omit<TargetOptions, 'maxDown'> & {
     readonly harm: Harm;
     readonly isTarget: (event: EventOf<'probe'>) => boolean;
   },
 ): Strikes {
   const { victims, harm, isTarget } = options;
   const limits = { ...options, maxDown: victims.length, maxDeaths: victims.length - 1 };
-  const { strikes, inject } = createInjector(run, limits);
+  const { injected, inject } = createInjector(run, limits);
   run.on('probe', (event) => {
     if (victims.includes(event.node) && isTarget(event))
       run.after(0, () => inject(event.node, harm, event.name));
   });
-  return strikes;
+  return injected;
 }
 
 /**
- * Restarts a victim once per `every` messages and saves, on average. Counting events rather than
+ * Restarts a target once per `every` messages and saves, on average. Counting events rather than
  * time concentrates the restarts in the busy parts of the run.
  */
 export function restartAtAnyMoment(
   run: RunFollower,
-  options: VictimOptions & { readonly every?: number },
+  options: TargetOptions & { readonly every?: number },
 ): Strikes {
   const { every = run.dice.pick([30, 100, 300]), ...rest } = options;
   return strikeAfterEachKind(run, {

@@ -3,7 +3,6 @@ import { fileURLToPath } from 'node:url';
 import { drawUniform, type Millis } from '#harness';
 import type { SuitePool } from '../../engine/grade.ts';
 import { finishGrade, gradeSubmission } from '../../engine/grading/grade-submission.ts';
-import type { GradedScenario } from '../../engine/grading/score.ts';
 import type { TaskRunner } from '../../engine/host/host-pool.ts';
 import { bundleSubmission } from '../../engine/loader/bundle-submission.ts';
 import { EXPORTS_VARIABLE } from '../../engine/loader/evaluate.ts';
@@ -84,11 +83,7 @@ export class WaitingGrader {
     this.#salt = salt;
   }
 
-  async grade(
-    entry: string,
-    only: readonly string[],
-    wait?: Wait,
-  ): Promise<readonly GradedScenario[]> {
+  async grade(entry: string, only: readonly string[], wait?: Wait) {
     const lab = this.#lab;
     const { workers, suite, runner: inner = workers } = this.#pool;
     const submission = this.#submissions.get(entry) ?? (await openSubmission(lab, entry));

@@ -24,17 +24,19 @@ export class World extends WorldCore {
 
   constructor(options: WorldOptions) {
     super(options);
-    const dials = options.network ?? reliableLink;
-    this.network = new Network(this, dials, (datagram, copy) =>
+    const linkSettings = options.network ?? reliableLink;
+    this.network = new Network(this, linkSettings, (datagram, copy) =>
       this.#nodes.receiveDatagram(datagram, copy),
     );
     this.#faults = new FaultScheduler(this, this.network, this.#nodes);
     const { kernel } = this;
+    // `currentLife` is the running node incarnation. There is none while scenario code runs.
     const leaveNodeCode = (): void => void (this.currentLife = undefined);
     this.#scenarioRunner = new ScenarioRunner(kernel, leaveNodeCode, () => this.finish());
     kernel.hooks = {
       onRejection: (reason) => this.#handleRejection(reason),
       afterEvent: () => {
+        // Only a stack overflow can leave a side effect, such as a send, half done.
         if (this.unfinishedEffects > 0) this.currentLife?.life.reportStackOverflow();
         this.watchdog?.leaveNode();
         this.#scenarioRunner.checkConditions();
@@ -87,6 +89,7 @@ export class World extends WorldCore {
     return this.#nodes.invoke(this.#scenarioRunner, id, method, copies);
   }
 
+  /** The faults that have begun and not yet ended. */
   get faultsInForce(): readonly FaultKind[] {
     return this.#faults.inForce;
   }

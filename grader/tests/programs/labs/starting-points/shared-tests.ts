@@ -30,10 +30,7 @@ export function testStartingPoints(labId: string): void {
   afterAll(() => pool.workers.end());
 
   describe.each(startingPoints(lab))('$name', ({ step, entry }) => {
-    const gradeOnly = async (
-      only: string[],
-      seeds?: number,
-    ): Promise<readonly GradedScenario[]> => {
+    const gradeOnly = async (only: string[], seeds?: number) => {
       const options = { target: { lab }, entry: path.join(ROOT, entry), only, seeds };
       // As in `npm run grade`: a long run that is only too slow is not repeated for its trace.
       const graded = grade({ ...options, showsOneRun: true }, pool);

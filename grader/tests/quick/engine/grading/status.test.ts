@@ -35,11 +35,9 @@ test.each([
 test('one scenario that fails breaks its step; one that passes needs the others too', () => {
   const suite = ['x', 'y'].map((id) => ({ id, part, scenario: { steps: ['A1'] } }));
   const isDone = (verdicts: Readonly<Record<string, string>>): boolean | undefined => {
-    const rows = [
-      { id: 'x', steps: ['A1'], verdict: verdicts['x'] },
-    ] as unknown as GradedScenario[];
+    const row = { id: 'x', steps: ['A1'], verdict: verdicts['x'] } as unknown as GradedScenario;
     const steps = listStepsToRecord(
-      { lab, rows },
+      { lab, rows: [row] },
       suite as unknown as SuiteEntry[],
       (id) => verdicts[id],
     );
