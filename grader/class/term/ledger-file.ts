@@ -1,7 +1,7 @@
 /** Reads the ledger (a grade table's saved state), and updates it atomically with the table. */
 import fs from 'node:fs';
 import { UsageError } from '../../engine/base/usage-error.ts';
-import { renamePatiently } from '../../engine/install/rename-patiently.mjs';
+import { renameWithRetry } from '../../engine/install/rename-with-retry.mjs';
 import { explainFailedWrite, writeClassFile, type ClassFiles } from '../tables/class-files.ts';
 import { digestOf, FORMAT, Ledger } from './ledger.ts';
 
@@ -50,7 +50,7 @@ export function readLedger(files: LedgerFiles): Ledger | undefined {
 export function writeWithLedger(files: LedgerFiles, ledger: Ledger, table: Buffer): void {
   const next = nextLedgerPath(files);
   const commit = (): void =>
-    explainFailedWrite(files.ledger, () => renamePatiently(next, files.ledger));
+    explainFailedWrite(files.ledger, () => renameWithRetry(next, files.ledger));
   const old = readBytes(files.table);
   if (old && parseLedger(next)?.table === digestOf(old)) commit();
   writeClassFile(next, JSON.stringify({ ...ledger, table: digestOf(table) }));

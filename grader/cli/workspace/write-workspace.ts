@@ -1,7 +1,7 @@
 /** Writes a workspace so that a kill leaves nothing in the way of the next `init`. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { renamePatiently } from '../../engine/install/rename-patiently.mjs';
+import { renameWithRetry } from '../../engine/install/rename-with-retry.mjs';
 import type { Files } from './course-files.ts';
 
 /** The folder itself may be a mount or a repository, so the files are prepared within it. */
@@ -23,7 +23,7 @@ export function finishWorkspace(folder: string): boolean {
   for (const name of fs.readdirSync(whole).toSorted((a, b) => rank(a) - rank(b))) {
     const place = path.join(folder, name);
     if (fs.existsSync(place)) throw new Error(`${name} already exists; move it elsewhere`);
-    renamePatiently(path.join(whole, name), place);
+    renameWithRetry(path.join(whole, name), place);
   }
   fs.rmdirSync(whole);
   return true;
@@ -39,7 +39,7 @@ export function writeWorkspace(folder: string, files: Files): void {
       fs.mkdirSync(path.dirname(path.join(part, name)), { recursive: true });
       fs.writeFileSync(path.join(part, name), content);
     }
-    renamePatiently(part, path.join(folder, WHOLE));
+    renameWithRetry(part, path.join(folder, WHOLE));
   } catch (error) {
     remove(created ?? part);
     throw error;

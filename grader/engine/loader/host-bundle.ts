@@ -8,7 +8,7 @@ import { runBundler } from './run-bundler.ts';
 import { openBundleFolder } from '../install/places.mjs';
 import { ROOT } from '../paths.ts';
 import { importFromCourse } from './import-from-course.mjs';
-import { renamePatiently } from '../install/rename-patiently.mjs';
+import { renameWithRetry } from '../install/rename-with-retry.mjs';
 
 const ENTRY = 'program.ts';
 const EXTERNAL = ['esbuild', 'zod'];
@@ -62,7 +62,7 @@ function writeModules(outputs: readonly Output[]): string {
   try {
     fs.mkdirSync(temp, { recursive: true });
     for (const { name, text } of outputs) fs.writeFileSync(path.join(temp, `${name}.mjs`), text);
-    renamePatiently(temp, folder);
+    renameWithRetry(temp, folder);
   } catch (error) {
     fs.rmSync(temp, { recursive: true, force: true });
     if (!fs.existsSync(folder)) throw error;

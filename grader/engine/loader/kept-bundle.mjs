@@ -1,7 +1,7 @@
 // The bundle cache. Plain JavaScript, because commands start before TypeScript can be loaded.
 import fs from 'node:fs';
 import path from 'node:path';
-import { renamePatiently } from '../install/rename-patiently.mjs';
+import { renameWithRetry } from '../install/rename-with-retry.mjs';
 
 /** A cheap file fingerprint. Hashing every source would take longer than the cache saves. */
 const fingerprint = ({ mtimeMs, size }) => `${mtimeMs} ${size}`;
@@ -41,5 +41,5 @@ export function keepBundle(root, indexFile, folder, sources, startedAt) {
   const files = Object.fromEntries(stats.map(([file, stat]) => [file, fingerprint(stat)]));
   // Replace the index atomically, because another command may be reading it.
   fs.writeFileSync(`${indexFile}.${process.pid}`, JSON.stringify({ folder, files }));
-  renamePatiently(`${indexFile}.${process.pid}`, indexFile);
+  renameWithRetry(`${indexFile}.${process.pid}`, indexFile);
 }

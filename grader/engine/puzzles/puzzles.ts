@@ -25,7 +25,7 @@ import {
 import { listIndexImports, makePuzzle, type Puzzle, type SourceFiles } from './puzzle-source.ts';
 import { chooseVisibility, findPartsUpTo } from './shown-files.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
-import { renamePatiently } from '../install/rename-patiently.mjs';
+import { renameWithRetry } from '../install/rename-with-retry.mjs';
 
 export type NamedPuzzle = PartialPuzzle & {
   /** The mutant's name, which gives the bug away. */
@@ -139,7 +139,7 @@ export async function createPuzzleCopy(
   for (const [file, text] of hidden)
     fs.writeFileSync(path.join(unfinished, 'rest', toScriptName(file)), await obfuscate(text));
   // Rename last, so that an interrupted command can't leave an incomplete copy.
-  renamePatiently(unfinished, folder);
+  renameWithRetry(unfinished, folder);
   return folder;
 }
 

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
 import { displayPath } from '../paths.ts';
-import { renamePatiently } from '../install/rename-patiently.mjs';
+import { renameWithRetry } from '../install/rename-with-retry.mjs';
 
 /** The message is a predicate to put after the file's name, such as "is not a report." */
 export class StoredFileError extends Error {
@@ -113,7 +113,7 @@ export function prepareToOverwrite<T>(file: string, parse: ParseStored<T>): bool
   }
   let backup = `${file}.damaged`;
   for (let n = 2; fs.existsSync(backup); n++) backup = `${file}.damaged-${n}`;
-  renamePatiently(file, backup);
+  renameWithRetry(file, backup);
   addNotice(file, `${result.message} It was renamed to ${path.basename(backup)}.`);
   return true;
 }

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { renamePatiently } from '../install/rename-patiently.mjs';
+import { renameWithRetry } from '../install/rename-with-retry.mjs';
 
 /** Writes a file atomically, because commands may write it concurrently or be killed midway. */
 export function writeFileAtomic(file: string, text: string | Uint8Array): void {
@@ -8,7 +8,7 @@ export function writeFileAtomic(file: string, text: string | Uint8Array): void {
   const temp = `${file}.${process.pid}.part`;
   try {
     fs.writeFileSync(temp, text);
-    renamePatiently(temp, file);
+    renameWithRetry(temp, file);
   } catch (error) {
     fs.rmSync(temp, { force: true });
     throw error;

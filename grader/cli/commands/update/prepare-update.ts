@@ -5,7 +5,7 @@ import { PREPARED_FOLDER } from './finish-update.mjs';
 import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
 import { type BranchMove, START_FILE } from './course-update.ts';
 import type { UpdateStep } from './plan-update.ts';
-import { renamePatiently } from '../../../engine/install/rename-patiently.mjs';
+import { renameWithRetry } from '../../../engine/install/rename-with-retry.mjs';
 
 function isRunning(pid: number): boolean {
   try {
@@ -69,5 +69,5 @@ export function prepareUpdate(
   // A folder without a plan is left over from an update that was interrupted during cleanup.
   if (!fs.existsSync(path.join(destination, 'plan.json')))
     fs.rmSync(destination, { recursive: true, force: true });
-  renamePatiently(folder, destination);
+  renameWithRetry(folder, destination);
 }

@@ -6,7 +6,7 @@ export const isFileBusy = (error) =>
   process.platform === 'win32' && ['EPERM', 'EACCES', 'EBUSY'].includes(error.code);
 
 /** Renames a file, retrying with backoff, because Windows virus scanners briefly lock new files. */
-export function renamePatiently(from, to, maxWaitMs = 2500) {
+export function renameWithRetry(from, to, maxWaitMs = 2500) {
   for (let waited = 0, pause = 10; ; waited += pause, pause = Math.min(2 * pause, 500)) {
     try {
       return fs.renameSync(from, to);

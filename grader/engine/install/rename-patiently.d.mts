@@ -1,1 +1,0 @@
-export function renamePatiently(from: string, to: string, maxWaitMs?: number): void;

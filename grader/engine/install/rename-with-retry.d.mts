@@ -1,0 +1,1 @@
+export function renameWithRetry(from: string, to: string, maxWaitMs?: number): void;
