@@ -22,7 +22,7 @@ export const showAttempt = ({ name, paths }: Attempt): string =>
 
 /** The same with its download, for attempts of several runs. */
 function showSource(attempt: Attempt, lab: Lab): string {
-  const { source = '' } = attempt.history?.entries[lab.id] ?? {};
+  const { downloadPath: source = '' } = attempt.history?.entries[lab.id] ?? {};
   const [first = attempt.name] = attempt.paths;
   return quote(path.posix.join(path.posix.basename(source), first));
 }
@@ -72,13 +72,13 @@ function compareAttempts(
     (hasSameClock ? toInstant(at) - toInstant(otherAt) : 0);
   if (certain) return certain;
   const decided = Number(isChosen(a)) - Number(isChosen(b));
-  if (!one || !other || one.last === other.last) {
+  if (!one || !other || one.lastRun === other.lastRun) {
     const byFile = a.modified - b.modified;
     return (isPlain && byFile ? agree(byFile, compareNames(a, b)) : 0) || decided;
   }
   // What a later run has seen first is newer, unless the files say otherwise.
-  const byRun = one.first - other.first;
-  if (one.last === 0 || other.last === 0) return byRun;
+  const byRun = one.firstRun - other.firstRun;
+  if (one.lastRun === 0 || other.lastRun === 0) return byRun;
   if (isPlain) return agree(byRun, one.modified - other.modified, compareNames(a, b)) || decided;
   // An upload by mail may be later than all of a download that was graded after it.
   const isOrdered = isSamePlatform || !(byRun > 0 ? a : b).sender.platform;

@@ -71,8 +71,8 @@ export const NO_HISTORY: MatchHistory = {
 
 /** With the name of its download, a decision can tell `late/ada.zip` from an earlier `ada.zip`. */
 const listOwnNames = (attempt: Attempt): string[] => [
-  ...listEntries(attempt).flatMap(({ source }) =>
-    attempt.paths.map((one) => `${path.posix.basename(source)}/${one}`),
+  ...listEntries(attempt).flatMap(({ downloadPath }) =>
+    attempt.paths.map((one) => `${path.posix.basename(downloadPath)}/${one}`),
   ),
   ...attempt.paths,
   ...attempt.paths.map((one) => path.posix.basename(one)),

@@ -18,7 +18,7 @@ export function composeRemarks(
 ): string {
   return [
     ...(student ? describeStudent(student) : []),
-    ...record.grades.flatMap(({ key, remarks }) => (key === '' ? [] : remarks)),
+    ...record.grades.flatMap(({ columnKey, remarks }) => (columnKey === '' ? [] : remarks)),
     ...(grades.some(({ isCarriedOver }) => isCarriedOver) ? [KEPT_GRADE] : []),
     ...grades.flatMap(noteManualGrade),
   ].join(' ');

@@ -20,25 +20,26 @@ export type GradedStudent = {
   /** A display name such as "Ada Lovelace (ada)". Undefined if never matched to a roster. */
   readonly label: string | undefined;
   readonly person?: Person;
-  /** For each graded submission, the part of its name that identifies the submitter. */
-  readonly submitters: readonly string[];
+  /** For each graded submission, the part of its name that identifies who sent it. */
+  readonly senderKeys: readonly string[];
   readonly grades: readonly Omit<ComparedGrade, 'student'>[];
 };
 
+/** Reads a table's saved state (the ledger) and its log of grading results (the journal). */
 function listFromLedger({ students, entries }: Ledger, journal: Journal): GradedStudent[] {
   const attempts = new Map(entries.map(({ number, attempt }) => [number, attempt]));
   return students.map((record) => {
     const named = record.grades.map((grade) => ({
       ...grade,
-      name: attempts.get(grade.basis?.entry ?? -1)?.name ?? '',
+      name: attempts.get(grade.source?.entryNumber ?? -1)?.name ?? '',
     }));
-    const grades = named.flatMap(({ column, name, basis, score }) => {
-      const result = basis && journal.findResult(name, column, basis.job);
+    const grades = named.flatMap(({ gradeItem: column, name, source, score }) => {
+      const result = source && journal.findResult(name, column, source.resultKey);
       return score === undefined ? [] : { column, result, score };
     });
-    const submitters = named.flatMap(({ name }) => (name ? parseSavedName(name).sender.key : []));
+    const senderKeys = named.flatMap(({ name }) => (name ? parseSavedName(name).sender.key : []));
     const { id, label, person } = record;
-    return { id, label: wasOnRoster(record) ? label : undefined, person, submitters, grades };
+    return { id, label: wasOnRoster(record) ? label : undefined, person, senderKeys, grades };
   });
 }
 
@@ -48,9 +49,9 @@ function readLabels(file: string): Map<string, string[]> {
   const labels = new Map<string, string[]>();
   for (const [filePath = '', students = ''] of rows.map((row) => row.map(readCell))) {
     const name = path.posix.basename(filePath);
-    const { attempt } = parsePlatformName(name) ?? parsePlainName(name, true);
+    const stem = (parsePlatformName(name) ?? parsePlainName(name, true)).attempt;
     if (students)
-      for (const alias of [stripArchiveExtension(name), stripArchiveExtension(filePath), attempt])
+      for (const alias of [stripArchiveExtension(name), stripArchiveExtension(filePath), stem])
         labels.set(alias, students.split(' + '));
   }
   return labels;
@@ -58,19 +59,19 @@ function readLabels(file: string): Map<string, string[]> {
 
 function listFromJournal(files: ClassFiles, journal: Journal): GradedStudent[] {
   const byName = readLabels(files.filesTable);
-  const submitterOf = (name: string): string => parseSavedName(name).sender.key;
-  const byKey = new Map([...byName].map(([name, students]) => [submitterOf(name), students]));
+  const findSenderKey = (name: string): string => parseSavedName(name).sender.key;
+  const byKey = new Map([...byName].map(([name, students]) => [findSenderKey(name), students]));
   const students = new Map<string, GradedStudent>();
   for (const { student, column, result } of journal.lines) {
-    const sender = submitterOf(student);
+    const sender = findSenderKey(student);
     for (const label of byName.get(student) ?? byKey.get(sender) ?? [undefined]) {
       const id = label === undefined ? sender : (/\(([^()]+)\)$/.exec(label)?.[1] ?? label);
-      const { submitters = [], grades = [] } = students.get(label ?? id) ?? {};
+      const { senderKeys = [], grades = [] } = students.get(label ?? id) ?? {};
       const otherGrades = grades.filter((grade) => grade.column !== column);
       students.set(label ?? id, {
         id,
         label,
-        submitters: [...submitters, sender],
+        senderKeys: [...senderKeys, sender],
         grades: [...otherGrades, { column, result }],
       });
     }
@@ -78,7 +79,7 @@ function listFromJournal(files: ClassFiles, journal: Journal): GradedStudent[] {
   return [...students.values()];
 }
 
-/** Reads the ledger (saved state), or else the journal (log of results). @throws UsageError */
+/** @throws UsageError */
 export function listGradedStudents(files: ClassFiles, journal: Journal): GradedStudent[] {
   const ledger = readLedger(files);
   return ledger ? listFromLedger(ledger, journal) : listFromJournal(files, journal);
@@ -94,19 +95,20 @@ export function alignStudents(
   );
   const oldIndexByNew = pairPeople(oldPeople, newPeople);
   const oldByKey = new Map<string, GradedStudent[]>();
-  const listKeys = ({ label, id, submitters }: GradedStudent): string[] => [
-    ...new Set([label ?? id, id, ...submitters]),
+  const listKeys = ({ label, id, senderKeys }: GradedStudent): string[] => [
+    ...new Set([label ?? id, id, ...senderKeys]),
   ];
   for (const old of older) for (const key of listKeys(old)) addTo(oldByKey, key, old);
-  /** Matches by label or ID. A submitter key is enough only if one side was never on a roster. */
-  const findOlder = (latest: GradedStudent): GradedStudent | undefined =>
-    listKeys(latest)
+  /** Matches by label or ID. Matches by sender key only if one of the two was never on a roster. */
+  const findOlder = (current: GradedStudent): GradedStudent | undefined =>
+    listKeys(current)
       .flatMap((key) => oldByKey.get(key) ?? [])
       .find(
         (old) =>
-          !latest.label ||
+          !current.label ||
           !old.label ||
-          (!(latest.person && old.person) && (latest.label === old.label || latest.id === old.id)),
+          (!(current.person && old.person) &&
+            (current.label === old.label || current.id === old.id)),
       );
   const idCounts = new Map<string, number>();
   /** Returns the ID, with a suffix such as "(2)" if an earlier student had the same one. */
@@ -114,10 +116,10 @@ export function alignStudents(
     idCounts.set(id, (idCounts.get(id) ?? 0) + 1);
     return idCounts.get(id) === 1 ? id : `${id} (${idCounts.get(id)})`;
   };
-  const paired = newer.map((latest, i) => ({
-    latest,
-    student: nameOf(latest),
-    old: older[oldIndexByNew.get(i) ?? -1] ?? findOlder(latest),
+  const paired = newer.map((current, i) => ({
+    current,
+    student: nameOf(current),
+    old: older[oldIndexByNew.get(i) ?? -1] ?? findOlder(current),
   }));
   const seen = new Set(paired.map(({ old }) => old));
   const gone = older.filter((old) => !seen.has(old)).map((old) => ({ student: nameOf(old), old }));
@@ -125,6 +127,6 @@ export function alignStudents(
     (graded?.grades ?? []).map((grade) => ({ ...grade, student }));
   return [
     [...paired, ...gone].flatMap(({ student, old }) => listGrades(student, old)),
-    paired.flatMap(({ student, latest }) => listGrades(student, latest)),
+    paired.flatMap(({ student, current }) => listGrades(student, current)),
   ];
 }

@@ -1,6 +1,6 @@
 /**
- * Builds a ledger (saved state) for a grade table that has none. A cell that matches a score in the
- * journal (the log of grading results) counts as computed, and any other cell as a manual grade.
+ * Builds a ledger (saved state) for a grade table that has none, from its journal (one line per
+ * grading result). A cell that matches a journal score counts as computed, and any other as manual.
  */
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -26,9 +26,10 @@ function createEntry(ledger: Ledger, name: string, lab: string): LedgerEntry {
   const { sender, moment, order, isLate } = parseSavedName(name);
   const origin = { name, folder: '', paths: [name, `${name}.zip`], uploads: [], modified: 0 };
   const attempt = { ...origin, sender, moment, order, ...(isLate !== undefined && { isLate }) };
-  const defaults = { files: [], remarks: [], source: '', first: 0, last: 0, modified: 0 };
-  const digest = `of ${name}`; // A placeholder: the code is no longer available to hash.
-  return { number: ++ledger.count, lab, digest, attempt, ...defaults, owners: [], jobs: {} };
+  const defaults = { files: [], remarks: [], downloadPath: '', firstRun: 0, lastRun: 0 };
+  // The digest is a placeholder: the code is no longer available to hash.
+  const identity = { number: ++ledger.lastNumber, lab, digest: `of ${name}` };
+  return { ...identity, attempt, ...defaults, modified: 0, owners: [], resultKeys: {} };
 }
 
 export type OldTable = {
@@ -37,15 +38,15 @@ export type OldTable = {
   readonly hasTable: boolean;
   /** Maps a journal column to its lab and its column key in the table. */
   readonly findColumn: (name: string) => { lab: string; key: string } | undefined;
-  /** Matches attempts to students, with or without the instructor's decisions file. */
+  /** Matches attempts to students, with or without the instructor's manual assignments. */
   readonly matchToStudents: (
     attempts: readonly Attempt[],
     useDecisions: boolean,
   ) => { owners: readonly Owner[]; records: Records };
 };
 
-const cellShowsScore = ({ byHand }: StudentRecord, line: JournalLine, table: OldTable): boolean =>
-  readNumber(byHand[table.findColumn(line.column)?.key ?? '']) === line.result.score;
+const cellShowsScore = (record: StudentRecord, line: JournalLine, table: OldTable): boolean =>
+  readNumber(record.manualEdits[table.findColumn(line.column)?.key ?? '']) === line.result.score;
 
 /** Pairs each journal line with its ledger entry and student record, newest line first. */
 function matchLinesToStudents(
@@ -73,22 +74,22 @@ function matchLinesToStudents(
 
 /** Records the student's cell as a computed grade if it shows this journal line's score. */
 function importLine(record: StudentRecord, entry: LedgerEntry, line: JournalLine, table: OldTable) {
-  const { column, key: job, result } = line;
-  const key = table.findColumn(column)?.key ?? '';
-  (record.written[key] ??= []).unshift(result.score); // The cell's score history.
+  const { column, key: resultKey, result } = line;
+  const columnKey = table.findColumn(column)?.key ?? '';
+  (record.writtenScores[columnKey] ??= []).unshift(result.score);
   const isShown = table.hasTable
     ? cellShowsScore(record, line, table)
-    : !record.grades.some((grade) => grade.column === column);
+    : !record.grades.some((grade) => grade.gradeItem === column);
   if (!isShown) return;
-  delete record.byHand[key];
+  delete record.manualEdits[columnKey];
   if (isSuspectZero(result)) return; // Version 1.0.0 scored some grader failures as zero.
-  const basis = { entry: entry.number, job, points: result.score, notes: [] };
-  const { lab } = entry;
-  record.grades.push({ column, lab, key, rule: {}, basis, score: result.score, remarks: [] });
-  entry.jobs[column] = job;
+  const source = { entryNumber: entry.number, resultKey, points: result.score, notes: [] };
+  const place = { gradeItem: column, lab: entry.lab, columnKey };
+  record.grades.push({ ...place, latePolicy: {}, source, score: result.score, remarks: [] });
+  entry.resultKeys[column] = resultKey;
 }
 
-/** Converts cells that match the journal from manual grades (`byHand`) to computed grades. */
+/** Converts cells that match the journal from manual grades to computed grades. */
 export function importOldTable(ledger: Ledger, table: OldTable): void {
   const entries = new Map<string, LedgerEntry>();
   const linesByEntry = new Map<LedgerEntry, JournalLine[]>();
@@ -103,17 +104,18 @@ export function importOldTable(ledger: Ledger, table: OldTable): void {
   const senderKeys = new Map(attempts.map(({ name, sender }) => [name, sender.key]));
   for (const record of ledger.students) {
     // Generated and manual remarks can't be told apart, so drop both. The backup keeps them.
-    for (const [key, text] of Object.entries(record.byHand))
-      if (key === ledger.remarks || isPlaceholder(text)) delete record.byHand[key];
+    for (const [key, text] of Object.entries(record.manualEdits))
+      if (key === ledger.remarksColumnKey || isPlaceholder(text)) delete record.manualEdits[key];
     record.id = senderKeys.get(record.id) ?? record.id;
   }
   if (entries.size === 0) return;
   for (const { record, entry, line } of matchLinesToStudents(linesByEntry, table, true))
     importLine(record, entry, line, table);
-  // Retry without the decisions file: it may have reassigned work after the table was written.
+  // Retry without the manual assignments, which may be newer than the table.
   const rosterMatches = table.hasTable ? matchLinesToStudents(linesByEntry, table, false) : [];
   for (const { record, entry, line } of rosterMatches)
-    if (entry.jobs[line.column] === undefined && cellShowsScore(record, line, table))
+    if (entry.resultKeys[line.column] === undefined && cellShowsScore(record, line, table))
       importLine(record, entry, line, table);
-  ledger.entries.push(...[...entries.values()].filter(({ jobs }) => Object.keys(jobs).length > 0));
+  for (const entry of entries.values())
+    if (Object.keys(entry.resultKeys).length > 0) ledger.entries.push(entry);
 }

@@ -4,6 +4,7 @@ import { UsageError } from '../../engine/base/usage-error.ts';
 import { renameWithRetry } from '../../engine/install/rename-with-retry.mjs';
 import { explainFailedWrite, writeClassFile, type ClassFiles } from '../tables/class-files.ts';
 import { digestOf, FORMAT, Ledger } from './ledger.ts';
+import { renameFields } from './stored-names.ts';
 
 export const readBytes = (file: string): Buffer | undefined =>
   fs.existsSync(file) ? fs.readFileSync(file) : undefined;
@@ -21,7 +22,7 @@ function parseLedger(file: string): Ledger | undefined {
     throw new UsageError(
       `${file} was written in a newer format by a later version of the course. Update the course.`,
     );
-  return Ledger.safeParse(value).data;
+  return Ledger.safeParse(renameFields(Ledger, value, 'code')).data;
 }
 
 type LedgerFiles = Pick<ClassFiles, 'table' | 'journal' | 'ledger'>;
@@ -30,10 +31,10 @@ const nextLedgerPath = ({ ledger }: LedgerFiles): string => `${ledger}.next`;
 
 /** Returns the table's ledger, or undefined if it has none. @throws UsageError */
 export function readLedger(files: LedgerFiles): Ledger | undefined {
-  // Deleting both the table and the journal starts over, even if the ledger remains.
+  // Deleting both the table and the journal (results log) starts over, even if the ledger remains.
   if (!fs.existsSync(files.table) && !fs.existsSync(files.journal)) return undefined;
   const next = parseLedger(nextLedgerPath(files));
-  if (next?.table === digestOf(readBytes(files.table) ?? '')) return next;
+  if (next?.tableDigest === digestOf(readBytes(files.table) ?? '')) return next;
   const ledger = parseLedger(files.ledger);
   // A power failure can leave a recently written file empty or filled with zero bytes.
   if (ledger || /^\0*$/.test(String(readBytes(files.ledger) ?? ''))) return ledger;
@@ -52,8 +53,9 @@ export function writeWithLedger(files: LedgerFiles, ledger: Ledger, table: Buffe
   const commit = (): void =>
     explainFailedWrite(files.ledger, () => renameWithRetry(next, files.ledger));
   const old = readBytes(files.table);
-  if (old && parseLedger(next)?.table === digestOf(old)) commit();
-  writeClassFile(next, JSON.stringify({ ...ledger, table: digestOf(table) }));
+  if (old && parseLedger(next)?.tableDigest === digestOf(old)) commit();
+  const updated: Ledger = { ...ledger, tableDigest: digestOf(table) };
+  writeClassFile(next, JSON.stringify(renameFields(Ledger, updated, 'stored')));
   if (!old?.equals(table)) writeClassFile(files.table, table);
   commit();
 }

@@ -1,30 +1,30 @@
 /**
- * Links the people in a grading run to their records in the ledger (state saved by earlier runs),
- * even if the roster has changed. An `Owner` is a student or other submitter, with their attempts.
+ * Links each `Owner` (a student and their attempts) to their record in the ledger (saved state),
+ * even if the roster has changed. The ledger also has an *entry* per attempt (upload) and lab.
  */
 import type { Attempt } from '../download/read-hand-ins.ts';
 import type { MatchHistory, Owner, Owners } from '../people/find-owners.ts';
 import { pairPeople, type Person } from '../people/same-person.ts';
 import { normalizeId, splitName } from '../people/spelling.ts';
 import type { StudentKey } from '../people/teams.ts';
-import { findExtension, type RosterTimes } from './lateness.ts';
-import { addRecord, type Ledger, type StudentRecord } from './ledger.ts';
+import { findExtension } from './lateness.ts';
+import { addRecord, type Ledger, type RosterTimes, type StudentRecord } from './ledger.ts';
 import { isOnlyInLedger, listEntries } from './merge-attempts.ts';
 
 export type Records = Map<StudentKey, StudentRecord>;
 
-/** Keys each record by its roster row, or if it has none, by a string saved in `stranger`. */
+/** Keys each record by its roster row, or if it has none, by its `offRosterKey`. */
 export function indexRecords(ledger: Ledger, people: readonly Person[]): Records {
   const savedPeople = ledger.students.map(({ person }) => person);
   const indexByRow = pairPeople(savedPeople, people);
   const rowByIndex = new Map([...indexByRow].map(([row, i]) => [i, row]));
-  const usedKeys = new Set(ledger.students.map(({ stranger }) => stranger));
+  const usedKeys = new Set(ledger.students.map(({ offRosterKey }) => offRosterKey));
   const records: Records = new Map();
   for (const [i, record] of ledger.students.entries()) {
-    const key =
-      record.stranger ?? (usedKeys.has(record.id) ? `${record.id} #${record.number}` : record.id);
-    record.stranger = rowByIndex.has(i) ? undefined : key;
-    usedKeys.add(record.stranger);
+    const uniqueId = usedKeys.has(record.id) ? `${record.id} #${record.number}` : record.id;
+    const key = record.offRosterKey ?? uniqueId;
+    record.offRosterKey = rowByIndex.has(i) ? undefined : key;
+    usedKeys.add(record.offRosterKey);
     records.set(rowByIndex.get(i) ?? key, record);
   }
   return records;
@@ -43,7 +43,7 @@ export function createOwnerFinder(records: Records): MatchHistory['findPreviousO
 
 export const NOT_ON_ROSTER = 'Not on this roster.';
 
-/** The placeholder for someone who was never on a roster. A real `Person` has a nonempty `twin`. */
+/** A placeholder. In a real `Person`, `twin` (an index among identical rows) is never empty. */
 const NEVER_ON_ROSTER: Person = { name: '', ids: {}, others: {}, twin: '' };
 
 export const wasOnRoster = ({ person }: StudentRecord): boolean =>
@@ -64,7 +64,7 @@ export function createDroppedFinder(records: Records): MatchHistory['findDropped
   };
 }
 
-/** If a submitter has since been added to the roster, detaches and returns their old record. */
+/** If a sender has since been added to the roster, detaches and returns their old record. */
 function takeOldRecord(records: Records, { attempts }: Owner, ownerKeys: ReadonlySet<StudentKey>) {
   const key = attempts
     .map(({ sender }) => sender.key)
@@ -75,10 +75,7 @@ function takeOldRecord(records: Records, { attempts }: Owner, ownerKeys: Readonl
   return record;
 }
 
-/**
- * Finds or creates a ledger record for each owner.
- * @returns the owners; students who have left the roster keep their previous ID and label
- */
+/** Finds or creates each owner's record. Those who left the roster keep their old ID and label. */
 export function linkOwners(
   ledger: Ledger,
   records: Records,
@@ -93,7 +90,7 @@ export function linkOwners(
       (row === undefined ? undefined : takeOldRecord(records, owner, ownerKeys)) ??
       addRecord(ledger, id, NEVER_ON_ROSTER);
     records.set(studentKey, record);
-    record.stranger = typeof studentKey === 'string' ? studentKey : undefined;
+    record.offRosterKey = typeof studentKey === 'string' ? studentKey : undefined;
     record.person = people[row ?? -1] ?? record.person;
     if (row === undefined && rosterIndex && wasOnRoster(record))
       return { ...owner, id: record.id, label: record.label, remarks: [NOT_ON_ROSTER] };
@@ -103,7 +100,7 @@ export function linkOwners(
 }
 
 /** The roster has one submission time per student. Saves it on their latest attempt's entries. */
-export function recordTimes(attempts: readonly Attempt[], times: RosterTimes) {
+export function saveRosterTimes(attempts: readonly Attempt[], times: RosterTimes) {
   const moodleAttempts = attempts.filter(({ sender }) => sender.platform === 'Moodle');
   const entries = attempts.flatMap(listEntries);
   for (const attempt of moodleAttempts.length > 0 ? moodleAttempts : attempts)
@@ -112,19 +109,19 @@ export function recordTimes(attempts: readonly Attempt[], times: RosterTimes) {
         (other) =>
           other.lab === entry.lab &&
           other.digest !== entry.digest &&
-          other.listed?.time === times.time,
+          other.rosterTimes?.time === times.time,
       );
-      const time =
-        entry.listed?.time || (isOnlyInLedger(attempt) || belongsToOtherAttempt ? '' : times.time);
+      const newTime = isOnlyInLedger(attempt) || belongsToOtherAttempt ? '' : times.time;
+      const time = entry.rosterTimes?.time || newTime;
       // A status that mentions an extension applies to all of the student's attempts.
       const isOwnStatus = time === times.time || findExtension(times.status) !== undefined;
-      const status = isOwnStatus ? times.status : (entry.listed?.status ?? '');
-      if (times.time + times.status !== '') entry.listed = { ...times, time, status };
+      const status = isOwnStatus ? times.status : (entry.rosterTimes?.status ?? '');
+      if (times.time + times.status !== '') entry.rosterTimes = { ...times, time, status };
     }
 }
 
-/** Records who owns each attempt, and removes grades whose attempt was reassigned or excluded. */
-export function recordOwners(
+/** Saves who owns each attempt, and removes grades whose attempt was reassigned or excluded. */
+export function saveOwners(
   ledger: Ledger,
   records: Records,
   result: Owners,
@@ -138,16 +135,15 @@ export function recordOwners(
       const numbers = (matched.get(attempt) ?? []).flatMap((row) => records.get(row)?.number ?? []);
       if (!isOnlyInLedger(attempt) || entry.owners.length === 0)
         entry.owners = numbers.length > 0 ? numbers : entry.owners;
-      entry.isStranger = problems.get(attempt) === 'unknown'; // Not on the roster.
+      entry.isOffRoster = problems.get(attempt) === 'unknown';
       isResolved.set(entry.number, problems.get(attempt) !== 'ambiguous');
     }
   const attemptsByStudent = new Map(owners.map((owner) => [owner.studentKey, owner.attempts]));
   for (const [studentKey, record] of records) {
     const entries = attemptsByStudent.get(studentKey)?.flatMap(listEntries);
     const ownEntries = new Set(entries?.map(({ number }) => number));
-    // `basis` names the graded entry. Keep the grade if that entry's owner is still undetermined.
-    record.grades = record.grades.filter(
-      ({ basis }) => !basis || ownEntries.has(basis.entry) || isResolved.get(basis.entry) === false,
-    );
+    // Keep a grade if it's still undetermined who owns the graded attempt.
+    const isKept = (entry: number) => ownEntries.has(entry) || isResolved.get(entry) === false;
+    record.grades = record.grades.filter(({ source }) => !source || isKept(source.entryNumber));
   }
 }

@@ -1,8 +1,7 @@
 /**
- * Merges the attempts (uploads) of earlier grading runs with those in the current download, so that
- * a partial download loses no grades. The ledger (saved state) has an entry per attempt and lab. An
- * entry's `first` and `last` are the runs that saw it, `source` is its download's path, and `jobs`
- * has the keys of its test results.
+ * Merges the attempts (uploads) of earlier grading runs with those in the current download from the
+ * course platform, so that a partial download loses no grades. The ledger (saved state) has an
+ * entry per attempt and lab. A *grade item* is a lab or a separately graded part, such as `lab3a`.
  */
 import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
 import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
@@ -16,14 +15,14 @@ export const isOnlyInLedger = ({ history }: Attempt): boolean => history?.isOnly
 export const listEntries = ({ history }: Attempt): LedgerEntry[] =>
   Object.values(history?.entries ?? {});
 
-const listColumns = (entry: LedgerEntry | undefined): readonly string[] =>
-  entry?.columns ?? Object.keys(entry?.jobs ?? {});
+const listGradeItems = (entry: LedgerEntry | undefined): readonly string[] =>
+  entry?.gradeItems ?? Object.keys(entry?.resultKeys ?? {});
 
-/** Whether the attempt was downloaded for one of these columns, or its columns aren't recorded. */
-export const isForColumns = (attempt: Attempt, names: readonly string[]): boolean =>
+/** Whether the attempt was submitted for one of these grade items, or its items are unknown. */
+export const isForGradeItems = (attempt: Attempt, names: readonly string[]): boolean =>
   listEntries(attempt)
-    .map(listColumns)
-    .some((columns) => columns.length === 0 || columns.some((name) => names.includes(name)));
+    .map(listGradeItems)
+    .some((items) => items.length === 0 || items.some((name) => names.includes(name)));
 
 /** Hashes the code of a lab and the labs it depends on. Equal digests get equal grades. */
 export function digestProgram({ parsed, history }: Attempt, lab: Lab): string {
@@ -58,7 +57,7 @@ export function attemptFromEntry(entry: LedgerEntry): Attempt {
   return { ...entry.attempt, parsed, history: { entries: { [lab]: entry }, isOnlyInLedger: true } };
 }
 
-function describeAttempt(full: Attempt, lab: Lab, labsToGrade: readonly Lab[]) {
+function toEntryFields(full: Attempt, lab: Lab, labsToGrade: readonly Lab[]) {
   const { parsed, history: _, ...attempt } = full;
   const program = parsed.labs[lab.id];
   const remarks = [lab, ...listDependencyLabs(lab)].flatMap(
@@ -72,16 +71,16 @@ function describeAttempt(full: Attempt, lab: Lab, labsToGrade: readonly Lab[]) {
 export type CurrentDownload = {
   readonly attempts: readonly Attempt[];
   readonly labsToGrade: readonly Lab[];
-  readonly columns: readonly string[];
-  readonly source: string;
+  readonly gradeItems: readonly string[];
+  readonly downloadPath: string;
   /** False with `--student`, when `attempts` is only one student's part of the download. */
   readonly isWholeClass: boolean;
 };
 
 /** Records a download's attempts in the ledger, and returns them along with earlier attempts. */
 export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attempt[] {
-  const { attempts, labsToGrade, source, isWholeClass } = download;
-  const run = ++ledger.runs;
+  const { attempts, labsToGrade, downloadPath, isWholeClass } = download;
+  const run = ++ledger.runCount;
   const byName = new Map<string, LedgerEntry[]>();
   for (const entry of ledger.entries) addTo(byName, `${entry.lab} ${entry.attempt.name}`, entry);
   const recordAttempt = (attempt: Attempt, lab: Lab): LedgerEntry => {
@@ -91,16 +90,19 @@ export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attemp
       (other) => other.digest === digest && other.attempt.sender.key === attempt.sender.key,
     );
     for (const other of sameName)
-      if (digest && other !== saved && other.source === source) other.replacedIn = source;
-    const columns = [...new Set([...listColumns(saved), ...download.columns])];
-    const fields = { ...describeAttempt(attempt, lab, labsToGrade), columns, source, last: run };
-    const firstSeen = { first: run, modified: attempt.modified, replacedIn: undefined };
+      if (digest && other !== saved && other.downloadPath === downloadPath)
+        other.replacedIn = downloadPath;
+    const gradeItems = [...new Set([...listGradeItems(saved), ...download.gradeItems])];
+    const seen = { gradeItems, downloadPath, lastRun: run };
+    const fields = { ...toEntryFields(attempt, lab, labsToGrade), ...seen };
+    const firstSeen = { firstRun: run, modified: attempt.modified, replacedIn: undefined };
     // Resubmitting a version that was replaced in this download counts as a new upload.
-    if (saved) return Object.assign(saved, fields, saved.replacedIn === source && firstSeen);
-    // An entry that predates the ledger (its `last` run is 0) can only be matched by name.
-    const preLedger = digest ? sameName.find(({ last }) => last === 0) : undefined;
-    if (preLedger) return Object.assign(preLedger, fields, firstSeen, { digest, jobs: {} });
-    const entry = { number: ++ledger.count, digest, ...fields, ...firstSeen, owners: [], jobs: {} };
+    if (saved) return Object.assign(saved, fields, saved.replacedIn === downloadPath && firstSeen);
+    // An entry imported from a table without a ledger has no digest, so match it by name.
+    const imported = digest ? sameName.find(({ lastRun }) => lastRun === 0) : undefined;
+    if (imported) return Object.assign(imported, fields, firstSeen, { digest, resultKeys: {} });
+    const number = ++ledger.lastNumber;
+    const entry = { number, digest, ...fields, ...firstSeen, owners: [], resultKeys: {} };
     ledger.entries.push(entry);
     return entry;
   };
@@ -110,18 +112,18 @@ export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attemp
     const entries = recorded.map((lab) => [lab.id, recordAttempt(attempt, lab)]);
     return { ...attempt, history: { entries: Object.fromEntries(entries), isOnlyInLedger: false } };
   });
-  const wasNotSeen = ({ lab, last }: LedgerEntry): boolean =>
-    last < run && labsToGrade.some(({ id }) => id === lab);
+  const wasNotSeen = ({ lab, lastRun }: LedgerEntry): boolean =>
+    lastRun < run && labsToGrade.some(({ id }) => id === lab);
   const fileIdentity = ({ digest, modified }: LedgerEntry): string => `${digest} ${modified}`;
-  const newFiles = new Set(ledger.entries.filter(({ first }) => first === run).map(fileIdentity));
-  // Forget an attempt that is gone from its download if it was never graded, or if it matched
-  // nobody on the roster (`isStranger`) and the same file has reappeared under a new name.
+  const newFiles = new Set(ledger.entries.filter((one) => one.firstRun === run).map(fileIdentity));
+  // When an attempt disappears from the download that it came from, forget it only if it was never
+  // graded, or if it matched nobody on the roster and the same file is back under a new name.
   const isWithdrawn = (entry: LedgerEntry): boolean =>
     isWholeClass &&
     wasNotSeen(entry) &&
-    entry.source === source &&
-    (Object.keys(entry.jobs).length === 0 ||
-      (entry.isStranger === true && newFiles.has(fileIdentity(entry))));
+    entry.downloadPath === downloadPath &&
+    (Object.keys(entry.resultKeys).length === 0 ||
+      (entry.isOffRoster === true && newFiles.has(fileIdentity(entry))));
   ledger.entries = ledger.entries.filter((entry) => !isWithdrawn(entry));
   return [...current, ...ledger.entries.filter(wasNotSeen).map(attemptFromEntry)];
 }

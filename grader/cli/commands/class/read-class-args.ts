@@ -6,7 +6,7 @@ import { UsageError } from '../../../engine/base/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 import { LABS, scenarioIds, type Lab } from '../../../labs/index.ts';
 import { isPenalty } from '../../../class/term/lateness.ts';
-import type { LateRule, Ledger } from '../../../class/term/ledger.ts';
+import type { LatePolicy, Ledger } from '../../../class/term/ledger.ts';
 import { chooseAllScenarios } from '../../../engine/suites/choose-scenarios.ts';
 import type { CustomSuite } from '../../../engine/suites/load-suite.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
@@ -143,7 +143,7 @@ export function readSettings({ only, salt, seeds, base = 'mine' }: Flags<'class'
 }
 
 /** The deadline, and what being late costs. @throws UsageError */
-export function readLateRule({ due: typed, late, reports }: Flags<'class'>): LateRule {
+export function readLatePolicy({ due: typed, late, reports }: Flags<'class'>): LatePolicy {
   if (late !== undefined && !isPenalty(late))
     throw new UsageError(
       `--late needs a penalty such as 10%/day, 2/hour, 50% or 0, not "${late}".`,
@@ -154,7 +154,7 @@ export function readLateRule({ due: typed, late, reports }: Flags<'class'>): Lat
     throw new UsageError(
       `--due needs a time such as 2026-03-04T23:59 or 2026-03-04T23:59-05:00, not "${typed}".`,
     );
-  if ((late ?? reports) !== undefined) return { due, late };
+  if ((late ?? reports) !== undefined) return { due, penalty: late };
   throw new UsageError(
     '--due requires --reports (to show who was late) or --late (to apply a penalty).',
   );
@@ -166,7 +166,8 @@ export function findDecisions(
   ledger: Ledger | undefined,
   typed: string | undefined,
 ) {
-  const earlier = ledger?.decisions && path.resolve(path.dirname(files.table), ledger.decisions);
+  const earlier =
+    ledger?.decisionsPath && path.resolve(path.dirname(files.table), ledger.decisionsPath);
   const file = typed === undefined && earlier ? earlier : files.decisions;
   const isMissing = !fs.existsSync(file);
   if (isMissing && earlier)

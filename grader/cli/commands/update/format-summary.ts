@@ -27,6 +27,7 @@ function formatKeptFile(step: UpdateStep, copies: string): string[] {
   const wording = step.mayBeInstructorEdit ? 'as it is' : 'as you wrote it';
   const outcome = `${file} stays ${diskState === 'missing' ? 'deleted' : wording}`;
   if (!after) return [`${outcome}. The course no longer has this file.`];
+  // A *given* file is a lab file that students must not edit.
   if (kind === 'given')
     return [
       `${outcome}.`,
@@ -50,16 +51,16 @@ function formatInstructorEdit(step: UpdateStep, copies: string): string[] {
   const { file, kind, action, diskState, after, isFromInstructor } = step;
   if (!isFromInstructor || !after || kind === 'course' || action === 'keep') return [];
   const line = `Your instructor has ${diskState === 'missing' ? 'added' : 'changed'} ${file}.`;
-  return action === 'supersede' // The instructor's new version replaced their older one.
-    ? [`${line} The previous version:`, `  ${copies}/yours/${file}`]
-    : [line];
+  if (action !== 'replace-edit') return [line];
+  return [`${line} The previous version:`, `  ${copies}/yours/${file}`];
 }
 
-/** Reports files that the update removes, and earlier instructor edits that it reverts. */
-function formatLosses(step: UpdateStep): string[] {
+/** Reports removed files and reverted instructor edits, except in infrastructure (`course`). */
+function formatRemovals(step: UpdateStep): string[] {
   const { file, kind, action, after, unmodifiedHashes, isFromInstructor } = step;
-  if (kind === 'course' || action !== 'apply') return [];
+  if (kind === 'course' || action !== 'update') return [];
   if (!after) return [`${file} was removed.`];
+  // Two different hashes count as unmodified only if an instructor had edited the file.
   const losesOldEdit = new Set(unmodifiedHashes).size > 1 && !isFromInstructor;
   return losesOldEdit ? [`${file} no longer has your instructor's earlier edits.`] : [];
 }
@@ -76,7 +77,7 @@ const findLabFolder = ({ file }: UpdateStep): string => file.split('/').slice(0,
 
 /**
  * @param copies the folder that holds the saved copies of files
- * @param hasFolder whether a file or folder exists before the update
+ * @param pathExists whether a file or folder exists before the update
  */
 export function formatSummary(
   { versions: { before, after }, canChangeScores }: CourseUpdate,
@@ -84,7 +85,7 @@ export function formatSummary(
   copies: string,
   pathExists: (file: string) => boolean,
 ): string[] {
-  const skeletons = steps.filter(({ kind, action }) => kind === 'skeleton' && action === 'apply');
+  const skeletons = steps.filter(({ kind, action }) => kind === 'skeleton' && action === 'update');
   const updatedLabs = new Set(skeletons.map(findLabFolder));
   return [
     ...steps
@@ -98,7 +99,7 @@ export function formatSummary(
         '',
       ]),
     ...steps.flatMap((step) => formatInstructorEdit(step, copies)),
-    ...(pathExists(RECORD_FILE) ? steps.flatMap(formatLosses) : []),
+    ...(pathExists(RECORD_FILE) ? steps.flatMap(formatRemovals) : []), // Only in a handout's copy.
     before === after
       ? `Updated within version ${after}: ${formatCounts(steps)}`
       : `Updated from ${before} to ${after}: ${formatCounts(steps)}`,

@@ -7,12 +7,12 @@ import { isProgramFile, type CourseChange } from './course-update.ts';
 
 export type UpdateStep = CourseChange & {
   /**
-   * `apply`: the file is unmodified, so apply the course's change.
+   * `update`: the file is unmodified, so apply the course's change.
    * `keep`: the student has modified the file, so leave it alone.
    * `overwrite`: the file was modified, but the course can't run without the new version.
-   * `supersede`: the local edits are probably the instructor's, so install their new version.
+   * `replace-edit`: the local edits are probably the instructor's, so install the new version.
    */
-  readonly action: 'apply' | 'keep' | 'overwrite' | 'supersede';
+  readonly action: 'update' | 'keep' | 'overwrite' | 'replace-edit';
   /** The file's hash at planning time, or 'missing', or 'no plain file' (a link or folder). */
   readonly diskState: string;
 };
@@ -25,16 +25,16 @@ function chooseAction(localPath: string, change: CourseChange, diskState: string
     // Treat a deletion as the student's edit, except for files that students must not change:
     // lab files that we provide (`given`) and the course's infrastructure (`course`).
     const isRequired = kind === 'given' || kind === 'course';
-    return unmodifiedHashes.length === 0 || isRequired ? 'apply' : 'keep';
+    return unmodifiedHashes.length === 0 || isRequired ? 'update' : 'keep';
   }
   if (diskState === 'no plain file') return 'keep';
   const hash = hashFile(fs.readFileSync(localPath));
   if (after && hash === hashFile(after)) return undefined;
-  if (unmodifiedHashes.includes(hash)) return 'apply';
+  if (unmodifiedHashes.includes(hash)) return 'update';
   if (kind === 'course') return after ? 'overwrite' : 'keep';
   // `mayBeInstructorEdit` is only a guess, so it never replaces a file that grading depends on.
-  const isNeeded = file === 'package.json' || isProgramFile(file);
-  return after && isFromInstructor && mayBeInstructorEdit && !isNeeded ? 'supersede' : 'keep';
+  if (file === 'package.json' || isProgramFile(file)) return 'keep';
+  return after && isFromInstructor && mayBeInstructorEdit ? 'replace-edit' : 'keep';
 }
 
 export const planUpdate = (folder: string, changes: readonly CourseChange[]): UpdateStep[] =>

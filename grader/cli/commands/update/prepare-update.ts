@@ -32,7 +32,7 @@ export function openScratchFolder(root: string): string {
 /** Backs up local files that will be replaced, and saves the new version of those that won't. */
 export function saveCopies(root: string, into: string, steps: readonly UpdateStep[]): void {
   for (const { file, action, after } of steps) {
-    if (action === 'overwrite' || action === 'supersede')
+    if (action === 'overwrite' || action === 'replace-edit')
       writeFileAtomic(path.join(root, into, 'yours', file), fs.readFileSync(path.join(root, file)));
     if (action === 'keep' && after) writeFileAtomic(path.join(root, into, 'new', file), after);
   }

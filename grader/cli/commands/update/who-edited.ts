@@ -30,7 +30,7 @@ export function listEdits(record: WorkspaceRecord, files: Files): Edits {
 }
 
 /** Returns the change that saves the instructor's edits to `EDITS_FILE`. */
-export function stageEdits(root: string, edits: Edits): CourseChange {
+export function toChange(root: string, edits: Edits): CourseChange {
   const before = readIfThere(path.join(root, EDITS_FILE));
   const after = Buffer.from(formatJson(Object.fromEntries(edits)));
   const unmodifiedHashes = before ? [hashFile(before)] : [];

@@ -2,6 +2,8 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { formatMoment, parseDeadline } from '../../../class/download/parse-time.ts';
+import { nameClassFiles } from '../../../class/tables/class-files.ts';
+import { readLedger, writeWithLedger } from '../../../class/term/ledger-file.ts';
 import { findSkeleton, listReleasedTexts } from '../../../engine/loader/skeletons.ts';
 import {
   CLIENT,
@@ -36,6 +38,16 @@ test.each([
     LATE,
   );
   expect([scores[0], said]).toEqual([score, expect.stringMatching(sentence)]);
+});
+
+test('a ledger with every field is rewritten byte for byte, whatever its columns are named', () => {
+  const stored = fs.readFileSync(`${import.meta.dirname}/every-field.ledger`, 'utf8').trim();
+  const top = makeFolder({ 'grades.csv': 'table', 'grades.ledger.json': stored });
+  const files = nameClassFiles(`${top}/grades.csv`);
+  const ledger = readLedger(files);
+  expect(Object.keys(ledger.students[0].manualEdits)).toEqual(['byHand', 'manualEdits']);
+  writeWithLedger(files, ledger, Buffer.from('table'));
+  expect(fs.readFileSync(files.ledger, 'utf8')).toBe(stored);
 });
 
 test('a 1.2.0 ledger detects an on-time skeleton and reports no changed flags', async () => {

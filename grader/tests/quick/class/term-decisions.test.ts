@@ -15,8 +15,8 @@ import {
 const DUE = '2026-03-04 23:59';
 
 function judge({ at, due = DUE, ownDue, late = '10%/day', isLate, status = '' }) {
-  const history = { entries: { lab1: { listed: { time: '', status, due: '' } } } };
-  const policy = { late, due: parseMoment(due), ownDue: ownDue && parseMoment(ownDue) };
+  const history = { entries: { lab1: { rosterTimes: { time: '', status, due: '' } } } };
+  const policy = { penalty: late, due: parseMoment(due), extendedDue: parseMoment(ownDue ?? '') };
   const time = judgeLateness({ moment: at && parseMoment(at), isLate, history }, 'lab1', policy);
   return explainUnknownPenalty(time, late) ? 'doubt' : applyPenalty(80, time, late).points;
 }
@@ -50,10 +50,10 @@ test.each([
 ])('an 80-point attempt with %j scores %s', (attempt, left) => expect(judge(attempt)).toBe(left));
 
 const createRecord = (given: string, more = {}) => ({
-  given: { lab1: given },
-  written: { lab1: [5, 7] },
-  byHand: {},
-  grades: [{ key: 'lab1', score: 9 }],
+  rosterRow: { lab1: given },
+  writtenScores: { lab1: [5, 7] },
+  manualEdits: {},
+  grades: [{ columnKey: 'lab1', score: 9 }],
   ...more,
 });
 
@@ -63,9 +63,9 @@ test.each([
   ['5.00', {}, '9'],
   ['6', {}, '6'],
   ['EX', {}, 'EX'],
-  ['7', { byHand: { lab1: '3' } }, '3'],
+  ['7', { manualEdits: { lab1: '3' } }, '3'],
   ['7', { grades: [] }, ''],
-  ['7', { grades: [], left: ['lab1'] }, '7'],
+  ['7', { grades: [], formerColumns: ['lab1'] }, '7'],
 ])('gradebook value "%s" with %j produces the cell "%s"', (given, more, cell) =>
   expect(composeCell(createRecord(given, more), 'lab1')).toBe(cell),
 );
@@ -80,7 +80,7 @@ test('an old computed score counts as manual once a newer score has been importe
 });
 
 test('an overwritten manual grade stays overwritten until the gradebook changes', () => {
-  const record = createRecord('0', { byHand: { lab1: '3' } });
+  const record = createRecord('0', { manualEdits: { lab1: '3' } });
   overwriteManualGrade(record, 'lab1');
   const cells = ['0', '1', '0'].map((lab1) => {
     applyRosterRow(record, { lab1 });
@@ -91,6 +91,6 @@ test('an overwritten manual grade stays overwritten until the gradebook changes'
 
 test('only a new manual grade in the gradebook replaces a manual grade in the table', () => {
   const take = (lab1: string) =>
-    applyRosterRow(createRecord('2', { byHand: { lab1: '3' } }), { lab1 });
+    applyRosterRow(createRecord('2', { manualEdits: { lab1: '3' } }), { lab1 });
   expect(['2', '3', '7', '', '4'].map(take)).toEqual([[], [], [], [], ['lab1']]);
 });
