@@ -171,6 +171,7 @@ export function rankSuspects(recording: Recording, violation: Violation): Ranked
     scoreCalls(recording, turn, faultSites[index] ?? []).map(({ func, lines, ...call }) => {
       // A callback has no name of its own, so the enclosing function's name counts too.
       const name = `${func.name} ${recording.functions[func.outer ?? -1]?.name ?? ''}`;
+      const nameKeywords = scoreKeywords(name);
       const keywords = scoreKeywords([name, ...lines.map(({ text }) => text)].join(' '));
       const otherNode = turn.node === violation.node ? 0 : FUNCTION_SCORES.otherNode;
       const distanceFactor = call.handlesFault && !recording.isStuck ? FAULT_DISTANCE_FACTOR : 1;
@@ -178,10 +179,11 @@ export function rankSuspects(recording: Recording, violation: Violation): Ranked
         call.score +
         distanceFactor * (otherNode - (distances[index] ?? 0)) +
         FUNCTION_SCORES.keywords * Math.sqrt(keywords) +
-        FUNCTION_SCORES.nameKeywords * Math.sqrt(scoreKeywords(name)) +
+        FUNCTION_SCORES.nameKeywords * Math.sqrt(nameKeywords) +
         (!hasRestart && PERSISTS.test(func.name) ? FUNCTION_SCORES.persists : 0) +
         (func.isInDependency ? FUNCTION_SCORES.dependency : 0);
-      const isRelated = call.handlesFault || call.waits || keywords >= MIN_KEYWORD_SCORE;
+      const isRelated =
+        call.handlesFault || call.waits || nameKeywords > 0 || keywords >= MIN_KEYWORD_SCORE;
       return { func, lines, turn, index, score, isRelated };
     }),
   );

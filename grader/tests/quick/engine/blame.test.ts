@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Script, TraceEvent } from '#harness';
-import { findRemainingFaults } from '../../../engine/shrink/remaining-faults.ts';
+import { describePiece, findRemainingFaults } from '../../../engine/shrink/remaining-faults.ts';
 import { ShrinkTrials } from '../../../engine/shrink/shrink-trials.ts';
 import { TraceTail } from '../../../engine/run/trace-tail.ts';
 import { isFaultEvent } from '../../../engine/shrink/scripted-faults.ts';
@@ -44,6 +44,16 @@ test.each([
   expect(faultLines(failure, {}, STYLE)).toEqual([
     `  Injected fault: request m1 from c1 to bank ${words}.`,
   ]);
+});
+
+test('a blocked link names its nodes, and a scripted message is not called a fault', () => {
+  const fault = { kind: 'block', match: { from: ['n2', 'n3'], method: 'RequestVote' } } as const;
+  const piece = { kind: 'fault', step: 0, nth: 0, fault } as const;
+  const text = describePiece(piece, { steps: [] } as never, { events: [], describe: String });
+  expect(text).toBe('block RequestVote from n2 and n3, at 0 ms');
+  const shrunkRun = { runs: 1, faults: { left: [{ kind: 'forged', fault: 'm1' }] } };
+  const failure = { violation: {}, shrunkRun } as unknown as FailureDetails;
+  expect(faultLines(failure, {}, STYLE)).toEqual(['  Scripted message: m1.']);
 });
 
 test("a run that wasn't shrunk lists the faults in its trace, and says if it's partial", () => {
