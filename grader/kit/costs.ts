@@ -1,6 +1,6 @@
 /** Costs are metrics of a scenario, such as message count or latency. Lower is better. */
 
-/** A well-known protocol's cost in one lab part. It doesn't tolerate the `unclaimed` faults. */
+/** A well-known protocol's cost in one lab part. `unclaimed` lists faults it can't tolerate. */
 export type KnownCost = {
   readonly protocol: string;
   readonly part: string;
@@ -18,11 +18,11 @@ export type Cost = {
   readonly limit?: number;
   /** The reference solution's value with the default seeds. */
   readonly reference?: number;
-  /** If set, reports compare against these instead of the reference and the best value so far. */
+  /** If set, reports compare with these protocols, not with the reference or the best so far. */
   readonly known?: readonly KnownCost[];
 };
 
-/** Cost declarations, keyed by the name passed to `story.measure`. */
+/** A scenario's costs, keyed by the name under which it records each with `story.measure`. */
 export type Costs = Readonly<Record<string, Cost>>;
 export type Measurements = Readonly<Record<string, number>>;
 

@@ -25,7 +25,7 @@ export type Scenario = {
   readonly title: string;
   /** The section of the course notes to read, such as '05-exactly-once#keep-the-answer'. */
   readonly note: string;
-  readonly cites?: string;
+  readonly cites?: string; // A paper or other source that the scenario is based on.
   /** 'story' is a scripted test, run with few seeds. 'swarm' is randomized and run with many. */
   readonly shape: 'story' | 'swarm';
   /** How many seeds to run with. Defaults to the lab's setting for this `shape`. */

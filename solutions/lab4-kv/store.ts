@@ -1,4 +1,4 @@
-/** The four operations on plain data. */
+/** The key/value store: get, put, append and cas (compare-and-swap) on an immutable object. */
 import type { Answer, Key, Operation, Store, Value } from '../../labs/lab4-kv/types.ts';
 
 /** The store's contents. Keys without a value are omitted. */

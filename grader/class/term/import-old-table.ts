@@ -1,6 +1,7 @@
 /**
  * Builds a ledger (saved state) for a grade table that has none, from its journal (one line per
- * grading result). A cell that matches a journal score counts as computed, and any other as manual.
+ * grading result). A cell that matches a score in the journal is treated as computed by the grader,
+ * and any other as a manual grade. The ledger gets one *entry* per attempt (upload) and lab.
  */
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -38,7 +39,7 @@ export type OldTable = {
   readonly hasTable: boolean;
   /** Maps a journal column to its lab and its column key in the table. */
   readonly findColumn: (name: string) => { lab: string; key: string } | undefined;
-  /** Matches attempts to students, with or without the instructor's manual assignments. */
+  /** Matches attempts to students. With `useDecisions`, the instructor's own matches apply. */
   readonly matchToStudents: (
     attempts: readonly Attempt[],
     useDecisions: boolean,
@@ -84,8 +85,8 @@ function importLine(record: StudentRecord, entry: LedgerEntry, line: JournalLine
   delete record.manualEdits[columnKey];
   if (isSuspectZero(result)) return; // Version 1.0.0 scored some grader failures as zero.
   const source = { entryNumber: entry.number, resultKey, points: result.score, notes: [] };
-  const place = { gradeItem: column, lab: entry.lab, columnKey };
-  record.grades.push({ ...place, latePolicy: {}, source, score: result.score, remarks: [] });
+  const target = { gradeItem: column, lab: entry.lab, columnKey };
+  record.grades.push({ ...target, latePolicy: {}, source, score: result.score, remarks: [] });
   entry.resultKeys[column] = resultKey;
 }
 
@@ -111,7 +112,7 @@ export function importOldTable(ledger: Ledger, table: OldTable): void {
   if (entries.size === 0) return;
   for (const { record, entry, line } of matchLinesToStudents(linesByEntry, table, true))
     importLine(record, entry, line, table);
-  // Retry without the manual assignments, which may be newer than the table.
+  // Try again without the instructor's own matches, which may be newer than the table.
   const rosterMatches = table.hasTable ? matchLinesToStudents(linesByEntry, table, false) : [];
   for (const { record, entry, line } of rosterMatches)
     if (entry.resultKeys[line.column] === undefined && cellShowsScore(record, line, table))

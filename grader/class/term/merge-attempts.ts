@@ -34,7 +34,7 @@ export function digestProgram({ parsed, history }: Attempt, lab: Lab): string {
   );
 }
 
-/** Whether the files match released starter code. For 1.2.0 ledgers, which lack `isUntouched`. */
+/** Whether an entry is unedited starter code. Version 1.2.0 didn't save this as `isUntouched`. */
 function isStarterCode({ lab, files, digest }: LedgerEntry): boolean {
   const { folder } = LABS.find(({ id }) => id === lab) ?? {};
   let programs: Record<string, string>[] = [{}];
@@ -57,8 +57,8 @@ export function attemptFromEntry(entry: LedgerEntry): Attempt {
   return { ...entry.attempt, parsed, history: { entries: { [lab]: entry }, isOnlyInLedger: true } };
 }
 
-function toEntryFields(full: Attempt, lab: Lab, labsToGrade: readonly Lab[]) {
-  const { parsed, history: _, ...attempt } = full;
+function toEntryFields(fullAttempt: Attempt, lab: Lab, labsToGrade: readonly Lab[]) {
+  const { parsed, history: _, ...attempt } = fullAttempt;
   const program = parsed.labs[lab.id];
   const remarks = [lab, ...listDependencyLabs(lab)].flatMap(
     ({ id }) => parsed.labs[id]?.remarks ?? [],
@@ -96,9 +96,9 @@ export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attemp
     const seen = { gradeItems, downloadPath, lastRun: run };
     const fields = { ...toEntryFields(attempt, lab, labsToGrade), ...seen };
     const firstSeen = { firstRun: run, modified: attempt.modified, replacedIn: undefined };
-    // Resubmitting a version that was replaced in this download counts as a new upload.
+    // If a student goes back to a version that they had replaced, it counts as a new upload.
     if (saved) return Object.assign(saved, fields, saved.replacedIn === downloadPath && firstSeen);
-    // An entry imported from a table without a ledger has no digest, so match it by name.
+    // An entry imported from an old table (`lastRun` is 0) has no real digest, so match it by name.
     const imported = digest ? sameName.find(({ lastRun }) => lastRun === 0) : undefined;
     if (imported) return Object.assign(imported, fields, firstSeen, { digest, resultKeys: {} });
     const number = ++ledger.lastNumber;
@@ -115,7 +115,7 @@ export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attemp
   const wasNotSeen = ({ lab, lastRun }: LedgerEntry): boolean =>
     lastRun < run && labsToGrade.some(({ id }) => id === lab);
   const fileIdentity = ({ digest, modified }: LedgerEntry): string => `${digest} ${modified}`;
-  const newFiles = new Set(ledger.entries.filter((one) => one.firstRun === run).map(fileIdentity));
+  const newFiles = new Set(ledger.entries.filter((e) => e.firstRun === run).map(fileIdentity));
   // When an attempt disappears from the download that it came from, forget it only if it was never
   // graded, or if it matched nobody on the roster and the same file is back under a new name.
   const isWithdrawn = (entry: LedgerEntry): boolean =>

@@ -10,13 +10,14 @@ import type { TaskOutcome } from './task-outcome.ts';
 import { describeWriteError } from '../saved/write-errors.ts';
 import type { ScenarioOverrides } from '../suites/runtime/prepare-scenarios.ts';
 
+/** What to bundle into the program that each *host* (sandboxed worker process) runs. */
 export type HostSetup = {
   readonly lab: string;
   /** Maps each scenario ID to its file. */
   readonly scenarios: Readonly<Record<string, string>>;
   /** A file with rules that a suite adds to those of the lab. */
   readonly rules?: string | undefined;
-  /** How a suite has set up each scenario, by ID. */
+  /** The settings that a suite overrides, by scenario ID. */
   readonly setups?: Readonly<Record<string, ScenarioOverrides>>;
   /** Bundler plugins that modify the host program. Tests use them to disable a defense. */
   readonly plugins?: readonly Plugin[];
@@ -72,7 +73,7 @@ class ProcessSource implements HostSource {
   }
 }
 
-/** A pool whose hosts (sandboxed workers) are Node child processes. */
+/** A pool whose hosts are Node child processes. */
 export class ProcessPool extends HostPool {
   readonly #processes: ProcessSource;
 

@@ -53,7 +53,7 @@ const OMITTED: Readonly<Record<string, string>> = {
   Temporal: CLOCK,
 };
 
-/** Whether the code seems to feature-test for `name`. If so, a stub would defeat its fallback. */
+/** Whether the code seems to check if `name` exists. A stub would make that check succeed. */
 const testsForFeature = (code: string, name: string): boolean =>
   new RegExp(`(typeof |globalThis\\.|["'\`])${name}\\b`).test(code);
 

@@ -40,7 +40,7 @@ type Action = {
   readonly ms: Millis;
 };
 
-/** The node with the most frequent action, a description, and the stack of its last occurrence. */
+/** The node that repeats an action most often, a summary, and that action's last stack trace. */
 export type BusiestNode = { readonly node: NodeId; readonly text: string; readonly stack: string };
 
 const nameMessage = (message: Plain): string =>
@@ -69,10 +69,10 @@ export class EventSampler {
   #startedAt: Millis | undefined;
   #events: TraceEvent[] = [];
   #actions: Action[] = [];
-  /** Where the program requested the current effect, which may have been deferred. */
+  /** Where the program requested the current send or save, which may have been deferred. */
   #callSite: Error | undefined;
 
-  /** @param isTraced whether this is a rerun for a report, in which sampling may cost more */
+  /** @param isTraced whether this is a rerun for a report, which starts sampling earlier */
   constructor(run: SampledRun, isTraced: boolean, onSample?: (sample: EventSample) => void) {
     this.#windowEnd = FIRST_WINDOW_END[isTraced ? 'traced' : 'usual'];
     this.#run = run;
@@ -158,7 +158,6 @@ export class EventSampler {
     return { node, text, stack: callSite.stack ?? '' };
   }
 
-  /** Ends the current sample and returns it. */
   close(): EventSample {
     const firstShown = this.#events.length - SAMPLE_ROWS;
     for (const [i, event] of this.#events.entries())

@@ -10,11 +10,12 @@ import {
 /** Far more stack frames than the course's code ever needs. */
 const SPARE_FRAMES = 2000;
 
-const descend = (frames: number): number => (frames === 0 ? 0 : 1 + descend(frames - 1));
+const recurse = (frames: number): number => (frames === 0 ? 0 : 1 + recurse(frames - 1));
 
 /**
  * A simulator that keeps exceptions in the course's code from reaching the program. Monitors,
- * scenarios and filters run inside calls such as `env.net.send`, so the program would be blamed.
+ * scenarios and filters run inside the program's calls, such as `env.net.send`. If their errors
+ * propagated, the program would be blamed for them.
  */
 export class GuardedWorld extends World {
   /** The first error thrown by the course's code. The run stops after that event. */
@@ -34,8 +35,9 @@ export class GuardedWorld extends World {
         if (result instanceof Promise) result.catch((error: unknown) => this.#fail(error));
         return result;
       } catch (error) {
-        // If the program has used up the stack, this overflows too, and the program gets the error.
-        descend(SPARE_FRAMES);
+        // Check for free stack space. If the program has used it up, this call overflows, and the
+        // error propagates to the program, which is the one at fault.
+        recurse(SPARE_FRAMES);
         this.#fail(error);
         return undefined;
       }

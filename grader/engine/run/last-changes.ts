@@ -42,7 +42,7 @@ type Change = Omit<Proof, 'event'> & {
 export const occursAtAny = (citations: readonly NodeAndTime[], event: TraceEvent): boolean =>
   'node' in event && citations.some(({ node, at }) => event.at === at && event.node === node);
 
-/** Truncates a citation, and quotes NaN: in a message, it can only have been the string "NaN". */
+/** Truncates a citation. Quotes NaN, which must be a string: messages can't hold the number. */
 function clipText(description: string): string {
   const text = description.replaceAll(/(?<!")\bNaN\b/g, '"NaN"');
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text;
@@ -109,7 +109,7 @@ function findTrigger(
   return sent?.type === 'send' ? sent : undefined;
 }
 
-/** Cites the last changes to the state that, by the lab's `findStates`, the violation involves. */
+/** Cites the last changes to each piece of state that the lab's `findStates` says is involved. */
 function citeChanges(run: FailedRun, { findStates, labels, lowerLayer }: Kit): Proof[] {
   const isInvolved = createInvolvedPredicate(run, lowerLayer);
   const latest = (findStates?.(run) ?? []).flatMap((state) => {
@@ -132,7 +132,7 @@ function citeChanges(run: FailedRun, { findStates, labels, lowerLayer }: Kit): P
   return [toProof(cite(cause, `sends "${messageText}" to ${cause.to}`)), ...citations];
 }
 
-/** Matches the error for a result that isn't plain data. It has no source line to point to. */
+/** Matches the error for a returned value that isn't plain data, which cites no source line. */
 const NON_PLAIN_RESULT = /NotPlainError: \w+\.result\b/;
 
 /** Adds the message or call that the node was handling at the violation. */

@@ -11,9 +11,10 @@ const countOf = (name: DatagramName): number => Number(name.slice(name.lastIndex
 const DATAGRAM_EVENT = /^(\S+ )(\S+>\S+ .* \d+)( #\d+)?$/s;
 
 /**
- * Matches a run's datagrams with the previous run's by link and send time. Removing a call
- * can change later names (for example, the index in an AppendEntries), so faults would hit the
- * wrong datagrams. But events that don't depend on that call still happen at the same microsecond.
+ * Matches a run's datagrams with the previous run's while a *script* (a recorded run) is shrunk.
+ * The script's faults refer to datagrams by name, but removing a call can change later names (for
+ * example, the index in an AppendEntries). So this matches by link and send time instead: events
+ * that don't depend on the removed call still happen at the same microsecond.
  */
 export class DatagramMatcher {
   /** The datagrams sent in this run, under their new names. */
@@ -28,12 +29,12 @@ export class DatagramMatcher {
   }
 
   readonly match: MatchDatagram = (name: DatagramName, at: Millis) => {
-    const moment = `${name.slice(0, name.indexOf(' '))} ${at}`;
-    const sameTime = this.sent.get(moment);
+    const timeKey = `${name.slice(0, name.indexOf(' '))} ${at}`;
+    const sameTime = this.sent.get(timeKey);
     if (sameTime) sameTime.push(name);
-    else this.sent.set(moment, [name]);
+    else this.sent.set(timeKey, [name]);
     const stem = stemOf(name);
-    const unmatched = this.#previous.get(moment)?.filter((old) => !this.#newNames.has(old)) ?? [];
+    const unmatched = this.#previous.get(timeKey)?.filter((old) => !this.#newNames.has(old)) ?? [];
     const oldName =
       unmatched.find((old) => stemOf(old) === stem) ?? unmatched[0] ?? this.#nextName(stem);
     this.#newNames.set(oldName, name);

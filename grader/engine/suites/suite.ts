@@ -7,6 +7,7 @@ import { scenarioIds, type Lab, type Part } from '../../kit/manifest.ts';
 
 export type { SuiteEntry };
 
+/** Creates a stand-in for a scenario that failed to load. It has no points and always fails. */
 export const createPlaceholder = (part: Part): Scenario => ({
   steps: [`${part.id}1`],
   points: 0,

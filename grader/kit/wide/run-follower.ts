@@ -29,9 +29,8 @@ export type Moment = {
 export type MomentOptions = {
   /** The event types to react to. Defaults to all four. */
   readonly after?: readonly TriggerType[];
-  /** Only matching events are considered. */
   readonly where?: (event: TriggerEvent) => boolean;
-  /** The chance of picking the nth event of a kind. By default, it falls to favor rare kinds. */
+  /** The chance of picking a kind's nth event. The default falls with n, to favor rare kinds. */
   readonly chance?: (nth: number, kind: string) => number;
   /** Classifies messages, overriding the default classification by shape. */
   readonly kindOf?: (message: Plain) => string;
@@ -50,7 +49,7 @@ const followerCounts = new WeakMap<Story, number>();
  */
 export class RunFollower {
   readonly story: Story;
-  /** Its own random number generator, so that adding a follower doesn't affect `story.dice`. */
+  /** A separate random number generator, so that adding a follower doesn't affect `story.dice`. */
   readonly dice: Dice;
   readonly #until: Millis;
   #isStopped = false;

@@ -37,7 +37,7 @@ function pickSubset<T>(items: readonly T[], dice: Dice): T[] {
   return chosen.length > 0 ? chosen : [dice.pick(items)];
 }
 
-const roundToMicros = (ms: number): Millis => Math.round(ms * 1000) / 1000;
+const roundTo3Places = (value: number): number => Math.round(value * 1000) / 1000;
 
 function makeFault(
   kind: SwarmKind,
@@ -70,7 +70,7 @@ function makeFault(
     case 'slow-node':
       return [{ kind, node: dice.pick(victims), factor: Math.round(dice.between(2, 20)) }];
     case 'skew':
-      return [{ kind, node: dice.pick(victims), rate: roundToMicros(dice.between(0.98, 1.02)) }];
+      return [{ kind, node: dice.pick(victims), rate: roundTo3Places(dice.between(0.98, 1.02)) }];
     case 'isolate':
       return [{ kind, node: dice.pick(nodes) }];
     default:
@@ -118,8 +118,8 @@ export function generateSwarm(seed: string, options: SwarmOptions): FaultPlan {
       plan.push({
         ...fault,
         id: faults.length > 1 ? `f${n}.${i + 1}` : `f${n}`,
-        at: roundToMicros(begin),
-        for: roundToMicros(duration),
+        at: roundTo3Places(begin),
+        for: roundTo3Places(duration),
       });
     }
   }
@@ -157,8 +157,8 @@ export function generateStorm(seed: string, options: StormOptions): FaultPlan {
       kind,
       node: dice.pick(victims),
       id: `f${n}`,
-      at: roundToMicros(at),
-      for: roundToMicros(dice.between(...down)),
+      at: roundTo3Places(at),
+      for: roundTo3Places(dice.between(...down)),
     });
   }
   return limitNodesDown(plan, maxDown);

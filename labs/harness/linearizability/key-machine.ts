@@ -12,6 +12,7 @@ export class KeyMachine implements StateMachine {
     this.operations = history.operations;
   }
 
+  /** Returns the next state. `before` is the value read or expected, `after` the one written. */
   step(state: number, operation: number): number {
     const { effect, before, after } = this.operations[operation] as KeyOperation;
     switch (effect) {

@@ -67,7 +67,7 @@ export function describeMessage(message: Plain): string {
 
 const isSameValue = (a: Plain, b: Plain): boolean => a === b || canonical(a) === canonical(b);
 
-/** Descriptions of changes: `[0]` for single values, and `[1]` for arrays, shown last. */
+/** Descriptions of a save's changes. Those to single values are shown before those to arrays. */
 type Changes = readonly [values: string[], arrays: string[]];
 
 /** Number lists up to this length are shown in full, which covers a five-node version vector. */
@@ -126,7 +126,7 @@ function collectItemChanges(
 /** The approximate number of characters that fit in a diagram row. */
 const MAX_ROW_CHARS = 150;
 
-/** Sorts strings by length, and truncates each but the last to its share of the room left. */
+/** Sorts strings by length, and truncates all but the longest so that they share a row fairly. */
 function fitInRow(texts: readonly string[]): readonly string[] {
   let room = MAX_ROW_CHARS;
   return texts
@@ -139,7 +139,7 @@ function fitInRow(texts: readonly string[]): readonly string[] {
     });
 }
 
-/** Summarizes a save in one line, such as `books: receipts 1→2, balances.alice 10→20`. */
+/** Summarizes a save by *cell* (disk key), as in `bank: receipts 1→2, balances.alice 10→20`. */
 export function describeChanges(before: Cells | undefined, after: Cells): string {
   const summaries = Object.entries(after).map(([cell, value]) => {
     if (!before) return cell;
@@ -283,6 +283,6 @@ export function describeTimelineEvent(entry: TimelineEvent, labels: TimelineLabe
   const dropped = outcomes.find((outcome) => outcome.type === 'drop');
   const copy = entry.isCopyHeld || dropped ? 'a copy ' : '';
   const held = outcomes.some((outcome) => outcome.type === 'hold') ? `${copy}held, ` : '';
-  const fatePrefix = `${held}${dropped ? `${describeAction(dropped, labels)}, ` : ''}`;
-  return `${fatePrefix}${text}${altered ? `, ${describeAction(altered, labels)}` : ''}`;
+  const outcomePrefix = `${held}${dropped ? `${describeAction(dropped, labels)}, ` : ''}`;
+  return `${outcomePrefix}${text}${altered ? `, ${describeAction(altered, labels)}` : ''}`;
 }

@@ -66,7 +66,8 @@ export class DiagramDrawing {
 
   #rowLines(item: TimelineEvent, i: number): CanvasLine[] {
     const [previous, next] = [this.#entries[i - 1], this.#entries[i + 1]];
-    // Skip events that share a row: a cause is drawn with its effect, a start with the one before.
+    // Skip events that are drawn in a neighbor's row: a release or fault shares the row of its
+    // effect, and nodes that start at the same time share one row.
     if (
       isReleasedInNext(item, next) ||
       isCauseOfNext(item, next) ||
@@ -95,7 +96,7 @@ export class DiagramDrawing {
     return row.lines;
   }
 
-  /** Labels the fault that begins or ends at `cause`, or else one that has no label yet. */
+  /** If `cause` is a fault's start or end, draws it. Otherwise labels an unlabeled active fault. */
   #drawFaults(row: DiagramRow, item: TimelineEvent, cause: TimelineEvent): void {
     if (isEntryOf(cause, 'fault')) return this.#drawFault(row, cause);
     const unlabeled = item.activeFaults.find(({ id }) => !this.#namedFaults.has(id));

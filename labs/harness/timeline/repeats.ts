@@ -16,17 +16,17 @@ function formatContent(message: Plain): string {
  * link already carried the same content with the same outcome, and no node has started since.
  */
 export function createNewsFilter(events: readonly TraceEvent[]): (event: TraceEvent) => boolean {
-  const fates = new Map<number, string>();
+  const outcomes = new Map<number, string>();
   for (const event of events)
-    if (event.type === 'deliver') fates.set(event.id, 'arrived');
-    else if (event.type === 'drop' && !fates.has(event.id)) fates.set(event.id, event.why);
+    if (event.type === 'deliver') outcomes.set(event.id, 'arrived');
+    else if (event.type === 'drop' && !outcomes.has(event.id)) outcomes.set(event.id, event.why);
   const seen = new Set<string>();
   const repeats = new Set<number>();
   for (const event of events) {
     if (event.type === 'start') seen.clear();
     if (event.type !== 'send') continue;
     const { node, to, id, message } = event;
-    const key = `${node} ${to} ${fates.get(id) ?? 'arrived'} ${formatContent(message)}`;
+    const key = `${node} ${to} ${outcomes.get(id) ?? 'arrived'} ${formatContent(message)}`;
     if (seen.has(key)) repeats.add(id);
     seen.add(key);
   }

@@ -44,8 +44,8 @@ function nodesInEvent(event: TraceEvent): readonly NodeId[] {
   }
 }
 
-const LIFE_EVENTS = ['start', 'crash', 'torn', 'pause', 'resume'];
-const ALWAYS_SHOWN = [...LIFE_EVENTS, 'fault', 'calm', 'note', 'bug', 'violation'];
+const LIFECYCLE_EVENTS = ['start', 'crash', 'torn', 'pause', 'resume'];
+const ALWAYS_SHOWN = [...LIFECYCLE_EVENTS, 'fault', 'calm', 'note', 'bug', 'violation'];
 
 function isImportant({ event, isProof }: TimelineEvent, { focus, pins }: TraceSelection): boolean {
   return isProof || !focus || ALWAYS_SHOWN.includes(event.type) || focus(event) || !!pins?.(event);
@@ -77,19 +77,19 @@ function concernsNodes(item: TimelineEvent, nodes: readonly NodeId[], form: Time
 const isFailure = ({ event }: TimelineEvent): boolean =>
   event.type === 'violation' || event.type === 'bug';
 
-/** Marks the events cited in a *proof*, the rows of evidence that come with a rule violation. */
+/** Sets `isProof` on the events that a rule violation cites as evidence (its *proof*). */
 function markProofs(items: readonly TimelineEvent[]): void {
-  const rows = items.flatMap(({ event }) => (event.type === 'violation' ? event.proof : []));
+  const cited = items.flatMap(({ event }) => (event.type === 'violation' ? event.proof : []));
   for (const item of items) {
     const { event } = item;
     const isFirstStart = event.type === 'start' && event.life === 1;
     item.isProof =
       event.type !== 'violation' &&
-      rows.some((row) => isEventOfRow(row, event) && (row.event !== undefined || !isFirstStart));
+      cited.some((row) => isEventOfRow(row, event) && (row.event !== undefined || !isFirstStart));
   }
 }
 
-/** In a long *burst* (one node's events in one instant), show this many proof rows at each end. */
+/** Of a long *burst* (one node's events in one instant), show this many cited events per end. */
 const BURST_EDGE = 12;
 
 /** Returns the events in the selected window, plus proof events from anywhere in the trace. */
@@ -123,7 +123,7 @@ function selectWindow(items: readonly TimelineEvent[], selection: TraceSelection
 }
 
 /** Adds back the starts, crashes and pauses of active nodes within the range that is shown. */
-function addLifeEvents(
+function addLifecycleEvents(
   all: readonly TimelineEvent[],
   kept: readonly TimelineEvent[],
 ): readonly TimelineEvent[] {
@@ -133,9 +133,9 @@ function addLifeEvents(
   const active = new Set(kept.flatMap(({ event }) => nodesInEvent(event)));
   return all.filter((item, i) => {
     const { event } = item;
-    const isLifeEvent =
-      LIFE_EVENTS.includes(event.type) && 'node' in event && active.has(event.node);
-    return shown.has(item) || (isLifeEvent && i > from && i < to);
+    const isLifecycleEvent =
+      LIFECYCLE_EVENTS.includes(event.type) && 'node' in event && active.has(event.node);
+    return shown.has(item) || (isLifecycleEvent && i > from && i < to);
   });
 }
 
@@ -153,7 +153,7 @@ function addGaps(
   let lastShownAt = all[0]?.event.at ?? 0;
   const addGap = (until: Millis): void => {
     const isPartial = lastShownAt < completeFrom && until > lastShownAt;
-    // A partial trace shows shorter gaps too, but not as short as the latency of one message.
+    // Where the trace is incomplete, mark shorter gaps too, unless one message could take as long.
     if (omitted > 0 || until - lastShownAt >= (isPartial ? MIN_QUIET_GAP / 10 : MIN_QUIET_GAP))
       entries.push({ eventCount: omitted, ms: until - lastShownAt, isPartial });
     omitted = 0;
@@ -200,7 +200,7 @@ export function selectEntries(
   const requested = selection.nodes;
   markProofs(items);
   const relevant = requested ? items.filter((item) => concernsNodes(item, requested, form)) : items;
-  const kept = addLifeEvents(relevant, selectWindow(relevant, selection));
+  const kept = addLifecycleEvents(relevant, selectWindow(relevant, selection));
   const nonFaults = kept.filter(({ event }) => event.type !== 'fault');
   const active = new Set(nonFaults.flatMap(({ event }) => nodesInEvent(event)));
   const nodes = requested ?? allNodes.filter((node) => active.has(node));

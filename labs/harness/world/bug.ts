@@ -1,7 +1,7 @@
 import { TodoError } from '../todo.ts';
 import type { Bug } from './trace.ts';
 
-/** The location (`where`) reported for a *bug*, or uncaught error, that is a promise rejection. */
+/** The location reported for a `Bug` (an uncaught error) that came from a rejected promise. */
 export const UNHANDLED_REJECTION = 'a rejection that nobody handled';
 
 /** Finds a property's descriptor on an object or its prototype chain. */
@@ -60,6 +60,6 @@ export function toBug(error: unknown): Bug {
     message: readText(error, 'message', ''),
     stack: errorStack(error),
   };
-  const step = error instanceof TodoError ? readText(error, 'step', '') : '';
+  const step = error instanceof TodoError ? readText(error, 'step', '') : ''; // Such as 'A2'.
   return step === '' ? bug : { ...bug, step };
 }

@@ -1,4 +1,4 @@
-/** Holds the `Env` of one *life*, a node's run from start to crash. A restart reloads this file. */
+/** Holds a node's `Env` for one *life* (from start to crash). A restart reloads this module. */
 import type { Env } from '#harness';
 
 type AnyEnv = Env<Record<string, (args: unknown) => unknown>, Record<string, unknown>>;
