@@ -4,7 +4,8 @@ export type EventPredicate = (event: TraceEvent) => boolean;
 
 /**
  * Selects the events in the timeline of a *play*, a demo run whose outcome the student predicts.
- * Violations and exceptions are always shown. Ranges use events, since times vary by program.
+ * Violations and exceptions are always shown. A range is bounded by events rather than times,
+ * because timing depends on the program.
  * @example focus: { nodes: ['c1', 'c2'], hide: ['send'] }
  */
 export type PlayFocus = {
@@ -12,7 +13,7 @@ export type PlayFocus = {
   readonly nodes?: readonly NodeId[];
   /** Hides everything before the first matching event. */
   readonly from?: EventPredicate;
-  /** Hides everything after the first match at or after the event that settles the prediction. */
+  /** Ends the timeline at the first match, searching from the event that decides the outcome. */
   readonly until?: EventPredicate;
   /** Ranges to hide: the events between the first `after` and the next `before`. */
   readonly skip?: readonly { readonly after: EventPredicate; readonly before: EventPredicate }[];
@@ -76,7 +77,7 @@ function createHidePredicate(
     !isKept(event) && (matchesHide(event) || ('id' in event && hiddenMessageIds.has(event.id)));
 }
 
-/** Returns the events to show. `outcomeIndex` is the event that settles the prediction, or -1. */
+/** Returns the events to show. `outcomeIndex` is the index of the deciding event, or -1. */
 export function applyFocus(
   focus: PlayFocus | undefined,
   events: readonly TraceEvent[],
@@ -89,7 +90,7 @@ export function applyFocus(
   return events.filter((event, i) => {
     const column = findColumn(event);
     const isSkipped = ranges.some(([first, last]) => i >= first && i <= last);
-    // Events in transit, such as drops, are drawn next to their send, so they're hidden with it.
+    // A network event, such as a drop, is drawn next to its message's send, so it's hidden with it.
     const isOrphan = 'from' in event && event.type !== 'deliver' && !shownSendIds.has(event.id);
     const isInFocus =
       (column === undefined || !focus.nodes || focus.nodes.includes(column)) &&

@@ -35,7 +35,7 @@ export class Quorum<P extends Protocol<P>> {
   protected readonly servers: readonly NodeId[];
   private readonly handlers: P;
 
-  /** @param handlers must be synchronous */
+  /** @param handlers this server's RPC handlers, which must be synchronous */
   constructor(env: Env<P>, servers: readonly NodeId[], handlers: P) {
     this.env = env;
     this.servers = servers;

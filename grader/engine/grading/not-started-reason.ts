@@ -1,27 +1,27 @@
 import type { Part } from '../../kit/manifest.ts';
 import type { Submission } from '../programs/submission.ts';
-import type { GradedScenario as Row } from './score.ts';
+import type { GradedScenario as Result } from './score.ts';
 
 /**
- * Adds to a scenario's result (`row`) why it is `not-started`. This applies only to independent
+ * Records in a result why the scenario counts as `not-started`. This applies only to independent
  * parts, which are optional and can be done in any order. The first reason that holds is used:
  * 1. The part's starter code is unedited. The result then points to the part's first step.
- * 2. The step tests a fault that the program doesn't declare in `survives` (it is `unclaimed`).
+ * 2. The step tests an `unclaimed` fault: one missing from the program's exported `survives` list.
  */
-export function addNotStartedReason(row: Row, part: Part, submission: Submission): Row {
-  if (row.verdict !== 'not-started' || !part.independent) return row;
+export function addNotStartedReason(result: Result, part: Part, submission: Submission): Result {
+  if (result.verdict !== 'not-started' || !part.independent) return result;
   const isEdited = submission.isEdited(part);
-  const { unclaimed, ...rest } = row;
+  const { unclaimed, ...rest } = result;
   if (isEdited === false)
     return {
       ...rest,
       isEdited,
-      failure: { places: [], ...row.failure, step: part.steps[0]?.id ?? '' },
+      failure: { places: [], ...result.failure, step: part.steps[0]?.id ?? '' },
     };
-  const baseRow = { ...rest, ...(isEdited && { isEdited }) };
-  if (!unclaimed) return baseRow;
+  const baseResult = { ...rest, ...(isEdited && { isEdited }) };
+  if (!unclaimed) return baseResult;
   const { file, text } = submission.readFile(part.files[0] ?? '');
-  // The file may only re-export `survives` from a different file.
+  // Name the file only if it mentions `survives`, which might be declared in a different file.
   const declaresSurvives = /^[^/*\n]*\bsurvives\b/m.test(text);
-  return { ...baseRow, unclaimed: { ...unclaimed, ...(declaresSurvives && { file }) } };
+  return { ...baseResult, unclaimed: { ...unclaimed, ...(declaresSurvives && { file }) } };
 }

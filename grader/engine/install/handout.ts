@@ -1,4 +1,4 @@
-/** The options of `init`, which packs the course for students. Only a packed course has them. */
+/** The options with which `init` packaged this copy of the course for students. */
 export type Handout = {
   /** The IDs of the labs that students receive. */
   readonly labs: readonly string[];
@@ -6,9 +6,9 @@ export type Handout = {
   readonly hasSolutions: boolean;
 };
 
-// `init` rewrites the next line when it packs the course.
+// Undefined in the course's repository. `init` rewrites the next line in the students' copy.
 export const HANDOUT = undefined as Handout | undefined;
 
-/** Whether students get this lab. Other labs are packed too, since labs depend on each other. */
+/** Whether students get this lab. The package has the other labs too, as dependencies. */
 export const isInStudentCopy = ({ id }: { readonly id: string }): boolean =>
   HANDOUT?.labs.includes(id) ?? true;

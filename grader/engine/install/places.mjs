@@ -4,10 +4,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
-/** Lists what `init` wrote. A folder with this file is a *workspace*, where a student works. */
+/** This file lists what `init` wrote. It marks a *workspace*, the folder that a student uses. */
 export const RECORD_FILE = '.course/workspace.json';
 export const LAUNCHER_FILE = '.course/start.mjs';
-/** The compressed solutions, correct and buggy. Only the students' packed course has this file. */
+/** The compressed solutions, correct and buggy. Only the package for students has this file. */
 export const SOURCES_FILE = 'sources.json.gz';
 
 const isWorkspace = (folder) => fs.existsSync(path.join(folder, RECORD_FILE));
@@ -33,7 +33,7 @@ export const findWorkspace = (root) =>
     ? (findOwnWorkspace(root) ?? findEnclosingWorkspace(process.cwd()) ?? process.cwd())
     : root;
 
-/** If a separately installed course runs inside a workspace, returns its start script. */
+/** If `root` is run inside a workspace with its own course, returns that course's start script. */
 export function findOtherLauncher(root) {
   const workspace = findWorkspace(root);
   const launcher = path.join(workspace, LAUNCHER_FILE);

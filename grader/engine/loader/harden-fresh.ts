@@ -1,6 +1,6 @@
 type Harden = <T>(value: T) => T;
 
-/** An `Env` is two objects deep. The limit also stops the recursion on cycles. */
+/** Enough for a node's API object (`Env`), which has two levels. The limit also stops cycles. */
 const MAX_DEPTH = 3;
 
 /** Whether a function has only a primitive `length` and `name`, and so nothing more to freeze. */
@@ -12,9 +12,9 @@ const isBare = (value: { name: unknown; length: unknown }, keys: readonly unknow
   typeof value.name === 'string';
 
 /**
- * Returns a faster equivalent of the sandbox's `harden` (deep freeze) for the plain objects of
- * arrow functions created at each node start. `harden` tracks every object in a WeakSet, which only
- * pays off for shared objects. Values of any other shape fall back to `harden`.
+ * Returns a faster equivalent of the sandbox's `harden` (deep freeze) for the fresh objects
+ * that each node gets when it starts. `harden` tracks every object in a WeakSet, which pays off
+ * only for shared ones. Anything but plain objects and arrow functions falls back to `harden`.
  */
 export function createFreshHardener(harden: Harden): Harden {
   harden([Object.prototype, Function.prototype]);

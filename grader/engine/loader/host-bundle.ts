@@ -34,8 +34,8 @@ export async function bundleProgram(
     format: 'esm',
     platform: 'node',
     target: 'node20',
-    // External packages load from node_modules. SES must be bundled, or it would load before the
-    // polyfills that it has to freeze.
+    // External packages load from node_modules. SES, the sandbox library, must be bundled, or it
+    // would load before the polyfills that it has to freeze.
     external: EXTERNAL,
     logLevel: 'silent',
     plugins: [...plugins],
@@ -108,19 +108,19 @@ export const quotePath = (file: string): string => JSON.stringify(file.split(pat
 /**
  * Generates a host's entry module from a lab's name and a map from scenario ID to file.
  * @param rules a file with the additional rules of a suite (a custom set of scenarios)
- * @param setups the fields that the suite overrides in each scenario, by scenario ID
+ * @param overrides the fields that the suite overrides in each scenario, by scenario ID
  */
 export function hostProcessSource(
   lab: string,
   scenarios: Readonly<Record<string, string>>,
   rules?: string,
-  setups?: object,
+  overrides?: object,
 ): string {
   const files = Object.entries(scenarios);
   const modules = files.map(([id], i) => `${JSON.stringify(id)}: s${i}`).join(', ');
   const prepare = quotePath(path.join(ROOT, 'grader/engine/suites/runtime/prepare-scenarios.ts'));
-  const scenarioTable = setups
-    ? `prepareScenarios({ ${modules} }, ${JSON.stringify(setups)})`
+  const scenarioTable = overrides
+    ? `prepareScenarios({ ${modules} }, ${JSON.stringify(overrides)})`
     : `{ ${modules} }`;
   return [
     `import { serve } from ${quotePath(path.join(ROOT, 'grader/engine/host/host.ts'))};`,
@@ -128,7 +128,7 @@ export function hostProcessSource(
     `import { kit } from ${quotePath(path.join(ROOT, 'grader/labs', lab, 'story/index.ts'))};`,
     rules === undefined ? 'const rules = undefined;' : `import { rules } from ${quotePath(rules)};`,
     ...files.map(([, file], i) => `import s${i} from ${quotePath(file)};`),
-    ...(setups ? [`import { prepareScenarios } from ${prepare};`] : []),
+    ...(overrides ? [`import { prepareScenarios } from ${prepare};`] : []),
     `serve({ kit: addRules(kit, rules), scenarios: ${scenarioTable} });`,
   ].join('\n');
 }

@@ -20,8 +20,9 @@ function readStrings(source: string, field: string): string[] {
 }
 
 /**
- * Parses a mutant's declaration from its source, packed or not. Importing it would run the labs it
- * depends on, which may be student code, and would need a loader that bundled commands lack.
+ * Parses a mutant's declaration from its original or packaged source. Importing the mutant would
+ * run the labs it depends on, which may be student code, and bundled commands have no TypeScript
+ * loader. `killers` lists the scenarios that catch the bug.
  */
 export function parseDeclaration(source: string): Omit<MutantDeclaration, 'bug'> | undefined {
   const code = source.replaceAll(/^\s*\/\/.*$/gm, '');
@@ -45,6 +46,7 @@ export async function readKnownMistakes(lab: Lab): Promise<KnownMistake[]> {
       const killer = suite.find(({ id }) => id === declaration?.killers[0]);
       if (!declaration || !killer || killer.loadError !== undefined) return [];
       const name = path.basename(file, '.ts');
+      // A puzzle is a mutant that students can debug as an exercise.
       const puzzle = puzzles.includes(name) && { puzzle: name };
       return [{ ...declaration, step: lastStepOf(killer.scenario), ...puzzle }];
     });

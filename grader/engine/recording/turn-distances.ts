@@ -1,8 +1,11 @@
-/** Traces a violation back through a run's turns (handler executions), for rank-suspects.ts. */
+/**
+ * Helps rank-suspects.ts rank the code that may have caused a violation. A *turn* is the code that
+ * a node runs for one event. The closer a turn is to the violation, the more suspect its code is.
+ */
 import { findEvidenceTurns, findTurnsAt, type ViolationEvidence } from './evidence.ts';
 import type { ProbeSite, Recording, Turn } from './recording.ts';
 
-const EVIDENCE_DISTANCE = 0.5; // For a turn behind an event that the violation cites.
+const EVIDENCE_DISTANCE = 0.5; // For a turn that produced an event that the violation cites.
 const CAUSE_STEP = 0.25; // Added for each step back to a turn's direct cause.
 const SAME_NODE_STEP = 1.5; // Added for a step back to any earlier turn of the same node.
 const MAX_DISTANCE = 4; // For an unrelated turn.
@@ -10,14 +13,14 @@ const MAX_DISTANCE = 4; // For an unrelated turn.
 const listCauses = ({ sender, resumes = [] }: Turn): number[] => [sender ?? [], resumes].flat();
 
 /**
- * Each turn's causal distance from a violation. A turn leads back to the sender of its message, to
- * the turns that it resumes, and more weakly to earlier turns, which built its node's state.
+ * Returns each turn's causal distance from a violation. A turn's direct causes are the turn that
+ * sent its message and the turns that it resumes. Earlier turns of its node are weaker causes.
  */
 export function measureDistances(recording: Recording, violation: ViolationEvidence): number[] {
   const evidence = new Set(findEvidenceTurns(recording, violation).evidence);
-  const last = new Set(findTurnsAt(recording, violation));
+  const violatingTurns = new Set(findTurnsAt(recording, violation));
   const distances = recording.turns.map((turn): number =>
-    last.has(turn) ? 0 : evidence.has(turn) ? EVIDENCE_DISTANCE : MAX_DISTANCE,
+    violatingTurns.has(turn) ? 0 : evidence.has(turn) ? EVIDENCE_DISTANCE : MAX_DISTANCE,
   );
   const nodeDistances = new Map([[violation.node, SAME_NODE_STEP]]);
   for (const [i, turn] of [...recording.turns.entries()].toReversed()) {
@@ -35,12 +38,12 @@ export function measureDistances(recording: Recording, violation: ViolationEvide
  * read after a restart, or an `await` that resumed because a call timed out.
  */
 export function findFaultSites({ turns, sites, functions, isStuck }: Recording): ProbeSite[][] {
-  const sinceRestart = new Map<string, Set<ProbeSite>>();
+  const loadsSinceRestart = new Map<string, Set<ProbeSite>>();
   const isLoad = ({ funcIndex, line }: ProbeSite) =>
     functions[funcIndex]?.lines[line - functions[funcIndex].first]?.includes('disk.load');
   return turns.map(({ node, cause, resumes = [], visits }) => {
-    if (cause?.isRestart) sinceRestart.set(node, new Set());
-    const seen = sinceRestart.get(node);
+    if (cause?.isRestart) loadsSinceRestart.set(node, new Set());
+    const seen = loadsSinceRestart.get(node);
     // A call timed out if a timer (a turn with no `cause`) resumed it with undefined. If the
     // violation is a lack of progress, ignore timeouts: they are its effect, not its cause.
     const effects = cause || isStuck ? [] : resumes.flatMap((i) => turns[i]?.effects ?? []);
@@ -48,7 +51,8 @@ export function findFaultSites({ turns, sites, functions, isStuck }: Recording):
     const isCall = (site: number) => calls.some((call) => call?.line === sites[site]?.line);
     const isTimeout = visits.some((v) => v.values.includes('undefined') && isCall(v.site));
     const isNew = (site: ProbeSite) => seen?.has(site) === false && seen.add(site);
-    const ran = visits.flatMap(({ site }) => sites[site] ?? []);
-    return ran.filter((site) => (site.kind === 'resume' ? isTimeout : isLoad(site) && isNew(site)));
+    return visits
+      .flatMap(({ site }) => sites[site] ?? [])
+      .filter((site) => (site.kind === 'resume' ? isTimeout : isLoad(site) && isNew(site)));
   });
 }

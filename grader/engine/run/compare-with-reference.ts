@@ -4,7 +4,7 @@ import type { DependencyContext, GradedScenario } from '../grading/score.ts';
 import type { Program, Submission } from '../programs/submission.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 
-/** The default seed count, so that `--seeds 5000` doesn't run 5,000 seeds twice. */
+/** The maximum number of seeds to rerun, so that `--seeds 5000` doesn't run them all twice. */
 const MAX_SEEDS = 40;
 /** The CPU time limit for one scenario. Nearly all take less than a second. */
 const MAX_CPU_MS = 3000;
@@ -22,32 +22,32 @@ export function chooseComparedSeeds(
 }
 
 /**
- * Reruns each scenario that failed on top of the student's own earlier labs (`below`), using their
- * reference solutions instead, so that the report can say which lab has the bug.
+ * If a scenario failed while using the student's code for earlier labs, reruns it with the
+ * reference solutions of those labs, so that the report can say which lab has the bug.
  */
 export async function compareWithReference(
-  rows: readonly GradedScenario[],
+  results: readonly GradedScenario[],
   seedsOf: (id: string) => RunTask['seeds'],
   submission: Submission,
   runner: TaskRunner,
 ): Promise<GradedScenario[]> {
-  const failed = rows.filter(({ failure }) => failure?.dependencies);
+  const failed = results.filter(({ failure }) => failure?.dependencies);
   const program = failed.length > 0 && (await submission.bundleOnReference?.());
-  if (!program) return [...rows];
-  const results = new Map<string, DependencyContext['reference']>();
+  if (!program) return [...results];
+  const referenceResults = new Map<string, DependencyContext['reference']>();
   const deadline = performance.now() + MAX_WAIT_MS;
   // Run scripted scenarios first: they have fewer seeds, and reveal a bug just as well.
   const ordered = failed.toSorted((a, b) => a.seeds.asked - b.seeds.asked);
   await runConcurrently(ordered, runner.jobs, async ({ id, failure }) => {
     if (performance.now() > deadline) return;
     const seeds = chooseComparedSeeds(seedsOf(id), failure?.seed?.number);
-    results.set(id, await runOnReference(id, seeds, program, runner));
+    referenceResults.set(id, await runOnReference(id, seeds, program, runner));
   });
-  return rows.map((row) => {
-    const reference = results.get(row.id);
-    if (!row.failure?.dependencies || !reference) return row;
-    const dependencies = { ...row.failure.dependencies, reference };
-    return { ...row, failure: { ...row.failure, dependencies } };
+  return results.map((result) => {
+    const reference = referenceResults.get(result.id);
+    if (!result.failure?.dependencies || !reference) return result;
+    const dependencies = { ...result.failure.dependencies, reference };
+    return { ...result, failure: { ...result.failure, dependencies } };
   });
 }
 

@@ -2,7 +2,7 @@ import type { RpcMessage, TraceEvent } from '#harness';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { isFields } from '../../kit/values.ts';
 
-/** Describes the problem if an RPC message forged (made up) by the scenario is malformed. */
+/** Returns an error message if the scenario forged an RPC message that lacks a required field. */
 export function findForgeProblem(event: TraceEvent, kit: LabKit): string | undefined {
   if (event.type !== 'send' || !event.forged || kit.allowsMalformedMessages) return undefined;
   const { message, node, to } = event;

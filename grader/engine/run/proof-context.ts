@@ -14,7 +14,7 @@ import { cite } from '../../kit/values.ts';
 
 /** An action this soon after a message is probably a reaction to it. */
 const MAX_REACTION_TIME: Millis = 50;
-/** A proof that cites this many events is long enough without the restart. */
+/** No restart is added to a violation that already cites this many events. */
 const MAX_PROOF_EVENTS = 5;
 
 /**
@@ -37,10 +37,10 @@ export class ProofContext {
     const { node, at, proof } = violation;
     const [restart, input] = [this.#restarts.get(node), this.#lastInputs.get(node)];
     const context: Proof[] = [];
-    const isRestartShown = proof.some((row) => restart && isEventOfRow(row, restart));
-    // If the proof already reaches back before the violation, skip a restart that precedes it.
+    const isRestartShown = proof.some((cited) => restart && isEventOfRow(cited, restart));
+    // Omit a restart that is older than the whole proof, if the proof already cites earlier events.
     const isRestartOlder =
-      proof.some((row) => row.at < at) && proof.every((row) => row.at > (restart?.at ?? 0));
+      proof.some((cited) => cited.at < at) && proof.every((cited) => cited.at > (restart?.at ?? 0));
     if (restart && !isRestartShown && !isRestartOlder && proof.length < MAX_PROOF_EVENTS)
       context.push(toProof(cite(restart, 'restarts')));
     if (input && proof.length === 1 && at - input.at <= MAX_REACTION_TIME)
@@ -49,7 +49,7 @@ export class ProofContext {
   }
 }
 
-/** A message or call that the program sees. It never sees a late reply. */
+/** Whether the program receives the event. A `late` reply is dropped, since its call has ended. */
 export const isNodeInput = (event: TraceEvent): event is EventOf<'deliver' | 'invoke'> =>
   event.type === 'invoke' || (event.type === 'deliver' && !event.late);
 
@@ -57,18 +57,18 @@ export const isNodeInput = (event: TraceEvent): event is EventOf<'deliver' | 'in
 const isCrashOrRestart = (event: TraceEvent): event is EventOf<'crash' | 'start'> =>
   event.type === 'crash' || (event.type === 'start' && event.life > 1);
 
-/** Sets `isCrashFree` if no node in the proof crashes or restarts from its first event on. */
+/** Sets `isCrashFree` if no cited node has crashed or restarted since the first cited event. */
 export function markCrashFree(
   { isCrashFree: _, ...violation }: Violation,
   rule: Pick<Rule, 'withoutCrash'> | undefined,
   events: readonly TraceEvent[],
 ): Violation {
   if (!rule?.withoutCrash) return violation;
-  const rows = [violation, ...violation.proof];
-  const from = Math.min(...rows.map(({ at }) => at));
+  const citedEvents = [violation, ...violation.proof];
+  const from = Math.min(...citedEvents.map(({ at }) => at));
   const hasCrash = events
     .filter(isCrashOrRestart)
-    .some(({ at, node }) => at >= from && rows.some((row) => row.node === node));
+    .some(({ at, node }) => at >= from && citedEvents.some((cited) => cited.node === node));
   return hasCrash ? violation : { ...violation, isCrashFree: true };
 }
 

@@ -17,7 +17,7 @@ function omitUnhashedFields(event: TraceEvent): object {
 export const eventHash = (event: TraceEvent): number =>
   hashText(JSON.stringify(omitUnhashedFields(event)));
 
-/** A student's debug output doesn't affect a run, so it may differ between runs. */
+/** A student's debug output (`say`) doesn't affect a run, so it may differ between runs. */
 const isCompared = ({ type }: TraceEvent): boolean => type !== 'say';
 
 export const byteSize = (data: unknown): number => pack(data, 'data').bytes;
@@ -30,8 +30,8 @@ const MAX_TRACE_BYTES = 20_000_000;
 export const MAX_TRACE_EVENTS = 400;
 
 /**
- * Counts a run's events and keeps the last ones. It also keeps those in `proof` (a violation's
- * evidence), those that `isPinned` selects, and the start of each fault that is still active.
+ * Counts a run's events and keeps the last ones. It also keeps the events that a violation cites
+ * (`proof`), those that `isPinned` selects, and the start of each fault that is still active.
  */
 export class TraceTail {
   count = 0;
@@ -89,10 +89,10 @@ function omitEndedFaults(events: readonly TraceEvent[]): TraceEvent[] {
 }
 
 export function findDivergence(
-  oneRun: readonly TraceEvent[],
-  otherRun: readonly TraceEvent[],
+  firstRun: readonly TraceEvent[],
+  secondRun: readonly TraceEvent[],
 ): Divergence | undefined {
-  const [a, b] = [oneRun.filter(isCompared), otherRun.filter(isCompared)];
+  const [a, b] = [firstRun.filter(isCompared), secondRun.filter(isCompared)];
   for (let i = 0; i < Math.max(a.length, b.length); i++) {
     const [one, other] = [a[i], b[i]];
     if (one && other && JSON.stringify(one) === JSON.stringify(other)) continue;

@@ -9,8 +9,8 @@ import {
 } from '#harness';
 
 /**
- * A part of a script (a recorded run) that can be removed on its own. Nodes can't: a missing node
- * is an outage that the scenario never injected, and it can trigger a different bug.
+ * A part of a script (a recorded run) that the shrinker can remove on its own. Nodes are never
+ * removed: that would be an outage that the scenario didn't inject, and could trigger another bug.
  */
 export type ScriptPiece =
   /** A fault started by `script.steps[step]`. `nth` is its index in that step's plan, or 0. */
@@ -88,26 +88,26 @@ function fateWithout(fate: Fate, isRemoved: (kind: keyof Fate) => boolean): Fate
 
 export function removePieces(script: Script, pieces: readonly ScriptPiece[]): Script {
   const removedKeys = new Set(pieces.map(pieceKey));
-  const removes = (...words: (string | number)[]): boolean => removedKeys.has(words.join(' '));
+  const isRemoved = (...parts: (string | number)[]): boolean => removedKeys.has(parts.join(' '));
   const steps = script.steps.flatMap((step, i): ScriptStep[] => {
     const { action } = step;
     if (action.do === 'plan') {
-      const plan = action.plan.filter((fault, nth) => !removes('step', i, nth));
+      const plan = action.plan.filter((fault, nth) => !isRemoved('step', i, nth));
       return [{ ...step, action: { ...action, plan } }];
     }
-    return removes('step', i, 0) ? [] : [step];
+    return isRemoved('step', i, 0) ? [] : [step];
   });
-  const dropsLatencies = removes('latencies');
+  const dropsLatencies = isRemoved('latencies');
   const editedNames = new Set(pieces.map((piece) => ('datagram' in piece ? piece.datagram : '')));
   const isRemovedFrom = (name: DatagramName) => (kind: keyof Fate) =>
-    kind === 'latency' ? dropsLatencies : removes(kind, name);
+    kind === 'latency' ? dropsLatencies : isRemoved(kind, name);
   const fates = script.fates.map((entry) => {
     const [name, fate] = entry;
     return dropsLatencies || editedNames.has(name)
       ? ([name, fateWithout(fate, isRemovedFrom(name))] as const)
       : entry;
   });
-  return { ...script, ...(removes('network') && { network: reliableLink }), steps, fates };
+  return { ...script, ...(isRemoved('network') && { network: reliableLink }), steps, fates };
 }
 
 /** Truncates a script at time `at`, usually the time of the violation. */

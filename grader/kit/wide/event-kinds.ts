@@ -12,7 +12,7 @@ const MAX_TAG_LENGTH = 24;
 const isDigit = (char = ''): boolean => char >= '0' && char <= '9';
 
 /** Replaces each number with `#`. A regular expression would be much slower in the sandbox. */
-function hideNumbers(text: string): string {
+function maskNumbers(text: string): string {
   let masked = '';
   for (let i = 0; i < text.length; i++)
     masked += isDigit(text[i]) ? (isDigit(text[i - 1]) ? '' : '#') : text.charAt(i);
@@ -22,7 +22,7 @@ function hideNumbers(text: string): string {
 function listFeatures(name: string, value: Plain | undefined, depth: number): string[] {
   if (typeof value === 'boolean' || value === null) return [`${name}=${value}`];
   if (typeof value === 'string')
-    return TAGS.has(name) && value.length <= MAX_TAG_LENGTH ? [hideNumbers(value)] : [];
+    return TAGS.has(name) && value.length <= MAX_TAG_LENGTH ? [maskNumbers(value)] : [];
   if (Array.isArray(value)) return value.length > 0 ? [`${name}[]`] : [];
   if (!isFields(value) || depth === MAX_DEPTH) return [];
   const names = Object.keys(value);
@@ -34,6 +34,6 @@ function listFeatures(name: string, value: Plain | undefined, depth: number): st
 /** Classifies a message, for example as `rpc-reply AppendEntries success=false`. */
 export const kindOfMessage = (message: Plain): string => listFeatures('kind', message, 0).join(' ');
 
-/** Classifies a save by the cells that it writes, for example as `log snapshot`. */
+/** Classifies a save by the cells (keys on disk) that it writes, for example as `log snapshot`. */
 export const kindOfSave = (cells: Cells): string =>
-  [...new Set(Object.keys(cells).map(hideNumbers))].toSorted().join(' ');
+  [...new Set(Object.keys(cells).map(maskNumbers))].toSorted().join(' ');

@@ -21,7 +21,7 @@ export type LateCopies = {
 
 /**
  * Copies a random sample of each message type, and delivers each copy after a random delay or when
- * the scenario ends all faults. `run`, from `followRun(story)`, watches the run for messages.
+ * the scenario ends all faults. Create `run` with `followRun(story)`.
  */
 export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}): LateCopies {
   const { dice: random, story } = run;

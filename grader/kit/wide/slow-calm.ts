@@ -2,8 +2,8 @@ import type { LinkDials } from '#harness';
 import type { Story } from '../story.ts';
 
 /**
- * For a scenario (`Story`) that tests progress on a slow network. Ends all faults, and applies the
- * latency and loss settings in `link`, which must stay within the lab's limits.
+ * Begins a calm (fault-free) period on a slow network, so that a scenario can test progress there.
+ * `link` holds the latency and loss settings for every link, and must be within the lab's limits.
  */
 export function beginSlowCalm({ nemesis: faults, world }: Story, link: LinkDials): void {
   faults.endAllFaults();

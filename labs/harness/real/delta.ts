@@ -1,4 +1,4 @@
-/** The difference between two values of a cell (a key on disk), so a save writes only that. */
+/** Diffs two values of a cell (a key on disk), so that a save writes only what changed. */
 import type { Plain } from '../env.ts';
 import { isFields, type Fields } from '../data/fields.ts';
 import { pack } from '../data/plain.ts';
@@ -15,7 +15,7 @@ export type Delta =
 const isStructure = (value: Plain | undefined): value is Fields | readonly Plain[] =>
   typeof value === 'object' && value !== null;
 
-/** Compares two results of `pack` in full, because a hash collision would corrupt the disk. */
+/** Deep equality. Matching hashes aren't enough, because a collision would corrupt the disk. */
 export function isEqual(a: Plain | undefined, b: Plain | undefined): boolean {
   if (a === b) return true;
   if (!isStructure(a) || !isStructure(b) || Array.isArray(a) !== Array.isArray(b)) return false;
@@ -33,7 +33,7 @@ const haveSameFields = (a: Fields, b: Fields): boolean => {
   return keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key));
 };
 
-/** Computes a delta. Both values must be packed, so shared parts can be compared by identity. */
+/** Computes a delta. Both values must come from `pack`, which keeps shared parts identical. */
 export function findDelta(before: Plain | undefined, after: Plain): Delta {
   if (Array.isArray(before) && Array.isArray(after)) {
     const { front, end } = countSharedItems(before, after, isEqual);

@@ -6,8 +6,7 @@ import { isEntryOf } from './pairing.ts';
 import { isGap, type SelectedTrace } from './select.ts';
 import { clipText, makePrintable, textWidth, wrapText } from './text.ts';
 
-/** The maximum width of the column of node names. */
-const MAX_ACTOR_WIDTH = 20;
+const MAX_NAME_WIDTH = 20;
 
 function chooseStyle({ event: { type } }: TimelineEvent): TextStyle {
   if (['bug', 'violation', 'crash', 'torn', 'drop'].includes(type)) return 'red';
@@ -34,28 +33,29 @@ export function listLines({ entries }: SelectedTrace, options: ListOptions): Can
   const { width, unicode = true } = options;
   const { ellipsis, gap, note } = chooseGlyphs(unicode);
   const decimals = countDecimals(entries);
-  const left = 3 + timeWidth(entries, decimals) + 2;
+  const nameX = 3 + timeWidth(entries, decimals) + 2;
   const names = entries.map((entry) =>
     isGap(entry) ? '' : makePrintable(describeActor(entry.event), unicode),
   );
-  const column = Math.min(MAX_ACTOR_WIDTH, Math.max(...names.map(textWidth), textWidth(note)));
-  const line = (x: number, text: string, style: TextStyle = 'plain'): CanvasLine => {
+  const nameWidth = Math.min(MAX_NAME_WIDTH, Math.max(...names.map(textWidth), textWidth(note)));
+  const createLine = (x: number, text: string, style: TextStyle = 'plain'): CanvasLine => {
     const canvas = new CanvasLine(width);
     canvas.draw(x, text, style);
     return canvas;
   };
   return entries.flatMap((entry, i) => {
-    if (isGap(entry)) return [line(left - 3, `${gap}  ${formatGap(entry)}`, 'dim')];
+    if (isGap(entry)) return [createLine(nameX - 3, `${gap}  ${formatGap(entry)}`, 'dim')];
     const isFailure = isEntryOf(entry, 'bug', 'violation');
     const time = entry.event.at.toFixed(decimals);
-    const [x, style] = [left + column + 2, chooseStyle(entry)];
+    const [x, style] = [nameX + nameWidth + 2, chooseStyle(entry)];
     const text = makePrintable(lineText(entry, options), unicode);
-    const isWhole = options.showsWholeTexts && isEntryOf(entry, 'say');
-    const maxLineCount = isWhole ? Infinity : isFailure ? 12 : 1;
+    const showsFullText = options.showsWholeTexts && isEntryOf(entry, 'say');
+    const maxLineCount = showsFullText ? Infinity : isFailure ? 12 : 1;
     const parts = wrapText(text, Math.max(1, width - x), maxLineCount, ellipsis);
-    const lines = parts.map((part) => line(x, part, style));
-    lines[0]?.draw(left - 2 - time.length, time, 'dim');
-    lines[0]?.draw(left, clipText(names[i] ?? '', column, ellipsis), style);
+    const lines = parts.map((part) => createLine(x, part, style));
+    lines[0]?.draw(nameX - 2 - time.length, time, 'dim');
+    lines[0]?.draw(nameX, clipText(names[i] ?? '', nameWidth, ellipsis), style);
+    // Mark failures with `!!`, and the events that a violation cites with `!`.
     if (isFailure || entry.isProof) lines[0]?.draw(0, isFailure ? '!!' : '!', 'red');
     return lines;
   });

@@ -23,7 +23,7 @@ export function packDetails(details: object): Plain {
 
 export type PackedCells = readonly (readonly [cell: string, packed: PackedValue | undefined])[];
 
-/** Validates all *cells* (keys on disk) of a save before any is written. Undefined deletes one. */
+/** Validates a save's *cells* (keys on disk) before any is written. `undefined` deletes a cell. */
 export function packCells(cells: object): PackedCells {
   if (typeof cells !== 'object' || cells === null)
     throw new TypeError('env.disk.save expects an object that maps cell names to values');

@@ -34,7 +34,7 @@ export type WorldOptions = {
      * wrapper lets an observer attribute the resulting event to the code that requested it.
      */
     readonly bindEffect?: (perform: () => void) => () => void;
-    /** An RPC got its reply or timed out. The trace has no event for a timeout. */
+    /** Called when an RPC gets its reply or times out. The trace has no event for a timeout. */
     readonly closeCall?: (call: number) => void;
   };
   /** The virtual time in ms, and the number of events, after which the run is ended. */

@@ -25,9 +25,9 @@ function writeMerge(
   repository: Repository,
   [head, course]: readonly [string, string],
   entries: string,
-  scratch: string,
+  tempFolder: string,
 ): string {
-  const env = { GIT_INDEX_FILE: path.join(scratch, 'merged-index') };
+  const env = { GIT_INDEX_FILE: path.join(tempFolder, 'merged-index') };
   repository.run(['read-tree', head], { env });
   repository.run(['update-index', '-z', '--index-info'], { env, input: entries });
   const tree = repository.run(['write-tree'], { env });
@@ -40,12 +40,13 @@ function writeMerge(
  * Creates a commit that combines the new course with the student's committed work. Uncommitted
  * changes stay uncommitted, and staged changes stay staged.
  * @param base the version of the course that the student started from
+ * @param overwritten the files whose new version replaces the student's edits
  */
 export function commitUpdate(
   fetched: FetchedCourse,
   base: Tree,
   overwritten: ReadonlySet<string>,
-  scratch: string,
+  tempFolder: string,
 ): BranchMove {
   const { repository, commit, tree } = fetched;
   const from = repository.run(['rev-parse', 'HEAD']);
@@ -59,7 +60,7 @@ export function commitUpdate(
   const isBehind = repository.tryRun(['merge-base', '--is-ancestor', from, commit]) !== undefined;
   const to = isBehind
     ? commit
-    : writeMerge(repository, [from, commit], formatIndex(fetched, updated), scratch);
+    : writeMerge(repository, [from, commit], formatIndex(fetched, updated), tempFolder);
   const unstaged = updated.filter((file) => !staged.has(file) || overwritten.has(file));
   return { from, to, index: formatIndex(fetched, unstaged) };
 }

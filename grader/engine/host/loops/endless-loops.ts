@@ -31,9 +31,9 @@ type LoopState = {
   code: string;
   readonly endless: Loop[];
   loops?: readonly Loop[];
-  /** The sets of loops in which a probe found no infinite loop. */
+  /** A key for each set of loops that was probed without success, so it isn't probed again. */
   readonly probed: Set<string>;
-  /** Resolves when the one stalled task that is allowed to time out has ended and been probed. */
+  /** Only one stalled task is left to time out. This resolves once it has ended and been probed. */
   diagnosis?: Promise<void> | undefined;
 };
 
@@ -52,7 +52,7 @@ export class EndlessLoops {
 
   /**
    * Runs a task. If it stalls while a different task's hang is being diagnosed, it's probably in
-   * the same loop. So if `mayWait`, it's abandoned, and rerun once that loop has a guard.
+   * the same loop. If `mayWait` is true, it's then abandoned, and rerun once the loop has a guard.
    */
   async run(
     code: string,
@@ -73,6 +73,7 @@ export class EndlessLoops {
     });
     if (waitFor) return waitFor.then(() => this.run(code, task, runInHost, false));
     try {
+      // `looping` means that a guard stopped the task, so the loop is already known.
       const isNewHang = outcome.kind === 'hung' && outcome.exceeded.kind !== 'looping';
       return isNewHang && task.type === 'run'
         ? await this.#probe(code, task, outcome, runInHost)
