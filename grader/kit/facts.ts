@@ -36,7 +36,7 @@ export class NodeFacts {
     return this.#isPaused || this.openSaves > 0;
   }
 
-  /** A clock that stops while `isBlocked`, so unlike `isAwake`, it also excludes disk waits. */
+  /** Reads a clock that stops whenever the node is paused or waiting for its disk. */
   awakeTime(now: Millis): Millis {
     return (this.#blockedSince ?? now) - this.#totalBlocked;
   }

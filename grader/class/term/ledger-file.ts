@@ -31,7 +31,7 @@ const nextLedgerPath = ({ ledger }: LedgerFiles): string => `${ledger}.next`;
 
 /** Returns the table's ledger, or undefined if it has none. @throws UsageError */
 export function readLedger(files: LedgerFiles): Ledger | undefined {
-  // Deleting both the table and the journal (results log) starts over, even if the ledger remains.
+  // If the table and the journal (results log) are both gone, ignore the ledger and start over.
   if (!fs.existsSync(files.table) && !fs.existsSync(files.journal)) return undefined;
   const next = parseLedger(nextLedgerPath(files));
   if (next?.tableDigest === digestOf(readBytes(files.table) ?? '')) return next;
@@ -52,10 +52,11 @@ export function writeWithLedger(files: LedgerFiles, ledger: Ledger, table: Buffe
   const next = nextLedgerPath(files);
   const commit = (): void =>
     explainFailedWrite(files.ledger, () => renameWithRetry(next, files.ledger));
-  const old = readBytes(files.table);
-  if (old && parseLedger(next)?.tableDigest === digestOf(old)) commit();
+  const oldTable = readBytes(files.table);
+  // If the previous write crashed before its rename, finish it before overwriting `.next`.
+  if (oldTable && parseLedger(next)?.tableDigest === digestOf(oldTable)) commit();
   const updated: Ledger = { ...ledger, tableDigest: digestOf(table) };
   writeClassFile(next, JSON.stringify(renameFields(Ledger, updated, 'stored')));
-  if (!old?.equals(table)) writeClassFile(files.table, table);
+  if (!oldTable?.equals(table)) writeClassFile(files.table, table);
   commit();
 }

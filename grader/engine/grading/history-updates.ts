@@ -7,16 +7,16 @@ import { stepProgress, type GradedScenario, type StepProgress } from './score.ts
 
 type FindVerdict = (id: string) => string | undefined;
 
-/** Lists the results to record. Those of scenarios that couldn't run (`broken`) are skipped. */
+/** Lists the scenario results to record, skipping scenarios that couldn't run (`broken`). */
 export function listRowsToRecord(
   { rows, buildErrors, stopped }: Grade,
-  findEarlier: FindVerdict,
+  findPreviousVerdict: FindVerdict,
   hasDefaultSeeds: boolean,
 ): GradedScenario[] {
   if (buildErrors || stopped) return [];
   // With non-default seeds, always record a failure, but never let a pass overwrite a failure.
   const hasFailed = (id: string): boolean =>
-    !['pass', 'not-started', undefined].includes(findEarlier(id));
+    !['pass', 'not-started', undefined].includes(findPreviousVerdict(id));
   return rows.filter(
     ({ id, verdict }) =>
       verdict !== 'broken' && (verdict !== 'pass' || hasDefaultSeeds || !hasFailed(id)),
@@ -30,12 +30,12 @@ export function listRowsToRecord(
 export function listStepsToRecord(
   { lab, rows }: Pick<Grade, 'lab' | 'rows'>,
   suite: readonly SuiteEntry[],
-  findLatest: FindVerdict,
+  findLatestVerdict: FindVerdict,
 ): StepProgress[] {
   const isComplete = (step: string): boolean =>
     suite
       .filter(({ part, scenario }) => step.startsWith(part.id) && scenario.steps.includes(step))
-      .every(({ id }) => findLatest(id) === 'pass');
+      .every(({ id }) => findLatestVerdict(id) === 'pass');
   return stepProgress(lab, rows).filter(({ step, done }) => !done || isComplete(step));
 }
 
@@ -44,15 +44,15 @@ export function listStepsToRecord(
  * `broken` if it fails again, or `unwritten` if it's back to a `todo`.
  */
 export function findNewStepState(
-  record: ReadonlyMap<string, string>,
+  savedStates: ReadonlyMap<string, string>,
   { step, done, isUnwritten }: StepProgress,
 ): 'complete' | 'unwritten' | 'broken' | undefined {
   const state = done ? 'complete' : isUnwritten ? 'unwritten' : 'broken';
-  const hasChanged = record.get(step) !== state && (done || record.has(step));
+  const hasChanged = savedStates.get(step) !== state && (done || savedStates.has(step));
   return done !== undefined && hasChanged ? state : undefined;
 }
 
-/** Maps "PART FAULT" to whether that part's program declares that it survives the fault. */
+/** Maps keys such as "A restart" to whether that part's program claims to tolerate that fault. */
 export function listClaims(lab: Lab, rows: readonly RowState[]): ReadonlyMap<string, boolean> {
   const steps = lab.parts.flatMap((part) => part.steps);
   const claimed = new Map<string, boolean>();

@@ -84,7 +84,7 @@ const REMOVED_GLOBALS = [
 export type HostHooks = {
   /** Extra exports for `#harness`. The submission itself can use them too. */
   readonly extras?: object;
-  /** Extra variables in the submission's scope, reachable only by name. */
+  /** Extra variables in the submission's scope. They aren't properties of its global object. */
   readonly variables?: Readonly<Record<string, unknown>>;
   /** Replaces `compartment.evaluate`. Only browser hosts use this. */
   readonly compile?: (source: string, compartment: Compartment) => unknown;

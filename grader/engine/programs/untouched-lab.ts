@@ -7,8 +7,8 @@ import { listLabFiles } from './dependency-labs.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /**
- * Whether every file that students write is identical to its skeleton. Looking for a `todo` isn't
- * enough, because most programs still have some in later steps.
+ * Whether every file that students write is identical to its skeleton. Finding a `todo` doesn't
+ * prove that, because most edited programs still have `todo` calls in later steps.
  */
 export const isUntouchedLab = (lab: Lab, entry: string): boolean =>
   path.basename(entry) === 'index.ts' &&
@@ -19,7 +19,7 @@ export const isUntouchedLab = (lab: Lab, entry: string): boolean =>
 /** Strips whitespace and punctuation, so that reformatting doesn't count as an edit. */
 const stripFormatting = (text: string): string => text.replaceAll(/\W/g, '');
 
-/** Whether a part's files differ from their skeletons. Undefined if the layout is different. */
+/** Whether a part's files differ from their skeletons. Undefined if they can't be compared. */
 export function isEditedPart(
   lab: Lab,
   { files }: Part,

@@ -33,7 +33,7 @@ export class BundleSourceMap {
   }
 
   /**
-   * Returns a node's first line, using the first source map entry inside the node. The `if` in an
+   * Returns a syntax node's first line, using the first source map entry inside it. The `if` in an
    * `else if` has no entry of its own, and the preceding entry belongs to the other branch.
    */
   findStart({ loc }: AnyNode): StudentLine | undefined {
@@ -65,14 +65,14 @@ export class BundleSourceMap {
         lines.map((_, i) => [`${file}:${first + i}`, funcIndex] as const),
       ),
     );
-    const starts = [...code.matchAll(/.*(?:\r\n|[^]|$)/g)].map(({ index }) => index);
-    let next = 0;
+    const lineStarts = [...code.matchAll(/.*(?:\r\n|[^]|$)/g)].map(({ index }) => index);
+    let nextEdit = 0;
     return decodedMappings(this.#map).map((segments, lineIndex) => {
-      const start = starts[lineIndex] ?? code.length;
-      while ((edits[next]?.at ?? Infinity) < start) next++;
+      const start = lineStarts[lineIndex] ?? code.length;
+      while ((edits[nextEdit]?.at ?? Infinity) < start) nextEdit++;
       let shift = 0;
       const mappings = segments.map(([column, source = -1, line = 0]) => {
-        for (let edit = edits[next]; edit && edit.at < start + column; edit = edits[++next])
+        for (let edit = edits[nextEdit]; edit && edit.at < start + column; edit = edits[++nextEdit])
           shift += edit.text.length - ((edit.end ?? edit.at) - edit.at);
         const funcIndex = functionByLine.get(`${this.#files[source]?.file}:${line + 1}`);
         return funcIndex === undefined ? [column + shift] : [column + shift, funcIndex, line + 1];

@@ -11,7 +11,7 @@ export type EvidenceLine = Proof & {
   readonly verb: string;
   readonly file: string;
   readonly line: number;
-  /** The function whose source contains the line, which may be in a closure that outlives it. */
+  /** The enclosing function. If the line is in a closure, that function may have returned. */
   readonly functionName: string;
 };
 
@@ -33,7 +33,7 @@ const listTurnsAt = ({ turns }: Recording, { node, at }: NodeAndTime): Turn[] =>
 export const findTurnsAt = (recording: Recording, when: NodeAndTime): Turn[] =>
   listTurnsAt(recording, when).slice(-MAX_TURNS_PER_EVENT);
 
-/** Returns the turn that handled or caused a cited event or, if it has no ID, those at its time. */
+/** Returns the turn that handled or caused a cited event. Without an event ID, matches by time. */
 const findEventTurns = (recording: Recording, cited: Proof): Turn[] =>
   cited.event === undefined
     ? findTurnsAt(recording, cited)
@@ -102,8 +102,9 @@ export function listWaitingNodes(recording: Recording, violation: ViolationEvide
 }
 
 /**
- * Selects the turns to show, in run order. `evidence` has those behind the cited events. `earlier`
- * has the blamed node's last turns in other functions or, in a stall, the last to run each line.
+ * Selects the turns to show, in run order. `evidence` holds the turns behind the cited events.
+ * `earlier` adds context: the blamed node's latest turns that ran other functions. After a stall,
+ * it instead holds the latest turns that ran other lines, on any node.
  */
 export function findEvidenceTurns(
   recording: Recording,

@@ -1,7 +1,7 @@
 /**
  * Helps to diagnose a *vacuous* run, one that never reached the situation that its scenario tests.
  * A rule (an invariant) that the scenario doesn't normally check may identify the underlying bug,
- * even if the rule belongs to a later step of the assignment. `rule.from` is that step.
+ * even if the rule belongs to a later step of the assignment. `rule.from` names the rule's step.
  */
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import type { Rule } from '../../kit/monitor.ts';
@@ -19,16 +19,16 @@ const passesWithFullCoverage = (
 ): boolean =>
   verdict === 'pass' && Object.keys(conditions).every((name) => metConditions.includes(name));
 
-/** Whether one of an assignment step's scripted (`story`) scenarios passes. */
+/** A step counts as implemented if one of its scripted (`story`) scenarios passes. */
 async function isImplemented(
   step: string,
   setup: Setup,
   scenarios: Readonly<Record<string, Scenario>>,
 ): Promise<boolean> {
-  const ofStep = Object.entries(scenarios).filter(
+  const stepScenarios = Object.entries(scenarios).filter(
     ([, { steps, shape }]) => steps[0].startsWith(step) && shape === 'story',
   );
-  for (const [id, scenario] of ofStep.slice(0, MAX_TRIED_SCENARIOS)) {
+  for (const [id, scenario] of stepScenarios.slice(0, MAX_TRIED_SCENARIOS)) {
     const run = await runOnce({ ...setup, scenario, seed: createSeed(id, 1) });
     if (passesWithFullCoverage(run, scenario)) return true;
   }
@@ -42,13 +42,13 @@ export async function withDiagnosticRules(
   scenarios: Readonly<Record<string, Scenario>>,
 ): Promise<Scenario> {
   const { kit, scenario, studentLabs } = setup;
-  const isLater = (rule: Rule): boolean => rule.from > lastStepOf(scenario);
+  const isForLaterStep = (rule: Rule): boolean => rule.from > lastStepOf(scenario);
   const checked = activeRules(kit.rules, scenario, studentLabs);
   let extraRules = kit.rules.rules.filter((rule) => {
     const isInherited = Boolean(rule.lab); // From an earlier lab.
     if (isInherited || checked.includes(rule)) return false;
     const isSafetyRule = !rule.onRequest && !rule.judgesSpeed; // Not opt-in, and no time bound.
-    return isLater(rule) ? isSafetyRule : rule.explainsVacuous || rule.isEfficiencyRule;
+    return isForLaterStep(rule) ? isSafetyRule : rule.explainsVacuous || rule.isEfficiencyRule;
   });
   const addRules = (rules: readonly Rule[]): Scenario =>
     withRules(
@@ -58,13 +58,13 @@ export async function withDiagnosticRules(
   // Look for a violated rule. If its step isn't implemented yet, the violation is expected, so drop
   // the rules from that step on and try again.
   for (const seed of seeds)
-    while (extraRules.some(isLater)) {
+    while (extraRules.some(isForLaterStep)) {
       const { violation } = await runOnce({ ...setup, scenario: addRules(extraRules), seed });
       const violated = extraRules.find(({ id }) => id === violation?.rule);
       if (!violated) break;
-      if (!isLater(violated) || (await isImplemented(violated.from, setup, scenarios)))
+      if (!isForLaterStep(violated) || (await isImplemented(violated.from, setup, scenarios)))
         return addRules([violated]);
       extraRules = extraRules.filter(({ from }) => from < violated.from);
     }
-  return addRules(extraRules.filter((rule) => !isLater(rule)));
+  return addRules(extraRules.filter((rule) => !isForLaterStep(rule)));
 }

@@ -15,7 +15,6 @@ export type SuiteEntry = {
   readonly loadError?: string;
 };
 
-/** Returns a scenario's default number of seeds. */
 export const countDefaultSeeds = (lab: Lab, { seeds, shape }: Scenario): number =>
   seeds ?? lab.seeds[shape];
 

@@ -1,4 +1,4 @@
-/** Large test workloads. The `OVER_` counts just exceed limits that programs often hard-code. */
+/** Large test workloads. Each `OVER_` count is just above a commonly hard-coded limit. */
 import type { Millis, NodeId } from '#harness';
 import type { Story } from '../story.ts';
 import { seedNumber } from './scales.ts';
@@ -8,9 +8,9 @@ export const OVER_128 = 130;
 export const OVER_256 = 260;
 export const OVER_1024 = 1030;
 
-/** Whether the seed's index ends in the digit `nth`. Runs costly workloads on one seed in ten. */
-export const isNthSeed = (story: { readonly seed: string }, nth: number): boolean =>
-  seedNumber(story) % 10 === nth;
+/** Whether the seed's index ends in `digit`. Limits a costly workload to one seed in ten. */
+export const isNthSeed = (story: { readonly seed: string }, digit: number): boolean =>
+  seedNumber(story) % 10 === digit;
 
 /** Calls `task` for 0 to `count - 1`, in concurrent batches of size `batchSize`. */
 export async function repeatInBatches(

@@ -8,7 +8,7 @@ export type Dice = {
   integer(low: number, high: number): number;
   pick<T>(items: readonly T[]): T;
   shuffled<T>(items: readonly T[]): T[];
-  chance(part: number): boolean;
+  chance(probability: number): boolean;
 };
 
 export function createDice(seed: string, stream: string): Dice {
@@ -27,6 +27,6 @@ export function createDice(seed: string, stream: string): Dice {
       const rest = [...items];
       return items.flatMap(() => rest.splice(integer(0, rest.length - 1), 1));
     },
-    chance: (part) => uniform() < part,
+    chance: (probability) => uniform() < probability,
   };
 }

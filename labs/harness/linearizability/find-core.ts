@@ -2,13 +2,13 @@ import { KeyCheck } from './check-key.ts';
 import { ANY_VALUE, type KeyHistory, type KeyOperation, type ValueTable } from './key-history.ts';
 import { shrinkList } from './shrink-list.ts';
 
-/** The search budget per attempt to remove operations. If it runs out, they are kept. */
+/** The search budget for testing one removal. If it runs out, the operations aren't removed. */
 const BUDGET_PER_CHECK = 2000;
 
 /** Whether the operation's reply constrains the value that the key held. */
-export function isConstraint({ effect, before, return: end }: KeyOperation): boolean {
-  if (effect === 'cas-unknown' || effect === 'cas-failed') return end < Infinity;
-  return before !== ANY_VALUE && end < Infinity;
+export function isConstraint({ effect, before, return: returnedAt }: KeyOperation): boolean {
+  if (effect === 'cas-unknown' || effect === 'cas-failed') return returnedAt < Infinity;
+  return before !== ANY_VALUE && returnedAt < Infinity;
 }
 
 /** Discards an operation's reply, keeping only its write, if it has one. */
@@ -25,11 +25,12 @@ function dropReply(operation: KeyOperation): KeyOperation[] {
  * value that was never written, and would blame the wrong operations.
  */
 export function findCore({ operations, values }: KeyHistory): readonly KeyOperation[] {
-  const isIllegal = (part: readonly KeyOperation[]): boolean => {
-    const check = new KeyCheck({ operations: part, values });
+  const isIllegal = (subset: readonly KeyOperation[]): boolean => {
+    const check = new KeyCheck({ operations: subset, values });
     check.run(BUDGET_PER_CHECK);
     return check.status === 'no';
   };
+  // First discard as many replies as possible, then the writes that no remaining reply needs.
   const constraints = new Set(
     shrinkList(operations.filter(isConstraint), (rest) => {
       const kept = new Set(rest);
@@ -56,7 +57,7 @@ function findDependencies(
   values: ValueTable,
 ): (write: KeyOperation) => boolean {
   const replies = operations.filter(isConstraint);
-  // A failed cas may depend on any write.
+  // A compare-and-swap (cas) that failed, or may have failed, can depend on any write.
   if (replies.some(({ effect }) => effect === 'cas-failed' || effect === 'cas-unknown'))
     return () => true;
   const hasAppends = operations.some(({ effect }) => effect === 'append');
@@ -66,9 +67,9 @@ function findDependencies(
     const text = values.valueOf(after);
     // The observed value may include later appends.
     return [...observed].some((value) => {
-      const whole = values.valueOf(value);
-      if (effect === 'append') return whole?.includes(text as string) ?? false;
-      return text === null || (whole?.startsWith(text) ?? false);
+      const observedText = values.valueOf(value);
+      if (effect === 'append') return observedText?.includes(text as string) ?? false;
+      return text === null || (observedText?.startsWith(text) ?? false);
     });
   };
   // A cas with an unknown outcome that wrote a needed value also needs the value it expected.

@@ -37,7 +37,7 @@ export class Search {
   readonly #order: number[] = [];
   readonly #branches: Branch[] = [];
   readonly #deadEnds: ConfigurationSet;
-  readonly #row: Int32Array;
+  readonly #encoding: Int32Array; // A buffer that `#encodeConfiguration` reuses.
   #status: 'yes' | 'no' | 'unknown' = 'unknown';
   /** The number of configurations visited so far. */
   visited = 0;
@@ -45,8 +45,8 @@ export class Search {
   constructor(machine: StateMachine) {
     this.#machine = machine;
     this.#events = new EventList(machine.operations);
-    this.#row = new Int32Array(2 + Math.ceil(this.#events.slotCount / 32));
-    this.#deadEnds = new ConfigurationSet(this.#row.length);
+    this.#encoding = new Int32Array(2 + Math.ceil(this.#events.slotCount / 32));
+    this.#deadEnds = new ConfigurationSet(this.#encoding.length);
     this.#visit(machine.initial);
   }
 
@@ -57,8 +57,8 @@ export class Search {
 
   /** Visits up to `budget` more configurations. Returns 'unknown' if the search isn't finished. */
   run(budget: number): 'yes' | 'no' | 'unknown' {
-    const end = this.visited + budget;
-    while (this.#status === 'unknown' && this.visited < end) {
+    const maxVisited = this.visited + budget;
+    while (this.#status === 'unknown' && this.visited < maxVisited) {
       const branch = this.#branches.at(-1);
       if (branch === undefined) {
         this.#status = 'no';
@@ -87,8 +87,9 @@ export class Search {
   }
 
   /**
-   * Linearizes every matching read, which is safe as reads don't change the state, and lists the
-   * writes that may come next. List entries below `size` are calls, so the loop ends at a return.
+   * Linearizes every read that is consistent with `state`, which is safe because reads don't change
+   * the state, and lists the writes that may come next. In the event list, entries numbered below
+   * `size` are calls, so the loop stops at the first return.
    */
   #visit(state: number): void {
     this.visited++;
@@ -153,14 +154,14 @@ export class Search {
    */
   #encodeConfiguration(state: number): Int32Array {
     const { next, head, size, slots } = this.#events;
-    const row = this.#row.fill(0);
+    const encoding = this.#encoding.fill(0);
     let event = next[head] as number;
     for (; event < size; event = next[event] as number) {
       const slot = slots[event] as number;
-      row[2 + (slot >>> 5)] = (row[2 + (slot >>> 5)] as number) | (1 << (slot & 31));
+      encoding[2 + (slot >>> 5)] = (encoding[2 + (slot >>> 5)] as number) | (1 << (slot & 31));
     }
-    row[0] = event;
-    row[1] = state;
-    return row;
+    encoding[0] = event;
+    encoding[1] = state;
+    return encoding;
   }
 }

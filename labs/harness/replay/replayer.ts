@@ -28,9 +28,8 @@ export class Replayer {
   readonly #world: World;
   readonly #boot: (node: NodeId, role: Plain) => BootNode;
   readonly #eventNames: EventNames;
-  /** Steps with a fixed time, in order. `#next` is the index of the next one. */
-  readonly #timedSteps: readonly TimedStep[];
-  #next = 0;
+  readonly #timedSteps: readonly TimedStep[]; // The steps that run at a fixed time, in order.
+  #nextTimedIndex = 0;
   readonly #stepsByEvent = new Map<string, ScriptStep[]>();
   /** The steps with an unnumbered trigger that haven't run yet. */
   #waitingSteps: readonly ScriptStep[];
@@ -39,7 +38,7 @@ export class Replayer {
   readonly tiedSteps = new Map<ScriptStep, number>();
   readonly #heldDatagrams = new Map<DatagramName, Datagram>();
 
-  /** `boot` recreates a node's boot function from its `role`, its recorded configuration. */
+  /** `boot` recreates a node's boot function from the node's recorded configuration (`role`). */
   constructor(
     world: World,
     { steps, fates }: Pick<Script, 'steps' | 'fates'>,
@@ -65,12 +64,12 @@ export class Replayer {
         this.#perform(step.action);
       }
       if (this.#waitingSteps.length > 0)
-        this.#doWaitingSteps(eventName.slice(0, eventName.lastIndexOf(' #')));
+        this.#runWaitingSteps(eventName.slice(0, eventName.lastIndexOf(' #')));
     });
     const { kernel } = world;
-    kernel.hooks = { ...kernel.hooks, afterEvent: () => this.#doDueSteps() };
+    kernel.hooks = { ...kernel.hooks, afterEvent: () => this.#runDueSteps() };
     for (const at of new Set(this.#timedSteps.map(toMicros)))
-      kernel.scheduleStoryEvent(at, () => (this.#doDueSteps(), false), true);
+      kernel.scheduleStoryEvent(at, () => (this.#runDueSteps(), false), true);
   }
 
   #findFate(datagram: Datagram): Fate | undefined {
@@ -81,24 +80,24 @@ export class Replayer {
   }
 
   /**
-   * Runs the fixed-time steps that are due. A step runs after `step.after` of the simulator events
-   * at its timestamp, or after the last of them if there are fewer.
+   * Runs the fixed-time steps that are due. Several simulator events can share a step's timestamp.
+   * `step.after` is how many of them run before the step; if there are fewer, they all do.
    */
-  #doDueSteps(): void {
+  #runDueSteps(): void {
     const { kernel } = this.#world;
     for (;;) {
-      const step = this.#timedSteps[this.#next];
+      const step = this.#timedSteps[this.#nextTimedIndex];
       if (!step || toMicros(step) > kernel.now) return;
       const mustWait = toMicros(step) === kernel.now && kernel.eventsThisInstant < step.after;
       if (mustWait && kernel.nextEventAt === kernel.now) return;
-      this.#next++;
+      this.#nextTimedIndex++;
       this.#world.currentLife = undefined; // The scenario is acting, not a node.
       this.#perform(step.action);
     }
   }
 
   /** Runs the due steps that are waiting for an event with this name. */
-  #doWaitingSteps(name: string): void {
+  #runWaitingSteps(name: string): void {
     const now = this.#world.kernel.now;
     const due = this.#waitingSteps.filter((step) => step.on === name && toMicros(step) <= now);
     if (due.length === 0) return;

@@ -74,7 +74,6 @@ export class ScenarioRunner {
     });
   }
 
-  /** Ends the run with an error from the scenario. */
   fail(error: unknown): void {
     this.#failure ??= { error };
     this.#kernel.finish();

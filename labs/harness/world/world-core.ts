@@ -34,7 +34,7 @@ export class WorldCore {
   readonly openCalls = new OpenCalls();
   deliveryCount = 0;
   callCount = 0;
-  /** Side effects, such as sends, in progress. Between events, 0 unless the stack overflowed. */
+  /** Counts side effects in progress. Only a stack overflow leaves this above 0 after an event. */
   unfinishedEffects = 0;
   /** The node whose code is running, to which unhandled rejections are attributed. */
   currentLife: RunningLife | undefined;

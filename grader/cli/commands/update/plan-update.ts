@@ -10,7 +10,7 @@ export type UpdateStep = CourseChange & {
    * `update`: the file is unmodified, so apply the course's change.
    * `keep`: the student has modified the file, so leave it alone.
    * `overwrite`: the file was modified, but the course can't run without the new version.
-   * `replace-edit`: the local edits are probably the instructor's, so install the new version.
+   * `replace-edit`: an instructor probably made the local edits, so install their new version.
    */
   readonly action: 'update' | 'keep' | 'overwrite' | 'replace-edit';
   /** The file's hash at planning time, or 'missing', or 'no plain file' (a link or folder). */
@@ -19,9 +19,10 @@ export type UpdateStep = CourseChange & {
 
 /** Returns undefined if the file already matches the newer course. */
 function chooseAction(localPath: string, change: CourseChange, diskState: string) {
-  const { file, kind, unmodifiedHashes, after, isFromInstructor, mayBeInstructorEdit } = change;
+  const { file, kind, unmodifiedHashes, isFromInstructor, mayBeInstructorEdit } = change;
+  const newContents = change.after;
   if (diskState === 'missing') {
-    if (!after) return undefined;
+    if (!newContents) return undefined;
     // Treat a deletion as the student's edit, except for files that students must not change:
     // lab files that we provide (`given`) and the course's infrastructure (`course`).
     const isRequired = kind === 'given' || kind === 'course';
@@ -29,12 +30,12 @@ function chooseAction(localPath: string, change: CourseChange, diskState: string
   }
   if (diskState === 'no plain file') return 'keep';
   const hash = hashFile(fs.readFileSync(localPath));
-  if (after && hash === hashFile(after)) return undefined;
+  if (newContents && hash === hashFile(newContents)) return undefined;
   if (unmodifiedHashes.includes(hash)) return 'update';
-  if (kind === 'course') return after ? 'overwrite' : 'keep';
+  if (kind === 'course') return newContents ? 'overwrite' : 'keep';
   // `mayBeInstructorEdit` is only a guess, so it never replaces a file that grading depends on.
   if (file === 'package.json' || isProgramFile(file)) return 'keep';
-  return after && isFromInstructor && mayBeInstructorEdit ? 'replace-edit' : 'keep';
+  return newContents && isFromInstructor && mayBeInstructorEdit ? 'replace-edit' : 'keep';
 }
 
 export const planUpdate = (folder: string, changes: readonly CourseChange[]): UpdateStep[] =>
