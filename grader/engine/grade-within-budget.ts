@@ -10,7 +10,7 @@ import { chooseScenarios } from './suites/choose-scenarios.ts';
 
 /** An aborted grading run stops within this time, unless it's waiting for the bundler. */
 const GRACE_MS = 200;
-/** A longer timer would fire immediately. */
+/** The longest delay that `setTimeout` supports. A longer timer would fire immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Warns if any scenario passed with fewer than its default number of seeds. */
@@ -38,7 +38,7 @@ export function gradeWithinBudget(
 ): AsyncGenerator<GradeEvent, Grade> {
   return streamEvents<GradeEvent, Grade>(async (emit) => {
     const { lab } = options.target;
-    const end = performance.now() + budgetMs;
+    const deadline = performance.now() + budgetMs;
     const stop = new AbortController();
     const { signal } = stop;
     const timer = setTimeout(() => stop.abort(), Math.min(budgetMs, MAX_TIMER_MS));
@@ -51,7 +51,7 @@ export function gradeWithinBudget(
       const defaults = Object.fromEntries(
         chosen.map((entry) => [entry.id, chooseSeeds(entry, options).minSeeds]),
       );
-      const fitted = fitSeedsToBudget(defaults, end, { ...options, signal }, pool);
+      const fitted = fitSeedsToBudget(defaults, deadline, { ...options, signal }, pool);
       const seeds = (await Promise.race([fitted, grace])) ?? defaults;
       const graded = signal.aborted
         ? undefined

@@ -1,4 +1,4 @@
-/** A ballot is a round number plus one digit for the server: 31 is the first server's round 3. */
+/** A ballot is a round number followed by a digit for the server: 31 is round 3 of server 1. */
 import type { NodeId } from '#harness';
 
 export type Ballot = number;

@@ -15,7 +15,7 @@ export type GradingHistory = {
   readonly lab: Pick<Lab, 'folder' | 'parts'>;
   /** The rows of the last grading run. Without a `record`, they alone decide what is complete. */
   readonly rows?: readonly RowState[] | undefined;
-  /** The steps that were ever complete. A step that has regressed since is `broken`. */
+  /** The assignment steps that were ever complete. Here, `broken` marks one that has regressed. */
   readonly record?: ReadonlyMap<string, 'complete' | 'broken'> | undefined;
   /** The steps in `record` that the current code hasn't passed. */
   readonly outdatedSteps?: readonly string[] | undefined;
@@ -28,9 +28,10 @@ export type GradingHistory = {
 export const hasIndependentParts = ({ parts }: Pick<Lab, 'parts'>): boolean =>
   parts.some(({ independent }) => independent);
 
+/** A step's ID starts with the letter of its part: step `B2` is in part `B`. */
 export const findPartId = ({ steps: [step = ''] }: RowState): string => step.charAt(0);
 
-/** `not-started` means that the run hit a `todo`, and `broken` that the scenario couldn't run. */
+/** The verdict is `not-started` if the run hit a `todo`, and `broken` if it couldn't be judged. */
 const provesWorkStarted = (verdict = 'not-started'): boolean =>
   verdict !== 'not-started' && verdict !== 'broken';
 
@@ -49,9 +50,9 @@ const rankRow = ({ verdict, unclaimed }: RowState): number =>
   verdict !== 'not-started' ? 0 : unclaimed ? 2 : 1;
 
 /**
- * Lists the rows that haven't passed, in the order to work on them. If the student may choose among
- * the parts (they are `independent`), those not started are omitted, unless none has been. Failures
- * come first, then `todo`s, then tests of faults that the program doesn't claim to survive.
+ * Lists the rows that haven't passed, in the order to work on them. In a lab with independent
+ * (optional) parts, failures come first, then `todo`s, then tests of faults that the program
+ * doesn't claim to survive. Parts not yet started are left out, unless no part has been started.
  */
 export function listRemainingRows<T extends RowState>(
   lab: GradingHistory['lab'],

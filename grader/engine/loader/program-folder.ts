@@ -3,7 +3,7 @@ import path from 'node:path';
 import { ROOT } from '../paths.ts';
 import { isInside } from './find-file.ts';
 
-/** A lab's files. `files` are the *given files*, for which grading uses the course's copies. */
+/** `files` lists a lab's *given files*: the course provides them, and grading uses its copies. */
 export type ProvidedFiles = {
   readonly folder: string;
   readonly files: readonly string[];

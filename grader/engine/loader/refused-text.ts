@@ -40,8 +40,9 @@ export function findForbiddenSyntax(code: string, findSource: FindSource): strin
 }
 
 /**
- * Escapes one character of each match, which preserves the meaning of strings, regular expressions
- * and identifiers. The `import` keyword can't be escaped, and the sandbox has no `eval`.
+ * Gets harmless matches past the sandbox by escaping one character of each, which doesn't change a
+ * string, regular expression or identifier. Real `import()` and `eval()` calls still fail, because
+ * a keyword can't be escaped and the sandbox has no `eval`.
  */
 export const escapeRefusedText = (code: string): string =>
   REFUSED_PATTERNS.reduce(

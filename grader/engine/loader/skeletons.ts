@@ -33,7 +33,7 @@ export const findOriginal = (file: string): string | undefined =>
 
 const cache = new Map<string, readonly (readonly [name: string, text: string])[]>();
 
-/** Returns the texts that releases shipped for a skeleton or a given file. */
+/** Returns each released version of a skeleton or a given file. */
 export function listReleasedTexts(file: string): string[] {
   const archive = path.join(ROOT, 'grader', path.dirname(file), 'originals', 'released.jsonl');
   if (!cache.has(archive)) {
@@ -45,7 +45,7 @@ export function listReleasedTexts(file: string): string[] {
   );
 }
 
-/** Returns every text that counts as untouched: the current original, then the released ones. */
+/** Returns each version that counts as unedited: the current original, then the released ones. */
 export const listOriginalTexts = (file: string): string[] =>
   [findOriginal(file) ?? [], listReleasedTexts(file)].flat();
 
@@ -53,9 +53,10 @@ export const listOriginalTexts = (file: string): string[] =>
 export const isOriginalText = (file: string, text: string | undefined): boolean =>
   text !== undefined && listOriginalTexts(file).includes(normalizeLineEnds(text));
 
+/** Whether the file at path `file` is an unedited copy of `skeleton`, a path in `labs/`. */
 export const isSkeleton = (file: string, skeleton: string): boolean =>
   isOriginalText(skeleton, readPlainFile(path.resolve(ROOT, file)).text);
 
-/** Maps an untouched original to a released text, so that an update doesn't look like an edit. */
+/** Maps all unedited versions of a file to one, so that an update doesn't look like an edit. */
 export const toStableText = (file: string, text: string): string =>
   (isOriginalText(file, text) ? listReleasedTexts(file)[0] : undefined) ?? text;

@@ -2,7 +2,7 @@ import type { Cells, EventOf, MessageId, NodeId, Plain, TraceEvent } from '#harn
 import type { LinkedEvent } from '../../kit/state-changes.ts';
 import { isFields } from '../../kit/values.ts';
 
-/** Identifies the call that a message belongs to: rpc.ts numbers its calls; Lab 1 uses IDs. */
+/** Identifies a message's call, by the `call` field that rpc.ts sets or by Lab 1's `id` field. */
 export function toCallKey(client: NodeId, server: NodeId, message: Plain): string {
   const { call, id } = isFields(message) ? message : {};
   return JSON.stringify([client, server, call ?? id]);
@@ -11,7 +11,7 @@ export function toCallKey(client: NodeId, server: NodeId, message: Plain): strin
 export const isReply = (message: Plain): boolean =>
   isFields(message) && (message['kind'] === 'rpc-reply' || message['kind'] === 'reply');
 
-/** Links each reply to its request, each return to its call, and each save to the prior disk. */
+/** Links replies to requests, returns to calls, and saves to the disk's previous contents. */
 export function linkEvents(events: readonly TraceEvent[]): LinkedEvent[] {
   const sends = new Map<MessageId, LinkedEvent & { readonly event: EventOf<'send'> }>();
   const requests = new Map<string, EventOf<'send'> | undefined>();
@@ -26,6 +26,7 @@ export function linkEvents(events: readonly TraceEvent[]): LinkedEvent[] {
     return { event, cellsBefore: isKnown ? before : undefined };
   };
   return events.map((event) => {
+    // A node's first start (`life` 1) has an empty disk, so its contents are known from then on.
     if (event.type === 'start' && event.life === 1) knownDisks.add(event.node);
     if (event.type === 'invoke') calls.set(event.call, event);
     if (event.type === 'return') return { event, call: calls.get(event.call) };

@@ -17,13 +17,13 @@ export function findFirstViolation(
   { scenarios, failures }: Pick<GradeReport, 'scenarios' | 'failures'>,
   id?: string,
 ): Omit<LabViolation, 'lab'> | undefined {
-  const shown = (failures ?? []).flatMap(({ scenario, step }) =>
+  const listed = (failures ?? []).flatMap(({ scenario, step }) =>
     scenarios.filter((row) => row.id === scenario).map((row) => ({ ...row, step })),
   );
   // A report omits some failures in optional parts, but the student can ask for them by ID.
-  const mayBeHidden = id !== undefined || failures === undefined;
-  const others = mayBeHidden ? scenarios.map((row) => ({ ...row, step: row.steps[0] ?? '' })) : [];
-  for (const { id: scenario, step, failure } of [...shown, ...others]) {
+  const searchesAll = id !== undefined || failures === undefined;
+  const others = searchesAll ? scenarios.map((row) => ({ ...row, step: row.steps[0] ?? '' })) : [];
+  for (const { id: scenario, step, failure } of [...listed, ...others]) {
     const { rule, capsule } = failure ?? {};
     if (rule !== undefined && (id === undefined || id === scenario))
       return { rule, scenario, step, ...(capsule !== undefined && { capsule }) };

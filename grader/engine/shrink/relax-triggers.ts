@@ -14,36 +14,36 @@ type Trigger =
 function findTriggers({ steps, fired: faultStartTimes }: Script): Trigger[] {
   const times = new Map(faultStartTimes);
   return steps.flatMap(({ on, action }, step): Trigger[] => {
-    const ofStep: Trigger[] = on === undefined ? [] : [{ kind: 'step', step }];
-    if (action.do !== 'plan') return ofStep;
+    const stepTriggers: Trigger[] = on === undefined ? [] : [{ kind: 'step', step }];
+    if (action.do !== 'plan') return stepTriggers;
     return action.plan.reduce((triggers, { id, when }) => {
       const at = when && times.get(id);
       return at === undefined ? triggers : [...triggers, { kind: 'fault', step, id, at }];
-    }, ofStep);
+    }, stepTriggers);
   });
 }
 
 /** Replaces each trigger with the fixed time at which its event occurred. */
 function useFixedTimes(script: Script, triggers: readonly Trigger[]): Script {
   const steps = script.steps.map((step, i): ScriptStep => {
-    const ofStep = triggers.filter((trigger) => trigger.step === i);
-    if (ofStep.length === 0) return step;
+    const stepTriggers = triggers.filter((trigger) => trigger.step === i);
+    if (stepTriggers.length === 0) return step;
     const { action } = step;
     const retime = ({ at, when, ...fault }: Fault): Fault => {
-      const found = ofStep.find((other) => other.kind === 'fault' && other.id === fault.id);
+      const found = stepTriggers.find((other) => other.kind === 'fault' && other.id === fault.id);
       return (
         found?.kind === 'fault' ? { ...fault, at: found.at } : { ...fault, at, when }
       ) as Fault;
     };
     const retimed = action.do === 'plan' ? { ...action, plan: action.plan.map(retime) } : action;
-    if (!ofStep.some(({ kind }) => kind === 'step')) return { ...step, action: retimed };
+    if (!stepTriggers.some(({ kind }) => kind === 'step')) return { ...step, action: retimed };
     // Run the step after everything else in the same microsecond.
     return { at: step.at, after: Number.MAX_SAFE_INTEGER, action: retimed };
   });
   return { ...script, steps };
 }
 
-/** Triggers each step on the next matching event instead of the nth, by dropping its `#n`. */
+/** Triggers on the next matching event, not the nth: `durable bank #3` becomes `durable bank`. */
 function useNextEvent(script: Script, triggers: readonly Trigger[]): Script {
   const isSelected = (i: number): boolean =>
     triggers.some(({ kind, step }) => kind === 'step' && step === i);
@@ -63,6 +63,7 @@ async function changeTriggers(
   tryCandidate: TryCandidate,
 ): Promise<Script> {
   let changed = script;
+  // Use delta debugging to minimize the set of triggers that stay unchanged.
   await ddmin(triggers, async (kept) => {
     const result = await tryCandidate(change(script, exclude(triggers, kept)));
     changed = result ?? changed;

@@ -24,7 +24,7 @@ export function withSuiteFlag(row: GradedScenario, flag: string): GradedScenario
   return { ...row, failure: { ...failure, replay } };
 }
 
-/** Keeps the title and verdict but no rule, seed or run. New fields are hidden by default. */
+/** Hides the failure's details. It lists the fields to keep, so any added later stay hidden. */
 function showVerdictOnly(row: GradedScenario): GradedScenario {
   const { id, part, steps, title, note, points, score, verdict, seeds } = row;
   const { digests, unclaimed, isEdited } = row;

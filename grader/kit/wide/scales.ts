@@ -6,7 +6,7 @@ export function drawDuration(dice: Dice, min: Millis = 1, max: Millis = 180_000)
   return Math.round(min * (max / min) ** dice.uniform() * 1000) / 1000;
 }
 
-/** Picks a count with 1, 2 or 3 digits about equally often, to expose sorting by string. */
+/** Picks 1-, 2- and 3-digit counts about equally often, to catch numbers sorted as strings. */
 export function drawCount(dice: Dice, min = 1, max = 130): number {
   const ranges = [
     [min, Math.min(max, 10)],

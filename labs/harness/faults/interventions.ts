@@ -34,12 +34,12 @@ export type InterventionKind =
       ) => Plain | undefined;
     };
 
-/** What an intervention can do. `release` takes 0 for the original, or 2 for a held copy. */
 export type DatagramActions = {
   drop(datagram: Datagram): void;
   hold(datagram: Datagram, copied: boolean): void;
+  /** `copy` is 0 for the original, or 2 for a held copy. (The network uses 1 for a duplicate.) */
   release(datagram: Datagram, copy: number): void;
-  forward(datagram: Datagram, later?: Millis): void;
+  forward(datagram: Datagram, delay?: Millis): void;
   replace(datagram: Datagram, message: Plain): void;
 };
 

@@ -75,7 +75,8 @@ export function readOperation(
   index: number,
   values: ValueTable,
 ): KeyOperation {
-  const { operation, answer, succeeded, call, return: end } = source; // `answer` is the old value.
+  // `answer` is the key's value before the operation, or undefined if the client never learned it.
+  const { operation, answer, succeeded, call, return: returnTime } = source;
   let effect: Effect = 'read'; // Also covers a cas whose `answer` isn't the expected value.
   let before = answer === undefined ? ANY_VALUE : values.idOf(answer);
   let after = before;
@@ -93,5 +94,5 @@ export function readOperation(
     after = hasFailed ? before : values.idOf(operation.value);
   }
   if (effect === 'write' && before === after) effect = 'read'; // It changed nothing.
-  return { call, return: end, index, effect, before, after };
+  return { call, return: returnTime, index, effect, before, after };
 }

@@ -33,9 +33,9 @@ function describeGaps(
   const nextChange = new Int32Array(count).fill(count);
   const firstReturn = new Float64Array(count).fill(Infinity);
   for (let gap = order.length - 1; gap >= 0; gap--) {
-    const { return: end } = operations[order[gap] as number] as KeyOperation;
+    const { return: returnTime } = operations[order[gap] as number] as KeyOperation;
     nextChange[gap] = valueAt[gap] === valueAt[gap + 1] ? (nextChange[gap + 1] as number) : gap + 1;
-    firstReturn[gap] = Math.min(firstReturn[gap + 1] as number, end);
+    firstReturn[gap] = Math.min(firstReturn[gap + 1] as number, returnTime);
   }
   return { valueAt, nextChange, lastCall, firstReturn };
 }
@@ -52,20 +52,20 @@ export function insertFailedCas(
   failedCas: readonly number[],
 ): readonly number[] | undefined {
   const { valueAt, nextChange, lastCall, firstReturn } = describeGaps(history, inferred, order);
-  const at = (i: number) => history.operations[i] as KeyOperation;
-  const byReturn = failedCas.toSorted((a, b) => at(a).return - at(b).return);
+  const opAt = (i: number) => history.operations[i] as KeyOperation;
+  const byReturn = failedCas.toSorted((a, b) => opAt(a).return - opAt(b).return);
   const gapOf = new Int32Array(history.operations.length);
   let returned = 0;
   let gap = 0;
   for (const cas of failedCas) {
-    const { call, return: end, effect, before: expected } = at(cas);
+    const { call, return: returnTime, effect, before: expected } = opAt(cas);
     // A failed cas must follow every operation that returned before it was called.
-    for (; at(byReturn[returned] as number).return < call; returned++)
+    for (; opAt(byReturn[returned] as number).return < call; returned++)
       gap = Math.max(gap, gapOf[byReturn[returned] as number] as number);
     while ((firstReturn[gap] as number) < call) gap++;
     const chosen =
       effect === 'cas-failed' && valueAt[gap] === expected ? (nextChange[gap] as number) : gap;
-    if (chosen > order.length || (lastCall[chosen] as number) > end) return undefined;
+    if (chosen > order.length || (lastCall[chosen] as number) > returnTime) return undefined;
     gapOf[cas] = chosen;
   }
   const byGap = failedCas.toSorted((a, b) => (gapOf[a] as number) - (gapOf[b] as number));

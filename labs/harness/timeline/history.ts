@@ -64,8 +64,7 @@ class TraceFollower {
   readonly #disks = new Map<NodeId, Cells>();
   readonly #knownDisks = new Set<NodeId>();
   readonly #sends = new Map<MessageId, TimelineEvent>();
-  /** The messages that nodes really sent, as opposed to forged ones. */
-  readonly #realSends: EventOf<'send'>[] = [];
+  readonly #unforgedSends: EventOf<'send'>[] = [];
   readonly #released = new Set<MessageId>();
   readonly #arrived = new Set<MessageId>();
 
@@ -90,6 +89,7 @@ class TraceFollower {
       send.outcomes = send.outcomes.filter((outcome) => outcome.type !== 'hold');
       return undefined;
     }
+    // If a datagram arrives without having been released, any hold applied only to a copy.
     if (event.type === 'deliver' && send && !this.#released.has(event.id)) send.isCopyHeld = true;
     const isRepeated = event.type === 'deliver' && this.#arrived.has(event.id);
     const faultsWithEnded = this.#updateState(event);
@@ -103,21 +103,21 @@ class TraceFollower {
     };
     const isCopy =
       event.type === 'send'
-        ? this.#isCopy(event)
+        ? this.#repeatsRealSend(event)
         : event.type === 'deliver' && send?.isCopy === true;
     const entry = { event, outcomes: [], ...context, isCopy, isCopyHeld: false, isProof: false };
     if (event.type === 'send') this.#sends.set(event.id, entry);
     return entry;
   }
 
-  #isCopy(event: EventOf<'send'>): boolean {
+  #repeatsRealSend(event: EventOf<'send'>): boolean {
     const { node, to, message, forged } = event;
     if (!forged) {
-      this.#realSends.push(event);
+      this.#unforgedSends.push(event);
       return false;
     }
     const { hash } = pack(message, 'message');
-    return this.#realSends.some(
+    return this.#unforgedSends.some(
       (send) => send.node === node && send.to === to && pack(send.message, 'message').hash === hash,
     );
   }
@@ -153,7 +153,7 @@ class TraceFollower {
     return faultsBefore.some((fault) => fault.id === event.id) ? faultsBefore : withThisFault;
   }
 
-  /** Returns the cells before a save, or undefined if the trace doesn't reach back that far. */
+  /** Returns the *cells* (keys on disk) before a save, or undefined if the trace lacks them. */
   #cellsBefore(node: NodeId, saved: Cells): Cells | undefined {
     const cells = this.#disks.get(node);
     const isKnown =

@@ -30,13 +30,13 @@ export class World extends WorldCore {
     );
     this.#faults = new FaultScheduler(this, this.network, this.#nodes);
     const { kernel } = this;
-    // `currentLife` is the running node incarnation. There is none while scenario code runs.
+    // `currentLife` is the running node's *life* (start to crash). Scenario code has none.
     const leaveNodeCode = (): void => void (this.currentLife = undefined);
     this.#scenarioRunner = new ScenarioRunner(kernel, leaveNodeCode, () => this.finish());
     kernel.hooks = {
       onRejection: (reason) => this.#handleRejection(reason),
       afterEvent: () => {
-        // Only a stack overflow can leave a side effect, such as a send, half done.
+        // A half-done side effect, such as a send, means that the node's stack overflowed.
         if (this.unfinishedEffects > 0) this.currentLife?.life.reportStackOverflow();
         this.watchdog?.leaveNode();
         this.#scenarioRunner.checkConditions();
@@ -114,12 +114,12 @@ export class World extends WorldCore {
     this.#faults.schedulePlan(plan);
   }
 
-  /** Intercepts matching datagrams to drop, hold, delay or alter them. */
+  /** Drops, holds, delays or alters matching datagrams on behalf of the scenario (`story`). */
   intervene(kind: InterventionKind, match: DatagramFilter = {}): Intervention {
     return this.network.intervene(kind, match, 'story');
   }
 
-  /** Replaces the network settings of all links that don't have their own. */
+  /** Replaces the *dials* (settings such as latency) of all links that don't have their own. */
   setDials(dials: LinkDials): void {
     this.recorder?.recordAction({ do: 'dials', dials });
     this.network.dials = { ...dials };

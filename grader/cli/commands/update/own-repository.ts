@@ -2,20 +2,21 @@
 import { isProgramFile, badSourceError } from './course-update.ts';
 import type { FetchedCourse } from './fetch-course.ts';
 
-/** Whether the student pushed to the remote or changed `file` there. Assumed for origin's labs. */
+/** Whether the student has pushed to the remote, or has changed `file` in one of its commits. */
 function hasStudentCommits({ repository, source, commit }: FetchedCourse, file: string): boolean {
   const list = (...args: string[]): string[] =>
     repository.tryRun(args)?.split('\n').filter(Boolean) ?? [];
+  // `origin` is usually the student's own remote, so assume that they changed any lab code there.
   if (source === 'origin' && isProgramFile(file)) return true;
   const reflog = list('log', '--walk-reflogs', '--format=%gs', `--remotes=${source}`);
   if (reflog.includes('update by push')) return true;
   const log = ['--literal-pathspecs', 'log', '--format=%an%n%ae'];
-  const student = new Set([
+  const identities = new Set([
     ...list('config', 'user.name'),
     ...list('config', 'user.email'),
     ...list(...log, `${commit}..HEAD`),
   ]);
-  return list(...log, `HEAD..${commit}`, '--', file).some((author) => student.has(author));
+  return list(...log, `HEAD..${commit}`, '--', file).some((author) => identities.has(author));
 }
 
 /**

@@ -66,7 +66,7 @@ function listInstallTimes(
   return written.map((file) => readChangeTime(path.join(root, file)));
 }
 
-/** Whether the file last changed in git without `RECORD_FILE`. An update changes both together. */
+/** Whether the file's last change in git left `RECORD_FILE` alone, which an update never does. */
 function isEditedOutsideUpdate(repository: Repository | undefined, file: string): boolean {
   const listPaths = (...args: string[]): string[] =>
     repository?.tryRun(['--literal-pathspecs', ...args])?.split('\0') ?? [];
@@ -80,8 +80,8 @@ function isEditedOutsideUpdate(repository: Repository | undefined, file: string)
 }
 
 /**
- * Returns a test for whether the student edited a file, for workspaces without `EDITS_FILE`. They
- * did if git shows a separate edit, or if the file wasn't written together with any course files.
+ * For workspaces without `EDITS_FILE`, returns a function that guesses whether the student edited a
+ * file: either git shows an edit outside an update, or its timestamp matches no install or update.
  */
 export function createEditDetector(root: string, record: WorkspaceRecord) {
   const copies = path.join(root, COPIES_FOLDER);
