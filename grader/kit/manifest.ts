@@ -44,7 +44,7 @@ const Manifest = z.strictObject({
   seeds: z.strictObject({ story: z.int().positive(), swarm: z.int().positive() }),
   /**
    * The template for a new suite: a scenario and a mutant (buggy solution) that it catches. If
-   * students write rules, `start` is a subfolder of the lab's grading folder to copy on top.
+   * students write rules, the grading subfolder named by `start` is copied over the template.
    */
   example: z.strictObject({
     scenario: z.string(),
@@ -64,8 +64,8 @@ const Manifest = z.strictObject({
    */
   identifyingFunctions: z.record(z.string(), z.string()).default({}),
   /**
-   * For puzzles (buggy solutions that students debug with `npm run fix`), which omit the files of
-   * challenges: replacement code, by name, for exports that index.ts takes from those files.
+   * Puzzles (buggy solutions that students debug with `npm run fix`) omit the files of challenges.
+   * This maps each name that index.ts imports from those files to the code that replaces it.
    */
   puzzleExports: z.record(z.string(), z.string()).optional(),
   /** Maps old rule IDs, as found in older reports and saved failures, to current IDs. */

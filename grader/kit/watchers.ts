@@ -1,7 +1,7 @@
 type Handler = (...args: never[]) => void;
 type AnyHandler = (a: unknown, b: unknown, c: unknown, d: unknown) => void;
 
-/** Dispatches a lab's events to its rule groups. `W` maps event names to handler types. */
+/** Dispatches a lab's events to groups of rule checks. `W` maps event names to handler types. */
 export class Watchers<W extends { readonly [E in keyof W]?: Handler }> {
   readonly #groups: readonly W[];
   readonly #handlers = new Map<keyof W, readonly Handler[]>();

@@ -13,8 +13,8 @@ const CAUSES: readonly (readonly [Cause, string])[] = [
 ];
 
 /**
- * Explains why a score isn't a valid grade, such as `broken` scenarios, which couldn't be run. The
- * exit code and all report formats rely on this.
+ * Returns the reason why a score isn't a valid grade, or undefined if it is valid. One reason is a
+ * scenario that couldn't be run (`broken`). The exit code and all report formats rely on this.
  */
 export function explainNotGraded({ rows, stopped, notGraded }: Grade): string | undefined {
   if (notGraded !== undefined) return notGraded;

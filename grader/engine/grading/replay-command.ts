@@ -4,13 +4,14 @@ import type { GradedScenario } from './score.ts';
 /** The salt (a secret mixed into seeds) must not reach students, so reports show a placeholder. */
 const HIDDEN_SALT = '--salt …';
 
-/** Adds the `npm run replay` command that reproduces a row's failure. */
+/** Adds the `npm run replay` command that reproduces a failed scenario. */
 export function addReplayCommand(
   row: GradedScenario,
   programFlags: readonly string[],
   salt: string | undefined,
 ): GradedScenario {
   const { failure } = row;
+  // A `vacuous` scenario (one that missed a coverage condition) has no failing seed, so use seed 1.
   if (!failure?.seed && row.verdict !== 'vacuous') return row;
   const seed = failure?.seed?.number ?? 1;
   const flags = [

@@ -3,9 +3,9 @@ import type { RunTask, ScenarioResult } from '../host/protocol.ts';
 import type { TaskOutcome } from '../host/task-outcome.ts';
 import { keepWorst } from '../../kit/costs.ts';
 
-const MAX_EXPLAINED_SEEDS = 2;
+const MAX_DIAGNOSTIC_SEEDS = 2;
 
-/** Fixed, so that neither results nor cache keys depend on the number of cores. */
+/** Seeds per batch. It's fixed so that results and cache keys don't depend on the core count. */
 const BATCH_SIZE = 20;
 
 /** Merges the results of two batches, as if one task had run all their seeds. */
@@ -73,7 +73,7 @@ export class ScenarioRun {
     this.#starts = listBatchStarts(task);
   }
 
-  /** The numbers to pass to `runBatch`, once each. */
+  /** The batch indexes. Call `runBatch` once with each. */
   get batches(): number[] {
     return [...this.#starts.keys()];
   }
@@ -83,7 +83,7 @@ export class ScenarioRun {
     return (this.#progress = Math.max(this.#progress, (this.#merged?.ran ?? 0) + doneInBatch));
   }
 
-  /** Exactly one call returns the scenario's outcome. The others return undefined. */
+  /** Runs one batch. Exactly one call returns the scenario's outcome; the rest return undefined. */
   async runBatch(batch: number): Promise<TaskOutcome | undefined> {
     if (this.#isSettled) return undefined;
     const lastBatch = this.#starts.length - 1;
@@ -123,7 +123,7 @@ export class ScenarioRun {
 
   /** Reruns the first seeds with extra rules that may explain a missed coverage condition. */
   rerunWithExtraRules(): Promise<TaskOutcome> {
-    const seeds = this.#task.seeds.slice(0, MAX_EXPLAINED_SEEDS);
+    const seeds = this.#task.seeds.slice(0, MAX_DIAGNOSTIC_SEEDS);
     return this.#run({
       ...this.#task,
       seeds,

@@ -34,6 +34,7 @@ type QueuedTask = {
 
 /** Whether an outcome is due to the program rather than its host, so a retry won't change it. */
 function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: number): boolean {
+  // `broken` means that the task couldn't be run, and `hung` that it exceeded any limit or crashed.
   if (outcome.kind === 'broken') return outcome.interruptedBy === undefined;
   if (outcome.kind !== 'hung') return true;
   // Out of memory: retry if earlier tasks may have used up this host's heap, unless the program
@@ -144,7 +145,7 @@ export class HostPool {
     this.#running.set(queued, host);
     const outcome = await host.run(...args);
     this.#running.set(queued, undefined);
-    // Otherwise a late reply could be mistaken for the result of the next task.
+    // Don't reuse this host: a late reply could be mistaken for the result of the next task.
     if (outcome.kind === 'broken') host.end();
     this.#release(host);
     return outcome;

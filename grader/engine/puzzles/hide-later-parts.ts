@@ -51,7 +51,7 @@ function listUsed(all: readonly Declaration[], text: string): Declaration[] {
 }
 
 /** Returns the import statements of `module`, reduced to the names that `text` uses. */
-function writeImports(module: string, text: string): string {
+function generateImports(module: string, text: string): string {
   const statements = [...module.matchAll(/^import (type )?\{([^}]*)\} from '([^']+)';$/gm)];
   const assertImport = /\bassert\(/.test(text) ? "import assert from 'node:assert';\n" : '';
   const namedImports = statements
@@ -94,7 +94,7 @@ function findShownMethods(file: string, text: string, { parts, methods }: ShownP
 }
 
 /** Generates a module whose class has only the visible methods and inherits the rest. */
-async function writePartialClass(
+async function generatePartialClass(
   file: string,
   { files, original }: Puzzle,
   program: ShownProgram,
@@ -116,19 +116,20 @@ export class ${name} extends Rest {\n${methods.join('\n\n')}\n}`;
   const restPath = toRestPath(file);
   const isImported = [...files.values()].some((source) => source.includes(` from './${file}'`));
   const imports = [
-    writeImports(text, code + original),
+    generateImports(text, code + original),
     `import { ${name} as Rest } from '${restPath}';\n`,
     isImported ? `\nexport * from '${restPath}';\n` : '',
   ].join('');
   return formatCode(file, `${imports}\n${code}\n`);
 }
 
-/** Generates the visible files. A hidden file that `index.ts` imports becomes a re-export. */
-async function writeVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promise<SourceFiles> {
+/** A hidden file that `index.ts` imports gets a visible stub that re-exports it. */
+async function generateVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promise<SourceFiles> {
   const visible = new Map<string, string>();
   for (const [file, text] of puzzle.files) {
     const visibility = shown.visibilityOf(file);
-    const stub = visibility === 'partly' ? await writePartialClass(file, puzzle, shown) : undefined;
+    const stub =
+      visibility === 'partly' ? await generatePartialClass(file, puzzle, shown) : undefined;
     if (visibility === 'whole') visible.set(file, text);
     else if (stub !== undefined) visible.set(file, stub);
     else if (shown.indexImports.some(([from]) => from === file))
@@ -158,23 +159,19 @@ export async function hideLaterParts(
   puzzle: Puzzle,
   shown: ShownProgram,
 ): Promise<PartialPuzzle | undefined> {
-  const { files, place } = puzzle;
-  const generated = await writeVisibleFiles(puzzle, shown);
+  const { files, place: bug } = puzzle;
+  const generated = await generateVisibleFiles(puzzle, shown);
   const redirect = (list: readonly (readonly [string, string])[], inRest: boolean): SourceFiles =>
     new Map(list.map(([file, text]) => [file, redirectImports(text, puzzle, generated, inRest)]));
-  const isFullyShown = ([file]: readonly [string, string]): boolean =>
-    shown.visibilityOf(file) === 'whole';
-  const hidden = redirect(
-    [...files].filter((entry) => !isFullyShown(entry)),
-    true,
-  );
+  const notFullyShown = [...files].filter(([file]) => shown.visibilityOf(file) !== 'whole');
+  const hidden = redirect(notFullyShown, true);
   const visible = redirect([...generated], false);
-  const bugLines = (files.get(place.file) ?? '').split('\n').slice(place.first - 1, place.last);
-  const [beforeBug = '', ...afterBug] = visible.get(place.file)?.split(bugLines.join('\n')) ?? [];
+  const bugLines = (files.get(bug.file) ?? '').split('\n').slice(bug.first - 1, bug.last);
+  const [beforeBug = '', ...afterBug] = visible.get(bug.file)?.split(bugLines.join('\n')) ?? [];
   if (afterBug.length !== 1) return undefined; // The buggy lines must be visible exactly once.
   const first = countLines(beforeBug);
   const last = first + bugLines.length - 1;
-  return { ...puzzle, files: visible, hidden, place: { ...place, first, last } };
+  return { ...puzzle, files: visible, hidden, place: { ...bug, first, last } };
 }
 
 export const obfuscate = async (text: string): Promise<string> =>

@@ -1,6 +1,6 @@
 import type { Millis, World } from '#harness';
 
-/** Stops a run early: at virtual time `at`, plus up to `graceEvents` more events to finish. */
+/** Stops a run after virtual time `at`, unless it finishes within `graceEvents` more events. */
 export type EarlyStop = { readonly at: Millis; readonly graceEvents: number };
 
 /** Arranges to stop the run. Returns a function that reports whether it was stopped. */

@@ -24,7 +24,7 @@ export class RunJudge {
   readonly #ruleIds: readonly string[];
   readonly #run: JudgedRun;
   readonly #monitors: readonly Monitor[];
-  readonly #context = new ProofContext();
+  readonly #proofContext = new ProofContext(); // Finds the events that led up to a violation.
   #violations: Violation[] = [];
 
   constructor(kit: Pick<LabKit, 'rules' | 'labels'>, rules: readonly Rule[], run: JudgedRun) {
@@ -54,7 +54,7 @@ export class RunJudge {
   }
 
   observe(event: TraceEvent): void {
-    this.#context.observe(event);
+    this.#proofContext.observe(event);
     if (event.type === 'bug') this.#report(NO_THROW, event.node, describeThrown(event), []);
     else this.#notifyMonitors(event, 0);
   }
@@ -81,7 +81,7 @@ export class RunJudge {
     const winner = this.#violations.toSorted((a, b) => ruleIndex(a) - ruleIndex(b))[0];
     if (!winner) return undefined;
     const rule = this.#kit.rules.rules.find(({ id }) => id === winner.rule);
-    const violation = this.#context.addContext(winner, this.#kit);
-    return markCrashFree(violation, rule, this.#context.crashEvents);
+    const violation = this.#proofContext.addContext(winner, this.#kit);
+    return markCrashFree(violation, rule, this.#proofContext.crashEvents);
   }
 }

@@ -6,8 +6,8 @@ import type { Lab } from '../../kit/manifest.ts';
 
 const Failure = z.looseObject({
   rule: z.string().optional(),
-  capsule: z.string().optional(),
-  digest: z.string().optional(),
+  capsule: z.string().optional(), // The path of the saved failure.
+  digest: z.string().optional(), // The failing run's hash, which `seed.digest` repeats.
   seed: z.looseObject({ number: z.int().positive(), digest: z.string().optional() }).optional(),
 });
 

@@ -5,7 +5,7 @@ import type { z } from 'zod';
 import { displayPath } from '../paths.ts';
 import { renameWithRetry } from '../install/rename-with-retry.mjs';
 
-/** The message is a predicate to put after the file's name, such as "is not a report." */
+/** The message completes a sentence that starts with the file's name: "is not a report." */
 export class StoredFileError extends Error {
   /** The file was written by a newer version of the course, which can still read it. */
   readonly isNewer: boolean;

@@ -1,7 +1,7 @@
 /**
  * A coarse first shrinking pass for long runs, where each candidate is expensive. It removes groups
  * of *pieces* (operations and faults) from a script (a recorded run). Unlike `ddmin`, it doesn't
- * restart after each success, and it keeps datagram faults on the same datagrams.
+ * restart after each success. A fault that targets a datagram keeps targeting the same one.
  */
 import type { Script } from '#harness';
 import { DatagramMatcher, type SentDatagrams } from './datagram-matcher.ts';
@@ -12,7 +12,7 @@ type FailingRun = { readonly script: Script; readonly sent: SentDatagrams };
 
 const KINDS = ['operations', 'faults', 'datagramFaults'] as const;
 
-/** Tries a script. Datagram names can shift between runs, so its faults are remapped. */
+/** Returns the script if it still fails. Removals can rename datagrams, so faults are remapped. */
 async function tryWithRemapping(
   script: Script,
   previous: SentDatagrams,

@@ -7,7 +7,7 @@ import { listScriptFaults } from './script-pieces.ts';
 /** With more faults than this, a timeline doesn't try to show them all. */
 const MAX_SHOWN_FAULTS = 24;
 
-/** @param faultyMessages undefined if there are too many faults to show, so no event matches */
+/** Whether an event shows a fault. `faultyMessages` is undefined if there are too many to show. */
 export const isFaultEvent = (
   event: TraceEvent,
   faultyMessages: readonly number[] | undefined,
@@ -18,27 +18,27 @@ export const isFaultEvent = (
 /** Watches a replay, and collects the IDs of the messages that the script's faults affect. */
 export class ScriptedFaults {
   readonly #names: EventNames;
-  readonly #datagrams: ReadonlySet<DatagramName>;
-  readonly #messages: number[] | undefined;
+  readonly #faultyDatagrams: ReadonlySet<DatagramName>;
+  readonly #faultyMessageIds: number[] | undefined;
 
   constructor(script: Script, kit: Pick<LabKit, 'createMessageNamer'>) {
     const faults = listScriptFaults(script);
     this.#names = new EventNames(guardNamer(kit.createMessageNamer()));
-    this.#datagrams = new Set(faults.flatMap((f) => ('datagram' in f ? f.datagram : [])));
-    this.#messages = faults.length <= MAX_SHOWN_FAULTS ? [] : undefined;
+    this.#faultyDatagrams = new Set(faults.flatMap((f) => ('datagram' in f ? f.datagram : [])));
+    this.#faultyMessageIds = faults.length <= MAX_SHOWN_FAULTS ? [] : undefined;
   }
 
   /** Call this for each event before passing the event to `contains`. */
   readonly observe = (event: TraceEvent): void => {
-    if (event.type !== 'send' || !this.#messages) return;
+    if (event.type !== 'send' || !this.#faultyMessageIds) return;
     this.#names.nameEvent(event);
-    if (event.forged || this.#datagrams.has(this.#names.datagramKey(event.id)))
-      this.#messages.push(event.id);
+    if (event.forged || this.#faultyDatagrams.has(this.#names.datagramKey(event.id)))
+      this.#faultyMessageIds.push(event.id);
   };
 
-  readonly contains = (event: TraceEvent): boolean => isFaultEvent(event, this.#messages);
+  readonly contains = (event: TraceEvent): boolean => isFaultEvent(event, this.#faultyMessageIds);
 
   get resultFields(): { readonly faultyMessages?: readonly number[] } {
-    return this.#messages ? { faultyMessages: this.#messages } : {};
+    return this.#faultyMessageIds ? { faultyMessages: this.#faultyMessageIds } : {};
   }
 }

@@ -7,7 +7,7 @@ import type { CorrectProgram } from '../programs/implementations.ts';
 
 type Suite = { readonly folder: string; readonly lab: Lab; readonly manifest: SuiteManifest };
 
-/** Lists a suite's own solutions. Copies of the suite for students or the queue lack the files. */
+/** Lists a suite's reference solutions. Their files may be missing, as in a student's copy. */
 export const listReferences = ({ folder, lab, manifest }: Suite): CorrectProgram[] =>
   manifest.references.map((name) => ({
     name,

@@ -13,9 +13,10 @@ import type { CustomSuite } from './load-suite.ts';
  */
 function locateSuiteLoop(row: GradedScenario, folder: string): GradedScenario | undefined {
   const { exceeded, seed } = row.failure ?? {};
+  // If the trace was still growing, the rules were returning normally, so the loop isn't in one.
   if (exceeded?.kind !== 'hung' || !exceeded.isTraceStalled) return undefined;
-  const [innermost = ''] = exceeded.stack.split(`(${SUBMISSION_FILE}:`);
-  const place = findSourceLine(innermost, folder);
+  const [framesAboveProgram = ''] = exceeded.stack.split(`(${SUBMISSION_FILE}:`);
+  const place = findSourceLine(framesAboveProgram, folder);
   if (!place) return undefined;
   const text =
     `${displayPath(place.file)}:${place.line}: this line of the suite was running when an event ` +
@@ -23,7 +24,7 @@ function locateSuiteLoop(row: GradedScenario, folder: string): GradedScenario | 
   return { ...row, verdict: 'broken', failure: { text, places: [], ...(seed && { seed }) } };
 }
 
-/** Points a row at the suite's line that threw or looped, which may be in a rule. */
+/** If the suite's own code threw or looped, puts its file and line in the scenario's result. */
 export function locateSuiteError(row: GradedScenario, { folder }: CustomSuite): GradedScenario {
   const { failure } = row;
   if (failure?.exceeded) return locateSuiteLoop(row, folder) ?? row;
@@ -58,7 +59,7 @@ export function addSuiteMistakes(graded: Grade, suite: CustomSuite): Grade {
   const rows = grade.rows.map((row) => locateSuiteError(row, suite));
   const broken = rows.filter(({ verdict }) => verdict === 'broken');
   const isSuiteError = (row: GradedScenario): boolean =>
-    !grade.rows.includes(row) ||
+    !grade.rows.includes(row) || // `locateSuiteError` replaced the row.
     suite.entries.some((entry) => entry.id === row.id && entry.loadError);
   const blamesSuite = !grade.stopped && broken.length > 0 && broken.every(isSuiteError);
   return {

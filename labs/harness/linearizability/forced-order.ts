@@ -3,7 +3,7 @@ import { ANY_VALUE, NULL_VALUE, type KeyHistory, type KeyOperation } from './key
 import { insertFailedCas } from './place-refusals.ts';
 import { WriterInference } from './trace-writers.ts';
 
-const NONE = -1; // In place of an operation index.
+const NONE = -1; // An operation index that means "no operation".
 
 /**
  * A chain of operations that must be adjacent in the linearization, because each observed the
@@ -15,7 +15,7 @@ type Block = {
   readonly end: number;
   /** The sort key: the earlier of the block's first return and its last call. */
   readonly rank: number;
-  /** Whether the block's first return precedes its last call. On equal ranks, it sorts later. */
+  /** Whether the first return precedes the last call. Such blocks sort last among equal ranks. */
   readonly isForward: boolean;
 };
 
@@ -91,8 +91,8 @@ class BlockBuilder {
     let firstReturn = Infinity;
     let lastCall = -Infinity;
     for (let i = start; i < sequence.length; i++) {
-      const { call, return: end } = this.#operations[sequence[i] as number] as KeyOperation;
-      if (end < firstReturn) firstReturn = end;
+      const { call, return: returnedAt } = this.#operations[sequence[i] as number] as KeyOperation;
+      if (returnedAt < firstReturn) firstReturn = returnedAt;
       if (call > lastCall) lastCall = call;
     }
     const rank = Math.min(firstReturn, lastCall);
@@ -129,12 +129,12 @@ export function findForcedOrder(history: KeyHistory): readonly number[] | 'no' |
   return insertFailedCas(history, inferred, order, builder.unchained) ?? 'unclear';
 }
 
-/** Checks that no operation returned before the call of one that precedes it in the order. */
+/** Checks that if operation A returned before B was called, then A comes before B in `order`. */
 function obeysRealTime({ operations }: KeyHistory, order: readonly number[]): boolean {
   let latestCall = -Infinity;
   for (const i of order) {
-    const { call, return: end } = operations[i] as KeyOperation;
-    if (end < latestCall) return false;
+    const { call, return: returnedAt } = operations[i] as KeyOperation;
+    if (returnedAt < latestCall) return false;
     if (call > latestCall) latestCall = call;
   }
   return true;

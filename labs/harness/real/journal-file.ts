@@ -15,7 +15,7 @@ export type JournalStart = {
   readonly life: number;
   /** The node's total number of saves, across restarts. */
   readonly saves: number;
-  readonly cells: { readonly [cell: string]: Plain };
+  readonly cells: { readonly [cell: string]: Plain }; // A *cell* is a key on the node's disk.
 };
 
 /** A 4-byte length and a 4-byte CRC-32. */
@@ -41,7 +41,7 @@ function findRecord(bytes: Buffer, offset: number): Buffer | undefined {
   return crc32(payload) === bytes.readUInt32BE(offset + 4) ? payload : undefined;
 }
 
-/** Parses the records before the first torn one. @throws Error if an intact record follows it */
+/** Parses records up to the first torn one. @throws Error if an intact record comes after that */
 function readRecords(file: string): unknown[] {
   const bytes = fs.readFileSync(file);
   const records: unknown[] = [];

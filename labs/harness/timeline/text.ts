@@ -41,12 +41,12 @@ export function clipText(text: string, room: number, ellipsis: string): string {
   if (cells.length <= room) return text;
   if (room < ellipsis.length) return takeColumns(cells, room);
   const clipped = takeColumns(cells, room - ellipsis.length);
-  // Half a value misleads, so cut at a space and drop a trailing `key:`, if over half remains.
+  // A partly shown value is misleading, so cut at a space and drop any `key:` left at the end.
+  // Don't do this if it would remove half of the text or more.
   const cut = cells[room - ellipsis.length] === ' ' ? clipped.length : clipped.lastIndexOf(' ');
   const trimmed =
     cut > clipped.length / 2 ? clipped.slice(0, cut).replace(/\s\S+:$/u, '') : clipped;
-  // Avoid a double ellipsis.
-  return trimmed.replace(/[….\s]+$/u, '') + ellipsis;
+  return trimmed.replace(/[….\s]+$/u, '') + ellipsis; // Avoid a double ellipsis.
 }
 
 /** Wraps text at spaces into at most `maxLineCount` lines, and truncates the rest. */

@@ -29,7 +29,7 @@ export type EnvHost = Omit<RpcHost, 'send' | 'receive' | 'reportUnhandled'> & {
   addReceiver(receiver: Receiver): void;
   /** Adds a line of output to the trace. */
   say(text: string, details?: Plain): void;
-  load(cell: string): Plain | undefined;
+  load(cell: string): Plain | undefined; // A *cell* is a key on the node's disk.
   save(cells: PackedCells): void;
 };
 

@@ -4,7 +4,7 @@ export type ScheduledEvent = {
   readonly at: number;
   /** Breaks ties between simultaneous events. Equal values run in scheduling order. */
   readonly tie: number;
-  readonly sequence: number;
+  readonly sequence: number; // The scheduling order.
   /** Returns true if student or scenario code may have run, so microtasks must be drained. */
   readonly run: () => boolean;
   /** True if the event belongs to the scenario rather than to the simulated system. */

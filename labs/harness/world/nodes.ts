@@ -10,7 +10,10 @@ import { pack } from '../data/plain.ts';
 import type { ScenarioRunner } from '../replay/scenario-runner.ts';
 import type { DropReason } from './trace.ts';
 
-/** Starts, crashes and pauses nodes, and delivers their input. A `Life` is one incarnation. */
+/**
+ * Starts, crashes and pauses nodes, and delivers their input. A `Life` is one incarnation of a
+ * node. Events are mixed into `core.digest`, a hash of the run that detects nondeterminism.
+ */
 export class Nodes {
   readonly all = new Map<NodeId, Node>();
   /** When each running node last started, in µs. */

@@ -5,13 +5,13 @@ type PendingEffect = {
   readonly at: number;
   readonly perform: () => void;
   /** For a save: when the disk starts writing it, and a callback for a crash during the write. */
-  readonly save?: { readonly from: number; readonly torn: () => void };
+  readonly save?: { readonly from: number; readonly onInterrupted: () => void };
 };
 
 type BindEffect = (perform: () => void) => () => void;
 
-/** A queued event. `lose` is called if the node crashes before the event runs. */
-type WaitingEvent = { readonly run: () => void; readonly lose: (() => void) | undefined };
+/** A queued event. `onLost` is called if the node crashes before the event runs. */
+type WaitingEvent = { readonly run: () => void; readonly onLost: (() => void) | undefined };
 
 /**
  * A node's simulated CPU, which runs events one at a time. While the node is saving, working or
@@ -54,14 +54,14 @@ export class Processor {
     return this.busyUntil > this.#kernel.now ? this.busyUntil : this.#kernel.now;
   }
 
-  /** Schedules an event, which is skipped if the node crashes first. */
+  /** Like `Kernel.schedule`, but the event waits if the node is busy and is lost if it crashes. */
   schedule(at: number, tie: number, event: () => void, clock?: object): void {
     this.#kernel.schedule(at, tie, () => this.runOrQueue(event), clock);
   }
 
   /** Queues the node's startup event ahead of any other event in this instant. */
   runFirst(event: () => void): void {
-    this.#waiting.push({ run: event, lose: undefined });
+    this.#waiting.push({ run: event, onLost: undefined });
     this.#kernel.schedule(this.#kernel.now, 0, () => this.#runNext());
   }
 
@@ -78,13 +78,13 @@ export class Processor {
   }
 
   /**
-   * Runs an event now and returns true, or queues it if the node is busy. `lose` is called if the
+   * Runs an event now and returns true, or queues it if the node is busy. `onLost` is called if the
    * node crashes while the event is queued.
    */
-  runOrQueue(event: () => void, lose?: () => void): boolean {
+  runOrQueue(event: () => void, onLost?: () => void): boolean {
     if (!this.#alive) return false;
     if (this.#isBusy) {
-      this.#waiting.push({ run: event, lose });
+      this.#waiting.push({ run: event, onLost });
       return false;
     }
     this.#enter();
@@ -106,13 +106,13 @@ export class Processor {
     this.#workSteps.push(step);
   }
 
-  /** Simulates a save. Calls `done` when it is durable, or `torn` if a crash interrupts it. */
-  save(duration: number, done: () => void, torn: () => void): void {
+  /** Simulates a save. Calls `done` when it is durable, or `onInterrupted` on a crash midway. */
+  save(duration: number, done: () => void, onInterrupted: () => void): void {
     if (!this.#alive) return;
     const from = this.idleAt;
     this.#occupy(duration);
     const perform = this.#bindEffect?.(done) ?? done;
-    this.#heldEffects.push({ at: this.busyUntil, perform, save: { from, torn } });
+    this.#heldEffects.push({ at: this.busyUntil, perform, save: { from, onInterrupted } });
   }
 
   /** Performs an effect once earlier work and saves finish, unless the node crashes first. */
@@ -160,7 +160,7 @@ export class Processor {
 
   /**
    * Discards all pending effects and queued events, and returns a function that calls the events'
-   * `lose` callbacks. A save in progress is *torn*: kept or lost as a whole. The disk keeps writing
+   * `onLost` callbacks. An interrupted save is kept or lost as a whole. The disk keeps writing
    * during a pause, so a save that began before the pause may already be durable.
    */
   crash(): () => void {
@@ -170,14 +170,14 @@ export class Processor {
     const [oldest] = this.#heldEffects;
     if (oldest?.save && oldest.save.from <= (this.#pausedAt ?? now)) {
       if (oldest.at < now) oldest.perform();
-      else oldest.save.torn();
+      else oldest.save.onInterrupted();
     }
     const lost = this.#waiting.slice(this.#next);
     this.#heldEffects = [];
     this.#workSteps = [];
     this.#waiting = [];
     return () => {
-      for (const { lose } of lost) lose?.();
+      for (const { onLost } of lost) onLost?.();
     };
   }
 }

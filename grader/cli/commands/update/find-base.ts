@@ -41,10 +41,10 @@ export function findClosestCommit({ repository, commit }: FetchedCourse, folder:
   const options = ['--first-parent', '-m', '--root', '--reverse', '--raw', '--no-renames'];
   const log = repository.run(['log', ...options, '--no-abbrev', '-z', '--format=%H', commit]);
   const localHashes = new Map<string, string[]>();
-  const rate = (file: string, blob: string): number => {
+  const scoreFile = (file: string, blob: string): number => {
     if (!localHashes.has(file)) localHashes.set(file, hashAsBlob(path.join(folder, file)));
     const hashes = localHashes.get(file) ?? [];
-    if (/^0+$/.test(blob)) return 0;
+    if (/^0+$/.test(blob)) return 0; // The file doesn't exist in this commit.
     return hashes.length === 0 ? -1 : Number(hashes.includes(blob));
   };
   const commits: { id: string; score: number }[] = [];
@@ -53,7 +53,7 @@ export function findClosestCommit({ repository, commit }: FetchedCourse, folder:
   for (const [, older = '', newer = '', file = '', id] of entries) {
     const last = commits.at(-1);
     if (id) commits.push({ id, score: last?.score ?? 0 });
-    else if (last) last.score += rate(file, newer) - rate(file, older);
+    else if (last) last.score += scoreFile(file, newer) - scoreFile(file, older);
   }
   // On a tie, take the oldest commit so that every change to an edited skeleton gets reported.
   return commits.toSorted((a, b) => b.score - a.score)[0]?.id ?? commit;

@@ -68,13 +68,11 @@ function retryIfLocked(work) {
   }
 }
 
-function applyStep(root, { file, found, isRemoved }, index) {
-  const [prepared, destination] = [
-    path.join(root, PREPARED_FOLDER, `${index}`),
-    path.join(root, file),
-  ];
+function applyStep(root, { file, found: stateWhenPlanned, isRemoved }, index) {
+  const prepared = path.join(root, PREPARED_FOLDER, `${index}`);
+  const destination = path.join(root, file);
   // Skip a step that already ran, or whose file has been edited since the plan was made.
-  if (describeFile(destination) !== found) return;
+  if (describeFile(destination) !== stateWhenPlanned) return;
   if (isRemoved) {
     removeFile(destination);
     removeEmptyFolders(root, file);
@@ -93,7 +91,7 @@ function runGit(root, args, input = 'ignore') {
   return `${stdout}`.trim();
 }
 
-/** @returns false if the user has made another commit since the plan was made */
+/** Moves HEAD to the update's commit. Returns false if the user has committed in the meantime. */
 function moveBranch(root, { from, to }) {
   const head = runGit(root, ['rev-parse', 'HEAD']);
   if (head !== from) return head === to;

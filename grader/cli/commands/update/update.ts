@@ -34,7 +34,7 @@ import { Repository } from './repository.ts';
 import { formatSummary } from './format-summary.ts';
 
 /** Makes a path absolute, and passes URLs and remote names through. @throws UsageError */
-function readSource(arg: string, root: string): string {
+function resolveSource(arg: string, root: string): string {
   const file = resolveTypedPath(arg);
   const remotes = Repository.find(root)?.run(['remote']).split('\n') ?? [];
   if (remotes.includes(arg)) return arg;
@@ -44,7 +44,7 @@ function readSource(arg: string, root: string): string {
   throw updateError(`There is no folder or archive ${arg}.`);
 }
 
-async function compare(root: string, source: string | undefined, scratch: string) {
+async function compareWithSource(root: string, source: string | undefined, scratch: string) {
   const record = readWorkspaceRecord(root);
   if (record) return compareWorkspace(root, record, source, scratch);
   const version = readVersion(readIfThere(path.join(root, 'package.json')), root);
@@ -81,13 +81,13 @@ function prepare(root: string, scratch: string, update: CourseUpdate, mayOverwri
   const listFiles = (action: UpdateStep['action']): string[] =>
     steps.filter((step) => step.action === action).map(({ file }) => file);
   if (!mayOverwrite) assertNothingEdited(listFiles('overwrite'));
-  const branch = update.commit?.(new Set(listFiles('overwrite')), listFiles('keep'));
-  if (steps.length === 0 && !branch) return undefined;
+  const branchMove = update.commit?.(new Set(listFiles('overwrite')), listFiles('keep'));
+  if (steps.length === 0 && !branchMove) return undefined;
   const copies = `${COPIES_FOLDER}/${new Date().toISOString().replaceAll(':', '-')}`;
   const lines = formatSummary(update, steps, copies, (dir) => fs.existsSync(path.join(root, dir)));
   saveCopies(root, copies, steps);
   writeFileAtomic(path.join(root, copies, 'summary.txt'), `${lines.join('\n')}\n`);
-  prepareUpdate(root, scratch, steps, branch);
+  prepareUpdate(root, scratch, steps, branchMove);
   return lines;
 }
 
@@ -102,7 +102,7 @@ function finish(root: string): string[] {
 async function updateFolder(root: string, source: string | undefined, mayOverwrite: boolean) {
   const scratch = openScratchFolder(root);
   try {
-    const update = await compare(root, source, scratch);
+    const update = await compareWithSource(root, source, scratch);
     const lines = prepare(root, scratch, update, mayOverwrite);
     if (lines) return [...lines, ...finish(root)];
     return [`${update.source} has nothing newer.`, ...hintAtOwnRepository(update.source)];
@@ -112,8 +112,8 @@ async function updateFolder(root: string, source: string | undefined, mayOverwri
 }
 
 export async function updateCommand({ words, flags }: CommandLine<'update'>): Promise<number> {
-  const [arg, other] = words;
-  if (other !== undefined) throw new UsageError(`Specify only one source: npm run update ${arg}`);
+  const [arg, extra] = words;
+  if (extra !== undefined) throw new UsageError(`Specify only one source: npm run update ${arg}`);
   const root = flags.into === undefined ? WORKSPACE : resolveTypedPath(flags.into);
   if (!readWorkspaceRecord(root) && !fs.existsSync(path.join(root, START_FILE)))
     throw updateError(`${root} is neither a workspace nor a clone of the course.`);
@@ -124,7 +124,7 @@ export async function updateCommand({ words, flags }: CommandLine<'update'>): Pr
   const fallback =
     ROOT === root || isInside(ROOT, path.join(root, 'node_modules')) ? undefined : ROOT;
   try {
-    const source = arg === undefined ? fallback : readSource(arg, root);
+    const source = arg === undefined ? fallback : resolveSource(arg, root);
     print(...(await updateFolder(root, source, flags.overwrite ?? false)));
     return 0;
   } catch (error) {

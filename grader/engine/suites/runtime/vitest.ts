@@ -15,8 +15,8 @@ for (const plugin of [JestExtend, JestChaiExpect, JestAsymmetricMatchers]) chai.
 chai.config.truncateThreshold = 80;
 
 /**
- * These throw a TypeError for a value such as undefined. That value comes from the program being
- * graded, so it must fail the scenario instead of withholding the grade.
+ * These matchers throw a TypeError for a value such as undefined. The value comes from the program
+ * being graded, so we convert the error to a failed assertion, or it would count as a suite error.
  */
 const TYPED_MATCHERS = [
   'toBeGreaterThan',
