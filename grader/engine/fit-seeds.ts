@@ -60,12 +60,12 @@ async function timeReference(
 }
 
 /**
- * Returns how many seeds of each scenario to run before `end`, a `performance.now()` time.
+ * Returns how many seeds of each scenario to run before `deadline`, a `performance.now()` time.
  * @param defaults the default seed counts, which are used if there is no reference solution to time
  */
 export async function fitSeedsToBudget(
   defaults: SeedCounts,
-  end: number,
+  deadline: number,
   options: GradeOptions,
   pool: SuitePool,
 ): Promise<SeedCounts> {
@@ -77,22 +77,22 @@ export async function fitSeedsToBudget(
   );
   if (!hasReference || maxSeeds.every(([, most]) => most === 1)) return defaults;
   const workers = Math.min(pool.workers.jobs, maxSeeds.length);
-  const findTimeLeft = (): number => (end - performance.now()) * workers;
+  const findTimeLeft = (): number => (deadline - performance.now()) * workers; // In worker-ms.
   const oneSeedEach = Object.fromEntries(maxSeeds.map(([id]) => [id, 1]));
   const msPerSeed = new Map<string, number>();
   const listCosts = (): SeedCost[] =>
     maxSeeds.map(([id, most]) => ({ id, most, ms: msPerSeed.get(id) ?? 0 }));
   const hasAllSeeds = (seeds: SeedCounts): boolean =>
     maxSeeds.every(([id, most]) => seeds[id] === most);
-  let timingLeft = findTimeLeft() * TIMING_FRACTION;
+  let timingBudget = findTimeLeft() * TIMING_FRACTION;
   // Workers are slow until they warm up, so keep timing new samples while the budget allows.
-  for (let sample: SeedCounts = oneSeedEach; ; sample = planSeeds(listCosts(), timingLeft / 2)) {
-    const { times, spent } = await timeReference(sample, timingLeft, options, pool);
+  for (let sample: SeedCounts = oneSeedEach; ; sample = planSeeds(listCosts(), timingBudget / 2)) {
+    const { times, spent } = await timeReference(sample, timingBudget, options, pool);
     for (const [id, ms] of times) msPerSeed.set(id, ms);
-    timingLeft -= spent;
-    if (timingLeft < 0 && msPerSeed.size < maxSeeds.length) return oneSeedEach;
+    timingBudget -= spent;
+    if (timingBudget < 0 && msPerSeed.size < maxSeeds.length) return oneSeedEach;
     const plan = planSeeds(listCosts(), findTimeLeft() / MAX_SLOWDOWN);
-    const isFinal = hasAllSeeds(plan) || hasAllSeeds(sample) || spent === 0 || spent > timingLeft;
+    const isFinal = hasAllSeeds(plan) || hasAllSeeds(sample) || spent === 0 || spent > timingBudget;
     if (isFinal || options.signal?.aborted) return plan;
   }
 }

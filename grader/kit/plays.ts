@@ -21,7 +21,7 @@ export type Play = {
   readonly answer: string;
   /** Shown instead of `answer` if no rule is violated. */
   readonly answerIfFixed?: string;
-  /** Where to find the program that the nodes run, if the play brings its own. */
+  /** Where to find the program that the nodes run, if it was written just for this play. */
   readonly program?: string;
   /** The name of a mutant (a buggy solution) to run instead of the reference solution. */
   readonly misreading?: string;
@@ -53,9 +53,8 @@ export const quietNetwork: LinkDials = {
   duplication: 0,
 };
 
-/** The input to `createPlay`. */
 export type PlayDefinition<S extends Story> = Omit<Play, 'scenario'> & {
-  /** The assignment step that the play needs. Until it's done, the reference solution runs. */
+  /** Until the student completes this assignment step, the play runs the reference solution. */
   readonly step: string;
   /** Rules from a later step to check too, because the play demonstrates their violation. */
   readonly extraRules?: readonly string[];

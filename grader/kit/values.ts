@@ -33,14 +33,14 @@ export function toText(value: Plain | undefined): string {
   return end > 40 ? `${text.slice(0, end)}, …` : `${text.slice(0, 77)}…`;
 }
 
-/** Creates one row of a *proof*, the short list of events that demonstrates a violation. */
+/** Creates one entry of a *proof*, the short list of events that demonstrates a violation. */
 export const proof = (at: number, node: string, text: Evidence['text']): Evidence => ({
   at,
   node,
   text,
 });
 
-/** Creates a proof row that refers to a specific event, so no guessing from text is needed. */
+/** Like `proof`, but takes the event itself, so reports can tell exactly which one is meant. */
 export const cite = (event: TraceEvent & { node: NodeId }, text: Evidence['text']): Evidence => ({
   at: event.at,
   node: event.node,

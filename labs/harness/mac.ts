@@ -2,7 +2,7 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
-/** How many key schedules to cache. A schedule is half the cost of a MAC for a short string. */
+/** How many keys to cache. Preparing a key (its *schedule*) is half the cost of a short MAC. */
 const MAX_KEYS = 64;
 /** How many MACs to cache per key. A receiver recomputes the MAC that its sender just computed. */
 const MAX_CODES = 16;

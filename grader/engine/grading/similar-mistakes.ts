@@ -32,9 +32,9 @@ const MAX_MISTAKES = 3;
 const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
 
 /**
- * Whether the student has reached `step`. A step after the current one counts if either:
- * - one of its scenarios passes, and none hits a `todo`, or
- * - a still later step passes completely, and no step before that one hits a `todo`.
+ * Whether the student has reached `step`. A step after the current one is reached if either:
+ * - one of its scenarios passes, and none calls unimplemented code (verdict `not-started`), or
+ * - a still later step passes completely, and no step before that one calls unimplemented code.
  */
 function hasReached(program: FailingProgram, step: string): boolean {
   const { rows, step: current, completedSteps } = program;
@@ -66,10 +66,10 @@ function scoreSimilarity({ killers, rule, step }: KnownMistake, program: Failing
   const { rows, scenario } = program;
   const graded = rows.filter(({ id, verdict }) => killers.includes(id) && verdict !== 'broken');
   const failed = graded.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'not-started');
-  const askedRow = rows.find(({ id }) => id === scenario);
+  const current = rows.find(({ id }) => id === scenario);
   return [
-    Number(failed.length === graded.length), // The program fails all of them too.
-    Number(askedRow !== undefined && nameFailure(askedRow) === rule), // It violates the same rule.
+    Number(failed.length === graded.length), // The program fails every one of the killers too.
+    Number(current !== undefined && nameFailure(current) === rule), // It violates the same rule.
     failed.length,
     Number(step === program.step),
   ];

@@ -23,7 +23,7 @@ export const locateSample = (sample: EventSample, mapStack: MapStack): LocatedSa
 export const isCumulative = ({ kind }: ExceededLimit): boolean =>
   kind === 'slow' || kind === 'memory';
 
-/** A run that hit a limit in fewer events than this had slow events, not a flood of messages. */
+/** A run that hit a limit in fewer events than this had slow events, not a *storm* of messages. */
 const MIN_STORM_EVENTS = 40_000;
 
 export const isEndedByStorm = (exceeded: ExceededLimit, sample: EventSample | undefined): boolean =>

@@ -1,4 +1,4 @@
-/** Reads solutions and mutants (buggy solutions). The students' copy has them in one gzip file. */
+/** Reads solutions and mutants (buggy solutions). The student handout packs them in a gzip file. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';

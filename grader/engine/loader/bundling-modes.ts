@@ -6,7 +6,10 @@ type Bundle = { readonly code: string; readonly inputs: readonly string[] };
 
 /** An alternative way to bundle a program. The result runs in the usual sandbox. */
 export type BundlingMode = {
-  /** `coursePlugins` resolve course-provided files, and use starter files for missing ones. */
+  /**
+   * @param coursePlugins supply the course's own files, and starter code for missing student files
+   * @param dependencies the programs for the labs that this lab depends on
+   */
   chooseOptions(coursePlugins: readonly Plugin[], dependencies: Dependencies): BuildOptions;
   /** Returns the final code. `shims` lists the input files that imitate Node's APIs. */
   postProcess(bundle: Bundle): { readonly code: string; readonly shims: readonly string[] };

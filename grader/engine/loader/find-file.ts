@@ -13,7 +13,7 @@ export const listCandidates = (target: string): string[] => [
   `${target}.js`,
 ];
 
-/** Returns the file that an import refers to if the course supplies it. It may not be on disk. */
+/** Resolves an import, but only to a file that the course supplies, which need not be on disk. */
 export function findSuppliedFile(
   target: string,
   isSupplied: (file: string) => boolean,

@@ -49,8 +49,7 @@ export function readOverride(mutant: string): Override | undefined {
   const code = withoutComments(`${body}\n`).trimEnd();
   const match = findMethod(code);
   if (!match || match[0] !== code || /\bsuper\b/.test(code)) return undefined;
-  // An empty method would be too easy to spot.
-  if (code.endsWith('{}')) return undefined;
+  if (code.endsWith('{}')) return undefined; // An empty method would be too easy to spot.
   // The first class has the bug. Any other class must be a wrapper that instantiates it.
   const [buggy = [], ...others] = listClasses(mutant); // Each is [match, name, base, body].
   if (!others.every(([, , , text = '']) => text.includes(`new ${buggy[1]}(`))) return undefined;

@@ -8,46 +8,46 @@ import { findEvidenceLines } from './evidence.ts';
 import { recordExecution, type RecordingScope } from './record-execution.ts';
 import type { Recording } from './recording.ts';
 
-/** Adds the lines behind the events that the violation cites, and the most suspicious function. */
+/** Adds the source lines that caused the violation's events, and the most suspicious function. */
 export function withEvidence(
-  row: GradedScenario,
+  graded: GradedScenario,
   recording: Recording | undefined,
 ): GradedScenario {
-  const { failure } = row;
+  const { failure } = graded;
   const violation = failure?.shrunkRun ? failure.shrunkRun.run.violation : failure?.violation;
-  if (!failure || !violation || !recording || violation.rule === ASSERTION) return row;
+  if (!failure || !violation || !recording || violation.rule === ASSERTION) return graded;
   const evidenceLines = findEvidenceLines(recording, violation.proof);
   const suspect = rankSuspects(recording, violation).main;
   const { failedCalls } = recording;
-  return { ...row, failure: { ...failure, evidenceLines, suspect, failedCalls } };
+  return { ...graded, failure: { ...failure, evidenceLines, suspect, failedCalls } };
 }
 
 /**
  * Reruns a failure with instrumentation, and adds the evidence from that recording to the result.
- * @param scope with `tail`, the result also keeps the recorded end of each run, for a web page
+ * @param scope 'proof' adds only the evidence; 'tail' also keeps the recordings, for a web page
  */
 export async function addEvidence(
-  row: GradedScenario,
+  graded: GradedScenario,
   program: Program,
   runner: Pick<TaskRunner, 'run'>,
   scope: Exclude<RecordingScope, 'whole'>,
 ): Promise<GradedScenario> {
-  const { shrunkRun, trace: original, violation } = row.failure ?? {};
-  if (row.verdict !== 'fail' || !violation || !original || original.isUntraced) return row;
+  const { shrunkRun, trace: original, violation } = graded.failure ?? {};
+  if (graded.verdict !== 'fail' || !violation || !original || original.isUntraced) return graded;
   const recordShrunk = async (): Promise<Recording | undefined> => {
     if (!shrunkRun) return undefined;
     const { script, rules, options, run } = shrunkRun;
     return recordExecution(runner, program, { script, rules, options }, run, scope);
   };
   const studentLabs = program.studentLabs.map(({ id }) => id);
-  const rerun = { scenario: row.id, seed: original.seed, studentLabs };
+  const rerun = { scenario: graded.id, seed: original.seed, studentLabs };
   const isOriginalShown = scope === 'tail' || !shrunkRun;
-  const [ofShrunk, ofOriginal] = await Promise.all([
+  const [shrunkRecording, originalRecording] = await Promise.all([
     recordShrunk(),
     isOriginalShown ? recordExecution(runner, program, rerun, original.run, scope) : undefined,
   ]);
-  const result = withEvidence(row, shrunkRun ? ofShrunk : ofOriginal);
+  const result = withEvidence(graded, shrunkRun ? shrunkRecording : originalRecording);
   if (scope === 'proof' || !result.failure) return result;
-  const recordings = { shrunkRun: ofShrunk, trace: ofOriginal };
+  const recordings = { shrunkRun: shrunkRecording, trace: originalRecording };
   return { ...result, failure: { ...result.failure, recordings } };
 }

@@ -20,8 +20,7 @@ export type ExecutedLine = {
 
 /** What one function did in one *turn*, a node's handling of one event. */
 export type Suspect = Pick<CodeFunction, 'name' | 'file'> & {
-  /** The turn's index. */
-  readonly turn: number;
+  readonly turn: number; // The turn's index.
   readonly node: NodeId;
   readonly at: Millis;
   /** In source order. */
@@ -37,9 +36,9 @@ export type RankedSuspects = {
 
 const MAX_SUSPECTS = 9;
 const MAX_LINES = 4;
-/** Handling a fault can corrupt state long before the violation, so distance counts for less. */
+/** Scales down the distance of a fault handler, which can corrupt state long before a violation. */
 const FAULT_DISTANCE_FACTOR = 0.25;
-/** The keyword score of one word that at most a quarter of the program's functions contain. */
+/** The score for sharing one word with the violation, if a quarter of all functions contain it. */
 const MIN_KEYWORD_SCORE = Math.log(4);
 
 /** Suspicion points for a line. A function starts with the points of its highest-scoring line. */
@@ -49,9 +48,9 @@ const LINE_SCORES = {
   choice: 0.4,
   assignment: 0.75,
   parameter: -0.5,
-  /** In a stall, a task is still waiting at this line. */
+  /** The run is stuck, and a task is still waiting at this line. */
   blocked: 1.5,
-  /** It handles a restart or a timeout. A shrunk run has only the faults that the failure needs. */
+  /** The line handles a restart or a timeout. Every fault left in a shrunk run is relevant. */
   handlesFault: 4,
 } as const;
 
@@ -129,11 +128,11 @@ function scoreCalls(recording: Recording, turn: Turn, faultSites: readonly Probe
   return [...groupBy(turnVisits, ([{ funcIndex }]) => funcIndex)].flatMap(([funcIndex, visits]) => {
     const func = recording.functions[funcIndex];
     if (!func) return [];
-    // A condition shows the values that matter, and so the arguments add little.
+    // A condition already shows the values that matter, so hide the parameters if there is one.
     const hasCondition = visits.some(([{ kind }]) => kind === 'condition');
     const isShown = ([{ kind, isWrite }, { values }]: Visit): boolean =>
       isWrite ?? (values.length > 0 && !(hasCondition && kind === 'parameter'));
-    // Rules out a getter (no branch or write) and a plain retry (no write or result).
+    // A getter (no branch or write) or a plain retry (no write or result) doesn't handle a fault.
     const hasEffect = visits.some(isConditionOrWrite) && visits.some(isWriteOrResult);
     const isAtFaultSite = ([site]: Visit): boolean => hasEffect && faultSites.includes(site);
     const scoreVisit = (visit: Visit, text: string): number => {

@@ -9,7 +9,7 @@ import { toShownFile } from '../loader/stack-mapper.ts';
 import { displayPath, PUZZLES_FOLDER, WORKSPACE } from '../paths.ts';
 import type { StudentSource } from './recording.ts';
 
-/** In a puzzle (a find-the-bug exercise), `rest` holds the solutions to later parts of the lab. */
+/** A puzzle (a find-the-bug exercise) hides the solutions to later parts in its `rest` folder. */
 const isHiddenByPuzzle = (file: string): boolean =>
   isInside(file, PUZZLES_FOLDER) && path.basename(path.dirname(file)) === 'rest';
 
@@ -28,6 +28,7 @@ export function readStudentSource(
   const givenFiles = folders.flatMap(({ root, given: { files = [] } = {} }) =>
     files.map((file) => path.join(root, file)),
   );
+  // `shims` is set only by `--like-node`, where every file that isn't a shim is the program's.
   const isShown = (file: string): boolean =>
     (shims
       ? !shims.includes(displayPath(file))

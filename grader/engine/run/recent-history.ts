@@ -3,9 +3,9 @@ import type { LabKit, RunOutcome } from '../../kit/lab-kit.ts';
 import { addLastChanges, occursAtAny } from './last-changes.ts';
 import { shortenEvent } from './shorten-event.ts';
 
-/** The history keeps between half of this size and all of it. */
+/** The history has two halves. When the newer half is full, the older half is discarded. */
 const MAX_BYTES = 30_000_000;
-const EVENT_BYTES = 300;
+const EVENT_BYTES = 300; // The estimated size of an event without its payload.
 
 const sizeOf = (event: TraceEvent): number => EVENT_BYTES + ('bytes' in event ? event.bytes : 0);
 
@@ -30,12 +30,12 @@ export class RecentHistory {
     if (this.#bytes > MAX_BYTES / 2) [this.#older, this.#newer, this.#bytes] = [this.#newer, [], 0];
   };
 
-  /** Adds likely causes to the events that the violation cites, and adds those to `tail`. */
+  /** Makes the violation cite its likely causes too, and adds every cited event to `tail`. */
   addCauses({ run, tail }: RunWithTail, kit: LabKit): RunWithTail {
     if (!run.violation) return { run, tail };
     const events = [...this.#older, ...this.#newer];
     const violation = addLastChanges(run.violation, events, kit);
-    const missing = violation.proof.filter((row) => !tail.some((kept) => occursAtAny([row], kept)));
+    const missing = violation.proof.filter((cited) => !tail.some((e) => occursAtAny([cited], e)));
     const earlier = events.filter(
       (event) => event.type !== 'violation' && occursAtAny(missing, event),
     );

@@ -18,7 +18,7 @@ export function shownRun({ violation, trace, shrunkRun }: FailureDetails): Shown
   if (!shown) return undefined;
   const { run, tail, eventCount } = shown;
   return {
-    // For the original run, use `violation`, which is escaped, rather than the trace's copy.
+    // The trace's own copy of the violation isn't used, as its control characters aren't escaped.
     violation: shrunkRun ? run.violation : violation,
     digest: run.digest,
     tail,

@@ -18,9 +18,9 @@ const withRoles = (script: Script, roles: NodeRoles): Script => ({
 });
 
 /**
- * Shrinks the nodes' workloads (their roles) while the same rule is still violated. The lab
- * proposes the candidates, because the roles must stay consistent with each other.
- * @param tryCandidate returns the script truncated at the violation, or undefined if there is none
+ * Simplifies each node's *role* (its workload) in a script (a recorded run), as long as the same
+ * rule is still violated. The lab proposes the candidates, because the roles must stay consistent.
+ * @param tryCandidate runs a script and truncates it at the violation, or else returns undefined
  */
 export async function simplifyRoles(
   script: Script,

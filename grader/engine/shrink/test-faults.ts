@@ -8,13 +8,13 @@ import { TERMINATION_RULE } from '../grading/verdict.ts';
 import { listScriptFaults, limitEvents, removePieces } from './script-pieces.ts';
 import type { ShrinkTrials } from './shrink-trials.ts';
 
-/** A run is extended by its own length, but at least by this, which exceeds any rule's deadline. */
+/** A test doubles a run's length, adding at least this much time: more than any rule's deadline. */
 const MIN_EXTENSION: Millis = 30_000;
 /** A run that needs more events than this is inconclusive. */
 const MAX_RUN_EVENTS = 30_000;
 /** If shrinking stopped early, only a short run with at most this many faults is tested. */
 const MAX_TESTED_FAULTS = 8;
-/** Accept a run that is this many events longer if it has one fault fewer. */
+/** To drop one fault, we accept a run that is 50% longer plus this many events. */
 const EVENTS_PER_FAULT = 200;
 
 export type TestedScript = {
@@ -55,7 +55,7 @@ export async function testFaults(
       const accepted = trials.accept(rest, run);
       return testFaults(await reduce(accepted), trials, reduce);
     }
-    // Stop here, because the runs without the other faults would be just as long.
+    // This run was too long to be conclusive, and the remaining ones would be too, so stop.
     if (!run || !isConclusive(run)) break;
     runsWithoutFault.push(run);
   }

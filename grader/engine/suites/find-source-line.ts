@@ -22,12 +22,12 @@ export function findSourceLine(stack: string, folder: string): SourceLine | unde
     const file = url.startsWith('file:') ? fileURLToPath(url) : url;
     if (!maps.has(file)) maps.set(file, readInlineMap(file));
     const map = maps.get(file);
-    const [, index = -1, row = 0] =
+    const [, sourceIndex = -1, sourceLine = 0] =
       (map && traceSegment(map, Number(line) - 1, Number(column) - 1)) ?? [];
-    const mapped = map?.sources[index];
+    const mapped = map?.sources[sourceIndex];
     if (!mapped) continue;
     const source = resolveSource(mapped);
-    if (isInside(source, folder)) return { file: source, line: row + 1 };
+    if (isInside(source, folder)) return { file: source, line: sourceLine + 1 };
   }
   return undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Helpers for scenarios that inject a fault into a node right after it sends, receives or saves
- * something, when a fault is most likely to expose a bug. For example:
+ * Helpers for scenarios that *strike* a node: they inject a fault right after it sends, receives or
+ * saves something, which is when a fault is most likely to expose a bug. For example:
  * `strikeAfterEachKind(followRun(story), { victims: ['n1', 'n2'], harms: ['crash'] })`.
  */
 import type { FaultKind, Millis, NodeId, EventOf } from '#harness';
@@ -91,7 +91,7 @@ export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): S
 }
 
 /**
- * Injects a fault whenever a target emits a probe (an event for the grader) matching `isTarget`,
+ * Injects a fault whenever a victim emits a probe (an event for the grader) matching `isTarget`,
  * such as the start of a given task. That task then fails repeatedly, whichever node attempts it.
  */
 export function strikeEachTime(
@@ -112,8 +112,8 @@ export function strikeEachTime(
 }
 
 /**
- * Restarts a target once per `every` messages and saves, on average. Counting events rather than
- * time concentrates the restarts in the busy parts of the run.
+ * Restarts a victim once in N messages and saves on average, where N is `every`. Counting events
+ * rather than time concentrates the restarts in the busy parts of the run.
  */
 export function restartAtAnyMoment(
   run: RunFollower,

@@ -14,7 +14,7 @@ const MAX_DEPTH = 200;
 /** The limit on the number of values, which keeps the copy from exhausting memory. */
 const MAX_PARTS = 100_000;
 
-/** Its constructor returns its argument, so a subclass adds private fields to that object. */
+/** The constructor returns its argument, which lets a subclass add private fields to any object. */
 class ReturnOverride {
   constructor(value: object) {
     return value;
@@ -96,7 +96,7 @@ class Packer {
       );
   }
 
-  #text(text: string): void {
+  #addString(text: string): void {
     const { length } = text;
     let bytes = length + 2; // Includes the quotes.
     if (bytes > this.#limit) this.#addBytes(bytes); // Throws before scanning a huge string.
@@ -111,7 +111,7 @@ class Packer {
     this.#addBytes(bytes);
   }
 
-  #number(value: number): void {
+  #addNumber(value: number): void {
     if (value === (value | 0)) {
       this.#addToHash(INTEGER);
       this.#addToHash(value);
@@ -120,8 +120,8 @@ class Packer {
     }
     if (!Number.isFinite(value)) this.#reject(String(value));
     this.#addToHash(FRACTION);
-    this.#text(String(value));
-    this.bytes -= 2; // `#text` counted quotes, which a number doesn't have.
+    this.#addString(String(value));
+    this.bytes -= 2; // `#addString` counted quotes, which a number doesn't have.
   }
 
   pack(value: unknown): Plain {
@@ -132,10 +132,10 @@ class Packer {
       );
     switch (typeof value) {
       case 'string':
-        this.#text(value);
+        this.#addString(value);
         return value;
       case 'number':
-        this.#number(value);
+        this.#addNumber(value);
         // Normalize -0 to 0, as JSON would.
         return value === 0 ? 0 : value;
       case 'boolean':
@@ -166,7 +166,7 @@ class Packer {
     // Each subtree gets its own hash and size, so that it never needs to be packed again.
     const { bytes: bytesBefore, hash: parentHash } = this;
     this.hash = START;
-    const copy = Array.isArray(value) ? this.#array(value) : this.#object(value);
+    const copy = Array.isArray(value) ? this.#packArray(value) : this.#packObject(value);
     // Stamp before freezing, since a frozen object may reject even a new private field.
     const packed = { value: copy, bytes: this.bytes - bytesBefore, hash: this.hash };
     void new PackedStamp(copy as object, packed);
@@ -186,7 +186,7 @@ class Packer {
     throw new NotPlainError(this.#path(cycle), what, 'Refer to the object by an ID instead.');
   }
 
-  #array(value: readonly unknown[]): Plain {
+  #packArray(value: readonly unknown[]): Plain {
     if (Object.getPrototypeOf(value) !== Array.prototype)
       this.#reject(`an instance of ${className(value)}`);
     const { length } = value;
@@ -195,7 +195,7 @@ class Packer {
     this.#addBytes(length > 1 ? length + 1 : 2); // Two brackets and the commas.
     const copy: Plain[] = [];
     for (let i = 0; i < length; i++) {
-      const item = this.#readAt(value, i);
+      const item = this.#readItem(value, i);
       // Fast path for long arrays of already packed items, such as logs.
       const cached = typeof item === 'object' && item !== null ? PackedStamp.of(item) : undefined;
       if (cached) {
@@ -211,7 +211,7 @@ class Packer {
     return copy;
   }
 
-  #object(value: object): Plain {
+  #packObject(value: object): Plain {
     const prototype: unknown = Object.getPrototypeOf(value);
     if (prototype !== Object.prototype && prototype !== null)
       this.#reject(`an instance of ${className(value)}`);
@@ -225,8 +225,8 @@ class Packer {
       if (name === '__proto__') this.#reject('an object with a field named __proto__');
       this.#keys.push(name);
       this.hash = START;
-      this.#text(name);
-      copy[name] = this.pack(this.#read(value, name));
+      this.#addString(name);
+      copy[name] = this.pack(this.#readField(value, name));
       this.#keys.pop();
       // Addition is commutative, so field order doesn't affect the hash.
       fieldHashSum = (fieldHashSum + mixBits(this.hash)) | 0;
@@ -237,8 +237,8 @@ class Packer {
     return copy;
   }
 
-  /** Like `#read`, but avoids property descriptors, which are slow for arrays. */
-  #readAt(value: readonly unknown[], i: number): unknown {
+  /** Like `#readField`, but avoids property descriptors, which are slow for arrays. */
+  #readItem(value: readonly unknown[], i: number): unknown {
     if (lookupGetter.call(value, i) !== undefined) this.#rejectItem(i, 'a getter');
     const item = value[i];
     if (item === undefined && !Object.hasOwn(value, i)) this.#rejectItem(i, 'a hole in an array');
@@ -251,7 +251,7 @@ class Packer {
   }
 
   /** Reads a field through its descriptor, so that a getter is detected but never called. */
-  #read(value: object, key: string): unknown {
+  #readField(value: object, key: string): unknown {
     const descriptor = Object.getOwnPropertyDescriptor(value, key);
     if (descriptor && !('value' in descriptor)) return this.#reject('a getter');
     if (descriptor && !descriptor.enumerable) return this.#reject('a non-enumerable property');

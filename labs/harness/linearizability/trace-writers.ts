@@ -1,6 +1,6 @@
 import { ANY_VALUE, NULL_VALUE, type KeyHistory, type KeyOperation } from './key-history.ts';
 
-/** `#writers` maps a value ID to the index of the non-append that wrote it, or to one of these. */
+/** Special entries in `#writers`, for a value that doesn't have exactly one writing operation. */
 const NOBODY = -1;
 const SEVERAL = -2;
 const INITIAL = -3;
@@ -24,7 +24,7 @@ export class WriterInference {
   /** 1 if the operation took effect, or 0 if it is pending and its write was never observed. */
   readonly tookEffect: Uint8Array;
   readonly #history: KeyHistory;
-  readonly #writers: Int32Array;
+  readonly #writers: Int32Array; // By value ID: the operation that wrote it, ignoring appends.
   readonly #isObserved: Uint8Array;
   readonly #observed: number[] = [];
   readonly #appends: number[] = [];
@@ -47,8 +47,8 @@ export class WriterInference {
   readonly valueCount: number;
 
   /**
-   * Traces each observed value back to its writer, transitively. Returns 'no' if some value has no
-   * possible writer, and 'unclear' if it has several.
+   * Traces each observed value back to its writer, transitively. Returns 'yes' on success, 'no' if
+   * some value has no possible writer, and 'unclear' if a value's writer can't be determined.
    */
   run(): 'yes' | 'no' | 'unclear' {
     const { operations } = this.#history;
@@ -90,7 +90,7 @@ export class WriterInference {
     return 'yes';
   }
 
-  /** Infers the value before an append by removing the appended suffix. */
+  /** Infers the value before an append by removing its suffix, which is the operation's `after`. */
   #traceAppend(value: number): 'yes' | 'no' | 'unclear' {
     const [writer, secondWriter] = this.#findAppends(value);
     if (writer === undefined) return 'no';

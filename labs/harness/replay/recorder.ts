@@ -23,7 +23,7 @@ export class Recorder {
   readonly #waitingFaults = new Set<string>();
   readonly #fired: [string, Millis][] = [];
 
-  /** Create the recorder before anything is done to the simulator. */
+  /** Attaches to the simulator. Call this before adding nodes or faults, or they are missed. */
   constructor(world: WorldCore & { readonly network: Network }, nameMessage: NameMessage) {
     this.#world = world;
     this.#initialLinkSettings = world.network.dials;
@@ -47,7 +47,7 @@ export class Recorder {
     this.#currentEvents.delete(event);
   }
 
-  /** Records an action and its trigger: a trace event (`on`), or an event count (`after`). */
+  /** Records an action with its cause (`on`), or else its position at this instant (`after`). */
   recordAction(action: ScriptAction): void {
     if (action.do === 'plan')
       for (const { when, id } of action.plan) if (when) this.#waitingFaults.add(id);

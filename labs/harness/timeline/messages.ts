@@ -6,7 +6,7 @@ import type { TimelineEntry } from './select.ts';
 import { clipText, makePrintable, textWidth } from './text.ts';
 import type { MessageId } from '../world/trace.ts';
 
-/** Draws messages between the nodes' lanes, as arrows or as two ends that share a letter. */
+/** Draws messages between *lanes* (the nodes' columns), as arrows or as ends sharing a letter. */
 export class MessageDrawing {
   readonly #layout: DiagramLayout;
   readonly #pairing: DatagramPairing;
@@ -116,17 +116,18 @@ export class MessageDrawing {
   /** Draws the sending row of an arrow, from the sender's lane at `x` toward the lane at `toX`. */
   #drawArrowStart(row: DiagramRow, x: number, toX: number, id: MessageId, label: string): void {
     const { line, cross, outRight, outLeft, turnRight, turnLeft, ellipsis } = this.#layout.glyphs;
-    const [a, b] = x < toX ? [x, toX - 2] : [toX + 2, x];
-    row.draw(a, line.repeat(b - a + 1));
-    for (const lane of this.#layout.lanes.values()) if (lane > a && lane < b) row.draw(lane, cross);
+    const [left, right] = x < toX ? [x, toX - 2] : [toX + 2, x];
+    row.draw(left, line.repeat(right - left + 1));
+    for (const lane of this.#layout.lanes.values())
+      if (lane > left && lane < right) row.draw(lane, cross);
     row.draw(x, x < toX ? outRight : outLeft);
-    row.draw(x < toX ? b : a, x < toX ? turnRight : turnLeft);
+    row.draw(x < toX ? right : left, x < toX ? turnRight : turnLeft);
     const text = this.#shouldLabelArrow(label, id, x, toX)
       ? `${this.#letter(id)} ${label}`.trim()
       : this.#letter(id);
     if (text === '') return;
-    const clipped = clipText(makePrintable(text, this.#layout.unicode), b - a - 5, ellipsis);
-    row.draw(a + 2, ` ${clipped} `);
+    const clipped = clipText(makePrintable(text, this.#layout.unicode), right - left - 5, ellipsis);
+    row.draw(left + 2, ` ${clipped} `);
   }
 
   /** True if the label fits on the arrow, or if the space beside the arrowhead is no larger. */

@@ -18,7 +18,7 @@
  *
  *     118.250  ├─a▶ bank: request deposit
  *     125.004  │                     a▶│ request deposit
- *     119.000  ├─✗ bank: lost, …       dropped by the network (also "cut" or "held")
+ *     119.000  ├─✗ bank: lost, …       dropped ("cut": by a partition; "held": held back)
  *     131.000  │                     a✗  the recipient was down or had no receiver
  *     133.000  │◀ c2: request …          sent by a node that has no column
  *
@@ -52,7 +52,8 @@ export type TimelineOptions = TraceSelection & ListOptions;
 const renderLines = (lines: readonly CanvasLine[], color = false): string =>
   lines.map((line) => `${line.render(color)}\n`).join('');
 
-function foldRepeats(events: readonly TraceEvent[], options: TimelineOptions): TraceSelection {
+/** Hides repeated messages if `foldsRepeats` is set, unless the caller has selected events. */
+function hideRepeats(events: readonly TraceEvent[], options: TimelineOptions): TraceSelection {
   const { foldsRepeats, focus, from, to } = options;
   const hasSelection = focus !== undefined || from !== undefined || to !== undefined;
   return foldsRepeats && !hasSelection ? { ...options, focus: createNewsFilter(events) } : options;
@@ -61,7 +62,7 @@ function foldRepeats(events: readonly TraceEvent[], options: TimelineOptions): T
 /** Renders a space-time diagram, or a list if there are too many nodes to fit. */
 export function renderTimeline(events: readonly TraceEvent[], options: TimelineOptions): string {
   const { width, unicode = true, color } = options;
-  const selected = selectEntries(events.filter(isShown(options)), foldRepeats(events, options));
+  const selected = selectEntries(events.filter(isShown(options)), hideRepeats(events, options));
   const layout = createLayout(selected, {
     width,
     glyphs: chooseGlyphs(unicode),
@@ -76,6 +77,6 @@ export function renderTimeline(events: readonly TraceEvent[], options: TimelineO
 /** Renders one line per event, with message IDs in parentheses. */
 export function renderList(events: readonly TraceEvent[], options: TimelineOptions): string {
   const shown = events.filter(isShown(options));
-  const selected = selectEntries(shown, foldRepeats(events, options), 'list');
+  const selected = selectEntries(shown, hideRepeats(events, options), 'list');
   return renderLines(listLines(selected, options), options.color);
 }

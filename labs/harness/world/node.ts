@@ -31,11 +31,11 @@ export class Node {
   diskSlowdowns: number[] = [];
   cpuSlowdowns: number[] = [];
   clockRates: number[] = [];
-  /** How many timers, random numbers and saves the node has used. Each indexes one of `streams`. */
+  /** Counts of timers, random numbers and saves. Each is the next index into one of `streams`. */
   timerCount = 0;
   drawCount = 0;
   saveCount = 0;
-  /** For `env.random`, tie-breaks between timers, and whether an interrupted save survives. */
+  /** Randomness for `env.random`, for ties between timers, and for torn (interrupted) saves. */
   readonly streams: { readonly [name in 'random' | 'tie' | 'torn']: RandomStream };
 
   constructor(world: WorldCore, id: NodeId, index: number, boot: BootNode) {
@@ -82,7 +82,7 @@ export class Life {
     this.#visibleCells = { ...node.cells };
   }
 
-  /** Lets course code print text, and report state to the grader's checks (`probe`). */
+  /** Lets the course's code on this node print text and send *probes* (state for the grader). */
   get handle(): LifeHandle {
     const { id } = this.#node;
     return Object.freeze({

@@ -22,7 +22,7 @@ function formatSkeletonDiff({ before, after }: UpdateStep): string[] {
   ]);
 }
 
-function formatKeptFile(step: UpdateStep, copies: string): string[] {
+function formatKeptFile(step: UpdateStep, copiesDir: string): string[] {
   const { file, kind, after, unmodifiedHashes, diskState } = step;
   const wording = step.mayBeInstructorEdit ? 'as it is' : 'as you wrote it';
   const outcome = `${file} stays ${diskState === 'missing' ? 'deleted' : wording}`;
@@ -38,7 +38,7 @@ function formatKeptFile(step: UpdateStep, copies: string): string[] {
     return [`${outcome}. Its skeleton has changed:`, ...formatSkeletonDiff(step)];
   const label =
     unmodifiedHashes.length === 0 ? 'The course now has a file with this name' : 'The new version';
-  const lines = [`${outcome}. ${label}:`, `  ${copies}/new/${file}`];
+  const lines = [`${outcome}. ${label}:`, `  ${copiesDir}/new/${file}`];
   if (file !== 'package.json') return lines;
   return [
     ...lines,
@@ -47,20 +47,20 @@ function formatKeptFile(step: UpdateStep, copies: string): string[] {
   ];
 }
 
-function formatInstructorEdit(step: UpdateStep, copies: string): string[] {
+function formatInstructorEdit(step: UpdateStep, copiesDir: string): string[] {
   const { file, kind, action, diskState, after, isFromInstructor } = step;
   if (!isFromInstructor || !after || kind === 'course' || action === 'keep') return [];
   const line = `Your instructor has ${diskState === 'missing' ? 'added' : 'changed'} ${file}.`;
-  if (action !== 'replace-edit') return [line];
-  return [`${line} The previous version:`, `  ${copies}/yours/${file}`];
+  if (action !== 'replace-edit') return [line]; // No local edits were replaced.
+  return [`${line} The previous version:`, `  ${copiesDir}/yours/${file}`];
 }
 
-/** Reports removed files and reverted instructor edits, except in infrastructure (`course`). */
+/** Reports removed files and reverted instructor edits. Skips infrastructure (kind `course`). */
 function formatRemovals(step: UpdateStep): string[] {
   const { file, kind, action, after, unmodifiedHashes, isFromInstructor } = step;
   if (kind === 'course' || action !== 'update') return [];
   if (!after) return [`${file} was removed.`];
-  // Two different hashes count as unmodified only if an instructor had edited the file.
+  // A file has two versions that count as unmodified only if an instructor had edited it.
   const losesOldEdit = new Set(unmodifiedHashes).size > 1 && !isFromInstructor;
   return losesOldEdit ? [`${file} no longer has your instructor's earlier edits.`] : [];
 }
@@ -76,13 +76,13 @@ function formatCounts(steps: readonly UpdateStep[]): string {
 const findLabFolder = ({ file }: UpdateStep): string => file.split('/').slice(0, 2).join('/');
 
 /**
- * @param copies the folder that holds the saved copies of files
+ * @param copiesDir holds the student's replaced files (`yours/`) and unapplied versions (`new/`)
  * @param pathExists whether a file or folder exists before the update
  */
 export function formatSummary(
   { versions: { before, after }, canChangeScores }: CourseUpdate,
   steps: readonly UpdateStep[],
-  copies: string,
+  copiesDir: string,
   pathExists: (file: string) => boolean,
 ): string[] {
   const skeletons = steps.filter(({ kind, action }) => kind === 'skeleton' && action === 'update');
@@ -90,16 +90,17 @@ export function formatSummary(
   return [
     ...steps
       .filter(({ action }) => action === 'keep')
-      .flatMap((step) => [...formatKeptFile(step, copies), '']),
+      .flatMap((step) => [...formatKeptFile(step, copiesDir), '']),
     ...steps
       .filter(({ action }) => action === 'overwrite')
       .flatMap(({ file }) => [
         `${file} was replaced with the course's version. Your version:`,
-        `  ${copies}/yours/${file}`,
+        `  ${copiesDir}/yours/${file}`,
         '',
       ]),
-    ...steps.flatMap((step) => formatInstructorEdit(step, copies)),
-    ...(pathExists(RECORD_FILE) ? steps.flatMap(formatRemovals) : []), // Only in a handout's copy.
+    ...steps.flatMap((step) => formatInstructorEdit(step, copiesDir)),
+    // Only a workspace that `init` created has this file. A clone of the course doesn't.
+    ...(pathExists(RECORD_FILE) ? steps.flatMap(formatRemovals) : []),
     before === after
       ? `Updated within version ${after}: ${formatCounts(steps)}`
       : `Updated from ${before} to ${after}: ${formatCounts(steps)}`,

@@ -7,9 +7,9 @@ type Failure = Error & { expected?: unknown; actual?: unknown; showDiff?: boolea
 
 const MAX_CHARS = 1500;
 
-/** Checks the class, not the name: the course and students have an AssertionError too. */
+/** Tests the class, not the name, since course or student code may define an AssertionError. */
 function isFailure(error: unknown): error is Failure {
-  // `.resolves` wraps any rejection, including a bug in the suite.
+  // `.resolves` wraps any rejection, even a bug in the suite, so check the wrapped error too.
   if (error instanceof chai.AssertionError) return !('cause' in error) || isFailure(error.cause);
   // vitest doesn't export the class that custom matchers throw.
   const isCustom = error instanceof Error && Object.hasOwn(error, '__vitest_error_context__');
@@ -29,7 +29,7 @@ export function describeAssertion(error: unknown): string | undefined {
   const text = cutText(message.trim(), MAX_CHARS).replace(/(?<![.!?])$/, '.');
   const [expected, actual] = [format(error.expected), format(error.actual)];
   const not = /^(not|doesNot|!)/.test(nodeError?.operator ?? '') ? 'not ' : '';
-  // vitest's message usually quotes both values, and abbreviates only long ones.
+  // Don't repeat the values if vitest's message already quotes both in full.
   const isQuoted = !nodeError && text.includes(expected) && text.includes(actual);
   if (error.showDiff === false || isQuoted || not + expected === actual) return text;
   return `${text} Expected: ${not}${expected}. Actual: ${actual}.`;

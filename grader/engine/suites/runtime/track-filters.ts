@@ -1,3 +1,4 @@
+/** Detects faults whose *filter*, which selects messages, never matched any. */
 import { matchesDatagram, type DatagramFilter, type Intervention } from '#harness';
 import type { Story } from '../../../kit/story.ts';
 import type { ScenarioResult } from '../../host/protocol.ts';
@@ -20,14 +21,14 @@ function watchNemesis(story: Story, filters: Record<string, boolean>): void {
     };
   }
   const begin = nemesis.beginFault.bind(nemesis);
-  nemesis.beginFault = (fault, lasting) => {
-    if (fault.kind !== 'block') return begin(fault, lasting);
+  nemesis.beginFault = (fault, duration) => {
+    if (fault.kind !== 'block') return begin(fault, duration);
     const caller = findCaller();
     filters[caller] ??= false;
     story.on('send', ({ node, to, message }) => {
       filters[caller] ||= matchesDatagram(fault.match, node, to, message);
     });
-    return begin(fault, lasting);
+    return begin(fault, duration);
   };
 }
 
