@@ -2,8 +2,8 @@ import type { GradeEvent } from './grade-events.ts';
 import type { GradedScenario } from './score.ts';
 
 /**
- * Passes events through, but reorders `row` events to match `ids`. Rows that are still buffered
- * when the stream ends are yielded last. Returns all rows.
+ * Passes events through, but holds back `row` events (scenario results) to yield them in the order
+ * of `ids`. Rows that are still held when the stream ends are yielded last. Returns all rows.
  */
 export async function* sortRows(
   ids: readonly string[],

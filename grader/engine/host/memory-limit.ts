@@ -1,26 +1,26 @@
 import { UsageError } from '../base/usage-error.ts';
 
-/** Bounds on a host's (worker's) memory limit. The minimum fits Gradescope's smallest container. */
+/** Bounds on a worker process's memory limit. The minimum fits Gradescope's smallest container. */
 const MAX_MEMORY_MIB = 1024;
 const MIN_MEMORY_MIB = 512;
 /** Reserved for the parent process and the bundler, which share the container. */
 const PARENT_MIB = 256;
 
-const VARIABLE = 'PARTIAL_FAILURE_MEMORY_MIB';
+const ENV_VAR = 'PARTIAL_FAILURE_MEMORY_MIB';
 
 /**
- * Returns a host's memory limit in MiB. The limit is lower in a small container, so that the
+ * Returns a worker's memory limit in MiB. The limit is lower in a small container, so that the
  * watchdog reports a leak before the container kills the grader. @throws UsageError
  */
 export function findMemoryLimit(
-  setting: string | undefined = process.env[VARIABLE],
+  setting: string | undefined = process.env[ENV_VAR],
   containerBytes: number | undefined = process.constrainedMemory(),
 ): number {
   if (setting) {
     const mib = Number(setting);
     if (Number.isInteger(mib) && mib >= MIN_MEMORY_MIB && mib <= MAX_MEMORY_MIB) return mib;
     throw new UsageError(
-      `${VARIABLE} needs a number from ${MIN_MEMORY_MIB} to ${MAX_MEMORY_MIB}, not "${setting}".`,
+      `${ENV_VAR} needs a number from ${MIN_MEMORY_MIB} to ${MAX_MEMORY_MIB}, not "${setting}".`,
     );
   }
   if (!containerBytes) return MAX_MEMORY_MIB;

@@ -15,5 +15,6 @@ export const listFolder = (folder) =>
 /** Whether this is a metadata file created by macOS Finder or Windows Explorer. */
 export const isSystemFile = (name) => /^(\.DS_Store|\._.*|thumbs\.db|desktop\.ini)$/is.test(name);
 
+/** Lists the names in a folder, except for system metadata files. */
 export const listWrittenNames = (folder) =>
   fs.readdirSync(folder).filter((name) => !isSystemFile(name));

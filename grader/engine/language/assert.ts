@@ -70,7 +70,7 @@ function matchesError(error: unknown, expected: unknown): boolean {
   });
 }
 
-type Thrown = readonly [] | readonly [error: unknown];
+type Thrown = readonly [] | readonly [error: unknown]; // Empty if nothing was thrown.
 type Expectation = [expected?: unknown, message?: Message];
 
 /** As in Node, a string in place of the expected error is the message. */

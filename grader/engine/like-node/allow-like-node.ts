@@ -28,7 +28,7 @@ export const installShims = (): Promise<string> =>
 /**
  * Generates the entry module. It defers loading the program until the node starts, because some
  * modules read the clock on load. `beginLife` connects the shims to that node's `env`.
- * @param loadsEarly load at once, for labs whose grader reads properties of `start`
+ * @param loadsEarly load the program at once, for labs whose grader reads properties of `start`
  */
 const generateEntry = (entry: string, loadsEarly: boolean): string =>
   `import ${JSON.stringify(runtimeFile('globals'))};
@@ -38,20 +38,20 @@ const generateEntry = (entry: string, loadsEarly: boolean): string =>
   export const start = Object.assign(begin, ${loadsEarly ? 'load()' : '{}'});`;
 
 /** Declares implicit globals. Old packages assign to them, which strict mode forbids. */
-function declareAssignedNames(code: string): string {
+function declareImplicitGlobals(code: string): string {
   const names = new Set<string>();
   const add = ({ left }: { left: Node & { name?: string } }): void => {
     if (left.name !== undefined && !(left.name in globalThis)) names.add(left.name);
   };
   const visitors = { AssignmentExpression: add, ForInStatement: add, ForOfStatement: add };
   simple(parse(code, { ecmaVersion: 'latest' }), visitors);
-  // The first line is the banner, so prepending to it doesn't invalidate the source map.
+  // Line 1 is esbuild's banner, which has no mappings, so the source map stays valid.
   return names.size === 0 ? code : `var ${[...names].join()}; ${code}`;
 }
 
 /**
  * Enables `--like-node` for `entry` in this process. The program can then import any readable file,
- * so only an explicit command-line flag may lead here.
+ * so call this only when the user has passed the flag on the command line.
  * @throws InstallError
  */
 export async function allowLikeNode(entry: string): Promise<void> {
@@ -76,7 +76,7 @@ export async function allowLikeNode(entry: string): Promise<void> {
       plugins: [...coursePlugins, resolveLikeNode(entry, dependencies, packages)],
     }),
     postProcess: ({ code, inputs }) => ({
-      code: escapeRefusedText(declareAssignedNames(code)),
+      code: escapeRefusedText(declareImplicitGlobals(code)),
       shims: inputs.filter(isShim),
     }),
   });

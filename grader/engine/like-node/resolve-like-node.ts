@@ -51,7 +51,7 @@ const throwingSource = (name: string): string =>
 const addonStubSource = (name: string): string =>
   `module.exports = require('./life.ts').refuse(${JSON.stringify(`The native addon ${name}`)});`;
 
-const generate = (name: string, text: string): OnResolveResult => ({
+const toModule = (name: string, text: string): OnResolveResult => ({
   path: name,
   namespace: 'like-node',
   pluginData: text,
@@ -77,28 +77,28 @@ async function findModule(
     importer,
     pluginData: NESTED,
   });
-  if (isNativeAddon(resolved.path)) return generate(specifier, addonStubSource(specifier));
+  if (isNativeAddon(resolved.path)) return toModule(specifier, addonStubSource(specifier));
   const isMissing = resolved.errors.length > 0 && kind !== 'import-statement';
-  return isMissing ? generate(specifier, throwingSource(specifier)) : null;
+  return isMissing ? toModule(specifier, throwingSource(specifier)) : null;
 }
 
 /**
  * An esbuild plugin that resolves modules as Node does, but uses shims for built-in modules.
- * @param lower the programs for the labs that this one depends on, imported as `#lab3` and so on
+ * @param labs the programs for the labs that this one depends on, imported as `#lab3` and so on
  * @param packages the folder whose node_modules contains the shims
  */
-export const resolveLikeNode = (entry: string, lower: Dependencies, packages: string): Plugin => ({
+export const resolveLikeNode = (entry: string, labs: Dependencies, packages: string): Plugin => ({
   name: 'like-node',
   setup(hooks) {
     hooks.onResolve({ filter: /.*/ }, (request) => {
       const { path: specifier, kind, importer, pluginData } = request;
-      const lowerEntry = specifier.startsWith('#') ? lower[specifier.slice(1)]?.entry : undefined;
+      const labEntry = specifier.startsWith('#') ? labs[specifier.slice(1)]?.entry : undefined;
       if (pluginData === NESTED) return undefined;
-      if (specifier === entry || lowerEntry) return { path: realPath(lowerEntry ?? entry) };
+      if (specifier === entry || labEntry) return { path: realPath(labEntry ?? entry) };
       if (specifier === '#harness' || Object.hasOwn(NODE_MODULES, specifier))
         return { path: specifier, external: true };
       const bareName = specifier.replace(/^node:/, '');
-      if (isBuiltin(specifier)) return generate(`node:${bareName}`, shimSource(bareName, packages));
+      if (isBuiltin(specifier)) return toModule(`node:${bareName}`, shimSource(bareName, packages));
       if (specifier === 'event-target-shim' && importer.startsWith(RUNTIME))
         return hooks.resolve(specifier, { kind, resolveDir: packages, pluginData: NESTED });
       return findModule(hooks, request);

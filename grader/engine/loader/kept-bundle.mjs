@@ -1,4 +1,4 @@
-// The bundle cache. Plain JavaScript, because commands start before TypeScript can be loaded.
+// The bundle cache. It is plain JavaScript, because it runs before TypeScript can be loaded.
 import fs from 'node:fs';
 import path from 'node:path';
 import { renameWithRetry } from '../install/rename-with-retry.mjs';
@@ -12,7 +12,7 @@ export function markUsed(folder) {
   try {
     fs.utimesSync(folder, now, now);
   } catch {
-    // Nothing can be evicted from a read-only disk anyway.
+    // The disk may be read-only, in which case nothing can be evicted anyway.
   }
 }
 

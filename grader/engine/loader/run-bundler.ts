@@ -1,6 +1,6 @@
 /**
  * Runs esbuild with crash recovery. All builds share one child process, which esbuild doesn't
- * restart if it dies. This module does, and works out whether the input or the machine is at fault.
+ * restart if it dies. This module restarts it, and blames either the input or the machine.
  */
 import childProcess, { type ChildProcess, type SpawnOptions } from 'node:child_process';
 import { build, stop, type BuildFailure, type BuildOptions, type BuildResult } from 'esbuild';
@@ -72,13 +72,13 @@ async function classifyFailure(error: Partial<BuildFailure>): Promise<BundlerFai
 async function tryBuild(options: () => Options, ms: number): Promise<Built | BundlerFailure> {
   let timer: AwakeTimer | undefined;
   const timeout = new Promise<BundlerFailure>((resolve) => {
-    // Keep the event loop alive: the pipe that tells esbuild its process died doesn't do so.
+    // This timer keeps Node running, or it could exit before esbuild sees that its process died.
     timer = startAwakeTimer(ms, () => resolve(TIMED_OUT), true);
   });
   const building = (async () => startBuild(options()))().catch(classifyFailure);
   const outcome = await Promise.race([building, timeout]).finally(() => timer?.cancel());
   if ('reason' in outcome) {
-    // A suspended process wouldn't react to the signal that `stop` sends.
+    // Use SIGKILL, because a suspended process wouldn't react to the signal that `stop` sends.
     bundler?.kill('SIGKILL');
     bundler = undefined;
     await stop();

@@ -1,8 +1,8 @@
 import { SUBMISSION_FILE } from './evaluate.ts';
 
 /**
- * In WebKit, a submission shares its URL with the worker's own script. It is preceded by this many
- * blank lines, so that line numbers tell the two apart.
+ * WebKit reports the same URL for a submission and for the worker's own script. This many blank
+ * lines are prepended to the submission, so that line numbers tell the two apart.
  */
 export const WEBKIT_LINE_OFFSET = 100_000;
 
@@ -11,9 +11,9 @@ export const toV8Stack = (stack: string): string =>
   stack.replaceAll(
     /^(?:async[* ]|[gs]et )?([^@\n ]*)@(.*):(\d+):(\d+)$/gm,
     (_, name: string, file: string, line: string, column: string) => {
-      const shifted = Number(line) - WEBKIT_LINE_OFFSET;
-      const isShifted = file.startsWith('blob:') && shifted > 0;
-      const place = isShifted ? `${SUBMISSION_FILE}:${shifted}` : `${file}:${line}`;
-      return `    at ${/[/<]/.test(name) ? '' : name} (${place}:${column})`;
+      const submissionLine = Number(line) - WEBKIT_LINE_OFFSET;
+      const isInSubmission = file.startsWith('blob:') && submissionLine > 0;
+      const location = isInSubmission ? `${SUBMISSION_FILE}:${submissionLine}` : `${file}:${line}`;
+      return `    at ${/[/<]/.test(name) ? '' : name} (${location}:${column})`;
     },
   );

@@ -9,11 +9,11 @@ import { findSkeleton } from './skeletons.ts';
 
 const LABS_FOLDER = path.join(WORKSPACE, 'labs');
 
-/** Pairs the path of each file that students write with the path of its skeleton. */
+/** Pairs each file that students write (`given.written`) with the path of its skeleton. */
 const listSkeletons = ({ root, given }: ProgramFolder): [string, string][] =>
   (given?.written ?? []).map((file) => [path.join(root, file), `labs/${given?.folder}/${file}`]);
 
-const describeLostSkeleton = (file: string): string =>
+const describeMissingSkeleton = (file: string): string =>
   `${path.basename(file)} was not submitted, and its skeleton is missing from the course. ` +
   'Grade with a fresh copy of the course.';
 
@@ -25,7 +25,7 @@ const describeLostSkeleton = (file: string): string =>
 export function useSkeletons(programs: readonly ProgramFolder[], missing: string[]): Plugin {
   const outsideLabs = programs.filter(({ root }) => root !== ROOT && !isInside(root, LABS_FOLDER));
   const skeletons = new Map(outsideLabs.flatMap(listSkeletons));
-  const texts = new Map<string, string>();
+  const substitutes = new Map<string, string>();
   return {
     name: 'skeletons',
     setup(hooks) {
@@ -34,16 +34,16 @@ export function useSkeletons(programs: readonly ProgramFolder[], missing: string
         const file = findSuppliedFile(target, (name) => skeletons.has(name)) ?? target;
         const skeleton = skeletons.get(file);
         if (kind !== 'import-statement' || skeleton === undefined) return undefined;
-        if (texts.has(file)) return { path: file };
+        if (substitutes.has(file)) return { path: file };
         if (fs.existsSync(file) || findFileWithOtherCase(file) !== undefined) return undefined;
         const text = findSkeleton(skeleton);
-        if (text === undefined) throw new GraderFault(describeLostSkeleton(skeleton));
-        texts.set(file, text);
+        if (text === undefined) throw new GraderFault(describeMissingSkeleton(skeleton));
+        substitutes.set(file, text);
         missing.push(path.relative(programs[0]?.root ?? '', file).replaceAll(path.sep, '/'));
         return { path: file };
       });
       hooks.onLoad({ filter: /.*/ }, ({ path: file }) => {
-        const contents = texts.get(file);
+        const contents = substitutes.get(file);
         return contents === undefined ? undefined : { contents, loader: 'ts' };
       });
     },

@@ -19,7 +19,10 @@ export function findTableTestFiles(lab: Lab, parts = lab.parts): string[] {
     .filter((file) => readPlainFile(file).text?.includes("from './"));
 }
 
-/** Returns a bundler plugin that makes a test file the entry point, with `#kit` stubbed out. */
+/**
+ * Returns a bundler plugin that builds a test file as if it were in the student's `folder`. It
+ * stubs out `#kit`, and replaces vitest with `TABLE_RUNNER`, whose `start` runs the tests.
+ */
 export function useTestAsEntry(file: string, folder: string): Plugin {
   // `import { a } from '#kit'` becomes `const a = () => ({});`.
   const withoutKit = (readPlainFile(file).text ?? '').replaceAll(
@@ -27,22 +30,22 @@ export function useTestAsEntry(file: string, folder: string): Plugin {
     (_, names: string) => names.replaceAll(/\s*(\w+),?\s*/g, 'const $1 = () => ({});'),
   );
   const [entry, runner] = [path.join(folder, path.basename(file)), path.join(ROOT, TABLE_RUNNER)];
-  const texts = new Map([
+  const sources = new Map([
     [entry, `${withoutKit}\nexport { start } from 'vitest';`],
     [runner, readPlainFile(runner).text ?? ''],
   ]);
   return {
     name: 'open-tests',
     setup(hooks) {
-      hooks.onResolve({ filter: /.*/ }, ({ path: wanted, kind }) =>
+      hooks.onResolve({ filter: /.*/ }, ({ path: requested, kind }) =>
         kind === 'entry-point'
           ? { path: entry }
-          : wanted === 'vitest'
+          : requested === 'vitest'
             ? { path: runner }
             : undefined,
       );
-      hooks.onLoad({ filter: /.*/ }, ({ path: wanted }) => {
-        const contents = texts.get(wanted);
+      hooks.onLoad({ filter: /.*/ }, ({ path: requested }) => {
+        const contents = sources.get(requested);
         return contents === undefined ? undefined : { contents, loader: 'ts' };
       });
     },

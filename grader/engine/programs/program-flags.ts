@@ -8,11 +8,11 @@ import type { DependencySource } from './dependency-labs.ts';
 export const programFlags = (
   lab: Lab,
   entry: string | undefined,
-  base?: DependencySource,
+  dependencySource?: DependencySource,
 ): string[] => [
   ...(entry === undefined ? [] : [entryFlag(lab, entry)]),
   ...(BUNDLING_MODES.has(entry ?? '') ? ['--like-node'] : []),
-  ...(base === undefined ? [] : [`--base ${quoteForShell(base)}`]),
+  ...(dependencySource === undefined ? [] : [`--base ${quoteForShell(dependencySource)}`]),
 ];
 
 export const suiteFlag = (folder: string): string =>

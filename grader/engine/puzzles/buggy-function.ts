@@ -33,7 +33,7 @@ const OVERRIDE = /\{(\s+)\.\.\.\w+Decisions,\s+(\w+): ([\s\S]*?),?\s+\}\)(?:;|\.
 /** Returns the function that a mutant replaces, if that is the mutant's only change. */
 export function readBuggyFunction(mutantSource: string): BuggyFunction | undefined {
   const [, indent = '', name = '', value = ''] = OVERRIDE.exec(mutantSource) ?? [];
-  // Reject a second overridden entry.
+  // Give up if the mutant overrides a second function, which would follow at the same indent.
   if (indent.startsWith('\n') && new RegExp(`,${indent}\\w`).test(value)) return undefined;
   const match = /^\w+$/.test(value) ? matchFunction(mutantSource, value) : undefined;
   const parts = splitFunction(match?.[1] ?? match?.[2] ?? value);

@@ -5,9 +5,9 @@
 import type { Violation } from '../../kit/monitor.ts';
 import type { CodeFunction } from './recording.ts';
 
-/** Words are compared by their first letters, so that "refuses" matches `refusal`. */
+/** Words are compared by a short prefix, so that "refuses" matches `refusal`. */
 const STEM_LENGTH = 5;
-/** The proof's events also describe context, such as every field of a message. */
+/** Keywords from the cited events (`proof`) count less, as those include unrelated details. */
 const PROOF_WEIGHT = 0.5;
 const STOP_WORDS = new Set(
   (

@@ -4,7 +4,7 @@ import { providedProgramName, type Experiment, type Play } from '../../kit/plays
 import { gradingFolder, mutantFolder, solutionEntry } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** Returns the entry file that a play runs: a buggy mutant, a partial or the full solution. */
+/** Returns the entry file of a play's program: a buggy, partial or complete solution. */
 export function findPlayEntry(lab: Lab, play: Play): string {
   const { misreading: mutantName, startingPoint: partialSolution } = play;
   if (mutantName !== undefined) return path.join(mutantFolder(lab), `${mutantName}.ts`);
@@ -12,7 +12,7 @@ export function findPlayEntry(lab: Lab, play: Play): string {
   return path.join(gradingFolder(lab), 'starting-points', `${partialSolution}.ts`);
 }
 
-/** Maps names to entry files for a lab's reference solution and the programs that its plays run. */
+/** Returns the entry files, by name, of the reference solution and the programs that plays run. */
 export const findCoursePrograms = async (lab: Lab): Promise<ReadonlyMap<string, string>> =>
   new Map([
     ['reference', solutionEntry(lab)],

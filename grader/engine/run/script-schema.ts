@@ -39,13 +39,13 @@ const dials = {
   latency: DistributionSchema,
   loss: z.number(),
   duplication: z.number(),
-  /** A fraction `part` of the datagrams gets the extra delay `later`. */
+  /** `part` is the fraction of datagrams to delay, and `later` is the extra delay. */
   reorder: z.object({ part: z.number(), later: DistributionSchema }).optional(),
   bandwidth: z.number().optional(),
   queue: z.number().optional(),
 } satisfies FieldSchemas<LinkDials>;
 const LinkDialsSchema = z.object(dials);
-const ChangedDialsSchema = z.object({
+const PartialDialsSchema = z.object({
   ...dials,
   latency: dials.latency.exactOptional(),
   loss: dials.loss.exactOptional(),
@@ -76,7 +76,7 @@ const FaultKindSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('skew'), node, rate: z.number() }),
   z.object({ kind: z.literal('block'), match: BlockedDatagrams }),
   z.object({ kind: z.literal('delay'), from: node, to: node, number: count, by: z.number() }),
-  z.object({ kind: z.literal('dials'), dials: ChangedDialsSchema }),
+  z.object({ kind: z.literal('dials'), dials: PartialDialsSchema }),
 ]) satisfies z.ZodType<FaultKind>;
 
 const TriggerSchema = z.object({
@@ -124,6 +124,7 @@ const ActionSchema = z.discriminatedUnion('do', [
 ]) satisfies z.ZodType<ScriptAction>;
 
 const at = z.number().min(0);
+/** A step runs at time `at`, after a number of events (`after`) or during a named one (`on`). */
 const StepSchema = z.union([
   z.object({ at, after: count, action: ActionSchema }),
   z.object({ at, on: z.string(), action: ActionSchema }),

@@ -6,11 +6,11 @@ import { addToRecord, readRecord } from './record-file.ts';
 /** Measurements by scenario ID, oldest first. */
 export type CostRecord = ReadonlyMap<string, readonly Measurements[]>;
 
-/** One line per change, such as `lab6 6d-few-messages messages=8.1 median=301`. */
-const RECORD = 'costs.txt';
+/** The file gets a line per change, such as `lab6 6d-few-messages messages=8.1 median=301`. */
+const COSTS_FILE = 'costs.txt';
 const LINE = /^\S+ \S+( [^\s=]+=-?\d+(\.\d+)?(e\+\d+)?)+\s*$/;
 
-const readLines = (): string[] => readRecord(RECORD, LINE).map((line) => line.trimEnd());
+const readLines = (): string[] => readRecord(COSTS_FILE, LINE).map((line) => line.trimEnd());
 
 export function readCostRecord(lab: string): CostRecord {
   const record = new Map<string, Measurements[]>();
@@ -23,7 +23,7 @@ export function readCostRecord(lab: string): CostRecord {
   return record;
 }
 
-/** Appends changed costs of passing scenarios. A program may be cheap only because it's wrong. */
+/** Appends the costs that changed. Skips failing scenarios, where a bug may lower the cost. */
 export function recordCosts(
   lab: string,
   rows: readonly Pick<GradedScenario, 'id' | 'verdict' | 'costs'>[],
@@ -35,5 +35,5 @@ export function recordCosts(
     const line = [lab, id, ...costs.map(({ name, value }) => `${name}=${value}`)].join(' ');
     return saved.findLast((old) => old.startsWith(`${lab} ${id} `)) === line ? [] : [line];
   });
-  addToRecord(RECORD, changed);
+  addToRecord(COSTS_FILE, changed);
 }

@@ -21,14 +21,14 @@ function splitIntoParts<T>(items: readonly T[], count: number): T[][] {
 export async function ddmin<T>(items: readonly T[], fails: StillFails<T>): Promise<readonly T[]> {
   if (items.length === 0 || (await fails([]))) return [];
   let kept = items;
-  let count = 2;
+  let partCount = 2;
   while (kept.length > 1) {
-    const smaller = await removeOnePart(kept, splitIntoParts(kept, count), fails);
+    const smaller = await removeOnePart(kept, splitIntoParts(kept, partCount), fails);
     if (smaller) {
       kept = smaller;
-      count = Math.max(count - 1, 2);
-    } else if (count >= kept.length) return kept;
-    else count = Math.min(kept.length, 2 * count);
+      partCount = Math.max(partCount - 1, 2);
+    } else if (partCount >= kept.length) return kept;
+    else partCount = Math.min(kept.length, 2 * partCount);
   }
   return kept;
 }

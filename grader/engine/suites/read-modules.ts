@@ -15,14 +15,14 @@ export const formatPlace = (folder: string, file: string, line?: number): string
 
 function describeBuildError(folder: string, { text, location }: Message): string {
   if (!location) return text;
-  const place = formatPlace(folder, path.resolve(ROOT, location.file), location.line);
+  const position = formatPlace(folder, path.resolve(ROOT, location.file), location.line);
   const missing = /^Could not resolve "(.+?)"/.exec(text)?.[1];
-  return `${place}: ${missing === undefined ? text : `cannot resolve the import ${missing}`}.`;
+  return `${position}: ${missing === undefined ? text : `cannot resolve the import ${missing}`}.`;
 }
 
 function describeThrown(folder: string, file: string, error: unknown): string {
-  const place = findSourceLine(String((error as Error)?.stack), folder);
-  return `${formatPlace(folder, place?.file ?? file, place?.line)}: ${String(error)}`;
+  const position = findSourceLine(String((error as Error)?.stack), folder);
+  return `${formatPlace(folder, position?.file ?? file, position?.line)}: ${String(error)}`;
 }
 
 /** Bundles and imports a suite's files. A file that fails to load doesn't affect the others. */
@@ -34,9 +34,9 @@ export async function readModules(
   const program = files
     .map((file, i) => `export const m${i} = () => import(${quotePath(file)});`)
     .join('\n');
-  let bundle: string;
+  let bundleDir: string;
   try {
-    bundle = await bundlePrograms({ suite: program }, [courseImports(folder)]);
+    bundleDir = await bundlePrograms({ suite: program }, [courseImports(folder)]);
   } catch (error) {
     const { errors = [] } = error as { readonly errors?: readonly Message[] };
     const isIn = (file: string) => (message: Message) =>
@@ -48,16 +48,16 @@ export async function readModules(
       const first = errors.find(isIn(file)) ?? errors[0];
       modules.set(file, { problem: first ? describeBuildError(folder, first) : String(error) });
     }
-    const others = files.filter((file) => !modules.has(file));
-    if (others.length === 0) return modules;
-    return new Map([...modules, ...(await readModules(folder, others))]);
+    const remaining = files.filter((file) => !modules.has(file));
+    if (remaining.length === 0) return modules;
+    return new Map([...modules, ...(await readModules(folder, remaining))]);
   }
-  const loaded = (await import(pathToFileURL(path.join(bundle, 'suite.mjs')).href)) as Readonly<
-    Record<string, () => Promise<object>>
-  >;
+  const importers = (await import(
+    pathToFileURL(path.join(bundleDir, 'suite.mjs')).href
+  )) as Readonly<Record<string, () => Promise<object>>>;
   for (const [i, file] of files.entries()) {
     try {
-      modules.set(file, { exports: (await loaded[`m${i}`]?.()) ?? {} });
+      modules.set(file, { exports: (await importers[`m${i}`]?.()) ?? {} });
     } catch (error) {
       modules.set(file, { problem: describeThrown(folder, file, error) });
     }

@@ -10,7 +10,7 @@ export type LinkDials = {
   readonly loss: number;
   /** The probability that a datagram is duplicated. The copy has its own latency. */
   readonly duplication: number;
-  /** Adds the extra delay `later` to a fraction `part` of the datagrams. */
+  /** Delays some datagrams: `part` is the fraction affected, and `later` is the extra delay. */
   readonly reorder?: { readonly part: number; readonly later: Distribution } | undefined;
   /**
    * In bytes per second; a datagram waits for earlier ones to be sent. Defaults to unlimited,

@@ -28,15 +28,15 @@ export function countSharedItems(
     a === b || isSameItem(a, b);
   let front = 0;
   while (front < shorter && isShared(before[front], after[front])) front++;
-  let end = 0;
-  while (end < shorter - front && isShared(before.at(-1 - end), after.at(-1 - end))) end++;
-  return { front, end };
+  let back = 0;
+  while (back < shorter - front && isShared(before.at(-1 - back), after.at(-1 - back))) back++;
+  return { front, end: back };
 }
 
 /** Returns `after` without the prefix and suffix that it shares with `before`. */
 function changedItems(before: readonly Plain[], after: readonly Plain[]): readonly Plain[] {
-  const { front, end } = countSharedItems(before, after, isSame);
-  return after.slice(front, after.length - end);
+  const { front: prefixLength, end: suffixLength } = countSharedItems(before, after, isSame);
+  return after.slice(prefixLength, after.length - suffixLength);
 }
 
 /** The size in bytes of the parts of `after` that differ from `before`. */

@@ -27,7 +27,7 @@ export type FaultKind =
   | { readonly kind: 'slow-node'; readonly node: NodeId; readonly factor: number }
   /** The node's clock runs at `rate` times the normal speed. */
   | { readonly kind: 'skew'; readonly node: NodeId; readonly rate: number }
-  /** The node's clock jumps from timer to timer until the node sends a message. */
+  /** The node's timers fire early, one after another, until the node sends a message. */
   | { readonly kind: 'timeout'; readonly node: NodeId }
   /** Matching datagrams are dropped. */
   | { readonly kind: 'block'; readonly match: Omit<DatagramFilter, 'where'> }
@@ -42,7 +42,7 @@ export type FaultKind =
   /** Changes the settings of all links that don't have their own. */
   | { readonly kind: 'dials'; readonly dials: Partial<LinkDials> };
 
-/** Starts a fault when the `nth` matching event occurs, or `after` ms later. */
+/** Starts a fault at the `nth` matching event, with an optional delay (`after`). */
 export type Trigger = {
   readonly event: 'send' | 'deliver' | 'save' | 'durable' | 'start' | 'invoke' | 'return';
   readonly node?: NodeId;
@@ -53,7 +53,7 @@ export type Trigger = {
   readonly after?: Millis;
 };
 
-/** A fault with a start (`at` or `when`) and a duration (`for`). Shrinking a plan keeps its ID. */
+/** A fault that starts at a time (`at`) or on a trigger (`when`). Its ID survives shrinking. */
 export type Fault = FaultKind & { readonly id: string; readonly for: Millis } & (
     | { readonly at: Millis; readonly when?: never }
     | { readonly when: Trigger; readonly at?: never }

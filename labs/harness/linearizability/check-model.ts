@@ -27,8 +27,7 @@ class ModelMachine<
   readonly #model: Model<State, Input, Output>;
   readonly #stateIds = new Map<string, number>();
   readonly #states: State[] = [];
-  /** Memoized transitions, indexed by state and then by operation. */
-  readonly #steps: number[][] = [];
+  readonly #steps: number[][] = []; // Memoized next states, by state and then by operation.
   readonly #signatures: readonly string[]; // Each operation's input and output, serialized.
 
   constructor(
@@ -82,7 +81,8 @@ export function checkModel<State extends Plain, Input extends Plain, Output exte
   history: readonly ModelOperation<Input, Output>[],
   { budget = DEFAULT_BUDGET }: CheckOptions = {},
 ): Verdict {
-  const indexes = history.map((_, i) => i); // Once sorted, maps search indexes to history indexes.
+  // The search needs the operations in call order. `operations[i]` is `history[indexes[i]]`.
+  const indexes = history.map((_, i) => i);
   indexes.sort(
     (a, b) => (history[a] as { call: number }).call - (history[b] as { call: number }).call,
   );

@@ -82,9 +82,10 @@ function sortByCall(operations: KeyOperation[]): void {
 
 function explainViolation(illegal: KeyHistory, history: readonly StoreOperation[]): Verdict {
   const core = findCore(illegal); // A small set of operations that shows the violation.
-  const isReplyIgnored = ({ index, before }: KeyOperation): boolean => {
+  // `findCore` replaces an observed value with `ANY_VALUE` if the violation doesn't depend on it.
+  const isReplyIgnored = ({ index, before: observed }: KeyOperation): boolean => {
     const { answer, succeeded } = history[index] as StoreOperation;
-    return before === ANY_VALUE && (answer !== undefined || succeeded === true);
+    return observed === ANY_VALUE && (answer !== undefined || succeeded === true);
   };
   return {
     status: 'no',
@@ -95,8 +96,8 @@ function explainViolation(illegal: KeyHistory, history: readonly StoreOperation[
 }
 
 /**
- * Merges the per-key linearizations. Each operation's linearization point is the latest call time
- * so far in its key's order. That point is within its interval, so sorting respects real time.
+ * Merges the per-key linearizations. Each operation takes effect at the latest call time so far in
+ * its key's order. That time is between its call and return, so sorting by it respects real time.
  */
 function mergeOrders(checks: readonly KeyCheck[]): readonly number[] {
   const points: { index: number; time: number }[] = [];

@@ -17,8 +17,8 @@ import { toTraceLine, type TraceWriter } from './trace-writer.ts';
 type Dependencies = {
   readonly id: NodeId;
   readonly nodes: readonly NodeId[];
-  readonly gate: Gate;
-  readonly journal: Journal;
+  readonly gate: Gate; // Holds back side effects until earlier saves are durable.
+  readonly journal: Journal; // The node's on-disk log of saves.
   readonly network: TcpNetwork;
   readonly timers: Timers;
   readonly trace: TraceWriter;
@@ -26,9 +26,9 @@ type Dependencies = {
   readonly onBug: (where: string, bug: Bug) => void; // A `Bug` is an uncaught error.
 };
 
-/** An `Omit` that distributes over the union. A `LifeEvent` is an event without its timestamp. */
+/** An `Omit` that distributes over the union. */
 type Without<E, K extends string> = E extends TraceEvent ? Omit<E, K> : never;
-type LifeEvent = Without<TraceEvent, 'at'>;
+type UntimedEvent = Without<TraceEvent, 'at'>;
 
 /**
  * Reads a monotonic clock, in ms, that all processes on this machine share. This keeps sends
@@ -70,13 +70,13 @@ export class ProcessLife {
     this.#deps.gate.close();
   }
 
-  #emit(event: LifeEvent): void {
+  #emit(event: UntimedEvent): void {
     const stamped = { at: readSharedClock(), ...event } as TraceEvent;
     this.#deps.trace.write(toTraceLine(stamped));
     this.#deps.onEvent(stamped);
   }
 
-  /** Queues a side effect in the `gate`, which holds it until all earlier saves are durable. */
+  /** Performs a side effect once all earlier saves are durable. */
   #performEffect(perform: () => void): void {
     if (this.#isAlive) this.#deps.gate.runWhenDurable(this.#deps.journal.saves, perform);
   }
@@ -85,7 +85,7 @@ export class ProcessLife {
    * Traces an event that other nodes can't see. If the gate delays it, it is also logged now as a
    * `held` line, so that `readTrace` can recover the event if the process is killed.
    */
-  #recordInternal(event: LifeEvent): void {
+  #recordInternal(event: UntimedEvent): void {
     const { gate, journal, trace } = this.#deps;
     if (!this.#isAlive) return;
     const { saves } = journal;

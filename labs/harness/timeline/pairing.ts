@@ -11,7 +11,7 @@ export const isEntryOf = <T extends TraceEvent['type']>(
 ): entry is EntryOf<T> =>
   entry !== undefined && !isGap(entry) && (types as string[]).includes(entry.event.type);
 
-/** How a diagram connects the rows that belong to the same datagram. */
+/** How a timeline (a row per event, a lane per node) connects the rows of the same datagram. */
 export type DatagramPairing = {
   /** Datagrams that are delivered in the row after their send, and are drawn as arrows. */
   readonly arrows: ReadonlySet<MessageId>;
@@ -24,15 +24,15 @@ function nthLetter(n: number): string {
   return n < 26 ? letter : `${letter}${Math.floor(n / 26)}`;
 }
 
-/** Whether a datagram is delivered to a different visible node in the very next row. */
+/** Whether the next row delivers this datagram to a different node, and both have a lane. */
 function isArrow(
   entry: EntryOf<'send'>,
   next: TimelineEntry | undefined,
   lanes: ReadonlyMap<NodeId, number>,
 ): boolean {
   const { id, node, to } = entry.event;
-  const follows = isEntryOf(next, 'deliver') && next.event.id === id && !next.isRepeated;
-  return follows && entry.outcomes.length === 0 && node !== to && lanes.has(node) && lanes.has(to);
+  const arrives = isEntryOf(next, 'deliver') && next.event.id === id && !next.isRepeated;
+  return arrives && entry.outcomes.length === 0 && node !== to && lanes.has(node) && lanes.has(to);
 }
 
 export function pairDatagrams(

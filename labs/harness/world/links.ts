@@ -64,8 +64,8 @@ export function reserveBandwidth(link: Link, settings: LinkDials, bytes: number,
   const start = Math.max(now, link.freeAt);
   if (settings.bandwidth === undefined && bytes <= MAX_DATAGRAM) return start;
   const { bandwidth = LARGE_MESSAGE_BANDWIDTH, queue = Infinity } = settings;
-  const waiting = ((start - now) * bandwidth) / 1e6;
-  if (waiting + bytes > queue) return undefined;
+  const queuedBytes = ((start - now) * bandwidth) / 1e6;
+  if (queuedBytes + bytes > queue) return undefined;
   link.freeAt = start + Math.round((bytes / bandwidth) * 1e6);
   return link.freeAt;
 }

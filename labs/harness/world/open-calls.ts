@@ -1,7 +1,7 @@
 import type { Plain } from '../env.ts';
 import type { RpcMessage } from '../rpc.ts';
 
-/** Tracks the pending RPCs of a run, and which incarnation of a node made each one. */
+/** Tracks the pending RPCs of a run, and which incarnation (`life`) of a node made each one. */
 export class OpenCalls {
   readonly #callers = new Map<number, object>();
 
@@ -9,7 +9,7 @@ export class OpenCalls {
     this.#callers.set(call, life);
   }
 
-  /** Called when a call gets its reply or times out. */
+  /** Forgets a call once it gets its reply or times out. */
   close(call: number): void {
     this.#callers.delete(call);
   }

@@ -26,13 +26,13 @@ const UNFINISHED = {
   CHERRY_PICK_HEAD: 'cherry-pick',
 };
 
-/** During an unfinished merge, files may contain conflict markers. @throws UsageError */
+/** Throws a UsageError if git is mid-operation, when files may contain conflict markers. */
 function assertGitIsIdle(repository: Repository): void {
   const folder = repository.run(['rev-parse', '--absolute-git-dir']);
-  for (const [file, task] of Object.entries(UNFINISHED))
+  for (const [file, command] of Object.entries(UNFINISHED))
     if (fs.existsSync(path.join(folder, file)))
       throw updateError(
-        `Git is in the middle of a ${task}. Finish it, or undo it with: git ${task} --abort`,
+        `Git is in the middle of a ${command}. Finish it, or undo it with: git ${command} --abort`,
       );
   if (fs.existsSync(path.join(folder, 'index.lock')))
     throw updateError("Another git process is running. If it isn't, delete .git/index.lock.");
@@ -46,8 +46,8 @@ function listBranchesToTry(repository: Repository, source: string): string[] {
   return [...(upstream ? [upstream] : []), 'HEAD', 'main'];
 }
 
-function fetchCommit(repository: Repository, source: string, isRemote: boolean): string {
-  const refspecs = isRemote ? [`+refs/heads/*:refs/remotes/${source}/*`] : [];
+function fetchCommit(repository: Repository, source: string, isRemoteName: boolean): string {
+  const refspecs = isRemoteName ? [`+refs/heads/*:refs/remotes/${source}/*`] : [];
   let gitError = '';
   for (const branch of listBranchesToTry(repository, source)) {
     const fetch = ['-c', 'gc.auto=0', 'fetch', '--quiet', '--no-tags', '--', source, branch];
@@ -84,6 +84,7 @@ export function fetchCourse(
   const repository = local ?? Repository.create(path.join(scratch, 'fetched'));
   const commit = fetchCommit(repository, source, remotes.includes(source));
   const tree = repository.readTree(commit);
+  // Git's modes for regular files start with 100, unlike those for symlinks and submodules.
   const [invalid] =
     [...tree].find(([file, { mode }]) => !isPlainPath(file) || !mode.startsWith('100')) ?? [];
   if (invalid !== undefined)

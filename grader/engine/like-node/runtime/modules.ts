@@ -12,15 +12,15 @@ const hash: typeof createHash = (name, key) =>
   // oxlint-disable-next-line typescript/no-require-imports -- it loads only if it is used
   (require('./hashes.ts') as { createHash: typeof createHash }).createHash(name, key);
 
-function randomBytes(size: number, done?: (error: null, bytes: Uint8Array) => void): unknown {
+function randomBytes(size: number, callback?: (error: null, bytes: Uint8Array) => void): unknown {
   const bytes = crypto.getRandomValues(Buffer.alloc(size));
-  return done ? void timers.setImmediate(() => done(null, bytes)) : bytes;
+  return callback ? void timers.setImmediate(() => callback(null, bytes)) : bytes;
 }
 
 function randomInt(...args: unknown[]): unknown {
   const [max = 0, min = 0] = args.filter((arg) => typeof arg === 'number').toReversed();
-  const [value, done] = [Math.floor(min + Math.random() * (max - min)), args.at(-1)];
-  return typeof done === 'function' ? process.nextTick(done, undefined, value) : value;
+  const [value, callback] = [Math.floor(min + Math.random() * (max - min)), args.at(-1)];
+  return typeof callback === 'function' ? process.nextTick(callback, undefined, value) : value;
 }
 
 function randomFillSync(target: Uint8Array | ArrayBuffer, offset = 0, size = Infinity): unknown {
@@ -40,7 +40,7 @@ function abortable<T>(result: Promise<T>, options: Abortable, cleanUp?: () => vo
       cleanUp?.();
       const error = new Error('The operation was aborted', { cause: signal.reason });
       Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
-      // A result that has already settled wins.
+      // Reject one microtask later, so that a result that has already settled takes precedence.
       timers.queueMicrotask(() => reject(error));
     };
     void result.then(resolve, reject).then(() => signal.removeEventListener('abort', abort));
@@ -103,7 +103,7 @@ const EXTRA_EXPORTS: Readonly<Record<string, (base: Module) => object>> = {
   worker_threads: () => ({ isMainThread: true }),
 };
 
-/** Builds a module's shim, with a throwing stub for each of the real `functions` that it lacks. */
+/** Extends `base` into a module's shim. Node's `functions` that it lacks become throwing stubs. */
 export function completeModule(name: string, functions: readonly string[], base: Module): Module {
   const module: Module = Object.assign(base, EXTRA_EXPORTS[name]?.(base));
   for (const member of functions) {
