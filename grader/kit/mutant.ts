@@ -1,4 +1,4 @@
-/** A *mutant* is a solution with one deliberate bug. This declares how the tests must catch it. */
+/** Declares how the scenarios must catch a *mutant*, a solution with one deliberate bug. */
 export type MutantDeclaration = {
   /** A label of the author's choice, such as the number of a bug report. */
   readonly bug?: string;
@@ -8,7 +8,7 @@ export type MutantDeclaration = {
   readonly killers: readonly [string, ...string[]];
   /** The ID of the rule (invariant) that the first failing scenario in `killers` must report. */
   readonly rule: string;
-  /** Places where the delays that `npm run matrix -- --waits` inserts mask the bug, and why. */
+  /** `npm run matrix -- --waits` inserts delays. This says which delays hide the bug, and why. */
   readonly curedByWaits?: { readonly [place in 'start' | 'call' | 'message']?: string };
 };
 

@@ -9,7 +9,7 @@ export class TodoError extends Error {
   }
 }
 
-/** Marks code that you have yet to write, by its step in the assignment: `return todo('1A1')`. */
+/** Marks code that you have yet to write, by its step in the assignment: `return todo('A1')`. */
 export function todo(step: string): never {
   throw new TodoError(step);
 }

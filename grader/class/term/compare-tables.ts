@@ -1,4 +1,7 @@
-/** Matches the students in two grade tables, for `npm run class diff`. */
+/**
+ * Matches the students in two grade tables, for `npm run class diff`. Each table has a *journal*
+ * (a log of test results), and most also have a *ledger* (the saved students and their grades).
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import { parsePlainName, parsePlatformName } from '../download/platform-names.ts';
@@ -19,13 +22,12 @@ export type GradedStudent = {
   readonly id: string;
   /** A display name such as "Ada Lovelace (ada)". Undefined if never matched to a roster. */
   readonly label: string | undefined;
-  readonly person?: Person;
+  readonly person?: Person; // Their name and IDs from the roster. Only the ledger has these.
   /** For each graded submission, the part of its name that identifies who sent it. */
   readonly senderKeys: readonly string[];
   readonly grades: readonly Omit<ComparedGrade, 'student'>[];
 };
 
-/** Reads a table's saved state (the ledger) and its log of grading results (the journal). */
 function listFromLedger({ students, entries }: Ledger, journal: Journal): GradedStudent[] {
   const attempts = new Map(entries.map(({ number, attempt }) => [number, attempt]));
   return students.map((record) => {
@@ -62,9 +64,9 @@ function listFromJournal(files: ClassFiles, journal: Journal): GradedStudent[] {
   const findSenderKey = (name: string): string => parseSavedName(name).sender.key;
   const byKey = new Map([...byName].map(([name, students]) => [findSenderKey(name), students]));
   const students = new Map<string, GradedStudent>();
-  for (const { student, column, result } of journal.lines) {
-    const sender = findSenderKey(student);
-    for (const label of byName.get(student) ?? byKey.get(sender) ?? [undefined]) {
+  for (const { student: submissionName, column, result } of journal.lines) {
+    const sender = findSenderKey(submissionName);
+    for (const label of byName.get(submissionName) ?? byKey.get(sender) ?? [undefined]) {
       const id = label === undefined ? sender : (/\(([^()]+)\)$/.exec(label)?.[1] ?? label);
       const { senderKeys = [], grades = [] } = students.get(label ?? id) ?? {};
       const otherGrades = grades.filter((grade) => grade.column !== column);
@@ -99,7 +101,7 @@ export function alignStudents(
     ...new Set([label ?? id, id, ...senderKeys]),
   ];
   for (const old of older) for (const key of listKeys(old)) addTo(oldByKey, key, old);
-  /** Matches by label or ID. Matches by sender key only if one of the two was never on a roster. */
+  /** The fallback for `pairPeople`. Sender keys count only if either student has no label. */
   const findOlder = (current: GradedStudent): GradedStudent | undefined =>
     listKeys(current)
       .flatMap((key) => oldByKey.get(key) ?? [])

@@ -13,7 +13,7 @@ import { isOnlyInLedger, listEntries } from './merge-attempts.ts';
 
 export type Records = Map<StudentKey, StudentRecord>;
 
-/** Keys each record by its roster row, or if it has none, by its `offRosterKey`. */
+/** Keys each record by its roster row. A record without a row gets a unique `offRosterKey`. */
 export function indexRecords(ledger: Ledger, people: readonly Person[]): Records {
   const savedPeople = ledger.students.map(({ person }) => person);
   const indexByRow = pairPeople(savedPeople, people);
@@ -43,7 +43,7 @@ export function createOwnerFinder(records: Records): MatchHistory['findPreviousO
 
 export const NOT_ON_ROSTER = 'Not on this roster.';
 
-/** A placeholder. In a real `Person`, `twin` (an index among identical rows) is never empty. */
+/** Marks someone who was never on a roster. Only this `Person` has an empty `twin` field. */
 const NEVER_ON_ROSTER: Person = { name: '', ids: {}, others: {}, twin: '' };
 
 export const wasOnRoster = ({ person }: StudentRecord): boolean =>
@@ -64,7 +64,7 @@ export function createDroppedFinder(records: Records): MatchHistory['findDropped
   };
 }
 
-/** If a sender has since been added to the roster, detaches and returns their old record. */
+/** If a student submitted before joining the roster, removes and returns their old record. */
 function takeOldRecord(records: Records, { attempts }: Owner, ownerKeys: ReadonlySet<StudentKey>) {
   const key = attempts
     .map(({ sender }) => sender.key)
@@ -99,7 +99,10 @@ export function linkOwners(
   });
 }
 
-/** The roster has one submission time per student. Saves it on their latest attempt's entries. */
+/**
+ * Copies a student's submission time and status from the roster to their ledger entries. The roster
+ * has only their latest time, so entries that have a time keep it, and old attempts don't get it.
+ */
 export function saveRosterTimes(attempts: readonly Attempt[], times: RosterTimes) {
   const moodleAttempts = attempts.filter(({ sender }) => sender.platform === 'Moodle');
   const entries = attempts.flatMap(listEntries);
@@ -142,7 +145,7 @@ export function saveOwners(
   for (const [studentKey, record] of records) {
     const entries = attemptsByStudent.get(studentKey)?.flatMap(listEntries);
     const ownEntries = new Set(entries?.map(({ number }) => number));
-    // Keep a grade if it's still undetermined who owns the graded attempt.
+    // Keep a grade if the student owns the graded attempt, or if its owner is still unknown.
     const isKept = (entry: number) => ownEntries.has(entry) || isResolved.get(entry) === false;
     record.grades = record.grades.filter(({ source }) => !source || isKept(source.entryNumber));
   }

@@ -15,7 +15,7 @@ export async function addEventsBeforeKill(
   runner: Pick<TaskRunner, 'run'>,
 ): Promise<GradedScenario> {
   const { id, failure } = row;
-  const { exceeded, seed } = failure ?? {};
+  const { exceeded, seed } = failure ?? {}; // `exceeded.at` is the virtual time of the kill.
   if (!failure || failure.eventsBeforeKill || !seed || !exceeded?.at) return row;
   const rerun = await runner.run(program, {
     type: 'run',

@@ -29,8 +29,8 @@ export function findTodos(text: string, step: string): Todo[] {
 }
 
 /**
- * Adds the locations of a step's `todo`s to a row, in the order to implement them rather than the
- * order a run reaches them: by the part's file order, with functions that call the others last.
+ * If a scenario stopped at a `todo`, adds the locations of all that step's `todo`s to its result.
+ * They're in the order to implement them: by file, with functions that call the others last.
  */
 export function addFirstTodo(row: GradedScenario, lab: Lab, readFile: ReadLabFile): GradedScenario {
   const step = row.failure?.step;

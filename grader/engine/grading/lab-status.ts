@@ -17,7 +17,7 @@ export type { GradingHistory };
 
 export type StepStatus = Step & {
   readonly part: Part;
-  /** Over all grading runs. `outdated`: passed with older code. `broken`: passed, then failed. */
+  /** Covers all grading runs. `outdated`: passed with old code. `broken`: passed, then failed. */
   readonly state: 'complete' | 'outdated' | 'broken' | 'incomplete';
   /** The step's result in the last grading run, if that included the step. */
   readonly lastResult: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
@@ -86,7 +86,10 @@ function computeStepStatus(
   return { ...step, part, state, lastResult, unclaimed };
 }
 
-/** Requires the started independent parts; if none, those last graded; if none, all of them. */
+/**
+ * Lists the parts to finish. An independent part is required only if the student has started it.
+ * If no part is started, the parts that were last graded count instead, or else all parts do.
+ */
 function listRequiredParts(
   { lab }: GradingHistory,
   started: readonly Part[],
@@ -137,7 +140,7 @@ function chooseNext(
 
 export function computeLabStatus(history: GradingHistory): LabStatus {
   const { lab } = history;
-  // A scenario that couldn't be run says nothing about the program.
+  // The verdict `broken` means that a scenario couldn't run, which says nothing about the program.
   const rows = (history.rows ?? []).filter(({ verdict }) => verdict !== 'broken');
   const steps = lab.parts.flatMap((part) =>
     part.steps.map((step) => computeStepStatus(history, rows, part, step)),

@@ -11,9 +11,9 @@ const lacksTrace = ({ verdict, failure }: GradedScenario): boolean =>
     : verdict === 'hung' && !failure?.eventsBeforeKill;
 
 /**
- * Adds a trace to the row that the report will show, by rerunning it if necessary. Grading doesn't
- * trace endless or very long runs, because each takes as long as several scenarios, and a run whose
- * worker process was killed has no trace either.
+ * Reruns the failure that the report will show if it has no trace, and adds the trace to its result
+ * in `rows`. A trace is missing if the worker process was killed, or if the run was endless or very
+ * long: grading doesn't trace those, because each takes as long as several scenarios.
  */
 export async function traceEndlessRun(
   rows: readonly GradedScenario[],

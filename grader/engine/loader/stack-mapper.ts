@@ -28,9 +28,9 @@ export const toShownFile = (source: string): string =>
   displayPath(path.resolve(WORKSPACE, decodeSource(source)));
 
 /** Keeps only the first frame for each line, which collapses recursion. */
-const dedupeByLine = (places: readonly SourceLocation[]): SourceLocation[] =>
-  places.filter(
-    ({ file, line }, i) => places.findIndex((p) => p.file === file && p.line === line) === i,
+const dedupeByLine = (locations: readonly SourceLocation[]): SourceLocation[] =>
+  locations.filter(
+    ({ file, line }, i) => locations.findIndex((p) => p.file === file && p.line === line) === i,
   );
 
 /** Maps a stack trace to the student's source lines, omitting the grader's frames. */
@@ -38,47 +38,47 @@ export class StackMapper {
   readonly #map: TraceMap;
   readonly #providedFiles: readonly string[];
 
-  /** @param given the course's files, whose frames are omitted if there are any student frames */
-  constructor(map: string, given: readonly string[] = []) {
-    this.#providedFiles = given;
+  /** @param providedFiles the files that come with the course, which students don't write */
+  constructor(map: string, providedFiles: readonly string[] = []) {
+    this.#providedFiles = providedFiles;
     this.#map = new TraceMap(map);
   }
 
   /** The student's frames, innermost first, or those of the course if the student has none. */
   mapStack(stack: string): SourceLocation[] {
-    const frames = this.#allPlaces(stack);
+    const frames = this.#mapFrames(stack);
     const studentFrames = frames.filter(({ file }) => !this.#providedFiles.includes(file));
     return dedupeByLine(studentFrames.length > 0 ? studentFrames : frames);
   }
 
-  #allPlaces(stack: string): SourceLocation[] {
-    const places: SourceLocation[] = [];
+  #mapFrames(stack: string): SourceLocation[] {
+    const locations: SourceLocation[] = [];
     for (const line of stack.split('\n')) {
       // For example, `at async Client.get (submission.js:12:5)`.
       const frame = /^\s*at (?:(?:async )?(.*?) \()?[^()]*?submission\.js:(\d+):(\d+)\)?$/.exec(
         line,
       );
       if (!frame || !line.includes(SUBMISSION_FILE)) continue;
-      const place = this.exactPlace(Number(frame[2]), Number(frame[3]));
-      if (place) places.push({ ...place, name: functionName(frame[1] ?? '') });
+      const location = this.exactPlace(Number(frame[2]), Number(frame[3]));
+      if (location) locations.push({ ...location, name: functionName(frame[1] ?? '') });
     }
-    return places;
+    return locations;
   }
 
   /** Like `originalPlace`, but returns undefined for a line that the bundler generated. */
   exactPlace(line: number, column: number): SourceLocation | undefined {
-    return line < 1 ? undefined : this.#toPlace(traceSegment(this.#map, line - 1, column - 1));
+    return line < 1 ? undefined : this.#toLocation(traceSegment(this.#map, line - 1, column - 1));
   }
 
   /** Maps a position in the bundle to its source position. Lines and columns start at 1. */
   originalPlace(line: number, column: number): SourceLocation | undefined {
     const prevLine = decodedMappings(this.#map).findLast(
-      (row, i) => i < line - 1 && row.length > 0,
+      (segments, i) => i < line - 1 && segments.length > 0,
     );
-    return this.exactPlace(line, column) ?? this.#toPlace(prevLine?.at(-1));
+    return this.exactPlace(line, column) ?? this.#toLocation(prevLine?.at(-1));
   }
 
-  #toPlace(segment: readonly number[] | null | undefined): SourceLocation | undefined {
+  #toLocation(segment: readonly number[] | null | undefined): SourceLocation | undefined {
     const [, sourceIndex = -1, line = 0, column = 0] = segment ?? [];
     const source = this.#map.sources[sourceIndex];
     if (typeof source !== 'string') return undefined;

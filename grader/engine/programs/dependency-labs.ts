@@ -28,7 +28,7 @@ export const listDependencyLabs = ({ lower }: Lab): Lab[] => [...lower];
 const isLabFolder = (name: string): boolean =>
   /^lab\d-/.test(name) && fs.existsSync(path.join(ROOT, 'grader/labs', name));
 
-/** Whether a file is in a lab: by a folder name in its path, or else by the files next to it. */
+/** Whether a file belongs to a lab, judging by its path or else by the files next to it. */
 export function isFileOf(lab: Lab, file: string): boolean {
   const folders = file.split(/[\\/]/);
   if (folders.some(isLabFolder)) return folders.includes(lab.folder);
@@ -91,6 +91,7 @@ export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): Mis
     );
   // The bundler turns `todo('A1')` into `(0, harness.todo)("A1")`.
   const todos = find(/\btodo\)\("(\w+)"\)/g).map((todo) => ({ lab, ...todo }));
+  // Some steps have no `todo`, because the student must add a new function instead.
   const missingFunctions = Object.entries(lab.addedFunctions)
     .filter(([, name]) => find(new RegExp(`\\b${name}\\b`, 'g')).length === 0)
     .map(([step]) => ({ lab, step }));

@@ -63,7 +63,7 @@ export const listPuzzleNames = (lab: Lab): string[] =>
     .trim()
     .split(/\s+/);
 
-/** If a part builds on no other, drops the other parts' files. Starter files replace them. */
+/** For an independent part, drops the other parts' solution files. Starter files replace them. */
 function chooseFiles(solution: SourceFiles, { parts }: Lab, part: Part): SourceFiles {
   if (!part.independent) return solution;
   const otherFiles = parts.flatMap((other) => (other === part ? [] : other.files));
@@ -78,7 +78,7 @@ async function listCandidates(lab: Lab, index: string): Promise<Candidate[]> {
   const loaded = await loadMutants(lab);
   const sources = readCourseSources(mutantFolder(lab));
   const mutants = listPuzzleNames(lab).flatMap((name) => loaded.filter((m) => m.name === name));
-  // A mutant belongs to the part with the first of its `killers`, the scenarios that catch it.
+  // `killers` lists the scenarios that catch a mutant. The first one determines its part.
   const candidates = lab.parts.flatMap((part) =>
     mutants
       .filter(({ declaration }) => part.scenarios.includes(declaration.killers[0]))

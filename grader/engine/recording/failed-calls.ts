@@ -20,7 +20,7 @@ const MAX_TEXT_LENGTH = 80;
 export class FailedCalls {
   readonly #kit: Pick<LabKit, 'labels' | 'reliableNodes'>;
   readonly #calls = new Map<string, Call>(); // Keyed by `toCallKey`.
-  readonly #byNumber = new Map<unknown, Call>(); // Keyed by the RPC's call ID.
+  readonly #byCallId = new Map<unknown, Call>(); // Keyed by the RPC's call ID.
   readonly #byMessage = new Map<MessageId, Call>(); // Has both requests and replies.
 
   constructor(kit: Pick<LabKit, 'labels' | 'reliableNodes'>) {
@@ -52,7 +52,7 @@ export class FailedCalls {
     if (message['kind'] === 'rpc') {
       const call: Call = { request, origin, outcome: 'pending' };
       this.#calls.set(key, call);
-      this.#byNumber.set(message['call'], call);
+      this.#byCallId.set(message['call'], call);
     }
     // Lab 1 has its own timeouts, which we can't see, so a call is `unanswered` until its reply.
     if (message['kind'] === 'request')
@@ -61,9 +61,9 @@ export class FailedCalls {
     if (call) this.#byMessage.set(id, call);
   }
 
-  /** Notes that a call ended. A reply would have been seen by now, so `pending` means timeout. */
-  closeCall(number: number): void {
-    const call = this.#byNumber.get(number);
+  /** Notes that a call ended. If it is still pending, no reply arrived, so it timed out. */
+  closeCall(callId: number): void {
+    const call = this.#byCallId.get(callId);
     if (call?.outcome === 'pending') call.outcome = 'timed-out';
   }
 

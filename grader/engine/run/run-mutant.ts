@@ -24,10 +24,10 @@ export const brokenRule = ({ failure, verdict }: GradedScenario): string =>
 
 function listViolationTexts({ failure }: GradedScenario): string[] {
   const { text = '', proof = [] } = failure?.violation ?? {};
-  return [text, ...proof.map((row) => row.text)];
+  return [text, ...proof.map((event) => event.text)];
 }
 
-/** Runs a mutant against the given scenarios, or all of them, with the default seeds. */
+/** Runs a mutant against the given scenarios, or all of them. `salt` varies the seeds. */
 export async function runMutant(
   pool: SuitePool,
   lab: Lab,

@@ -7,7 +7,7 @@ import type { Lab } from '../../kit/manifest.ts';
 
 function recordProgress(lab: Lab): void {
   const report = readLastReport(lab);
-  if (!report || Object.hasOwn(report, 'course')) return;
+  if (!report || Object.hasOwn(report, 'course')) return; // Only later releases write `course`.
   const { scenarios, parts } = report;
   // A single scenario or a single seed doesn't show what is complete.
   if (scenarios.length < 2 || scenarios.every(({ seeds }) => seeds.asked < 2)) return;

@@ -17,7 +17,7 @@ export function limitToGroup({ nemesis }: Story, members: readonly NodeId[]): Gr
 }
 
 /** The longest that a group stays connected if it exchanges no messages. */
-const MAX_STAY: Millis = 150;
+const MAX_IDLE_TIME: Millis = 150;
 
 /**
  * Connects only a bare majority (sometimes just two of four servers), and picks a new one every few
@@ -26,7 +26,7 @@ const MAX_STAY: Millis = 150;
 export function hopBetweenMajorities(run: RunFollower, servers: readonly NodeId[]): void {
   const { dice, story } = run;
   let members = servers;
-  let hoppedAt = story.now();
+  let pickedAt = story.now();
   story.nemesis.drop({ where: (_, from, to) => !canTalk(members, from, to) && dice.chance(0.7) });
   const links = servers
     .flatMap((from) => servers.filter((to) => to !== from).map((to) => ({ from, to })))
@@ -35,16 +35,16 @@ export function hopBetweenMajorities(run: RunFollower, servers: readonly NodeId[
       to,
       held: story.nemesis.hold({ from, to, where: () => !canTalk(members, from, to) }),
     }));
-  function hop(): void {
-    hoppedAt = story.now();
+  function pickMajority(): void {
+    pickedAt = story.now();
     members = dice.shuffled(servers).slice(0, Math.ceil((servers.length + dice.integer(0, 1)) / 2));
     for (const { from, to, held } of links) if (canTalk(members, from, to)) held.release();
   }
-  function hopIfStuck(): void {
-    if (story.now() - hoppedAt >= MAX_STAY / 2) hop();
-    run.after(MAX_STAY / 2, hopIfStuck);
+  function pickIfIdle(): void {
+    if (story.now() - pickedAt >= MAX_IDLE_TIME / 2) pickMajority();
+    run.after(MAX_IDLE_TIME / 2, pickIfIdle);
   }
-  run.on('deliver', () => dice.chance(1 / 3) && hop());
-  hop();
-  hopIfStuck();
+  run.on('deliver', () => dice.chance(1 / 3) && pickMajority());
+  pickMajority();
+  pickIfIdle();
 }

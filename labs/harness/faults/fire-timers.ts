@@ -2,10 +2,10 @@ import type { Kernel } from '../world/kernel.ts';
 import type { Network } from '../world/network.ts';
 import type { Node } from '../world/node.ts';
 
-/** The clock rate reported to rules during a `timeout` fault, when any timer may expire. */
+/** The clock rate that a `timeout` fault reports. It tells the grader that any timer may fire. */
 export const JUMP_RATE = 1e9;
 /** Give up if the node still hasn't sent after this many µs on its clock, or this many timers. */
-const MAX_JUMP = 10_000_000;
+const MAX_SKIPPED_MICROS = 10_000_000;
 const MAX_TIMERS = 10_000;
 
 /**
@@ -19,10 +19,10 @@ export function fireTimers(
   node: Node | undefined,
   onEnd: () => void,
 ): () => void {
-  const life = node?.life;
+  const life = node?.life; // The node's current incarnation, which ends when it crashes.
   const countSent = (): number => network.trafficBySender.get(node?.id ?? '')?.messages ?? 0;
   const sent = countSent();
-  let microsLeft = life?.clock.virtualDuration(MAX_JUMP) ?? 0;
+  let microsLeft = life?.clock.virtualDuration(MAX_SKIPPED_MICROS) ?? 0;
   let timersLeft = MAX_TIMERS;
   const scheduleJump = (): void =>
     kernel.schedule((life?.processor.idleAt ?? kernel.now) + 1, 0, () => (jump(), false));

@@ -5,7 +5,7 @@ import type { Cells, EventOf, TraceEvent } from '../world/trace.ts';
 import { applyChanges, type CellChanges } from './delta.ts';
 import { TRACE_FILE, type TraceLine } from './trace-writer.ts';
 
-type Staged = {
+type StagedSave = {
   readonly at: Millis;
   readonly changes: CellChanges;
   readonly saveEvent?: EventOf<'save'>;
@@ -19,7 +19,7 @@ class TraceReader {
   readonly events: TraceEvent[] = [];
   #cells: { readonly [cell: string]: Plain } = {};
   /** Saves that the program has made but the trace hasn't yet marked as durable, by save index. */
-  readonly #staged = new Map<number, Staged>();
+  readonly #staged = new Map<number, StagedSave>();
   /** Events that are waiting for a save to become durable, in order. */
   #held: Extract<TraceLine, { type: 'held' }>[] = [];
   /** The `start` event of the incarnation being read. */
@@ -28,13 +28,13 @@ class TraceReader {
   read(line: TraceLine): void {
     switch (line.type) {
       case 'disk':
-        return this.#endLife(line.saves);
+        return this.#recordCrash(line.saves);
       case 'staged':
         return void this.#staged.set(line.save, { at: line.at, changes: line.changes });
       case 'held':
         return void this.#held.push(line);
       case 'save':
-        return this.#begin(line);
+        return this.#beginSave(line);
       case 'durable': {
         const cells = this.#applySave(line.save);
         return void this.events.push({ ...line, cells });
@@ -56,7 +56,7 @@ class TraceReader {
     return Object.fromEntries(Object.keys(changes).map((cell) => [cell, after[cell] ?? null]));
   }
 
-  #begin(line: Omit<EventOf<'save'>, 'cells'>): void {
+  #beginSave(line: Omit<EventOf<'save'>, 'cells'>): void {
     const { changes, at } = this.#staged.get(line.save) ?? { changes: {}, at: line.at };
     const saveEvent = { ...line, cells: this.#savedCells(changes) };
     this.#staged.set(line.save, { at, changes, saveEvent });
@@ -72,7 +72,7 @@ class TraceReader {
     return cells;
   }
 
-  /** Emits the held events that precede a save. It survived the crash, so they did happen. */
+  /** Emits the held events that precede a save. If the save survived, those events happened. */
   #releaseHeld(save: number, at: Millis): void {
     const earlier = this.#held.filter(({ saves }) => saves <= save);
     this.#held = this.#held.slice(earlier.length);
@@ -80,7 +80,7 @@ class TraceReader {
   }
 
   /** Records the crash that ended an incarnation. `savesOnDisk` is how many saves survived. */
-  #endLife(savesOnDisk: number): void {
+  #recordCrash(savesOnDisk: number): void {
     const start = this.#running;
     if (!start) return;
     // The events that led to the last saves may be missing from the trace, so date the crash after

@@ -131,7 +131,6 @@ export class DiagramRow {
     return this.lines[i] as CanvasLine;
   }
 
-  /** Draws on the first line. */
   draw(x: number, text: string, style: TextStyle = 'plain'): void {
     this.line(0).draw(x, text, style);
   }
@@ -163,7 +162,6 @@ export class DiagramRow {
     this.draw(this.#layout.right + 1 + column, glyph, 'yellow');
   }
 
-  /** Writes a fault's label next to its bar. */
   writeFault(text: string): void {
     const { right, faultColumns, width } = this.#layout;
     this.write(right + 2 + faultColumns, text, width, 3, 'yellow');

@@ -1,6 +1,6 @@
 /**
  * Calls `next` with the value of an untrusted promise. This uses `await` because a program can
- * override `then`, capture the harness's callback, and call it with almost no stack left.
+ * override `then` and call our callback from deep recursion, overflowing the stack in the harness.
  */
 export async function whenSettled(
   promise: Promise<unknown>,

@@ -29,7 +29,7 @@ export function openScratchFolder(root: string): string {
   return folder;
 }
 
-/** Backs up local files that will be replaced, and saves the new version of those that won't. */
+/** Backs up the student's files that will be replaced. For a kept file, saves the new version. */
 export function saveCopies(root: string, into: string, steps: readonly UpdateStep[]): void {
   for (const { file, action, after } of steps) {
     if (action === 'overwrite' || action === 'replace-edit')
@@ -38,7 +38,7 @@ export function saveCopies(root: string, into: string, steps: readonly UpdateSte
   }
 }
 
-/** These are installed first, in reverse order, so that an interrupted update can always resume. */
+/** The files needed to resume an interrupted update. They're installed first, in reverse order. */
 const RESUME_FILES = ['package.json', START_FILE, 'grader/cli/commands/update/finish-update.mjs'];
 
 /** Stages the update. Once this returns, the next command finishes it if we're interrupted. */
