@@ -13,7 +13,7 @@ import { readCell } from '../tables/cells.ts';
 import type { ClassFiles } from '../tables/class-files.ts';
 import { parseCsv } from '../tables/csv.ts';
 import type { ComparedGrade } from '../tables/diff.ts';
-import { parseSavedName } from './import-old-table.ts';
+import { parseUploadName } from './import-old-table.ts';
 import { readLedger } from './ledger-file.ts';
 import type { Ledger } from './ledger.ts';
 import { wasOnRoster } from './link-records.ts';
@@ -39,7 +39,7 @@ function listFromLedger({ students, entries }: Ledger, journal: Journal): Graded
       const result = source && journal.findResult(name, column, source.resultKey);
       return score === undefined ? [] : { column, result, score };
     });
-    const senderKeys = named.flatMap(({ name }) => (name ? parseSavedName(name).sender.key : []));
+    const senderKeys = named.flatMap(({ name }) => (name ? parseUploadName(name).sender.key : []));
     const { id, label, person } = record;
     return { id, label: wasOnRoster(record) ? label : undefined, person, senderKeys, grades };
   });
@@ -61,7 +61,7 @@ function readLabels(file: string): Map<string, string[]> {
 
 function listFromJournal(files: ClassFiles, journal: Journal): GradedStudent[] {
   const byName = readLabels(files.filesTable);
-  const findSenderKey = (name: string): string => parseSavedName(name).sender.key;
+  const findSenderKey = (name: string): string => parseUploadName(name).sender.key;
   const byKey = new Map([...byName].map(([name, students]) => [findSenderKey(name), students]));
   const students = new Map<string, GradedStudent>();
   for (const { student: submissionName, column, result } of journal.lines) {

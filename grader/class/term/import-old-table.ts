@@ -1,7 +1,7 @@
 /**
- * Builds a ledger (saved state) for a grade table that has none, from its journal (one line per
- * grading result). A cell that matches a score in the journal is treated as computed by the grader,
- * and any other as a manual grade. The ledger gets one *entry* per attempt (upload) and lab.
+ * Rebuilds the saved state (`Ledger`) of a grade table that has none, from the log of grading
+ * results (`Journal`). A cell that matches a logged score is treated as computed by the grader, and
+ * any other as a manual grade. Each upload gets one `LedgerEntry` per lab.
  */
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -18,13 +18,13 @@ import { isPlaceholder } from './manual-grades.ts';
 import { listEntries, attemptFromEntry } from './merge-attempts.ts';
 
 /** Parses a journal line's `student`, which is a submission's name without the file extension. */
-export function parseSavedName(journalName: string): ParsedName {
+export function parseUploadName(journalName: string): ParsedName {
   const name = path.posix.basename(journalName.replace(/\/\d$/, ''));
   return parsePlatformName(`${name}.zip`) ?? parsePlainName(name, false);
 }
 
 function createEntry(ledger: Ledger, name: string, lab: string): LedgerEntry {
-  const { sender, moment, order, isLate } = parseSavedName(name);
+  const { sender, moment, order, isLate } = parseUploadName(name);
   const origin = { name, folder: '', paths: [name, `${name}.zip`], uploads: [], modified: 0 };
   const attempt = { ...origin, sender, moment, order, ...(isLate !== undefined && { isLate }) };
   const defaults = { files: [], remarks: [], downloadPath: '', firstRun: 0, lastRun: 0 };
@@ -35,14 +35,14 @@ function createEntry(ledger: Ledger, name: string, lab: string): LedgerEntry {
 
 export type OldTable = {
   readonly journal: Journal;
-  /** Without a table, the journal alone determines each student's grade. */
+  /** False if only the journal is left, in which case it alone determines each grade. */
   readonly hasTable: boolean;
   /** Maps a journal column to its lab and its column key in the table. */
   readonly findColumn: (name: string) => { lab: string; key: string } | undefined;
-  /** Matches attempts to students. With `useDecisions`, the instructor's own matches apply. */
+  /** Matches attempts to students, with or without the matches the instructor made by hand. */
   readonly matchToStudents: (
     attempts: readonly Attempt[],
-    useDecisions: boolean,
+    useManualMatches: boolean,
   ) => { owners: readonly Owner[]; records: Records };
 };
 
@@ -53,11 +53,11 @@ const cellShowsScore = (record: StudentRecord, line: JournalLine, table: OldTabl
 function matchLinesToStudents(
   lines: ReadonlyMap<LedgerEntry, JournalLine[]>,
   table: OldTable,
-  useDecisions: boolean,
+  useManualMatches: boolean,
 ) {
   try {
     const rebuilt = [...lines.keys()].map(attemptFromEntry);
-    const { owners, records } = table.matchToStudents(rebuilt, useDecisions);
+    const { owners, records } = table.matchToStudents(rebuilt, useManualMatches);
     return owners.flatMap(({ studentKey, attempts }) => {
       const record = records.get(studentKey);
       if (!record) return [];
@@ -73,15 +73,15 @@ function matchLinesToStudents(
   }
 }
 
-/** Records the student's cell as a computed grade if it shows this journal line's score. */
+/** Records this journal line as a computed grade if it is the student's current grade. */
 function importLine(record: StudentRecord, entry: LedgerEntry, line: JournalLine, table: OldTable) {
   const { column, key: resultKey, result } = line;
   const columnKey = table.findColumn(column)?.key ?? '';
   (record.writtenScores[columnKey] ??= []).unshift(result.score);
-  const isShown = table.hasTable
+  const isCurrentGrade = table.hasTable
     ? cellShowsScore(record, line, table)
     : !record.grades.some((grade) => grade.gradeItem === column);
-  if (!isShown) return;
+  if (!isCurrentGrade) return;
   delete record.manualEdits[columnKey];
   if (isSuspectZero(result)) return; // Version 1.0.0 scored some grader failures as zero.
   const source = { entryNumber: entry.number, resultKey, points: result.score, notes: [] };
@@ -104,7 +104,7 @@ export function importOldTable(ledger: Ledger, table: OldTable): void {
   const attempts = [...entries.values()].map(({ attempt }) => attempt);
   const senderKeys = new Map(attempts.map(({ name, sender }) => [name, sender.key]));
   for (const record of ledger.students) {
-    // Generated and manual remarks can't be told apart, so drop both. The backup keeps them.
+    // Generated and manual remarks look alike, so drop both. The old table is backed up later.
     for (const [key, text] of Object.entries(record.manualEdits))
       if (key === ledger.remarksColumnKey || isPlaceholder(text)) delete record.manualEdits[key];
     record.id = senderKeys.get(record.id) ?? record.id;
@@ -112,7 +112,7 @@ export function importOldTable(ledger: Ledger, table: OldTable): void {
   if (entries.size === 0) return;
   for (const { record, entry, line } of matchLinesToStudents(linesByEntry, table, true))
     importLine(record, entry, line, table);
-  // Try again without the instructor's own matches, which may be newer than the table.
+  // Try again without the manual matches, which may be newer than the table.
   const rosterMatches = table.hasTable ? matchLinesToStudents(linesByEntry, table, false) : [];
   for (const { record, entry, line } of rosterMatches)
     if (entry.resultKeys[line.column] === undefined && cellShowsScore(record, line, table))

@@ -13,7 +13,7 @@ import { isOnlyInLedger, listEntries } from './merge-attempts.ts';
 
 export type Records = Map<StudentKey, StudentRecord>;
 
-/** Keys each record by its roster row. A record without a row gets a unique `offRosterKey`. */
+/** Keys each record by its roster row (a number) or, if it has none, by a unique string. */
 export function indexRecords(ledger: Ledger, people: readonly Person[]): Records {
   const savedPeople = ledger.students.map(({ person }) => person);
   const indexByRow = pairPeople(savedPeople, people);
@@ -36,14 +36,14 @@ export function createOwnerFinder(records: Records): MatchHistory['findPreviousO
     [...records].map(([studentKey, { number, label }]) => [number, { studentKey, label }]),
   );
   return (attempt) => {
-    const numbers = new Set(listEntries(attempt).flatMap(({ owners }) => owners));
-    return [...numbers].flatMap((number) => byNumber.get(number) ?? []);
+    const recordNumbers = new Set(listEntries(attempt).flatMap(({ owners }) => owners));
+    return [...recordNumbers].flatMap((number) => byNumber.get(number) ?? []);
   };
 }
 
 export const NOT_ON_ROSTER = 'Not on this roster.';
 
-/** Marks someone who was never on a roster. Only this `Person` has an empty `twin` field. */
+/** Someone never on a roster. Roster rows always have a `twin` (an index among identical rows). */
 const NEVER_ON_ROSTER: Person = { name: '', ids: {}, others: {}, twin: '' };
 
 export const wasOnRoster = ({ person }: StudentRecord): boolean =>
@@ -80,7 +80,7 @@ export function linkOwners(
   ledger: Ledger,
   records: Records,
   { owners, people: rosterIndex }: Owners,
-  people: readonly Person[],
+  rosterPeople: readonly Person[],
 ): Owner[] {
   const ownerKeys = new Set(owners.map(({ studentKey }) => studentKey));
   return owners.map((owner) => {
@@ -91,7 +91,7 @@ export function linkOwners(
       addRecord(ledger, id, NEVER_ON_ROSTER);
     records.set(studentKey, record);
     record.offRosterKey = typeof studentKey === 'string' ? studentKey : undefined;
-    record.person = people[row ?? -1] ?? record.person;
+    record.person = rosterPeople[row ?? -1] ?? record.person;
     if (row === undefined && rosterIndex && wasOnRoster(record))
       return { ...owner, id: record.id, label: record.label, remarks: [NOT_ON_ROSTER] };
     Object.assign(record, { id, label });
@@ -101,7 +101,7 @@ export function linkOwners(
 
 /**
  * Copies a student's submission time and status from the roster to their ledger entries. The roster
- * has only their latest time, so entries that have a time keep it, and old attempts don't get it.
+ * has only the latest time, so never overwrite a saved time or apply it to an earlier attempt.
  */
 export function saveRosterTimes(attempts: readonly Attempt[], times: RosterTimes) {
   const moodleAttempts = attempts.filter(({ sender }) => sender.platform === 'Moodle');
@@ -117,8 +117,8 @@ export function saveRosterTimes(attempts: readonly Attempt[], times: RosterTimes
       const newTime = isOnlyInLedger(attempt) || belongsToOtherAttempt ? '' : times.time;
       const time = entry.rosterTimes?.time || newTime;
       // A status that mentions an extension applies to all of the student's attempts.
-      const isOwnStatus = time === times.time || findExtension(times.status) !== undefined;
-      const status = isOwnStatus ? times.status : (entry.rosterTimes?.status ?? '');
+      const statusApplies = time === times.time || findExtension(times.status) !== undefined;
+      const status = statusApplies ? times.status : (entry.rosterTimes?.status ?? '');
       if (times.time + times.status !== '') entry.rosterTimes = { ...times, time, status };
     }
 }

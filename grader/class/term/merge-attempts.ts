@@ -45,7 +45,7 @@ function isStarterCode({ lab, files, digest }: LedgerEntry): boolean {
   return programs.some((program) => digest === digestOf(JSON.stringify([program, undefined, []])));
 }
 
-/** Reconstructs an attempt that isn't in the current download, with placeholder file contents. */
+/** Rebuilds an earlier attempt with placeholder files. `refused` is why it was rejected. */
 export function attemptFromEntry(entry: LedgerEntry): Attempt {
   const { lab, digest, refused, remarks, isUntouched = isStarterCode(entry) } = entry;
   const files = Object.fromEntries(entry.files.map((name) => [name, '…']));
@@ -98,7 +98,7 @@ export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attemp
     const firstSeen = { firstRun: run, modified: attempt.modified, replacedIn: undefined };
     // If a student goes back to a version that they had replaced, it counts as a new upload.
     if (saved) return Object.assign(saved, fields, saved.replacedIn === downloadPath && firstSeen);
-    // An entry imported from an old table (`lastRun` is 0) has no real digest, so match it by name.
+    // An entry from `importOldTable` (`lastRun` is 0) has no real digest, so match it by name.
     const imported = digest ? sameName.find(({ lastRun }) => lastRun === 0) : undefined;
     if (imported) return Object.assign(imported, fields, firstSeen, { digest, resultKeys: {} });
     const number = ++ledger.lastNumber;
@@ -114,6 +114,7 @@ export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attemp
   });
   const wasNotSeen = ({ lab, lastRun }: LedgerEntry): boolean =>
     lastRun < run && labsToGrade.some(({ id }) => id === lab);
+  const wasNeverGraded = (entry: LedgerEntry) => Object.keys(entry.resultKeys).length === 0;
   const fileIdentity = ({ digest, modified }: LedgerEntry): string => `${digest} ${modified}`;
   const newFiles = new Set(ledger.entries.filter((e) => e.firstRun === run).map(fileIdentity));
   // When an attempt disappears from the download that it came from, forget it only if it was never
@@ -122,8 +123,7 @@ export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attemp
     isWholeClass &&
     wasNotSeen(entry) &&
     entry.downloadPath === downloadPath &&
-    (Object.keys(entry.resultKeys).length === 0 ||
-      (entry.isOffRoster === true && newFiles.has(fileIdentity(entry))));
+    (wasNeverGraded(entry) || (entry.isOffRoster === true && newFiles.has(fileIdentity(entry))));
   ledger.entries = ledger.entries.filter((entry) => !isWithdrawn(entry));
   return [...current, ...ledger.entries.filter(wasNotSeen).map(attemptFromEntry)];
 }

@@ -1,6 +1,6 @@
 /**
- * Validates scripts (recorded runs) from files and hosts. The types are in the harness, which can't
- * depend on packages. If this schema omits an action or a fault, the grader fails to compile.
+ * Validates scripts (recorded runs) read from files or sent by worker processes. The types are in
+ * the harness, which can't depend on packages. Omitting an action or fault here is a type error.
  */
 import * as z from 'zod';
 import type {
@@ -68,7 +68,7 @@ const BlockedDatagrams = z.object({
 
 const FaultKindSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(['crash', 'pause', 'isolate', 'timeout']), node }),
-  z.object({ kind: z.literal('halves'), groups }),
+  z.object({ kind: z.literal('halves'), groups }), // A partition into two groups.
   z.object({ kind: z.literal('bridge'), node, groups }),
   z.object({ kind: z.literal('one-way'), from: nodes, to: nodes }),
   z.object({ kind: z.literal('ring'), nodes }),
@@ -133,7 +133,7 @@ const StepSchema = z.union([
 /** What the network did to one datagram, which the harness calls its *fate*. */
 const FateSchema = z.strictObject({
   lost: z.enum(['loss', 'blocked']).exactOptional(),
-  held: z.enum(['itself', 'copy']).exactOptional(),
+  held: z.enum(['itself', 'copy']).exactOptional(), // Whether the original or a copy is withheld.
   altered: PlainSchema.exactOptional(),
   latency: z.number().exactOptional(),
   late: z.number().exactOptional(), // An extra delay.

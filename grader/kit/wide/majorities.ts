@@ -1,7 +1,7 @@
 /** Partitions in which only some servers can communicate. A node can always send to itself. */
 import type { Millis, NodeId } from '#harness';
-import type { Story } from '../story.ts';
-import type { RunFollower } from './run-follower.ts';
+import type { Story } from '../story.ts'; // The API through which a scenario controls a run.
+import type { RunFollower } from './run-follower.ts'; // Reacts to a run's events.
 
 /** The nodes that can communicate. Assign to `members` to change the partition. */
 export type Group = { members: readonly NodeId[] };
@@ -20,14 +20,14 @@ export function limitToGroup({ nemesis }: Story, members: readonly NodeId[]): Gr
 const MAX_IDLE_TIME: Millis = 150;
 
 /**
- * Connects only a bare majority (sometimes just two of four servers), and picks a new one every few
- * messages. Other messages are dropped, or held until both ends are in the same group.
+ * Connects only a minimal majority (or sometimes exactly half) of the servers, and picks a new
+ * group every few messages. Other messages are dropped, or held until both ends are in the group.
  */
 export function hopBetweenMajorities(run: RunFollower, servers: readonly NodeId[]): void {
-  const { dice, story } = run;
+  const { dice: rng, story } = run;
   let members = servers;
   let pickedAt = story.now();
-  story.nemesis.drop({ where: (_, from, to) => !canTalk(members, from, to) && dice.chance(0.7) });
+  story.nemesis.drop({ where: (_, from, to) => !canTalk(members, from, to) && rng.chance(0.7) });
   const links = servers
     .flatMap((from) => servers.filter((to) => to !== from).map((to) => ({ from, to })))
     .map(({ from, to }) => ({
@@ -37,14 +37,14 @@ export function hopBetweenMajorities(run: RunFollower, servers: readonly NodeId[
     }));
   function pickMajority(): void {
     pickedAt = story.now();
-    members = dice.shuffled(servers).slice(0, Math.ceil((servers.length + dice.integer(0, 1)) / 2));
+    members = rng.shuffled(servers).slice(0, Math.ceil((servers.length + rng.integer(0, 1)) / 2));
     for (const { from, to, held } of links) if (canTalk(members, from, to)) held.release();
   }
   function pickIfIdle(): void {
     if (story.now() - pickedAt >= MAX_IDLE_TIME / 2) pickMajority();
     run.after(MAX_IDLE_TIME / 2, pickIfIdle);
   }
-  run.on('deliver', () => dice.chance(1 / 3) && pickMajority());
+  run.on('deliver', () => rng.chance(1 / 3) && pickMajority());
   pickMajority();
   pickIfIdle();
 }

@@ -15,7 +15,7 @@ import { kindOfMessage, kindOfSave } from './event-kinds.ts';
 type TriggerType = 'send' | 'deliver' | 'save' | 'durable';
 export type TriggerEvent = EventOf<TriggerType>;
 
-/** A trigger event: a send, delivery or save that was randomly picked as a point for a fault. */
+/** An injection point: a `TriggerEvent` that was picked at random as the time to inject a fault. */
 export type Moment = {
   readonly event: TriggerEvent;
   readonly node: NodeId;
@@ -25,7 +25,7 @@ export type Moment = {
   readonly nth: number;
 };
 
-/** Controls how trigger events are picked. An event's *kind* is its type plus its data's shape. */
+/** Controls how those points are picked. An event's *kind* is its type plus its data's shape. */
 export type MomentOptions = {
   /** The event types to react to. Defaults to all four. */
   readonly after?: readonly TriggerType[];
@@ -40,7 +40,7 @@ const ALL_TRIGGER_TYPES: readonly TriggerType[] = ['send', 'deliver', 'save', 'd
 /** Kinds beyond this many count as `other`, in case payloads are mistaken for message types. */
 const MAX_KINDS = 200;
 
-const followerCounts = new WeakMap<Story, number>();
+const observerCounts = new WeakMap<Story, number>();
 
 /**
  * Observes a run and calls back when it's time for a fault, until the scenario ends all faults (the
@@ -49,14 +49,14 @@ const followerCounts = new WeakMap<Story, number>();
  */
 export class RunFollower {
   readonly story: Story;
-  /** A separate random number generator, so that adding a follower doesn't affect `story.dice`. */
+  /** A separate random number generator, so that its use doesn't affect the scenario's own. */
   readonly dice: Dice;
   readonly #until: Millis;
   #isStopped = false;
 
   constructor(story: Story, duration: Millis) {
-    const index = (followerCounts.get(story) ?? 0) + 1;
-    followerCounts.set(story, index);
+    const index = (observerCounts.get(story) ?? 0) + 1;
+    observerCounts.set(story, index);
     this.story = story;
     this.dice = createDice(story.seed, `follower ${index}`);
     this.#until = story.now() + duration;
@@ -72,14 +72,14 @@ export class RunFollower {
     this.#isStopped = true;
   }
 
-  /** Like `story.on`, but only while the follower is active. */
+  /** Like `story.on`, but only while this observer is active. */
   on<T extends TraceEvent['type']>(type: T, listener: (event: EventOf<T>) => void): void {
     this.story.on(type, (event) => {
       if (this.isActive) listener(event);
     });
   }
 
-  /** Calls `action` in a separate event after `ms`, if the follower is still active. */
+  /** Calls `action` in a separate event after `ms`, if this observer is still active. */
   after(ms: Millis, action: () => void): void {
     void this.story.sleep(ms).then(() => this.isActive && action());
   }

@@ -13,9 +13,9 @@ export const cluster: ClusterLab = {
   },
   createBoot: createWaitingBoot,
   createView: (_, role) => createServerView('servers', (role as unknown as NodeOptions).servers),
-  partsToRun: ['A'],
-  partsToUse: ['B'],
-  async use({ invoke, sleep, show }, roles) {
+  partsToStart: ['A'],
+  partsToServe: ['B'],
+  async runDemo({ invoke, sleep, show }, roles) {
     show('Five times a second, a command is proposed to every server. Leaders accept it.');
     for (let n = 1; ; n++) {
       await sleep(200);

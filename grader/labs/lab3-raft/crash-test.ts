@@ -1,7 +1,7 @@
 /** Raft in the crash test: a command is acknowledged when a server has applied it. */
 import type { BootRealNode, NodeId, Plain } from '#harness';
 import type { Command, Index, Proposed } from '../../../labs/lab3-raft/types.ts';
-import type { ClusterUser, CrashTest, CrashTestClient } from '../../kit/cluster-lab.ts';
+import type { ClusterApi, CrashTest, CrashTestClient } from '../../kit/cluster-lab.ts';
 import type { NodeProgram } from '../../kit/lab-kit.ts';
 import { createServerBoot } from './story/boot.ts';
 
@@ -41,12 +41,12 @@ export function createWaitingBoot(program: NodeProgram, role: Plain): BootRealNo
 }
 
 class RaftClient implements CrashTestClient {
-  readonly #cluster: Pick<ClusterUser, 'invoke' | 'sleep'>;
+  readonly #cluster: Pick<ClusterApi, 'invoke' | 'sleep'>;
   /** The server that accepted the last command, as a place in the list. */
   #leader = 0;
   #lastIndex: Index = 0;
 
-  constructor(cluster: Pick<ClusterUser, 'invoke' | 'sleep'>) {
+  constructor(cluster: Pick<ClusterApi, 'invoke' | 'sleep'>) {
     this.#cluster = cluster;
   }
 
@@ -90,6 +90,6 @@ export const crashTest: CrashTest = {
   servers: SERVERS,
   roles: new Map(SERVERS.map((server): [NodeId, Plain] => [server, { servers: SERVERS }])),
   createClient: (cluster) => new RaftClient(cluster),
-  promise: 'every command that a server has applied keeps its index, on all servers',
-  promiseRules: ['state-machine-safety'],
+  guarantee: 'every command that a server has applied keeps its index, on all servers',
+  guaranteeRules: ['state-machine-safety'],
 };

@@ -22,6 +22,6 @@ export const crashTest: CrashTest = {
   servers: SERVERS,
   workers: CLERKS,
   createClient: (cluster) => new StoreClient(cluster, CLIENT, KEYS),
-  promise: 'the history is linearizable',
-  promiseRules: HISTORY_RULES,
+  guarantee: 'the history is linearizable',
+  guaranteeRules: HISTORY_RULES,
 };

@@ -1,7 +1,7 @@
 /** Replicas on a real network. The user writes at the first and at the last, and sees them all. */
 import { isFields, type NodeId, type Plain } from '#harness';
 import type { Change, Found, Query } from '../../../labs/lab6-gossip/types.ts';
-import type { ClusterKeys, ClusterLab, ClusterUser, NodeView } from '../../kit/cluster-lab.ts';
+import type { KeyBindings, ClusterLab, ClusterApi, NodeView } from '../../kit/cluster-lab.ts';
 import { argumentsOf } from './rules/calls.ts';
 import { createReplicaBoot } from './story/boot.ts';
 
@@ -24,7 +24,7 @@ function readFound(answer: Plain | undefined): Found | undefined {
 const formatFound = (found: Found | undefined): string =>
   typeof found === 'object' ? found.join(' ') || '-' : String(found ?? '?');
 
-const read = async ({ invoke }: ClusterUser, node: NodeId, query: Query) =>
+const read = async ({ invoke }: ClusterApi, node: NodeId, query: Query) =>
   readFound(await invoke(node, 'read', query, null));
 
 /** The row of a replica has its last answers. */
@@ -73,7 +73,7 @@ type Shown = { readonly items: readonly string[]; readonly colours: readonly str
 type Order = (list: readonly string[]) => readonly string[];
 
 /** While all are up, a cut separates the first replica from the last. */
-const keys: ClusterKeys = {
+const keys: KeyBindings = {
   describe: ({ size }) =>
     `at n1: a add   r remove   s set the colour   c count   at n${size}: A R S C`,
   async press(key, user, { size }) {
@@ -100,10 +100,10 @@ export const cluster: ClusterLab = {
   },
   createBoot: (program, role) => createReplicaBoot(program, role),
   createView: createReplicaView,
-  partsToRun: ['A', 'B'],
-  partsToUse: ['A', 'B'],
+  partsToStart: ['A', 'B'],
+  partsToServe: ['A', 'B'],
   keys,
-  async use(user, roles) {
+  async runDemo(user, roles) {
     const readAll = (node: NodeId) => Promise.all(QUERIES.map((query) => read(user, node, query)));
     for (;;) {
       const answers = await Promise.all([...roles.keys()].map(readAll));

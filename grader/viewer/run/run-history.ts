@@ -1,5 +1,5 @@
 import type { NodeId, TraceEvent } from '#harness';
-import { followTrace, type TimelineEvent } from '../../../labs/harness/timeline/history.ts';
+import { annotateTrace, type TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 import type { ColourKey, LabView } from '../lab-view.ts';
 import type { RecordedRun } from '../run-document.ts';
 import { linkEvents, type EventLinks } from './event-links.ts';
@@ -47,7 +47,7 @@ export function createRunHistory(
   { events, partings = [] }: Pick<RecordedRun, 'events' | 'partings'>,
   view: LabView,
 ): RunHistory {
-  const { events: moments, nodes: running } = followTrace(events);
+  const { events: moments, nodes: running } = annotateTrace(events);
   const nodes = findNodes(moments, running);
   const links = linkEvents(moments.map(({ event }) => event));
   const paint = view.createPainter();

@@ -183,7 +183,7 @@ function isDeliveredToPuppet(events: readonly TraceEvent[]): (event: TraceEvent)
 }
 
 /** Annotates all events of a trace, and lists its nodes. */
-export function followTrace(events: readonly TraceEvent[]): TraceHistory {
+export function annotateTrace(events: readonly TraceEvent[]): TraceHistory {
   const follower = new TraceFollower(initialLanes(events));
   const isForPuppet = isDeliveredToPuppet(events);
   const entries = events

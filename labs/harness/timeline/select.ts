@@ -1,5 +1,5 @@
 import type { Millis, NodeId } from '../env.ts';
-import { followTrace, type TimelineEvent } from './history.ts';
+import { annotateTrace, type TimelineEvent } from './history.ts';
 import { isEventOfRow, type TraceEvent } from '../world/trace.ts';
 
 /** Selects the part of a trace that a timeline shows. */
@@ -44,7 +44,7 @@ function nodesInEvent(event: TraceEvent): readonly NodeId[] {
   }
 }
 
-const LIFECYCLE_EVENTS = ['start', 'crash', 'torn', 'pause', 'resume'];
+const LIFECYCLE_EVENTS = ['start', 'crash', 'torn', 'pause', 'resume']; // torn: a crash mid-save.
 const ALWAYS_SHOWN = [...LIFECYCLE_EVENTS, 'fault', 'calm', 'note', 'bug', 'violation'];
 
 function isImportant({ event, isProof }: TimelineEvent, { focus, pins }: TraceSelection): boolean {
@@ -78,7 +78,7 @@ const isFailure = ({ event }: TimelineEvent): boolean =>
   event.type === 'violation' || event.type === 'bug';
 
 /** Sets `isProof` on the events that a rule violation cites as evidence (its *proof*). */
-function markProofs(items: readonly TimelineEvent[]): void {
+function markEvidence(items: readonly TimelineEvent[]): void {
   const cited = items.flatMap(({ event }) => (event.type === 'violation' ? event.proof : []));
   for (const item of items) {
     const { event } = item;
@@ -89,10 +89,10 @@ function markProofs(items: readonly TimelineEvent[]): void {
   }
 }
 
-/** Of a long *burst* (one node's events in one instant), show this many cited events per end. */
+/** If a node has many events at one timestamp, show evidence only among the first and last 12. */
 const BURST_EDGE = 12;
 
-/** Returns the events in the selected window, plus proof events from anywhere in the trace. */
+/** Returns the events in the selected window, plus evidence from anywhere in the trace. */
 function selectWindow(items: readonly TimelineEvent[], selection: TraceSelection): TimelineEvent[] {
   const { from = 0, to = Number.POSITIVE_INFINITY } = selection;
   const failure = items.find(isFailure);
@@ -153,7 +153,7 @@ function addGaps(
   let lastShownAt = all[0]?.event.at ?? 0;
   const addGap = (until: Millis): void => {
     const isPartial = lastShownAt < completeFrom && until > lastShownAt;
-    // Where the trace is incomplete, mark shorter gaps too, unless one message could take as long.
+    // Where the trace is incomplete, use a lower threshold that still exceeds a message's latency.
     if (omitted > 0 || until - lastShownAt >= (isPartial ? MIN_QUIET_GAP / 10 : MIN_QUIET_GAP))
       entries.push({ eventCount: omitted, ms: until - lastShownAt, isPartial });
     omitted = 0;
@@ -196,9 +196,9 @@ export function selectEntries(
   selection: TraceSelection,
   form: TimelineForm = 'diagram',
 ): SelectedTrace {
-  const { events: items, nodes: allNodes } = followTrace(events);
+  const { events: items, nodes: allNodes } = annotateTrace(events);
   const requested = selection.nodes;
-  markProofs(items);
+  markEvidence(items);
   const relevant = requested ? items.filter((item) => concernsNodes(item, requested, form)) : items;
   const kept = addLifecycleEvents(relevant, selectWindow(relevant, selection));
   const nonFaults = kept.filter(({ event }) => event.type !== 'fault');

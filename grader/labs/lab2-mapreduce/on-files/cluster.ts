@@ -1,7 +1,7 @@
 /** MapReduce on real files: what runs in the process of a coordinator, or of a worker. */
 import type { BootRealNode, Env, NodeId, Plain, TraceEvent } from '#harness';
 import type { NodeConfig } from '../../../../labs/lab2-mapreduce/node.ts';
-import type { NodeRow, NodeView, RealLab } from '../../../kit/cluster-lab.ts';
+import type { NodeRow, NodeView, ProcessLab } from '../../../kit/cluster-lab.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 import { createFileJob } from './file-job.ts';
 import { createRealFiles } from './real-files.ts';
@@ -40,7 +40,7 @@ class WorkerView implements NodeView {
   }
 }
 
-export const cluster: RealLab = {
+export const cluster: ProcessLab = {
   createBoot: (program: NodeProgram, role: Plain): BootRealNode => {
     const options = role as unknown as FileJobRole;
     return (env, life) =>

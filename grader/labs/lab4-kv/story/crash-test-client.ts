@@ -1,21 +1,17 @@
 import type { Millis, NodeId } from '#harness';
 import type { Key, Operation, Outcome } from '../../../../labs/lab4-kv/types.ts';
-import type { ClusterUser, CrashTestClient } from '../../../kit/cluster-lab.ts';
+import type { ClusterApi, CrashTestClient } from '../../../kit/cluster-lab.ts';
 
 /** A clerk asks again for so long: nobody is down for longer. */
 const PATIENCE: Millis = 600_000;
 
 /** Several clerks of one client write to a few keys. Each write also returns what it replaces. */
 export class StoreClient implements CrashTestClient {
-  readonly #cluster: Pick<ClusterUser, 'invoke' | 'sleep'>;
+  readonly #cluster: Pick<ClusterApi, 'invoke' | 'sleep'>;
   readonly #client: NodeId;
   readonly #keys: readonly Key[];
 
-  constructor(
-    cluster: Pick<ClusterUser, 'invoke' | 'sleep'>,
-    client: NodeId,
-    keys: readonly Key[],
-  ) {
+  constructor(cluster: Pick<ClusterApi, 'invoke' | 'sleep'>, client: NodeId, keys: readonly Key[]) {
     this.#cluster = cluster;
     this.#client = client;
     this.#keys = keys;
