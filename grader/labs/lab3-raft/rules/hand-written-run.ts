@@ -3,13 +3,10 @@ import { pack, type NodeId, type Plain } from '#harness';
 import type { Entry, Index, LogCell, Term } from '../../../../labs/lab3-raft/types.ts';
 import type { MonitorFactory, Rule } from '../../../kit/monitor.ts';
 import { lab3Rules } from './index.ts';
-import { HandWrittenRun, type SentDatagram } from '../../../tests/support/kit/hand-written-run.ts';
-
-/** A call or its reply, which has left. */
-export type SentMessage = SentDatagram & { readonly method: string; readonly call: number };
-
-/** A request that has come, so that it can be answered. */
-export type ArrivedRequest = SentMessage & { readonly delivery: number };
+import {
+  HandWrittenRpcRun,
+  type SentMessage,
+} from '../../../tests/support/kit/hand-written-run.ts';
 
 type Cells = { readonly [cell: string]: unknown };
 /** Index and term. */
@@ -44,7 +41,7 @@ function basicMonitors(): readonly MonitorFactory[] {
   return lab3Rules.monitors.filter((one) => !one.rules.some((id) => challenges.has(id)));
 }
 
-export class HandWrittenRaftRun extends HandWrittenRun {
+export class HandWrittenRaftRun extends HandWrittenRpcRun {
   readonly #servers: readonly NodeId[];
   readonly #members: readonly NodeId[] | undefined;
 
@@ -143,25 +140,6 @@ export class HandWrittenRaftRun extends HandWrittenRun {
     return this.ask(from, to, 'InstallSnapshot', args, forged);
   }
 
-  deliver(sent: SentMessage, late = false): ArrivedRequest {
-    return { ...sent, delivery: this.emitDelivery(sent, late) };
-  }
-
-  reply(
-    { from, to, method, call, delivery }: ArrivedRequest,
-    reply: object,
-    forged = false,
-  ): SentMessage {
-    const message = { kind: 'rpc-reply', method, call, delivery, reply: reply as Plain };
-    return this.send(to, from, message, forged);
-  }
-
-  /** A request comes, and its answer is heard. */
-  exchange(sent: SentMessage, reply: object): this {
-    this.deliver(this.reply(this.deliver(sent), reply));
-    return this;
-  }
-
   // ---- The disk and the service ----
 
   override save(node: NodeId, cells: Cells): this {
@@ -225,4 +203,17 @@ export class HandWrittenRaftRun extends HandWrittenRun {
     this.deliver(this.reply(came, createAppendSuccess(term)));
     return this;
   }
+}
+
+/** n1 sends a heartbeat every 50 ms until the given time, and each one is acknowledged. */
+export function beats(
+  run: HandWrittenRaftRun,
+  until: number,
+  term = 1,
+  to: readonly string[] = ['n2', 'n3'],
+): HandWrittenRaftRun {
+  for (let at = run.now + 50; at <= until; at += 50)
+    for (const peer of to)
+      run.at(at).exchange(run.append('n1', peer, term, [0, 0]), createAppendSuccess(term));
+  return run;
 }

@@ -11,7 +11,11 @@ import type {
   Value,
 } from '../../../../labs/lab4-kv/types.ts';
 import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
-import { HandWrittenRun, type SentDatagram } from '../../../tests/support/kit/hand-written-run.ts';
+import {
+  HandWrittenRpcRun,
+  type ArrivedRequest,
+  type SentMessage,
+} from '../../../tests/support/kit/hand-written-run.ts';
 import { givenNameMonitor } from './sessions/given-name-rule.ts';
 import { lab4Rules } from './index.ts';
 
@@ -37,9 +41,6 @@ export type OpenCall = {
   readonly call: number;
   readonly method: string;
 };
-/** A request or a reply that has left. */
-export type SentMessage = SentDatagram & { readonly method: string; readonly call: number };
-export type ArrivedRequest = SentMessage & { readonly delivery: number };
 
 export const SERVERS = ['n1', 'n2', 'n3'];
 
@@ -53,7 +54,7 @@ const rulesForOwnNames: RuleBook = {
   monitors: lab4Rules.monitors.filter((monitor) => monitor !== givenNameMonitor),
 };
 
-export class HandWrittenKvRun extends HandWrittenRun {
+export class HandWrittenKvRun extends HandWrittenRpcRun {
   #lastIndex = 0;
   readonly #ruleBook: RuleBook;
 
@@ -72,10 +73,6 @@ export class HandWrittenKvRun extends HandWrittenRun {
   get brokenRules(): readonly string[] {
     const broken = new Set(this.violations.map(({ rule }) => rule));
     return this.#ruleBook.rules.map(({ id }) => id).filter((id) => broken.has(id));
-  }
-
-  wait(duration: Millis): this {
-    return this.at(this.now + duration);
   }
 
   // ---- Stories ----
@@ -123,27 +120,12 @@ export class HandWrittenKvRun extends HandWrittenRun {
     return this.send(from, to, 'ClientRequest', args);
   }
 
-  deliver(sent: SentMessage, late = false): ArrivedRequest {
-    return { ...sent, delivery: this.emitDelivery(sent, late) };
-  }
-
   /** The network delivers a message once more. */
   deliverCopy({ id, from, to, message, ...rest }: SentMessage): ArrivedRequest {
     const delivery = this.next();
     const event = { node: to, life: this.life(to), from, id, copy: 1, delivery, message };
     this.emit({ type: 'deliver', ...event });
     return { id, from, to, message, ...rest, delivery };
-  }
-
-  reply({ from, to, method, call, delivery }: ArrivedRequest, reply: unknown): SentMessage {
-    const message = { kind: 'rpc-reply', method, call, delivery, reply } as Plain;
-    return { ...this.emitSend(to, from, message, false), method, call };
-  }
-
-  /** A request arrives, and so does its reply. */
-  exchange(sent: SentMessage, reply: unknown): this {
-    this.deliver(this.reply(this.deliver(sent), reply));
-    return this;
   }
 
   // ---- The log ----

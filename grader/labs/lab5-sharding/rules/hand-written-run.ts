@@ -7,11 +7,8 @@ import {
   type Config,
   type GroupId,
 } from '../../../../labs/lab5-sharding/types.ts';
-import {
-  HandWrittenKvRun,
-  type ArrivedRequest,
-  type OpenCall,
-} from '../../lab4-kv/rules/hand-written-run.ts';
+import { HandWrittenKvRun, type OpenCall } from '../../lab4-kv/rules/hand-written-run.ts';
+import type { ArrivedRequest } from '../../../tests/support/kit/hand-written-run.ts';
 import type { NodeRole } from '../story/boot.ts';
 import type { StepMethod } from '../story/wire.ts';
 import { lab5Rules } from './index.ts';
@@ -73,6 +70,14 @@ export class HandWrittenShardRun extends HandWrittenKvRun {
   /** Three groups have joined. */
   writeFirst(): this {
     return this.write(createConfig(1, '11122233'));
+  }
+
+  /** Three groups have joined and installed their shards. */
+  installFirst(): this {
+    this.writeFirst();
+    for (const [shard, owner] of [...'11122233'].entries())
+      this.takeStep(`g${owner}`, 'InstallShard', shard, 1);
+    return this;
   }
 
   change(controller: NodeId, change: Change): OpenCall {

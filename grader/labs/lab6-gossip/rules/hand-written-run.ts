@@ -1,6 +1,6 @@
 /** A hand-written run of three replicas. Their messages say nothing: the rules do not read them. */
 import { describe, expect, test } from 'vitest';
-import { affectedNodes, type FaultKind, type NodeId, type Plain } from '#harness';
+import type { NodeId, Plain } from '#harness';
 import type { Change, Found, Query } from '../../../../labs/lab6-gossip/types.ts';
 import { HandWrittenRun } from '../../../tests/support/kit/hand-written-run.ts';
 import { LOOK, toQuery } from './calls.ts';
@@ -68,18 +68,8 @@ export class HandWrittenStore extends HandWrittenRun {
     return this;
   }
 
-  begin(fault: FaultKind): this {
-    this.faultsInForce.push(fault);
-    const nodes = affectedNodes(fault);
-    return this.emit({ type: 'fault', id: `f${this.next()}`, text: '', phase: 'begin', nodes });
-  }
-
   lose(): this {
     return this.emit({ type: 'drop', id: this.next(), from: 'n1', to: 'n2', why: 'loss' });
-  }
-
-  wait(ms: number): this {
-    return this.at(this.now + ms);
   }
 }
 

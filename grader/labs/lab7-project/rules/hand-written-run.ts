@@ -1,6 +1,6 @@
 /** A hand-written run of calls. It has no messages: the rules do not read them. */
 import { describe, expect, test } from 'vitest';
-import { affectedNodes, type FaultKind, type NodeId, type Plain } from '#harness';
+import type { NodeId, Plain } from '#harness';
 import type { Fault } from '../../../../labs/lab7-project/types.ts';
 import { HandWrittenRun } from '../../../tests/support/kit/hand-written-run.ts';
 import { CLAIM } from './calls.ts';
@@ -42,16 +42,6 @@ export class HandWrittenCalls extends HandWrittenRun {
 
   propose(node: NodeId, value: string, decided: Plain, key = 'x'): this {
     return this.ask(node, 'propose', key, value).answer(node, decided);
-  }
-
-  begin(fault: FaultKind): this {
-    this.faultsInForce.push(fault);
-    const nodes = affectedNodes(fault);
-    return this.emit({ type: 'fault', id: `f${this.next()}`, text: '', phase: 'begin', nodes });
-  }
-
-  wait(ms: number): this {
-    return this.at(this.now + ms);
   }
 }
 

@@ -1,5 +1,6 @@
 /** A hand-written run: says what happens at which time, and listens to what the monitors tell. */
 import {
+  affectedNodes,
   pack,
   type FaultKind,
   type Millis,
@@ -33,7 +34,7 @@ export type SentDatagram = {
 export class HandWrittenRun {
   now: Millis = 0;
   readonly violations: Violation[] = [];
-  protected readonly faultsInForce: FaultKind[] = [];
+  readonly #faultsInForce: FaultKind[] = [];
   readonly #monitors: readonly Monitor[];
   readonly #lives = new Map<NodeId, number>();
   #timers: { readonly at: Millis; readonly check: () => void }[] = [];
@@ -46,7 +47,7 @@ export class HandWrittenRun {
       now: () => this.now,
       after: (ms: Millis, check: () => void) =>
         void this.#timers.push({ at: this.now + ms, check }),
-      faultsInForce: () => this.faultsInForce,
+      faultsInForce: () => this.#faultsInForce,
       options,
     };
     this.#monitors = factories.map((one) => one.create(context));
@@ -74,6 +75,10 @@ export class HandWrittenRun {
     return this;
   }
 
+  wait(duration: Millis): this {
+    return this.at(this.now + duration);
+  }
+
   /** The story has been told. */
   protected finish(): void {
     for (const monitor of this.#monitors) monitor.finish?.();
@@ -92,6 +97,12 @@ export class HandWrittenRun {
 
   crash(node: NodeId): this {
     return this.emit({ type: 'crash', node, life: this.life(node) });
+  }
+
+  begin(fault: FaultKind): this {
+    this.#faultsInForce.push(fault);
+    const nodes = affectedNodes(fault);
+    return this.emit({ type: 'fault', id: `f${this.next()}`, text: '', phase: 'begin', nodes });
   }
 
   calm(): this {
@@ -125,5 +136,27 @@ export class HandWrittenRun {
     this.emit({ type: 'save', ...event, bytes: 0 });
     this.now += 1;
     return this.emit({ type: 'durable', ...event });
+  }
+}
+
+/** An RPC request or reply that has been sent. */
+export type SentMessage = SentDatagram & { readonly method: string; readonly call: number };
+export type ArrivedRequest = SentMessage & { readonly delivery: number };
+
+export class HandWrittenRpcRun extends HandWrittenRun {
+  deliver(sent: SentMessage, late = false): ArrivedRequest {
+    return { ...sent, delivery: this.emitDelivery(sent, late) };
+  }
+
+  reply(request: ArrivedRequest, reply: unknown, forged = false): SentMessage {
+    const { from, to, method, call, delivery } = request;
+    const message = { kind: 'rpc-reply', method, call, delivery, reply } as Plain;
+    return { ...this.emitSend(to, from, message, forged), method, call };
+  }
+
+  /** Delivers a request and then its reply. */
+  exchange(sent: SentMessage, reply: unknown): this {
+    this.deliver(this.reply(this.deliver(sent), reply));
+    return this;
   }
 }

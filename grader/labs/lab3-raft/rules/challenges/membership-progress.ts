@@ -3,7 +3,7 @@ import { canonical, type Millis } from '#harness';
 import type { Command, Configuration, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import { citeProposal } from '../cite-events.ts';
-import { cite, formatMs, proof } from '../../../../kit/values.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import {
   countDifferences,
@@ -13,7 +13,7 @@ import {
   type AppliedConfigurations,
   type PlacedConfiguration,
 } from '../facts/configurations.ts';
-import { ReplicationTrail } from '../progress/explain-stuck.ts';
+import { proveStuck, ReplicationTrail } from '../progress/explain-stuck.ts';
 import type { NodeEvent } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import { formatPosition as position } from '../texts/descriptions.ts';
@@ -89,17 +89,8 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
       `${formatMs(at)}. There were no faults, but ${formatMs(now - at)} later ${id} has applied ` +
       `only entries up to ${lastApplied}. The configuration is ` +
       `${describeConfiguration(configuration)}.${stuck.text}`;
-    const events = [
-      citeProposal(accepted),
-      ...(stuck.event ? [stuck.event] : []),
-      proof(now, id, `has applied only entries up to ${lastApplied}`),
-    ];
-    this.report(
-      'members-keep-up',
-      stuck.node,
-      text,
-      events.toSorted((a, b) => a.at - b.at),
-    );
+    const events = proveStuck(citeProposal(accepted), stuck, behind, now);
+    this.report('members-keep-up', stuck.node, text, events);
   }
 
   // ---- accepts-permitted-change ----

@@ -1,26 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import {
+  beats,
   createAppendRefusal,
-  createAppendSuccess,
   createGrant,
   createVoteRefusal,
   HandWrittenRaftRun,
 } from '../hand-written-run.ts';
 
 const lead = (): HandWrittenRaftRun => new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
-
-/** n1 leads and all hear it every 50 ms, until then. */
-function beats(
-  run: HandWrittenRaftRun,
-  until: number,
-  term = 1,
-  to: readonly string[] = ['n2', 'n3'],
-): HandWrittenRaftRun {
-  for (let at = run.now + 50; at <= until; at += 50)
-    for (const peer of to)
-      run.at(at).exchange(run.append('n1', peer, term, [0, 0]), createAppendSuccess(term));
-  return run;
-}
 
 describe('election-timeout', () => {
   /** Stands so long after it sent, or heard, the last heartbeat of term 1. */

@@ -2,7 +2,7 @@
 import type { NodeId } from '#harness';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { formatMs, joinNames } from '../../../../kit/values.ts';
+import { formatMs, joinNames, proof } from '../../../../kit/values.ts';
 import { citeRequest } from '../cite-events.ts';
 import { describeLogEnd, describeReply } from '../texts/descriptions.ts';
 import type { SentRequest } from '../facts/requests.ts';
@@ -29,6 +29,17 @@ type Exchange = {
   reply?: DeliveredReply;
   installReply?: DeliveredReply;
 };
+
+/** Lists, in time order, the evidence that `behind` has not applied an entry since `start`. */
+export function proveStuck(
+  start: Evidence,
+  { event }: Stuck,
+  { id, lastApplied }: ServerState,
+  now: number,
+): Evidence[] {
+  const end = proof(now, id, `has applied only entries up to ${lastApplied}`);
+  return [start, ...(event ? [event] : []), end].toSorted((a, b) => a.at - b.at);
+}
 
 export class ReplicationTrail {
   /** By follower. An exchange of an older term explains nothing. */

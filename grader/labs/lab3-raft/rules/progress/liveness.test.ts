@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Violation } from '../../../../kit/monitor.ts';
 import type { Entry } from '../../../../../labs/lab3-raft/types.ts';
 import {
+  beats,
   createGrant,
   createLog,
   createVoteRefusal,
@@ -18,19 +19,6 @@ const fault = {
   phase: 'begin',
   nodes: ['n2'],
 } as const;
-
-/** n1 leads and all hear it every 50 ms, until then. */
-function beats(
-  run: HandWrittenRaftRun,
-  until: number,
-  term = 1,
-  to: readonly string[] = ['n2', 'n3'],
-): HandWrittenRaftRun {
-  for (let at = run.now + 50; at <= until; at += 50)
-    for (const peer of to)
-      run.at(at).exchange(run.append('n1', peer, term, [0, 0]), createAppendSuccess(term));
-  return run;
-}
 
 /** n1 leads until then, and hears from nobody. */
 function unanswered(run: HandWrittenRaftRun, until: number): HandWrittenRaftRun {

@@ -1,12 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createConfig, get, HandWrittenShardRun, ok, put, UNKNOWN } from '../hand-written-run.ts';
 
-const startAll = (): HandWrittenShardRun => {
-  const run = new HandWrittenShardRun().writeFirst();
-  for (const [shard, owner] of [...'11122233'].entries())
-    run.takeStep(`g${owner}`, 'InstallShard', shard, 1);
-  return run;
-};
+const startAll = (): HandWrittenShardRun => new HandWrittenShardRun().installFirst();
 const crashOf = (node: string, phase: 'begin' | 'end') =>
   ({ type: 'fault', id: 'f1', kind: 'crash', text: '', phase, nodes: [node] }) as const;
 

@@ -121,15 +121,8 @@ describe('the end of a transaction', () => {
   });
 
   /** All groups have their shards. */
-  function startServing(): HandWrittenShardRun {
-    const run = startRun().writeFirst();
-    for (const [shard, owner] of [...'11122233'].entries())
-      run.takeStep(`g${owner}`, 'InstallShard', shard, 1);
-    return run;
-  }
-
   test('two clients that wait for each other are both in the proof', () => {
-    const run = startServing();
+    const run = startRun().installFirst();
     run.transact('c1', ...readBoth);
     const requests = ['c1', 'c2'].map((client) => {
       const args = { id: `${client}#1`, shard: 0, operations: [] };
@@ -147,7 +140,7 @@ describe('the end of a transaction', () => {
   });
 
   test('it ends by its deadline, and on a calm network after 6 seconds', () => {
-    const run = startServing();
+    const run = startRun().installFirst();
     run.transact('c1', ...readBoth);
     expect(run.at(5900).brokenRules).toEqual([]);
     expect(run.at(6100).brokenRules).toEqual(['transactions-succeed']);
