@@ -22,8 +22,10 @@ export default defineScenario({
     });
     story.on('deliver', ({ id }) => void waiting.delete(id));
     story.on('drop', ({ id }) => void waiting.delete(id));
+    let hasCrashedWhileReplying = false;
     story.on('crash', ({ node }) => {
-      story.witness('between', [...waiting.values()].includes(node));
+      hasCrashedWhileReplying ||= [...waiting.values()].includes(node);
+      story.witness('between', hasCrashedWhileReplying);
     });
     for (let i = 0; i < 8; i++) {
       const node = dice.pick(servers);
@@ -35,7 +37,8 @@ export default defineScenario({
       nemesis.beginFaultWhen(moment, { kind: 'crash', node }, dice.between(100, 600));
     }
     const gap = dice.between(10, 30);
-    const rounds = { length: BUSY, isDone: watchAnswers(story) };
+    const hasAnswers = watchAnswers(story);
+    const rounds = { length: BUSY, isDone: () => hasCrashedWhileReplying || hasAnswers() };
     const { traffic } = await runRounds(story, rounds, ({ until }) =>
       runTraffic(story, { clerks: 2, gap, until }),
     );

@@ -15,15 +15,14 @@ type Round = {
 const MAX_ROUNDS = 8;
 /** Between rounds, calls continue without new faults, so that a slow program gets going. */
 const REST: Millis = 3000;
-const ENOUGH_ANSWERS = 30;
 
-/** Returns a function that says whether clerks have received ENOUGH_ANSWERS answers. */
-export function watchAnswers(story: KvStory): () => boolean {
+/** Returns a function that says whether clerks have received `enough` answers. */
+export function watchAnswers(story: KvStory, enough = 30): () => boolean {
   let count = 0;
   story.on('return', ({ method, value }) => {
     if (method === 'call' && (value as { status?: string } | null)?.status === 'ok') count++;
   });
-  return () => count >= ENOUGH_ANSWERS;
+  return () => count >= enough;
 }
 
 /**
