@@ -22,8 +22,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
   const page = await browser.newPage({ colorScheme, viewport: { width: 1280, height: 780 } });
   await page.goto(pathToFileURL(path.resolve(file)).href);
   await page.waitForSelector('[data-ready]');
-  // With all its colours, a picture is heavier than a page of the site may be.
-  const picture = execFileSync('pngquant', ['256', '-'], { input: await page.screenshot() });
+  // A full-color picture would exceed the site's limit on page size.
+  const picture = execFileSync('pngquant', ['64', '-'], { input: await page.screenshot() });
   fs.writeFileSync(path.join(ROOT, `docs/pictures/run-${colorScheme}.png`), picture);
 }
 await browser.close();

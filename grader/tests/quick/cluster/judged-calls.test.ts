@@ -19,7 +19,7 @@ function runRound(part: string, isShared: boolean): Promise<string[]> {
       resolve([...said]);
     };
     const user = { invoke, sleep, show, say: (line: string) => said.push(line) };
-    void cluster.use(user, cluster.planNodes(3, part));
+    void cluster.runDemo(user, cluster.planNodes(3, part));
   });
 }
 
