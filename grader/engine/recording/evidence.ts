@@ -20,9 +20,6 @@ export type ViolationEvidence = NodeAndTime & { readonly proof: readonly Proof[]
 
 const MAX_WAITING_NODES = 3;
 const MAX_TURNS_PER_EVENT = 2;
-/** How many turns to show in addition to those behind the cited events. */
-const MAX_EARLIER_TURNS = 3;
-const MAX_STALL_TURNS = 8;
 
 const listTurnsAt = ({ turns }: Recording, { node, at }: NodeAndTime): Turn[] =>
   turns
@@ -70,30 +67,10 @@ export const findLineOfEvent = (lines: readonly EvidenceLine[], cited: Proof) =>
     (['at', 'node', 'text', 'event'] as const).every((key) => line[key] === cited[key]),
   );
 
-/** Picks the turns that add code coverage, newest first. `toKey` sets the unit of coverage. */
-function pickByCoverage(
-  candidates: readonly Turn[],
-  shown: readonly Turn[],
-  toKey: (site: number) => number | undefined,
-  limit: number,
-): Turn[] {
-  const listKeys = ({ visits }: Turn) => visits.map(({ site }) => toKey(site));
-  const seen = new Set(shown.flatMap(listKeys));
-  const addsCoverage = (turn: Turn): boolean => {
-    const { size: sizeBefore } = seen;
-    for (const key of listKeys(turn)) seen.add(key);
-    return seen.size > sizeBefore;
-  };
-  return candidates.toReversed().filter(addsCoverage).slice(0, limit);
-}
-
-/** Whether the violation is about something that didn't happen in time. */
-const isStall = (recording: Recording, violation: NodeAndTime): boolean =>
-  recording.isStuck || findTurnsAt(recording, violation).length === 0;
-
 /** The nodes whose waiting tasks may explain a stall, starting with the blamed node. */
 export function listWaitingNodes(recording: Recording, violation: ViolationEvidence): NodeId[] {
-  if (!isStall(recording, violation)) return [];
+  // In a stall, something didn't happen in time, so no code may have run at the violation.
+  if (!recording.isStuck && findTurnsAt(recording, violation).length > 0) return [];
   const waiting = new Set(recording.waits.map(({ node }) => node));
   const citedNodes = new Set([violation, ...violation.proof].map(({ node }) => node));
   const suspects = [...citedNodes].filter((node) => waiting.has(node));
@@ -101,28 +78,9 @@ export function listWaitingNodes(recording: Recording, violation: ViolationEvide
   return (suspects.length > 0 ? suspects : [...waiting]).slice(0, MAX_WAITING_NODES);
 }
 
-/**
- * Selects the turns to show, in run order. `evidence` holds the turns behind the cited events.
- * `earlier` adds context: the blamed node's latest turns that ran other functions. After a stall,
- * it instead holds the latest turns that ran other lines, on any node.
- */
-export function findEvidenceTurns(
-  recording: Recording,
-  violation: ViolationEvidence,
-): { readonly evidence: Turn[]; readonly earlier: Turn[] } {
-  const { turns, sites } = recording;
-  const evidence = [
-    ...violation.proof.flatMap((cited) => findEventTurns(recording, cited)),
-    ...findTurnsAt(recording, violation),
-  ];
-  const isBlamed = ({ node }: Turn): boolean => node === violation.node;
-  const [blamedTurns, others] = [turns.filter(isBlamed), turns.filter((turn) => !isBlamed(turn))];
-  const shown = evidence.filter(isBlamed);
-  const extra = isStall(recording, violation)
-    ? pickByCoverage([...others, ...blamedTurns], shown, (site) => site, MAX_STALL_TURNS)
-    : pickByCoverage(blamedTurns, shown, (site) => sites[site]?.funcIndex, MAX_EARLIER_TURNS);
-  return {
-    evidence: turns.filter((turn) => evidence.includes(turn)),
-    earlier: turns.filter((turn) => extra.includes(turn) && !evidence.includes(turn)),
-  };
+/** Returns the turns behind a violation and the events that it cites, in run order. */
+export function findEvidenceTurns(recording: Recording, violation: ViolationEvidence): Turn[] {
+  const cited = violation.proof.flatMap((event) => findEventTurns(recording, event));
+  const evidence = new Set([...cited, ...findTurnsAt(recording, violation)]);
+  return recording.turns.filter((turn) => evidence.has(turn));
 }

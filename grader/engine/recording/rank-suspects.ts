@@ -5,6 +5,8 @@
  */
 import type { Millis, NodeId } from '#harness';
 import type { Violation } from '../../kit/monitor.ts';
+import { groupBy } from '../base/group-by.ts';
+import { findEvidenceTurns } from './evidence.ts';
 import { createKeywordScorer } from './keyword-match.ts';
 import { PROMISE } from './preview-value.ts';
 import type { CodeFunction, ProbeSite, Recording, SiteVisit, Turn } from './recording.ts';
@@ -28,10 +30,11 @@ export type Suspect = Pick<CodeFunction, 'name' | 'file'> & {
 };
 
 export type RankedSuspects = {
+  /** Most suspicious first. */
+  readonly all: readonly Suspect[];
   /** The most suspicious function, unless nothing but its timing connects it to the violation. */
   readonly main: Suspect | undefined;
-  /** The remaining functions, most suspicious first. */
-  readonly others: readonly Suspect[];
+  readonly others: readonly Suspect[]; // All but `main`.
 };
 
 const MAX_SUSPECTS = 9;
@@ -65,10 +68,6 @@ const FUNCTION_SCORES = {
   otherNode: -1,
   /** It belongs to a lab that the graded one depends on. */
   dependency: -2,
-  /** It only persists state, which can't matter in a run without a restart. */
-  persists: -1.5,
-  /** It computes or compares hashes, whose values tell a reader nothing. */
-  hash: -3,
 } as const;
 
 /** An instrumented location, and what it recorded in one turn. */
@@ -76,18 +75,13 @@ type Visit = readonly [ProbeSite, SiteVisit];
 
 /** A line such as `x = Math.max(a, b)` makes a choice without an `if`. */
 const CHOOSES = /\b(max|min|sort|toSorted|reduce|find\w*|filter|slice)\(| [<>]=? /;
-/** `message.kind === 'Ping'` only routes a message. */
-const DISPATCHES = /\btypeof |\b(kind|type|op) [!=]==/;
-const PERSISTS = /^#?(persist|save)/i;
 const COPIES_ARGUMENT = /^this\.#?(\w+) = \1;$/;
-const HASH_VALUE = /^-?\d{8,}($| [<>])/;
 
 function scoreSite(site: ProbeSite, text: string): number {
   if (site.kind === 'parameter') return LINE_SCORES.parameter;
   const choice = CHOOSES.test(text) ? LINE_SCORES.choice : 0;
   if (site.isWrite) return choice + LINE_SCORES.assignment;
-  if (site.kind !== 'condition') return choice > 0 ? LINE_SCORES.condition + choice : 0;
-  return DISPATCHES.test(text) ? 0 : choice + LINE_SCORES.condition;
+  return site.kind === 'condition' || choice > 0 ? choice + LINE_SCORES.condition : 0;
 }
 
 const isConditionOrWrite = ([{ kind, isWrite }]: Visit): boolean => isWrite ?? kind === 'condition';
@@ -101,18 +95,6 @@ const isInformative = ([{ kind, isWrite }, { values }]: Visit): boolean =>
 
 const isWriteOrResult = (visit: Visit): boolean =>
   visit[0].isWrite ?? (visit[0].kind === 'return' && isInformative(visit));
-
-const isHash = ([{ kind }, { values }]: Visit): boolean =>
-  /return|condition/.test(kind) && HASH_VALUE.test(values[0] ?? '');
-
-function groupBy<T>(items: readonly T[], findKey: (item: T) => number): Map<number, T[]> {
-  const groups = new Map<number, T[]>();
-  for (const item of items) {
-    const key = findKey(item);
-    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
-  }
-  return groups;
-}
 
 const byScore = (a: { score: number }, b: { score: number }): number => b.score - a.score;
 
@@ -150,10 +132,7 @@ function scoreCalls(recording: Recording, turn: Turn, faultSites: readonly Probe
       .toSorted(byScore);
     if (!lines.slice(0, MAX_LINES).some((line) => line.visits.some(isInformative))) return [];
     const size = lines.filter((line) => line.visits.some(isConditionOrWrite)).length;
-    const score =
-      (lines[0]?.score ?? 0) +
-      FUNCTION_SCORES.size * Math.log(Math.max(1, size)) +
-      (visits.some(isHash) ? FUNCTION_SCORES.hash : 0);
+    const score = (lines[0]?.score ?? 0) + FUNCTION_SCORES.size * Math.log(Math.max(1, size));
     const handlesFault = visits.some(isAtFaultSite);
     return [{ func, lines, score, handlesFault, waits: visits.some(isBlocked) }];
   });
@@ -161,9 +140,8 @@ function scoreCalls(recording: Recording, turn: Turn, faultSites: readonly Probe
 
 /** Ranks the functions that ran. Each is listed once, with its most relevant turn. */
 export function rankSuspects(recording: Recording, violation: Violation): RankedSuspects {
-  if (recording.blamesProvidedCode) return { main: undefined, others: [] };
+  if (recording.blamesProvidedCode) return { all: [], main: undefined, others: [] };
   const distances = measureDistances(recording, violation);
-  const hasRestart = recording.turns.some(({ cause }) => cause?.isRestart);
   const faultSites = findFaultSites(recording);
   const scoreKeywords = createKeywordScorer(recording.functions, violation);
   const calls = recording.turns.map((turn, index) =>
@@ -179,7 +157,6 @@ export function rankSuspects(recording: Recording, violation: Violation): Ranked
         distanceFactor * (otherNode - (distances[index] ?? 0)) +
         FUNCTION_SCORES.keywords * Math.sqrt(keywords) +
         FUNCTION_SCORES.nameKeywords * Math.sqrt(nameKeywords) +
-        (!hasRestart && PERSISTS.test(func.name) ? FUNCTION_SCORES.persists : 0) +
         (func.isInDependency ? FUNCTION_SCORES.dependency : 0);
       const isRelated =
         call.handlesFault || call.waits || nameKeywords > 0 || keywords >= MIN_KEYWORD_SCORE;
@@ -194,7 +171,7 @@ export function rankSuspects(recording: Recording, violation: Violation): Ranked
     .toSorted(byScore)
     .filter(({ func }) => !seen.has(func) && seen.add(func))
     .slice(0, MAX_SUSPECTS);
-  const suspects = best.map(({ turn: { node, at }, index, func: { name, file }, lines }) => ({
+  const all = best.map(({ turn: { node, at }, index, func: { name, file }, lines }) => ({
     name,
     file,
     turn: index,
@@ -205,12 +182,13 @@ export function rankSuspects(recording: Recording, violation: Violation): Ranked
       .toSorted((a, b) => a.line - b.line)
       .map(({ line, text, visits }) => ({ line, text, values: formatValues(visits) })),
   }));
-  const main = best[0]?.isRelated ? suspects.shift() : undefined;
-  return { main, others: suspects };
+  const main = best[0]?.isRelated ? all[0] : undefined;
+  return { all, main, others: all.slice(main ? 1 : 0) };
 }
 
-/** All ranked functions, most suspicious first. */
-export function listSuspects(recording: Recording, violation: Violation): readonly Suspect[] {
-  const { main, others } = rankSuspects(recording, violation);
-  return main ? [main, ...others] : others;
+/** The turns of the ranked functions that the violation doesn't cite, in run order. */
+export function findContextTurns(recording: Recording, violation: Violation): Turn[] {
+  const ranked = new Set(rankSuspects(recording, violation).all.map(({ turn }) => turn));
+  const evidence = findEvidenceTurns(recording, violation);
+  return recording.turns.filter((turn, index) => ranked.has(index) && !evidence.includes(turn));
 }

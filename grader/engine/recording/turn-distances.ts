@@ -17,7 +17,7 @@ const listCauses = ({ sender, resumes = [] }: Turn): number[] => [sender ?? [], 
  * sent its message and the turns that it resumes. Earlier turns of its node are weaker causes.
  */
 export function measureDistances(recording: Recording, violation: ViolationEvidence): number[] {
-  const evidence = new Set(findEvidenceTurns(recording, violation).evidence);
+  const evidence = new Set(findEvidenceTurns(recording, violation));
   const violatingTurns = new Set(findTurnsAt(recording, violation));
   const distances = recording.turns.map((turn): number =>
     violatingTurns.has(turn) ? 0 : evidence.has(turn) ? EVIDENCE_DISTANCE : MAX_DISTANCE,

@@ -6,6 +6,7 @@ import {
   type Plain,
   type TraceEvent,
 } from '#harness';
+import { groupBy } from '../base/group-by.ts';
 import type { MessageCount, EventSample } from '../../kit/lab-kit.ts';
 import { formatInteger, formatMs } from '../../kit/values.ts';
 import { TraceTail } from './trace-tail.ts';
@@ -50,15 +51,8 @@ const nameMessage = (message: Plain): string =>
     .slice(0, MAX_NAME_LENGTH);
 
 /** Groups actions by key, largest group first. */
-function groupBy(
-  list: readonly Action[],
-  key: (action: Action) => string,
-): [Action, ...Action[]][] {
-  const groups = new Map<string, [Action, ...Action[]]>();
-  for (const action of list)
-    if (!groups.get(key(action))?.push(action)) groups.set(key(action), [action]);
-  return [...groups.values()].toSorted((a, b) => b.length - a.length);
-}
+const groupActions = (list: readonly Action[], toKey: (action: Action) => string) =>
+  [...groupBy(list, toKey).values()].toSorted((a, b) => b.length - a.length);
 
 export class EventSampler {
   latest: EventSample | undefined;
@@ -146,7 +140,7 @@ export class EventSampler {
   get busiestNode(): BusiestNode | undefined {
     // Put sends first, so that they win a tie: they are more informative than sleeps or saves.
     const actions = this.#actions.toSorted((a, b) => +(b.kind === 'sent') - +(a.kind === 'sent'));
-    const [busiest] = groupBy(actions, ({ kind, node }) => `${kind} ${node}`);
+    const [busiest] = groupActions(actions, ({ kind, node }) => `${kind} ${node}`);
     const lastAction = busiest?.at(-1);
     if (!busiest || !lastAction) return undefined;
     const { kind, node, callSite } = lastAction;
@@ -163,7 +157,7 @@ export class EventSampler {
     for (const [i, event] of this.#events.entries())
       if (i >= firstShown || event.type === 'fault') this.#tail.observe(event);
     const sent = this.#actions.filter(({ kind }) => kind === 'sent');
-    const kinds = groupBy(sent, ({ name }) => name)
+    const kinds = groupActions(sent, ({ name }) => name)
       .slice(0, MAX_KINDS)
       .map((group): MessageCount => {
         const { name, callSite } = group.at(-1) ?? group[0];
@@ -171,7 +165,7 @@ export class EventSampler {
         return { name, nodes, count: group.length, stack: callSite.stack ?? '' };
       });
     const ms = this.#run.now() - (this.#startedAt ?? this.#run.now());
-    const [repeats = []] = groupBy(sent, ({ node, to, name }) => `${node} ${to} ${name}`);
+    const [repeats = []] = groupActions(sent, ({ node, to, name }) => `${node} ${to} ${name}`);
     const period = repeats.length < MIN_REPEATS ? Number.MAX_VALUE : ms / repeats.length;
     const answers = this.#events.filter(({ type }) => type === 'return').length;
     this.latest = { ms, messages: sent.length, period, answers, kinds, tail: this.#tail.events };

@@ -7,6 +7,7 @@ import {
   formatCostValue,
   isOverLimit,
 } from '../../kit/costs.ts';
+import { tableLines } from './table-lines.ts';
 import type { TerminalStyle } from './terminal-style.ts';
 import { hasFailed, isUnimplementedPart } from '../../engine/grading/part-state.ts';
 
@@ -26,15 +27,10 @@ function comparisonLines(measured: readonly GradedScenario[], style: TerminalSty
   );
   if (rows.length === 0) return [];
   const table = [headings, ...rows.map(({ cells: [label, ...cells] }) => [`  ${label}`, ...cells])];
-  const widths = headings.map((_, i) => Math.max(...table.map((cells) => cells[i]?.length ?? 0)));
-  const isNumber = (i: number): boolean => i > 0 && i < headings.length - 1;
-  return table.map((cells, at) => {
-    const padded = cells.map((cell, i) =>
-      cell[isNumber(i) ? 'padStart' : 'padEnd'](widths[i] ?? 0),
-    );
-    const line = padded.join('  ').trimEnd();
-    return at === 0 || rows[at - 1]?.isOwn ? style.bold(line) : line;
-  });
+  const isText = (column: number): boolean => column === 0 || column === headings.length - 1;
+  return tableLines(table, '  ', isText).map((line, at) =>
+    at === 0 || rows[at - 1]?.isOwn ? style.bold(line) : line,
+  );
 }
 
 /** A table, without the columns that would be empty. */

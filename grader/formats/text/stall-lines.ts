@@ -1,4 +1,5 @@
 /** Explains a stall: the calls that were refused, timed out, or were answered too late. */
+import { groupBy } from '../../engine/base/group-by.ts';
 import type { FailedCall } from '../../engine/recording/recording.ts';
 import { formatMs, joinNames } from '../../kit/values.ts';
 import { formatCount } from './format-count.ts';
@@ -32,16 +33,14 @@ const isTimeout = ([call]: readonly FailedCall[]): number =>
 
 /** The largest group of each outcome comes first, so that a flood can't hide a single refusal. */
 function groupCalls(calls: readonly FailedCall[]): FailedCall[][] {
-  const groups = new Map<string, FailedCall[]>();
-  for (const call of calls.toSorted((a, b) => b.at - a.at)) {
-    const { method, location } = call;
-    const key = [method, describeOutcome(call), location?.file, location?.line].join();
-    groups.set(key, [...(groups.get(key) ?? []), call]);
-  }
+  const latestFirst = calls.toSorted((a, b) => b.at - a.at);
+  const groups = groupBy(latestFirst, (call) =>
+    [call.method, describeOutcome(call), call.location?.file, call.location?.line].join(),
+  );
   const sorted = [...groups.values()].toSorted(
     (a, b) => isTimeout(a) - isTimeout(b) || sumCounts(b) - sumCounts(a),
   );
-  const outcomes = sorted.map(([one]) => (one?.outcome === 'refused' ? one.reason : one?.outcome));
+  const outcomes = sorted.map(([one]) => (one.outcome === 'refused' ? one.reason : one.outcome));
   return [...new Set([...sorted.filter((_, i) => outcomes.indexOf(outcomes[i]) === i), ...sorted])];
 }
 

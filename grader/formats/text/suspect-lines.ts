@@ -1,21 +1,19 @@
 /** Renders the student's functions that are most relevant to a violation, with their values. */
 import type { ExecutedLine, Suspect } from '../../engine/recording/rank-suspects.ts';
 import { formatMs } from '../../kit/values.ts';
+import { truncateLine } from './grade-lines.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 const INDENT = ' '.repeat(10);
 /** A hint adds this many functions to the one in the report. */
 const MAX_HINT_FUNCTIONS = 4;
 
-const cut = (text: string, width: number): string =>
-  text.length > width ? `${text.slice(0, width - 1)}…` : text;
-
 /** A source line and its values take at most two rows each. */
 function sourceLines({ line, text, values }: ExecutedLine, style: TerminalStyle): string[] {
   const fit = (words: string): string[] => {
     const [row = '', ...rest] = wrapText(words, style.width, INDENT);
     const second = `${INDENT}  ${rest.map((one) => one.trim()).join(' ')}`;
-    return (rest.length > 0 ? [row, second] : [row]).map((one) => cut(one, style.width));
+    return (rest.length > 0 ? [row, second] : [row]).map((one) => truncateLine(one, style.width));
   };
   const [first = '', ...more] = fit(text);
   const rows = [`${String(line).padStart(INDENT.length - 2)}  ${first.trim()}`, ...more];
@@ -27,11 +25,11 @@ function sourceLines({ line, text, values }: ExecutedLine, style: TerminalStyle)
     : [...rows, last, ...fit(note).map(style.yellow)];
 }
 
-export function functionLines(suspect: Suspect, style: TerminalStyle, indent = '  '): string[] {
+export function functionLines(suspect: Suspect, style: TerminalStyle): string[] {
   const { name, file, node, at, lines } = suspect;
   const heading = `${name} ran on ${node} at ${formatMs(at)} (${file}:${lines[0]?.line}):`;
   return [
-    ...wrapText(heading, style.width, indent).map((row) => row.replace(name, style.bold)),
+    ...wrapText(heading, style.width, '  ').map((row) => row.replace(name, style.bold)),
     ...lines.flatMap((one) => sourceLines(one, style)),
   ];
 }

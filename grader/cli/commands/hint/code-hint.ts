@@ -1,6 +1,6 @@
 /** The first hint about a violation: more of the student's code that led up to it. */
 import { BundleError } from '../../../engine/loader/bundle-submission.ts';
-import { listSuspects, rankSuspects } from '../../../engine/recording/rank-suspects.ts';
+import { rankSuspects } from '../../../engine/recording/rank-suspects.ts';
 import { SavedFailureError } from '../../../engine/saved/failure-format.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';
 import { suspectLines } from '../../../formats/text/suspect-lines.ts';
@@ -29,12 +29,9 @@ export async function codeHintLines(topic: StepTopic, style: TerminalStyle): Pro
       return say(`Your code has changed, and this run now ${change}. Grade again.`);
     }
     if (!recording) return say(describeNoCode(whyNoRecording), `See the full run: ${command}`);
-    // The report has already shown the main function.
-    const suspects = isReported
-      ? rankSuspects(recording, violation).others
-      : listSuspects(recording, violation);
+    const { all, others } = rankSuspects(recording, violation);
     return [
-      ...suspectLines(suspects, style),
+      ...suspectLines(isReported ? others : all, style), // A report shows the main function.
       ...say(`More code: npm run replay ${capsule} -- --code`),
     ];
   } catch (error) {

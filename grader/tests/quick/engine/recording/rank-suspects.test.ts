@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listSuspects, rankSuspects } from '../../../../engine/recording/rank-suspects.ts';
+import { rankSuspects } from '../../../../engine/recording/rank-suspects.ts';
 import type { Recording, Turn } from '../../../../engine/recording/recording.ts';
 import { measureDistances } from '../../../../engine/recording/turn-distances.ts';
 import { proofCodeLines } from '../../../../formats/text/code-lines.ts';
@@ -50,6 +50,7 @@ function createRun(...steps: readonly Step[]) {
   return [recording, { ...end, rule: 'any', text: '', proof: [] }] as const;
 }
 
+const listSuspects = (...run: Parameters<typeof rankSuspects>) => rankSuspects(...run).all;
 const listNames = (...steps: readonly Step[]): string[] =>
   listSuspects(...createRun(...steps)).map(({ name }) => name);
 
@@ -81,15 +82,14 @@ test('each function is listed once, with its turn closest to the violation', () 
 const RESTART = { event: '', text: '', isRestart: true } as const;
 const LOAD = { name: 'restore', text: 'this.vote = disk.load();', isWrite: true } as const;
 
-test('a restart that uses the disk, and a choice, count more than sorting messages does', () => {
+test('a restart that uses the disk, and a choice, count more than a plain condition', () => {
   const names = listNames(
     { node: 'n1', ...LOAD, cause: RESTART },
     { node: 'n1', name: 'choose', text: 'if (a < b) return;' },
     { node: 'n1', name: 'check', cause: RESTART },
-    { node: 'n1', name: 'dispatch', text: "if (message.kind === 'Ping') return;" },
     { node: 'n1', name: 'answer' },
   );
-  expect(names).toEqual(['restore', 'answer', 'choose', 'check', 'dispatch']);
+  expect(names).toEqual(['restore', 'answer', 'choose', 'check']);
 });
 
 test('the first disk read after a restart comes first, even if it is lazy and remote', () => {

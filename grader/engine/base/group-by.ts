@@ -1,0 +1,9 @@
+/** Like `Map.groupBy`, which Node 20 lacks. Groups are in order of their first item. */
+export function groupBy<T, K>(items: readonly T[], toKey: (item: T) => K): Map<K, [T, ...T[]]> {
+  const groups = new Map<K, [T, ...T[]]>();
+  for (const item of items) {
+    const key = toKey(item);
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
+  }
+  return groups;
+}
