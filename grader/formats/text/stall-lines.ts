@@ -40,8 +40,10 @@ function groupCalls(calls: readonly FailedCall[]): FailedCall[][] {
   const sorted = [...groups.values()].toSorted(
     (a, b) => isTimeout(a) - isTimeout(b) || sumCounts(b) - sumCounts(a),
   );
-  const outcomes = sorted.map(([one]) => (one.outcome === 'refused' ? one.reason : one.outcome));
-  return [...new Set([...sorted.filter((_, i) => outcomes.indexOf(outcomes[i]) === i), ...sorted])];
+  const byOutcome = groupBy(sorted, ([one]) =>
+    one.outcome === 'refused' ? one.reason : one.outcome,
+  );
+  return [...new Set([...[...byOutcome.values()].map(([largest]) => largest), ...sorted])];
 }
 
 function groupLines(group: readonly FailedCall[], { width, dim }: TerminalStyle): string[] {
