@@ -28,6 +28,19 @@ test('a page keeps its runs, and nothing that a program wrote is a part of its H
   expect(readRunPage(file)).toEqual(shown);
 });
 
+test('a page from 1.3.0 keeps its recording', async () => {
+  const shown = createDocument(new RecordedTrace().start('a'));
+  const code = { sites: [{ owner: 2, isChange: true }], turns: [{ effects: [{ places: [] }] }] };
+  const runs = shown.runs.map((run) => ({ ...run, name: 'Shortest run', code }));
+  const file = path.join(folder, 'old.html');
+  fs.writeFileSync(file, await createRunPage('lab1-rpc', { ...shown, runs }));
+  const recording = {
+    sites: [{ funcIndex: 2, isWrite: true }],
+    turns: [{ effects: [{ stack: [] }] }],
+  };
+  expect(readRunPage(file)?.runs).toEqual([{ ...shown.runs[0], name: 'Shrunk run', recording }]);
+});
+
 test('a run that is too long for a page loses its beginning, and the page says so', async () => {
   const run = new RecordedTrace().start('a');
   const random = createRandom('long', 'noise');
