@@ -23,7 +23,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
   await page.goto(pathToFileURL(path.resolve(file)).href);
   await page.waitForSelector('[data-ready]');
   // A full-color picture would exceed the site's limit on page size.
-  const picture = execFileSync('pngquant', ['64', '-'], { input: await page.screenshot() });
+  const picture = execFileSync('pngquant', ['32', '-'], { input: await page.screenshot() });
   fs.writeFileSync(path.join(ROOT, `docs/pictures/run-${colorScheme}.png`), picture);
 }
 await browser.close();
