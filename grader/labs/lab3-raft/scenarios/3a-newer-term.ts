@@ -1,7 +1,8 @@
+import type { Intervention } from '#harness';
 import { parseRequest, defineScenario, PuppetVoter, type RaftStory } from '#kit/lab3';
 
 /** How a leader, or a candidate, comes to hear of a newer term. */
-type Way = (story: RaftStory, voters: readonly PuppetVoter[]) => Promise<void>;
+type Way = (story: RaftStory, voters: readonly PuppetVoter[], late: Intervention) => Promise<void>;
 
 /** The voters are in a newer term than anybody has heard of: each answer will say so. */
 const inAnswers: Way = async ({ dice }, voters) => {
@@ -25,15 +26,22 @@ const fromALeader: Way = async ({ dice }, [leader, voter]) => {
 };
 
 /** Deposed, it asks for votes in a term that the voters have left behind. */
-const fromVoters: Way = async (story, voters) => {
-  await fromACandidate(story, voters);
-  await inAnswers(story, voters);
+const fromVoters: Way = async (story, voters, late) => {
+  await fromACandidate(story, voters, late);
+  await inAnswers(story, voters, late);
+};
+
+/** A RequestVote from its own election arrives only now. */
+const inALateVote: Way = async (story, voters, late) => {
+  await inAnswers(story, voters, late);
+  late.release();
 };
 
 const WAYS: readonly (readonly [string, Way])[] = [
   ['from a candidate', fromACandidate],
   ['from another leader', fromALeader],
   ['in the answers to its heartbeats', inAnswers],
+  ['in a late reply to RequestVote', inALateVote],
   ['from a candidate, and a still newer one in the answers to its next campaign', fromVoters],
 ];
 
@@ -57,13 +65,14 @@ export default defineScenario({
       const old = voters.every(({ term }) => term > (request?.args.term ?? 0));
       story.witness('refused', request?.method === 'RequestVote' && old);
     });
+    const late = story.nemesis.hold({ to: 'n3', kind: 'rpc', method: 'RequestVote' });
     const effective = new Set<string>();
     for (const [name, way] of dice.shuffled(WAYS)) {
       if ((await story.waitForLeader({ within: 3000 })) === undefined) break;
       await story.sleep(dice.between(0, 120));
       story.note(`n1 is the leader. It learns of a newer term ${name}.`);
       for (const voter of voters) voter.observeTerm(story.highestTerm());
-      await way(story, voters);
+      await way(story, voters, late);
       const newer = Math.max(...voters.map(({ term }) => term));
       if (await story.until(() => !story.isLeader('n1'), 200)) effective.add(name);
       await story.until(() => story.highestTerm() > newer, 1200);
