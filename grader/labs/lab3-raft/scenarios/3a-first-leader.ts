@@ -11,7 +11,7 @@ export default defineScenario({
   async run(story) {
     story.startServers(story.dice.pick([3, 4, 5]));
     story.world.declareCalm();
-    story.witness('led', (await story.waitForLeader()) !== undefined);
+    story.witness('led', (await story.waitForLeader({ within: 8000 })) !== undefined);
     await story.sleep(300);
   },
 });

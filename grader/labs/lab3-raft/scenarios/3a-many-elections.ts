@@ -7,9 +7,6 @@ export default defineScenario({
   note: '11-raft-elections#majority',
   cites: 'Raft §5.2',
   shape: 'story',
-  // All four votes are needed, so any two candidates split them. With the longest allowed timeout,
-  // the usual 3 seconds hold only three elections, and all three can split by chance.
-  options: { leaderWithin: 5000 },
   witnesses: {
     elections:
       'a new leader was elected four times after the leader and two followers were ' +
@@ -28,7 +25,7 @@ export default defineScenario({
       const others = dice.shuffled(ids.filter((id) => id !== leader));
       const cuts = [leader, ...others.slice(0, 2)].map((id) => nemesis.isolate(id));
       story.world.declareCalm();
-      const next = await story.waitForLeader({ above, among: others.slice(2), within: 6000 });
+      const next = await story.waitForLeader({ above, among: others.slice(2), within: 8000 });
       if (next !== undefined) elections++;
       for (const one of cuts) one.end();
     }

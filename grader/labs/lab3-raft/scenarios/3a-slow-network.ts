@@ -1,6 +1,7 @@
 import { defineScenario, SLOW_NETWORK } from '#kit/lab3';
 
-const PATIENCE = 6000;
+/** Long enough for twelve failed elections with the longest allowed timeout. */
+const PATIENCE = 15_000;
 
 export default defineScenario({
   steps: ['A2'],
@@ -11,7 +12,7 @@ export default defineScenario({
   shape: 'story',
   network: SLOW_NETWORK,
   // Split votes are frequent here: chance may need many elections.
-  options: { leaderWithin: PATIENCE },
+  options: { leaderWithin: 6000 },
   witnesses: {
     kept: 'a leader was elected and was still leader a second later',
     next: 'the leader was partitioned away and a new one was elected',
@@ -19,7 +20,7 @@ export default defineScenario({
   async run(story) {
     story.startServers(3);
     story.world.declareCalm();
-    const leader = await story.waitForLeader({ within: PATIENCE + 100 });
+    const leader = await story.waitForLeader({ within: PATIENCE });
     const above = story.leaderTerm();
     await story.sleep(1000);
     if (leader === undefined) return;
@@ -29,7 +30,7 @@ export default defineScenario({
     const next = await story.waitForLeader({
       above,
       among: story.otherServers(leader),
-      within: PATIENCE + 100,
+      within: PATIENCE,
     });
     story.witness('next', next !== undefined);
   },

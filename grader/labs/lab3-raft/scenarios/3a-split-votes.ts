@@ -17,16 +17,18 @@ export default defineScenario({
   },
   async run(story) {
     const { nemesis, dice } = story;
+    // Long enough for six failed elections with the longest allowed timeout.
+    const within = 8000;
     story.startServers(dice.pick([3, 5]));
     story.world.declareCalm();
-    const leader = await story.waitForLeader();
+    const leader = await story.waitForLeader({ within });
     story.witness('first', leader !== undefined);
     await story.sleep(dice.between(0, 200));
     if (leader === undefined) return;
     nemesis.isolate(leader);
     story.world.declareCalm();
     const above = story.leaderTerm();
-    const next = await story.waitForLeader({ above, among: story.otherServers(leader) });
+    const next = await story.waitForLeader({ above, among: story.otherServers(leader), within });
     story.witness('second', next !== undefined);
   },
 });

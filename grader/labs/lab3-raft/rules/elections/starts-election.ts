@@ -18,7 +18,7 @@ type Context = RuleContext<typeof RULES>;
 
 const LONGEST_TIMEOUT: Millis = 2 * ELECTION_TIMEOUT_MAX;
 /** A program may look at its deadline only now and then, and its clock may be slow. */
-const MAX_WAIT: Millis = 1.2 * LONGEST_TIMEOUT;
+export const MAX_WAIT: Millis = 1.2 * LONGEST_TIMEOUT;
 
 /** The last event of a life that may have reset its timer, and the last request since then. */
 type Wait = ServerMoment & {

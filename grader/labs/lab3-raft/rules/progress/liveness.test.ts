@@ -37,6 +37,28 @@ describe('elects-a-leader', () => {
     expect(run.violations[0]?.text).toContain('No server has started an election');
   });
 
+  describe('after split votes', () => {
+    const split = (timeout: number, terms: number, options = {}): HandWrittenRaftRun => {
+      const run = new HandWrittenRaftRun(options).crash('n3').calm();
+      for (let term = 1; term <= terms; term++)
+        for (const node of ['n1', 'n2']) run.at(term * timeout).requestVote(node, 'n3', term);
+      return run;
+    };
+
+    test('long timeouts get six elections, even if that takes more than 3 s', () => {
+      expect(split(990, 6).at(6900).brokenRules).toEqual([]);
+      expect(split(990, 7).at(7000).brokenRules).toEqual(['elects-a-leader']);
+    });
+
+    test.each([
+      ['six elections have failed', split(400, 7)],
+      ['the servers have given up', split(400, 2)],
+      ['a suite sets a shorter limit', split(990, 2, { leaderWithin: 2500 })],
+    ])('the limit is not extended if %s', (_, run) => {
+      expect(run.at(3000).brokenRules).toEqual(['elects-a-leader']);
+    });
+  });
+
   test('a server that could win, and does not ask for votes, is named', () => {
     const run = lead();
     run.replicate('n1', 'n2', 1, run.proposeAndSave('n1', 1, [], 'x1')).calm();
