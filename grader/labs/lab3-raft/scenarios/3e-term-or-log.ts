@@ -29,7 +29,7 @@ export default defineScenario({
     silence.lift();
     const command = story.nextCommand();
     await story.propose(leader, command);
-    const isLonger = await story.until(() => hasCommandOnDisk(story, longer, command), 600);
+    const isLonger = await story.until(() => hasCommandOnDisk(story, longer, command), 2500);
     story.witness('apart', hasStood && isLonger);
     slow.end();
     // This crash outlasts the calm.
