@@ -21,7 +21,7 @@ export default defineScenario({
     const memo = story.nextMemo();
     nemesis.drop({ from: 'bank', where: story.matchCalls(memo) });
     const args = { memo, account: 'alice', amount };
-    const { status } = await story.call('c1', 'deposit', args, { within: dice.integer(100, 3500) });
+    const { status } = await story.call('c1', 'deposit', args, { within: dice.integer(100, 6000) });
     story.witness('executed', status === 'unknown' && story.isExecuted(memo));
 
     story.note('One call is answered long before its deadline, which then passes.');
