@@ -4,6 +4,7 @@ import {
   agreeAfterCalm,
   defineScenario,
   messageTerm,
+  replaceLeader,
   startTraffic,
 } from '#kit/lab3';
 
@@ -33,11 +34,7 @@ export default defineScenario({
     await disruptLeadersUntil(story, BUSY);
     clients.stop();
     // A program with long election timeouts may have outlasted every fault.
-    const leader = story.leader();
-    if (leader !== undefined && story.highestTerm() === 1) {
-      nemesis.isolate(leader);
-      await story.waitForLeader({ above: 1 });
-    }
+    if (story.highestTerm() === 1) await replaceLeader(story);
     await agreeAfterCalm(story);
     story.witness('applied', story.isApplied(10));
   },

@@ -1,4 +1,11 @@
-import { agreeAfterCalm, delayReplies, parseReply, defineScenario, startTraffic } from '#kit/lab3';
+import {
+  agreeAfterCalm,
+  delayReplies,
+  parseReply,
+  defineScenario,
+  startTraffic,
+  waitsForWitnesses,
+} from '#kit/lab3';
 
 const BUSY = 1300;
 /** So many calls between. */
@@ -30,6 +37,7 @@ export default defineScenario({
     delayReplies(story);
     const clients = startTraffic(story, { gap: dice.between(50, 150) });
     await story.sleep(BUSY);
+    if (waitsForWitnesses(story)) await story.until(() => story.isApplied(10), 4 * BUSY);
     clients.stop();
     await agreeAfterCalm(story);
     story.witness('applied', story.isApplied(10));

@@ -4,7 +4,9 @@ import {
   agreeAfterCalm,
   defineScenario,
   drawClusterSize,
+  reachAgreement,
   startWideTraffic,
+  waitsForWitnesses,
 } from '#kit/lab3';
 
 const BUSY = 1500;
@@ -40,6 +42,8 @@ export default defineScenario({
     nemesis.schedulePlan([{ ...crash, id: 'another life', at }]);
     startWideTraffic(story, { for: BUSY, gap: dice.between(40, 140) });
     await story.sleep(BUSY);
+    while (applied < 30 && waitsForWitnesses(story) && story.now() < 4 * BUSY)
+      await reachAgreement(story, 1, BUSY);
     // A program with long election timeouts applies its first entry after that crash.
     if (!hasCrashed) story.crash(...[...used].slice(0, 1));
     await agreeAfterCalm(story);

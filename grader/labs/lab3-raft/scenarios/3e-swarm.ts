@@ -5,6 +5,7 @@ import {
   defineScenario,
   outlastTimeouts,
   RULES_OF_PRE_VOTES,
+  waitsForWitnesses,
 } from '#kit/lab3';
 
 const BUSY = 1500;
@@ -36,13 +37,14 @@ export default defineScenario({
     nemesis.makeUnreliable();
     const kinds = ['crash', 'pause', 'isolate', 'halves', 'bridge', 'one-way'] as const;
     nemesis.schedulePlan(generateSwarm(story.seed, { nodes: ids, until: BUSY, kinds }));
-    while (story.now() < BUSY) {
+    let hasRead = false;
+    while (story.now() < (!hasRead && waitsForWitnesses(story) ? 4 * BUSY : BUSY)) {
       const at = dice.pick(ids);
       const leader = story.leader();
       void story.propose(leader ?? at);
       const reading = dice.chance(0.5) ? at : (leader ?? at);
       void readFrom(story, reading).then((answered) =>
-        story.witness('read', answered && story.leaderTerm() > 1),
+        story.witness('read', (hasRead ||= answered && story.leaderTerm() > 1)),
       );
       if (leader !== undefined && dice.chance(0.1)) {
         story.witness('handed');

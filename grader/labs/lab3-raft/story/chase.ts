@@ -9,6 +9,7 @@ import {
   type Harm,
   type RunFollower,
 } from '../../../kit/wide/index.ts';
+import { replaceLeader, waitsForWitnesses } from './cluster-faults.ts';
 import type { RaftStory } from './raft-story.ts';
 import { isolateAll, outlastTimeouts } from './long-outage.ts';
 import { proposeMany } from './wide-clients.ts';
@@ -154,11 +155,11 @@ export async function chaseCluster(story: RaftStory, options: ChaseOptions): Pro
   const isSeed = (...seeds: number[]): boolean => seeds.some((nth) => isNthSeed(story, nth));
   const led = new Set<unknown>();
   const dice = await chaseOnce(story, options, led);
-  // With long election timeouts, one round rarely has a second leader.
-  for (let more = isSeed(1, 7) ? 2 : 0; more > 0 && led.size < 2; more--)
-    await chaseOnce(story, options, led);
+  const needsLeader = (): boolean => led.size < 2 && waitsForWitnesses(story);
+  for (let more = 2; more > 0 && needsLeader(); more--) await chaseOnce(story, options, led);
+  const leaders = needsLeader() && (await replaceLeader(story)) ? 2 : led.size;
   if (dice.chance(0.5)) await outlastTimeouts(story);
   else if (dice.chance(0.6)) await isolateAll(story);
   if (story.serverIds.length > 2 && isSeed(3, 6, 9)) await disruptElection(story, crashes);
-  return led.size;
+  return leaders;
 }

@@ -9,6 +9,7 @@ import {
   type RpcMessage,
   type SwarmKind,
 } from '#harness';
+import { isNthSeed } from '../../../kit/wide/index.ts';
 import type { RaftStory } from './raft-story.ts';
 
 /** What a swarm may do, but for some. */
@@ -52,6 +53,23 @@ export async function disruptLeadersUntil(story: RaftStory, until: Millis): Prom
     const lasting = Math.min(dice.between(200, 900), until - story.now());
     nemesis.beginFault({ kind: dice.pick(['isolate', 'pause']), node }, { for: lasting });
   }
+}
+
+/**
+ * Whether this run keeps going until its witnesses are met. A program with long election timeouts
+ * does little in a swarm's fixed time, and extending every run would slow down grading.
+ */
+export const waitsForWitnesses = (story: RaftStory): boolean =>
+  isNthSeed(story, 1) || isNthSeed(story, 7);
+
+/** Isolates the leader until another server leads. Returns false on timeout. */
+export async function replaceLeader(story: RaftStory): Promise<boolean> {
+  const leader = await story.waitForLeader();
+  if (leader === undefined) return false;
+  const cut = story.nemesis.isolate(leader);
+  const next = await story.waitForLeader({ above: story.leaderTerm() });
+  cut.end();
+  return next !== undefined;
 }
 
 /** Crashes servers that have just answered, and cuts off some that have just begun to lead. */
