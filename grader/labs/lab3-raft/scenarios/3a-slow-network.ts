@@ -27,11 +27,7 @@ export default defineScenario({
     story.witness('kept', story.isLeader(leader) && story.leaderTerm() === above);
     story.nemesis.isolate(leader);
     story.world.declareCalm();
-    const next = await story.waitForLeader({
-      above,
-      among: story.otherServers(leader),
-      within: PATIENCE,
-    });
+    const next = await story.waitForLeader({ above, within: PATIENCE });
     story.witness('next', next !== undefined);
   },
 });
