@@ -74,6 +74,15 @@ describe('counts-by-newest', () => {
     expect(run.brokenRulesOnRequest).toEqual([]);
   });
 
+  test('a change may commit an entry before it is saved, and before its call returns', () => {
+    const { run } = taken('y', [n2], led([n1, n2, n3, n4]));
+    const call = { node: n1, life: 1, call: 1000, method: 'changeServers' };
+    run.emit({ type: 'invoke', ...call, args: [[n1, n2, n3]] }).apply(n1, 2, 'y');
+    expect(run.brokenRulesOnRequest).toEqual([]);
+    run.emit({ type: 'return', ...call, value: null }).append(n1, n2, 1, [2, 1], [], 2);
+    expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
+  });
+
   test('a leader that has removed itself needs the two others', () => {
     const { run } = taken(of(n2, n3), [n2]);
     run.apply(n1, 2, of(n2, n3));

@@ -47,13 +47,15 @@ test('a heartbeat forbids a pre-vote only if it came before the request', () => 
 });
 
 test('a leader that a majority follows does not help to depose itself', () => {
-  const deposedAfter = (silence: number): readonly string[] => {
-    const run = beat(createRun()).at(silence);
+  const deposedAfter = (silence: number, run = beat(beat(createRun()))): readonly string[] => {
+    run.at(silence);
     run.exchange(askFor(run, 'n1'), createGrant(2)).requestVote('n2', 'n1', 3);
     return run.brokenRulesOnRequest;
   };
   expect(deposedAfter(40)).toEqual(['refuses-while-led']);
   expect(deposedAfter(400)).toEqual([]);
+  // It may have stepped down (check quorum) just before its only reply arrived.
+  expect(deposedAfter(40, beat(createRun()))).toEqual([]);
 });
 
 test('a vote is saved only for a server that has sent more than a pre-vote in that term', () => {

@@ -100,6 +100,7 @@ export class TraceReader {
       server.challenges.transfer = { at, awake: server.awakeTime(at) };
     }
     if (!APPENDING_METHODS.has(method)) return;
+    if (method === 'changeServers') this.#facts.server(node).openChanges++;
     const [said = null] = args;
     const command = method === 'propose' ? said : { servers: said };
     this.#proposals.set(call, command);
@@ -112,6 +113,7 @@ export class TraceReader {
       this.#facts.watchers.notify('onStatus', this.#facts.server(node), value, event);
     if (!APPENDING_METHODS.has(method)) return;
     const server = this.#facts.server(node);
+    if (method === 'changeServers') server.openChanges--;
     const command: Plain = this.#proposals.get(call) ?? null;
     if (value === null) {
       this.#facts.watchers.notify('onProposalRefused', server, command, event);
