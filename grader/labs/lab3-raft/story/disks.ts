@@ -1,5 +1,5 @@
 /** What the disks of a cluster hold: what a crash at this instant would leave. */
-import type { NodeId, Plain } from '#harness';
+import type { DatagramFilter, NodeId, Plain } from '#harness';
 import type { Index, LogCell, Snapshot } from '../../../../labs/lab3-raft/types.ts';
 import { diskAfterSave, EMPTY_DISK, type Position } from '../rules/facts/server-disk.ts';
 import type { RaftStory } from './raft-story.ts';
@@ -23,6 +23,19 @@ export const lastPositionOnDisk = ({ world }: RaftStory, id: NodeId): Position =
 export function hasCommandOnDisk(story: RaftStory, id: NodeId, command: string): boolean {
   const { entries = [] } = readCell<LogCell>(story, id, 'log');
   return entries.some((entry) => entry.command === command);
+}
+
+/** Proposes a command to the first of `holders`, and drops `lost` until they all have saved it. */
+export async function proposeOnlyTo(
+  story: RaftStory,
+  holders: readonly [NodeId, ...NodeId[]],
+  lost: DatagramFilter,
+): Promise<string> {
+  const [dropping, command] = [story.nemesis.drop(lost), story.nextCommand()];
+  await story.propose(holders[0], command);
+  await story.until(() => holders.every((id) => hasCommandOnDisk(story, id, command)), 500);
+  dropping.lift();
+  return command;
 }
 
 /** How far the snapshot on a disk goes; 0 if there is none. */
