@@ -10,10 +10,9 @@ export const declaration = defineMutant({
 
 export const start = startWith({
   createRaft: (env, servers, machine) => {
-    const call: typeof env.rpc.call = async (to, method, args) => {
-      const reply = await env.rpc.call(to, method, args);
-      return method === 'RequestVote' && server.status().isLeader ? undefined : reply;
-    };
+    const call: typeof env.rpc.call = (to, method, args) =>
+      env.rpc.call(to, method, args).then((reply) => (isLate(method) ? undefined : reply));
+    const isLate = (method: string) => method === 'RequestVote' && server.status().isLeader;
     const server = new RaftServer({ ...env, rpc: { ...env.rpc, call } }, servers, machine);
     return server.start();
   },
