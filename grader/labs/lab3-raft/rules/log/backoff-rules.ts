@@ -18,6 +18,8 @@ type Context = RuleContext<readonly ['accepts-matching-entries', 'next-index-bac
 
 /** So often the same question may be refused, each time asked anew. */
 const MAX_REFUSALS = 7;
+/** The heartbeats that confirm reads can be refused often while one retry is still due. */
+const MIN_STALL: Millis = 3 * HEARTBEAT_INTERVAL;
 
 function describeInstalled(follower: NodeId, installed: Index | undefined, asked: Index): string {
   if (installed === undefined || installed >= asked) return '';
@@ -93,7 +95,7 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     if (request.at < before.at) return;
     before.count++;
     before.at = at;
-    if (before.count < MAX_REFUSALS) return;
+    if (before.count < MAX_REFUSALS || at - before.first.at < MIN_STALL) return;
     const prev = position({ index: prevLogIndex, term: prevLogTerm });
     const first = cite(before.first, `receives the first refusal of prevLogIndex ${prev}`);
     const last = cite(event, `receives refusal number ${before.count}, ${describeRefusal(reply)}`);

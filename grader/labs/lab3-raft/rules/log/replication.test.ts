@@ -77,11 +77,12 @@ describe('next-index-backs-off', () => {
   };
 
   test('the same question, asked seven times in vain, is told', () => {
-    expect(asks(7, 10)).toEqual(['next-index-backs-off']);
+    expect(asks(7, 30)).toEqual(['next-index-backs-off']);
   });
 
-  test('six times may be, and many that were under way together', () => {
-    expect(asks(6, 10)).toEqual([]);
+  test('six refusals are allowed, and so are many concurrent ones or a short burst', () => {
+    expect(asks(6, 30)).toEqual([]);
+    expect(asks(20, 5)).toEqual([]);
     expect(asks(20, 0)).toEqual([]);
   });
 
@@ -97,9 +98,9 @@ describe('next-index-backs-off', () => {
       return run.brokenRules;
     };
     expect(beats(false)).not.toContain('next-index-backs-off');
-    expect(beats(true, 10, 9)).toContain('next-index-backs-off');
+    expect(beats(true, 25, 9)).toContain('next-index-backs-off');
     // It asks again at each refusal: these are not heartbeats.
-    expect(beats(false, 2)).toContain('next-index-backs-off');
+    expect(beats(false, 2, 150)).toContain('next-index-backs-off');
   });
 });
 

@@ -41,6 +41,19 @@ test('a clerk need not notice session-expired after its call has ended', () => {
   expect(run.brokenRules).not.toContain('opens-new-session');
 });
 
+test('a clerk may miss session-expired twice, unless it ends the call with that reply', () => {
+  const isReported = (replies: number, endsCall = false) => {
+    const run = new HandWrittenKvRun();
+    const call = run.call('c1', get());
+    for (let i = 0; i < replies; i++)
+      run.wait(1).exchange(run.request('c1', 'n1', get(), 'a 1'), EXPIRED);
+    if (endsCall) run.end(call, UNKNOWN);
+    run.wait(1).request('c1', 'n1', get(), 'a 1');
+    return run.brokenRules.includes('opens-new-session');
+  };
+  expect([isReported(2), isReported(3), isReported(1, true)]).toEqual([false, true, true]);
+});
+
 test('a reply without an answer breaks wire-format, and can be shown', () => {
   const run = new HandWrittenKvRun();
   const reply = { status: 'ok', value: 'v1.' } as unknown as Outcome;
