@@ -27,6 +27,19 @@ export const startWithController = (Controller: typeof ShardController): Start =
     createController: (env, directory) => new Controller(env, new Configs(env, directory)).start(),
   });
 
+/** Starts a controller that passes a shard's key-value pairs through `change` as it moves them. */
+export const startWithPairs = (change: (pairs: string[][]) => string[][]): Start =>
+  startWithController(
+    class Mutant extends ShardController {
+      protected override ask(to: readonly string[], method: never, args: never): Promise<never> {
+        const { state, ...move } = args as { readonly state?: { readonly data: object } | null };
+        const data: unknown = state && Object.fromEntries(change(Object.entries(state.data)));
+        const changed = state ? { ...move, state: { ...state, data } } : args;
+        return super.ask(to, method, changed as never) as Promise<never>;
+      }
+    },
+  );
+
 // ---- Groups ----
 
 export const startWithGroup = (Group: typeof ShardGroup): Start =>
