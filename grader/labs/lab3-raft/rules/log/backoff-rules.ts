@@ -18,8 +18,6 @@ type Context = RuleContext<readonly ['accepts-matching-entries', 'next-index-bac
 
 /** So often the same question may be refused, each time asked anew. */
 const MAX_REFUSALS = 7;
-/** The heartbeats that confirm reads can be refused often while one retry is still due. */
-const MIN_STALL: Millis = 3 * HEARTBEAT_INTERVAL;
 
 function describeInstalled(follower: NodeId, installed: Index | undefined, asked: Index): string {
   if (installed === undefined || installed >= asked) return '';
@@ -91,11 +89,11 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     const key = `${line} ${prevLogIndex}`;
     const before = this.#refused.get(key);
     if (!before) return void this.#refused.set(key, { count: 1, at, first: event });
-    // Requests that the leader sent before the refusal arrived do not count.
-    if (request.at < before.at) return;
+    // Count immediate retries and regular heartbeats, but not the many that confirm reads.
+    if (request.at !== before.at && request.at < before.at + HEARTBEAT_INTERVAL / 2) return;
     before.count++;
     before.at = at;
-    if (before.count < MAX_REFUSALS || at - before.first.at < MIN_STALL) return;
+    if (before.count < MAX_REFUSALS) return;
     const prev = position({ index: prevLogIndex, term: prevLogTerm });
     const first = cite(before.first, `receives the first refusal of prevLogIndex ${prev}`);
     const last = cite(event, `receives refusal number ${before.count}, ${describeRefusal(reply)}`);

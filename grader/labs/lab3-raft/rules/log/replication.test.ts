@@ -77,12 +77,11 @@ describe('next-index-backs-off', () => {
   };
 
   test('the same question, asked seven times in vain, is told', () => {
-    expect(asks(7, 30)).toEqual(['next-index-backs-off']);
+    expect(asks(7, 10)).toEqual(['next-index-backs-off']);
   });
 
-  test('six refusals are allowed, and so are many concurrent ones or a short burst', () => {
-    expect(asks(6, 30)).toEqual([]);
-    expect(asks(20, 5)).toEqual([]);
+  test('six times may be, and many that were under way together', () => {
+    expect(asks(6, 10)).toEqual([]);
     expect(asks(20, 0)).toEqual([]);
   });
 
@@ -99,6 +98,8 @@ describe('next-index-backs-off', () => {
     };
     expect(beats(false)).not.toContain('next-index-backs-off');
     expect(beats(true, 25, 9)).toContain('next-index-backs-off');
+    // Heartbeats that confirm reads can be this frequent.
+    expect(beats(true, 5, 20)).not.toContain('next-index-backs-off');
     // It asks again at each refusal: these are not heartbeats.
     expect(beats(false, 2, 150)).toContain('next-index-backs-off');
   });

@@ -214,7 +214,7 @@ describe('InstallSnapshot', () => {
     run.exchange(run.append('n1', 'n2', 1, [1, 1], log.slice(1)), createAppendSuccess(1));
     for (let i = 0; i < count; i++)
       run
-        .at(run.now + 30)
+        .at(run.now + 25)
         .exchange(run.append('n1', 'n2', 1, [1, 1], log.slice(1)), createAppendRefusal(1));
     return run.brokenRules;
   };
