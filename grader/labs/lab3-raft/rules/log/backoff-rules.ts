@@ -37,6 +37,7 @@ function describeHint(conflictIndex: Index | undefined, prevLogIndex: Index): st
 
 export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   readonly #refused = new Map<string, { count: number; at: Millis; first: NodeEvent }>();
+  readonly #lastRefusalTimes = new Map<string, Millis>();
   /** By follower: its last refusal of a prevLogIndex that its snapshot covers. */
   readonly #coveredRefusals = new Map<NodeId, SentReply>();
   /** Lines on which a snapshot is under way: since when, and how much was refused meanwhile. */
@@ -86,11 +87,13 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     if (method !== 'AppendEntries' || request.method !== 'AppendEntries' || reply.success) return;
     const { term, prevLogIndex, prevLogTerm } = request.args;
     if (reply.term !== term || this.#isWaitingBeat(line, request, at)) return;
+    const isRetry = request.at === this.#lastRefusalTimes.get(line);
+    this.#lastRefusalTimes.set(line, at);
     const key = `${line} ${prevLogIndex}`;
     const before = this.#refused.get(key);
     if (!before) return void this.#refused.set(key, { count: 1, at, first: event });
     // Count immediate retries and regular heartbeats, but not the many that confirm reads.
-    if (request.at !== before.at && request.at < before.at + HEARTBEAT_INTERVAL / 2) return;
+    if (request.at < before.at + (isRetry ? 0 : HEARTBEAT_INTERVAL / 2)) return;
     before.count++;
     before.at = at;
     if (before.count < MAX_REFUSALS) return;
