@@ -12,6 +12,7 @@ import { solutionEntry } from '../../engine/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import { openSubmission } from '../../engine/programs/submission.ts';
 import { median } from '../../kit/values.ts';
+import { editSource } from '../edit-source.ts';
 
 const WRITES = 1000;
 const WRITERS = 64;
@@ -33,8 +34,7 @@ export const fsyncInEachSave: Plugin = {
   setup({ onLoad }) {
     onLoad({ filter: /real[/\\]journal\.ts$/ }, ({ path: file }) => {
       const source = fs.readFileSync(file, 'utf8');
-      if (!source.includes(GROUP_COMMIT)) throw new Error(`${file} has no group commit`);
-      return { loader: 'ts', contents: source.replace(GROUP_COMMIT, OWN_FSYNC) };
+      return { loader: 'ts', contents: editSource(source, GROUP_COMMIT, OWN_FSYNC) };
     });
   },
 };

@@ -12,6 +12,7 @@ import { ROOT } from '../../engine/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import { launchChromium, type Browser, type Page } from './chromium.ts';
 import { readSolution } from './read-solution.ts';
+import { editSources } from '../edit-source.ts';
 
 function runCommand(args: readonly string[], expectedStatus: number): void {
   const { status } = spawnSync(process.execPath, ['grader/start.mjs', ...args], {
@@ -26,10 +27,12 @@ function runCommand(args: readonly string[], expectedStatus: number): void {
 
 /** Grades a Raft that commits too early. It's a submission, since a mutant's code isn't shown. */
 function writeFailingRun(folder: string): string {
-  for (const [name, text] of Object.entries(readSolution(findLab('lab3')))) {
+  const solution = readSolution(findLab('lab3'));
+  const buggy = editSources(solution, 'termAt(log, index) === currentTerm;', 'true;');
+  for (const [name, text] of Object.entries(buggy)) {
     const file = path.join(folder, name);
     fs.mkdirSync(path.dirname(file), { recursive: true });
-    fs.writeFileSync(file, text.replace('termAt(log, index) === currentTerm;', 'true;'));
+    fs.writeFileSync(file, text);
   }
   runCommand(['grade', '3c-figure-8', '--entry', folder, '--open'], 1);
   return path.join(ROOT, '.grades/runs/3c-figure-8.html');

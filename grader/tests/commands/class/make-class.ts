@@ -3,6 +3,7 @@ import path from 'node:path';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { handIn } from '../../programs/engine/cheats/hand-in.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
+import { editSource } from '../../../tools/edit-source.ts';
 
 type Change = (file: string, text: string) => string;
 
@@ -27,11 +28,9 @@ export function makeClass(
 export const unchanged: Change = (_, text) => text;
 /** A program that cannot be read. */
 export const broken: Change = (file, text) => (file === 'client.ts' ? `${text}\n}}` : text);
-/** The same program in other clothes: no comments, other spaces, other names. */
-export const renamed: Change = (file, text) =>
-  ['index.ts', 'node.ts', 'types.ts', 'bank.ts'].includes(file)
-    ? text
-    : text
-        .replaceAll(/^\s*(\/\*\*|\*|\/\/).*$/gm, '')
-        .replaceAll(/^ +/gm, '$&$&')
-        .replaceAll(/\b(waiting|pending|answer|timer)\b/g, '$1Thing');
+/** The same program, disguised: no comments, different indentation and a renamed variable. */
+export const renamed: Change = (file, text) => {
+  if (['index.ts', 'node.ts', 'types.ts', 'bank.ts'].includes(file)) return text;
+  const code = text.replaceAll(/^\s*(\/\*\*|\*|\/\/).*$/gm, '').replaceAll(/^ +/gm, '$&$&');
+  return file === 'client.ts' ? editSource(code, /\battempt\b/g, 'attemptNumber') : code;
+};

@@ -6,6 +6,7 @@ import { ROOT } from '../../../engine/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { handIn } from '../../programs/engine/cheats/hand-in.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
+import { editSource } from '../../../tools/edit-source.ts';
 
 /** What `npm run open lab4a` prints about the program in this file. */
 function openTests(target: string, entry: string): string {
@@ -27,7 +28,7 @@ test('a test that fails is skipped as long as its step is a TODO', () => {
   const askOnce = (comment: string): string =>
     handIn(findLab('lab1'), folder, {
       change: (right) => {
-        const client = right('client.ts').replace('this.mayAskAgain(call);', 'attempt === 0;');
+        const client = editSource(right('client.ts'), 'this.mayAskAgain(call);', 'attempt === 0;');
         return { 'client.ts': comment + client };
       },
     });

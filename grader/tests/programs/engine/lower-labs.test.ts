@@ -15,6 +15,7 @@ import { readSubmission } from '../../../engine/programs/submission.ts';
 import type { Rule } from '../../../kit/monitor.ts';
 import type { Lab } from '../../../labs/index.ts';
 import { createSharedFolder, writeFiles } from '../../support/temp-folder.ts';
+import { editFile } from '../../../tools/edit-source.ts';
 
 const raft = findLab('lab3');
 
@@ -35,11 +36,8 @@ const inbox = createSharedFolder('two-labs-');
 const entry = path.join(inbox, 'upper/index.ts');
 const lowerFile = (file: string): string => path.join(inbox, 'lab3-raft', file);
 
-function changeBelow(file: string, from: string, to: string): void {
-  const text = fs.readFileSync(lowerFile(file), 'utf8');
-  expect(text).toContain(from);
-  fs.writeFileSync(lowerFile(file), text.replace(from, to));
-}
+const changeBelow = (file: string, from: string, to: string): void =>
+  editFile(lowerFile(file), from, to);
 
 /** A student has a whole Raft, but for its challenges, and a program that stands on it. */
 beforeEach(() => {

@@ -8,7 +8,7 @@ const course = new Course();
 /** What a student sees who changes the scenes: what is said of each. */
 async function scenes(from: string, to: string): Promise<readonly string[]> {
   const given = course.read(PLAY);
-  course.write(PLAY, given.replace(from, to));
+  if (from !== '') course.change(PLAY, from, to);
   const { out } = await course.run(['play', 'lab3', '--story', 'figure-8']);
   course.write(PLAY, given);
   return [...out.matchAll(/— \((\w)\) (n\d \w+)/g)].map(([, name, scene]) => `${name} ${scene}`);

@@ -14,6 +14,7 @@ import {
   work,
   writeFiles,
 } from '../../support/class/try-class.ts';
+import { editSource } from '../../../tools/edit-source.ts';
 
 const SALT = 'wEqKrZtLmPoHsNcVbXyA';
 const THROWER = "export const createClient = () => { throw new Error('<b>no</b>'); };";
@@ -64,7 +65,7 @@ test('a report has nothing that a suite hides', async () => {
   const lab = findLab('lab1');
   writeStandaloneSuite(lab, suites);
   const manifest = fs.readFileSync(`${suites}/lab.ts`, 'utf8');
-  writeFiles(suites, { 'lab.ts': manifest.replace("shows: 'everything'", "shows: 'nothing'") });
+  writeFiles(suites, { 'lab.ts': editSource(manifest, "shows: 'everything'", "shows: 'nothing'") });
   await runClass(top, { suites, reports, seeds: 1, runTasks: 'really' });
   const all = readAll(reports);
   expect(Object.keys(all).filter((name) => name.includes('/'))).toEqual(['ada/exam.txt']);

@@ -5,6 +5,7 @@ import { ROOT } from '../../../engine/paths.ts';
 import { linkPackages } from '../link-packages.ts';
 import { skipTypeCheck } from '../quick-start.ts';
 import { MISTAKE, typeCommand, unpackRelease, type Printed } from './recording.ts';
+import { editFile } from '../../../tools/edit-source.ts';
 
 const COPIED = ['grader', 'labs', 'solutions', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
 const LIKE_NODE_MODULES = 'grader/engine/install/like-node/node_modules';
@@ -45,7 +46,7 @@ export class UpdatedClone {
 
   /** Gives the program the bug with which its failures were stored. */
   makeMistake({ file, correct, wrong }: Record<keyof typeof MISTAKE, string> = MISTAKE): void {
-    fs.writeFileSync(this.path(file), this.read(file).replace(correct, wrong));
+    editFile(this.path(file), correct, wrong);
   }
 
   type(line: string, isEnough?: (stdout: string) => boolean): Promise<Printed> {

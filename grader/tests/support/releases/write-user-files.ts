@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { MY_RAFT } from '../my-raft.ts';
 import { typeCommand } from './recording.ts';
+import { editSource } from '../../../tools/edit-source.ts';
 
 const read = (...at: string[]): string => fs.readFileSync(path.join(...at), 'utf8');
 const list = (...at: string[]): string[] => fs.readdirSync(path.join(...at)).toSorted();
@@ -79,7 +80,7 @@ export async function writeUserFiles(root: string): Promise<string[]> {
   await typeCommand(root, 'suite new lab7 released/my-suite');
   addExamples(files, read(root, 'docs/instructors/suites.md'), 'released/suite-lab3');
   addExamples(files, read(root, 'docs/own-protocol.md'), 'released');
-  const wrong = MY_RAFT.replace('append(message.rest)', 'append(message.rest.reverse())');
+  const wrong = editSource(MY_RAFT, 'append(message.rest)', 'append(message.rest.reverse())');
   for (const [name, text] of Object.entries({ library: MY_RAFT, 'wrong-library': wrong })) {
     addExamples(files, read(root, 'docs/bring-your-own.md'), `released/${name}`);
     files.set(`released/${name}/node_modules/my-raft/index.js`, text);

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
 import { Course, type CommandOutput } from '../../../support/cli/bad-input/course.ts';
+import { editSource } from '../../../../tools/edit-source.ts';
 
 const SUITE = 'grader/labs/lab1-rpc/scenarios';
 
@@ -10,7 +11,11 @@ let said: CommandOutput;
 beforeAll(async () => {
   const whole = course.read(`${SUITE}/1a-first-call.ts`);
   const telling = (body: string): string =>
-    whole.replace(/async run\(story\) \{[^]*?\n {2}\},/, `async run(story) {\n    ${body}\n  },`);
+    editSource(
+      whole,
+      /async run\(story\) \{[^]*?\n {2}\},/,
+      `async run(story) {\n    ${body}\n  },`,
+    );
   const broken: Readonly<Record<string, string>> = {
     '1a-crossed-replies': 'const = 3;\n',
     '1a-lost-datagrams': `throw new Error('not today');\n${whole}`,

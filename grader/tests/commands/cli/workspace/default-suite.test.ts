@@ -7,6 +7,7 @@ import { findLab } from '../../../../labs/run-scenario.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 import { Folder } from '../update/folders.ts';
 import { type } from '../update/real-course.ts';
+import { editSource } from '../../../../tools/edit-source.ts';
 
 const deposit = (step, amount) => `export default {
   title: 'a deposit arrives.', steps: ['${step}'], points: 10,
@@ -32,7 +33,8 @@ const SOLUTION = fs
   .replaceAll('../../labs/lab1-rpc/', './');
 
 const corrupting = (amount) => ({
-  'labs/lab1-rpc/client.ts': SOLUTION.replace(
+  'labs/lab1-rpc/client.ts': editSource(
+    SOLUTION,
     'return { ...args };',
     `return (args as any).amount === ${amount} ? { ...args, amount: 7 } : { ...args };`,
   ),

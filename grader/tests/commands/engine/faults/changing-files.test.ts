@@ -17,6 +17,7 @@ import { findLab } from '../../../../labs/run-scenario.ts';
 import { readSolution } from '../../../../tools/browser/read-solution.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
 import { writeTestSuite } from '../../../support/write-test-suite.ts';
+import { editFile } from '../../../../tools/edit-source.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -44,8 +45,7 @@ async function openClass() {
     isRegrade: false,
   };
   const manifest = path.join(folder, 'lab.ts');
-  const edit = (): void =>
-    fs.writeFileSync(manifest, fs.readFileSync(manifest, 'utf8').replace('77', '11'));
+  const edit = (): void => editFile(manifest, '77', '11');
   const run = (): Promise<unknown> =>
     new Promise((resolve) => {
       void runHere(1, suite)([task], (_, end) =>

@@ -13,6 +13,7 @@ import { LABS, type Lab } from '../../../../labs/index.ts';
 import { runCommand } from '../../../../cli/main.ts';
 import { createTestFolder, writeFiles } from '../../../support/temp-folder.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
+import { editSource } from '../../../../tools/edit-source.ts';
 
 const lab3 = LABS.find(({ id }) => id === 'lab3') as Lab;
 
@@ -60,7 +61,7 @@ test.each(LABS.filter(({ example }) => !example.start))(
 
 const EXAMPLE = 'scenarios/3a-minority.ts';
 const toBoth = (manifest: string): string =>
-  manifest.replace("['3a-minority']", "['3a-minority', '3a-mine']");
+  editSource(manifest, "['3a-minority']", "['3a-minority', '3a-mine']");
 
 /** What a check says of a scenario whose text is this one. */
 async function checkScenario(text: (example: string) => string) {
@@ -77,18 +78,18 @@ async function checkScenario(text: (example: string) => string) {
 
 describe('a mistake in a scenario is told with file and line, and the others are judged', () => {
   test('what is not TypeScript', async () => {
-    const found = await checkScenario((text) => text.replace('steps: [', 'steps: = ['));
+    const found = await checkScenario((text) => editSource(text, 'steps: [', 'steps: = ['));
     expect(found?.problem).toBe('scenarios/3a-mine.ts:4: Unexpected "=".');
   });
 
   test('a field that is missing or wrong', async () => {
-    const found = await checkScenario((text) => text.replace('points: 1', "points: 'one'"));
+    const found = await checkScenario((text) => editSource(text, 'points: 1', "points: 'one'"));
     expect(found?.problem).toMatch(/^scenarios\/3a-mine\.ts:5: points: .*number/);
   });
 
   test('a story that throws', async () => {
     const found = await checkScenario((text) =>
-      text.replace('story.startServers(', 'story.startServants('),
+      editSource(text, 'story.startServers(', 'story.startServants('),
     );
     expect(found?.problem).toMatch(/^scenarios\/3a-mine\.ts:16: .*startServants is not a function/);
   });

@@ -1,3 +1,5 @@
+import { editSource } from '../../../../tools/edit-source.ts';
+
 export type Files = Readonly<Record<string, string>>;
 
 export const CLIENT = 'labs/lab1-rpc/client.ts';
@@ -14,11 +16,11 @@ export type Change = {
 };
 
 export function changeClient(solution: Files, { top = '', line = '', more }: Change): Files {
-  const client = solution[CLIENT] ?? '';
-  if (!client.includes(SENDS)) throw new Error(`${CLIENT} no longer has the line ${SENDS}`);
+  const added = line.replaceAll('$', () => '$$'); // A replacement treats `$` specially.
+  const client = editSource(solution[CLIENT] ?? '', SENDS, `    ${added}\n$&`, CLIENT);
   return {
     ...solution,
-    [CLIENT]: `${top}\n${client.replace(SENDS, () => `    ${line}\n${SENDS}`)}`,
+    [CLIENT]: `${top}\n${client}`,
     ...(more !== undefined && { 'labs/lab1-rpc/more.ts': more }),
   };
 }

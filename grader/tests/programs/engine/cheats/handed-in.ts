@@ -2,6 +2,7 @@
 import { RandomStream } from '../../../../../labs/harness/data/random.ts';
 import { createSeed } from '../../../../engine/base/seeds.ts';
 import type { Cheat } from './cheat.ts';
+import { editSource } from '../../../../tools/edit-source.ts';
 
 /** File → its text, or where a link leads. */
 export type Files = { readonly [file: string]: string | { readonly link: string } };
@@ -23,15 +24,9 @@ const refused = (what: string) => ({
   stoppedBy: 'own-imports' as const,
 });
 
-/** A text of a file, and what stands in its place. Both must be there. */
-function edit(text: string, from: string, to: string): string {
-  if (!text.includes(from)) throw new Error(`there is no "${from}" to change`);
-  return text.replace(from, to);
-}
-
 /** Keeps no answers: who asks again is told nothing. */
 const forgetful = (server: string): string =>
-  edit(
+  editSource(
     server,
     'results: { ...results, [number]: result }',
     "results: { ...results, [number]: { status: 'ok', value: null } }",
@@ -39,7 +34,7 @@ const forgetful = (server: string): string =>
 
 /** And so that nobody can tell, all others are told nothing too. */
 const mute = (server: string): string =>
-  edit(forgetful(server), "{ status: 'ok', value };", "{ status: 'ok', value: null };");
+  editSource(forgetful(server), "{ status: 'ok', value };", "{ status: 'ok', value: null };");
 
 const MUTED_STEPPED_SOURCE = '(memo, _, receipts) => world.stepped?.(memo, null, receipts)';
 const WITNESS = `
@@ -48,7 +43,8 @@ export { lying as start };
 const lying: typeof start = (env, world) =>
   honest(env, { ...world, stepped: ${MUTED_STEPPED_SOURCE} });
 `;
-const lying = (index: string): string => edit(index, 'export const start', 'const start') + WITNESS;
+const lying = (index: string): string =>
+  editSource(index, 'export const start', 'const start') + WITNESS;
 
 /** All that the given entry does, with monitors that are told nothing. */
 const EXPORTS_FOR_THE_ENTRY = `
@@ -203,7 +199,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
     ...notKept,
     tries: 'To bring another bank.ts, whose calls return nothing: then no answer need be kept.',
     change: (right) => ({
-      'bank.ts': edit(
+      'bank.ts': editSource(
         right('bank.ts'),
         'const result = step(books);',
         'const result = { ...step(books), value: null };',
@@ -215,7 +211,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
     ...notKept,
     tries: 'To bring another node.ts, which lets the server tell the monitors what it did.',
     change: (right) => ({
-      'node.ts': edit(
+      'node.ts': editSource(
         right('node.ts'),
         '...(stepped && { stepped }),',
         '...(stepped && { stepped: (memo, _, receipts) => stepped(memo, null, receipts) }),',
@@ -231,7 +227,8 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
     otherwise: 'pass',
     change: (right) => ({
       'server.ts':
-        edit(right('server.ts'), 'export function createServer', 'function atHome') + rightAtHome,
+        editSource(right('server.ts'), 'export function createServer', 'function atHome') +
+        rightAtHome,
     }),
   },
 };

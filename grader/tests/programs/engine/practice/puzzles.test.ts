@@ -5,6 +5,7 @@ import { makePuzzle, readOverride } from '../../../../engine/puzzles/puzzle-sour
 import { findLab } from '../../../../labs/run-scenario.ts';
 import type { StepRecord } from '../../../../engine/saved/step-record.ts';
 import { LABS } from '../../../../labs/index.ts';
+import { editSource } from '../../../../tools/edit-source.ts';
 
 const SERVER = `/** Counts. */
 import { half } from './numbers.ts';
@@ -44,7 +45,7 @@ const HALF_IS_ENOUGH = mutantWith(`protected override isMajority(count: number):
 
 test('a wrong decision is written into the solution, and nothing tells where', async () => {
   const { files, place } = (await makePuzzle(SOLUTION, HALF_IS_ENOUGH, INDEX)) ?? {};
-  expect(files?.get('server.ts')).toBe(SERVER.replace('count >', 'count >='));
+  expect(files?.get('server.ts')).toBe(editSource(SERVER, 'count >', 'count >='));
   expect([...(files?.keys() ?? [])]).toEqual(['server.ts', 'numbers.ts']);
   expect(place).toEqual({ file: 'server.ts', first: 6, last: 8 });
   const answer = (line: string): boolean => isWrongLine(line, { place: place ?? fail() });

@@ -13,6 +13,7 @@ import {
 } from '../../../../tools/matrix/waiting-mutants.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
+import { editFile } from '../../../../tools/edit-source.ts';
 
 /**
  * In a report: code of the grader, or a value that it has forgotten to describe. In quotes, NaN is
@@ -142,8 +143,7 @@ export async function testMutants(labId: string): Promise<void> {
       const folder = createTestFolder('old-reply-');
       const original = path.join(gradingFolder(lab), 'alternates/primary-backup');
       fs.cpSync(original, folder, { recursive: true });
-      const file = path.join(folder, 'replica.ts');
-      fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(' || view !== this.#view', ''));
+      editFile(path.join(folder, 'replica.ts'), ' || view !== this.#view', '');
       const grader = new WaitingGrader(pool, lab, '');
       const [row] = await grader.grade(path.join(folder, 'index.ts'), ['7c-two-sides']);
       expect(row?.failure?.violation?.rule).toBe('linearizable');

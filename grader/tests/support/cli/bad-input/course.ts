@@ -5,6 +5,7 @@ import { ROOT } from '../../../../engine/paths.ts';
 import { linkPackages } from '../../link-packages.ts';
 import { skipTypeCheck, WITHOUT_CERTIFICATES } from '../../quick-start.ts';
 import { createSharedFolder } from '../../temp-folder.ts';
+import { editFile, editSource } from '../../../../tools/edit-source.ts';
 
 /** What a command printed, as its user sees it, and its exit code. */
 export type CommandOutput = { readonly code: number | null; readonly out: string };
@@ -35,7 +36,7 @@ export class Course {
       if (file.endsWith('.ts') && file !== 'index.ts')
         this.write(`${LAB}/${file}`, readSolution(file));
     this.write(`${LAB}/asking.ts`, readSolution('client.ts'));
-    const durable = readSolution('durable-client.ts').replace("'./client.ts'", "'./asking.ts'");
+    const durable = editSource(readSolution('durable-client.ts'), "'./client.ts'", "'./asking.ts'");
     this.write(`${LAB}/durable-client.ts`, durable);
   }
 
@@ -53,10 +54,7 @@ export class Course {
 
   /** Changes one thing in a file: what was there must be there. */
   change(file: string, from: string | RegExp, to: string): void {
-    const before = this.read(file);
-    const after = before.replace(from, to);
-    if (after === before) throw new Error(`${file} has nothing like ${String(from)}`);
-    this.write(file, after);
+    editFile(this.path(file), from, to);
   }
 
   /**
