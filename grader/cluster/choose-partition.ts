@@ -1,11 +1,11 @@
 import type { NodeId } from '#harness';
 
-/** A node of a running cluster, as far as it is known. */
+/** A node in a running cluster, with the group and state that it last reported. */
 export type KnownNode = { readonly id: NodeId; readonly group: string; readonly state: string };
 
 /**
- * Where to cut the network so that there is most to see: the leader of the largest group keeps as
- * many others of it as make no majority, and everybody else is on the other side.
+ * Chooses an instructive partition. One side is the biggest possible minority of the largest
+ * replica group, including its leader. All other nodes are on the other side.
  */
 export function choosePartition(
   nodes: readonly KnownNode[],

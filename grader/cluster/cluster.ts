@@ -12,26 +12,26 @@ import { findFreeAddresses } from './free-ports.ts';
 import { NodeHandle, type NodeEnd } from './node-handle.ts';
 
 export type ClusterOptions = {
-  /** In grader/labs: the `cluster.ts` of this folder says what its nodes do. */
+  /** A folder in grader/labs. Its `cluster.ts` defines how to run the nodes. */
   readonly lab: Pick<Lab, 'folder'>;
-  /** The text of the program's bundle. */
+  /** The program's bundled code. */
   readonly code: string;
-  /** Holds a folder for each node, with its disk and its trace. */
+  /** The data folder. Each node stores its disk and trace in a subfolder. */
   readonly folder: string;
   readonly roles: NodeRoles;
   readonly slower?: number;
-  /** Each fsync takes so much longer. */
+  /** Extra latency added to each fsync. */
   readonly diskLatency?: Millis;
-  /** Whether the nodes write down what happens; they do unless you say so. */
+  /** Whether the nodes write trace files. Defaults to true. */
   readonly keepsTrace?: boolean;
-  /** Change the program of the nodes on its way: tests take a safeguard out of it. */
+  /** esbuild plugins for bundling the node process. Tests use them to remove a safeguard. */
   readonly plugins?: readonly Plugin[];
-  /** A node has ended without being killed. */
+  /** Called when a node's process exits, unless this cluster killed it. */
   readonly onFailure: (node: NodeId, end: NodeEnd) => void;
   readonly onDelay?: (node: NodeId, ms: Millis) => void;
 };
 
-/** The nodes of a lab as processes of this machine. */
+/** Runs a lab's nodes as local processes. */
 export class Cluster {
   readonly nodes: readonly NodeId[];
   readonly #options: ClusterOptions;
@@ -55,7 +55,7 @@ export class Cluster {
     }
   }
 
-  /** Starts all nodes. Each program begins when all of them are listening. */
+  /** Starts all nodes. Their programs don't run until every node is listening. */
   static async start(options: ClusterOptions): Promise<Cluster> {
     const source = nodeProcessSource(options.lab.folder);
     const [folder, addresses] = await Promise.all([
@@ -102,14 +102,14 @@ export class Cluster {
     return path.join(this.#options.folder, node);
   }
 
-  /** The process of a node, if it has one. */
+  /** Returns the node's process, or undefined if the node is down. */
   get(node: NodeId): NodeHandle | undefined {
     return this.#running.get(node);
   }
 
   /**
-   * Calls a function of what the program's `start` returned. Resolves with undefined if the node is
-   * down, or ends first: then it may have been executed, or not.
+   * Calls a method on the object that the program's `start` returned. Resolves to undefined if the
+   * node is down or exits before replying, in which case the call may or may not have run.
    */
   async invoke(
     node: NodeId,
@@ -119,12 +119,12 @@ export class Cluster {
     return this.#running.get(node)?.invoke(method, args);
   }
 
-  /** `kill -9`. Resolves when the process has gone. */
+  /** Sends SIGKILL, and resolves once the process has exited. */
   async kill(node: NodeId): Promise<void> {
     await this.#running.get(node)?.kill();
   }
 
-  /** Starts a node that is down, in the folder of its former lives. */
+  /** Restarts a node with its existing disk. Does nothing if the node is running. */
   async restart(node: NodeId): Promise<void> {
     if (this.#running.has(node)) return;
     const handle = this.#spawn(node);
@@ -134,13 +134,13 @@ export class Cluster {
     await handle.started;
   }
 
-  /** The nodes that a partition keeps from this one. */
+  /** Lists the nodes that `node` can't reach in the current partition. */
   #othersThan(node: NodeId): NodeId[] {
     const isOther = this.#sides.some((side) => side.includes(node));
     return isOther ? this.#sides.filter((side) => !side.includes(node)).flat() : [];
   }
 
-  /** From now on nothing passes between two of these sides. Without any, the network is whole. */
+  /** Blocks all messages between the given sides. With no arguments, heals the partition. */
   partition(...sides: readonly (readonly NodeId[])[]): void {
     this.#sides = sides;
     for (const [node, handle] of this.#running) handle.cutOff(this.#othersThan(node));

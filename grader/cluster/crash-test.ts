@@ -1,7 +1,7 @@
 /**
- * Kills the processes of a cluster while a client writes, and in the end all of them in one moment
- * in which nothing can be saved any more. Whoever has acknowledged a write before it was durable
- * loses it then.
+ * Tests durability by killing servers one at a time while a client writes. Finally, it hangs every
+ * server's disk and kills them all at once, so a program that acknowledges writes before they are
+ * durable loses data.
  */
 import { setTimeout as wait } from 'node:timers/promises';
 import { deferred, type Millis, type NodeId } from '#harness';
@@ -10,23 +10,23 @@ import { Cluster, type ClusterOptions } from './cluster.ts';
 import type { NodeEnd } from './node-handle.ts';
 
 const CHECK_EVERY: Millis = 20;
-/** Without a leader, servers elect another one in this time. */
+/** The time allowed for electing a new leader. */
 const MAX_ELECTION: Millis = 2000;
-/** So long after the last acknowledgment, nobody waits for another one. */
+/** The test gives up if no write is acknowledged for this long. */
 const MAX_SILENCE: Millis = 120_000;
 
 export type CrashTestOptions = Omit<ClusterOptions, 'roles' | 'onFailure'> & {
   readonly test: CrashTest;
-  /** At least so many writes are acknowledged … */
+  /** The minimum number of writes to complete. */
   readonly writes: number;
-  /** … while so many processes are killed, one after another. */
+  /** The number of single-server kills to spread over those writes. */
   readonly kills: number;
   readonly onProgress: (progress: CrashTestProgress) => void;
 };
 
 export type CrashTestProgress = { readonly acknowledged: number; readonly kills: number };
 
-/** The test has come to no end. */
+/** Why the test couldn't finish. */
 export type CrashTestFailure =
   | { readonly kind: 'ended'; readonly node: NodeId; readonly end: NodeEnd }
   | { readonly kind: 'silence'; readonly ms: Millis };
@@ -51,12 +51,12 @@ class CrashTestRun {
     });
   }
 
-  /** Never resolves when the test is over: so nobody goes on. */
+  /** Never resolves if called after the test has ended, which stops any remaining loops. */
   #sleep(ms: Millis): Promise<void> {
     return this.#isOver ? new Promise(() => {}) : wait(ms);
   }
 
-  /** Since the last acknowledgment. */
+  /** Time since the last acknowledged write. */
   get silence(): Millis {
     return performance.now() - this.#lastAcknowledged;
   }
@@ -87,7 +87,7 @@ class CrashTestRun {
 
   // ---- Kills ----
 
-  /** The leader, and one that does not lead, in turn. */
+  /** Alternates between leaders and non-leaders. */
   #chooseVictim(kill: number): NodeId {
     const { servers } = this.#options.test;
     const isLeader = (node: NodeId) => this.#cluster.get(node)?.row?.state === 'leader';
@@ -100,12 +100,12 @@ class CrashTestRun {
     await Promise.all(nodes.map((node) => this.#cluster.kill(node)));
     this.#kills += nodes.length;
     this.#reportProgress();
-    // Nothing is started any more when the test is over.
+    // Stops here if the test has ended, so that no new processes are started.
     await this.#sleep(0);
     await Promise.all(nodes.map((node) => this.#cluster.restart(node)));
   }
 
-  /** One after another, each in the moment of an acknowledgment. */
+  /** Kills and restarts one server at a time, each right after a write is acknowledged. */
   async #killEach(): Promise<void> {
     const { writes, kills } = this.#options;
     for (let kill = 0; kill < kills; kill++) {
@@ -114,21 +114,24 @@ class CrashTestRun {
     }
   }
 
-  /** Until a write is acknowledged, or none can be: all who must save something wait for that. */
+  /**
+   * Waits until a write is acknowledged, all servers are blocked on their disks, or an election's
+   * worth of time has passed since the first one blocked.
+   */
   async #untilDecided(disks: () => readonly (string | undefined)[]): Promise<void> {
     const { slower = 1 } = this.#options;
     const before = this.#acknowledged;
     let left = MAX_ELECTION * slower;
     while (this.#acknowledged === before && left > 0 && disks().some((disk) => disk !== 'blocks')) {
       await this.#sleep(CHECK_EVERY);
-      // The others may still elect a leader without the first one that waits.
+      // Once one server blocks, give the others time to elect a leader without it.
       if (disks().includes('blocks')) left -= CHECK_EVERY;
     }
   }
 
   /**
-   * All at once, when no disk takes anything any more: what is acknowledged now, nothing but memory
-   * holds.
+   * Hangs every server's disk, starts more writes, and then kills all servers at once. Any write
+   * acknowledged while the disks hang exists only in memory.
    */
   async #killAll(): Promise<void> {
     const { servers } = this.#options.test;
@@ -148,7 +151,8 @@ class CrashTestRun {
   async run(): Promise<void> {
     const { writes } = this.#options;
     let hasKillsLeft = true;
-    // A kill waits for an acknowledgment, and restarts may take longer than all the writes.
+    // Keep writing until the last kill: each kill waits for an acknowledgment, and the planned
+    // writes may all finish during a restart.
     const needsWrite = (): boolean => this.#begun < writes || hasKillsLeft;
     const writing = this.#haveWorkers(async (worker) => {
       while (needsWrite()) await this.#write(worker);
@@ -161,7 +165,7 @@ class CrashTestRun {
   }
 }
 
-/** Runs the test in a folder, where the traces of the nodes stay. Nothing else of it is left. */
+/** Runs the crash test and then stops all nodes. Their traces remain in `options.folder`. */
 export async function runCrashTest(
   options: CrashTestOptions,
 ): Promise<CrashTestFailure | undefined> {

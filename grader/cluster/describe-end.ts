@@ -3,7 +3,7 @@ import { escapeControlChars } from '../engine/base/escape-control-chars.ts';
 import type { SourceLocation } from '../engine/loader/stack-mapper.ts';
 import type { NodeEnd } from './node-handle.ts';
 
-/** Says why a node has ended by itself: its disk, its port, or a line of its program. */
+/** Explains why a node exited unexpectedly, such as a disk error or an exception in its code. */
 export function describeEnd(
   node: NodeId,
   end: NodeEnd,

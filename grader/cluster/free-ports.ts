@@ -5,8 +5,8 @@ import type { Addresses } from '../../labs/harness/real/index.ts';
 const HOST = '127.0.0.1';
 
 /**
- * Below the ports that systems give to those who connect. Of those, one could be taken while its
- * node is down; it could even be given to somebody who looks for that node, and then finds itself.
+ * Stay below the ephemeral port range. While a node is down, the OS could assign an ephemeral port
+ * to an outgoing connection. A peer that is dialing the node could even connect to itself.
  */
 const FIRST_PORT = 15_000;
 const LAST_PORT = 32_000;
@@ -28,9 +28,9 @@ async function holdFreePort(): Promise<{ readonly port: number; readonly server:
   }
 }
 
-/** An address on this machine for each node, at ports that nobody uses now. */
+/** Picks a loopback address with a currently unused port for each node. */
 export async function findFreeAddresses(nodes: readonly NodeId[]): Promise<Addresses> {
-  // All are held until the last is found, so that no port is found twice.
+  // Keep every port bound until all are chosen, so that no two nodes get the same one.
   const held = await Promise.all(nodes.map(holdFreePort));
   const close = ({ server }: { readonly server: net.Server }): Promise<void> =>
     new Promise((resolve) => {

@@ -8,7 +8,10 @@ import { LABS, type Lab } from '../labs/index.ts';
 export const hasCluster = (lab: Lab): boolean =>
   fs.existsSync(path.join(gradingFolder(lab), 'cluster.ts'));
 
-/** What a lab says of its nodes as processes. @throws UsageError if it says nothing */
+/**
+ * Loads a lab's `cluster.ts`.
+ * @throws UsageError if the lab can't run as a cluster
+ */
 export async function loadClusterLab(lab: Lab): Promise<ClusterLab> {
   if (!hasCluster(lab)) {
     const names = LABS.filter(hasCluster).map(({ id }) => id);

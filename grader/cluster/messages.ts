@@ -1,4 +1,4 @@
-/** What a cluster and the processes of its nodes tell each other. */
+/** The IPC messages between a cluster's parent process and its node processes. */
 import type { Bug, Millis, NodeId, Plain } from '#harness';
 import type { Addresses, RealNode } from '../../labs/harness/real/index.ts';
 import type { NodeRow } from '../kit/cluster-lab.ts';
@@ -12,13 +12,13 @@ export type StartNode = {
   readonly slower: number;
   readonly diskLatency: Millis;
   readonly keepsTrace: boolean;
-  /** The file with the program's bundle. */
+  /** The path to the bundled program. */
   readonly program: string;
 };
 
 export type ToNode =
   | StartNode
-  /** All others are listening: the program may start. */
+  /** Tells the node to start its program. Sent once the nodes are listening. */
   | { readonly type: 'go' }
   | {
       readonly type: 'invoke';
@@ -26,7 +26,7 @@ export type ToNode =
       readonly method: string;
       readonly args: readonly Plain[];
     }
-  /** From now on the node's disk writes nothing more. */
+  /** Makes all further disk writes hang. */
   | { readonly type: 'hang-disk' }
   | { readonly type: 'cut-off'; readonly nodes: readonly NodeId[] };
 
@@ -40,8 +40,8 @@ export type FromNode =
       readonly memory: number;
       readonly disk: RealNode['disk'];
     }
-  /** The machine gave the process no time for so many ms. */
+  /** The process was stalled for `ms`, for example because the machine is overloaded. */
   | { readonly type: 'delayed'; readonly ms: Millis }
-  /** It ends now, and says why: in a sentence, or by what its program threw. */
+  /** Sent just before exiting: `failed` has an error message, `bug` the program's exception. */
   | { readonly type: 'failed'; readonly text: string }
   | { readonly type: 'bug'; readonly where: string; readonly error: Bug };

@@ -1,4 +1,4 @@
-/** What the pages load: styles, scripts, pictures. */
+/** Builds the site's shared stylesheet, scripts and icon. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { build, transform } from 'esbuild';
@@ -7,10 +7,10 @@ import type { SearchSection } from './search-section.ts';
 
 const readFile = (file: string): string => fs.readFileSync(path.join(ROOT, file), 'utf8');
 
-/** Later rules win: what holds on small screens and on paper comes last. */
+/** Order matters: the small-screen and print styles come last so that they override the rest. */
 const STYLES = ['frame', 'text', 'pseudocode', 'front-page', 'search', 'screens'];
 
-/** The colours are those of the run diagram. */
+/** Concatenates the stylesheets, starting with the color palette shared with the run diagram. */
 const readStyle = (): string =>
   ['grader/viewer/page/colours.css', ...STYLES.map((name) => `grader/site/page/${name}.css`)]
     .map(readFile)
@@ -36,7 +36,10 @@ async function bundleScripts(): Promise<Record<(typeof SCRIPTS)[number], string>
   return { site: textOf('site'), search: textOf('search'), reload: textOf('reload') };
 }
 
-/** The files of `assets/`, by name. @param sections what the search finds */
+/**
+ * Builds the shared files in `assets/`, keyed by path.
+ * @param sections the content for the search index
+ */
 export async function createAssets(
   sections: readonly SearchSection[],
 ): Promise<ReadonlyMap<string, string>> {
@@ -46,7 +49,7 @@ export async function createAssets(
     ['assets/site.css', style.code],
     ['assets/icon.svg', readFile('grader/site/page/icon.svg')],
     ['assets/site.js', site],
-    // A page that lies on a disk may load a script, but no data.
+    // Inline the data, because a page opened from `file:` can load scripts but can't fetch JSON.
     ['assets/search.js', `const COURSE_SECTIONS=${JSON.stringify(sections)};\n${search}`],
     ['assets/reload.js', reload],
   ]);

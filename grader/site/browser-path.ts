@@ -1,4 +1,4 @@
-/** The notes are written for a terminal. Here their steps and commands become links. */
+/** Turns the steps and terminal commands in notes and assignments into links to site pages. */
 import type { SitePage } from './course.ts';
 import { copyToken, createFinished, editWords, isInside, replaceMatches } from './edit-tokens.ts';
 import { linkGlossary } from './glossary-links.ts';
@@ -7,7 +7,7 @@ import type { Token } from './markdown.ts';
 import { findRecordedRun, namePlay, type PlayAddresses } from './play-addresses.ts';
 import { findLabPage, findStepAddress } from './step-address.ts';
 
-/** What the site has in the place of a terminal. */
+/** The pages and figures that a terminal command can be linked to. */
 export type SitePlaces = { readonly pages: readonly SitePage[]; readonly plays: PlayAddresses };
 
 const NEEDS_TERMINAL = html` <small class="terminal">needs a terminal</small>`;
@@ -18,17 +18,17 @@ export const isNowDo = ({ type, content }: Token): boolean =>
 const isCommandBlock = ({ type, info, content }: Token): boolean =>
   type === 'fence' && info === '' && /^(npm|npx|git) /m.test(content);
 
-/** The commands of a block, without the remarks beside them. */
+/** Lists the `npm run` commands in a code block, without their trailing descriptions. */
 export const listCommands = (token: Token): string[] =>
   isCommandBlock(token) ? (token.content.match(/^npm run( \S+)+/gm) ?? []) : [];
 
-/** The play that a command shows, unless the command asks for more than a figure does. */
+/** Returns the play (demo) that a command runs, unless it has flags that figures don't support. */
 export function findPlay(command: string): string | undefined {
   const [, run] = /^npm run play (lab\d(?: -- --story \S+)?)$/.exec(command) ?? [];
   return run && namePlay(run);
 }
 
-/** The page that does what a command does. */
+/** Returns the URL of the page that is equivalent to a command, if there is one. */
 function findAddress(command: string, { pages, plays }: SitePlaces): string | undefined {
   const [, name, word = '', flags] = /^npm run (\S+) ?(\S*)( .*)?$/.exec(command) ?? [];
   if (name === 'play') return plays.get(findPlay(command) ?? '');
@@ -41,7 +41,7 @@ function findAddress(command: string, { pages, plays }: SitePlaces): string | un
 const findRules = (command: string, { lab }: SitePage, { pages }: SitePlaces): string | undefined =>
   command.startsWith('npm run explain') ? findLabPage(pages, lab?.id, 'rules')?.file : undefined;
 
-/** "Now do A1" opens that step. */
+/** Links phrases such as "Now do A1" to their steps. */
 const linkSteps = (tokens: readonly Token[], { lab }: SitePage, { pages }: SitePlaces): Token[] =>
   editWords(tokens, (word, before, text) => {
     if (word.type !== 'text' || !isNowDo(text) || !isInside(before, 'strong')) return undefined;
@@ -51,7 +51,10 @@ const linkSteps = (tokens: readonly Token[], { lab }: SitePage, { pages }: SiteP
     });
   });
 
-/** A command in a text leads to its page. If it has none, or edits a play, it needs a terminal. */
+/**
+ * Links inline commands to their equivalent pages. Labels a paragraph "needs a terminal" if one of
+ * its commands has no such page, or if it asks the reader to edit a play's source file.
+ */
 function linkCommands(tokens: readonly Token[], page: SitePage, places: SitePlaces): Token[] {
   const needTerminal = new Set<string>();
   const linked = editWords(tokens, (word, _, text) => {
@@ -71,7 +74,7 @@ function linkCommands(tokens: readonly Token[], page: SitePage, places: SitePlac
 
 const ASKS_FOR_EDIT = /Now do|Predict, then run|\b(change|edit|open|set|give|replace)\b/i;
 
-/** The plays whose figures come before the next heading. */
+/** Lists the plays that have a figure between token `from` and the next heading. */
 function listFollowingPlays(tokens: readonly Token[], from: number): string[] {
   const end = tokens.findIndex(({ type }, index) => index > from && type === 'heading_open');
   const runs = tokens
@@ -88,13 +91,16 @@ function renderWay(command: string, href: string): Html {
   return html`<a href="${href}">${words}</a>`;
 }
 
-/** A block of commands gives way to its figures, or leads to its pages, or names the terminal. */
+/**
+ * Removes each command block whose runs all appear as figures later in the section. Other command
+ * blocks get links to the equivalent pages, or a "needs a terminal" label.
+ */
 function replaceBlocks(tokens: readonly Token[], places: SitePlaces): Token[] {
   return tokens.flatMap((token, index) => {
     if (!isCommandBlock(token)) return token;
     const lines = token.content.trim().split('\n');
     const following = listFollowingPlays(tokens, index);
-    // Each figure names its command itself.
+    // A figure's caption already shows its command, which makes the block redundant.
     const isFollowing = (line: string): boolean =>
       following.some((play) => places.plays.get(play) === (findAddress(line, places) ?? ''));
     if (lines.every(isFollowing)) return [];
@@ -110,7 +116,7 @@ function replaceBlocks(tokens: readonly Token[], places: SitePlaces): Token[] {
   });
 }
 
-/** The text of a note or an assignment, for a reader who may have no terminal. */
+/** Adapts a note or an assignment for readers without a terminal, and links glossary terms. */
 export function leadThroughSite(
   tokens: readonly Token[],
   page: SitePage,

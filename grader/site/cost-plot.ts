@@ -1,4 +1,4 @@
-/** Two costs of a scenario against each other: the limits, the reference, and the student. */
+/** Plots two of a scenario's costs, comparing the student with the reference and the limits. */
 import { readCostRecord } from '../engine/saved/cost-record.ts';
 import { readSuite } from '../engine/suites/suite.ts';
 import { formatCostTitle, formatCostValue, type Cost, type Measurements } from '../kit/costs.ts';
@@ -9,7 +9,7 @@ export type CostPlot = {
   readonly scenario: string;
   readonly x: Cost;
   readonly y: Cost;
-  /** The student's programs that have passed, oldest first. */
+  /** The costs of the student's passing versions, oldest first. */
   readonly own: readonly Point[];
 };
 
@@ -18,7 +18,7 @@ type Point = readonly [x: number, y: number];
 const [WIDTH, HEIGHT] = [480, 280];
 const [LEFT, RIGHT, TOP, BOTTOM] = [64, WIDTH - 24, 16, HEIGHT - 44];
 
-/** What the manifest wants plotted, if it wants anything. */
+/** Loads the data for the plot that the lab's manifest defines, if any. */
 export async function readCostPlot(lab: Lab): Promise<CostPlot | undefined> {
   const { plot } = lab;
   if (!plot) return undefined;
@@ -30,7 +30,7 @@ export async function readCostPlot(lab: Lab): Promise<CostPlot | undefined> {
   return x && y && { scenario: plot.scenario, x, y, own };
 }
 
-/** Round numbers from 0 to a little beyond the largest value. */
+/** Chooses round axis ticks from 0 to a little past the largest value. */
 function chooseTicks(values: readonly (number | undefined)[]): number[] {
   const end = 1.1 * values.reduce<number>((most, value) => Math.max(most, value ?? 0), 1);
   const power = 10 ** Math.floor(Math.log10(end / 5));
@@ -70,7 +70,7 @@ export function renderCostPlot(plot: CostPlot): Html {
     html`<text class="${kind}" x="${left}" y="${down}">${words}</text>`;
   const dot = (kind: string, [across, up]: Point): Html =>
     html`<circle class="${kind}" cx="${toX(across)}" cy="${toY(up)}" r="5" />`;
-  // The two names stand on different sides, because the two dots may be at one place.
+  // `shift` puts one label above its dot and the other below, since the dots may coincide.
   const name = (kind: string, point: Point, words: string, shift: number): Html[] => [
     dot(kind, point),
     text('middle', toX(point[0]), toY(point[1]) + shift, words),

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { WORKSPACE } from '../engine/paths.ts';
 import { LABS } from '../labs/index.ts';
 
-/** Where the site looks: folders with all that is directly in them. */
+/** The folders to check for changes. Subfolders aren't checked. */
 const FOLDERS = [
   '.',
   '.grades',
@@ -28,5 +28,5 @@ function describeFolder(folder: string): string {
     .join(' ');
 }
 
-/** Another text whenever something has changed that the site shows. */
+/** Returns a fingerprint of file modification times, for detecting when to rebuild the site. */
 export const describeCourseState = (): string => FOLDERS.map(describeFolder).join('\n');

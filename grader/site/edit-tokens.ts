@@ -1,4 +1,4 @@
-/** A page is rendered more than once, so every edit of its tokens makes copies. */
+/** Helpers for editing Markdown tokens. They make copies, since a page is rendered repeatedly. */
 import type { Html } from './html.ts';
 import type { Token } from './markdown.ts';
 
@@ -8,15 +8,16 @@ export const copyToken = (token: Token, changes: Partial<Token> = {}): Token =>
     ...changes,
   });
 
-/** The type of a token whose content is HTML of the site, with links that are resolved already. */
+/** The token type for HTML that is output verbatim, because its links are already resolved. */
 export const FINISHED = 'finished_html';
 
 export const createFinished = (beside: Token, { text }: Html): Token =>
   copyToken(beside, { type: FINISHED, content: text, children: null });
 
 /**
- * Replaces the words of all texts but headings, and leaves links as they are.
- * @param edit is given the tokens of the text that stand before the word, too
+ * Applies `edit` to every inline token outside headings and links.
+ * @param edit receives the token, its preceding siblings and its parent. Returns replacement
+ * tokens, or undefined to keep the token
  */
 export function editWords(
   tokens: readonly Token[],
@@ -35,7 +36,7 @@ export function editWords(
 export const isInside = (before: readonly Token[], mark: 'link' | 'strong'): boolean =>
   before.findLast(({ type }) => type.startsWith(`${mark}_`))?.type === `${mark}_open`;
 
-/** Puts HTML in the place of each match in a text, unless `render` has none for it. */
+/** Replaces each match in a text token with HTML, except where `render` returns undefined. */
 export function replaceMatches(
   word: Token,
   pattern: RegExp,

@@ -1,7 +1,7 @@
 import { buildFigures } from './figures/build.ts';
 import { buildGame } from './game/build.ts';
 
-/** The live figures and the game, by their names in the folder of the site. */
+/** Builds the assets for the interactive figures and the game, keyed by path within the site. */
 export async function createFigureFiles(
   options: Parameters<typeof buildFigures>[0],
 ): Promise<ReadonlyMap<string, string>> {

@@ -1,4 +1,4 @@
-/** "First ten minutes" of an assignment is for a terminal. The site puts its own way before it. */
+/** Adds browser instructions above the terminal ones in an assignment's "First ten minutes". */
 import { findPlay, type SitePlaces } from './browser-path.ts';
 import type { SitePage } from './course.ts';
 import { createFinished } from './edit-tokens.ts';
@@ -8,10 +8,10 @@ import { findLabPage, findStepAddress } from './step-address.ts';
 
 export const FIRST_MINUTES = 'First ten minutes';
 
-/** A section of a note, but not of the first one, which is about the terminal. */
+/** Matches a link to a section of any note except note 00, which is about using the terminal. */
 const NOTE_SECTION = /\bnotes\/(?!00)((\d\d)-[\w-]+)\.md(#.+)$/;
 
-/** What the section says to read and to watch, in its order. */
+/** Lists the notes to read and the runs to watch, in the order that the section mentions them. */
 function listPreparations(words: readonly Token[], { pages, plays }: SitePlaces): Html[] {
   return words.flatMap((word, i) => {
     const [, note, number, anchor] = NOTE_SECTION.exec(String(word.attrGet('href'))) ?? [];

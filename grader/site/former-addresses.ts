@@ -1,9 +1,9 @@
-/** Keeps the addresses of pages whose files have moved: bookmarks and handouts still name them. */
+/** Keeps old URLs working after a file moves, since bookmarks and handouts still link to them. */
 import { readSource } from './course.ts';
 import { html } from './html.ts';
 import { sourcePageName, type SiteLinks } from './links.ts';
 
-/** Where a file was, and where its text is now. */
+/** Maps each file's old path to the current location of its content. */
 const MOVED: Readonly<Record<string, string>> = {
   'docs/class.md': 'docs/instructors/submissions.md',
   'docs/limits.md': 'docs/limits.md',
@@ -19,7 +19,9 @@ const MOVED: Readonly<Record<string, string>> = {
   'notes/instructors/suites.md': 'docs/instructors/suites.md',
 };
 
-/** Each former address with today's. `links` learns of the pages that these need. */
+/**
+ * Lists pairs of old and current URLs. Also registers the targets in `links`, so they get built.
+ */
 export function findFormerAddresses(links: SiteLinks): [former: string, present: string][] {
   const { resolve } = links.of({});
   // A workspace leaves some of these files out, so there is nothing to redirect to.
@@ -28,7 +30,7 @@ export function findFormerAddresses(links: SiteLinks): [former: string, present:
     .map(([former, now]) => [sourcePageName(former), resolve(now)]);
 }
 
-/** Leads to a section of another page. A whole page is copied instead, so that its anchors work. */
+/** Renders a redirect to a section. Pages that moved whole are copied instead, to keep anchors. */
 export const renderForwarding = (address: string): string =>
   html`<!doctype html>
     <html lang="en">
@@ -45,7 +47,7 @@ export const renderForwarding = (address: string): string =>
       </body>
     </html>`.text;
 
-/** Adds an empty element with each old anchor of a page to the heading that has replaced it. */
+/** Keeps links to renamed headings working by inserting an empty element for each old anchor. */
 export function addAnchorRedirects(page: string, source: string | undefined): string {
   const rows = readSource('grader/site/anchor-redirects.txt').split(/\r?\n/);
   const pairs = rows.flatMap((row) =>

@@ -1,4 +1,4 @@
-/** The front page: one sentence, the first level of the game, one button, and then the labs. */
+/** The front page: a short description, the game's first level, a call to action, and the labs. */
 import { EXAMPLE_PAGE, type Chapter, type SitePage } from './course.ts';
 import { renderGame } from './game/game-page.ts';
 import { GAME_PAGE } from './game/level.ts';
@@ -16,7 +16,7 @@ type Invitation = {
   readonly remark: Html;
 };
 
-/** The one thing to do next. The page's script knows better, if the editor has been used. */
+/** Chooses the call to action. The page's script overrides it if the editor has saved progress. */
 function chooseInvitation({ labs, current }: Progress, pages: readonly SitePage[]): Invitation {
   const open = findUnfinishedLab(
     labs.filter(({ isTaken }) => isTaken),
@@ -27,7 +27,7 @@ function chooseInvitation({ labs, current }: Progress, pages: readonly SitePage[
   if (current && open) {
     const { id } = open.lab;
     const step = findStepToShow(open.status);
-    // This student's code is in files, and not in the editor.
+    // This student works in local files, so link to the assignment instead of the editor.
     const withoutEditors = pages.filter(({ kind }) => kind !== 'editor');
     return {
       href: findStepAddress(withoutEditors, id, step),
@@ -65,7 +65,7 @@ function renderMore(pages: readonly SitePage[], repository: string | undefined):
     ${repository && html`<pre class="command" tabindex="0"><code>${clone}</code></pre>`}`;
 }
 
-/** @param repository where students get the course */
+/** @param repository the URL that students clone the course from */
 export async function renderFrontPage(
   progress: Progress,
   chapters: readonly Chapter[],

@@ -1,11 +1,11 @@
-/** Links the words of the course to their entries in the glossary. */
+/** Links technical terms to their glossary entries. */
 import type { SitePage } from './course.ts';
 import { editWords, isInside, replaceMatches } from './edit-tokens.ts';
 import { html, type Html } from './html.ts';
 import type { Token } from './markdown.ts';
 import { findSections } from './search-sections.ts';
 
-/** Only words with one meaning: a *term*, a *link* or an *index* is often something else. */
+/** The terms to link. Ambiguous words such as "term", "link" and "index" are left out. */
 export const GLOSSARY_WORDS: readonly string[] = [
   'node',
   'datagram',
@@ -35,7 +35,7 @@ export const GLOSSARY_WORDS: readonly string[] = [
   'version vector',
 ];
 
-/** In small letters only: *Node* is the program that runs the course. */
+/** Matches lowercase only, because "Node" usually means Node.js. */
 const WORD = new RegExp(`(?<![\\w-])(${GLOSSARY_WORDS.join('|')})s?(?![\\w-])`, 'g');
 
 type Entry = ReturnType<typeof findSections>[number];
@@ -48,7 +48,7 @@ function renderTerm({ file }: SitePage, { anchor, text }: Entry, word: string): 
   return html`<a class="term" href="${file}#${anchor}" title="${meaning}">${word}</a>`;
 }
 
-/** The words with which a report speaks of any lab. */
+/** Glossary terms that appear in the grading reports for every lab. */
 export const REPORT_WORDS: readonly string[] = ['scenario', 'seed', 'fault', 'node', 'calm'];
 
 export function renderReportWords(pages: readonly SitePage[]): Html[] {
@@ -59,7 +59,7 @@ export function renderReportWords(pages: readonly SitePage[]): Html[] {
     .map((entry, i) => html`${i > 0 ? ',' : ''} ${renderTerm(glossary, entry, entry.heading)}`);
 }
 
-/** Each word is linked where it comes first. In bold, the text explains the word itself. */
+/** Links the first occurrence of each term, unless it's in bold, which marks a definition. */
 export function linkGlossary(tokens: readonly Token[], pages: readonly SitePage[]): Token[] {
   const glossary = findGlossary(pages);
   if (!glossary?.text) return [...tokens];

@@ -2,7 +2,7 @@ import { SugarHigh, tokenize } from 'sugar-high/core';
 import * as typescript from 'sugar-high/lang/typescript';
 import { html, type Html } from './html.ts';
 
-/** The words that have a colour, and its class. All others are text: this keeps pages small. */
+/** CSS classes by token type. Other tokens are left as plain text to keep the pages small. */
 const CLASSES: Readonly<Record<string, string>> = {
   keyword: 'k',
   string: 's',
@@ -10,7 +10,7 @@ const CLASSES: Readonly<Record<string, string>> = {
   class: 't',
 };
 
-/** TypeScript with a `span` around each piece that has a colour. */
+/** Highlights TypeScript code by wrapping tokens in `span` elements. */
 export function highlightCode(code: string): Html {
   const pieces: { name: string | undefined; text: string }[] = [];
   for (const [type, text] of tokenize(code, typescript)) {

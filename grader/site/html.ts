@@ -1,6 +1,6 @@
 import { escapeHtml } from '../viewer/file/escape-html.ts';
 
-/** Text that is HTML already. */
+/** A string of HTML that must not be escaped again. */
 export class Html {
   readonly text: string;
 
@@ -17,12 +17,12 @@ const toText = (part: Part): string => {
   return typeof part === 'object' ? part.map(toText).join('') : escapeHtml(String(part));
 };
 
-/** Readers of the source need the indentation, and readers of the page do not. */
+/** Strips the template's source indentation, which the output doesn't need. */
 const withoutIndents = (text: string): string => text.replace(/\n\s+/g, '\n');
 
 /**
- * A template whose parts are escaped, unless they are HTML themselves. Write whole elements: the
- * formatter closes what is open.
+ * A template tag that escapes interpolated values unless they are `Html`. Write complete elements
+ * in each template, because the code formatter closes any open tags.
  */
 export const html = (texts: TemplateStringsArray, ...parts: readonly Part[]): Html =>
   new Html(String.raw({ raw: texts.map(withoutIndents) }, ...parts.map(toText)));

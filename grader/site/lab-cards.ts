@@ -1,4 +1,4 @@
-/** The labs on the front page, with what `.grades/` says of them. */
+/** Renders the front page's lab cards, with the student's progress from `.grades/`. */
 import type { Part } from '../labs/index.ts';
 import { readCostPlot, renderCostPlot } from './cost-plot.ts';
 import { readSource, type Chapter, type SitePage } from './course.ts';
@@ -7,7 +7,7 @@ import { pointsOf, type LabProgress, type Progress } from './progress.ts';
 import { STEP_LOOKS } from './editor/text/step-looks.ts';
 import { findLabPage, findStepAddress } from './step-address.ts';
 
-/** The steps of a part: form, colour and words say how far each is. */
+/** Renders a part's steps. Each step's status is conveyed by its border, color and text. */
 function renderPart(part: Part, { lab, status }: LabProgress, pages: readonly SitePage[]): Html {
   const marks = status.steps
     .filter((step) => step.part === part)
@@ -24,7 +24,7 @@ function renderPart(part: Part, { lab, status }: LabProgress, pages: readonly Si
   </li>`;
 }
 
-/** The points of a lab that has been begun. */
+/** Renders a lab's score, if the student has started the lab. */
 function renderPoints(one: LabProgress): Html | undefined {
   const { lab, points, status } = one;
   const { next, startedParts, isComplete } = status;
@@ -38,7 +38,7 @@ function renderPoints(one: LabProgress): Html | undefined {
   </p>`;
 }
 
-/** What the table of labs in the README says that a student builds. */
+/** Extracts a lab's one-line summary from the table in the README. */
 function findSummary(folder: string): string | undefined {
   const row = readSource('README.md')
     .split('\n')

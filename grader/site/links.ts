@@ -6,12 +6,12 @@ import { EXAMPLE_PAGE, type SitePage } from './course.ts';
 import type { PlayAddresses } from './play-addresses.ts';
 import type { PageLinks } from './render-markdown.ts';
 
-/** These sections of the assignment do in a terminal what the site has a page for. */
+/** Matches the sections of Lab 1's assignment that the worked example page replaces. */
 const FIRST_EXERCISE = /^labs\/lab1-rpc\/README\.md#(first-ten-minutes|a-worked-example)$/;
 
 /**
- * `labs/harness/env.ts` has the page `labs-harness-env.ts.html`. No name begins with a dot: web
- * servers may hide it.
+ * Maps a path such as `labs/harness/env.ts` to its page, `labs-harness-env.ts.html`. Strips a
+ * leading dot, because web servers may hide dotfiles.
  */
 export const sourcePageName = (file: string): string =>
   `${file.replace(/^\./, '').replaceAll('/', '-')}.html`;
@@ -20,9 +20,9 @@ const isPicture = (file: string): boolean => /\.(png|svg|webp)$/.test(file);
 
 export const pictureName = (file: string): string => `assets/${path.posix.basename(file)}`;
 
-/** From links between files of the repository to links between pages. */
+/** Translates links between repository files into links between site pages. */
 export class SiteLinks {
-  /** Files that pages link to, although they are not pages of the course. */
+  /** Linked files that aren't course pages, mapped to the page to generate for each. */
   readonly sources = new Map<string, string>();
   readonly pictures = new Map<string, string>();
   readonly pages: readonly SitePage[];
@@ -31,7 +31,7 @@ export class SiteLinks {
 
   readonly #rules: ReadonlyMap<string, string>;
 
-  /** @param rules where each rule of a lab is explained, by `lab3 one-vote` */
+  /** @param rules the URL of each rule's explanation, with keys such as `lab3 one-vote` */
   constructor(
     pages: readonly SitePage[],
     rules: ReadonlyMap<string, string>,
@@ -46,19 +46,19 @@ export class SiteLinks {
     this.#pages = new Map(own);
   }
 
-  /** The links of one page. */
+  /** Returns the link resolver for a page. */
   of({ source = '', lab }: Pick<SitePage, 'source' | 'lab'>): PageLinks {
     return {
       resolve: (href) => this.#resolve(href, source),
       findRule: (word) => {
         const place = this.#rules.get(`${lab?.id} ${word}`);
-        // A handout may lack the lab whose rule it is.
+        // A handout may omit the lab that defines the rule.
         return this.pages.some(({ file }) => place?.startsWith(`${file}#`)) ? place : undefined;
       },
     };
   }
 
-  /** The links of a page whose text is shown within another page. */
+  /** Like `of`, but for text embedded in another page: `#anchor` links go to the original page. */
   elsewhere(page: SitePage): PageLinks {
     const { resolve, findRule } = this.of(page);
     return {
@@ -67,7 +67,7 @@ export class SiteLinks {
     };
   }
 
-  /** Where a link leads to that stands in the file `from`. */
+  /** Converts a link in the file `from` to a site URL. */
   #resolve(href: string, from: string): string {
     if (/^([a-z][a-z+.-]*:|\/\/|#)/i.test(href)) return href;
     const [, written = '', anchor = ''] = /^([^#]*)(#.*)?$/s.exec(href) ?? [];
@@ -76,7 +76,7 @@ export class SiteLinks {
     const isFirstExercise = from.startsWith('notes/') && FIRST_EXERCISE.test(target + anchor);
     if (hasExample && isFirstExercise) return EXAMPLE_PAGE;
     const page = this.#findPage(target);
-    // A workspace leaves files out. In a clone, `npm run check` tells the author of the dead link.
+    // Workspaces omit some files, so drop the link. In a clone, `npm run check` reports dead links.
     if (page === undefined) return HANDOUT ? '' : target;
     return page + anchor;
   }

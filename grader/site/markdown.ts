@@ -8,19 +8,18 @@ export type Link = { readonly href: string; readonly line: number };
 export type CodeFence = {
   readonly info: string;
   readonly content: string;
-  /** Lines, from 1: of the opening mark, and of the closing one. */
+  /** `open` and `close` are the 1-based line numbers of the opening and closing fences. */
   readonly open: number;
   readonly close: number;
 };
 
-/** A heading of a page: its mark is `h1` to `h6`. */
+/** A Markdown heading. `mark` is its HTML tag, from `h1` to `h6`. */
 export type Heading = { readonly mark: string; readonly text: string; readonly anchor: string };
 
 export type MarkdownPage = {
-  /** What it is made of, for a renderer. */
   readonly tokens: readonly Token[];
   readonly headings: ReadonlyMap<Token, Heading>;
-  /** The keys of the front matter; undefined if there is none. */
+  /** The front matter's fields, or undefined if the page has no front matter. */
   readonly front: ReadonlyMap<string, string> | undefined;
   readonly anchors: ReadonlySet<string>;
   readonly links: readonly Link[];
@@ -30,7 +29,7 @@ export type MarkdownPage = {
 export function parsePage(source: string): MarkdownPage {
   const text = source.replaceAll('\r\n', '\n');
   const block = /^---\n([\s\S]*?\n)?---\n/.exec(text);
-  // Blank lines in the place of the front matter keep every line number.
+  // Replace the front matter with blank lines to preserve line numbers.
   const blank = '\n'.repeat((block?.[0].split('\n').length ?? 1) - 1);
   const body = blank + text.slice(block?.[0].length ?? 0);
   const tokens = markdown.parse(body, {});
@@ -52,7 +51,7 @@ function parseFrontMatter(lines: string): ReadonlyMap<string, string> {
   );
 }
 
-/** The anchor that GitHub gives to a heading. */
+/** Converts a heading to an anchor the same way that GitHub does. */
 export const headingAnchor = (heading: string): string =>
   heading
     .trim()
@@ -60,7 +59,7 @@ export const headingAnchor = (heading: string): string =>
     .replace(/[^\p{L}\p{M}\p{N}\p{Pc}\- ]/gu, '')
     .replaceAll(' ', '-');
 
-/** The headings of a page. Of those with one name, all but the first get a number. */
+/** Assigns an anchor to each heading. Duplicates get a numeric suffix. */
 function nameHeadings(tokens: readonly Token[]): ReadonlyMap<Token, Heading> {
   const anchors = new Set<string>();
   const headings = new Map<Token, Heading>();
@@ -119,7 +118,7 @@ const findHtml = ({ type, content, children }: Token): string =>
 function findLinks(tokens: readonly Token[], lines: readonly string[]): Link[] {
   let [first, end] = [0, 0];
   return tokens.flatMap((token) => {
-    // A cell of a table does not know where it stands, but its row does.
+    // Table cells have no line numbers, so they inherit their row's.
     [first, end] = token.map ?? [first, end];
     const marked = (token.children ?? []).map(
       (child) => child.attrGet('href') ?? child.attrGet('src'),

@@ -1,4 +1,4 @@
-/** Where the notes show each play as a live figure. */
+/** Finds the URL of each play's interactive figure in the notes. */
 import type { SitePage } from './course.ts';
 import { parseRunName } from './figures/run/recorded-run.ts';
 import { NO_CHANGES } from './figures/run/run-changes.ts';
@@ -6,16 +6,16 @@ import { formatLink } from './figures/run/run-link.ts';
 import { loadPlays } from '../engine/run/plays.ts';
 import { LABS } from '../labs/index.ts';
 
-/** By `lab1 lost-reply`; the first play of a lab also by `lab1`. */
+/** URLs with keys such as `lab1 lost-reply`. A bare lab ID maps to the lab's first play. */
 export type PlayAddresses = ReadonlyMap<string, string>;
 
-/** @param run as it follows `npm run play`: `lab1 -- --story lost-reply` */
+/** Converts `npm run play` arguments, such as `lab1 -- --story lost-reply`, to a lookup key. */
 export function namePlay(run: string): string {
   const { lab, story } = parseRunName(run);
   return story === undefined ? lab : `${lab} ${story}`;
 }
 
-/** What a fence of a note has recorded, if it is a run. */
+/** Extracts the `run="…"` attribute from a code fence's info string. */
 export const findRecordedRun = (info: string): string | undefined =>
   /\brun="([^"]*)"/.exec(info)?.[1];
 
@@ -29,7 +29,7 @@ export async function findPlayAddresses(pages: readonly SitePage[]): Promise<Pla
   const addresses = new Map<string, string>();
   for (const lab of LABS) {
     const [first] = await loadPlays(lab);
-    // Of several notes with one play, the first one counts.
+    // Iterate in reverse, so that the first note wins if several show the same play.
     for (const run of runs.filter((one) => one.lab === lab.id).toReversed()) {
       const story = run.story ?? first?.id ?? '';
       const href = run.file + formatLink({ lab: lab.id, story, changes: NO_CHANGES });

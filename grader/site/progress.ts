@@ -1,4 +1,4 @@
-/** How far the student has come, as `.grades/` says. */
+/** Reads the student's progress from `.grades/`. */
 import { computeLabStatus } from '../engine/grading/lab-status.ts';
 import { readClaimRecord } from '../engine/saved/claim-record.ts';
 import { isInStudentCopy } from '../engine/install/handout.ts';
@@ -11,7 +11,7 @@ import { ASSIGNED_LABS, type Lab, type Part } from '../labs/index.ts';
 import type { SitePage } from './course.ts';
 
 export type LabProgress = CourseState & {
-  /** False for an elective that is not begun. */
+  /** False for an elective that the student hasn't started. */
   readonly isTaken: boolean;
 };
 
@@ -24,7 +24,7 @@ export type Progress = {
 export const pointsOf = (lab: Lab): number =>
   lab.parts.reduce((sum, { points, challenge }) => sum + (challenge ? 0 : points), 0);
 
-/** A debrief has the answers to a lab, so it waits until the student has found them. */
+/** Whether to show a page openly. A debrief has spoilers, so it requires full points on its lab. */
 export const isOpenTo = ({ labs }: Progress, { kind, lab }: SitePage): boolean =>
   kind !== 'debrief' ||
   labs.some((one) => one.lab.id === lab?.id && (one.best ?? one.points) >= pointsOf(one.lab));
@@ -34,10 +34,10 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 export function readLabProgress(lab: Lab): LabProgress {
   const parts = lab.parts.filter(({ challenge }) => !challenge);
   const bestOf = ({ id }: Part): number => readBestScore(lab.id + id) ?? 0;
-  // A student who grades part by part has never graded all of them together.
+  // A student who grades one part at a time may have no score for the whole lab.
   const best = Math.max(sum(parts.map(bestOf)), readBestScore(lab.id) ?? 0);
   const { scenarios = [], errors } = readLastReport(lab) ?? {};
-  // Earlier versions of the course have kept the results of the last grade only.
+  // Fall back on the last report, because older releases saved only the last run's results.
   const last = errors ? [] : scenarios.filter(({ verdict }) => verdict !== 'broken');
   const latest = new Map([
     ...last.map((row) => [row.id, row] as const),

@@ -6,13 +6,13 @@ import { highlightCode } from './highlight-code.ts';
 import { html, Html } from './html.ts';
 
 export type PageLinks = {
-  /** Where a link of the page leads to on the site; empty if its file was left out. */
+  /** Converts a link to a site URL. Returns '' if the workspace omits the target file. */
   resolve(href: string): string;
-  /** Where a rule is explained, if the word is the name of one. */
+  /** Returns the URL of a rule's explanation, if `word` is a rule ID. */
   findRule(word: string): string | undefined;
 };
 
-/** A recorded run. A script may draw it; until then, and without scripts, its text is there. */
+/** Renders a recorded run as text. If scripts are enabled, an interactive figure replaces it. */
 const renderRun = (run: string, text: string): Html => html`
   <figure class="run" data-figure="${JSON.stringify({ run })}">
     <pre tabindex="0"><code>${text}</code></pre>
@@ -22,7 +22,7 @@ const renderRun = (run: string, text: string): Html => html`
   </figure>
 `;
 
-/** Code of the course, with the file that it stands in. */
+/** Renders a code excerpt, captioned with its file name. */
 const renderExcerpt = (file: string, code: Html): Html => html`
   <figure class="excerpt">
     <figcaption>${file.replace(/#.*/, '')}</figcaption>
@@ -54,14 +54,14 @@ function renderFence({ info = '', content = '' }: Partial<Token> = {}): Html {
   return origin === 'file' ? renderExcerpt(value, code) : code;
 }
 
-/** What a paragraph is for, by its first words: readers look for these two. */
+/** Returns the CSS class that makes a "Now do" or "Predict" paragraph easy to spot. */
 function findPurpose(words: Token | undefined): string | undefined {
   const text = words?.content ?? '';
   if (/^→ \**Now do/.test(text)) return 'now-do';
   return text.startsWith('**Predict') ? 'predict' : undefined;
 }
 
-/** Links that are written as HTML. */
+/** Resolves the links in raw HTML. */
 const rewriteLinks = (text: string, links: PageLinks): string =>
   text.replace(
     /\b(href|src|srcset)="([^"]*)"/g,
@@ -76,7 +76,7 @@ const renderSummaries = (block: string): string =>
     plainMarkdown.renderInline(text),
   );
 
-/** The name of a rule leads to its explanation, unless it stands in a link already. */
+/** Renders inline code. Rule IDs link to their explanations, unless they're already link text. */
 function renderCode(code: string, before: Token | undefined, { findRule }: PageLinks): Html {
   const rule = before?.type === 'link_open' ? undefined : findRule(code);
   const element = html`<code>${code}</code>`;
@@ -85,7 +85,7 @@ function renderCode(code: string, before: Token | undefined, { findRule }: PageL
 
 type Shown = Pick<MarkdownPage, 'tokens' | 'headings'>;
 
-/** A copy of a token, with the attributes that it has on the site. */
+/** Copies a token and sets its heading anchor, callout class or resolved link. */
 function addAttributes(
   token: Token,
   next: Token | undefined,
@@ -130,14 +130,14 @@ export function renderMarkdown(shown: Shown, links: PageLinks): Html {
       renderSummaries(rewriteLinks(tokens[index]?.content ?? '', links)),
     html_inline: renderLinks,
     fence: (tokens: readonly Token[], index: number) => renderFence(tokens[index]).text,
-    // A screen reader would announce a heading without words.
+    // Render an empty <th> as <td>, so that screen readers don't announce a blank header.
     th_open: (tokens: readonly Token[], index: number) =>
       tokens[index + 1]?.content === ''
         ? '<td>'
         : renderer.renderToken([...tokens], index, options),
     th_close: (tokens: readonly Token[], index: number) =>
       tokens[index - 1]?.content === '' ? '</td>' : '</th>',
-    // A wide table is moved within its frame, and not the page.
+    // Wrap tables so that a wide one scrolls by itself instead of widening the page.
     table_open: () => '<div class="table" tabindex="0"><table>',
     table_close: () => '</table></div>',
   });

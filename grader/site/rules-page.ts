@@ -7,14 +7,14 @@ import { html, type Html } from './html.ts';
 import { findHeadingToken } from './markdown.ts';
 import type { PageBody } from './page-layout.ts';
 
-/** A link to the place in the notes that a rule names: `05-exactly-once#keep-the-answer`. */
+/** Renders a link to a rule's note section, such as `05-exactly-once#keep-the-answer`. */
 function renderNoteLink(note: string, pages: readonly SitePage[]): Html {
   const [name, anchor] = note.split('#');
   const page = pages.find(({ file }) => file === `${name}.html`);
   const heading = page?.text && findHeadingToken(page.text, anchor ?? '');
   const place = heading && page?.text?.headings.get(heading)?.text;
   const words = [page?.title ?? note, ...(place === undefined ? [] : [place])].join(', ');
-  // A handout may lack the notes of a lab that its own labs stand on.
+  // A handout may omit the notes for a lab that its own labs depend on.
   if (!page) return html`${words}`;
   return html`<a href="${name}.html${anchor === undefined ? '' : `#${anchor}`}">${words}</a>`;
 }
@@ -39,7 +39,7 @@ const renderRule = (rule: Rule, lab: Lab, pages: readonly SitePage[]): Html => h
   </section>
 `;
 
-/** All rules of a lab, as `npm run explain` tells them, by the part from which they hold. */
+/** Renders a lab's rules like `npm run explain`, grouped by the part that first checks them. */
 export async function renderRules(lab: Lab, pages: readonly SitePage[]): Promise<PageBody> {
   const { rules } = (await loadKit(lab.id)).rules;
   const own = rules.filter((rule) => rule.lab === undefined);
@@ -50,7 +50,7 @@ export async function renderRules(lab: Lab, pages: readonly SitePage[]): Promise
       rules: own.filter(({ from }) => from.startsWith(id)),
     }))
     .filter((part) => part.rules.length > 0);
-  // In a handout that lacks a lab below, the reference always stands there.
+  // Skip dependencies that the handout omits, since those always use the reference solution.
   const lower = [...new Set(rules.flatMap((rule) => rule.lab ?? []))].filter((id) =>
     pages.some((page) => page.lab?.id === id),
   );
@@ -74,7 +74,7 @@ export async function renderRules(lab: Lab, pages: readonly SitePage[]): Promise
   return { content, headings: parts };
 }
 
-/** For the editor: all rules that a report can name, also those of the labs below. */
+/** Renders every rule that a report in the editor can mention, including inherited rules. */
 export async function renderAllRules(lab: Lab, pages: readonly SitePage[]): Promise<Html> {
   const { rules } = (await loadKit(lab.id)).rules;
   const placeOf = (rule: Rule): string => `${rule.lab ?? ''}${rule.from}`;
@@ -82,13 +82,13 @@ export async function renderAllRules(lab: Lab, pages: readonly SitePage[]): Prom
   return html`${sorted.map((rule) => renderRule(rule, lab, pages))}`;
 }
 
-/** Where a rule is explained. A later lab calls that of an earlier one `raft/one-vote`. */
+/** Returns a rule's URL. Inherited rules have a prefix (`raft/one-vote`) that the anchor omits. */
 const findRulePlace = ({ id, lab: lower }: Rule, lab: Lab): string =>
   lower === undefined
     ? `${lab.id}-rules.html#${id}`
     : `${lower}-rules.html#${id.replace(/.*\//, '')}`;
 
-/** The places of all rules, by lab and name: `lab3 one-vote`. */
+/** Returns the URLs of all rules, keyed by lab and rule ID, such as `lab3 one-vote`. */
 export async function findRulePlaces(): Promise<ReadonlyMap<string, string>> {
   const places = LABS.map(async (lab) =>
     (await loadKit(lab.id)).rules.rules.map(

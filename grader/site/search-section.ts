@@ -1,7 +1,7 @@
-/** A piece of the course that a search can find: what stands below one heading. */
+/** An entry in the search index: the text under one heading. */
 export type SearchSection = {
   readonly id: number;
-  /** The page, and the place in it. */
+  /** The section's URL, including its anchor. */
   readonly href: string;
   readonly page: string;
   readonly heading: string;

@@ -1,4 +1,4 @@
-/** The words of the course, as the search finds them. */
+/** Extracts the course's text for the search index. */
 import type { MarkdownPage, Token } from './markdown.ts';
 import { loadKit } from '../labs/run-scenario.ts';
 import type { Lab } from '../labs/index.ts';
@@ -14,7 +14,7 @@ type Section = Omit<SearchSection, 'id' | 'href' | 'page'> & { readonly anchor: 
 
 const HEADINGS = new Set<string | undefined>(['heading_open', 'th_open']);
 
-/** What a page says openly: an answer that is folded away stays a secret. */
+/** Splits a page into plain-text sections. Skips <details> blocks, to avoid revealing answers. */
 export function findSections({ tokens, headings }: MarkdownPage): Section[] {
   const sections: (Section & { words: string[] })[] = [];
   let folds = 0;
@@ -30,7 +30,7 @@ export function findSections({ tokens, headings }: MarkdownPage): Section[] {
   return sections.map(({ words, heading, anchor }) => ({ heading, anchor, text: words.join(' ') }));
 }
 
-/** The rules of a lab, each as a place of its own. */
+/** Creates one search entry for each rule that a lab defines. */
 async function findRuleSections(lab: Lab): Promise<Section[]> {
   const { rules } = (await loadKit(lab.id)).rules;
   const own = rules.filter((rule) => rule.lab === undefined);

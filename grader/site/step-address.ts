@@ -1,4 +1,4 @@
-/** Where a reader of the site does a step. */
+/** Finds the URL for working on a lab step. */
 import type { SitePage } from './course.ts';
 
 export const findLabPage = (
@@ -8,9 +8,9 @@ export const findLabPage = (
 ): SitePage | undefined => pages.find((page) => page.kind === kind && page.lab?.id === lab);
 
 /**
- * The step in the editor. On a site without editors, it is the step's part of the assignment.
- * @param name `A1`; a part, such as `C`, stands for its first step
- * @returns undefined if the site does not have this step
+ * Returns a step's URL in the editor or, if the site has no editors, in the assignment.
+ * @param name a step such as `A1`, or a part such as `C` for that part's first step
+ * @returns undefined if the site doesn't have this step
  */
 export function findStepAddress(
   pages: readonly SitePage[],

@@ -1,4 +1,4 @@
-/** Pages that show a file of the repository: its title, what to know of it, its text. */
+/** Renders the pages that show a Markdown or source file from the repository. */
 import { leadThroughSite } from './browser-path.ts';
 import type { SitePage } from './course.ts';
 import { addWayInBrowser } from './first-minutes.ts';
@@ -13,7 +13,10 @@ import { renderMarkdown } from './render-markdown.ts';
 const listRequiredSteps = ({ lab }: SitePage): string[] =>
   lab?.parts.flatMap(({ challenge, steps }) => (challenge ? [] : steps.map(({ id }) => id))) ?? [];
 
-/** A reader who has not solved the lab yet is asked first. Only the browser knows of the editor. */
+/**
+ * Hides a debrief behind a spoiler warning. The data attributes let the page's script reveal it if
+ * the lab was completed in the browser editor.
+ */
 const foldDebrief = (page: SitePage, { content }: PageBody): PageBody => ({
   headings: [],
   content: html`<p>
@@ -30,13 +33,13 @@ const foldDebrief = (page: SitePage, { content }: PageBody): PageBody => ({
     </details>`,
 });
 
-/** "Note 11, about 50 minutes". */
+/** Renders a note's subtitle, such as "Note 11, about 50 minutes". */
 function renderFacts({ file, text }: SitePage): Html {
   const minutes = text?.front?.get('minutes');
   return html`<p class="facts">Note ${file.slice(0, 2)}, about ${minutes} minutes</p> `;
 }
 
-/** The first note and the assignments speak of a terminal, so they begin with the way around it. */
+/** Renders the "Without a terminal" links at the top of the first note and of each assignment. */
 function renderWayIn({ kind, file, lab }: SitePage, { pages }: SiteLinks): Html | undefined {
   if (kind !== 'assignment' && !file.startsWith('00-')) return undefined;
   const ways = pages.flatMap((page) => {
@@ -48,7 +51,7 @@ function renderWayIn({ kind, file, lab }: SitePage, { pages }: SiteLinks): Html 
   return ways.length > 0 ? html`<p class="ways in">Without a terminal: ${ways}</p>` : undefined;
 }
 
-/** A heading is an opening mark, its words, and a closing mark. */
+/** The number of tokens in the title: `heading_open`, `inline` and `heading_close`. */
 const TITLE_LENGTH = 3;
 
 export function renderText(page: SitePage, links: SiteLinks, progress: Progress): PageBody {
@@ -74,7 +77,7 @@ export function renderText(page: SitePage, links: SiteLinks, progress: Progress)
   return { ...shown, content: html`${title} ${renderWayIn(page, links)} ${shown.content}` };
 }
 
-/** A program that a page links to. */
+/** Renders a source file that another page links to. */
 export const renderProgram = (file: string, program: string): PageBody => ({
   content: html`<h1><code>${file}</code></h1>
     <pre

@@ -1,4 +1,4 @@
-/** MapReduce on files of this machine, as its command uses it. */
+/** The API that the command line uses to run MapReduce on local files. */
 export { generateCorpus, parseSize } from './generate-corpus.ts';
 export {
   cutIntoPieces,

@@ -1,4 +1,4 @@
-/** Runs a job on files of this machine: a process for the coordinator, and one for each worker. */
+/** Runs a MapReduce job on local files, with a process for the coordinator and for each worker. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { deferred, type NodeId, type Plain } from '#harness';
@@ -8,10 +8,10 @@ import type { NodeEnd } from '../node-handle.ts';
 import type { InputPiece } from '../../labs/lab2-mapreduce/on-files/input-pieces.ts';
 import type { AppChoice, FileJobRole } from '../../labs/lab2-mapreduce/on-files/roles.ts';
 
-/** What the nodes do is said beside this file. */
+/** The folder in grader/labs whose `cluster.ts` defines the job's nodes. */
 const FOLDER = { folder: 'lab2-mapreduce/on-files' };
 const COORDINATOR: NodeId = 'coordinator';
-/** A worker that was killed comes back after so many ms. */
+/** The delay before a killed node is restarted. */
 const RESTART_AFTER_MS = 1000;
 
 export type FileJob = {
@@ -19,16 +19,16 @@ export type FileJob = {
   readonly pieces: readonly InputPiece[];
   readonly reducers: number;
   readonly workers: number;
-  /** The folder of the output files. */
+  /** The folder to write the output files to. */
   readonly output: string;
 };
 
 export type WorkerState = {
   readonly worker: NodeId;
   readonly isRunning: boolean;
-  /** Map tasks whose output this worker has. */
+  /** The number of map tasks whose output this worker holds. */
   readonly mapped: number;
-  /** Seconds of processor time, over all its lives. */
+  /** CPU time in seconds, summed across restarts. */
   readonly seconds: number;
 };
 export type JobState = {
@@ -37,9 +37,9 @@ export type JobState = {
 };
 
 export type FileJobOptions = {
-  /** The text of the program's bundle. */
+  /** The program's bundled code. */
   readonly code: string;
-  /** Holds the disks of the nodes. */
+  /** The folder for the nodes' disks. */
   readonly folder: string;
   readonly slower: number;
 };
@@ -62,11 +62,11 @@ function planRoles(job: FileJob, workers: readonly NodeId[]): ReadonlyMap<NodeId
   ]);
 }
 
-/** Watches the workers of a job: what each has done, and what it has cost. */
+/** Tracks each worker's progress and CPU time. */
 class JobWatch {
   readonly #cluster: Cluster;
   readonly #job: FileJob;
-  /** By worker: the processor time of former lives, and of this one. */
+  /** Each worker's CPU seconds before its last restart (`before`) and since then (`now`). */
   readonly #spent = new Map<NodeId, { readonly life: number; before: number; now: number }>();
 
   constructor(cluster: Cluster, job: FileJob) {
@@ -99,17 +99,17 @@ class JobWatch {
   }
 }
 
-/** Why a job could not end. */
+/** Why a job couldn't finish. */
 export type JobFailure = {
   readonly node: NodeId;
   readonly end: Exclude<NodeEnd, { type: 'killed' }>;
 };
 
-/** The processes of a job. Those that are killed start again. */
+/** A running job. Killed processes are restarted automatically. */
 export class FileJobRun {
   readonly workers: readonly NodeId[];
   readonly #end = deferred<JobFailure | undefined>();
-  /** Undefined: the job is done. */
+  /** Resolves to the failure, or to undefined if the job succeeded. */
   readonly ended = this.#end.promise;
   #cluster!: Cluster;
   #watch!: JobWatch;
@@ -140,14 +140,14 @@ export class FileJobRun {
     return this.#watch.read(this.workers);
   }
 
-  /** `kill -9`. The worker comes back a second later. */
+  /** Kills a worker with SIGKILL, and restarts it a second later. */
   async kill(worker: NodeId): Promise<void> {
     if (!this.#cluster.get(worker)) return;
     await this.#cluster.kill(worker);
     this.#restartLater(worker);
   }
 
-  /** A coordinator that is killed has not finished: its next life is asked again. */
+  /** Waits for the job to finish. If the coordinator is killed, its restart calls this again. */
   async #waitForEnd(): Promise<void> {
     const value = await this.#cluster.invoke(COORDINATOR, 'finished');
     if (value !== undefined) this.#end.resolve(undefined);
@@ -162,7 +162,7 @@ export class FileJobRun {
     this.#restarts.add(timer);
   }
 
-  /** Ends all processes. */
+  /** Cancels pending restarts and kills all processes. */
   async stop(): Promise<void> {
     for (const timer of this.#restarts) clearTimeout(timer);
     await this.#cluster.stop();

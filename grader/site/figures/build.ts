@@ -1,6 +1,6 @@
 /**
- * Builds the live figures of the site: a small script for every page, one for each lab that shows
- * its runs, and a larger one that tells them anew.
+ * Builds the site's interactive figures. There is one small loader script, and each lab has a
+ * script that displays its runs and a larger one (the engine) that simulates new runs.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -21,13 +21,13 @@ import { NO_CHANGES } from './run/run-changes.ts';
 export type Figures = {
   readonly js: string;
   readonly css: string;
-  /** More scripts, by file name, for the folder of the first: it loads what a page needs. */
+  /** Scripts that the loader (`js`) loads on demand from its own folder, keyed by file name. */
   readonly parts: Readonly<Record<string, string>>;
 };
 
 const PAGE = 'grader/site/figures/page';
 
-/** Plays see the kit through an entry that loads programs from files; a page has no files. */
+/** Resolves `#kit` to a browser-safe subset, because the full kit loads programs from disk. */
 const useKitOfPage: Plugin = {
   name: 'kit of the page',
   setup({ onResolve }) {
@@ -35,7 +35,10 @@ const useKitOfPage: Plugin = {
   },
 };
 
-/** What tells the runs of a lab: most of the bytes, and of no use to those who only read. */
+/**
+ * Generates a lab's engine script. It's separate because it is large, and recorded runs can be
+ * shown without it.
+ */
 const writeEngineScript = ({ id, folder, title }: Lab, greenSteps: readonly string[]): string => `
   import * as play from './labs/${folder}/play.ts';
   import { kit } from '#kit/${id}';
@@ -47,7 +50,10 @@ const writeEngineScript = ({ id, folder, title }: Lab, greenSteps: readonly stri
   addEngine('${id}', createEngine({ ...facts, kit, plays, experiments, findProgram }));
 `;
 
-/** What shows them. @param recorded the plays whose runs lie beside the page */
+/**
+ * Generates the script that displays a lab's figures.
+ * @param recorded the IDs of the plays that have a prerecorded run
+ */
 async function writePageScript(
   lab: Lab,
   recorded: readonly string[],
@@ -63,7 +69,7 @@ async function writePageScript(
       edits: describeEdits(shown.id),
     }),
   );
-  // Functions are no JSON: of an experiment, all but its measurement is left.
+  // JSON.stringify drops each experiment's `measure` function and keeps the other fields.
   const measured = (fs.existsSync(solutionEntry(lab)) && file.experiments) || [];
   const experiments = measured.map((one) => ({ ...one, edits: describeEdits(one.id) }));
   const facts = JSON.stringify({ id: lab.id, plays, experiments });
@@ -74,7 +80,7 @@ async function writePageScript(
   `;
 }
 
-/** The style of the run diagram holds within a figure, and nowhere else on the page. */
+/** Builds the figures' stylesheet, scoping the run diagram's rules to `figure.run`. */
 async function buildStyle(): Promise<string> {
   const read = (file: string): string => fs.readFileSync(path.resolve(ROOT, file), 'utf8');
   const style = `figure.run { ${read('grader/viewer/page/run-diagram.css')} }
@@ -85,10 +91,10 @@ async function buildStyle(): Promise<string> {
   return (await transform(style, { loader: 'css', minify: true, target: 'chrome123' })).code;
 }
 
-/** A student's program may use what an older browser lacks. Those of the course do not. */
+/** Polyfills for older browsers. A student's program may need them, but the course's don't. */
 const IMPORT_BUILT_INS = `import './grader/engine/language/built-ins.ts';`;
 
-/** The engine of each lab, by its id. */
+/** Builds each lab's engine script, keyed by lab ID. */
 async function buildEngines(own: boolean): Promise<Entries> {
   const entries = LABS.map((lab) => [
     lab.id,
@@ -101,7 +107,7 @@ async function buildEngines(own: boolean): Promise<Entries> {
     plugins: [useKitOfPage],
   });
   const programs = await declarePrograms(own);
-  // Programs shadow names by `with`, which strict code cannot: they stand before the rest.
+  // Programs shadow globals using `with`, so they must stay outside the strict-mode bundle.
   const wrapped = LABS.map(({ id }) => [
     id,
     `(() => {\n${programs[id]}\n(() => {${scripts[id]}})();\n})();\n`,
@@ -109,7 +115,7 @@ async function buildEngines(own: boolean): Promise<Entries> {
   return Object.fromEntries(wrapped) as Entries;
 }
 
-/** Tells each play of a lab once, by the script that a page would load for it. */
+/** Runs and records each of a lab's plays, using the same engine script that the browser loads. */
 async function recordPlays(lab: Lab, engineScript: string): Promise<ReadonlyMap<string, string>> {
   vm.runInThisContext(engineScript);
   const recordings = new Map<string, string>();
@@ -121,9 +127,9 @@ async function recordPlays(lab: Lab, engineScript: string): Promise<ReadonlyMap<
 }
 
 /**
- * Builds the figures of all notes.
- * @param own whether they run the student's own code, as far as it is written. Then the page tells
- * every run itself; otherwise those of the notes are recorded
+ * Builds the figures for all notes.
+ * @param own whether to use the student's code for completed steps. If so, every run is simulated
+ * in the browser; otherwise the default runs are recorded at build time
  */
 export async function buildFigures({ own = false } = {}): Promise<Figures> {
   const engines = await buildEngines(own);

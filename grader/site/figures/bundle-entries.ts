@@ -2,7 +2,7 @@ import path from 'node:path';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { ROOT } from '../../engine/paths.ts';
 
-/** Sources of scripts, by name, which import files from the root. */
+/** Source code for each entry point, keyed by name. Imports resolve from the repository root. */
 export type Entries = Readonly<Record<string, string>>;
 
 const PREFIX = 'entry:';
@@ -19,7 +19,7 @@ const provideEntries = (entries: Entries): Plugin => ({
   },
 });
 
-/** Bundles scripts for the page together, so that files they share are read only once. */
+/** Bundles several browser scripts in one build, so that shared files are read only once. */
 export async function bundleEntries(
   entries: Entries,
   { plugins = [], ...options }: BuildOptions,

@@ -1,4 +1,6 @@
-/** The programs that the nodes of a page run, as text that needs no `eval`. */
+/**
+ * Embeds the figures' node programs in a script, so that the browser can run them without `eval`.
+ */
 import fs from 'node:fs';
 import type { Plugin } from 'esbuild';
 import { EXPORTS_VARIABLE } from '../../engine/loader/evaluate.ts';
@@ -12,15 +14,15 @@ import { LABS, type Lab } from '../../labs/index.ts';
 import { bundleEntries, type Entries } from './bundle-entries.ts';
 
 /**
- * A function that evaluates a program afresh for each life, as the loader of the grade does. Names
- * that no node has are shadowed there, too.
+ * Wraps a program in a function, so that it can be reevaluated each time a node starts. As in the
+ * grader's loader, globals that nodes may not use are shadowed.
  */
 const writeProgram = (code: string): string =>
   `(ambient) => { with (ambient) {
     return function (require, console) {${code}\nreturn ${EXPORTS_VARIABLE};\n};
   } }`;
 
-/** Below a program of the course stands the reference. */
+/** Resolves `#labN` imports in the course's own programs to the reference solutions. */
 const useReference: Plugin = {
   name: 'reference below',
   setup({ onResolve }) {
@@ -31,7 +33,9 @@ const useReference: Plugin = {
   },
 };
 
-/** One script has all of them: they are alike, and their common files stand there once. */
+/**
+ * Generates one entry point for all of a lab's programs, so their shared files are bundled once.
+ */
 const importPrograms = (entries: ReadonlyMap<string, string>): string =>
   [...entries.values()].map((entry, i) => `export * as p${i} from ${quotePath(entry)};`).join('\n');
 
@@ -44,18 +48,20 @@ const writeCoursePrograms = (names: readonly string[], code: string): string => 
   return { ${names.map((name, i) => `${JSON.stringify(name)}: pick("p${i}")`).join(', ')} };
 })()`;
 
-/** The student's lab, if it can be read. */
+/** Opens the student's submission, or returns undefined if it doesn't build. */
 const openOwn = (lab: Lab): Promise<Submission | undefined> =>
   openSubmission(lab, studentEntry(lab)).catch((error: unknown) => {
     if (!(error instanceof BundleError)) throw error;
     return undefined;
   });
 
-/** The student's program, as `own A` for part A, with what stands below that part in a grade. */
+/**
+ * Embeds the student's program for each part (`own A`, …), with the dependencies used in grading.
+ */
 async function writeOwnPrograms(lab: Lab): Promise<string> {
   const own = await openOwn(lab);
   if (!own) return '{}';
-  // Most parts have the same program, which then stands there once.
+  // Most parts use the same bundle, so include each distinct bundle only once.
   const codes = [...new Set(lab.parts.map(({ id }) => own.forPart(id).code))];
   const names = lab.parts.map(
     ({ id }) => `"own ${id}": all[${codes.indexOf(own.forPart(id).code)}]`,
@@ -66,18 +72,18 @@ async function writeOwnPrograms(lab: Lab): Promise<string> {
   })()`;
 }
 
-/** The steps that the student has written, as the last grades have seen them. */
+/** Lists the steps that the student has completed, according to the saved grades. */
 export const listGreenSteps = (lab: Lab): string[] =>
   [...readStepRecord(lab.id)].flatMap(([step, state]) => (state === 'complete' ? [step] : []));
 
 /**
- * The programs of each lab by their names, as a script that declares them.
- * @param isOwn whether the student's programs are wanted, beside those of the course
+ * Generates a script for each lab that declares its programs in `figurePrograms`.
+ * @param isOwn whether to include the student's programs as well as the course's
  */
 export async function declarePrograms(isOwn: boolean): Promise<Entries> {
   const course = new Map<string, ReadonlyMap<string, string>>();
   for (const lab of LABS) {
-    // A copy of the course without its solutions has only the student's programs.
+    // If the solutions have been removed, only the student's programs are available.
     const isComplete = fs.existsSync(solutionEntry(lab));
     course.set(lab.id, isComplete ? await findCoursePrograms(lab) : new Map());
   }
@@ -90,7 +96,7 @@ export async function declarePrograms(isOwn: boolean): Promise<Entries> {
   const declared: Record<string, string> = {};
   for (const lab of LABS) {
     const names = [...(course.get(lab.id)?.keys() ?? [])];
-    // One after the other: a program that takes too long to bundle counts as unreadable.
+    // Bundle one lab at a time, because a bundling timeout is treated as a build failure.
     const own = isOwn ? await writeOwnPrograms(lab) : '{}';
     const ours = writeCoursePrograms(names, codes[lab.id] ?? '');
     declared[lab.id] = `const figurePrograms = { ...${ours}, ...${own} };`;

@@ -1,4 +1,4 @@
-/** Builds the script and the style of the game. */
+/** Builds the game's scripts and stylesheet. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { transform, type Plugin } from 'esbuild';
@@ -13,7 +13,10 @@ import { findLabOf, findProgramFiles, listLevels } from './programs.ts';
 import type { Programs } from './run/opponents.ts';
 import * as systems from './run/systems.ts';
 
-/** The programs are our own, so they need no sandbox. No level seals its messages. */
+/**
+ * Browser replacements for modules. The game runs only our own programs, so it has no sandbox to
+ * supply `node:assert`. No level uses cryptography, so `@noble` can be empty.
+ */
 const STAND_INS: Readonly<Record<string, string>> = {
   'node:assert': `export { assert as default } from './grader/engine/language/assert.ts';`,
   '@noble': 'module.exports = {};',
@@ -40,7 +43,7 @@ export async function listRules(levels: readonly Level[]): Promise<Programs['rul
     const lab = findLabOf(system);
     const checked = (systems as Programs['systems'])[system].monitor.rules;
     const all = lab ? safetyRules((await loadLabKit(lab)).rules) : [];
-    // The rules of part E are about challenges, which these programs do not attempt.
+    // Skip the rules from part E on. They cover challenges that these programs don't implement.
     listed[system] = all
       .filter(({ id, from }) => from < 'E' && checked.includes(id))
       .map(({ id, sentence, from }) => ({ id, sentence, from }) as Rule);
@@ -48,7 +51,7 @@ export async function listRules(levels: readonly Level[]): Promise<Programs['rul
   return listed;
 }
 
-/** @param source the file of `run/` that has the systems of these levels */
+/** @param source the module in `run/` that exports the systems for these levels */
 async function writeEntry(levels: readonly Level[], source: string): Promise<string> {
   const ids = listLevels().map(({ id }) => id);
   const files = [...new Set(levels.flatMap(findProgramFiles))];
@@ -70,13 +73,13 @@ async function writeEntry(levels: readonly Level[], source: string): Promise<str
   `;
 }
 
-/** By their names in `assets/`. */
+/** Builds the game's files, keyed by name within `assets/`. */
 export async function buildGame(): Promise<Readonly<Record<string, string>>> {
   const options = { platform: 'browser' as const, plugins: [useStandIns] };
   const levels = listLevels();
   const entries = {
     all: await writeEntry(levels, 'systems'),
-    // The front page needs half as many bytes.
+    // The front page shows only the first level, which needs a bundle about half the size.
     first: await writeEntry(levels.slice(0, 1), 'bank'),
   };
   const { all = '', first = '' } = await bundleEntries(entries, options);

@@ -1,4 +1,4 @@
-/** The words of the game, which a page shows before its script has loaded. */
+/** The game's static HTML, which is visible before its script loads. */
 import type { SitePage } from '../course.ts';
 import { createFinished } from '../edit-tokens.ts';
 import { html, type Html } from '../html.ts';
@@ -8,7 +8,7 @@ import { GAME_PAGE, type Level } from './level.ts';
 import { LEVELS } from './levels.ts';
 import { isOffered, listLevels } from './programs.ts';
 
-/** The script fills in the rest. */
+/** Renders a level's text, along with empty elements for the script to fill in. */
 export const renderGame = ({ title, mistake, goal, steps }: Level): Html =>
   html`<section class="game" aria-label="Break it">
     <div class="brief">
@@ -46,7 +46,7 @@ export function renderGamePage(): PageBody {
   };
 }
 
-/** Ends each section of a note with the levels that lack its rule. */
+/** Adds a link to each game level at the end of the note section that explains its bug. */
 export function addLevelLinks(
   tokens: readonly Token[],
   { file, text }: SitePage,

@@ -11,30 +11,30 @@ export const LAB_OF: Readonly<Record<Level['system'], string>> = {
   register: 'lab7',
 };
 
-/** Something that a run has shown, for the player to read and for a level to count. */
+/** A notable event in a run, used to narrate the game and to track progress through a level. */
 export type Happening = {
   readonly kind: string;
   readonly node: NodeId;
-  /** Empty if the picture says it well enough. */
+  /** The narration, or an empty string if the diagram already makes the event clear. */
   readonly text: string;
-  /** A term, or a ballot. */
+  /** A Raft term or a Paxos ballot. */
   readonly term?: number;
-  /** What it is about: an entry, a value, or the candidate of a vote. */
+  /** The event's subject, such as a log entry, a value, or the candidate that got a vote. */
   readonly value?: string;
 };
 
 export type Step = {
   readonly text: string;
-  /** The idea behind the step. It must hold in any position, so it names no button or server. */
+  /** The idea behind the step. It can appear in any game state, so it names no button or server. */
   readonly tip: string;
   /**
    * Marks a tutorial step, whose advice is always shown. Lists key prefixes of the buttons that
    * make progress, best first.
    */
   readonly cue?: string;
-  /** The kind of happening that achieves it. The last step has none: it is the harm. */
+  /** The kinds of event that complete the step. Unset for the last step, which is the win. */
   readonly by?: string | readonly string[];
-  /** @param before what has achieved the earlier steps */
+  /** An extra condition on the event. `before` has the events that completed earlier steps. */
   readonly when?: (one: Happening, before: Happening[], all: readonly Happening[]) => boolean;
 };
 
@@ -42,25 +42,27 @@ export type Level = {
   readonly id: string;
   readonly title: string;
   readonly system: 'exampleBank' | 'bank' | 'raft' | 'paxos' | 'register';
-  /** The file of the program, in the mutants of its lab. Without one, it is the solution. */
+  /**
+   * The buggy program's name in the lab's `mutants/` folder. Defaults to the reference solution.
+   */
   readonly mutant?: string;
-  /** What the system does, for a player who has read no note. */
+  /** Background on the system, for players who haven't read the notes. */
   readonly setting?: string;
   readonly mistake: string;
   readonly goal: string;
-  /** The moves that are not offered yet. */
+  /** The kinds of move that are unavailable in this level. */
   readonly without?: readonly string[];
   readonly maxCalls?: number;
   readonly steps: readonly Step[];
-  /** Why the real protocol has the rule. */
+  /** Shown at the end of the level. Explains how the real protocol avoids the bug. */
   readonly lesson: string;
-  /** Where a note teaches it: a file of `notes/` without its ending, and an anchor. */
+  /** The note section to read: a file name in `notes/` without its extension, and an anchor. */
   readonly note: readonly [name: string, anchor: string];
-  /** A winning game, as the moves of its link. */
+  /** A winning sequence of moves, in the same format as a game link. */
   readonly solution?: string;
 };
 
-/** How many of the steps a run has achieved, in their order. */
+/** Counts how many of a level's steps the events complete, in order. */
 export function countSteps(steps: readonly Step[], all: readonly Happening[]): number {
   const extend = (before: Happening[], from: number): number => {
     const step = steps[before.length];
@@ -73,7 +75,7 @@ export function countSteps(steps: readonly Step[], all: readonly Happening[]): n
       )
         continue;
       most = Math.max(most, extend([...before, one], i + 1));
-      // Without a condition after it, a later happening can achieve nothing more.
+      // If no later step has a condition, the earliest match is the best, so don't backtrack.
       if (!steps.slice(before.length + 1).some(({ when }) => when)) break;
     }
     return most;

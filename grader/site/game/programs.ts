@@ -9,7 +9,7 @@ import { LEVELS } from './levels.ts';
 export const findLabOf = (system: Level['system']): Lab | undefined =>
   LABS.find(({ id }) => id === LAB_OF[system]);
 
-/** The files of a level's program, and of the correct one. None, if this course lacks one. */
+/** Returns the paths of a level's buggy and correct programs, or [] if either is unavailable. */
 export function findProgramFiles({ system, mutant }: Level): string[] {
   const lab = findLabOf(system);
   if (!lab || !isInStudentCopy(lab)) return [];
@@ -19,7 +19,7 @@ export function findProgramFiles({ system, mutant }: Level): string[] {
   return files.every((file) => fs.existsSync(file)) ? files : [];
 }
 
-/** An instructor may have taken labs or solutions away. */
+/** Whether a level is playable. An instructor may have removed its lab or the solutions. */
 export const isOffered = (level: Level): boolean => findProgramFiles(level).length > 0;
 
 export const listLevels = (): Level[] => LEVELS.filter(isOffered);

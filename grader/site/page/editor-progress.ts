@@ -1,4 +1,6 @@
-/** Shows on the front page and on a debrief what the editors have graded in this browser. */
+/**
+ * Updates the front page and the debriefs with the progress that the editor saved in this browser.
+ */
 import {
   findUnfinishedLab,
   computeLabStatus,
@@ -17,7 +19,7 @@ const storage = {
     try {
       return localStorage.getItem(KEY_PREFIX + key) ?? undefined;
     } catch {
-      // The browser forbids the storage.
+      // The browser has blocked access to localStorage.
       return undefined;
     }
   },
@@ -26,7 +28,7 @@ const storage = {
 function readCard(card: HTMLElement): Card {
   const { lab: id = '', outline = '' } = card.dataset;
   const history = readHistory(storage, { id });
-  // The editors keep this list, because only they know the present code.
+  // The editor stores the list of outdated steps, because computing it requires the current code.
   const outdatedSteps = storage.get(`old:${id}`)?.split(' ') ?? Object.keys(history.steps);
   const lab = JSON.parse(outline) as GradingHistory['lab'] & { readonly elective: boolean };
   const status = computeLabStatus({ lab, ...toGradingHistory(history), outdatedSteps });
@@ -55,7 +57,7 @@ function invite({ card, status }: Card): void {
   button.nextElementSibling?.replaceChildren('Your work is saved in this browser.');
 }
 
-/** Once every step of a lab has passed, its debrief gives nothing away. */
+/** Removes a debrief's spoiler warning once all of the lab's required steps have passed. */
 function unfoldDebrief(): void {
   const fold = document.querySelector<HTMLElement>('[data-debrief]');
   if (!fold) return;

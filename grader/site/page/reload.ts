@@ -1,13 +1,13 @@
 /**
- * Shows the page again when its text has changed. It asks again and again, and keeps no connection
- * open: a browser allows only six to one server, for all of its tabs together.
+ * Reloads the page when its content changes. It polls instead of holding a connection open, because
+ * browsers allow only six connections per server across all tabs.
  */
 const ASK_EVERY_MS = 1000;
 
 const askForVersion = (): Promise<string | undefined> =>
   fetch(`version?${location.pathname}`).then(
     (response) => (response.ok ? response.text() : undefined),
-    // The server has been ended, and may come back.
+    // The server is down. Keep polling in case it restarts.
     () => undefined,
   );
 

@@ -1,7 +1,7 @@
-/** What a page does beyond being read: it opens the search, and shows where the reader is. */
+/** The script shared by the site's pages: search, copy buttons, navigation and progress. */
 import { showEditorProgress } from './editor-progress.ts';
 
-/** The search comes with all words of the course, so it is loaded when somebody wants it. */
+/** Loads the search script on demand, because it contains the full text of the course. */
 function loadSearch(): void {
   const script = document.createElement('script');
   script.src = 'assets/search.js';
@@ -18,7 +18,7 @@ function onKey(event: KeyboardEvent): void {
   search?.click();
 }
 
-/** Marks the heading that the reader has passed last, in the list of the page's places. */
+/** Highlights the current section under "On this page" as the reader scrolls. */
 function followReader(list: Element): void {
   const links = [...list.querySelectorAll('a')];
   const headings = links.flatMap(
@@ -34,7 +34,6 @@ function followReader(list: Element): void {
   mark();
 }
 
-/** Puts a button beside a command, which copies it. */
 function addCopyButton(command: HTMLElement): void {
   const frame = document.createElement('div');
   const button = document.createElement('button');
@@ -50,7 +49,7 @@ function addCopyButton(command: HTMLElement): void {
   frame.append(command, button);
 }
 
-// A page that comes over an open line may not write to the clipboard. Several lines are a choice.
+// The clipboard API needs a secure context. Skip multi-line blocks, which list alternatives.
 if (isSecureContext)
   for (const command of document.querySelectorAll<HTMLElement>('pre.command'))
     if (!command.textContent.trim().includes('\n')) addCopyButton(command);
@@ -61,7 +60,7 @@ if (search) {
   search.addEventListener('click', loadSearch, { once: true });
   addEventListener('keydown', onKey);
 }
-// On a phone the contents lie over the page, and some of their links lead to places of it.
+// On a phone, the menu covers the page. Close it on a link click, which may not load a new page.
 const contents = document.querySelector<HTMLElement>('#contents');
 contents?.addEventListener('click', ({ target }) => {
   if (target instanceof Element && target.closest('a') && contents.matches(':popover-open'))
@@ -75,6 +74,6 @@ addEventListener('focusin', ({ target }) => {
 const places = document.querySelector('#places');
 if (places) followReader(places);
 showEditorProgress();
-// *Back* may show the page as it was left.
+// The Back button may restore a stale page from the back/forward cache.
 addEventListener('pageshow', showEditorProgress);
 addEventListener('storage', showEditorProgress);

@@ -1,4 +1,4 @@
-/** A script of its own, because most pages have no chart. */
+/** Draws charts. This is a separate bundle because most pages don't need it. */
 import uPlot from 'uplot';
 import type { Curve } from '../run/run-experiment.ts';
 
@@ -7,11 +7,11 @@ export type DrawChart = (within: HTMLElement, curves: readonly Curve[]) => void;
 const HEIGHT = 260;
 const COLOURS = ['--hue1', '--hue2', '--hue3'];
 
-/** Draws curves over the first of them, as wide as there is room. */
+/** Draws a line chart that fills the container's width. The first series is the x-axis. */
 const drawChart: DrawChart = (within, [across, ...curves]) => {
   const style = getComputedStyle(within);
   const colour = (name: string): string => style.getPropertyValue(name);
-  // A canvas does not know light-dark(): the browser says what it has made of it.
+  // Canvas doesn't support light-dark(), so have the browser compute the actual color.
   const resolve = (name: string): string => {
     within.style.color = colour(name);
     const resolved = getComputedStyle(within).color;

@@ -12,7 +12,7 @@ function createTable([heading = [], ...rows]: MeasuredRows): HTMLElement {
   return html('table', {}, html('thead', {}, head), html('tbody', {}, ...body));
 }
 
-/** Many runs, which answer a question that one cannot: a chart and a table, and a dial to turn. */
+/** Shows measurements over many runs as a chart and a table, with a parameter to adjust. */
 export class ExperimentFigure {
   readonly element = html('div', { class: 'experiment' });
   readonly #lab: string;
@@ -41,7 +41,7 @@ export class ExperimentFigure {
     this.#result.replaceChildren(html('p', {}, 'Measuring…'));
     const value = this.#value;
     const rows = await (await loadEngine(this.#lab)).measure(this.#experiment.id, value);
-    // Meanwhile the reader may have turned the dial.
+    // Discard the result if the reader picked a different value while it was being measured.
     if (value !== this.#value) return;
     const chart = html('div', {
       class: 'chart',
@@ -51,7 +51,7 @@ export class ExperimentFigure {
     this.#result.replaceChildren(...(curves ? [chart] : []), createTable(rows));
     if (curves) (await loadChart())(chart, findCurves(rows, curves));
     this.#question.conclude({ isChanged: false });
-    // The answer speaks of what was measured first.
+    // The answer applies only to the default value.
     this.#question.element.hidden = this.#value !== this.#experiment.dial?.value;
     this.#offerDial();
   }

@@ -24,15 +24,15 @@ export type ExplorerActions = {
   change(changes: RunChanges): void;
 };
 
-/** ms by which a message is delayed with one click, and by which a run goes on. */
+/** How much one click delays a message (`DELAY`) or extends the run (`LONGER`). */
 const DELAY: Millis = 50;
 const LONGER: Millis = 500;
-/** How long a fault can last; the first is long enough for others to notice. */
+/** The choices for a fault's duration. The default (first) is long enough for peers to notice. */
 const DURATIONS: readonly Millis[] = [500, 50, 2000, 10_000];
-/** The node has done what it does in this event; then the fault begins. */
+/** Faults start this long after the selected event, so that the node handles the event first. */
 const JUST_AFTER: Millis = 0.001;
 
-/** What there is to see and to change once a run is told: this event, and the cluster at it. */
+/** A panel for stepping through a run, viewing the cluster at each event, and injecting faults. */
 export class Explorer {
   readonly element: HTMLDetailsElement;
   readonly #view: LabView;
@@ -49,7 +49,7 @@ export class Explorer {
   readonly #scenes: readonly HTMLButtonElement[];
   #shown: RunChanges = NO_CHANGES;
   #reading: RunReading | undefined;
-  /** The row that the picture shows. */
+  /** The index of the diagram row whose cluster state is currently drawn. */
   #row = -1;
 
   constructor(view: LabView, actions: ExplorerActions) {
@@ -99,7 +99,7 @@ export class Explorer {
     this.#actions.change({ ...this.#shown, ...change });
   }
 
-  /** 2, 3, …: short enough for a link. */
+  /** Counts up from 2, which keeps shared links short. */
   #nextSeed(): string {
     return String(Number(this.#shown.seed ?? 1) + 1 || 2);
   }
@@ -159,7 +159,7 @@ export class Explorer {
     };
   }
 
-  /** What has been changed, each with a way back. */
+  /** Lists the reader's changes, each with an undo button. */
   #listChanges(): HTMLElement[] {
     if (!isChanged(this.#shown)) return [];
     const { list, seed, longer } = this.#shown;
@@ -179,7 +179,7 @@ export class Explorer {
     ];
   }
 
-  /** The address of the page carries the changes: a copy of it is a link to this run. */
+  /** Creates the "Copy link" button. The page's URL already encodes the changes. */
   #createLink(): HTMLElement {
     const copy = button('Copy link', () => {
       void navigator.clipboard.writeText(location.href).then(() => (copy.textContent = 'Copied'));

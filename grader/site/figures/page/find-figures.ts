@@ -1,4 +1,4 @@
-/** A figure as the site writes it: with the run as a text, for readers without JavaScript. */
+/** A figure in the static HTML, which shows the run as text for readers without JavaScript. */
 export type WrittenFigure = { readonly element: HTMLElement; readonly run: string };
 
 export const findFigures = (): WrittenFigure[] =>

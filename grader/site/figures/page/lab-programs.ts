@@ -3,12 +3,12 @@ import { createAmbientGlobals } from '../../../engine/loader/ambient-globals.ts'
 import { createEvaluator } from '../../../engine/loader/evaluate.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 
-/** Written before this script, by `programs.ts`: makes a program, given the names around it. */
+/** Program factories, prepended to this script by `programs.ts`. Each takes the globals to use. */
 declare const figurePrograms: Readonly<Record<string, (ambient: object) => unknown>>;
 
 const ambient = Object.defineProperties({}, createAmbientGlobals()) as object;
 
-/** A program of this page, by its name. */
+/** Looks up one of the programs bundled with this script. */
 export function findProgram(name: string): NodeProgram | undefined {
   const create = figurePrograms[name];
   if (!create) return undefined;

@@ -2,7 +2,9 @@ const { src } = document.currentScript as HTMLScriptElement;
 
 const parts = new Map<string, Promise<void>>();
 
-/** Loads another script from the folder of this one. It works from files, too: it is no module. */
+/**
+ * Loads a sibling script once. Uses a classic script tag, since modules don't load from `file:`.
+ */
 export function loadPart(name: string): Promise<void> {
   const part = parts.get(name) ?? addScript(name);
   parts.set(name, part);

@@ -1,6 +1,6 @@
 /**
- * The script of every page with figures. That of a lab, which is larger, is loaded when the reader
- * comes near the first of its runs; until then the page has its text.
+ * Runs on every page that has figures. Lazily loads a lab's larger script when the reader scrolls
+ * near one of its figures. Until then, the figures appear as text.
  */
 import { parseRunName } from '../run/recorded-run.ts';
 import { parseLink } from '../run/run-link.ts';
@@ -25,7 +25,7 @@ const observer = new IntersectionObserver(
   { rootMargin: NEAR },
 );
 for (const { element, run } of findFigures()) {
-  // What is folded up has no place on the page; what it is folded into has.
+  // A figure in a closed <details> has no layout box, so observe the <details> instead.
   const visible = element.closest('details') ?? element;
   labs.set(visible, parseRunName(run).lab);
   observer.observe(visible);

@@ -1,4 +1,4 @@
-/** Makes the figures of one lab live. */
+/** Replaces one lab's static figures with interactive ones. */
 import { parseRunName } from '../run/recorded-run.ts';
 import { NO_CHANGES } from '../run/run-changes.ts';
 import { parseLink } from '../run/run-link.ts';
@@ -7,14 +7,16 @@ import { ExperimentFigure } from './experiment-figure.ts';
 import { findFigures } from './find-figures.ts';
 import { PlayFigure, type ShownLab } from './play-figure.ts';
 
-/** All that the figures of one lab need before a reader changes anything. */
+/** The data needed to display a lab's figures, not including its simulation engine. */
 type PageLab = ShownLab & {
   readonly plays: readonly FigurePlay[];
-  /** None, if there is no program that could be measured. */
+  /** Empty if the reference solution isn't available to measure. */
   readonly experiments: readonly FigureExperiment[];
 };
 
-/** A text that gives the answer away is folded up; a live figure asks first, and need not be. */
+/**
+ * Removes the spoiler <details> around a figure. The interactive version hides the answer itself.
+ */
 function unfold(figure: HTMLElement): void {
   const box = figure.parentElement;
   if (box?.tagName === 'DETAILS' && box.children.length === 2) box.replaceWith(figure);
@@ -26,12 +28,12 @@ function replaceText(figure: HTMLElement, live: HTMLElement): void {
   figure.classList.add('live');
 }
 
-/** Shows a play; if somebody has sent a link to a run of it, that run. */
+/** Makes a play's figure interactive. If the URL links to this play, applies the link's changes. */
 async function openPlay(lab: ShownLab, play: FigurePlay, figure: HTMLElement): Promise<void> {
   const linked = parseLink(location.hash);
   const isLinked = linked?.lab === lab.id && linked.story === play.id;
   const live = await PlayFigure.open(lab, play, isLinked ? linked.changes : NO_CHANGES);
-  // A run that cannot be told keeps its text.
+  // Keep the text version if there is no program to run.
   if (!live) return;
   replaceText(figure, live.element);
   if (isLinked) figure.scrollIntoView();
@@ -47,7 +49,7 @@ export async function openFigures(lab: PageLab): Promise<void> {
     if (id !== lab.id) continue;
     const play = lab.plays.find(isWanted(story));
     const experiment = lab.experiments.find(isWanted(story));
-    // If one fails, the others are told all the same.
+    // An error in one figure shouldn't stop the others from loading.
     if (play) await openPlay(lab, play, element).catch(reportError);
     else if (experiment) replaceText(element, new ExperimentFigure(lab.id, experiment).element);
   }

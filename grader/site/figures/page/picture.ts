@@ -1,4 +1,6 @@
-/** A cluster as one picture: nodes in a ring, messages on their links, and a card for each node. */
+/**
+ * The cluster diagram: nodes in a ring, messages on their links, and a state card for each node.
+ */
 import type { NodeId } from '#harness';
 import { hueClass } from '../../../viewer/diagram/drawing.ts';
 import type { LabView, Stage } from '../../../viewer/lab-view.ts';
@@ -9,7 +11,7 @@ import type { PictureCard, Scene } from '../run/scene.ts';
 import { FLIGHT_MS, isStill, keyOf, Ring } from './ring.ts';
 
 /**
- * A button. Its key says what it does, and keeps the focus on it when the picture is drawn again.
+ * Describes a button. `key` identifies its action, so that focus can be restored after a redraw.
  */
 export type Offer = {
   readonly key: string;
@@ -30,7 +32,7 @@ type Stages = LabView['stages'];
 const createButton = ({ key, text, title, isDisabled, act }: Offer): HTMLButtonElement =>
   button(text, act, { 'data-key': key, title, disabled: isDisabled });
 
-/** What the looks of tokens mean. */
+/** Creates the legend that explains the chip styles on the state cards. */
 export const createLegend = ({ stages }: Pick<LabView, 'stages'>): HTMLElement[] =>
   Object.entries(stages).map(([stage, text]) =>
     createChip('token', { text, stage: stage as Stage }),
@@ -63,7 +65,7 @@ function createState(
   return [head, ...body];
 }
 
-/** A message that the reader has lost keeps its row, so that the other rows stay where they are. */
+/** A message that the reader dropped stays in the list, so that the other rows don't shift. */
 const isListed = ({ state, send }: Scene['flights'][number], { cuts }: Scene): boolean =>
   state === 'lost' ? !cuts.has(nameLink(send.node, send.to)) : state !== 'arrived';
 
@@ -93,18 +95,18 @@ export class Picture {
   readonly #cards = new Map<NodeId, { card: HTMLElement; state: Element; offers: Element }>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param between it stands between the picture and the list of messages */
+  /** @param between elements to place between the diagram and the message list */
   constructor(...between: readonly HTMLElement[]) {
     const dock = html('div', { class: 'dock' }, ...between, this.#rows);
     this.element = html('div', { class: 'picture' }, this.#stage, dock);
-    // A message in the ring is small, so it only leads to its row.
+    // Messages in the ring are too small for buttons, so a click focuses the message's list row.
     this.#ring.element.addEventListener('click', ({ target }) => {
       const { flight } = (target as Element).closest<HTMLElement>('[data-flight]')?.dataset ?? {};
       this.#rows.querySelector<HTMLElement>(`[data-flight="${flight}"] button`)?.focus();
     });
   }
 
-  /** @param isMoving whether this scene follows from the last, so that messages travel */
+  /** @param isMoving whether to animate the transition from the previous scene */
   show(scene: Scene, offers: PictureOffers, isMoving: boolean, stages: Stages): void {
     const focused = this.element.querySelector<HTMLElement>('[data-key]:focus');
     const places = [...this.element.querySelectorAll('[data-key]')];
@@ -120,7 +122,7 @@ export class Picture {
         .filter(([flight, all]) => all.length > 0 || isListed(flight, scene))
         .map((row) => createRow(...row)),
     );
-    // A node changes when the message reaches it.
+    // Wait for the arrival animation to finish before showing the nodes' new state.
     clearTimeout(this.#timer);
     if (isArriving)
       this.#timer = setTimeout(() => this.#showStates(scene, true, stages), FLIGHT_MS);
@@ -132,7 +134,7 @@ export class Picture {
     this.#ring.fireTimer([...this.#cards.keys()], node);
   }
 
-  /** The same button, or else the nearest one that can be pressed. */
+  /** Restores focus to the same button or, failing that, to a nearby enabled one. */
   #refocus({ dataset: { key } }: HTMLElement, place: number): void {
     const all = [...this.element.querySelectorAll<HTMLButtonElement>('[data-key]')];
     const isUsable = ({ disabled }: HTMLButtonElement): boolean => !disabled;
@@ -141,7 +143,7 @@ export class Picture {
     moveFocus([...(same ? [same] : []), ...near].find(isUsable));
   }
 
-  /** A card may also be about the whole cluster. */
+  /** Creates a card for each node, plus any cards that describe the whole cluster. */
   #layOut({ nodes, cards: all }: Scene): void {
     const names = [...new Set([...nodes, ...all.map(nameCard)])];
     if (names.join() === [...this.#cards.keys()].join()) return;

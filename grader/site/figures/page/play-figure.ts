@@ -16,12 +16,12 @@ import { QuestionPanel } from './question-panel.ts';
 import { runFigure } from './run-figure.ts';
 import { unroll } from './unroll.ts';
 
-/** What a page knows of a lab without its engine. */
+/** The information about a lab that is available without loading its engine. */
 export type ShownLab = { readonly id: string; readonly view: LabView };
 
 type Move = (reading: RunReading) => void;
 
-/** Where the reader can go with the keys, as in the viewer. */
+/** Keyboard navigation, with the same keys as the run viewer. */
 const MOVES: readonly (readonly [keys: string, text: string, move: Move])[] = [
   ['ArrowDown', 'next event', (reading) => reading.moveBy(1)],
   ['ArrowUp', 'previous event', (reading) => reading.moveBy(-1)],
@@ -32,12 +32,15 @@ const MOVES: readonly (readonly [keys: string, text: string, move: Move])[] = [
   ['m', 'other end of the message', (reading) => reading.moveToOtherEnd()],
 ];
 
-/** A run that stops before its decisive event, and asks. Once it is told, it can be changed. */
+/**
+ * A figure that pauses before a run's decisive event and asks the reader to predict it. After
+ * answering, the reader can modify the run.
+ */
 export class PlayFigure {
   readonly element = html('div', { class: 'play' });
   readonly #lab: ShownLab;
   readonly #play: FigurePlay;
-  /** The opening tells the run of the note, which need not be the one that is shown. */
+  /** Shown once the run is modified, because the introduction describes the original run. */
   readonly #caveat = html('b', {}, 'Before your changes: ');
   readonly #code = html('span', { class: 'code' });
   readonly #diagram = new RunDiagram(
@@ -54,8 +57,8 @@ export class PlayFigure {
   #reading: RunReading;
 
   /**
-   * @param changes what the reader, or the author of a link, has done to the run
-   * @returns undefined if there is no program that can tell it
+   * @param changes the initial modifications to the run, such as those in a shared link
+   * @returns undefined if no program is available to run the play
    */
   static async open(
     lab: ShownLab,
@@ -77,7 +80,7 @@ export class PlayFigure {
       move: (move) => this.#move(move),
       change: (next) => void this.#change(next),
     });
-    // A reader who has changed a run has seen how it ends.
+    // Skip the question for a modified run, since it is about the original one.
     if (isChanged(changes)) this.#question.skip();
     this.#explorer.element.open = isChanged(changes);
     this.#reading = this.#read(this.#question.isAnswered ? Infinity : this.#decisive);
@@ -103,13 +106,16 @@ export class PlayFigure {
     this.#update();
   }
 
-  /** The place of the first event that gives the answer away. */
+  /** The index of the first event that reveals the answer, or Infinity if there is none. */
   get #decisive(): number {
     const { decisive } = this.#shownRun;
     return decisive < 0 ? Infinity : decisive;
   }
 
-  /** The run up to an event. The explorer shows the state of the nodes, which needs all events. */
+  /**
+   * Builds a view of the first `until` events. Hidden events are included while the explorer is
+   * open, because it needs them to compute the nodes' state.
+   */
   #read(until: number): RunReading {
     const { events, outcome, hidden } = this.#shownRun;
     const left = new Set(this.#explorer.element.open ? [] : hidden);
@@ -119,7 +125,7 @@ export class PlayFigure {
     return reading;
   }
 
-  /** Shows or hides what the play is not about, and stays at the selected event. */
+  /** Shows or hides background events when the explorer is toggled, preserving the selection. */
   #refocus(): void {
     const { events, hidden } = this.#shownRun;
     if (hidden.length === 0 || !this.#question.isAnswered) return;
@@ -132,7 +138,7 @@ export class PlayFigure {
     this.#update();
   }
 
-  /** Shows the rest, from the decisive event on. */
+  /** Reveals the rest of the run and selects the decisive event. */
   #continue(): void {
     this.#reading = this.#read(Infinity);
     const { run } = this.#reading;
@@ -147,7 +153,7 @@ export class PlayFigure {
     const { row, isPastShown } = this.#reading;
     this.#changes = changes;
     const shownRun = await runFigure(this.#lab.id, this.#play, changes);
-    // Meanwhile the reader may have changed something else.
+    // Discard the result if the reader made another change in the meantime.
     if (!shownRun || changes !== this.#changes) return;
     this.#shownRun = shownRun;
     this.#reading = this.#read(Infinity);

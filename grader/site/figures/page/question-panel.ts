@@ -5,16 +5,16 @@ import type { PlayEdits } from '../run/figure-engine.ts';
 type Question = Pick<Play, 'question' | 'choices' | 'correct' | 'answer' | 'answerIfFixed'> &
   PlayEdits;
 
-/** What a run has come to. */
+/** The outcome of a run. */
 export type Conclusion = {
-  /** It is not the run of the note, so the answer of the note says nothing of it. */
+  /** Whether the reader modified the run, in which case the prepared answer doesn't apply. */
   readonly isChanged: boolean;
   readonly violation?: { readonly rule: string; readonly text: string } | undefined;
-  /** What the storyteller said of the end, if anything. */
+  /** The text of the run's last `note` event, if any. */
   readonly lastNote?: string | undefined;
 };
 
-/** What a figure asks before it goes on, and the answer. */
+/** A figure's multiple-choice question and its answer. */
 export class QuestionPanel {
   readonly element = html('div', { class: 'question', role: 'group', 'aria-label': 'Question' });
   readonly #question: Question;
@@ -41,7 +41,7 @@ export class QuestionPanel {
     this.#onAnswer();
   }
 
-  /** Takes the question as answered. */
+  /** Marks the question as answered and disables the choices. */
   skip(): void {
     this.isAnswered = true;
     this.#skip.hidden = true;
@@ -51,10 +51,10 @@ export class QuestionPanel {
     }
   }
 
-  /** Says the answer, and which choice was right. */
+  /** Shows the answer and highlights the correct choice. */
   conclude({ isChanged, violation, lastNote }: Conclusion): void {
     const { answer, answerIfFixed, correct, edits } = this.#question;
-    // A program that does it right may have another answer than the one that was to be expected.
+    // If the play demonstrates a bug that this program doesn't have, `answerIfFixed` applies.
     const isAsExpected = violation !== undefined || answerIfFixed === undefined;
     for (const one of this.#choices)
       one.classList.toggle('correct', isAsExpected && !edits && one.textContent === correct);

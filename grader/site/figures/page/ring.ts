@@ -7,14 +7,14 @@ import { nameLink } from '../run/run-changes.ts';
 import type { Scene } from '../run/scene.ts';
 
 type Flight = Scene['flights'][number];
-/** In percent of the width and of the height. */
+/** Coordinates as percentages of the ring's width and height. */
 type Point = readonly [x: number, y: number];
 
-/** For half of a link. */
+/** The duration of a message's departure or arrival animation. */
 export const FLIGHT_MS = 380;
-/** With more nodes, only the links that are in use are drawn. */
+/** In clusters larger than this, only links that are cut or carry a message are drawn. */
 const MAX_MESHED = 5;
-/** With more messages in one direction, the others are only in the list. */
+/** The most messages drawn per link and direction. The rest appear only in the message list. */
 const MAX_STACKED = 3;
 
 export const isStill = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -47,7 +47,7 @@ export class Ring {
   readonly #nodes = html('div', { 'aria-hidden': 'true' });
   readonly #letters = html('div', { 'aria-hidden': 'true' });
   readonly element = html('div', { class: 'ring' }, this.#links, this.#nodes, this.#letters);
-  /** The messages that are drawn, by their keys. */
+  /** The messages currently on screen, by key. */
   #drawn = new Map<string, { letter: HTMLElement; flight: Flight }>();
 
   showLinks({ nodes, cuts, flights }: Scene, offer: (a: NodeId, b: NodeId) => HTMLElement[]): void {
@@ -85,7 +85,7 @@ export class Ring {
     this.#nodes.replaceChildren(...discs);
   }
 
-  /** Lets the timer of a node run out, for the eye. */
+  /** Plays a ripple animation to show that a node's timer fired. */
   fireTimer(nodes: readonly NodeId[], node: NodeId): void {
     if (isStill()) return;
     const wave = put(html('span', { class: 'disc wave' }), placeNode(nodes, node));
@@ -93,7 +93,7 @@ export class Ring {
     wave.animate({ scale: [1, 2], opacity: [1, 0] }, 600).onfinish = () => wave.remove();
   }
 
-  /** @returns whether a message is on its way into a node */
+  /** Draws the messages. Returns whether it started any arrival animations. */
   showFlights({ nodes, flights }: Scene, isMoving: boolean): boolean {
     const before = this.#drawn;
     const stacks = new Map<string, number>();
@@ -138,7 +138,7 @@ export class Ring {
     return arriving.length > 0;
   }
 
-  /** It stands near its sender, beside its link, on the outside of the ring. */
+  /** Creates a message's label, placed near the sender and on the outer side of the link. */
   #createLetter(nodes: readonly NodeId[], flight: Flight, place: number): HTMLElement {
     const { send, text, note = '', colour, state } = flight;
     const [from, to] = [placeNode(nodes, send.node), placeNode(nodes, send.to)];
@@ -154,7 +154,7 @@ export class Ring {
     );
     const isPair = nodes.length <= 2;
     const [x, y] = findBetween(from, to, isPair ? 0.36 : 0.28);
-    // In percent of its own size. Beside the lower nodes there are cards, which leave less room.
+    // Offsets are percentages of the label's size. Cards leave less room beside the lower nodes.
     const isLevel = Math.abs(dy) < 1;
     const aside = isLevel ? 0 : Math.sign(x - 50) * (dy > 0 ? 52 : 12);
     const below = isPair ? -Math.sign(dx) : Number(isLevel);

@@ -11,7 +11,7 @@ export async function loadEngine(lab: string): Promise<FigureEngine> {
   return engine;
 }
 
-/** The run of the note as it was recorded, or another one, which is told in the page. */
+/** Loads a play's recording, or simulates the run if it is modified or wasn't recorded. */
 export async function runFigure(
   lab: string,
   { id, isRecorded }: FigurePlay,

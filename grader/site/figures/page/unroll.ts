@@ -1,9 +1,9 @@
-/** ms in which the rest of a run appears: slow enough to follow, and short enough to wait for. */
+/** The animation's duration in ms: slow enough to follow without keeping the reader waiting. */
 const UNROLL_TIME = 900;
 
 /**
- * Lets the rest of a diagram appear from the top down.
- * @param from how much of it is there already, from 0 to 1
+ * Reveals the rest of a diagram from top to bottom.
+ * @param from the fraction that is already visible, from 0 to 1
  */
 export function unroll(diagram: HTMLElement, from: number): void {
   if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;

@@ -3,25 +3,27 @@ import type { MeasuredRows } from './run-experiment.ts';
 import type { RunChanges } from './run-changes.ts';
 import type { FigureRun } from './run-play.ts';
 
-/** Said instead of the answer, if the student has edited the files of the play. */
+/** A notice that replaces the answer if the student has edited the play's files. */
 export type PlayEdits = { readonly edits?: string | undefined };
 
-/** What a page says of a play before it is told. */
+/** The serializable fields of a play, which a page can show without running it. */
 export type FigurePlay = Omit<Play, 'isDecisive' | 'isOfLaterStep' | 'focus' | 'scenario'> &
   PlayEdits & {
-    /** The run of the note lies beside the page: only other runs need the engine. */
+    /**
+     * Whether the default run was recorded at build time, so only modified runs need the engine.
+     */
     readonly isRecorded: boolean;
   };
 export type FigureExperiment = Omit<Experiment, 'measure'> & PlayEdits;
 
-/** The harness, the plays and the programs of one lab: a large script, loaded when it is needed. */
+/** Simulates a lab's figures. Its script includes the harness and programs, so it's lazy-loaded. */
 export type FigureEngine = {
-  /** Undefined: there is no program for the play. */
+  /** Resolves to undefined if no program is available for the play. */
   tell(play: string, changes: RunChanges): Promise<FigureRun | undefined>;
   measure(experiment: string, dial?: number): Promise<MeasuredRows>;
 };
 
-/** Scripts of a page have no other way to find each other: as files, they cannot be modules. */
+/** The scripts share engines through a global, because ES modules don't load from `file:` URLs. */
 const shared = globalThis as { figureEngines?: Map<string, FigureEngine> };
 
 export const findEngine = (lab: string): FigureEngine | undefined => shared.figureEngines?.get(lab);

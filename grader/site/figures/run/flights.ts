@@ -1,10 +1,10 @@
 import type { EventOf, Millis, TraceEvent } from '#harness';
 
-/** A message between two nodes. One that was copied is there twice: flying, and held. */
+/** A message between two nodes. A duplicated message has two entries: one flying and one held. */
 export type Flight = {
   readonly send: EventOf<'send'>;
   readonly state: 'flying' | 'held' | 'lost' | 'arrived';
-  /** A story or a reader has stopped it. */
+  /** Whether the scenario or the reader deliberately dropped the message. */
   readonly isBlocked: boolean;
 };
 
@@ -20,14 +20,15 @@ function findStates(all: readonly Fate[], past: readonly Fate[], since: Millis):
   const end = past.findLast(isEnd);
   if (end && end.at < since) return [...held];
   if (end) return [...held, end.type === 'drop' ? 'lost' : 'arrived'];
-  // Only the future tells a copy from a message that is held itself: its original travels on.
+  // Look ahead to tell a held copy from a held original: if the next event is a delivery or a drop
+  // instead of a release, the original was still in flight.
   const isCopied = all[1] !== undefined && isEnd(all[1]);
   return isHeld && !isCopied ? ['held'] : [...held, 'flying'];
 }
 
 /**
- * The messages that are on their way after `count` events, in the order in which they were sent.
- * @param since those that have arrived or were lost since then are listed, too
+ * Lists the messages in flight after the first `count` events, in the order they were sent.
+ * @param since also include messages that were delivered or dropped at or after this time
  */
 export function findFlights(events: readonly TraceEvent[], count: number, since: Millis): Flight[] {
   const messages = new Map<number, { send: EventOf<'send'>; all: Fate[]; past: Fate[] }>();

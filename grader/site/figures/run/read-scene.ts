@@ -8,7 +8,9 @@ import type { Scene } from './scene.ts';
 const CUTTING = new Set<string | undefined>(['isolate', 'halves', 'bridge', 'one-way', 'ring']);
 const isCutting = (event: TraceEvent): boolean => event.type === 'fault' && CUTTING.has(event.kind);
 
-/** A fault's event does not list its links, but the messages that it loses show them. */
+/**
+ * Infers which links a partition cut from the dropped messages, as fault events don't list them.
+ */
 function findStoryCuts(events: readonly TraceEvent[], count: number): string[] {
   const begin = events.findLastIndex((event, i) => i < count && isCutting(event));
   const end = events.findIndex((event, i) => i >= count && isCutting(event));
@@ -24,7 +26,7 @@ const findReaderCuts = (changes: readonly RunChange[], now: Millis): string[] =>
       : [],
   );
 
-/** The cluster of a figure, after the selected row. */
+/** Computes the cluster's state just after the diagram's selected row. */
 export function readScene(
   { run, row, cards }: RunReading,
   { describe = describeMessage }: TimelineLabels,

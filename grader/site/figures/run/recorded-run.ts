@@ -1,11 +1,11 @@
-/** What a figure of a note shows, in the words of `npm run play`. */
+/** Identifies a figure's run by its `npm run play` arguments. */
 export type RecordedRunName = {
   readonly lab: string;
-  /** Undefined: the first of the lab. */
+  /** The play's ID. Defaults to the lab's first play. */
   readonly story?: string;
 };
 
-/** @param run as it stands in the note: `lab3 -- --story two-votes` */
+/** @param run the arguments as written in the note, such as `lab3 -- --story two-votes` */
 export function parseRunName(run: string): RecordedRunName {
   const [lab = '', story] = run
     .split(/\s+/)

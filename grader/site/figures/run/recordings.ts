@@ -1,4 +1,4 @@
-/** Runs that are told when the site is built, as scripts: a page on a disk can load no data. */
+/** Runs recorded at build time. They're stored as scripts, since `file:` pages can't fetch JSON. */
 import type { TraceEvent, Plain } from '#harness';
 import { packValues, unpackValues, type PackedValues } from '../../../viewer/packed-values.ts';
 import type { FigureRun } from './run-play.ts';
@@ -9,7 +9,7 @@ const shared = globalThis as { figureRuns?: Readonly<Record<string, PackedRun>> 
 
 export const recordingFile = (lab: string, play: string): string => `run-${lab}-${play}.js`;
 
-/** The script of a recording. */
+/** Generates a script that stores the run in a global for `findRecording`. */
 export function writeRecording(lab: string, play: string, shownRun: FigureRun): string {
   const { code, decisive, hidden, outcome } = shownRun;
   const { digest, violation } = outcome;
@@ -25,7 +25,7 @@ export function writeRecording(lab: string, play: string, shownRun: FigureRun): 
   return `(globalThis.figureRuns??={})[${name}]=${JSON.stringify(run)};`;
 }
 
-/** What such a script has brought. */
+/** Returns a recorded run, if its script has been loaded. */
 export function findRecording(lab: string, play: string): FigureRun | undefined {
   const run = shared.figureRuns?.[`${lab} ${play}`];
   return run && { ...run, events: unpackValues(run.events) as unknown as readonly TraceEvent[] };

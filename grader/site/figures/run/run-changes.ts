@@ -8,42 +8,45 @@ import type {
   World,
 } from '#harness';
 
-/** One datagram; its number counts those of its link, from 0. */
+/** Identifies a datagram. `number` is its zero-based position among those sent on its link. */
 export type MessageName = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly number: number;
 };
 
-/** The network decides about a message when it is sent. `at` is when the reader decided. */
+/**
+ * A change to one message. `at` is when the reader made it, although the network applies everything
+ * except a release at send time.
+ */
 export type MessageChange = MessageName & { readonly at?: Millis } & (
     | { readonly do: 'lose' }
-    /** It arrives, whatever the story wants to do with it. */
+    /** Deliver the message even if the scenario would intercept it. */
     | { readonly do: 'pass' }
     | { readonly do: 'delay'; readonly by: Millis }
-    /** It waits for a release; or it travels on, and a copy waits. */
+    /**
+     * `hold` keeps the message until it's released. `copy` lets it through and holds a duplicate.
+     */
     | { readonly do: 'hold' | 'copy' }
     | { readonly do: 'release'; readonly at: Millis }
   );
 
-/**
- * Something that happens at a moment. A fault without `for` lasts until a `restart` or a `heal`.
- */
+/** An action at time `at`. A fault without `for` lasts until a `restart` or a `heal`. */
 export type FaultChange = { readonly at: Millis; readonly for?: Millis } & (
   | { readonly do: 'crash' | 'pause' | 'restart' | 'timeout'; readonly node: NodeId }
-  /** Nothing passes between two groups; the names of their nodes are joined by commas. */
+  /** Partitions or reconnects two groups, each a comma-separated list of node IDs. */
   | { readonly do: 'cut' | 'heal'; readonly group: string; readonly rest: string }
-  /** The application asks something of a node. */
+  /** Makes a client call on a node. */
   | { readonly do: 'call'; readonly node: NodeId; readonly method: string }
 );
 
-/** What a reader does to a run. It is plain data, so a link can carry it. */
+/** A reader's modification to a run. It is plain data, so it can be encoded in a URL. */
 export type RunChange = MessageChange | FaultChange;
 
 export type RunChanges = {
-  /** Undefined: the run as it stands in the note. */
+  /** Overrides the play's default seed. */
   readonly seed?: string;
-  /** The run goes on for so long after its story has ended. */
+  /** How long to keep running after the scenario ends. */
   readonly longer: Millis;
   readonly list: readonly RunChange[];
 };
@@ -59,7 +62,10 @@ export const isSameMessage = (one: MessageName, other: RunChange): boolean =>
   one.to === other.to &&
   one.number === other.number;
 
-/** Of two changes of one message the later one holds, but delays add up. */
+/**
+ * Adds a change. It replaces an earlier change to the same message, except that delays accumulate
+ * and a release is simply appended.
+ */
 export function addChange(changes: RunChanges, change: RunChange): RunChanges {
   const { list } = changes;
   if (!('number' in change) || change.do === 'release')
@@ -76,14 +82,14 @@ export const removeChange = (changes: RunChanges, change: RunChange): RunChanges
   list: changes.list.filter((one) => one !== change),
 });
 
-/** The links between the two groups of a cut. */
+/** Lists the links between the two sides of a partition. */
 export const listLinks = ({ group, rest }: { group: string; rest: string }): [NodeId, NodeId][] =>
   group.split(',').flatMap((a) => rest.split(',').map((b): [NodeId, NodeId] => [a, b]));
 
-/** The same in both directions. */
+/** Returns a key for the link between two nodes, regardless of direction. */
 export const nameLink = (a: NodeId, b: NodeId): string => [a, b].toSorted().join(' ');
 
-/** Undefined for what does not end by itself. */
+/** Converts a change that has a duration to a simulator fault. Returns undefined for the others. */
 function toLastingFault(change: FaultChange): FaultKind | undefined {
   if (change.for === undefined) return undefined;
   if (change.do === 'crash' || change.do === 'pause') return { kind: change.do, node: change.node };
@@ -98,7 +104,7 @@ function toIntervention(change: MessageChange): InterventionKind {
   return { kind: 'delay', by: change.do === 'delay' ? change.by : 0 };
 }
 
-/** Makes the call that a change names. */
+/** Performs the client call for a `call` change. */
 export type MakeCall = (node: NodeId, method: string) => void;
 
 function perform(world: World, change: FaultChange, cuts: Set<string>, call?: MakeCall): void {
@@ -120,7 +126,7 @@ function perform(world: World, change: FaultChange, cuts: Set<string>, call?: Ma
   else world.beginFault({ kind: change.do, node }, { id: `${change.do} ${change.at}` });
 }
 
-/** Does to a world what the reader has done, before its story begins. */
+/** Schedules the reader's changes in the simulator. Call this before the scenario starts. */
 export function applyChanges(world: World, list: readonly RunChange[], call?: MakeCall): void {
   const plan: Fault[] = [];
   const cuts = new Set<string>();
@@ -161,7 +167,7 @@ const WORDS: Readonly<Record<RunChange['do'], string>> = {
   heal: 'reaches',
 };
 
-/** "message 1 from n1 to n2 is lost" */
+/** Describes a change, for example "message 1 from n1 to n2 is lost". */
 export function describeChange(change: RunChange): string {
   const words = WORDS[change.do];
   if ('number' in change) {

@@ -6,10 +6,10 @@ import {
 } from '../../../kit/plays.ts';
 import type { FigureLab } from './run-play.ts';
 
-/** The heading of an experiment, and its rows. */
+/** An experiment's result table. The first row is the header. */
 export type MeasuredRows = readonly (readonly string[])[];
 
-/** Measures in the page what `npm run play` prints, or the same with the dial elsewhere. */
+/** Runs an experiment in the browser, like `npm run play`. `dial` overrides its parameter. */
 export function runExperiment(
   { kit, findProgram }: FigureLab,
   experiment: Experiment,
@@ -26,7 +26,7 @@ export function runExperiment(
 
 export type Curve = { readonly name: string; readonly values: readonly number[] };
 
-/** The columns that a chart shows, as numbers: the first is what they are drawn over. */
+/** Extracts numeric series for a chart: the first column (the x-axis), then the named columns. */
 export const findCurves = (
   [heading = [], ...rows]: MeasuredRows,
   names: readonly string[],

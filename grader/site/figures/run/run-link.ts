@@ -1,4 +1,4 @@
-/** A run that a reader has changed, as the fragment of a URL: `#run=lab1+hasty&lose=c1+bank+0`. */
+/** Encodes a modified run as a URL fragment, such as `#run=lab1+hasty&lose=c1+bank+0`. */
 import { NO_CHANGES, type RunChange, type RunChanges } from './run-changes.ts';
 
 export type LinkedRun = {
@@ -9,7 +9,7 @@ export type LinkedRun = {
 
 const MESSAGE = ['from', 'to', 'number'];
 
-/** The fields of a change, in the order in which a link has them. One with a `?` may be missing. */
+/** Each change's fields, in the order they appear in a URL. `?` marks an optional field. */
 const FIELDS: Readonly<Record<RunChange['do'], readonly string[]>> = {
   lose: [...MESSAGE, 'at?'],
   pass: MESSAGE,
@@ -29,7 +29,7 @@ const NAMES = ['from', 'to', 'node', 'group', 'rest', 'method'];
 
 const isChangeName = (name: string): name is RunChange['do'] => Object.hasOwn(FIELDS, name);
 
-/** The name and the value of a change in a link. */
+/** Encodes a change as a URL parameter's name and value. */
 export function formatChange(change: RunChange): [name: string, text: string] {
   const fields = FIELDS[change.do].map((field) => field.replace('?', '') as keyof RunChange);
   return [change.do, fields.flatMap((field) => change[field] ?? []).join(' ')];
@@ -49,7 +49,7 @@ export const readNumber = (text: string | undefined): number | undefined => {
   return Number.isFinite(value) && value >= 0 ? value : undefined;
 };
 
-/** Undefined for what nobody can have done: somebody else may have written the link. */
+/** Parses a change from an untrusted URL parameter. Returns undefined if it is invalid. */
 export function parseChange(name: string, text: string): RunChange | undefined {
   if (!isChangeName(name)) return undefined;
   const values = text.split(' ');
@@ -62,7 +62,7 @@ export function parseChange(name: string, text: string): RunChange | undefined {
   return { do: name, ...Object.fromEntries(fields) } as unknown as RunChange;
 }
 
-/** @param fragment with its `#`; undefined if it is that of a heading */
+/** Parses a fragment, including its `#`. Returns undefined if it isn't a link to a run. */
 export function parseLink(fragment: string): LinkedRun | undefined {
   const words = new URLSearchParams(fragment.slice(1));
   const [lab = '', story = ''] = words.get('run')?.split(' ') ?? [];

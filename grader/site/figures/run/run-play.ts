@@ -1,4 +1,4 @@
-/** Tells a play in the page, as `npm run play` does in a terminal. */
+/** Runs a play (an interactive demo) in the browser, like `npm run play` in a terminal. */
 import type { TraceEvent } from '#harness';
 import { runOnce } from '../../../engine/run/run.ts';
 import type { LabKit, NodeProgram, RunOutcome } from '../../../kit/lab-kit.ts';
@@ -12,7 +12,7 @@ import {
 import type { Story } from '../../../kit/story.ts';
 import { applyChanges, type RunChanges } from './run-changes.ts';
 
-/** All that is needed to tell the runs of one lab. */
+/** Everything needed to simulate one lab's figures. */
 export type FigureLab = {
   readonly id: string;
   readonly title: string;
@@ -20,29 +20,28 @@ export type FigureLab = {
   readonly plays: readonly Play[];
   readonly experiments: readonly Experiment[];
   /**
-   * `reference`, a misreading, a starting point, or `own A`: the student's program for part A, if
-   * it is there.
+   * Looks up a program by name: `reference`, a deliberately buggy version, a starting point, or the
+   * student's program for a part, such as `own A`.
    */
   findProgram(name: string): NodeProgram | undefined;
-  /** The steps that the student has written. */
+  /** The steps that the student has completed. */
   readonly greenSteps: readonly string[];
 };
 
 export type FigureRun = {
   readonly events: readonly TraceEvent[];
   readonly outcome: Pick<RunOutcome, 'digest' | 'violation'>;
-  /** The place of the first event that gives the answer away; -1: there is none. */
+  /** The index of the first event that reveals the answer, or -1 if there is none. */
   readonly decisive: number;
-  /** The places of the events that the play is not about. */
+  /** The indexes of background events, which are hidden by default. */
   readonly hidden: readonly number[];
-  /** Whose program it was. */
+  /** A label for the program that ran, such as "your code". */
   readonly code: string;
 };
 
-/** A reader may bring a story to a point from which it never ends: this many events say so. */
+/** Limits the run's length, since the reader's changes can keep a scenario from ever finishing. */
 const MAX_EVENTS = 20_000;
 
-/** Tells a play on one program. */
 async function runOn(
   lab: FigureLab,
   play: Play,
@@ -69,7 +68,7 @@ async function runOn(
   });
   const events = chooseShownEvents(play, all);
   const decisive = events.findIndex((event) => play.isDecisive(event));
-  // Text can do without the arrival of a message, but a figure needs it for the arrow.
+  // Text output can omit deliveries, but the diagram needs them to draw its arrows.
   const hide = play.focus?.hide?.filter((one) => one !== 'deliver') ?? [];
   const shown = new Set(applyFocus(play.focus && { ...play.focus, hide }, events, decisive));
   const hidden = events.flatMap((event, i) => (shown.has(event) ? [] : [i]));
@@ -79,15 +78,18 @@ async function runOn(
 const ownProgram = (lab: FigureLab, { scenario }: Play): NodeProgram | undefined =>
   lab.findProgram(`own ${scenario.steps[0].charAt(0)}`);
 
-/** The program of the course; where its solutions have been taken away, the student's. */
+/** Finds the course's program for a play, or the student's if the solutions have been removed. */
 const findCourseProgram = (lab: FigureLab, play: Play): NodeProgram | undefined =>
   lab.findProgram(providedProgramName(play)) ?? ownProgram(lab, play);
 
-/** Whether this page has a program that can tell the play. */
+/** Whether a program is available to run the play. */
 export const canTell = (lab: FigureLab, play: Play): boolean =>
   findCourseProgram(lab, play) !== undefined;
 
-/** On the student's program once that has what the play is about; on the reference until then. */
+/**
+ * Runs a play on the student's code if its step is complete and the run reaches the decisive event.
+ * Otherwise, or if the play requires a specific program, uses the course's code.
+ */
 export async function runPlay(lab: FigureLab, play: Play, changes: RunChanges): Promise<FigureRun> {
   const own = ownProgram(lab, play);
   const isAboutAnother = play.program !== undefined || play.misreading !== undefined;

@@ -1,32 +1,31 @@
-/** What the picture of a cluster shows at one moment. */
+/** Types for a snapshot of a cluster, as drawn in the cluster diagram. */
 import type { NodeId } from '#harness';
 import type { ColourKey, StateCard } from '../../../viewer/lab-view.ts';
 import type { Flight } from './flights.ts';
 
 export type MessageWords = {
-  /** Short enough for an envelope. */
+  /** A short label for the message in the diagram. */
   readonly text: string;
-  /** A few more words on the envelope. */
+  /** The label's second line. */
   readonly note?: string;
-  /** What its row in the list adds. */
+  /** Extra text that appears only in the message list. */
   readonly detail?: string;
   readonly colour?: ColourKey | undefined;
 };
 
 export type PictureCard = StateCard & {
-  /** The one number that matters, in large type. */
+  /** A key number to show in large type, such as the bank's balance. */
   readonly figure?: string;
   readonly hasTimer?: boolean;
-  /** Harm shows on this card: what is wrong. */
+  /** An error to show on the card, which is then highlighted. */
   readonly alarm?: string;
 };
 
 export type Scene = {
   readonly nodes: readonly NodeId[];
   readonly cards: readonly PictureCard[];
-  /** The nodes that do not run. */
   readonly stopped: ReadonlyMap<NodeId, 'down' | 'paused'>;
-  /** The links that are cut, as `nameLink` names them. */
+  /** The partitioned links, as `nameLink` keys. */
   readonly cuts: ReadonlySet<string>;
   readonly flights: readonly (Flight & MessageWords)[];
 };

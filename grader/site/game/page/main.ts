@@ -20,7 +20,7 @@ function markLevels(current: Level): void {
   }
 }
 
-/** @param ids of the levels that this site has */
+/** @param ids the IDs of the levels that are available on this site */
 export function openGame(release: string, ids: readonly string[], programs: Programs): void {
   const element = document.querySelector<HTMLElement>('.game');
   const levels = LEVELS.filter(({ id }) => ids.includes(id));
@@ -61,11 +61,11 @@ export function openGame(release: string, ids: readonly string[], programs: Prog
     notice.hidden = text === undefined;
     notice.replaceChildren(text ?? '', ' ', dismiss);
     markLevels(level);
-    // After a reload, the player's own game goes on. A shared game waits at its start.
+    // Resume the player's own game after a reload, but open a shared game as a paused replay.
     const isShared = history.state === null && link.game.now > 0;
     table.open(level, link.game, isShared ? 'paused' : undefined);
   }
-  // The link that skips to the text also changes the fragment.
+  // Ignore the "Skip to content" link, which also changes the fragment.
   addEventListener('hashchange', () => location.hash !== '#text' && openLink());
   openLink();
 }

@@ -1,11 +1,11 @@
-/** What is said about a game: how near it is to its end, and then what it has shown. */
+/** Renders a level's progress checklist, hint and final result. */
 import { button, html, unseen } from '../../../viewer/page/dom.ts';
 import { FLIGHT_MS } from '../../figures/page/ring.ts';
 import { LAB_OF, type Level, type Step } from '../level.ts';
 import { readSolution } from '../run/game-link.ts';
 import type { Opponent, Position, Verdict } from '../run/play-game.ts';
 
-/** The checklist. Steps that are still ahead would give the solution away, so they are unnamed. */
+/** Creates the checklist. Upcoming steps show only a number, to avoid spoiling the solution. */
 export const createSteps = (
   steps: readonly Step[],
   done: number,
@@ -24,7 +24,7 @@ export const createLabLink = ({ system }: Level): HTMLElement =>
     `Build it yourself in Lab ${LAB_OF[system].slice(3)}.`,
   );
 
-/** The first rule that breaks shows where the mistake is, but has harmed nobody yet. */
+/** Creates the hint shown when the player has triggered the bug but hasn't caused damage yet. */
 export function createHint({ hint, harm }: Position, { rules }: Opponent): (Node | string)[] {
   const rule = rules.find(({ id }) => id === hint?.rule);
   if (!hint || !rule || harm) return [];
@@ -38,7 +38,7 @@ export function createHint({ hint, harm }: Position, { rules }: Opponent): (Node
 }
 
 export type Ending = {
-  /** Undefined: the correct program has withstood the moves. */
+  /** The winning violation, or undefined if the correct program survived the moves. */
   readonly harm: (Verdict & { readonly headline: string }) | undefined;
   readonly moves: number;
   readonly isOwn: boolean;
@@ -54,7 +54,7 @@ function createCopyButton(link: string): HTMLElement {
       await navigator.clipboard.writeText(link);
       copy.textContent = 'Copied';
     } catch {
-      // A page that comes over an open line may not write to the clipboard.
+      // The clipboard API is unavailable over plain HTTP, so let the player copy the link by hand.
       const field = html('input', {
         value: link,
         readonly: true,
@@ -95,7 +95,7 @@ export function createOutcome(level: Level, ending: Ending): HTMLElement[] {
   ];
 }
 
-/** Shards fly out of the picture. */
+/** Plays a confetti animation over the diagram. */
 export function celebrate(ring: HTMLElement): void {
   for (let i = 0; i < 48; i++) {
     const shard = html('i', { class: `shard hue${i % 6}` });

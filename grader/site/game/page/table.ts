@@ -1,4 +1,4 @@
-/** One level as it is played: the picture, the buttons, and what is said about the game. */
+/** The UI for playing one level: the cluster diagram, the controls, and the narration and hints. */
 import { button, html, moveFocus } from '../../../viewer/page/dom.ts';
 import { createLegend, Picture, type Offer } from '../../figures/page/picture.ts';
 import { isStill } from '../../figures/page/ring.ts';
@@ -28,7 +28,7 @@ export type Surroundings = {
   onChange(level: Level, game: Game): void;
 };
 
-/** For each move or round of a game that is watched. */
+/** The delay between the steps of a replay. */
 const WATCH_MS = 1000;
 
 export class Table {
@@ -45,7 +45,7 @@ export class Table {
   );
   #level!: Level;
   #game: Game = NEW_GAME;
-  /** The game that is being shown move by move, and that was not played here. */
+  /** The game being replayed, or undefined if the player is in control. */
   #watched: Game | undefined;
   #isCorrect = false;
   #isNudged = false;
@@ -69,7 +69,7 @@ export class Table {
     return this.#element.querySelector(`.${name}`) ?? html('div');
   }
 
-  /** @param replay shows the game from its start, without counting it as the player's */
+  /** @param replay if set, replays `game` from the start. A replayed win isn't recorded */
   open(level: Level, game: Game, replay?: 'playing' | 'paused', isCorrect = false): void {
     if (level !== this.#level) this.#isNudged = false;
     [this.#level, this.#isCorrect] = [level, isCorrect];
@@ -89,12 +89,12 @@ export class Table {
       this.#find(name).textContent = texts[name];
     this.#find('to-lab').replaceChildren(createLabLink(level));
     this.#element.classList.toggle('correct', isCorrect || level.solution === undefined);
-    // On a phone, the buttons that lead here are far below the beginning.
+    // Scroll back to the introduction. On a phone, the buttons that open a level are far below it.
     if (this.#element.dataset['now']) this.#find('brief').scrollIntoView({ block: 'nearest' });
     void this.#show(replay ? NEW_GAME : game, false);
   }
 
-  /** The next stage of the game that is watched. */
+  /** The replay's next state, if there is one. */
   get #ahead(): Game | undefined {
     return this.#watched && listStages(this.#watched).find(({ now }) => now > this.#game.now);
   }
@@ -105,7 +105,7 @@ export class Table {
     else this.#play(addRound(this.#game));
   }
 
-  /** In a game that is watched, it also stops the film. */
+  /** Undoes one move or round, and pauses the replay if there is one. */
   #goBack(): void {
     this.#isPaused = true;
     void this.#show(goBack(this.#game), false);
@@ -123,7 +123,7 @@ export class Table {
     const level = this.#level;
     const position = await playGame(opponent, game);
     const advice = await advise(level, opponent, game, position);
-    // Meanwhile the player may have pressed something else.
+    // Discard the result if the player pressed another button in the meantime.
     if (game !== this.#game || level !== this.#level) return;
     const offers = new Offers(level, game, position);
     const move = findLastMove(game);
@@ -136,7 +136,7 @@ export class Table {
     this.#find('legend').replaceChildren(...createLegend(opponent.lab));
     this.#find('hint').replaceChildren(...createHint(position, opponent));
     this.#guide(position, advice);
-    // On a phone, the words above the picture have been read by now.
+    // After the first move, scroll past the introduction so that the board is visible on a phone.
     if (game.now === 1 && isMoving) this.#find('board').scrollIntoView({ block: 'nearest' });
     this.#conclude(position, isMoving);
     const focusable = [':focus:not(:disabled)', '.cue', '.picture button:enabled'];
@@ -153,7 +153,7 @@ export class Table {
     const toOffer = ({ intent, ...shown }: MoveOffer): Offer => ({
       ...shown,
       key: formatKey(intent),
-      // A button of a position that has passed does nothing.
+      // Ignore clicks on stale buttons from an earlier game state.
       act: () => game === this.#game && this.#play(addMove(game, intent)),
     });
     return {
@@ -163,7 +163,7 @@ export class Table {
     };
   }
 
-  /** Shows how near the harm is, and what to do next. */
+  /** Updates the progress checklist and the advice for the next move. */
   #guide(position: Position, advice: Advice): void {
     const { steps, solution } = this.#level;
     const done = position.harm ? steps.length : countSteps(steps, position.happenings);

@@ -9,7 +9,7 @@ import { playGame, type Opponent, type Position } from './play-game.ts';
 export type Advice = { readonly text: string; readonly key?: string };
 type Choice = Required<Advice> & { readonly result: Game };
 
-/** More than any tutorial level needs. */
+/** The lookahead limit, which is more moves than any tutorial level needs. */
 const MAX_CUED_MOVES = 12;
 
 function describeOffer({ text, intent }: MoveOffer, { flights, nodes }: Position): string {
@@ -44,7 +44,9 @@ function findSolutionMove(level: Level, game: Game, position: Position): Choice 
   return listChoices(level, game, position).find(({ result }) => stages.has(serialize(result)));
 }
 
-/** The move that a tutorial step cues, provided that following the cues from here still wins. */
+/**
+ * Finds the move that a tutorial step suggests, if following the suggestions still leads to a win.
+ */
 async function findCuedMove(
   level: Level,
   opponent: Opponent,

@@ -12,7 +12,7 @@ import type { GameCard, GameLab, RunFollower } from './game-lab.ts';
 
 const AMOUNT = 10;
 
-/** The id of a call ends with its number. */
+/** Extracts the sequence number from the end of a message's call ID. */
 const readNumber = (message: Plain): number =>
   Number((message as { id: string }).id.split('/').at(-1));
 
@@ -26,15 +26,15 @@ const toChip = (number: number): Chip => ({ text: `#${number}`, colour: number, 
 
 class BankFollower implements RunFollower {
   #balance = 0;
-  /** The number of the deposit of each payment. */
+  /** The deposit number of each payment. A number repeats if that deposit was paid twice. */
   readonly #paid: number[] = [];
-  /** Whether each deposit has been answered, by the id of its call. */
+  /** Whether each deposit has received a reply, keyed by call ID. */
   readonly #answered = new Map<number, boolean>();
   readonly #sent = new Set<number>();
-  /** Payments whose replies have not left yet. */
+  /** The number of payments that the bank hasn't replied to yet. */
   #unreplied = 0;
 
-  /** The deposits that the bank would recognize. Undefined if it is not made to remember any. */
+  /** The deposits that the bank would detect as duplicates. Undefined if it never deduplicates. */
   #remembered: Chip[] | undefined;
 
   constructor(canRemember: boolean) {
@@ -129,7 +129,7 @@ export const bank: GameLab = {
   createFollower: () => new BankFollower(true),
 };
 
-/** It needs no mutant: the example that Lab 1 gives executes every request. */
+/** Uses Lab 1's example server. It already executes duplicate requests, so no mutant is needed. */
 export const exampleBank: GameLab = {
   ...bank,
   roles: { ...bank.roles, bank: { server: 'given' } },

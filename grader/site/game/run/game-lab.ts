@@ -5,33 +5,35 @@ import type { LabView } from '../../../viewer/lab-view.ts';
 import type { MessageWords, PictureCard } from '../../figures/run/scene.ts';
 import type { Happening } from '../level.ts';
 
-/** A card, and what the player can ask of its node. */
+/** A node's state card, with the actions that the player can take on the node. */
 export type GameCard = PictureCard & {
-  /** What the node would do if its timer fired: "Retry". */
+  /** The label for the button that fires the node's timer, such as "Retry". */
   readonly timer: string;
   readonly calls: readonly { method: string; text: string; isDisabled?: boolean }[];
   readonly isClient?: boolean;
 };
 
-/** Follows one run. It also knows what is only in a node's memory, because it knows the program. */
+/** Tracks node state from a run's events. It infers in-memory state from how the program works. */
 export type RunFollower = {
   follow(event: TraceEvent): readonly Happening[];
   describe(node: NodeId): GameCard;
 };
 
-/** All that the game needs to know of one kind of system. */
+/** Adapts one system, such as Raft or the bank, to the game. */
 export type GameLab = Pick<LabKit, 'labels' | 'createBoot'> &
   Pick<LabView, 'stages'> & {
-    /** Of the lab's rules, only those that its levels are about: all of them would be too heavy. */
+    /**
+     * Checks only the rules that the levels need, since the lab's full set would be too expensive.
+     */
     readonly monitor: MonitorFactory;
     readonly roles: Readonly<Record<NodeId, Plain>>;
-    /** The rules whose breach anybody can see, each with its headline. Other rules are hints. */
+    /** Maps each rule whose violation wins the game to a headline. Other violations show a hint. */
     readonly harms: Readonly<Record<string, string>>;
-    /** The arguments of `World.invoke` after the node, by the name of a call. */
+    /** For each client call, builds the method name and arguments to pass to `World.invoke`. */
     readonly calls: Readonly<
       Record<string, (node: NodeId, nth: number) => readonly [method: string, ...args: Plain[]]>
     >;
-    /** If the mistake is in the roles: the same system without it. */
+    /** The fixed version of this system, if the bug comes from `roles` instead of a mutant. */
     readonly corrected?: GameLab;
     describeMessage(message: Plain): MessageWords;
     createFollower(): RunFollower;
@@ -39,6 +41,6 @@ export type GameLab = Pick<LabKit, 'labels' | 'createBoot'> &
 
 export const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 
-/** The same role for each of three servers. */
+/** Gives all three servers the same role. */
 export const createRoles = (role: object = {}): GameLab['roles'] =>
   Object.fromEntries(SERVERS.map((node) => [node, { ...role, servers: SERVERS }]));

@@ -1,4 +1,4 @@
-/** A game as the fragment of a URL: `#level=pays-twice&v=1.3.0&call=client+deposit+1&now=1001`. */
+/** Encodes a game as a URL fragment: `#level=pays-twice&v=1.3.0&call=client+deposit+1&now=1001`. */
 import { listLinks, type RunChange } from '../../figures/run/run-changes.ts';
 import { formatChange, parseChange, readNumber } from '../../figures/run/run-link.ts';
 import type { Level } from '../level.ts';
@@ -13,20 +13,20 @@ import {
   type Move,
 } from './game.ts';
 
-/** The longest game has about half as many characters. */
+/** The length limit for a fragment, about twice what the longest game needs. */
 const MAX_LENGTH = 10_000;
 const RELEASE = /^\d{1,4}\.\d{1,4}\.\d{1,4}[\w.-]{0,20}$/;
 
 export type GameLink = {
-  /** Undefined if the link names none that this site has. */
+  /** The level's ID, or undefined if the link doesn't specify a level that this site has. */
   readonly level: string | undefined;
   readonly game: Game;
   readonly release?: string;
-  /** Why the link cannot be played. The game is a new one then. */
+  /** An error message if the link is invalid, in which case `game` is a new game. */
   readonly problem?: string;
 };
 
-/** The time comes last, so that a link that has lost its end is noticed. */
+/** Puts `now` last, so that a truncated link can be detected. */
 export function formatGameLink(level: string, release: string, { moves, now }: Game): string {
   const words = new URLSearchParams({ level });
   if (now > 0)
@@ -42,11 +42,11 @@ function isPossible(move: RunChange, { roles, calls }: Pick<GameLab, 'roles' | '
     return isNode(move.from) && isNode(move.to) && Number.isInteger(move.number);
   if ('group' in move) return listLinks(move).every(([a, b]) => isNode(a) && isNode(b) && a !== b);
   if (move.do !== 'call') return isNode(move.node);
-  // A bank has no client of its own that could call.
+  // The bank node runs no client, so it can't make calls.
   return isNode(move.node) && move.node !== 'bank' && Object.hasOwn(calls, move.method);
 }
 
-/** @param findLab undefined for a level that there is not */
+/** @param findLab returns a level's system, or undefined if there is no such level */
 export function parseGameLink(
   fragment: string,
   findLab: (level: string) => Pick<GameLab, 'roles' | 'calls'> | undefined,
@@ -56,7 +56,7 @@ export function parseGameLink(
   const lab = findLab(id ?? '');
   const level = lab && id !== null ? id : undefined;
   const refuse = (problem: string): GameLink => ({ level, game: NEW_GAME, problem });
-  // A fragment without a level may be the anchor of a heading.
+  // A fragment without parameters may be a heading anchor, so it isn't an error.
   if (id === null && !fragment.includes('=')) return { level, game: NEW_GAME };
   if (!lab)
     return refuse('This link is damaged or points to a level that this site does not have.');
@@ -80,7 +80,7 @@ export function parseGameLink(
   return { level, game: { moves, now }, release };
 }
 
-/** The winning game of a level. It is empty if there is none. */
+/** Parses a level's stored solution. Returns an empty game if it has none. */
 export function readSolution({ solution = '' }: Level): Game {
   const words = [...new URLSearchParams(solution)];
   const moves = words.flatMap(

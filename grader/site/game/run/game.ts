@@ -1,6 +1,6 @@
 /**
- * A game is a list of moves, and a time. A round takes 1000 ms, which is the latency of every
- * message, and a move takes 1 ms. So at 2005 ms, two rounds and five moves have passed.
+ * A game is a list of moves plus the current time. A round takes 1000 ms, which is the latency of
+ * every message, and a move takes 1 ms. For example, 2005 ms means two rounds and five moves.
  */
 import type { Millis } from '#harness';
 import type { RunChange } from '../../figures/run/run-changes.ts';
@@ -31,16 +31,16 @@ export const addMove = ({ moves, now }: Game, intent: Intent): Game => ({
 
 export const addRound = ({ moves, now }: Game): Game => ({ moves, now: now + ROUND });
 
-/** Undefined if the last thing that happened was a round. */
+/** Returns the move just made, or undefined if a round has passed since or there are no moves. */
 export const findLastMove = ({ moves, now }: Game): Move | undefined =>
   moves.at(-1)?.at === now ? moves.at(-1) : undefined;
 
-/** Without its last move, or its last round. */
+/** Undoes the most recent move or round. */
 export const goBack = (game: Game): Game =>
   findLastMove(game)
     ? { moves: game.moves.slice(0, -1), now: game.now - 1 }
     : { moves: game.moves, now: Math.max(0, game.now - ROUND) };
 
-/** The game after each move and each round, from its beginning. */
+/** Lists the game's initial state and its state after each move or round. */
 export const listStages = (game: Game): Game[] =>
   game.now === 0 ? [game] : [...listStages(goBack(game)), game];

@@ -24,7 +24,7 @@ function describeMove(move: Move): string {
   }
 }
 
-/** What the last move or round has done, in a few sentences. */
+/** Describes the effects of the last move or round in a few sentences. */
 export function narrate(game: Game, { happenings, flights, harm }: Position): string {
   if (game.now === 0) return 'The simulation is paused until you make a move.';
   const move = findLastMove(game);

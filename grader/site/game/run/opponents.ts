@@ -3,9 +3,9 @@ import type { Level } from '../level.ts';
 import type { GameLab } from './game-lab.ts';
 import type { Opponent } from './play-game.ts';
 
-/** What the site's build puts into a script, for the levels that it has. */
+/** The programs, systems and rules that the build embeds in the game's script. */
 export type Programs = {
-  /** For each level by its id: what its program exports as `start`, and what the solution does. */
+  /** The `start` functions of the buggy and correct programs, keyed by level ID. */
   readonly starts: Readonly<Record<string, readonly [mistaken: unknown, correct: unknown]>>;
   readonly systems: Readonly<Record<Level['system'], GameLab>>;
   readonly rules: Readonly<Record<string, readonly Rule[]>>;

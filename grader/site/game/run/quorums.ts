@@ -1,4 +1,4 @@
-/** Lab 7 in the game: three servers choose a drink with Paxos, or keep a value in a register. */
+/** Lab 7 in the game: three servers that agree on a drink with Paxos, or replicate a register. */
 import type { EventOf, NodeId, Plain, TraceEvent } from '#harness';
 import { ANSWER_RULES, AnswerRules } from '../../../labs/lab7-project/rules/answer-rules.ts';
 import { createServerBoot } from '../../../labs/lab7-project/story/boot.ts';
@@ -8,7 +8,7 @@ import type { MessageWords } from '../../figures/run/scene.ts';
 import type { Happening } from '../level.ts';
 import { createRoles, type GameCard, type GameLab, type RunFollower } from './game-lab.ts';
 
-/** What the messages and the cells of the solution may have. */
+/** The fields that can appear in the reference solution's messages and stored state. */
 type Fields = {
   readonly ballot?: number;
   readonly promised?: number;
@@ -23,7 +23,10 @@ const DRINKS: Readonly<Record<NodeId, string>> = { n1: 'tea', n2: 'coffee', n3: 
 const nameWrite = (nth: number): string => `v${nth}`;
 const nameValue = (value: Plain | undefined): string => (value as string | null) ?? 'nothing';
 
-/** A drink has the colour of its server, and so has a ballot, whose last digit names the server. */
+/**
+ * Colors a drink by the server that proposes it, to match that server's ballots (whose last digit
+ * is the server's number). Register values are colored by write number.
+ */
 function paintValue(value: string | null | undefined): Chip {
   const colour = Object.values(DRINKS).indexOf(value ?? '') + 1 || Number(value?.slice(1));
   return { text: nameValue(value), ...(colour > 0 && { colour }) };
@@ -54,9 +57,9 @@ function describeMessage(message: Plain): MessageWords {
 
 type Server = {
   disk: Fields;
-  /** It may be only in memory. */
+  /** The highest ballot promised, which may not have been saved to disk. */
   promised: number;
-  /** What it has heard to be chosen. That is only in memory. */
+  /** The decided value, if this server has learned it. It is lost in a crash. */
   decided?: Fields['value'] | undefined;
   calls: { readonly call: number; readonly text: string; answer?: Chip }[];
 };
