@@ -1,34 +1,34 @@
-/** What Node tells the editor about the course. */
+/** Types for the course data that the site build passes to the editor. */
 import type { KnownMistake } from '../../engine/grading/similar-mistakes.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** Texts by their paths in the course, such as `labs/lab1-rpc/client.ts`. */
+/** File contents, keyed by repository path, such as `labs/lab1-rpc/client.ts`. */
 export type Files = Readonly<Record<string, string>>;
 
-/** The parts have no `steps` unless this is the open lab or one that it depends on. */
+/** A lab's outline and files. `steps` is empty except for the open lab and its dependencies. */
 export type EditorLab = Pick<Lab, 'id' | 'folder' | 'title' | 'parts'> & {
-  /** The files that a student writes, as they begin. */
+  /** The starter code for the files that the student writes. */
   readonly skeletons: Files;
-  /** What stamps hash in place of each untouched skeleton, so that passes survive an update. */
+  /** Text to hash in place of each unedited skeleton, so that passes stay valid after an update. */
   readonly stableSkeletons?: Files | undefined;
-  /** `hashText` of each text that a release shipped for a skeleton or a given file. */
+  /** The `hashText` hashes of all released versions of the skeletons and given files. */
   readonly released?: readonly number[];
-  /** Their texts are empty, unless this is the open lab, or one below it. */
+  /** The read-only files. Their contents are empty except for the open lab and its dependencies. */
   readonly given: Files;
-  /** The ids of the labs that it stands on. */
+  /** The IDs of the labs that this one depends on. */
   readonly lower: readonly string[];
-  /** For the hint about programs that fail alike; only the open lab has them. */
+  /** Known bugs, for the hint about similar failures. Set only for the open lab. */
   readonly mistakes?: readonly KnownMistake[];
 };
 
 export type EditorData = {
   readonly labs: readonly EditorLab[];
-  /** Files of the harness that a student reads. */
+  /** Harness files that students can view in the editor. */
   readonly harness: Files;
-  /** The titles of the site's pages and where they are, by their sources: `notes/08-….md`. */
+  /** Each page's title and URL, keyed by its source file, such as `notes/glossary.md`. */
   readonly pages: Readonly<Record<string, { readonly title: string; readonly file: string }>>;
-  /** The note that shows a play, by `lab1 lost-reply`. */
+  /** The URL of each play's figure in the notes, with keys such as `lab1 lost-reply`. */
   readonly plays: Readonly<Record<string, string>>;
-  /** Only under `npm run notes`: what the student has written in the folders of the labs. */
+  /** The student's source files in `labs/`. Set only when `npm run notes` serves the site. */
   readonly onDisk?: Files;
 };

@@ -1,4 +1,6 @@
-/** What the editors load. It needs the editor's packages, which the site's pages do not. */
+/**
+ * Builds the editor's scripts and styles. Unlike the rest of the site, they need extra packages.
+ */
 import path from 'node:path';
 import { transform, type Plugin } from 'esbuild';
 import { ROOT } from '../../../engine/paths.ts';
@@ -13,7 +15,10 @@ import { writeTypesScript } from './types-script.ts';
 
 export const EDITOR = 'grader/site/editor';
 
-/** The editor's packages may lie outside of the course, which has another TypeScript. */
+/**
+ * Resolves the editor's dependencies from `folder`. They may be installed outside the course, and
+ * the course itself uses a different version of TypeScript.
+ */
 const usePackages = (folder: string): Plugin => ({
   name: 'packages of the editor',
   setup({ onResolve, resolve }) {
@@ -44,7 +49,7 @@ const MAIN = `import { openEditor } from './${EDITOR}/page/editor.ts'; openEdito
 const buildEditor = async (packages: string): Promise<string> =>
   shortenNames(await bundle(MAIN, usePackages(packages)), packages);
 
-/** `loadScript` of the page takes what a script has put into its own element. */
+/** This script exports its function on its own <script> element, where `loadScript` reads it. */
 const UNZIP = `import { readUpload } from './${EDITOR}/work/read-upload.ts';
   document.currentScript.exported = readUpload;`;
 
@@ -54,7 +59,7 @@ const EXAMPLE_WORKER = `import { runExample } from './${EDITOR}/example/run-exam
     runExample(data).then(postMessage, reportError);
   };`;
 
-/** The play of the worked example runs the client in the page, and not the one in the file. */
+/** Makes the worked example run the client that the visitor typed instead of the one on disk. */
 const useTypedClient: Plugin = {
   name: 'typed client',
   setup({ onResolve }) {
@@ -64,7 +69,7 @@ const useTypedClient: Plugin = {
   },
 };
 
-/** A page on a disk cannot start a worker from a file, so the script has the worker's text. */
+/** Inlines the worker's source, because a `file:` page can't start a worker from a file. */
 async function buildExample(packages: string): Promise<string> {
   const worker = await bundle(EXAMPLE_WORKER, usePackages(packages), useTypedClient);
   const page = `import { openExample } from './${EDITOR}/example/open-example.ts';
@@ -77,10 +82,10 @@ const writeViewerScript = ({ folder }: Lab): string =>
   import { offerViewer } from './${EDITOR}/page/run-frame.ts';
   offerViewer(view);`;
 
-/** Makes one file, if it is given the folder of the editor's packages. */
+/** Builds one asset. `packages` is the folder where the editor's packages are installed. */
 export type BuildAsset = (packages: string) => Promise<string>;
 
-/** By their names in the folder of the site. */
+/** Returns a build function for each editor asset, keyed by path within the site. */
 export function listEditorAssets(labs: readonly Lab[]): ReadonlyMap<string, BuildAsset> {
   const buildTypes: BuildAsset = async (packages) => {
     const script = await bundle(writeTypesScript(labs, packages), usePackages(packages));

@@ -1,18 +1,18 @@
-/** The editors' scripts and styles: all at once for a folder, or one by one for a server. */
+/** Builds the editor's assets: up front for a static site, or on demand for the local server. */
 import path from 'node:path';
 import { InstallError, installPackages } from '../../../engine/install/install-packages.mjs';
 import { ROOT } from '../../../engine/paths.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { EDITOR, listEditorAssets } from './editor-assets.ts';
 
-/** @returns the folder that holds their `node_modules`, or why there is none */
+/** @returns the folder that contains the installed `node_modules`, or the installation error */
 export const installEditorPackages = (): Promise<string | InstallError> =>
   installPackages(path.join(ROOT, EDITOR), 'the editor’s packages').catch((error: unknown) => {
     if (error instanceof InstallError) return error;
     throw error;
   });
 
-/** By their names in the folder of the site. */
+/** Builds all of the editor's assets, keyed by path within the site. */
 export async function createEditorFiles(
   labs: readonly Lab[],
   packages: string,
@@ -27,7 +27,9 @@ const writeFailureScript = ({ message }: InstallError): string =>
     `The editor cannot start. ${message}`,
   )};`;
 
-/** A student who only reads the notes never installs the packages, and builds nothing. */
+/**
+ * Installs packages and builds assets on first request, so just reading the notes needs neither.
+ */
 export function createLateEditorFiles(
   labs: readonly Lab[],
 ): (name: string) => Promise<string> | undefined {
@@ -39,7 +41,7 @@ export function createLateEditorFiles(
     if (!build) return undefined;
     return (installing ??= installEditorPackages()).then(async (packages) => {
       if (packages instanceof InstallError) {
-        // The next request tries again.
+        // Retry the installation on the next request.
         installing = undefined;
         return name.endsWith('.js') ? writeFailureScript(packages) : build('');
       }

@@ -1,4 +1,4 @@
-/** The HTML of `labN-editor.html`. The scripts of `page/` bring it to life. */
+/** Renders the static HTML for `labN-editor.html`. The scripts in `page/` make it interactive. */
 import { findDefaultSuite } from '../../../engine/install/handout.ts';
 import type { Lab, Step } from '../../../kit/manifest.ts';
 import type { SitePage } from '../../course.ts';
@@ -14,12 +14,12 @@ import { renderEditorHelp } from './editor-help.ts';
 import { leaveOutAbsentFiles } from './leave-out-absent-files.ts';
 import { renderNoteSections } from './note-sections.ts';
 
-/** These sections of an assignment are about the terminal. */
+/** Assignment sections that the editor omits because they are about using the terminal. */
 const TERMINAL_SECTIONS = [FIRST_MINUTES, 'How to run it'];
 
 type Section = { readonly title: string; readonly content: Html };
 
-/** The introduction, without the title, and then each section with its heading. */
+/** Renders an assignment's introduction (without its title), followed by each `h2` section. */
 function renderSections(assignment: SitePage, links: SiteLinks): Section[] {
   const { tokens = [], headings = new Map() } = assignment.text ?? {};
   const starts = tokens.flatMap(({ type, tag }, i) =>
@@ -27,7 +27,7 @@ function renderSections(assignment: SitePage, links: SiteLinks): Section[] {
   );
   return starts.map((start, i) => {
     const all = tokens.slice(i === 0 ? start + 3 : start, starts[i + 1]);
-    // The hints have a button here, so the paragraph that introduces them goes.
+    // Drop the paragraph that introduces the hints, since the editor has a Hint button instead.
     const hints = all.findIndex(({ content }) => content.startsWith('**Hints.**'));
     const shown = hints < 0 ? all : all.toSpliced(hints - 1, 3);
     const linked = linkGlossary(leaveOutAbsentFiles(shown), links.pages);
@@ -36,7 +36,7 @@ function renderSections(assignment: SitePage, links: SiteLinks): Section[] {
   });
 }
 
-/** The introduction of a lab may name a paper, which every step needs. */
+/** Renders the links to papers from the lab's introduction, so they can appear with every step. */
 function renderPapers(sections: readonly Section[]): Html | undefined {
   const links = sections[0]?.content.text.match(/<a href="https:[^]*?<\/a>/g);
   return links
@@ -118,7 +118,7 @@ const WRITING = html`<section id="writing" aria-label="Your code">
   </div>
 </section>`;
 
-/** @param lower the labs below that a student can write on this site */
+/** @param lower the labs that this one depends on, limited to those available on this site */
 function renderResults(lower: readonly Lab[]): Html {
   const names = lower.map(({ id }) => nameLab(id)).join(' and ');
   const base = html`<label title="When this is off, the lab runs on your own code for ${names}">

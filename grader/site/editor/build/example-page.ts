@@ -1,10 +1,10 @@
-/** The HTML of the worked example. The scripts of `example/` bring it to life. */
+/** Renders the worked example's static HTML. The scripts in `example/` make it interactive. */
 import type { SitePage } from '../../course.ts';
 import { html } from '../../html.ts';
 import type { PageBody } from '../../page-layout.ts';
 import { findLabPage, findStepAddress } from '../../step-address.ts';
 
-/** The assignment has the client with its mistake, even after a student has fixed the file. */
+/** Takes the buggy client from the assignment, since the student may have fixed the source file. */
 const findClient = (pages: readonly SitePage[]): string | undefined =>
   findLabPage(pages, 'lab1', 'assignment')?.text?.fences.find(({ info }) =>
     info.endsWith('worked-example.ts#hasty'),

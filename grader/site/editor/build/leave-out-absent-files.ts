@@ -1,9 +1,11 @@
-/** An assignment lists the open tests and the plays of its folder. The editor has neither. */
+/**
+ * Removes the open tests and plays from an assignment's file table, since the editor omits them.
+ */
 import { copyToken } from '../../edit-tokens.ts';
 import type { Token } from '../../markdown.ts';
 import { isBesideProgram } from '../work/file-names.ts';
 
-/** The end of "Do not change the given files, except for the plays." */
+/** Matches the last clause of "Do not change the given files, except for the plays." */
 const EXCEPTION = /, except for [^]*the plays\.$/;
 
 function cutException(text: Token): Token {
@@ -21,7 +23,7 @@ const namesAbsentFiles = (cell: Token | undefined): boolean =>
 export function leaveOutAbsentFiles(tokens: readonly Token[]): Token[] {
   let isInAbsentRow = false;
   return tokens.flatMap((token, i) => {
-    // A row opens, then its first cell, and then comes the text of that cell.
+    // The first cell's text is two tokens ahead: `tr_open`, `td_open`, `inline`.
     if (token.type === 'tr_open') isInAbsentRow = namesAbsentFiles(tokens[i + 2]);
     if (!isInAbsentRow) return cutException(token);
     isInAbsentRow = token.type !== 'tr_close';

@@ -1,4 +1,4 @@
-/** The section of a note that stands beside the code of each step. */
+/** Renders the excerpt from the notes that the editor shows for each step. */
 import { findPlay, isNowDo, listCommands } from '../../browser-path.ts';
 import type { SitePage } from '../../course.ts';
 import { createFinished } from '../../edit-tokens.ts';
@@ -9,10 +9,10 @@ import { findHeadingToken, type Token } from '../../markdown.ts';
 import { findRecordedRun, namePlay } from '../../play-addresses.ts';
 import { renderMarkdown } from '../../render-markdown.ts';
 
-/** Steps that share a section, and the titles of what else their hints say to read, by address. */
+/** Steps that share a note section. `further` maps their other reading links to titles. */
 type StepGroup = { readonly steps: string[]; readonly further: Map<string, string> };
 
-/** The steps by the address of their section, which is the first link of their hints. */
+/** Groups steps by the URL of their note section, which is the first link in a step's hints. */
 function groupSteps(assignment: SitePage, links: SiteLinks): Map<string, StepGroup> {
   const groups = new Map<string, StepGroup>();
   let step: string | undefined;
@@ -48,7 +48,10 @@ function findSection({ text }: SitePage, anchor: string): { title: string; body:
   };
 }
 
-/** Runs are too wide for the pane, and become links. The reader is doing the step already. */
+/**
+ * Adapts a section to the editor's side pane. Run figures are too wide, so they become links. "Now
+ * do" prompts are dropped, since the reader is already on that step.
+ */
 function fitIntoPane(body: readonly Token[], links: SiteLinks): Token[] {
   const runOf = (index: number): string | undefined => findRecordedRun(body[index]?.info ?? '');
   const shown = new Set(body.map((_, index) => namePlay(runOf(index) ?? '')));
@@ -69,13 +72,13 @@ function fitIntoPane(body: readonly Token[], links: SiteLinks): Token[] {
     }
     const commands = listCommands(token);
     if (commands.length === 0) return token;
-    // The page turns each command within a text into what it can do instead.
+    // Emit the commands as inline code, which the editor's script turns into buttons or links.
     const others = commands.filter((one) => !shown.has(findPlay(one) ?? one));
     return createFinished(token, html`${others.map((one) => html`<p><code>${one}</code></p>`)}`);
   });
 }
 
-/** A note may come back to a prediction that it has asked for before the excerpt begins. */
+/** Rewords references to a prediction that the note asked for before the start of this excerpt. */
 export function leaveOutPredictions(text: string): string {
   const asked = text.search(/<strong>predict/i);
   const before = asked < 0 ? text : text.slice(0, asked);
@@ -96,7 +99,7 @@ export function renderNoteSections(assignment: SitePage, links: SiteLinks): Html
     const { title, body } = findSection(note, anchor);
     const tokens = linkGlossary(fitIntoPane(body, links), links.pages);
     const { text } = renderMarkdown({ tokens, headings: new Map() }, links.elsewhere(note));
-    // Anchors belong to the note's own page, and a picture is loaded when its step is shown.
+    // Strip anchors, which belong on the note's own page, and load images only when they're shown.
     const content = leaveOutPredictions(text)
       .replace(/<a id="[^"]*"><\/a>/g, '')
       .replaceAll('<img ', '$&loading="lazy" ');

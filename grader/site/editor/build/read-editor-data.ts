@@ -1,4 +1,4 @@
-/** What the editors know of the course: what the site's chapters show, and what hints tell. */
+/** Collects the course data that the editor needs: lab files, page URLs and data for hints. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { hashText } from '../../../../labs/harness/data/random.ts';
@@ -20,7 +20,7 @@ import { isBesideProgram, isSource } from '../work/file-names.ts';
 
 const normalize = (text: string): string => text.replaceAll('\r\n', '\n').replace(/^\uFEFF/, '');
 
-/** Never what stands in the folder of the lab: that may be somebody's solution. */
+/** Reads a file's original text. The copy in the lab folder may contain someone's solution. */
 function readOriginal(file: string): string {
   const text = findOriginal(file);
   if (text === undefined) throw new Error(`the course has no copy of ${file}`);
@@ -43,7 +43,7 @@ function readLab(lab: Lab): EditorLab {
   return { id, folder, title, parts, ...files, released: released.map(hashText), lower: below };
 }
 
-/** The program in the folder of a lab, unless it is only the skeletons. */
+/** Reads the student's source files for a lab. Returns [] if they are all unedited skeletons. */
 function readOwnFiles(lab: Lab): [string, string][] {
   const folder = labFolder(lab);
   const all = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true }) : [];
@@ -61,7 +61,7 @@ function readOwnFiles(lab: Lab): [string, string][] {
 const listEditorLabs = (pages: readonly SitePage[]): Lab[] =>
   pages.flatMap(({ kind, lab }) => (kind === 'editor' && lab ? [lab] : []));
 
-/** @param isServed the site is for the student at this machine alone */
+/** @param isServed whether this is the student's local site, which may include their own files */
 export async function readEditorData(
   pages: readonly SitePage[],
   isServed: boolean,
@@ -82,7 +82,7 @@ export async function readEditorData(
   };
 }
 
-/** The script with what the editor of one lab needs. The given files of all labs would be large. */
+/** Generates one lab's data script. To save space, unrelated labs' given files are left empty. */
 export function writeDataScript(data: EditorData, { id, lower }: EditorLab): string {
   const labs = data.labs.map(({ mistakes, ...lab }) => {
     if (lab.id === id) return { ...lab, mistakes };

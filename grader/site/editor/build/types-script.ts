@@ -1,4 +1,4 @@
-/** The source of the worker that knows the types, with the settings of a clone's `labs/`. */
+/** Generates the type checker worker's source, using the same compiler options as `labs/`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { findOriginal } from '../../../engine/loader/skeletons.ts';
@@ -10,7 +10,7 @@ import { readSource } from '../../course.ts';
 type Config = { readonly compilerOptions: { readonly lib: readonly string[] } };
 type Entry = readonly [path: string, text: string];
 
-/** The declarations of the language, with all that they refer to. */
+/** Reads the requested `lib.*.d.ts` files, and those that they reference transitively. */
 function readLibraries(wanted: readonly string[], packages: string): Entry[] {
   const names = new Set(wanted);
   const libraries: Entry[] = [];
@@ -39,7 +39,7 @@ function readHarness(): Entry[] {
   return [...files.map((file): Entry => [file, readSource(file)]), ...asserts];
 }
 
-/** A handout may lack a lab that one of its own stands on. Its types are needed all the same. */
+/** Reads dependencies that a handout omits, since the remaining labs still need their types. */
 function readLowerLabs(labs: readonly Lab[]): Entry[] {
   return labs.flatMap((lab) => {
     const { files, written } = listLabFiles(lab);

@@ -1,11 +1,11 @@
-/** The first picture of a run that a visitor sees: two nodes, and only their messages. */
+/** Draws a simplified sequence diagram for newcomers, with only two nodes and their messages. */
 import { shape, type Shape } from '../../../viewer/diagram/shapes.ts';
 import { toSvg } from '../../../viewer/page/dom.ts';
 import type { ExampleArrow } from './example-run.ts';
 
 const [WIDTH, CLIENT, BANK] = [400, 30, 370];
 const [TOP, ROW] = [56, 27];
-/** A label begins so far along its arrow. That of the late reply is below it, out of the way. */
+/** A label's offset along its arrow. The late reply is labeled underneath to avoid an overlap. */
 const INDENT = 14;
 
 function drawArrow({ isRequest, label, call }: ExampleArrow, top: number, bottom: number): Shape {
@@ -24,7 +24,7 @@ function drawArrow({ isRequest, label, call }: ExampleArrow, top: number, bottom
 
 export function drawRun(arrows: readonly ExampleArrow[]): SVGElement {
   const places = arrows.flatMap(({ sent, arrived }) => [sent, arrived]).toSorted((a, b) => a - b);
-  // The last arrival gets a row more, so that it looks as late as it is.
+  // Push the last arrival down by one row to emphasize how late it is.
   const toY = (place: number): number =>
     TOP + (places.indexOf(place) + (place === places.at(-1) ? 1 : 0)) * ROW;
   const height = TOP + places.length * ROW + 20;

@@ -1,10 +1,10 @@
-/** What the worker of the worked example tells its page: plain data. */
+/** The results that the worked example's worker posts to the page. */
 
-/** A datagram. Its ends are places in the order of all sends and arrivals. */
+/** A message. `sent` and `arrived` are indexes into the sequence of all sends and deliveries. */
 export type ExampleArrow = {
   readonly isRequest: boolean;
   readonly label: string;
-  /** The place of its call among the calls; -1 if it belongs to none. */
+  /** The index of the call that the message belongs to, or -1 if there is none. */
   readonly call: number;
   readonly sent: number;
   readonly arrived: number;
@@ -12,7 +12,7 @@ export type ExampleArrow = {
 
 export type ExampleCall = {
   readonly title: string;
-  /** Undefined if it has not returned. */
+  /** The formatted result, or undefined if the call never returned. */
   readonly returned: string | undefined;
   readonly hasOwnReply: boolean;
 };
@@ -20,6 +20,6 @@ export type ExampleCall = {
 export type ExampleRun = {
   readonly arrows: readonly ExampleArrow[];
   readonly calls: readonly ExampleCall[];
-  /** Undefined if the client is correct. */
+  /** An error message, or undefined if the client is correct. */
   readonly problem: string | undefined;
 };

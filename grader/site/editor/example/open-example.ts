@@ -1,4 +1,4 @@
-/** The page of the worked example. Its code runs in a worker, so an endless loop can be ended. */
+/** The worked example's page. It runs the code in a worker, so an infinite loop can be stopped. */
 import { EditorView } from '@codemirror/view';
 import { createCodeSetup } from '../page/code-setup.ts';
 import { find, html, onClick } from '../page/elements.ts';
@@ -8,11 +8,11 @@ import type { ExampleCall, ExampleRun } from './example-run.ts';
 import { createStartClient } from './start-client.ts';
 
 const KEY = 'view:example text';
-/** The editor takes it, unless the visitor has written into that file: see `Work.takeStarts`. */
+/** The storage key for passing the fixed client to the editor. See `Work.takeStarts`. */
 const START = 'start:labs/lab1-rpc/client.ts';
 const MAX_RUN_MS = 10_000;
 
-/** @param script the address of the worker's script */
+/** @param script the URL of the worker's script */
 function runInWorker(script: string, text: string): Promise<ExampleRun> {
   const worker = new Worker(script);
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -54,7 +54,9 @@ function showRun({ arrows, calls, problem }: ExampleRun): void {
   find('onward').hidden = problem !== undefined;
 }
 
-/** A result belongs to the code that has earned it. */
+/**
+ * Grays out the previous result, which may no longer match the code, and shows a status message.
+ */
 function showWaiting(text: string): void {
   find('verdict').textContent = text;
   find('outcome').className = 'old';

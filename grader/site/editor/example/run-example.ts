@@ -1,4 +1,4 @@
-/** Runs the play `hasty` on the typed client. The rules of Lab 1 judge it. */
+/** Runs the `hasty` play with the visitor's client, and checks it against Lab 1's rules. */
 import { shorten, type Plain, type TraceEvent } from '../../../../labs/harness/index.ts';
 import { createAtLeastOnceServer } from '../../../../labs/lab1-rpc/at-least-once-server.ts';
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
@@ -14,7 +14,7 @@ import { setClientText } from './typed-client.ts';
 const TITLES = ['deposit 10 for alice', 'balance of bob'];
 const MAX_EVENTS = 2000;
 const MAX_ARROWS = 8;
-/** In ms: by then the late reply has arrived. */
+/** How many ms to keep running after the scenario ends, so that the late reply arrives. */
 const AFTERMATH = 100;
 
 const refuse = (): never => {
@@ -95,7 +95,7 @@ export async function runExample(text: string): Promise<ExampleRun> {
     return { arrows: [], calls: [], problem: `Your code could not be parsed: ${reason}.` };
   }
   const { outcome } = await tell(kit);
-  // A broken rule ends a run. The picture goes on, so that it shows the late reply.
+  // A violation stops the run early, so rerun without rules to get the late reply into the diagram.
   const { events } = await tell({ ...kit, rules: { rules: [], monitors: [] } });
   const described = describeRun(events);
   return { ...described, problem: findProblem(outcome, described.calls) };

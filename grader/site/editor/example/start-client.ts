@@ -1,4 +1,4 @@
-/** Step A1 begins from the client that the visitor has fixed in the worked example. */
+/** Turns the visitor's fixed client from the worked example into starter code for step A1. */
 
 const TASK = `/** Part A: the client, starting from your code in the worked example. */
 import { deferred } from '#harness';
@@ -8,7 +8,7 @@ import { isMessage, TYPES } from './types.ts';
 // Later steps need the fourth parameter of \`call\`: see \`Client\` in types.ts.
 `;
 
-/** The same code, with the names and the types that `client.ts` needs. */
+/** Adapts the example's code to the names and types that `client.ts` uses. */
 export function createStartClient(example: string): string {
   const code = example
     .replace(/(export\s+)?(function|const)\s+createHastyClient/, 'export $2 createHastyClient')

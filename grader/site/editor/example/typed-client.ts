@@ -1,4 +1,4 @@
-/** Stands in for `worked-example.ts` in the play: it is the client that the visitor has typed. */
+/** Replaces `worked-example.ts` in the browser bundle, so that the play runs the visitor's code. */
 import { deferred } from '../../../../labs/harness/index.ts';
 import { isMessage, type ClientEnv } from '../../../../labs/lab1-rpc/types.ts';
 import type { HastyClient } from '../../../../labs/lab1-rpc/worked-example.ts';

@@ -1,4 +1,6 @@
-/** The page's end of the grader. All the work is done in workers, so the page never freezes. */
+/**
+ * The main thread's interface to the grader. Workers do the grading, so the page stays responsive.
+ */
 import {
   BUNDLER_SCRIPT,
   nameGraderScript,
@@ -12,10 +14,10 @@ import {
 
 type Watch = NonNullable<Parameters<PageGrader['grade']>[1]>;
 
-/** A worker that is told to stop, and has not answered after so many ms, is ended. */
+/** A worker that doesn't respond to `stop` within this time is terminated. */
 const MAX_STOP_MS = 3000;
 
-/** @returns the text for a worker that a script has brought; undefined if it did not come */
+/** Loads a worker's source code through a script tag. Resolves to undefined on failure. */
 function loadText(assets: string, name: string): Promise<string | undefined> {
   const script = Object.assign(document.createElement('script'), { src: `${assets}${name}.js` });
   return new Promise((resolve) => {
@@ -34,7 +36,7 @@ class WorkerGrader implements PageGrader {
   #script: Promise<string | undefined> | undefined;
   #url: string | undefined;
   #worker: Worker | undefined;
-  /** Stops the latest grade, and tells when it has ended. */
+  /** The latest request's abort controller, and a promise that resolves when it has finished. */
   #latest: { readonly stop: AbortController; readonly ended: Promise<unknown> } | undefined;
   #fail: ((sentence: string) => void) | undefined;
 
@@ -94,7 +96,7 @@ class WorkerGrader implements PageGrader {
         worker.onmessage = ({ data }: MessageEvent<FromGrader>) => {
           if (data.type === 'result') {
             resolve(data.result);
-            // It may be the bundler that has held this grade up, and would hold up the next.
+            // Stopped before any results: the bundler may be stuck, so discard this worker.
             if (data.result.grade.stopped && data.result.grade.rows.length === 0)
               this.#endWorker('');
             return;
@@ -116,7 +118,7 @@ class WorkerGrader implements PageGrader {
     }
   }
 
-  /** Its hosts end with it. */
+  /** Terminates the grader worker, along with its hosts, and rejects any pending request. */
   #endWorker(sentence: string): void {
     this.#worker?.terminate();
     this.#worker = undefined;
@@ -129,6 +131,6 @@ class WorkerGrader implements PageGrader {
   }
 }
 
-/** @param assets how the addresses of the site's scripts begin */
+/** @param assets the URL prefix for the site's scripts */
 export const createPageGrader = (lab: string, assets = 'assets/'): PageGrader =>
   new WorkerGrader(lab, assets);

@@ -6,7 +6,7 @@ import type { Work } from '../work/work.ts';
 import { find } from './elements.ts';
 import { RUN_MARKS, SET_MARKS } from './run-marks.ts';
 
-/** The one change that leaves the beginning and the end alone, and with them the cursor. */
+/** Computes one edit that skips the common prefix and suffix, so that the cursor stays in place. */
 function findChange(was: string, is: string): ChangeSpec {
   const most = Math.min(was.length, is.length);
   let [from, tail] = [0, 0];
@@ -20,7 +20,9 @@ type OpenFile = {
   readonly scroll: ReturnType<EditorView['scrollSnapshot']>;
 };
 
-/** The code of one file at a time. Each file keeps its cursor and its history of edits. */
+/**
+ * The code editor pane. It shows one file at a time, and keeps each one's cursor and undo history.
+ */
 export class CodePane {
   readonly view = new EditorView({ parent: find('code') });
   path = '';
@@ -30,7 +32,7 @@ export class CodePane {
   readonly #others = new Map<string, OpenFile>();
   #isFollowing = false;
   #marks: readonly LineMark[] = [];
-  /** The texts that the marks speak of. */
+  /** The file contents that the line highlights were computed for. */
   #marked: Files = {};
 
   constructor(work: Work, setUp: (path: string) => Extension) {
@@ -51,20 +53,20 @@ export class CodePane {
     this.onOpen();
   }
 
-  /** Marks the lines that ran in these files, and shows the first. */
+  /** Highlights the lines that ran and scrolls to the first. Skips files edited since the run. */
   mark(marks: readonly LineMark[], files: Files): void {
     [this.#marks, this.#marked] = [marks, files];
     const main = marks.find(({ file }) => this.#isUnchanged(file));
     if (main) this.open(main.file);
     this.#drawMarks();
-    // A file that has just been opened scrolls to its old place in the next frame.
+    // Wait a frame, because a newly opened file restores its old scroll position then.
     if (main) requestAnimationFrame(() => this.#scrollTo(main));
   }
 
   #scrollTo({ file, line }: LineMark): void {
     const { doc } = this.view.state;
     if (file !== this.path || line > doc.lines) return;
-    // Only the code scrolls: on a phone, the page stays with the run.
+    // Scroll only the code pane, so that on a phone the run diagram stays in view.
     const { scrollDOM } = this.view;
     const { top } = this.view.lineBlockAt(doc.line(line).from);
     scrollDOM.scrollTop = top - scrollDOM.clientHeight / 2;
@@ -79,7 +81,7 @@ export class CodePane {
     this.view.dispatch({ effects: SET_MARKS.of(this.#isUnchanged(this.path) ? own : []) });
   }
 
-  /** Opens a file for writing, with the cursor where the code of a line begins. */
+  /** Opens and focuses a file, with the cursor on the first non-blank character of `line`. */
   goTo(path: string, line?: number): void {
     this.open(path);
     this.view.focus();
@@ -91,7 +93,9 @@ export class CodePane {
     this.view.dispatch({ selection: { anchor }, effects });
   }
 
-  /** Shows the text that the open file has got from elsewhere: a zip, or another tab. */
+  /**
+   * Reloads the open file after an external change, such as an upload or an edit in another tab.
+   */
   follow(): void {
     const [was, is] = [this.view.state.doc.toString(), this.#work.read(this.path)];
     if (is === undefined || was === is) return;

@@ -1,4 +1,4 @@
-/** What CodeMirror does for every file. */
+/** The CodeMirror configuration shared by all files. */
 import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import {
   defaultKeymap,
@@ -29,7 +29,7 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
-/** The classes of the code in the notes. */
+/** Uses the same CSS classes as the syntax highlighting in the notes. */
 const COLOURS = HighlightStyle.define([
   { tag: [tags.keyword, tags.atom], class: 'k' },
   { tag: [tags.string, tags.number], class: 's' },
@@ -37,7 +37,7 @@ const COLOURS = HighlightStyle.define([
   { tag: tags.typeName, class: 't' },
 ]);
 
-/** @param isTabIndenting otherwise Tab leaves the editor, as it leaves everything else */
+/** @param isTabIndenting whether Tab indents, instead of moving the focus out of the editor */
 export const createCodeSetup = (isTabIndenting: () => boolean): Extension => [
   lineNumbers(),
   highlightActiveLine(),
@@ -49,7 +49,7 @@ export const createCodeSetup = (isTabIndenting: () => boolean): Extension => [
   bracketMatching(),
   closeBrackets(),
   search({ top: true }),
-  // The full parser of CodeMirror is 30 KB larger, and the compiler finds the errors anyway.
+  // Use the legacy mode: the full parser is 30 KB larger, and the type checker finds errors anyway.
   StreamLanguage.define(typescript),
   syntaxHighlighting(COLOURS),
   EditorView.lineWrapping,

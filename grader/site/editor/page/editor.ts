@@ -16,10 +16,10 @@ import { Transfer } from './transfer.ts';
 import { TypeHelp } from './type-help.ts';
 import { showEarlierVersions } from './versions.ts';
 
-/** The types are loaded when a student has been writing for so many ms, or after a grade. */
+/** The type checker loads this many ms after the first edit, or once grading finishes. */
 const TYPES_AFTER = 3000;
 
-/** Ties the parts of the page together. */
+/** Creates the editor's components and connects them. */
 export class Editor {
   readonly #place: Place;
   readonly #storage = new SafeStorage(() => localStorage);
@@ -96,7 +96,7 @@ export class Editor {
       const grade = altKey ? gradeLab : shiftKey ? gradePart : gradeStep;
       if (key === 'Enter') void (event.repeat || grade());
       else if (key === '.' && !altKey) this.#results.grading.stop();
-      // Fingers save by habit, and the browser would offer to save the page.
+      // People press Ctrl+S out of habit, so keep the browser's save dialog from opening.
       else if (key === 's' && !altKey) this.#work.refresh();
       else return;
       event.preventDefault();
@@ -115,11 +115,11 @@ export class Editor {
   }
 
   #remember(name: string, value: string): void {
-    // A write that fits would make a storage that is nearly full look fine.
+    // Skip this if storage is failing, since a small write could succeed and clear the warning.
     if (!this.#storage.problem) this.#storage.set(`view:${this.#place.lab.id} ${name}`, value);
   }
 
-  /** Goes on where the student was. */
+  /** Restores the student's last step and open file, unless the URL specifies a different step. */
   #resume(): void {
     const lastStep = this.#recall('step');
     const step = followAddress((id) => this.#guide.showStep(id)) ?? lastStep;
@@ -144,7 +144,7 @@ export class Editor {
     return files.map((name) => folderOf(lab) + name);
   }
 
-  /** The file that has the step's `todo`, or else the first one of its part. */
+  /** Opens the file whose skeleton has this step's `todo`, or else the part's first file. */
   #openFileOfPart(): void {
     const paths = [...this.#listFilesOfPart(), ...Object.keys(this.#place.lab.skeletons)];
     const mark = new RegExp(`todo\\('${this.#guide.step}'|TODO ${this.#guide.step}`);

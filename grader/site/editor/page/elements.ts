@@ -5,7 +5,7 @@ export { button, html };
 
 export type Act = (action: Action) => void;
 
-/** An element that Node has written into the page. */
+/** Returns an element from the page's static HTML. Throws if it is missing. */
 export function find<T extends HTMLElement = HTMLElement>(id: string): T {
   const element = document.getElementById(id);
   if (!element) throw new Error(`the page has no #${id}`);
@@ -15,7 +15,9 @@ export function find<T extends HTMLElement = HTMLElement>(id: string): T {
 export const onClick = (id: string, listen: () => unknown): void =>
   find(id).addEventListener('click', () => void listen());
 
-/** Other pages open beside the editor, which keeps its report and its history of edits. */
+/**
+ * Renders text with an optional action. Links open a new tab to keep the report and undo history.
+ */
 export function createPiece({ text, action }: Piece, act: Act): HTMLElement | string {
   if (!action) return text;
   if (action.kind === 'clone') return html('i', {}, text);
@@ -23,7 +25,7 @@ export function createPiece({ text, action }: Piece, act: Act): HTMLElement | st
   return button(text, () => act(action), { class: 'inline', 'data-does': action.kind });
 }
 
-/** Opens a dialog that goes away when it is closed. */
+/** Opens a modal dialog, which is removed from the DOM when it closes. */
 export function openDialog(title: string, ...content: readonly Node[]): HTMLDialogElement {
   const dialog = html('dialog', { 'aria-label': title });
   const close = button('Close', () => dialog.close());
@@ -34,7 +36,7 @@ export function openDialog(title: string, ...content: readonly Node[]): HTMLDial
   return dialog;
 }
 
-/** Loads a script that hands over one thing. It works from a disk, too: it is no module. */
+/** Loads a script and returns its export. Uses a classic script, so it works on `file:` pages. */
 export function loadScript<T>(name: string): Promise<T> {
   const script = html('script', { src: `assets/${name}.js` });
   return new Promise<T>((resolve, reject) => {

@@ -4,7 +4,7 @@ import { folderOf, type Work } from '../work/work.ts';
 import type { CodePane } from './code-pane.ts';
 import { button, find, html, onClick, openDialog } from './elements.ts';
 
-/** The tabs of the files, and what a student can do with a whole file. */
+/** The file tabs, and the controls for adding, renaming, deleting and resetting files. */
 export class FileBar {
   readonly #lab: EditorLab;
   readonly #work: Work;
@@ -25,7 +25,7 @@ export class FileBar {
     onClick('reset', () => work.replace(code.path, work.findSkeleton(code.path) ?? ''));
   }
 
-  /** `client.ts` in this lab, and `lab3-raft/log.ts` in another one. */
+  /** Returns a display name: `client.ts` for this lab's file, `lab3-raft/log.ts` for another's. */
   nameFile(path: string): string {
     return path.replace(folderOf(this.#lab), '').replace(/^labs\//, '');
   }
@@ -36,7 +36,7 @@ export class FileBar {
     const isAdded = !isGiven && this.#work.findSkeleton(open) === undefined;
     const isListed = [...this.#given.options].some(({ value }) => value === open);
     const own = Object.keys(this.#work.readLab(this.#lab));
-    // A report may have led to a file of a lower lab.
+    // A link in a report may have opened a file from an earlier lab, so give that file a tab too.
     const paths = own.includes(open) || isListed ? own : [...own, open];
     if (paths.join() !== this.#drawn)
       find('tabs').replaceChildren(

@@ -1,4 +1,4 @@
-/** What a lab looks like when the present code has passed all of it. */
+/** Renders the summary shown when the current code passes all of a lab's required parts. */
 import {
   compareWithKnown,
   hasKnownProtocols,

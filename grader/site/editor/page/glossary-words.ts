@@ -3,8 +3,8 @@ import { html } from './elements.ts';
 export type WordLinker = (text: string) => (Node | string)[];
 
 /**
- * Links each of our words to the glossary, where it comes first in a report. The page has such a
- * link for each word already, with the meaning as its title.
+ * Creates a function that links the first use of each glossary term in a report. It copies the URL
+ * and definition from the links in the Help dialog.
  */
 export function createWordLinker(): WordLinker {
   const links = [...document.querySelectorAll<HTMLAnchorElement>('#report-words a')];

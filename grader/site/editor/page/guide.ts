@@ -24,16 +24,16 @@ function replaceCommand(code: Element, place: Place, act: Act): void {
   code.replaceWith(createPiece({ ...piece, text }, act));
 }
 
-/** The assignment beside the code: the step with its hints, the rest of the lab, the rules. */
+/** The side pane, which shows the current step and its hints, the lab overview, and the rules. */
 export class Guide {
   step = '';
   onStep = (): void => {};
   onTab = (_tab: Tab): void => {};
   readonly #place: Place;
-  /** The folded hints of each step, which wait outside of the page. */
+  /** Each step's hints, detached from the DOM until the student asks for them. */
   readonly #hints = new Map<string, HTMLDetailsElement>();
   readonly #hint = button('Hint', () => this.showHint(), { id: 'hint' });
-  /** The hints about the last failure, which come before those of its step. */
+  /** Hints for the latest failure, which are shown before the step's general hints. */
   #failure: { readonly step: string; readonly hints: readonly HTMLElement[] } | undefined;
   readonly #shownHints = html('div', { class: 'hints', tabindex: -1 });
 
@@ -73,7 +73,7 @@ export class Guide {
     const steps = this.#place.lab.parts.flatMap((part) => part.steps);
     const { title, claims = [] } = steps.find(({ id }) => id === step) ?? {};
     const faults = html('code', {}, claims.map((fault) => `'${fault}'`).join(', '));
-    // A copy of a button would do nothing.
+    // Cloned buttons lose their listeners, so replace them with text.
     for (const one of task?.querySelectorAll('button') ?? [])
       one.replaceWith(html('code', {}, one.textContent));
     for (const one of done?.querySelectorAll('button') ?? []) one.replaceWith(one.textContent);
@@ -90,7 +90,7 @@ export class Guide {
     this.onStep();
   }
 
-  /** Takes the place of the hints about an earlier failure. */
+  /** Sets the hints for the latest failure, replacing any earlier ones. */
   setFailureHints(step: string, hints: readonly HTMLElement[]): void {
     if (step === this.step || this.#failure?.step === this.step) this.#closeHints();
     this.#failure = { step, hints };
@@ -103,7 +103,7 @@ export class Guide {
     this.#hint.textContent = 'Hint';
   }
 
-  /** Shows one more hint: first those about a failure, then the step's. */
+  /** Reveals the next hint. Hints for the latest failure come before the step's general ones. */
   showHint(): void {
     this.showTab('step');
     const fold = this.#hints.get(this.step);
@@ -137,7 +137,7 @@ export class Guide {
     section?.scrollIntoView({ block: 'center' });
   }
 
-  /** Marks the steps and the scenarios, as the latest grades have left them. */
+  /** Updates each step's and scenario's status indicator from the grading history. */
   showHistory(history: GradeHistory, stamp: string): void {
     const { steps, verdicts, passes } = history;
     const old = listOldSteps(history, stamp);
@@ -172,7 +172,7 @@ export class Guide {
     this.onTab(shown);
   }
 
-  /** A rule is explained here, and everything else on a page beside this one. */
+  /** Makes rule links open in the Rules pane, and all other links in a new browser tab. */
   #leadLink(link: HTMLAnchorElement, act: Act): void {
     const href = link.getAttribute('href') ?? '';
     const rule = link.textContent;

@@ -1,4 +1,4 @@
-/** Tells the student at every moment whether their work is safe. */
+/** Shows whether the student's work is saved, and keeps it in sync across browser tabs. */
 import type { EditorLab } from '../editor-data.ts';
 import { KEY_PREFIX, type SafeStorage } from '../work/safe-storage.ts';
 import type { KeepReason, Work } from '../work/work.ts';

@@ -2,10 +2,10 @@ import { button, find, html } from './elements.ts';
 
 export type Notice = {
   readonly text: string;
-  /** Work is in danger, or something has failed. */
+  /** Shows the notice as an alert. Use it for errors and possible data loss. */
   readonly isUrgent?: boolean;
   readonly buttons?: Readonly<Record<string, () => void>>;
-  /** It stays as long as it is true. */
+  /** The notice can't be dismissed, and stays until `hideNotice` is called. */
   readonly isLasting?: boolean;
   readonly onDismiss?: () => void;
 };
@@ -17,10 +17,10 @@ export function hideNotice(topic: string): void {
   shown.delete(topic);
 }
 
-/** Says something above the editor, in the place of what was said of this topic before. */
+/** Shows a banner above the editor, replacing any earlier one with the same `topic`. */
 export function showNotice(topic: string, notice: Notice): void {
   const { text, isUrgent, buttons = {}, isLasting, onDismiss } = notice;
-  // A screen reader would read it out again with every key.
+  // Don't recreate an unchanged notice, or screen readers would repeat it on every keystroke.
   if (isLasting && shown.get(topic)?.firstChild?.textContent === text) return;
   hideNotice(topic);
   const dismiss = (): void => {

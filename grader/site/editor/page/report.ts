@@ -6,10 +6,10 @@ import type { Guide } from './guide.ts';
 import { createSimilarHint } from './similar-hint.ts';
 import { button, createPiece, find, html, openDialog, type Act } from './elements.ts';
 
-/** The indentation; the time and the node of a proof; the mark, points and id of a scenario. */
+/** Matches a line's indentation and leading columns: time and node, or status, points and ID. */
 const COLUMNS_BEFORE_TEXT = /^ *(?:(?:\d+\.\d+|\S +\d+\/\d+) +\S+ +)?/;
 
-/** A line that is too long goes on below the beginning of its text. */
+/** Renders a report line with a hanging indent, so that wrapped text lines up. */
 function createLine(pieces: readonly ReportPiece[], act: Act, linkWords: WordLinker): HTMLElement {
   const spans = pieces.map((piece) => {
     const content = piece.action ? [createPiece(piece, act)] : linkWords(piece.text);
@@ -36,7 +36,7 @@ function createFailureHints(result: PageResult, place: ReportPlace, act: Act): H
   return [...ofRule, createSimilarHint(result, place.lab) ?? []].flat();
 }
 
-/** What to do about the failure that comes first. */
+/** Creates the buttons for investigating the first failure. */
 function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLElement[] {
   const [first] = result.failed;
   if (!first || result.grade.buildErrors) return [];
@@ -60,7 +60,7 @@ function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLE
   ];
 }
 
-/** Offers the next step, once the one that is shown is complete. */
+/** Creates a button for the next step, if the current step is complete. */
 function createNextButton({ steps, next, failed }: PageResult, guide: Guide): HTMLElement[] {
   const isDone = steps.some(({ step, done }) => step === guide.step && done);
   if (!isDone || !next || failed.length > 0) return [];
@@ -74,7 +74,7 @@ function createRunButton({ grade, failed }: PageResult, act: Act): HTMLElement[]
   return [button('Show a run', () => act({ kind: 'run', scenario }))];
 }
 
-/** Says something above the report, in the place of what was said there before. */
+/** Shows a message at the top of the report, replacing the previous one. */
 export function showHeadline(look: 'good' | 'bad', ...content: readonly (Node | string)[]): void {
   const report = find('report');
   report.querySelector('.headline')?.remove();
@@ -82,7 +82,7 @@ export function showHeadline(look: 'good' | 'bad', ...content: readonly (Node | 
   report.scrollTop = 0;
 }
 
-/** A hang makes a grade slow, so it is shown when it is found. */
+/** Reports a hang as soon as it is detected, because the full report will be slow to arrive. */
 export function showHang(event: PageEvent, act: Act): void {
   const show = (text: string, place?: { readonly file: string; readonly line: number }): void => {
     const link = place && {
@@ -101,7 +101,7 @@ export function showHang(event: PageEvent, act: Act): void {
     show(`${event.row.id}: ${event.row.failure?.text}`, event.row.failure?.places[0]);
 }
 
-/** A report ends with its score, if it has one. The bar shows it without scrolling. */
+/** Returns the status bar's summary. This is normally the score, from the report's last line. */
 function sumUp({ grade }: PageResult, lastLine: string): string {
   if (grade.stopped) return 'Stopped';
   if (grade.buildErrors) return 'Nothing could be run';
@@ -110,7 +110,7 @@ function sumUp({ grade }: PageResult, lastLine: string): string {
   return isUnwritten ? 'Reached a todo' : lastLine;
 }
 
-/** The lines of a second look, with the buttons of its find. */
+/** Renders the report for extended testing, with buttons for any failure that it found. */
 export function createLookReport(
   result: PageResult,
   { guide, place, act }: Parameters<typeof showReport>[1],
@@ -127,8 +127,8 @@ export function createLookReport(
 }
 
 /**
- * @param result a grade, or why there is none
- * @param scope what was graded, if that is less than the lab
+ * @param result the grading result, or an error message
+ * @param scope the name of what was graded, or '' for the whole lab
  */
 export function showReport(
   result: PageResult | string,
@@ -141,7 +141,7 @@ export function showReport(
     return;
   }
   guide.setFailureHints(result.failed[0]?.step ?? '', createFailureHints(result, place, act));
-  // The score of a step must not read like that of the lab.
+  // Label a partial score with its scope, so that it isn't mistaken for the whole lab's score.
   const score = result.lines.slice(-1).map((spans) =>
     spans.map((span) => ({
       ...span,

@@ -1,4 +1,4 @@
-/** The script of the frame in which the editor shows a run. */
+/** The script for the iframe that contains the run viewer. */
 import type { LabView } from '../../../viewer/lab-view.ts';
 import { RunViewer } from '../../../viewer/page/run-viewer.ts';
 import type { RunFrame } from './run-pane.ts';

@@ -1,4 +1,4 @@
-/** Marks in the editor the lines that ran for the selected event of a run. */
+/** Highlights the lines of code that ran during the event selected in the run viewer. */
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
 import type { LineMark } from '../../../viewer/run/line-marks.ts';
@@ -11,7 +11,7 @@ const decorate = ({ state, values }: LineMark): Decoration =>
     attributes: values === '' ? {} : { 'data-values': values },
   });
 
-/** After an edit the marks would speak of other code, so they go. */
+/** The line highlights. An edit clears them, since they would no longer match the code. */
 export const RUN_MARKS = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(shown, { effects, docChanged, newDoc }) {

@@ -1,11 +1,11 @@
-/** The second look at a green part, in a box above the report. */
+/** Shows extended testing of a passing part (the "second look") in a box above the report. */
 import type { PageEvent, PageRequest, PageResult } from '../grading/page-grade.ts';
 import type { SafeStorage } from '../work/safe-storage.ts';
 import { button, find, html } from './elements.ts';
 
 type Look = NonNullable<PageRequest['look']>;
 
-/** The seed of the last find, which the next look tries first: `7c-loss 189`. */
+/** Reads the last failing scenario and seed (stored as `7c-loss 189`), which are retried first. */
 export function readFoundSeed(storage: SafeStorage, lab: string): Record<string, number> {
   const [, scenario, seed] = /^(\S+) (\d+)$/.exec(storage.get(`found:${lab}`) ?? '') ?? [];
   return scenario ? { [scenario]: Number(seed) } : {};
@@ -34,7 +34,7 @@ export class LookBox {
     if (event.type === 'hunted') this.#runs.textContent = ` · runs so far: ${event.runs}`;
   }
 
-  /** @param content is undefined if the look has come to no end */
+  /** @param content the report, or undefined to remove the box because testing didn't finish */
   finish(content: readonly HTMLElement[] | undefined, hasFound: boolean, huntOn: () => void): void {
     if (!content) return this.#box.remove();
     this.#runs.remove();

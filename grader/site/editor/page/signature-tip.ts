@@ -1,4 +1,4 @@
-/** Shows the signature of the call in which somebody types. */
+/** Shows a function's signature in a tooltip while its arguments are being typed. */
 import { StateEffect, StateField, type Extension } from '@codemirror/state';
 import { EditorView, keymap, showTooltip, type Tooltip } from '@codemirror/view';
 import type { Signature } from '../types/type-questions.ts';
@@ -41,12 +41,12 @@ export const createSignatureTip = (
     if (!isOpening && !(state.field(TIP) && (docChanged || selectionSet))) return;
     const show = (signature: Signature | undefined): void => {
       const isHere = view.state.doc === state.doc && view.state.selection.main.head === head;
-      // More keys may have come before the answer. A tip that opens is shown all the same.
+      // The user may have typed more while we waited. Open the tooltip anyway after `(` or `,`.
       const at = Math.min(head, view.state.doc.length);
       if (isHere || (isOpening && view.hasFocus))
         view.dispatch({ effects: SET_TIP.of(signature ? createTip(at, signature) : null) });
     };
-    // The question needs the saved file, and a later listener saves it.
+    // Defer the query until a later update listener has saved the file.
     queueMicrotask(() => void ask(head).then(show));
   }),
 ];

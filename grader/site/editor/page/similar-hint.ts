@@ -3,11 +3,11 @@ import type { EditorLab } from '../editor-data.ts';
 import type { PageResult } from '../grading/page-grade.ts';
 import { html } from './elements.ts';
 
-/** A mistake names code between backticks. */
+/** Renders a bug's description, formatting text in backticks as code. */
 const renderMistake = (mistake: string): HTMLElement =>
   html('li', {}, ...mistake.split('`').map((text, i) => (i % 2 ? html('code', {}, text) : text)));
 
-/** The folded hint about programs that failed like this one, if there are any that may be named. */
+/** Creates a collapsed hint listing known bugs with similar failures, if any may be revealed. */
 export function createSimilarHint(
   { grade, failed: [first], history }: PageResult,
   lab: EditorLab,
@@ -18,7 +18,7 @@ export function createSimilarHint(
     lab,
     rows: grade.rows.map((row) => ({ ...row, rule: row.failure?.violation?.rule })),
     completedSteps: Object.keys(history.steps),
-    // Puzzles are solved in a terminal, of which a page knows nothing.
+    // Puzzles are solved in the terminal, so the browser has no record of them.
     solvedPuzzles: new Set(),
   });
   if (mistakes.length === 0) return undefined;

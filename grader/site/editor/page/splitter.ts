@@ -6,17 +6,17 @@ const KEY_SIGNS: Readonly<Record<string, number>> = {
   ArrowDown: 1,
 };
 
-/** Gives the pane before a line so many percent of the room. */
+/** Sets the size of the pane before a splitter, as a percentage. */
 function moveSplitter(line: HTMLElement, wanted: number): void {
   const share = Math.round(Math.max(MIN_SHARE, Math.min(MAX_SHARE, wanted)));
   line.ariaValueNow = String(share);
   line.parentElement?.style.setProperty(`--${line.id}`, `${share}%`);
 }
 
-/** The percent of the height that the code keeps beside a long report, and beside a short one. */
+/** The code pane's height in percent with a long report, and with a short one. */
 const [MIN_CODE, MAX_CODE] = [54, 72];
 
-/** Makes room for what a pane below the line has to show, unless somebody has placed the line. */
+/** Resizes the pane below a splitter to fit its content, unless the user has moved the splitter. */
 export function fitSplitter(line: HTMLElement, pane: HTMLElement): void {
   if (line.dataset['placed']) return;
   moveSplitter(line, MAX_CODE);
@@ -25,12 +25,12 @@ export function fitSplitter(line: HTMLElement, pane: HTMLElement): void {
   moveSplitter(line, Math.max(MIN_CODE, share));
 }
 
-/** Moves a line, unless somebody has placed it. */
+/** Moves a splitter, unless the user has already moved it. */
 export function suggestShare(line: HTMLElement, share: number): void {
   if (!line.dataset['placed']) moveSplitter(line, share);
 }
 
-/** Lets the mouse and the arrow keys move the line between two panes. */
+/** Lets the user move a splitter by dragging it or with the arrow keys. */
 export function listenToSplitter(line: HTMLElement): void {
   const place = (share: number): void => {
     line.dataset['placed'] = 'true';

@@ -1,14 +1,11 @@
-/** Each step has an address, such as `lab1-editor.html#step-A1`. */
+/** Keeps the current step in sync with the URL, such as `lab1-editor.html#step-A1`. */
 
 const findAddressedStep = (): string | undefined =>
   [...document.querySelectorAll<HTMLInputElement>('#steps input')].find(
     ({ id }) => `#${id}` === location.hash,
   )?.value;
 
-/**
- * Opens another step whenever the address changes.
- * @returns the step that the address names now
- */
+/** Calls `showStep` when the URL changes to a step. Returns the step in the current URL, if any. */
 export function followAddress(showStep: (step: string) => void): string | undefined {
   addEventListener('hashchange', () => {
     const step = findAddressedStep();
@@ -17,5 +14,5 @@ export function followAddress(showStep: (step: string) => void): string | undefi
   return findAddressedStep();
 }
 
-/** *Back* leaves the editor, however many steps were looked at. */
+/** Updates the URL without adding a history entry, so that the Back button leaves the editor. */
 export const showAddress = (step: string): void => history.replaceState(null, '', `#step-${step}`);

@@ -1,4 +1,4 @@
-/** Type errors, completion and types under the mouse. A worker finds them, once it is loaded. */
+/** Type errors, autocompletion and hover information, provided by a lazily loaded worker. */
 import {
   autocompletion,
   insertCompletionText,
@@ -20,7 +20,7 @@ const createTypeBox = (type: string, comment: string): HTMLElement =>
   html('div', { class: 'type' }, html('code', {}, type), comment);
 
 export class TypeHelp {
-  /** Opens a file at a line. @returns whether the editor has this file */
+  /** Called to open a file at a line. Returns false if the editor doesn't have the file. */
   onJump = (_path: string, _line: number): boolean => false;
   onReady = (): void => {};
   readonly #readFiles: () => Files;
@@ -32,7 +32,7 @@ export class TypeHelp {
     this.#readFiles = readFiles;
   }
 
-  /** The compiler is more than twice as large as all else, so nothing waits for it. */
+  /** Loads the compiler, which is deferred because it's over twice the size of everything else. */
   load(): Promise<void> {
     return (this.#loading ??= this.#start());
   }
@@ -71,7 +71,7 @@ export class TypeHelp {
   async #start(): Promise<void> {
     this.#status.textContent = 'Loading the type checker…';
     try {
-      // A page that was opened from a disk can start a worker only from a blob.
+      // A page opened from `file:` can start a worker only from a blob.
       const program = await loadScript<() => void>('editor-types');
       const source = new Blob([`(${String(program)})()`], { type: 'text/javascript' });
       this.#worker = new Worker(URL.createObjectURL(source));
@@ -139,7 +139,7 @@ export class TypeHelp {
       return details ? createTypeBox(details.type, details.comment) : null;
     };
     const addImport = (view: EditorView, _: Completion, from: number, to: number): void => {
-      // The question has the text before the name is inserted, and so have its edits.
+      // Query before inserting the name. The returned edits are relative to the original text.
       const asked = this.#ask('details', path, to, suggestion);
       const insertion = view.state.update(insertCompletionText(view.state, label, from, to));
       view.dispatch(insertion);
@@ -157,7 +157,7 @@ export class TypeHelp {
       : { ...shown, detail: `import from ${module}`, apply: addImport };
   }
 
-  /** A definition in a file that the editor does not have is shown in a dialog. */
+  /** Jumps to a definition, or shows it in a dialog if its file isn't available in the editor. */
   async #jump(path: string, at: number): Promise<void> {
     await this.load();
     const found = await this.#ask('definition', path, at);

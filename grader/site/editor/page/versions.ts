@@ -1,4 +1,4 @@
-/** Dialogs that compare texts: earlier versions of files, and skeletons that have changed. */
+/** The "Earlier versions" dialog, and the diff view that is also used for updated skeletons. */
 import { structuredPatch } from 'diff';
 import type { EditorLab } from '../editor-data.ts';
 import type { GreenVersion, GreenVersions } from '../work/green-versions.ts';
@@ -15,7 +15,7 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 const LINE_CLASSES: Readonly<Record<string, string>> = { '+': 'green', '-': 'red' };
 
-/** Texts with more differences are shown whole: comparing them would hold up the page. */
+/** Beyond this limit, show the whole new text, because computing the diff would freeze the page. */
 const MAX_CHANGED_LINES = 1000;
 
 export function createDifference(was: string, is: string): HTMLElement {
@@ -56,7 +56,7 @@ export type Shelf = {
   readonly lab: EditorLab;
   readonly work: Work;
   readonly greens: GreenVersions;
-  /** Called after a restore, with the file if it was only one. */
+  /** Called after a restore. `path` is set if a single file was restored. */
   readonly onRestore: (path?: string) => void;
 };
 
@@ -88,7 +88,7 @@ function createGreenVersion(version: GreenVersion, shelf: Shelf, close: () => vo
       button('Delete permanently', forget),
     );
   };
-  // To compare all versions at once would hold up the page.
+  // Compute the diff on demand, since diffing every version at once would freeze the page.
   item.addEventListener('toggle', fill, { once: true });
   return item;
 }

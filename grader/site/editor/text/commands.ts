@@ -1,7 +1,7 @@
-/** What the commands of the terminal mean in a page. Reports and assignments name them. */
+/** Translates the terminal commands in reports and assignments into editor actions. */
 import type { EditorData, EditorLab } from '../editor-data.ts';
 
-/** What to grade: the whole lab, unless one of the first three is said. */
+/** What to grade. Defaults to the whole lab if no part, step or scenario is set. */
 export type GradeWish = {
   readonly part?: string;
   readonly step?: string;
@@ -16,10 +16,10 @@ export type Action =
   | { readonly kind: 'rule'; readonly rule: string }
   | { readonly kind: 'code'; readonly path: string; readonly line?: number }
   | { readonly kind: 'link'; readonly href: string }
-  /** Only a clone can do it. */
+  /** The command needs a terminal and a local clone. */
   | { readonly kind: 'clone' };
 
-/** Words, and what happens if somebody clicks on them. */
+/** A piece of text with an optional click action. */
 export type Piece = { readonly text: string; readonly action?: Action };
 
 export type Place = Pick<EditorData, 'labs' | 'pages' | 'plays'> & { readonly lab: EditorLab };
@@ -37,7 +37,7 @@ export function describeWish({ part, step, scenario, seeds }: GradeWish, lab: st
 const findFlag = (words: readonly string[], flag: string): string | undefined =>
   words.includes(flag) ? words[words.indexOf(flag) + 1] : undefined;
 
-/** `lab3a1`, or a scenario. */
+/** Parses a grading target such as `lab3a1`, or a scenario ID. */
 function parseTarget(word: string, { labs }: Place): { id: string; wish: GradeWish } | undefined {
   const owner = labs.find((lab) => hasScenario(lab, word));
   if (owner) return { id: owner.id, wish: { scenario: word } };
@@ -48,7 +48,7 @@ function parseTarget(word: string, { labs }: Place): { id: string; wish: GradeWi
 }
 
 function parseGrade(words: readonly string[], place: Place): Piece | undefined {
-  // Without these, it would be another grade.
+  // The editor doesn't support these flags, and ignoring them would grade something different.
   if (words.includes('--suites') || words.includes('--entry')) return undefined;
   const target = parseTarget(words[0] ?? '', place);
   if (!target || !place.labs.some(({ id }) => id === target.id)) return undefined;
@@ -94,7 +94,7 @@ function parseWords(name: string, words: readonly string[], place: Place): Piece
   return { text: `the replay of ${scenario}`, action: { kind: 'run', scenario } };
 }
 
-/** @param command such as `npm run grade lab1a` */
+/** Converts a command such as `npm run grade lab1a` to a description and an editor action. */
 export function parseCommand(command: string, place: Place): Piece {
   const [name = '', ...words] = command.trim().split(/\s+/).slice(2);
   const piece = parseWords(name, words, place);

@@ -1,4 +1,4 @@
-/** Finds in the lines of a report what can be clicked. All else stays text. */
+/** Finds the clickable parts of a report, such as commands, file paths, rules and scenarios. */
 import type { PageResult, ReportSpan } from '../grading/page-grade.ts';
 import { hasScenario, nameLab, parseCommand, type Piece, type Place } from './commands.ts';
 
@@ -46,7 +46,7 @@ function parsePiece(text: string, place: ReportPlace): Piece {
   return place.hasRule(text) ? { text, action: { kind: 'rule', rule: text } } : { text };
 }
 
-/** The page has buttons for these lines, and neither vitest nor flags. */
+/** Terminal-only text to remove. The editor has buttons for these lines, and can't run vitest. */
 const TERMINAL_LINE = /^ {2}(Replay|See it):/;
 const TERMINAL_WORDS = /(?<=open tests? fails?): npm run open \w+/;
 
@@ -57,7 +57,7 @@ export const splitSpan = ({ text, looks }: ReportSpan, place: ReportPlace): Repo
     .map((one, i) => ({ ...(i % 2 === 1 ? parsePiece(one, place) : { text: one }), looks }))
     .filter((piece) => piece.text !== '');
 
-/** The pieces of each line that a page shows. */
+/** Splits each report line into pieces, dropping terminal-only lines and repeated blank lines. */
 export function splitReport(lines: PageResult['lines'], place: ReportPlace): ReportPiece[][] {
   const shown = lines
     .filter((spans) => !TERMINAL_LINE.test(spans.map(({ text }) => text).join('')))

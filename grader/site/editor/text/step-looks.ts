@@ -1,4 +1,6 @@
-/** How the site and the editor show the state of a step: its classes, and its words. */
+/**
+ * The CSS classes and screen reader text for each step state, shared by the site and the editor.
+ */
 export const STEP_LOOKS = {
   complete: { look: 'complete', words: ', complete' },
   outdated: { look: 'complete old', words: ', passed, but not graded since your edit' },

@@ -1,9 +1,9 @@
-/** The language service of TypeScript, in a worker. */
+/** Runs the TypeScript language service in a worker. */
 import ts from 'typescript';
 import type { Files } from '../editor-data.ts';
 import type { Answers, Question, Suggestion } from './type-questions.ts';
 
-/** What the compiler proposes for names of Node and of browsers: a lab has none of them. */
+/** Matches the compiler's advice to add Node or DOM types, which don't apply in the labs. */
 const COMPILER_HINT = / Do you need to .*$/;
 
 type Answerers = {
@@ -18,7 +18,7 @@ const PREFERENCES: ts.UserPreferences = {
 };
 const FORMAT = { ...ts.getDefaultFormatCodeSettings('\n'), indentSize: 2, tabSize: 2 };
 
-/** A program may import its own files, the harness and the labs below, each by its name. */
+/** Auto-imports are limited to the lab's own files (`./`), `#harness` and `#labN`. */
 const IMPORTABLE = /^(\.\/|#)/;
 
 function listEntries(service: ts.LanguageService, file: string, at: number) {
@@ -69,7 +69,7 @@ function findDefinition(
   };
 }
 
-/** One missing brace makes dozens of errors, of which only the first says anything. */
+/** Reports only the first syntax error, if any, since one missing brace can cause dozens more. */
 function findDiagnostics(service: ts.LanguageService, file: string): ts.Diagnostic[] {
   const [first] = service.getSyntacticDiagnostics(file);
   return first ? [first] : service.getSemanticDiagnostics(file);
@@ -140,8 +140,8 @@ const createAnswerers = (service: ts.LanguageService): Answerers => ({
 });
 
 /**
- * @param fixed the libraries and the harness
- * @param compilerOptions as a tsconfig.json has them
+ * @param fixed the files that never change, such as the standard library and the harness
+ * @param compilerOptions options in tsconfig.json format
  */
 export function answerQuestions(fixed: Files, compilerOptions: object): void {
   const { options } = ts.convertCompilerOptionsFromJson(compilerOptions, '/');
@@ -166,7 +166,7 @@ export function answerQuestions(fixed: Files, compilerOptions: object): void {
   );
   addEventListener('message', ({ data, ports: [port] }: MessageEvent<Question>) => {
     files = data.files;
-    // Only the names of these files can be offered for an import.
+    // Include all of the lab's files as roots, so that their exports are offered as auto-imports.
     const folder = `${data.path.split('/', 2).join('/')}/`;
     const beside = Object.keys(files).filter((path) => path.startsWith(folder));
     roots = [...new Set([...globals, 'labs/harness/index.ts', ...beside, data.path])].map(
@@ -175,7 +175,7 @@ export function answerQuestions(fixed: Files, compilerOptions: object): void {
     try {
       port?.postMessage(answerers[data.kind](`/${data.path}`, data.at, data.chosen));
     } catch {
-      // The compiler may fail on a half-written program. The next question gets its answer.
+      // The compiler can throw on incomplete code. Return no result, and keep serving requests.
       port?.postMessage(undefined);
     }
   });

@@ -1,4 +1,4 @@
-/** What the page asks the worker that knows the types. */
+/** The requests and responses exchanged with the type checker worker. */
 import type { Files } from '../editor-data.ts';
 
 export type TypeProblem = { readonly from: number; readonly to: number; readonly message: string };
@@ -6,17 +6,17 @@ export type Suggestion = {
   readonly label: string;
   readonly kind: string;
   readonly rank: number;
-  /** The module that has the name, if the file has not imported it yet. */
+  /** The module to import the name from, if it isn't imported yet. */
   readonly module: string | undefined;
 };
 export type Edit = { readonly from: number; readonly to: number; readonly insert: string };
-/** What a name is, and the edits that import it. */
+/** A suggestion's type and documentation, and the edits needed to import it. */
 export type Details = {
   readonly type: string;
   readonly comment: string;
   readonly edits: readonly Edit[];
 };
-/** A signature, cut before and after the parameter at the cursor. */
+/** A function signature, split around the parameter at the cursor. */
 export type Signature = readonly [before: string, parameter: string, after: string];
 export type Definition = { readonly path: string; readonly line: number; readonly text: string };
 export type Description = {
@@ -37,10 +37,10 @@ export type Answers = {
 
 export type Question = {
   readonly kind: keyof Answers;
-  /** All files of the labs, as they are now. */
+  /** The current contents of all lab files. */
   readonly files: Files;
   readonly path: string;
   readonly at: number;
-  /** The suggestion whose details are asked for. */
+  /** The suggestion to describe, for a `details` request. */
   readonly chosen?: Suggestion | undefined;
 };

@@ -1,15 +1,17 @@
-/** Finds a student's work among files as people pack them: a download, a folder, a whole clone. */
+/**
+ * Finds the student's code in an upload, which may be an editor export, a folder or a whole clone.
+ */
 import { hashText } from '../../../../labs/harness/data/random.ts';
 import { findOriginalName } from '../../../class/submission/copy-names.ts';
 import { MAX_FILE_BYTES, MAX_FILES, MAX_LAB_BYTES } from '../../../class/submission/limits.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
 import { isBesideProgram, isSource } from './file-names.ts';
 
-/** Why nothing is opened. The message is a sentence for the student. */
+/** Rejects an upload. The message is shown to the student. */
 export class OpenError extends Error {}
 
 export type PackedFile = {
-  /** With forward slashes. A zip inside a zip counts as a folder. */
+  /** The path, with forward slashes. A nested zip file is treated as a folder. */
   readonly path: string;
   readonly size: number;
   readonly read: () => Promise<Uint8Array>;
@@ -17,7 +19,7 @@ export type PackedFile = {
 
 export type ChosenWork = { readonly files: Files; readonly remarks: readonly string[] };
 
-/** A folder with files of a lab, which have their names in it. */
+/** A folder that contains a lab's files. `isNamed` means it has the lab's standard folder name. */
 type Folder = { readonly lab: EditorLab; readonly path: string; readonly isNamed: boolean };
 type Program = Folder & ChosenWork;
 
@@ -31,7 +33,7 @@ const isReleased = (lab: EditorLab, text: string): boolean =>
   lab.released?.includes(hashText(text)) === true;
 const formatNumber = (count: number): string => count.toLocaleString('en');
 
-/** A clone has programs of its own, which are nobody's work. */
+/** Filters out junk files and the course's own code, such as the solutions in an uploaded clone. */
 function withoutCourse(all: readonly PackedFile[]): PackedFile[] {
   const tops = new Set(all.flatMap(({ path }) => /^(|.*\/)labs\/lab\d/.exec(path)?.[1] ?? []));
   const folders = ['solutions', 'grader', 'notes', 'labs/harness'];
@@ -39,7 +41,7 @@ function withoutCourse(all: readonly PackedFile[]): PackedFile[] {
   return all.filter(({ path }) => !isClutter(path) && !ours.some((one) => path.startsWith(one)));
 }
 
-/** The lab that has most of these names. The open lab wins a tie. */
+/** Picks the lab whose skeletons match the most file names. The open lab wins a tie. */
 function guessLab(names: readonly string[], labs: readonly EditorLab[]): EditorLab | undefined {
   const counts = labs.map(
     ({ skeletons }) => listNames(skeletons).filter((name) => names.includes(name)).length,
@@ -57,7 +59,7 @@ function findFolders(all: readonly PackedFile[], labs: readonly EditorLab[]): Fo
   return [...names].flatMap(([path, inside]) => {
     const pieces = path.toLowerCase().split('/');
     const named = labs.find(({ folder }) => folder === pieces.at(-2));
-    // The files in the folder of one lab are not those of another, also if this site lacks it.
+    // Never attribute files in one lab's folder to another lab, even if this site omits the first.
     const isOther = pieces.some((one, i) => pieces[i - 1] === 'labs' && /^lab\d-/.test(one));
     const isInLab = isOther || labs.some(({ folder }) => pieces.includes(folder));
     const lab = guessLab(inside, named ? [named] : isInLab ? [] : labs);
@@ -65,7 +67,10 @@ function findFolders(all: readonly PackedFile[], labs: readonly EditorLab[]): Fo
   });
 }
 
-/** Some programs of Windows save UTF-16, and begin it with a mark. @throws OpenError */
+/**
+ * Decodes a file as UTF-8, or as UTF-16 if it has a BOM, which some Windows programs write.
+ * @throws OpenError if the file is too large or isn't text
+ */
 async function readText({ path, size, read }: PackedFile): Promise<string> {
   if (size > MAX_FILE_BYTES)
     throw new OpenError(
@@ -78,7 +83,9 @@ async function readText({ path, size, read }: PackedFile): Promise<string> {
   return text;
 }
 
-/** The files of a folder by the names that they get: `client (1).ts` may stand for `client.ts`. */
+/**
+ * Lists a folder's source files by name. `client (1).ts` becomes `client.ts` if that is missing.
+ */
 function nameFiles({ lab, path }: Folder, all: readonly PackedFile[]): [string, PackedFile][] {
   const inside = all.filter((file) => file.path.startsWith(path));
   const names = new Set(inside.map((file) => file.path.slice(path.length)));
@@ -117,7 +124,7 @@ const isUntouched = ({ lab, files }: Program): boolean =>
     ([path, text]) => lab.skeletons[path] === text || isReleased(lab, text),
   );
 
-/** As for `class`: the folder with the lab's name goes first, and then the outermost. */
+/** Ranks folders like the `class` command: the lab's standard name first, then the shallowest. */
 const ratePlace = ({ isNamed, path }: Folder): number =>
   (isNamed ? 0 : 100) + path.split('/').filter((name) => name !== 'labs').length;
 
@@ -135,7 +142,7 @@ function chooseProgram(programs: readonly Program[]): ChosenWork | undefined {
 }
 
 /**
- * @param labs the open lab first
+ * @param labs the site's labs, with the open lab first
  * @throws OpenError
  */
 export async function chooseWork(
@@ -150,7 +157,7 @@ export async function chooseWork(
     const own = all.filter((file) => !inner.some(({ path }) => file.path.startsWith(path)));
     programs.push(await readProgram(folder, own));
   }
-  // The skeletons of a clone must not replace what was written in the browser.
+  // Ignore unedited labs, so that a clone's skeletons don't overwrite work done in the browser.
   const written = programs.filter((one) => !isUntouched(one));
   const chosen = labs.flatMap((lab) => chooseProgram(written.filter((p) => p.lab === lab)) ?? []);
   if (chosen.length === 0)

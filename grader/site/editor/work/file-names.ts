@@ -1,19 +1,19 @@
-/** Which files a student's program may have, so that `class` and every disk accept them. */
+/** Restricts file names to those that the `class` command and common file systems accept. */
 
 export const isSource = (name: string): boolean => /\.(ts|[cm]?js)$/.test(name);
 
-/** What a clone has in the folder of a lab beside the program: open tests and plays. */
+/** Whether a file in a lab's folder is a test, play or example instead of part of the program. */
 export const isBesideProgram = (name: string): boolean =>
   /\.test\.ts$|^(play\.ts$|plays\/|worked-example\.ts$)/i.test(name);
 
 const PLAIN_NAME = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]*(?<!\.)$/u;
-/** Windows has no files with some names, and nobody looks for work in a folder of others. */
+/** Names that Windows reserves, and folders that are skipped when searching for submissions. */
 const RESERVED_NAME = /^((con|prn|aux|nul|com\d|lpt\d)(\.|$)|(node_modules|harness|__macosx)$)/i;
 const MAX_NAME_LENGTH = 100;
 
 /**
- * Why a new file cannot have a name.
- * @param taken the names that the lab's folder has
+ * Validates a new file's name, and returns an error message if it isn't allowed.
+ * @param taken the names of the lab's existing files
  */
 export function findNameProblem(name: string, taken: readonly string[]): string | undefined {
   const pieces = name.split('/');
@@ -24,7 +24,7 @@ export function findNameProblem(name: string, taken: readonly string[]): string 
   if (isBesideProgram(name)) return 'Open tests and plays run only in a clone of the course.';
   const reserved = pieces.find((piece) => RESERVED_NAME.test(piece));
   if (reserved !== undefined) return `The name ${reserved} is reserved. Choose a different name.`;
-  // Many disks do not tell capitals from small letters, and none has a folder and a file in one.
+  // Ignore case, as many file systems do. A file also can't share its name with a folder.
   const wanted = `${name.toLowerCase()}/`;
   const same = taken.find((one) => {
     const other = `${one.toLowerCase()}/`;

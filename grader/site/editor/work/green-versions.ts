@@ -1,4 +1,4 @@
-/** The files of a lab as they were when a step turned green. */
+/** Saves a snapshot of a lab's files whenever a step passes. */
 import type { Files } from '../editor-data.ts';
 import type { SafeStorage } from './safe-storage.ts';
 
@@ -11,7 +11,10 @@ export type GreenVersion = {
 };
 
 const GREEN = 'green:';
-/** Browsers store about five million letters. The newest version of each step stays beyond this. */
+/**
+ * The size budget for snapshots, out of the roughly 5 million characters that browsers allow. Each
+ * step's newest snapshot is kept even if it exceeds the budget.
+ */
 const MAX_LETTERS = 1_000_000;
 
 const keyOf = ({ lab, stamp }: GreenVersion): string => `${GREEN}${lab} ${stamp}`;
@@ -33,7 +36,7 @@ export class GreenVersions {
     this.#storage = storage;
   }
 
-  /** Those of all labs, the newest first. */
+  /** Lists the snapshots for all labs, newest first. */
   list(): GreenVersion[] {
     return this.#storage
       .list(GREEN)
@@ -41,7 +44,7 @@ export class GreenVersions {
       .toSorted((a, b) => b.time - a.time);
   }
 
-  /** The newest that has passed a step. */
+  /** Finds the newest snapshot that passed a step. */
   find(lab: string, step: string): GreenVersion | undefined {
     return this.list().find((one) => one.lab === lab && one.steps.includes(step));
   }
@@ -51,7 +54,7 @@ export class GreenVersions {
     const before = this.list().find((one) => keyOf(one) === key)?.steps ?? [];
     const steps = [...new Set([...before, ...version.steps])].toSorted();
     this.#storage.set(key, JSON.stringify({ ...version, steps }));
-    // A copy that does not fit must not hold up the next edit.
+    // If the snapshot didn't fit, drop it so that it doesn't block saving the next edit.
     this.#storage.cancel(key);
     this.#makeRoom();
   }

@@ -1,4 +1,4 @@
-/** What the editor's grades have shown, as the browser keeps it. */
+/** Reads the editor's grading history from browser storage. */
 import type { GradingHistory } from '../../../engine/grading/lab-status.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import type { SafeStorage } from './safe-storage.ts';
@@ -6,7 +6,7 @@ import type { SafeStorage } from './safe-storage.ts';
 const isRecordOfTexts = (value: unknown): boolean =>
   typeof value === 'object' && Object.values(value ?? [0]).every((one) => typeof one === 'string');
 
-/** It only marks the steps, and the next grade shows it again. */
+/** Returns an empty history if it's missing or invalid. That is safe, as regrading rebuilds it. */
 export function readHistory(
   storage: Pick<SafeStorage, 'get'>,
   { id }: { id: string },
@@ -20,7 +20,7 @@ export function readHistory(
     if (hasLists && [steps, verdicts, stepStamps].every(isRecordOfTexts))
       return { ...history, verdicts };
   } catch {
-    // Nothing was graded yet.
+    // The lab hasn't been graded yet, or its history is corrupt.
   }
   return { steps: {}, verdicts: {} };
 }

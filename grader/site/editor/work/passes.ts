@@ -1,10 +1,10 @@
-/** What earlier grades have shown, and whether it is true of the present code. */
+/** Determines whether earlier passing results still apply to the current code. */
 import { hashText } from '../../../../labs/harness/data/random.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import { folderOf, type Work } from './work.ts';
 
-/** As in the zip: this lab, and those below it that the student has begun. */
+/** Reads this lab's files, plus any dependencies that the student has started (as a zip would). */
 export function readProgram(work: Work, lab: EditorLab, labs: readonly EditorLab[]): Files {
   const edited = work.listEdited();
   const isBegun = (one: EditorLab): boolean => edited.some((p) => p.startsWith(folderOf(one)));
@@ -12,7 +12,7 @@ export function readProgram(work: Work, lab: EditorLab, labs: readonly EditorLab
   return Object.assign({}, ...[lab, ...lower].map((one) => work.readLab(one))) as Files;
 }
 
-/** A short text that names a program. */
+/** Computes a short hash that identifies a version of the student's code. */
 export function stampFiles(files: Files, labs: readonly EditorLab[]): string {
   const toStable = (path: string, text: string): string =>
     labs.find(({ skeletons }) => skeletons[path] === text)?.stableSkeletons?.[path] ?? text;
@@ -22,24 +22,24 @@ export function stampFiles(files: Files, labs: readonly EditorLab[]): string {
   return `${text.length}-${hashText(text).toString(36)}`;
 }
 
-/** The steps that have passed, but not with the code of this stamp. */
+/** Lists the completed steps that haven't passed with the code whose hash is `stamp`. */
 export const listOldSteps = ({ steps, stepStamps }: GradeHistory, stamp: string): string[] =>
   Object.keys(steps).filter((step) => steps[step] === 'complete' && stepStamps?.[step] !== stamp);
 
 type Part = EditorLab['parts'][number];
 
-/** Whether the code of this stamp has passed all scenarios of a part. */
+/** Whether the code with hash `stamp` has passed all of a part's scenarios. */
 export const isPartFinished = (part: Part, { passes }: GradeHistory, stamp: string): boolean =>
   part.scenarios.every((id) => passes?.[id]?.stamp === stamp);
 
-/** Whether the code of this stamp has passed all that a lab asks for. */
+/** Whether the code with hash `stamp` has passed all of a lab's required parts. */
 export const isLabFinished = (
   { parts }: EditorLab,
   history: GradeHistory,
   stamp: string,
 ): boolean => parts.every((part) => part.challenge || isPartFinished(part, history, stamp));
 
-/** "32 of 100 points, 7 not graded since your edit", by the latest grade of each scenario. */
+/** Summarizes the latest results, for example "32 of 100 points, 7 not graded since your edit". */
 export function describePoints({ parts }: EditorLab, history: GradeHistory, stamp: string): string {
   const { points, verdicts, passes } = history;
   if (!points) return '';

@@ -1,4 +1,4 @@
-/** Reads what a student opens: zips, also inside each other, and loose files. */
+/** Reads uploaded source files and zip files, including nested ones. */
 import {
   BlobReader,
   configure,
@@ -50,19 +50,21 @@ async function listEntries(zip: Blob): Promise<FileEntry[]> {
   return entries;
 }
 
-/** @param opened counts the zips of one upload: a zip can even contain itself */
+/**
+ * @param opened counts an upload's zip files to bound the recursion, as a zip can contain itself
+ */
 async function listZip(zip: Blob, top: string, opened: { count: number }): Promise<PackedFile[]> {
   if (++opened.count > MAX_ARCHIVES) throw new OpenError(`Found over ${MAX_ARCHIVES} zip files.`);
   const files: PackedFile[][] = [];
   for (const entry of await listEntries(zip)) {
-    // Some programs of Windows write its own separator.
+    // Some Windows tools write paths with backslashes.
     const names = entry.filename.normalize().split(/[/\\]/);
     if (names.includes('..'))
       throw new OpenError(`The path ${entry.filename} points outside the zip file.`);
     const path = top + names.filter((name) => name !== '' && name !== '.').join('/');
     const { uncompressedSize: size } = entry;
     if (isClutter(path) || entry.symlink) continue;
-    // A clone has archives for the tests of the course.
+    // Don't unpack zip files under grader/, which are the course's test fixtures.
     const isZip = /\.zip$/i.test(path) && !/(^|\/)grader\//.test(path) && size <= MAX_ARCHIVE_BYTES;
     if (isZip) files.push(await listZip(new Blob([await unpack(entry)]), `${path}/`, opened));
     else files.push([{ path, size, read: () => unpack(entry) }]);
@@ -70,7 +72,7 @@ async function listZip(zip: Blob, top: string, opened: { count: number }): Promi
   return files.flat();
 }
 
-/** Its bytes decide how a file is read, and then its name. */
+/** Lists the files in an upload. Detects zips by their magic bytes, or else by their extension. */
 async function listUpload(upload: Upload, top: string): Promise<PackedFile[]> {
   const { name, size } = upload;
   const isZip = /^PK[^ -~]{2}/.test(await upload.slice(0, 4).text());
@@ -81,8 +83,8 @@ async function listUpload(upload: Upload, top: string): Promise<PackedFile[]> {
 }
 
 /**
- * @param labs the open lab first
- * @returns the work in the files, or a sentence that says why none is taken
+ * @param labs the site's labs, with the open lab first
+ * @returns the student's files, or an error message if the upload is rejected
  */
 export async function readUpload(
   uploads: readonly Upload[],

@@ -1,4 +1,4 @@
-/** As much of `localStorage` as is used here. */
+/** The subset of the `localStorage` API that we use. */
 export type BrowserStorage = {
   readonly length: number;
   key(index: number): string | null;
@@ -9,21 +9,23 @@ export type BrowserStorage = {
 
 export type StorageProblem = 'full' | 'forbidden';
 
-/** Other sites may share the storage: all pages on a disk do, and all of one account on a host. */
+/**
+ * Namespaces our keys. Storage may be shared with other `file:` pages or sites on the same origin.
+ */
 export const KEY_PREFIX = 'partial-failure:';
 
-/** A storage without room for a small file counts as full. */
+/** A test value. Storage is considered full if it can't hold even a small file. */
 const PROBE = 'x'.repeat(4000);
 
-/** The browser's storage. What it refuses stays in memory, and is offered to it again. */
+/** Wraps `localStorage`. Failed writes are kept in memory and retried later. */
 export class SafeStorage {
   problem: StorageProblem | undefined;
   onWrite = (): void => {};
   readonly #open: () => BrowserStorage;
-  /** In the order of the writes. Undefined stands for a removal. */
+  /** Pending writes, in order. A value of undefined means that the key should be removed. */
   readonly #unsaved = new Map<string, string | undefined>();
 
-  /** @param open throws if the browser forbids the storage */
+  /** @param open returns the storage, or throws if the browser blocks access to it */
   constructor(open: () => BrowserStorage) {
     this.#open = open;
     this.#try((storage) => {
@@ -37,7 +39,7 @@ export class SafeStorage {
     return this.#read((storage) => storage.getItem(KEY_PREFIX + key)) ?? undefined;
   }
 
-  /** What follows the prefix in each key that has it. */
+  /** Lists the keys that start with `prefix`, with the prefix removed. */
   list(prefix: string): string[] {
     const stored = this.#read((storage) =>
       Array.from({ length: storage.length }, (_, i) => storage.key(i) ?? ''),
@@ -57,7 +59,7 @@ export class SafeStorage {
     this.flush();
   }
 
-  /** Removes a key before all writes that wait, because they may need its room. */
+  /** Removes a key ahead of any pending writes, since they may need the space. */
   free(key: string): void {
     this.#unsaved.delete(key);
     this.#try((storage) => storage.removeItem(KEY_PREFIX + key));
@@ -69,12 +71,14 @@ export class SafeStorage {
     return [...this.#unsaved.keys()];
   }
 
-  /** Gives up a write that waits. */
+  /** Discards a pending write. */
   cancel(key: string): void {
     this.#unsaved.delete(key);
   }
 
-  /** It stops at the first refusal: a file must not be replaced before its copy is stored. */
+  /**
+   * Retries pending writes. Stops at a failure, so a file is never overwritten before its backup.
+   */
   flush(): void {
     if (this.#unsaved.size > 0)
       this.#try((storage) => {

@@ -1,13 +1,13 @@
 /**
- * A student's files. Each has a key of its own, whose value is its plain text: so two tabs meet
- * only in one file, and no site is too old or too new to read it.
+ * Stores the student's files. Each file is saved as plain text under its own key, so two tabs
+ * conflict only if they edit the same file, and any version of the site can read the data.
  */
 import type { EditorLab, Files } from '../editor-data.ts';
 import type { SafeStorage } from './safe-storage.ts';
 
 export type KeepReason = 'tab' | 'replaced' | 'deleted' | 'renamed' | 'given' | 'cut';
 
-/** A text that would have been lost. Only the student removes it, unless it is an old `cut`. */
+/** A file backup. Only `cut` backups (made before a large deletion) expire automatically. */
 export type EarlierVersion = {
   readonly id: string;
   readonly path: string;
@@ -16,35 +16,35 @@ export type EarlierVersion = {
   readonly text: string;
 };
 
-/** A skeleton that the course has changed since the student began to write into it. */
+/** A skeleton that a course update changed after the student started editing the file. */
 export type ChangedSkeleton = { readonly path: string; readonly was: string; readonly is: string };
 
 const [FILE, SKELETON, EARLIER, START] = ['file:', 'skeleton:', 'earlier:', 'start:'];
 
 export const folderOf = ({ folder }: Pick<EditorLab, 'folder'>): string => `labs/${folder}/`;
 
-/** Of the texts before a large deletion, so many of the newest stay. */
+/** The number of backups to keep for large deletions. */
 const MAX_CUTS = 20;
-/** A deletion is large if lines with so many letters are gone, or half of a smaller file. */
+/** A deletion is large if the removed lines total this many characters, or half of the file. */
 const MIN_CUT_LETTERS = 300;
 
 function isLargeDeletion(was: string, is: string): boolean {
   const listLines = (text: string): string[] => text.split('\n').map((line) => line.trim());
   const left = new Set(listLines(is));
   const gone = listLines(was).filter((line) => line !== '' && !left.has(line));
-  // To type in a long line changes it, too.
+  // Editing a line also makes it look removed, so for a single line compare the file's length.
   if (gone.length < 2) return was.length - is.length >= MIN_CUT_LETTERS;
   return gone.join('').length >= Math.min(MIN_CUT_LETTERS, listLines(was).join('').length / 2);
 }
 
 export class Work {
-  /** Called when a file has changed, come or gone. */
+  /** Called when a file is changed, added or removed. */
   onChange = (_path: string): void => {};
   onKeep = (_path: string, _reason: KeepReason): void => {};
   readonly #storage: SafeStorage;
   readonly #skeletons: Files;
   readonly #given: Files;
-  /** The stored files, as this tab has seen them last. */
+  /** This tab's cached copy of the stored files. */
   readonly #texts = new Map<string, string>();
   /** The files whose last change was made in this tab. */
   readonly #own = new Set<string>();
@@ -64,7 +64,9 @@ export class Work {
     return this.#skeletons[path];
   }
 
-  /** A file that is as the student got it follows the course. */
+  /**
+   * Whether the student has changed a file. Unedited files pick up course updates automatically.
+   */
   isEdited(path: string): boolean {
     const text = this.#texts.get(path);
     if (text === undefined || this.isGiven(path) || text === this.#skeletons[path]) return false;
@@ -76,7 +78,7 @@ export class Work {
     return this.#given[path] ?? this.#skeletons[path];
   }
 
-  /** The files of a lab that are the student's: those of the assignment, then the added ones. */
+  /** Returns a lab's editable files: first the assigned ones, then any that the student added. */
   readLab(lab: EditorLab): Files {
     const added = [...this.#texts.keys()].filter(
       (path) => path.startsWith(folderOf(lab)) && this.isEdited(path),
@@ -85,7 +87,7 @@ export class Work {
     return Object.fromEntries(paths.map((path) => [path, this.read(path) ?? '']));
   }
 
-  /** Also those of labs that this site does not have. */
+  /** Lists all edited files, including those in labs that this site omits. */
   listEdited(): string[] {
     return [...this.#texts.keys()].filter((path) => this.isEdited(path)).toSorted();
   }
@@ -100,7 +102,9 @@ export class Work {
     this.#store(path, text);
   }
 
-  /** Another page may leave a text to begin a file with. It never takes the place of any work. */
+  /**
+   * Imports starter code saved by another page, but never overwrites a file that has been edited.
+   */
   takeStarts(): void {
     for (const path of this.#storage.list(START)) {
       const text = this.#storage.get(START + path) ?? '';
@@ -109,14 +113,14 @@ export class Work {
     }
   }
 
-  /** Gives a file another text, and keeps the one that it had. */
+  /** Replaces a file's contents, backing up any edits first. */
   replace(path: string, text: string): void {
     if (text === this.read(path)) return;
     if (this.isEdited(path)) this.#keep(path, this.#texts.get(path), 'replaced');
     this.write(path, text);
   }
 
-  /** Gives a lab exactly these files, and keeps the texts that it had. */
+  /** Replaces a lab's files and removes other added files, backing up any edits first. */
   replaceLab(lab: EditorLab, files: Files): void {
     for (const path of Object.keys(this.readLab(lab)))
       if (!Object.hasOwn(files, path) && !Object.hasOwn(lab.skeletons, path)) this.remove(path);
@@ -124,14 +128,14 @@ export class Work {
       if (!this.isGiven(path)) this.replace(path, text);
   }
 
-  /** Removes a file that the student has added, and keeps its text. */
+  /** Backs up and removes a stored file. */
   remove(path: string, reason: KeepReason = 'deleted'): void {
     this.#keepUnseen(path);
     this.#keep(path, this.#texts.get(path), reason);
     this.#store(path, undefined);
   }
 
-  /** A newer course may give a file that the student used to write. @returns such files */
+  /** Backs up and removes edited files that a course update made read-only. Returns their paths. */
   setAsideGiven(): string[] {
     const paths = [...this.#texts].flatMap(([path, text]) =>
       this.isGiven(path) && text !== this.#storage.get(SKELETON + path) ? [path] : [],
@@ -151,7 +155,7 @@ export class Work {
     if (this.isEdited(path)) this.#storage.set(SKELETON + path, is);
   }
 
-  /** The newest first. */
+  /** Lists the backups, newest first. */
   listEarlier(): EarlierVersion[] {
     const versions = this.#storage.list(EARLIER).map((id) => {
       const [, time = '0', reason = '', path = id] = /^(\d+) \S+ (\S+) (.*)$/s.exec(id) ?? [];
@@ -164,20 +168,21 @@ export class Work {
     this.#storage.free(EARLIER + id);
   }
 
-  /** Whether closing the tab now would lose a text. */
+  /** Whether closing the tab now would lose an edit or a backup. */
   hasUnsaved(): boolean {
     return this.#storage
       .listUnsaved()
       .some((key) => [FILE, EARLIER].some((p) => key.startsWith(p)));
   }
 
-  /** Takes over what another tab has written under a key. */
+  /** Handles a `storage` event for a key that another tab changed. */
   receive(key: string, before: string | undefined, after: string | undefined): void {
     if (!key.startsWith(FILE)) return;
     const path = key.slice(FILE.length);
     const mine = this.#texts.get(path);
     if (this.#own.has(path) && before !== mine) {
-      // Neither tab has seen the other's text. The storage has only one of them, or an older one.
+      // The tabs wrote concurrently. Storage has at most one of their versions, so back up the
+      // rest.
       this.#storage.cancel(key);
       const stored = this.#storage.get(key);
       for (const text of [mine, after]) if (text !== stored) this.#keep(path, text, 'tab');
@@ -185,7 +190,10 @@ export class Work {
     this.#adopt(path);
   }
 
-  /** A tab that slept has missed what others wrote, and nobody is told of a cleared storage. */
+  /**
+   * Resyncs with storage, restoring files that have vanished from it. A suspended tab can miss
+   * other tabs' writes, and the browser can clear the storage without sending an event.
+   */
   refresh(): void {
     for (const path of new Set([...this.#texts.keys(), ...this.#storage.list(FILE)])) {
       const mine = this.#texts.get(path);
@@ -219,7 +227,7 @@ export class Work {
     this.onChange(path);
   }
 
-  /** Another tab may have written since this one has looked. */
+  /** Backs up the stored version if another tab has changed it since this tab last read it. */
   #keepUnseen(path: string): void {
     const stored = this.#storage.get(FILE + path);
     if (stored !== this.#texts.get(path)) this.#keep(path, stored, 'tab');
@@ -231,7 +239,7 @@ export class Work {
     this.#keep(path, this.#texts.get(path), 'cut');
   }
 
-  /** A `cut` goes away in time, so it stands in for no other copy. */
+  /** Whether this text is already backed up. `cut` backups expire, so they count only for cuts. */
   #isKept(path: string, text: string, reason?: KeepReason): boolean {
     return this.listEarlier().some(
       (one) => one.path === path && one.text === text && (one.reason !== 'cut' || reason === 'cut'),

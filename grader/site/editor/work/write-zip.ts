@@ -3,8 +3,8 @@ import type { EditorLab } from '../editor-data.ts';
 import { folderOf, type Work } from './work.ts';
 
 /**
- * The student's files of this lab, and of each lab that they have begun, at their places in a
- * clone. Given files stay out: unpacked over a newer course, they would damage it.
+ * Zips the student's files for this lab and every other started lab, using repository paths. Given
+ * files are omitted, because unpacking old copies over a newer course would break it.
  */
 export function writeZip(work: Work, labs: readonly EditorLab[], current: EditorLab): Uint8Array {
   const edited = work.listEdited();

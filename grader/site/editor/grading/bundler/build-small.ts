@@ -1,7 +1,8 @@
 /**
- * A small bundler for the usual program, so that a first grade need not wait for 5 MB of esbuild.
- * It takes esbuild's options and plugins, and so the same rules for imports. It never refuses a
- * program: whatever is wrong or unusual is a doubt, and esbuild has the last word.
+ * A minimal bundler for typical programs, so that grading can start without downloading esbuild (5
+ * MB). It accepts esbuild's options and plugins, so it enforces the same import rules. It never
+ * decides that a program is invalid: on anything wrong or unusual it throws, and the caller falls
+ * back to esbuild.
  */
 import path from 'node:path';
 import type {
@@ -16,7 +17,7 @@ import { findForbiddenSyntax } from '../../../../engine/loader/refused-text.ts';
 import { BundlerDoubt } from './bundler-doubt.ts';
 import { LINKER_PREFIX, readModule, type ModuleImport, type SourceModule } from './read-module.ts';
 
-/** As much of esbuild's result as the loader reads. */
+/** The subset of esbuild's result that the loader uses. */
 export type BuiltProgram = {
   readonly outputFiles: readonly { readonly path: string; readonly text: string }[];
   readonly metafile: { readonly inputs: Readonly<Record<string, unknown>> };
@@ -24,7 +25,7 @@ export type BuiltProgram = {
 
 type Hook<Args, Result> = readonly [{ readonly filter: RegExp }, (args: Args) => Result];
 
-/** Asks the plugins in their order, until one answers. */
+/** Calls the matching plugin hooks in order and returns the first result. */
 async function askHooks<Args extends { path: string }, Result extends { errors?: unknown[] }>(
   hooks: readonly Hook<Args, Result | undefined>[],
   args: Args,
@@ -37,10 +38,12 @@ async function askHooks<Args extends { path: string }, Result extends { errors?:
   throw new BundlerDoubt(`the plugins do not accept ${args.path}`);
 }
 
-/** A module in the script: its variable, and the expression behind each name that it exports. */
+/** A bundled module: the variable that holds it, and the expression for each of its exports. */
 type LinkedModule = { readonly variable: string; readonly exports: Map<string, string> };
 
-/** Column, file, line and column: a segment of a source map that is not encoded. */
+/**
+ * A decoded source map segment: output column, source file index, source line and source column.
+ */
 type Segment = readonly [number, number, number, number];
 
 const quote = (text: string): string => JSON.stringify(text);
@@ -51,7 +54,7 @@ class Linker {
   readonly mappings: Segment[][] = [];
   readonly #resolvers: Hook<OnResolveArgs, OnResolveResult | undefined>[] = [];
   readonly #loaders: Hook<OnLoadArgs, OnLoadResult | undefined>[] = [];
-  /** A module is undefined here while the modules that it imports are linked. */
+  /** Modules by path. An entry is undefined while its imports are still being linked. */
   readonly #modules = new Map<string, LinkedModule | undefined>();
 
   readonly hooks = {
@@ -65,7 +68,7 @@ class Linker {
     return askHooks(this.#resolvers, args as OnResolveArgs);
   }
 
-  /** Adds a module after those that it imports. @returns undefined within a cycle */
+  /** Appends a module after its dependencies. Returns undefined for a circular import. */
   async link(file: string): Promise<LinkedModule | undefined> {
     if (this.#modules.has(file)) return this.#modules.get(file);
     this.#modules.set(file, undefined);
@@ -80,7 +83,7 @@ class Linker {
     return linked;
   }
 
-  /** @returns the statements that give a module the names of one import */
+  /** Links one import, and returns the statements that declare its local names. */
   async #bind(wanted: ModuleImport, importer: string, own: LinkedModule): Promise<string[]> {
     const { names, isExportedWhole } = wanted;
     const { path: file = '', external } = await this.resolve(wanted.path, importer);
@@ -90,7 +93,7 @@ class Linker {
         if (name === undefined) return `var ${local} = { ...${whole}, default: ${whole} };`;
         return `var ${local} = ${name === 'default' ? whole : `${whole}[${quote(name)}]`};`;
       });
-    // A given file imports itself, to freeze what it exports.
+    // Allow a module to import its own namespace. Given files do so to freeze their exports.
     const isOwnWhole = file === importer && !isExportedWhole && names.every(({ name }) => !name);
     const other = isOwnWhole ? own : external ? undefined : await this.link(file);
     if (!other && names.length === 0 && !isExportedWhole) return [];
@@ -124,7 +127,7 @@ class Linker {
   }
 }
 
-/** @throws whatever makes it doubt */
+/** @throws if the program is invalid or uses a feature that this bundler doesn't support */
 export async function buildSmall(options: BuildOptions): Promise<BuiltProgram> {
   const { entryPoints, plugins = [], globalName, absWorkingDir = '/', outfile } = options;
   const linker = new Linker();
@@ -132,7 +135,7 @@ export async function buildSmall(options: BuildOptions): Promise<BuiltProgram> {
   const { path: entry = '' } = await linker.resolve(String((entryPoints as string[])[0]));
   linker.addLine(`var ${globalName} = ${(await linker.link(entry))?.variable};`);
   const code = linker.lines.join('\n');
-  // esbuild leaves out most comments and what nobody uses, so it may not have such a text.
+  // Let esbuild decide: the forbidden text may be in a comment or dead code that it would remove.
   if (findForbiddenSyntax(code, () => undefined).length > 0)
     throw new BundlerDoubt('it has a text that may be refused');
   const sources = linker.files.map((file) => path.relative(absWorkingDir, file));

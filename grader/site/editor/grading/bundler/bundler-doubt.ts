@@ -1,2 +1,2 @@
-/** Only esbuild can say what this program means, or what is wrong with it. */
+/** Thrown when the small bundler can't handle a program, so that esbuild is used instead. */
 export class BundlerDoubt extends Error {}

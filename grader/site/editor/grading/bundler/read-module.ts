@@ -1,4 +1,4 @@
-/** Turns one TypeScript file into the body of a function. No line moves. */
+/** Converts a TypeScript module to a JavaScript function body, preserving line numbers. */
 import { parse, type AnyNode, type Identifier, type Literal, type Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { analyze } from 'eslint-scope';
@@ -6,31 +6,34 @@ import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.t
 import { BundlerDoubt } from './bundler-doubt.ts';
 import { stripTypes } from './strip-types.ts';
 
-/** `name` is what the other module exports; without one, it is the whole module. */
+/** An imported binding. `name` is the exported name, or undefined for a namespace import. */
 export type ImportedName = { readonly local: string; readonly name?: string };
 
 export type ModuleImport = {
   readonly path: string;
   readonly names: readonly ImportedName[];
-  /** `export * from`. */
+  /** Set for `export * from`. */
   readonly isExportedWhole?: true;
 };
 
 export type SourceModule = {
   readonly code: string;
   readonly imports: readonly ModuleImport[];
-  /** The variable behind each name that it exports. */
+  /** Maps each exported name to its local variable. */
   readonly exports: ReadonlyMap<string, string>;
 };
 
-/** Lines are counted by `\n` alone here. */
+/** Matches a shebang, or a line break that we would miscount because we split only on `\n`. */
 const MISREAD_TEXT = /^#!|\r(?!\n)|[\u2028\u2029]/;
-/** These make esbuild take a file for CommonJS, or for something that it cannot follow. */
+/** Globals that make esbuild treat a file as CommonJS, or that defeat its static analysis. */
 const MODULE_GLOBALS: ReadonlySet<string> = new Set(['require', 'module', 'exports', 'eval']);
-/** The variables that linking adds begin so. */
+/** The prefix for variables that the linker generates. */
 export const LINKER_PREFIX = '$linked';
 
-/** esbuild refuses to assign to a constant or an import, and an export must not change here. */
+/**
+ * Throws on CommonJS globals, on assignments to constants or imports (which esbuild rejects), and
+ * on reassigned exports, since this bundler doesn't support live bindings.
+ */
 function assertVariables(tree: Program, exported: ReadonlySet<string>): void {
   const { scopes, globalScope } = analyze(tree as never, {
     ecmaVersion: 2023,
@@ -84,7 +87,7 @@ function listDeclaredNames(node: AnyNode | null | undefined): string[] {
   return listDeclaredNames('id' in node ? node.id : undefined);
 }
 
-/** Takes the imports and exports out of a module's statements, one after the other. */
+/** Collects a module's imports and exports, and the edits that remove them from its source. */
 class ModuleReader {
   readonly imports: ModuleImport[] = [];
   readonly exports = new Map<string, string>();
@@ -124,7 +127,7 @@ class ModuleReader {
     this.#remove(node.start, node.end);
   }
 
-  /** Exports what another module has. @returns the variable that is to hold it */
+  /** Registers a re-export, and returns the name of the variable that will hold it. */
   #passOn(exported: Identifier | Literal): string {
     const local = `${LINKER_PREFIX}Export${this.exports.size}`;
     this.exports.set(nameOf(exported), local);
@@ -135,7 +138,7 @@ class ModuleReader {
     this.edits.push({ at, end, text: `;${this.#text.slice(at, end).replaceAll(/[^\n]/g, '')}` });
   }
 
-  /** As esbuild does: a variable that is read before its line is undefined, and does not throw. */
+  /** Rewrites a top-level declaration as `var`, like esbuild, so it has no temporal dead zone. */
   #declareAsVariable(node: AnyNode): void {
     if (node.type === 'VariableDeclaration')
       this.edits.push({ at: node.start, end: node.start + node.kind.length, text: 'var' });
@@ -147,7 +150,7 @@ class ModuleReader {
   }
 }
 
-/** @throws BundlerDoubt, or what a parser says */
+/** @throws BundlerDoubt or a parse error */
 export function readModule(source: string): SourceModule {
   if (MISREAD_TEXT.test(source) || source.includes(LINKER_PREFIX))
     throw new BundlerDoubt('it has text that would be misread');

@@ -1,7 +1,7 @@
-/** The bundler of the command line, as WebAssembly. This file becomes a script of its own. */
+/** The entry point of the fallback bundler's script, which runs esbuild as WebAssembly. */
 import * as esbuild from 'esbuild-wasm';
 
-/** The build puts it in: `esbuild.wasm`, compressed with gzip, in base64. */
+/** `esbuild.wasm`, gzipped and base64-encoded. The build defines this constant. */
 declare const PACKED_WASM: string;
 
 export async function startEsbuild(): Promise<typeof esbuild> {

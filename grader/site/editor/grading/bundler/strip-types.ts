@@ -1,13 +1,13 @@
 /**
- * Replaces the types of a TypeScript file with spaces. What it does not know, such as an enum, it
- * leaves in: then the result is not JavaScript, which the next parser finds.
+ * Strips TypeScript types by replacing them with spaces. Unsupported syntax, such as an enum, is
+ * left in place, so parsing the result as JavaScript will fail.
  */
 import { tsPlugin } from '@sveltejs/acorn-typescript';
 import { Parser } from 'acorn';
 import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.ts';
 import { BundlerDoubt } from './bundler-doubt.ts';
 
-/** As much of a node as is looked at here. The parser has no types for those of TypeScript. */
+/** The AST node fields that we use. The parser has no type definitions for TypeScript nodes. */
 type TreeNode = {
   readonly type: string;
   readonly start: number;
@@ -44,7 +44,7 @@ const MEMBERS = /^(MethodDefinition|PropertyDefinition)$/;
 const MODIFIERS = /\b(public|protected|private|readonly|override)\b/g;
 const IS_MODIFIER = new RegExp(`^${MODIFIERS.source}$`);
 
-/** Whether nothing of a statement, or of a member of a class, is left when it runs. */
+/** Whether a statement or class member is type-only, and so produces no JavaScript. */
 function isOnlyType(node: TreeNode): boolean {
   const { type, declare, abstract, importKind, exportKind, declaration, value } = node;
   if (declare || importKind === 'type' || exportKind === 'type' || DECLARATIONS.test(type))
@@ -64,19 +64,19 @@ class TypeStripper {
     this.#source = source;
   }
 
-  /** @param first takes the place of the first letter */
+  /** Replaces a range with spaces, keeping line breaks. `first` replaces its first character. */
   #blank(at: number, end: number, first = ' '): void {
     const text = first + this.#source.slice(at + 1, end).replaceAll(/[^\n]/g, ' ');
     this.edits.push({ at, end, text: this.#source[at] === '\n' ? `\n${text.slice(1)}` : text });
   }
 
-  /** Blanks each match between two places. */
+  /** Blanks out each match of `pattern` within a range. */
   #blankMatches(pattern: RegExp, at: number, end: number): void {
     for (const { index, 0: text } of this.#source.slice(at, end).matchAll(pattern))
       this.#blank(at + index, at + index + text.length);
   }
 
-  /** Blanks an item of a list, and its comma. */
+  /** Blanks out a list item and its trailing comma. */
   #blankItem({ start, end }: TreeNode): void {
     this.#blank(start, end + (/^\s*,/.exec(this.#source.slice(end, end + 100))?.[0].length ?? 0));
   }
@@ -84,7 +84,7 @@ class TypeStripper {
   visit(node: TreeNode): void {
     const { type, start, end } = node;
     const isType = TYPES.test(type) || isOnlyType(node);
-    // The parser lets `f(a: b)` and `Map<A, >` pass.
+    // The parser wrongly accepts `f(a: b)` and `Map<A, >`.
     const hasLastComma =
       isType &&
       !type.endsWith('ParameterDeclaration') &&
@@ -105,7 +105,7 @@ class TypeStripper {
         else if (name !== 'implements') this.visit(child);
   }
 
-  /** The `?` or `!` between a name and its type. */
+  /** Blanks out the `?` or `!` between a name and its type. */
   #blankMark({ start, end, typeAnnotation }: TreeNode): void {
     this.#blankMatches(/[?!]/g, start, typeAnnotation?.start ?? end);
   }
@@ -119,7 +119,7 @@ class TypeStripper {
   }
 
   #stripCast({ end }: TreeNode, expression: TreeNode): void {
-    // After a type, a new line begins a new statement. After a value, it may not.
+    // Removing a cast can change operator precedence, or join the next line to this statement.
     if (
       /^[^\S\n]*\n\s*[([`]/.test(this.#source.slice(end, end + 200)) ||
       expression.type === 'BinaryExpression'
@@ -130,10 +130,10 @@ class TypeStripper {
   }
 
   #stripMember({ start, optional, definite, computed }: TreeNode, key: TreeNode): void {
-    // The parser takes a modifier at the end of a line for a field, and esbuild does not always.
+    // The parser treats a modifier at the end of a line as a field name, but esbuild may not.
     if (!computed && IS_MODIFIER.test(key.name ?? ''))
       throw new BundlerDoubt('a member has the name of a modifier');
-    // Without its modifier, a computed name or a star would continue the field before it.
+    // Add a semicolon. With modifiers removed, a leading `[` or `*` would continue the last field.
     this.edits.push({ at: start, text: ';' });
     this.#blankMatches(MODIFIERS, start, key.start);
     const mark = key.end + (computed ? 1 : 0);
@@ -156,7 +156,7 @@ class TypeStripper {
   }
 }
 
-/** Where a constructor can first use `this`. */
+/** Returns the first offset in a constructor's body at which `this` can be used. */
 function findPlaceAfterSuper(block: TreeNode, source: string): number {
   const call = (block.body as readonly TreeNode[]).find(
     ({ expression }) => expression?.callee?.type === 'Super',
@@ -166,7 +166,7 @@ function findPlaceAfterSuper(block: TreeNode, source: string): number {
   return call?.end ?? block.start + 1;
 }
 
-/** @throws BundlerDoubt, or what the parser says */
+/** @throws BundlerDoubt or a parse error */
 export function stripTypes(source: string): string {
   const options = {
     ecmaVersion: 2023,

@@ -1,24 +1,24 @@
 import type { ExceededLimit, Task } from '../../../../engine/host/protocol.ts';
 
-/** With the text of a program, if the host does not have it yet. */
+/** A task for a host worker. `code` is included only if the host hasn't loaded that program. */
 export type ToHost = { readonly task: Task; readonly code?: string };
 
-/** Where a run is. */
+/** A run's current position: the active node, the event count and the virtual time. */
 export type RunPlace = Pick<ExceededLimit, 'node' | 'events' | 'at'>;
 
-/** A worker that never returns can still post. */
+/** Messages from a host worker, which can post them even while it's stuck in an infinite loop. */
 export type FromHost =
-  /** A `HostMessage` as JSON, so that it is the same data as from a process. */
+  /** A `HostMessage` serialized as JSON, so that it matches what a Node host process would send. */
   | { readonly type: 'answer'; readonly json: string }
-  /** Events begin and end. */
+  /** A heartbeat, which shows that the run is still making progress. */
   | { readonly type: 'beat'; readonly place: RunPlace }
-  /** An event takes long, and this is where the program is. */
+  /** A stack sample taken during a slow event. */
   | { readonly type: 'sample'; readonly place: RunPlace; readonly stack: string }
-  /** An event has made collections grow so often that the tab is in danger. */
+  /** One event has exceeded `MAX_GROWTH`, so the tab risks running out of memory. */
   | { readonly type: 'growing'; readonly place: RunPlace; readonly stack: string };
 
 /**
- * A worker that fills its memory takes the whole tab with it, and cannot ask how much it has used.
- * So one event may add only so many items to arrays, maps, sets, objects and texts.
+ * Limits how many items one event may add to arrays, maps, sets, objects and strings. A worker
+ * can't measure its memory usage, and running out of memory crashes the whole tab.
  */
 export const MAX_GROWTH = 5_000_000;

@@ -1,12 +1,13 @@
 /**
- * A worker has no debugger that could say where a program is, and no limit on its memory. So each
- * loop and function of the program counts, and now and then lets the host look. No line moves.
+ * Instruments a program's loops and functions so that they periodically call the host, which checks
+ * for hangs and runaway allocation. This is needed because web workers have no debugger and no
+ * memory limit. Line numbers are preserved.
  */
 import { parse, type AnyNode } from 'acorn';
 import { full } from 'acorn-walk';
 import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.ts';
 
-/** The host looks once in so many rounds and calls. */
+/** The number of loop iterations and function calls between checks by the host. */
 const MARKS_PER_LOOK = 64;
 
 const PROLOGUE =
@@ -29,7 +30,9 @@ const isText = (node: AnyNode): boolean =>
   (node.type === 'Literal' && typeof node.value === 'string') ||
   (node.type === 'BinaryExpression' && (isText(node.left) || isText(node.right)));
 
-/** If a node makes a collection or a text larger: an expression that it evaluates each time. */
+/**
+ * If an AST node may grow a collection or string, returns the subexpression to add a counter to.
+ */
 function findGrowth(node: AnyNode): AnyNode | undefined {
   if (node.type === 'CallExpression' && GROWING_METHODS.has(findMethodName(node))) {
     const [first] = node.arguments;
@@ -42,7 +45,7 @@ function findGrowth(node: AnyNode): AnyNode | undefined {
   return isEntry ? left.property : undefined;
 }
 
-/** What is to stand before and after a part of the program. */
+/** Code to insert before and after an AST node. */
 type Wrapping = readonly [node: AnyNode, before: string, after: string];
 
 function listWrappings(node: AnyNode): Wrapping[] {
@@ -50,7 +53,7 @@ function listWrappings(node: AnyNode): Wrapping[] {
     return [[(node as { body: AnyNode }).body, `{${MARK};`, '}']];
   const grown = findGrowth(node);
   if (grown) return [[grown, `(${GROWTH}, `, ')']];
-  // Such a function can go on without end, although it has no loop and returns each time.
+  // These functions can build an infinite promise chain, even though each call returns.
   if (node.type === 'ArrowFunctionExpression' && node.expression)
     return node.async || PROMISE_METHODS.has(findMethodName(node.body))
       ? [[node.body, `(${GROWTH}, ${MARK}, `, ')']]
@@ -68,13 +71,13 @@ function preventTailCall(node: AnyNode): Wrapping[] {
     : [];
 }
 
-/** @returns the same text if it cannot be read: then its host says what is wrong with it */
+/** Returns the code unchanged if it doesn't parse, so that the host reports the syntax error. */
 export function markProgram(code: string, hasTailCalls = false): string {
   const opening: TextEdit[] = [];
   const closing: TextEdit[] = [];
   const visit = (node: AnyNode): void => {
     const body = node.type.includes('Function') && (node as { body: AnyNode }).body;
-    // Each call of an async function makes a promise, which a recursion keeps.
+    // Count async calls as growth: each allocates a promise, and recursion keeps them all alive.
     const mark = (node as { async?: boolean }).async ? `${GROWTH}, ${MARK}` : MARK;
     if (body && body.type === 'BlockStatement')
       opening.push({ at: body.start + 1, text: `${mark};` });
@@ -89,6 +92,6 @@ export function markProgram(code: string, hasTailCalls = false): string {
   } catch {
     return code;
   }
-  // Inner nodes are visited first: at one place they close first, and open last.
+  // Inner nodes are visited first. At equal offsets, their wrappers must close first and open last.
   return PROLOGUE + applyEdits(code, [...closing, ...opening.toReversed()]);
 }

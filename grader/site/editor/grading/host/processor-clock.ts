@@ -1,24 +1,23 @@
 /**
- * A browser does not tell how much processor time a worker has had. But a thread that is ready to
- * run gets as much as its neighbour, so this one finds out by running: it counts the time in which
- * it sees the clock move in small steps. While the machine is busy with other things, or the tab is
- * frozen, the clock jumps, and that is not counted.
+ * Estimates a worker's CPU time, which browsers don't expose. Runnable threads get roughly equal
+ * CPU shares, so this thread busy-waits and adds up the small steps between its clock readings. A
+ * large jump means that the thread was descheduled or the tab was frozen, so it isn't counted.
  */
 
-/** A step of more ms than this means that another thread has had the processor. */
+/** A longer gap between clock readings means that this thread was descheduled. */
 const MAX_STEP_MS = 1;
 const COARSEST_CLOCK_MS = 100;
 
 export class ProcessorClock {
   readonly #now: () => number;
-  /** Some browsers make their clock coarse, so that pages learn less of the machine. */
+  /** The clock's observed resolution. Some browsers reduce it to prevent fingerprinting. */
   #smallestStep = COARSEST_CLOCK_MS;
 
   constructor(now: () => number = () => performance.now()) {
     this.#now = now;
   }
 
-  /** Keeps the processor busy for so many ms of the clock. @returns how many of them it got */
+  /** Busy-waits for `ms` of wall-clock time, and returns the CPU time that this thread received. */
   measure(ms: number): number {
     const steps: number[] = [];
     const start = this.#now();

@@ -1,4 +1,4 @@
-/** Says when a task has taken too long, by the limits of Node and in processor time like them. */
+/** Detects tasks that take too long, using the same CPU time limits as on Node. */
 import {
   CPU_MS_PER_SEED,
   HANG_TIMEOUT_MS,
@@ -8,21 +8,21 @@ import {
 import type { ExceededLimit, Task } from '../../../../engine/host/protocol.ts';
 import type { RunPlace } from './host-messages.ts';
 
-/** Processor time costs as much to measure, so that begins only after so many ms of silence. */
+/** Measuring CPU time uses a whole core, so wait until there's been no heartbeat for this long. */
 const MAX_UNMEASURED_MS = 700;
 
-/** What the grader knows of a running task. It has no timer: it is told what time has passed. */
+/** Tracks a running task against its time limits. It has no timer; the caller supplies the time. */
 export class TaskWatchdog {
-  /** Seeds that the task has finished. */
+  /** The number of seeds that the task has finished. */
   done = 0;
   readonly #began: number;
   readonly #maxCpuMs: number;
   #lastBeat: number;
   #place: RunPlace = { node: '', events: 0, at: 0 };
-  /** Where the program is in the event that stands still. */
+  /** The latest stack sample from the stalled event, if any. */
   #stack: string | undefined;
   #silentCpuMs = 0;
-  /** Since the clock on the wall has passed the task's limit. */
+  /** CPU time used since the task exceeded its limit in wall-clock time. */
   #lateCpuMs = 0;
 
   constructor(task: Task, now: number) {
@@ -50,17 +50,17 @@ export class TaskWatchdog {
     return now - this.#began > this.#allowedMs;
   }
 
-  /** Whether processor time must be measured. The clock on the wall alone never accuses. */
+  /** Whether to measure CPU time. Wall-clock time alone never causes a timeout. */
   isSuspect(now: number): boolean {
     return this.#isSilent(now) || this.#isLate(now);
   }
 
-  /** An event of a node takes long. */
+  /** Whether a node has spent more than `STALL_MS` of CPU time on one event. */
   get isStalled(): boolean {
     return this.#silentCpuMs > STALL_MS && this.#stack !== undefined && this.#place.node !== '';
   }
 
-  /** Where the program stands still, if it has done so for long enough to tell the student. */
+  /** Where the program is stuck, if it has stalled for long enough to warn the student. */
   get stall(): (RunPlace & { readonly stack: string }) | undefined {
     return this.isStalled ? { ...this.#place, stack: this.#stack ?? '' } : undefined;
   }
@@ -73,7 +73,8 @@ export class TaskWatchdog {
       return this.#lateCpuMs > this.#allowedMs
         ? { kind: 'slow', ...where, limit: this.#allowedMs }
         : undefined;
-    // One long call of the engine passes no mark, so the place is that of an earlier event.
+    // A long built-in call produces no stack sample. The last known node may then be from an
+    // earlier event, so don't report it.
     return this.#stack === undefined
       ? { kind: 'slow', ...where, node: '', limit: HANG_TIMEOUT_MS }
       : { kind: 'hung', ...where, limit: HANG_TIMEOUT_MS };

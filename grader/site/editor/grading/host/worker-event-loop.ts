@@ -2,9 +2,9 @@ import type { EventLoop } from '../../../../../labs/harness/world/promise-jobs.t
 import { IS_FIREFOX } from './browser-engine.ts';
 
 /**
- * Node reports a rejection that nobody handles before the next event. A browser reports it in a
- * task of its own, whenever it likes, but in order. So after each event a promise of our own is
- * rejected, the fence, and the next event begins when that one is reported.
+ * Creates an event loop that reports unhandled rejections before the next event, as Node does.
+ * Browsers report them in a later task, but in order. So after each event we reject a sentinel
+ * promise (the fence), and start the next event once that rejection has been reported.
  *
  * Firefox would log every fence as an error, despite `preventDefault`. However, it queues its
  * reports as soon as a task ends, so there the fence is a message posted from the following task.
@@ -30,7 +30,7 @@ export function createWorkerEventLoop(): EventLoop {
     if (event.promise === fence) waiting.shift()?.();
     else onRejection?.(event.reason);
   });
-  // All promise jobs run between two listeners, so this fence comes after their rejections.
+  // Microtasks drain between listeners, so the next fence is queued after the event's rejections.
   addEventListener('unhandledrejection', ({ promise }) => promise === fence && raiseFence());
   return {
     runInMacrotask(callback) {

@@ -1,4 +1,4 @@
-/** Hosts that are workers: what `engine/host/host-process.ts` is on Node. */
+/** Runs hosts as web workers. This is the browser counterpart of `engine/host/host-process.ts`. */
 import type { Host, HostSource } from '../../../../engine/host/host-pool.ts';
 import type { ExceededLimit, HostMessage, Task } from '../../../../engine/host/protocol.ts';
 import type { TaskOutcome } from '../../../../engine/host/task-outcome.ts';
@@ -10,13 +10,16 @@ import { markProgram } from './mark-program.ts';
 import { ProcessorClock } from './processor-clock.ts';
 import { TaskWatchdog } from './task-watchdog.ts';
 
-/** The name by which a worker knows that it is a host. */
+/** The worker name that tells the shared script to act as a host. */
 export const HOST_NAME = 'host';
 
 const CHECK_INTERVAL_MS = 200;
-/** The grader hears nothing while it measures. */
+/** The length of one CPU measurement. Keep it short, since it blocks the grader's event loop. */
 const MEASURE_MS = 50;
-/** A grade has a program for each set of lower labs, and some with guarded loops. */
+/**
+ * The cache size for instrumented programs. Grading uses one bundle per set of dependencies, plus
+ * versions with loop guards.
+ */
 const MAX_MARKED_PROGRAMS = 8;
 
 const NOWHERE = { node: '', events: 0, at: 0, limit: 0, stack: '' };
@@ -34,7 +37,7 @@ class WorkerHost implements Host {
   hasEnded = false;
   taskCount = 0;
   onProgress: Host['onProgress'] = () => {};
-  /** While a task runs. */
+  /** Set only while a task is running. */
   watchdog: TaskWatchdog | undefined;
   readonly #worker: Worker;
   readonly #mark: (code: string) => string;
@@ -111,7 +114,7 @@ class WorkerHost implements Host {
     this.#settle({ kind: 'hung', exceeded, done: this.watchdog?.done ?? 0, sample: this.#sample });
   }
 
-  /** Ends the host for what its program does. */
+  /** Reports that the program exceeded a limit, and terminates the worker. */
   #stop(exceeded: ExceededLimit): void {
     this.#settleAsHung(exceeded);
     this.end();
@@ -124,9 +127,9 @@ class WorkerHost implements Host {
   }
 }
 
-/** Starts hosts from the text of a script, and watches them all. */
+/** Creates host workers from a script's source, and enforces their time limits. */
 export class WorkerHosts implements HostSource {
-  /** Told again and again while an event of a node takes long. */
+  /** Called repeatedly while a node is stalled on one event. */
   onStall = (_node: string, _stack: string): void => {};
   readonly #url: string;
   readonly #hosts = new Set<WorkerHost>();

@@ -1,10 +1,10 @@
-/** As much of `node:fs` as the loader reads with, over files in memory. There are no links. */
+/** An in-memory version of the `node:fs` functions that the loader uses. It has no symlinks. */
 import path from 'node:path';
 import { ROOT } from './roots.ts';
 
 let files: ReadonlyMap<string, string> = new Map();
 
-/** Replaces all files. @param texts by their paths from the course's folder */
+/** Replaces the file system's contents. The keys of `texts` are relative to the course root. */
 export function writeCourse(texts: Readonly<Record<string, string>>): void {
   files = new Map(Object.entries(texts).map(([file, text]) => [path.join(ROOT, file), text]));
 }

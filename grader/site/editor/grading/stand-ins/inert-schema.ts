@@ -1,6 +1,6 @@
 /**
- * Schemas check files and the answers of other processes. A page has neither, but imports modules
- * that define schemas, and the library would be a third of its script.
+ * A no-op replacement for zod, which would otherwise make up a third of the script. The browser
+ * imports modules that define schemas, but has no files or child process messages to validate.
  */
 export const inert: unknown = new Proxy(() => {}, {
   apply: () => inert,

@@ -1,4 +1,4 @@
-/** In a page the course lies in memory, and the student works in the same folder. */
+/** In the browser, the course and the student's workspace are the same in-memory folder. */
 export const ROOT = '/course';
 export const WORKSPACE = ROOT;
 export const packageFolder = (name: string): string => `${ROOT}/node_modules/${name}`;

@@ -1,4 +1,4 @@
-/** The bundler of a page: the small one, and esbuild wherever that has a doubt. */
+/** Bundles programs in the browser. Tries the small bundler first, and falls back to esbuild. */
 import type { BuildOptions } from 'esbuild';
 import { GraderFault } from '../../../../engine/faults/grader-fault.ts';
 import { buildSmall, type BuiltProgram } from '../bundler/build-small.ts';
@@ -10,7 +10,7 @@ type FullBundler = { build(options: BuildOptions): Promise<BuiltProgram> };
 let fetchScript: () => Promise<string | undefined> = () => Promise.resolve(undefined);
 let full: Promise<FullBundler> | undefined;
 
-/** @param fetch gets the text of the script that `start-esbuild.ts` has become */
+/** @param fetch loads the source of the script built from `start-esbuild.ts` */
 export function provideFullBundler(fetch: typeof fetchScript): void {
   fetchScript = fetch;
 }
@@ -22,20 +22,26 @@ async function startFullBundler(): Promise<FullBundler> {
       'Not graded: this program needs the full bundler, which could not be loaded. Check your ' +
         'connection and try again.',
     );
-  // oxlint-disable-next-line no-implied-eval, no-new-func -- the script comes as a text
+  // oxlint-disable-next-line no-implied-eval, no-new-func -- the script arrives as a string
   const load = new Function(`${script}\nreturn fullBundler;`) as () => {
     startEsbuild(): Promise<FullBundler>;
   };
   return load().startEsbuild();
 }
 
-/** Which steps a student's lower lab lacks is read from the text that esbuild makes of it. */
+/**
+ * Whether the bundle includes the student's own code for an earlier lab. That requires esbuild,
+ * because the engine detects that lab's unimplemented steps by scanning esbuild's output.
+ */
 function hasOwnLowerLab({ metafile }: BuiltProgram): boolean {
   const folders = Object.keys(metafile.inputs).flatMap((file) => /^labs\/[^/]+/.exec(file) ?? []);
   return new Set(folders).size > 1;
 }
 
-/** @param options is called for each try @throws what esbuild says of the input, or GraderFault */
+/**
+ * @param options called once for each bundler that is tried
+ * @throws esbuild's build error, or GraderFault if esbuild couldn't be loaded
+ */
 export async function runBundler(options: () => BuildOptions): Promise<BuiltProgram> {
   const small = await buildSmall(options()).catch(() => undefined);
   if (small && !hasOwnLowerLab(small)) return small;

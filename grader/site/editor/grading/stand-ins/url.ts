@@ -1,4 +1,4 @@
-/** What `stack-mapper.ts` takes from `node:querystring` and `node:url`. */
+/** The functions that `stack-mapper.ts` imports from `node:querystring` and `node:url`. */
 export function unescape(text: string): string {
   try {
     return decodeURIComponent(text);

@@ -2,14 +2,14 @@ import type { TaskRunner } from '../../../../engine/host/host-pool.ts';
 import type { ResultOf, Task } from '../../../../engine/host/protocol.ts';
 import type { FaultCount } from '../../../../engine/run/fault-count.ts';
 
-/** Stands before a pool, and sums up the faults in the runs of each scenario. */
+/** Wraps a task runner to add up each scenario's injected faults in `counts`. */
 export function createCountingRunner(
   pool: TaskRunner,
   counts: Map<string, FaultCount>,
 ): TaskRunner {
   const run: TaskRunner['run'] = async (program, task) => {
     const { type, rerunRate } = task as Task & { readonly rerunRate?: number };
-    // The other tasks repeat runs, to explain them.
+    // Count only grading runs. Other tasks repeat those runs to explain a failure.
     if (type !== 'run' || !rerunRate) return pool.run(program, task);
     const settled = await pool.run(program, { ...task, countsFaults: true });
     const result = settled.kind === 'result' ? (settled.result as ResultOf<Task>) : undefined;

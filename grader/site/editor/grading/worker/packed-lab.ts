@@ -2,12 +2,12 @@ import type { LabKit } from '../../../../kit/lab-kit.ts';
 import type { Lab } from '../../../../kit/manifest.ts';
 import type { Scenario } from '../../../../kit/scenario.ts';
 
-/** What the script of a lab carries. */
+/** The lab data embedded in a grader script. */
 export type PackedLab = {
   readonly lab: Lab;
   readonly kit: LabKit;
   readonly scenarios: Readonly<Record<string, Scenario>>;
-  /** By their paths: the given files of the lab and its lower labs, and their references. */
+  /** Given files for the lab and its dependencies, plus the dependencies' solutions, by path. */
   readonly given: Readonly<Record<string, string>>;
   readonly skeletons: Readonly<Record<string, string>>;
 };

@@ -4,10 +4,10 @@ import type { Program } from '../../../../engine/programs/submission.ts';
 import { recordExecution } from '../../../../engine/recording/record-execution.ts';
 import { toRecordedRun, WHOLE_RUN, type RecordedRun } from '../../../../viewer/run-document.ts';
 
-/** Of a longer run, the page gets the last events. */
+/** Only the last `MAX_EVENTS` events of a long run are sent to the page. */
 const MAX_EVENTS = 20_000;
 
-/** Repeats a run that has passed, with its events and its code. */
+/** Reruns a passing seed to record its events and the lines of code that ran. */
 export async function recordPassingRun(
   runner: TaskRunner,
   program: Program,

@@ -1,4 +1,4 @@
-/** The first hint about a violation, as `npm run hint` gives it. */
+/** Builds the first hint for a rule violation, like `npm run hint`. */
 import type { GradedScenario } from '../../../../engine/grading/score.ts';
 import { rankSuspects } from '../../../../engine/recording/rank-suspects.ts';
 import { shownRun } from '../../../../engine/run/shown-run.ts';
@@ -6,7 +6,7 @@ import { suspectLines } from '../../../../formats/text/suspect-lines.ts';
 import { HINT_TEXTS } from '../../../../formats/text/hint-texts.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
 
-/** The page breaks the lines where its pane ends. */
+/** Use a very wide terminal, because the page wraps lines to fit its pane. */
 const terminal = { env: { FORCE_COLOR: '1' }, tty: false, columns: 250, platform: 'page' };
 const style = { ...createStyle(terminal), width: terminal.columns };
 
@@ -16,7 +16,7 @@ export function listRuleHints(
   const violation = row?.failure && shownRun(row.failure)?.violation;
   if (!row?.failure || !violation) return [];
   const recording = row.failure.recordings?.[row.failure.shrunkRun ? 'shrunkRun' : 'trace'];
-  // The report already shows the main function.
+  // The report already shows the most likely function, so list only the others.
   const others = recording ? rankSuspects(recording, violation).others : [];
   if (others.length === 0) return [];
   return [{ title: HINT_TEXTS.decisions, lines: suspectLines(others, style) }];

@@ -1,4 +1,4 @@
-/** One script is the worker that grades and each of its hosts, so that it is fetched only once. */
+/** The entry point for the grader worker and its hosts, which share a script to save a download. */
 import { serveTasks } from '../host/serve-tasks.ts';
 import { HOST_NAME, WorkerHosts } from '../host/worker-host.ts';
 import { UsageError } from '../../../../engine/base/usage-error.ts';
