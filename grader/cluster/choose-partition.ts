@@ -4,8 +4,8 @@ import type { NodeId } from '#harness';
 export type KnownNode = { readonly id: NodeId; readonly group: string; readonly state: string };
 
 /**
- * Chooses an instructive partition. One side is the biggest possible minority of the largest
- * replica group, including its leader. All other nodes are on the other side.
+ * Chooses a partition that strands the largest replica group's leader in a minority, with as many
+ * followers as possible. All other nodes are on the other side.
  */
 export function choosePartition(
   nodes: readonly KnownNode[],

@@ -30,7 +30,10 @@ export function findFormerAddresses(links: SiteLinks): [former: string, present:
     .map(([former, now]) => [sourcePageName(former), resolve(now)]);
 }
 
-/** Renders a redirect to a section. Pages that moved whole are copied instead, to keep anchors. */
+/**
+ * Renders a redirect for a page that became a section of another page. Other moved pages are served
+ * as copies instead, so that links to their anchors keep working.
+ */
 export const renderForwarding = (address: string): string =>
   html`<!doctype html>
     <html lang="en">

@@ -24,7 +24,7 @@ export type Progress = {
 export const pointsOf = (lab: Lab): number =>
   lab.parts.reduce((sum, { points, challenge }) => sum + (challenge ? 0 : points), 0);
 
-/** Whether to show a page openly. A debrief has spoilers, so it requires full points on its lab. */
+/** Whether a page can be shown without a spoiler warning. Debriefs require full points. */
 export const isOpenTo = ({ labs }: Progress, { kind, lab }: SitePage): boolean =>
   kind !== 'debrief' ||
   labs.some((one) => one.lab.id === lab?.id && (one.best ?? one.points) >= pointsOf(one.lab));

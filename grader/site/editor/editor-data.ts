@@ -9,7 +9,10 @@ export type Files = Readonly<Record<string, string>>;
 export type EditorLab = Pick<Lab, 'id' | 'folder' | 'title' | 'parts'> & {
   /** The starter code for the files that the student writes. */
   readonly skeletons: Files;
-  /** Text to hash in place of each unedited skeleton, so that passes stay valid after an update. */
+  /**
+   * Release-independent text to hash for each unedited skeleton, so updates don't invalidate
+   * results.
+   */
   readonly stableSkeletons?: Files | undefined;
   /** The `hashText` hashes of all released versions of the skeletons and given files. */
   readonly released?: readonly number[];

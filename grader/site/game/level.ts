@@ -25,7 +25,7 @@ export type Happening = {
 
 export type Step = {
   readonly text: string;
-  /** The idea behind the step. It can appear in any game state, so it names no button or server. */
+  /** A general hint. It can be shown in any game state, so it mustn't name a button or server. */
   readonly tip: string;
   /**
    * Marks a tutorial step, whose advice is always shown. Lists key prefixes of the buttons that

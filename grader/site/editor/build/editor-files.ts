@@ -27,9 +27,7 @@ const writeFailureScript = ({ message }: InstallError): string =>
     `The editor cannot start. ${message}`,
   )};`;
 
-/**
- * Installs packages and builds assets on first request, so just reading the notes needs neither.
- */
+/** Installs packages and builds assets lazily, so students who only read the notes skip both. */
 export function createLateEditorFiles(
   labs: readonly Lab[],
 ): (name: string) => Promise<string> | undefined {

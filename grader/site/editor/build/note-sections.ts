@@ -78,7 +78,7 @@ function fitIntoPane(body: readonly Token[], links: SiteLinks): Token[] {
   });
 }
 
-/** Rewords references to a prediction that the note asked for before the start of this excerpt. */
+/** Rewords phrases like "check your prediction" if the excerpt doesn't include the question. */
 export function leaveOutPredictions(text: string): string {
   const asked = text.search(/<strong>predict/i);
   const before = asked < 0 ? text : text.slice(0, asked);

@@ -59,7 +59,7 @@ export class CodePane {
     const main = marks.find(({ file }) => this.#isUnchanged(file));
     if (main) this.open(main.file);
     this.#drawMarks();
-    // Wait a frame, because a newly opened file restores its old scroll position then.
+    // Scroll in the next frame, after a newly opened file has restored its old scroll position.
     if (main) requestAnimationFrame(() => this.#scrollTo(main));
   }
 

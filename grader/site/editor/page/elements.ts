@@ -16,7 +16,8 @@ export const onClick = (id: string, listen: () => unknown): void =>
   find(id).addEventListener('click', () => void listen());
 
 /**
- * Renders text with an optional action. Links open a new tab to keep the report and undo history.
+ * Renders text as a link or button if it has an action. Links open in a new tab, so that the editor
+ * keeps its report and undo history.
  */
 export function createPiece({ text, action }: Piece, act: Act): HTMLElement | string {
   if (!action) return text;

@@ -13,12 +13,12 @@ function replaceCommand(code: Element, place: Place, act: Act): void {
   const piece = parseCommand(code.textContent, place);
   const { action } = piece;
   const before = code.previousSibling?.textContent ?? '';
-  // Avoids "run the grading run for part B".
+  // If the preceding word is "run", reword to avoid "run the grading run for part B".
   const words =
     action?.kind === 'grade' && !action.wish.isOnReference && /\brun(ning)?\s+$/i.test(before)
       ? `the tests for ${describeWish(action.wish, place.lab.id)}`
       : piece.text;
-  // A table cell continues the sentence that its column heading starts.
+  // Capitalize at the start of a sentence. A table cell continues its heading, so it doesn't count.
   const isFirst = before.trim() === '' ? !code.closest('td') : /[.?!]\s*$/.test(before);
   const text = isFirst ? words.replace(/^./, (letter) => letter.toUpperCase()) : words;
   code.replaceWith(createPiece({ ...piece, text }, act));

@@ -6,7 +6,10 @@ import type { Guide } from './guide.ts';
 import { createSimilarHint } from './similar-hint.ts';
 import { button, createPiece, find, html, openDialog, type Act } from './elements.ts';
 
-/** Matches a line's indentation and leading columns: time and node, or status, points and ID. */
+/**
+ * Matches the start of a report line: its indentation, plus the time and node columns of a trace
+ * line or the status, points and ID columns of a scenario line.
+ */
 const COLUMNS_BEFORE_TEXT = /^ *(?:(?:\d+\.\d+|\S +\d+\/\d+) +\S+ +)?/;
 
 /** Renders a report line with a hanging indent, so that wrapped text lines up. */

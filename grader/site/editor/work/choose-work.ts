@@ -59,7 +59,7 @@ function findFolders(all: readonly PackedFile[], labs: readonly EditorLab[]): Fo
   return [...names].flatMap(([path, inside]) => {
     const pieces = path.toLowerCase().split('/');
     const named = labs.find(({ folder }) => folder === pieces.at(-2));
-    // Never attribute files in one lab's folder to another lab, even if this site omits the first.
+    // Don't guess the lab for files inside a lab's folder, even if this site doesn't have that lab.
     const isOther = pieces.some((one, i) => pieces[i - 1] === 'labs' && /^lab\d-/.test(one));
     const isInLab = isOther || labs.some(({ folder }) => pieces.includes(folder));
     const lab = guessLab(inside, named ? [named] : isInLab ? [] : labs);
@@ -84,7 +84,7 @@ async function readText({ path, size, read }: PackedFile): Promise<string> {
 }
 
 /**
- * Lists a folder's source files by name. `client (1).ts` becomes `client.ts` if that is missing.
+ * Lists a folder's source files, treating `client (1).ts` as `client.ts` if there's no original.
  */
 function nameFiles({ lab, path }: Folder, all: readonly PackedFile[]): [string, PackedFile][] {
   const inside = all.filter((file) => file.path.startsWith(path));

@@ -4,7 +4,7 @@ import type { EditorLab, Files } from '../editor-data.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import { folderOf, type Work } from './work.ts';
 
-/** Reads this lab's files, plus any dependencies that the student has started (as a zip would). */
+/** Reads the student's files for this lab and for any dependencies that they have started. */
 export function readProgram(work: Work, lab: EditorLab, labs: readonly EditorLab[]): Files {
   const edited = work.listEdited();
   const isBegun = (one: EditorLab): boolean => edited.some((p) => p.startsWith(folderOf(one)));

@@ -239,7 +239,10 @@ export class Work {
     this.#keep(path, this.#texts.get(path), 'cut');
   }
 
-  /** Whether this text is already backed up. `cut` backups expire, so they count only for cuts. */
+  /**
+   * Whether this text is already backed up. Backups with the reason `cut` expire, so they don't
+   * count when a permanent backup is needed.
+   */
   #isKept(path: string, text: string, reason?: KeepReason): boolean {
     return this.listEarlier().some(
       (one) => one.path === path && one.text === text && (one.reason !== 'cut' || reason === 'cut'),

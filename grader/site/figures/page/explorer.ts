@@ -99,7 +99,7 @@ export class Explorer {
     this.#actions.change({ ...this.#shown, ...change });
   }
 
-  /** Counts up from 2, which keeps shared links short. */
+  /** Returns the next seed: 2, 3 and so on. Small numbers keep shared links short. */
   #nextSeed(): string {
     return String(Number(this.#shown.seed ?? 1) + 1 || 2);
   }

@@ -8,9 +8,7 @@ import type { Scene } from './scene.ts';
 const CUTTING = new Set<string | undefined>(['isolate', 'halves', 'bridge', 'one-way', 'ring']);
 const isCutting = (event: TraceEvent): boolean => event.type === 'fault' && CUTTING.has(event.kind);
 
-/**
- * Infers which links a partition cut from the dropped messages, as fault events don't list them.
- */
+/** Infers the partitioned links from dropped messages, since fault events don't list them. */
 function findStoryCuts(events: readonly TraceEvent[], count: number): string[] {
   const begin = events.findLastIndex((event, i) => i < count && isCutting(event));
   const end = events.findIndex((event, i) => i >= count && isCutting(event));

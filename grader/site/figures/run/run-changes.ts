@@ -16,8 +16,8 @@ export type MessageName = {
 };
 
 /**
- * A change to one message. `at` is when the reader made it, although the network applies everything
- * except a release at send time.
+ * A change to one message. `at` records when the reader made the change. Except for `release`, the
+ * simulator applies it earlier, when the message is sent.
  */
 export type MessageChange = MessageName & { readonly at?: Millis } & (
     | { readonly do: 'lose' }

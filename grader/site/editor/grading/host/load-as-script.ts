@@ -4,7 +4,7 @@ import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 
 const worker = globalThis as { linkSubmission?: (terminator: object, global: object) => unknown };
 
-/** Like SES's scope terminator, this claims every name, which hides the worker's globals. */
+/** Like SES's scope terminator, this intercepts every name lookup to hide the worker's globals. */
 const SCOPE_TERMINATOR: object = new Proxy(Object.freeze(Object.create(null) as object), {
   has: () => true,
   set(_, name) {
