@@ -9,7 +9,7 @@ import { bundlePrograms, nodeProcessSource } from '../engine/loader/host-bundle.
 import { UsageError } from '../engine/base/usage-error.ts';
 import { describeWriteError } from '../engine/saved/write-errors.ts';
 import { findFreeAddresses } from './free-ports.ts';
-import { NodeHandle, type NodeEnd } from './node-handle.ts';
+import { NodeHandle, type NodeExit } from './node-handle.ts';
 
 export type ClusterOptions = {
   /** A folder in grader/labs. Its `cluster.ts` defines how to run the nodes. */
@@ -27,7 +27,7 @@ export type ClusterOptions = {
   /** esbuild plugins for bundling the node process. Tests use them to remove a safeguard. */
   readonly plugins?: readonly Plugin[];
   /** Called when a node's process exits, unless this cluster killed it. */
-  readonly onFailure: (node: NodeId, end: NodeEnd) => void;
+  readonly onFailure: (node: NodeId, end: NodeExit) => void;
   readonly onDelay?: (node: NodeId, ms: Millis) => void;
 };
 
@@ -129,13 +129,13 @@ export class Cluster {
     if (this.#running.has(node)) return;
     const handle = this.#spawn(node);
     await handle.listening;
-    handle.cutOff(this.#othersThan(node));
+    handle.cutOff(this.#listUnreachable(node));
     handle.go();
     await handle.started;
   }
 
   /** Lists the nodes that `node` can't reach in the current partition. */
-  #othersThan(node: NodeId): NodeId[] {
+  #listUnreachable(node: NodeId): NodeId[] {
     const isOther = this.#sides.some((side) => side.includes(node));
     return isOther ? this.#sides.filter((side) => !side.includes(node)).flat() : [];
   }
@@ -143,7 +143,7 @@ export class Cluster {
   /** Blocks all messages between the given sides. With no arguments, heals the partition. */
   partition(...sides: readonly (readonly NodeId[])[]): void {
     this.#sides = sides;
-    for (const [node, handle] of this.#running) handle.cutOff(this.#othersThan(node));
+    for (const [node, handle] of this.#running) handle.cutOff(this.#listUnreachable(node));
   }
 
   /** Kills all nodes. */

@@ -7,7 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { deferred, type Millis, type NodeId } from '#harness';
 import type { CrashTest, CrashTestClient } from '../kit/cluster-lab.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
-import type { NodeEnd } from './node-handle.ts';
+import type { NodeExit } from './node-handle.ts';
 
 const CHECK_EVERY: Millis = 20;
 /** The time allowed for electing a new leader. */
@@ -28,7 +28,7 @@ export type CrashTestProgress = { readonly acknowledged: number; readonly kills:
 
 /** Why the test couldn't finish. */
 export type CrashTestFailure =
-  | { readonly kind: 'ended'; readonly node: NodeId; readonly end: NodeEnd }
+  | { readonly kind: 'ended'; readonly node: NodeId; readonly end: NodeExit }
   | { readonly kind: 'silence'; readonly ms: Millis };
 
 class CrashTestRun {
@@ -81,7 +81,7 @@ class CrashTestRun {
     });
   }
 
-  #haveWorkers(work: (worker: number) => Promise<void>): Promise<void[]> {
+  #runWorkers(work: (worker: number) => Promise<void>): Promise<void[]> {
     return Promise.all(Array.from({ length: this.#options.test.workers }, (_, i) => work(i)));
   }
 
@@ -138,7 +138,7 @@ class CrashTestRun {
     const disks = () => servers.map((node) => this.#cluster.get(node)?.disk);
     for (const node of servers) this.#cluster.get(node)?.hangDisk();
     while (disks().includes('works')) await this.#sleep(CHECK_EVERY);
-    const writes = this.#haveWorkers((worker) => this.#write(worker));
+    const writes = this.#runWorkers((worker) => this.#write(worker));
     await this.#untilDecided(disks);
     await this.#kill(...servers);
     await writes;
@@ -154,7 +154,7 @@ class CrashTestRun {
     // Keep writing until the last kill: each kill waits for an acknowledgment, and the planned
     // writes may all finish during a restart.
     const needsWrite = (): boolean => this.#begun < writes || hasKillsLeft;
-    const writing = this.#haveWorkers(async (worker) => {
+    const writing = this.#runWorkers(async (worker) => {
       while (needsWrite()) await this.#write(worker);
     });
     await this.#killEach();

@@ -11,7 +11,8 @@ const HOST = '127.0.0.1';
 const FIRST_PORT = 15_000;
 const LAST_PORT = 32_000;
 
-const drawPort = (): number => FIRST_PORT + Math.floor(Math.random() * (LAST_PORT - FIRST_PORT));
+const pickRandomPort = (): number =>
+  FIRST_PORT + Math.floor(Math.random() * (LAST_PORT - FIRST_PORT));
 
 const listen = (port: number): Promise<net.Server | undefined> =>
   new Promise((resolve) => {
@@ -22,7 +23,7 @@ const listen = (port: number): Promise<net.Server | undefined> =>
 
 async function holdFreePort(): Promise<{ readonly port: number; readonly server: net.Server }> {
   for (;;) {
-    const port = drawPort();
+    const port = pickRandomPort();
     const server = await listen(port);
     if (server) return { port, server };
   }

@@ -9,17 +9,17 @@ export const copyToken = (token: Token, changes: Partial<Token> = {}): Token =>
   });
 
 /** The token type for HTML that is output verbatim, because its links are already resolved. */
-export const FINISHED = 'finished_html';
+export const RAW_HTML = 'finished_html';
 
-export const createFinished = (beside: Token, { text }: Html): Token =>
-  copyToken(beside, { type: FINISHED, content: text, children: null });
+export const createRawHtml = (beside: Token, { text }: Html): Token =>
+  copyToken(beside, { type: RAW_HTML, content: text, children: null });
 
 /**
  * Applies `edit` to every inline token outside headings and links.
  * @param edit receives the token, its preceding siblings and its parent. Returns replacement
  * tokens, or undefined to keep the token
  */
-export function editWords(
+export function editInlineTokens(
   tokens: readonly Token[],
   edit: (word: Token, before: readonly Token[], text: Token) => readonly Token[] | undefined,
 ): Token[] {
@@ -49,7 +49,7 @@ export function replaceMatches(
     if (!rendered) continue;
     pieces.push(
       copyToken(word, { content: word.content.slice(done, index) }),
-      createFinished(word, rendered),
+      createRawHtml(word, rendered),
     );
     done = index + match.length;
   }

@@ -1,10 +1,10 @@
 /** Adds browser instructions above the terminal ones in an assignment's "First ten minutes". */
-import { findPlay, type SitePlaces } from './browser-path.ts';
+import { findPlay, type LinkTargets } from './adapt-for-browser.ts';
 import type { SitePage } from './course.ts';
-import { createFinished } from './edit-tokens.ts';
+import { createRawHtml } from './edit-tokens.ts';
 import { html, type Html } from './html.ts';
 import type { Token } from './markdown.ts';
-import { findLabPage, findStepAddress } from './step-address.ts';
+import { findLabPage, findStepUrl } from './step-url.ts';
 
 export const FIRST_MINUTES = 'First ten minutes';
 
@@ -12,7 +12,7 @@ export const FIRST_MINUTES = 'First ten minutes';
 const NOTE_SECTION = /\bnotes\/(?!00)((\d\d)-[\w-]+)\.md(#.+)$/;
 
 /** Lists the notes to read and the runs to watch, in the order that the section mentions them. */
-function listPreparations(words: readonly Token[], { pages, plays }: SitePlaces): Html[] {
+function listPreparations(words: readonly Token[], { pages, plays }: LinkTargets): Html[] {
   return words.flatMap((word, i) => {
     const [, note, number, anchor] = NOTE_SECTION.exec(String(word.attrGet('href'))) ?? [];
     if (pages.some(({ file }) => file === `${note}.html`))
@@ -27,16 +27,20 @@ function listPreparations(words: readonly Token[], { pages, plays }: SitePlaces)
   });
 }
 
-function renderWay(section: readonly Token[], { lab }: SitePage, places: SitePlaces): Html {
+function renderInstructions(
+  section: readonly Token[],
+  { lab }: SitePage,
+  targets: LinkTargets,
+): Html {
   const words = section.flatMap(({ children }) => children ?? []);
   const step = lab?.parts[0]?.steps[0]?.id ?? '';
-  const example = places.pages.find(({ kind }) => kind === 'example' && lab?.id === 'lab1');
+  const example = targets.pages.find(({ kind }) => kind === 'example' && lab?.id === 'lab1');
   const items = [
-    ...listPreparations(words, places),
+    ...listPreparations(words, targets),
     ...(example ? [html`Do <a href="${example.file}">the worked example</a>.`] : []),
-    html`Open
-      <a href="${findStepAddress(places.pages, lab?.id, step)}">step ${step} in the editor</a>, and
-      press <em>Grade</em>. The report says <em>not started</em> and lists the function to write.`,
+    html`Open <a href="${findStepUrl(targets.pages, lab?.id, step)}">step ${step} in the editor</a>,
+      and press <em>Grade</em>. The report says <em>not started</em> and lists the function to
+      write.`,
     html`The instructions, the relevant notes and the hints are next to the code. Edit and grade
     until the step passes. The editor saves each passing version.`,
   ];
@@ -47,19 +51,23 @@ function renderWay(section: readonly Token[], { lab }: SitePage, places: SitePla
     <p><strong>Or in a terminal</strong></p>`;
 }
 
-export function addWayInBrowser(
+export function addBrowserInstructions(
   tokens: readonly Token[],
   page: SitePage,
-  places: SitePlaces,
+  targets: LinkTargets,
 ): readonly Token[] {
   const isHeading = (token: Token | undefined): boolean => token?.type === 'heading_open';
   const title = tokens.findIndex(
     ({ content }, i) => content === FIRST_MINUTES && isHeading(tokens[i - 1]),
   );
   const beside = tokens[title];
-  if (!beside || !findLabPage(places.pages, page.lab?.id, 'editor')) return tokens;
+  if (!beside || !findLabPage(targets.pages, page.lab?.id, 'editor')) return tokens;
   const start = title + 2;
   const end = tokens.findIndex((token, i) => i >= start && isHeading(token));
-  const way = renderWay(tokens.slice(start, end < 0 ? undefined : end), page, places);
-  return tokens.toSpliced(start, 0, createFinished(beside, way));
+  const instructions = renderInstructions(
+    tokens.slice(start, end < 0 ? undefined : end),
+    page,
+    targets,
+  );
+  return tokens.toSpliced(start, 0, createRawHtml(beside, instructions));
 }

@@ -8,16 +8,16 @@ import { renderLabCards } from './lab-cards.ts';
 import { DESCRIPTION, type PageBody } from './page-layout.ts';
 import { findUnfinishedLab, findStepToShow } from '../engine/grading/lab-status.ts';
 import type { Progress } from './progress.ts';
-import { findStepAddress } from './step-address.ts';
+import { findStepUrl } from './step-url.ts';
 
-type Invitation = {
+type CallToAction = {
   readonly href: string | undefined;
   readonly text: string;
   readonly remark: Html;
 };
 
 /** Chooses the call to action. The page's script overrides it if the editor has saved progress. */
-function chooseInvitation({ labs, current }: Progress, pages: readonly SitePage[]): Invitation {
+function chooseCallToAction({ labs, current }: Progress, pages: readonly SitePage[]): CallToAction {
   const open = findUnfinishedLab(
     labs.filter(({ isTaken }) => isTaken),
     current,
@@ -30,7 +30,7 @@ function chooseInvitation({ labs, current }: Progress, pages: readonly SitePage[
     // This student works in local files, so link to the assignment instead of the editor.
     const withoutEditors = pages.filter(({ kind }) => kind !== 'editor');
     return {
-      href: findStepAddress(withoutEditors, id, step),
+      href: findStepUrl(withoutEditors, id, step),
       text: `Continue with Lab ${id.slice(3)}, step ${step}`,
       remark: html`<code>npm run grade ${id}${step.toLowerCase()}</code> grades this step.`,
     };
@@ -72,7 +72,7 @@ export async function renderFrontPage(
   repository: string | undefined,
 ): Promise<PageBody> {
   const pages = chapters.flatMap((chapter) => chapter.pages);
-  const { href, text, remark } = chooseInvitation(progress, pages);
+  const { href, text, remark } = chooseCallToAction(progress, pages);
   const levels = listLevels();
   return {
     headings: [],

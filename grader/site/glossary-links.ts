@@ -1,6 +1,6 @@
 /** Links technical terms to their glossary entries. */
 import type { SitePage } from './course.ts';
-import { editWords, isInside, replaceMatches } from './edit-tokens.ts';
+import { editInlineTokens, isInside, replaceMatches } from './edit-tokens.ts';
 import { html, type Html } from './html.ts';
 import type { Token } from './markdown.ts';
 import { findSections } from './search-sections.ts';
@@ -65,7 +65,7 @@ export function linkGlossary(tokens: readonly Token[], pages: readonly SitePage[
   if (!glossary?.text) return [...tokens];
   const entries = findSections(glossary.text);
   const unlinked = new Map(entries.map((entry) => [entry.heading, entry]));
-  return editWords(tokens, (word, before) => {
+  return editInlineTokens(tokens, (word, before) => {
     if (word.type !== 'text') return undefined;
     return replaceMatches(word, WORD, (match) => {
       const entry = unlinked.get(match) ?? unlinked.get(match.slice(0, -1));

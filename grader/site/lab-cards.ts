@@ -4,16 +4,16 @@ import { readCostPlot, renderCostPlot } from './cost-plot.ts';
 import { readSource, type Chapter, type SitePage } from './course.ts';
 import { html, type Html } from './html.ts';
 import { pointsOf, type LabProgress, type Progress } from './progress.ts';
-import { STEP_LOOKS } from './editor/text/step-looks.ts';
-import { findLabPage, findStepAddress } from './step-address.ts';
+import { STEP_STYLES } from './editor/text/step-styles.ts';
+import { findLabPage, findStepUrl } from './step-url.ts';
 
 /** Renders a part's steps. Each step's status is conveyed by its border, color and text. */
 function renderPart(part: Part, { lab, status }: LabProgress, pages: readonly SitePage[]): Html {
   const marks = status.steps
     .filter((step) => step.part === part)
     .map(({ id, title, state }) => {
-      const { look, words } = STEP_LOOKS[state];
-      const href = findStepAddress(pages, lab.id, id);
+      const { look, words } = STEP_STYLES[state];
+      const href = findStepUrl(pages, lab.id, id);
       return html`<a class="${look}" href="${href}" title="${title}" data-step="${id}"
         >${id}<span class="unseen">${words}</span></a
       >`;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { HANDOUT } from '../engine/install/handout.ts';
 import { ROOT } from '../engine/paths.ts';
 import { EXAMPLE_PAGE, type SitePage } from './course.ts';
-import type { PlayAddresses } from './play-addresses.ts';
+import type { PlayUrls } from './play-urls.ts';
 import type { PageLinks } from './render-markdown.ts';
 
 /** Matches the sections of Lab 1's assignment that the worked example page replaces. */
@@ -26,7 +26,7 @@ export class SiteLinks {
   readonly sources = new Map<string, string>();
   readonly pictures = new Map<string, string>();
   readonly pages: readonly SitePage[];
-  readonly plays: PlayAddresses;
+  readonly plays: PlayUrls;
   readonly #pages: ReadonlyMap<string, string>;
 
   readonly #rules: ReadonlyMap<string, string>;
@@ -35,7 +35,7 @@ export class SiteLinks {
   constructor(
     pages: readonly SitePage[],
     rules: ReadonlyMap<string, string>,
-    plays: PlayAddresses = new Map(),
+    plays: PlayUrls = new Map(),
   ) {
     this.pages = pages;
     this.plays = plays;

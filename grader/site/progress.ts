@@ -25,7 +25,7 @@ export const pointsOf = (lab: Lab): number =>
   lab.parts.reduce((sum, { points, challenge }) => sum + (challenge ? 0 : points), 0);
 
 /** Whether a page can be shown without a spoiler warning. Debriefs require full points. */
-export const isOpenTo = ({ labs }: Progress, { kind, lab }: SitePage): boolean =>
+export const isUnlocked = ({ labs }: Progress, { kind, lab }: SitePage): boolean =>
   kind !== 'debrief' ||
   labs.some((one) => one.lab.id === lab?.id && (one.best ?? one.points) >= pointsOf(one.lab));
 

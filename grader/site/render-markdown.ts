@@ -1,7 +1,7 @@
 import MarkdownIt from 'markdown-it';
 import type { MarkdownPage, Token } from './markdown.ts';
 import { escapeHtml } from '../viewer/file/escape-html.ts';
-import { copyToken, FINISHED } from './edit-tokens.ts';
+import { copyToken, RAW_HTML } from './edit-tokens.ts';
 import { highlightCode } from './highlight-code.ts';
 import { html, Html } from './html.ts';
 
@@ -55,7 +55,7 @@ function renderFence({ info = '', content = '' }: Partial<Token> = {}): Html {
 }
 
 /** Returns the CSS class that makes a "Now do" or "Predict" paragraph easy to spot. */
-function findPurpose(words: Token | undefined): string | undefined {
+function findCalloutClass(words: Token | undefined): string | undefined {
   const text = words?.content ?? '';
   if (/^→ \**Now do/.test(text)) return 'now-do';
   return text.startsWith('**Predict') ? 'predict' : undefined;
@@ -93,7 +93,7 @@ function addAttributes(
   links: PageLinks,
 ): Token {
   const copy = copyToken(token);
-  const purpose = token.type === 'paragraph_open' ? findPurpose(next) : undefined;
+  const purpose = token.type === 'paragraph_open' ? findCalloutClass(next) : undefined;
   const heading = headings.get(token);
   if (heading) copy.attrSet('id', heading.anchor);
   if (purpose !== undefined) copy.attrSet('class', purpose);
@@ -125,7 +125,7 @@ export function renderMarkdown(shown: Shown, links: PageLinks): Html {
     heading_open: renderWithAttributes,
     link_open: renderWithAttributes,
     paragraph_open: renderWithAttributes,
-    [FINISHED]: (tokens: readonly Token[], index: number) => tokens[index]?.content ?? '',
+    [RAW_HTML]: (tokens: readonly Token[], index: number) => tokens[index]?.content ?? '',
     html_block: (tokens: readonly Token[], index: number) =>
       renderSummaries(rewriteLinks(tokens[index]?.content ?? '', links)),
     html_inline: renderLinks,

@@ -83,16 +83,16 @@ export async function renderAllRules(lab: Lab, pages: readonly SitePage[]): Prom
 }
 
 /** Returns a rule's URL. Inherited rules have a prefix (`raft/one-vote`) that the anchor omits. */
-const findRulePlace = ({ id, lab: lower }: Rule, lab: Lab): string =>
+const findRuleUrl = ({ id, lab: lower }: Rule, lab: Lab): string =>
   lower === undefined
     ? `${lab.id}-rules.html#${id}`
     : `${lower}-rules.html#${id.replace(/.*\//, '')}`;
 
 /** Returns the URLs of all rules, keyed by lab and rule ID, such as `lab3 one-vote`. */
-export async function findRulePlaces(): Promise<ReadonlyMap<string, string>> {
+export async function findRuleUrls(): Promise<ReadonlyMap<string, string>> {
   const places = LABS.map(async (lab) =>
     (await loadKit(lab.id)).rules.rules.map(
-      (rule) => [`${lab.id} ${rule.id}`, findRulePlace(rule, lab)] as const,
+      (rule) => [`${lab.id} ${rule.id}`, findRuleUrl(rule, lab)] as const,
     ),
   );
   return new Map((await Promise.all(places)).flat());

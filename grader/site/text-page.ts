@@ -1,13 +1,13 @@
 /** Renders the pages that show a Markdown or source file from the repository. */
-import { leadThroughSite } from './browser-path.ts';
+import { adaptForBrowser } from './adapt-for-browser.ts';
 import type { SitePage } from './course.ts';
-import { addWayInBrowser } from './first-minutes.ts';
+import { addBrowserInstructions } from './first-minutes.ts';
 import { addLevelLinks } from './game/game-page.ts';
 import { highlightCode } from './highlight-code.ts';
 import { html, type Html } from './html.ts';
 import type { SiteLinks } from './links.ts';
 import type { PageBody } from './page-layout.ts';
-import { isOpenTo, type Progress } from './progress.ts';
+import { isUnlocked, type Progress } from './progress.ts';
 import { renderMarkdown } from './render-markdown.ts';
 
 const listRequiredSteps = ({ lab }: SitePage): string[] =>
@@ -40,7 +40,7 @@ function renderFacts({ file, text }: SitePage): Html {
 }
 
 /** Renders the "Without a terminal" links at the top of the first note and of each assignment. */
-function renderWayIn({ kind, file, lab }: SitePage, { pages }: SiteLinks): Html | undefined {
+function renderBrowserLinks({ kind, file, lab }: SitePage, { pages }: SiteLinks): Html | undefined {
   if (kind !== 'assignment' && !file.startsWith('00-')) return undefined;
   const ways = pages.flatMap((page) => {
     if (page.kind === 'example' && lab?.id === 'lab1')
@@ -61,9 +61,9 @@ export function renderText(page: SitePage, links: SiteLinks, progress: Progress)
   const isLesson = kind === 'note' || kind === 'assignment';
   const whole =
     kind === 'assignment'
-      ? addWayInBrowser(text.tokens, page, links)
+      ? addBrowserInstructions(text.tokens, page, links)
       : addLevelLinks(text.tokens, page);
-  const tokens = isLesson ? leadThroughSite(whole, page, links) : whole;
+  const tokens = isLesson ? adaptForBrowser(whole, page, links) : whole;
   const render = (from: number, to?: number): Html =>
     renderMarkdown({ tokens: tokens.slice(from, to), headings }, links.of(page));
   const title = html`${render(0, TITLE_LENGTH)} ${kind === 'note' ? renderFacts(page) : undefined}`;
@@ -73,8 +73,8 @@ export function renderText(page: SitePage, links: SiteLinks, progress: Progress)
       ({ mark }) => mark === 'h2' || (mark === 'h3' && kind === 'note'),
     ),
   };
-  const shown = isOpenTo(progress, page) ? body : foldDebrief(page, body);
-  return { ...shown, content: html`${title} ${renderWayIn(page, links)} ${shown.content}` };
+  const shown = isUnlocked(progress, page) ? body : foldDebrief(page, body);
+  return { ...shown, content: html`${title} ${renderBrowserLinks(page, links)} ${shown.content}` };
 }
 
 /** Renders a source file that another page links to. */

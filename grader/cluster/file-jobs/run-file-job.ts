@@ -4,7 +4,7 @@ import path from 'node:path';
 import { deferred, type NodeId, type Plain } from '#harness';
 import { outputName } from '../../../labs/lab2-mapreduce/types.ts';
 import { Cluster } from '../cluster.ts';
-import type { NodeEnd } from '../node-handle.ts';
+import type { NodeExit } from '../node-handle.ts';
 import type { InputPiece } from '../../labs/lab2-mapreduce/on-files/input-pieces.ts';
 import type { AppChoice, FileJobRole } from '../../labs/lab2-mapreduce/on-files/roles.ts';
 
@@ -63,7 +63,7 @@ function planRoles(job: FileJob, workers: readonly NodeId[]): ReadonlyMap<NodeId
 }
 
 /** Tracks each worker's progress and CPU time. */
-class JobWatch {
+class JobTracker {
   readonly #cluster: Cluster;
   readonly #job: FileJob;
   /** Each worker's CPU seconds before its last restart (`before`) and since then (`now`). */
@@ -102,7 +102,7 @@ class JobWatch {
 /** Why a job couldn't finish. */
 export type JobFailure = {
   readonly node: NodeId;
-  readonly end: Exclude<NodeEnd, { type: 'killed' }>;
+  readonly end: Exclude<NodeExit, { type: 'killed' }>;
 };
 
 /** A running job. Killed processes are restarted automatically. */
@@ -112,7 +112,7 @@ export class FileJobRun {
   /** Resolves to the failure, or to undefined if the job succeeded. */
   readonly ended = this.#end.promise;
   #cluster!: Cluster;
-  #watch!: JobWatch;
+  #watch!: JobTracker;
   readonly #restarts = new Set<NodeJS.Timeout>();
 
   private constructor({ workers }: FileJob) {
@@ -131,7 +131,7 @@ export class FileJobRun {
         else run.#end.resolve({ node, end });
       },
     });
-    run.#watch = new JobWatch(run.#cluster, job);
+    run.#watch = new JobTracker(run.#cluster, job);
     void run.#waitForEnd();
     return run;
   }

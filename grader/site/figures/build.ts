@@ -13,7 +13,7 @@ import { LABS, type Lab } from '../../labs/index.ts';
 import { findView } from '../../viewer/file/run-page-file.ts';
 import { leaveOutUnused } from '../../viewer/file/leave-out-unused.ts';
 import { bundleEntries, type Entries } from './bundle-entries.ts';
-import { declarePrograms, listGreenSteps } from './programs.ts';
+import { declarePrograms, listCompletedSteps } from './programs.ts';
 import { findEngine, type FigurePlay } from './run/figure-engine.ts';
 import { recordingFile, writeRecording } from './run/recordings.ts';
 import { NO_CHANGES } from './run/run-changes.ts';
@@ -28,7 +28,7 @@ export type Figures = {
 const PAGE = 'grader/site/figures/page';
 
 /** Resolves `#kit` to a browser-safe subset, because the full kit loads programs from disk. */
-const useKitOfPage: Plugin = {
+const useBrowserKit: Plugin = {
   name: 'kit of the page',
   setup({ onResolve }) {
     onResolve({ filter: /^#kit$/ }, () => ({ path: path.join(ROOT, 'grader/kit/plays.ts') }));
@@ -39,14 +39,17 @@ const useKitOfPage: Plugin = {
  * Generates a lab's engine script. It's separate because it is large, and recorded runs can be
  * shown without it.
  */
-const writeEngineScript = ({ id, folder, title }: Lab, greenSteps: readonly string[]): string => `
+const writeEngineScript = (
+  { id, folder, title }: Lab,
+  completedSteps: readonly string[],
+): string => `
   import * as play from './labs/${folder}/play.ts';
   import { kit } from '#kit/${id}';
   import { findProgram } from './${PAGE}/lab-programs.ts';
   import { createEngine } from './grader/site/figures/run/create-engine.ts';
   import { addEngine } from './grader/site/figures/run/figure-engine.ts';
   const { plays, experiments = [] } = play;
-  const facts = ${JSON.stringify({ id, title, greenSteps })};
+  const facts = ${JSON.stringify({ id, title, completedSteps })};
   addEngine('${id}', createEngine({ ...facts, kit, plays, experiments, findProgram }));
 `;
 
@@ -99,12 +102,12 @@ async function buildEngines(own: boolean): Promise<Entries> {
   const entries = LABS.map((lab) => [
     lab.id,
     own
-      ? IMPORT_BUILT_INS + writeEngineScript(lab, listGreenSteps(lab))
+      ? IMPORT_BUILT_INS + writeEngineScript(lab, listCompletedSteps(lab))
       : writeEngineScript(lab, []),
   ]);
   const scripts = await bundleEntries(Object.fromEntries(entries) as Entries, {
     platform: 'browser',
-    plugins: [useKitOfPage],
+    plugins: [useBrowserKit],
   });
   const programs = await declarePrograms(own);
   // Programs shadow globals using `with`, so they must stay outside the strict-mode bundle.
@@ -120,7 +123,7 @@ async function recordPlays(lab: Lab, engineScript: string): Promise<ReadonlyMap<
   vm.runInThisContext(engineScript);
   const recordings = new Map<string, string>();
   for (const { id } of await loadPlays(lab)) {
-    const run = await findEngine(lab.id)?.tell(id, NO_CHANGES);
+    const run = await findEngine(lab.id)?.runPlay(id, NO_CHANGES);
     if (run) recordings.set(id, writeRecording(lab.id, id, run));
   }
   return recordings;
@@ -144,7 +147,7 @@ export async function buildFigures({ own = false } = {}): Promise<Figures> {
   }
   const options = { platform: 'browser' } as const;
   const [shown, { loader = '', chart = '' }] = await Promise.all([
-    bundleEntries(pages, { ...options, plugins: [useKitOfPage, leaveOutUnused] }),
+    bundleEntries(pages, { ...options, plugins: [useBrowserKit, leaveOutUnused] }),
     bundleEntries(
       { loader: `import './${PAGE}/loader.ts';`, chart: `import './${PAGE}/chart.ts';` },
       options,

@@ -73,7 +73,7 @@ async function writeOwnPrograms(lab: Lab): Promise<string> {
 }
 
 /** Lists the steps that the student has completed, according to the saved grades. */
-export const listGreenSteps = (lab: Lab): string[] =>
+export const listCompletedSteps = (lab: Lab): string[] =>
   [...readStepRecord(lab.id)].flatMap(([step, state]) => (state === 'complete' ? [step] : []));
 
 /**

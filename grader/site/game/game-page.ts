@@ -1,6 +1,6 @@
 /** The game's static HTML, which is visible before its script loads. */
 import type { SitePage } from '../course.ts';
-import { createFinished } from '../edit-tokens.ts';
+import { createRawHtml } from '../edit-tokens.ts';
 import { html, type Html } from '../html.ts';
 import { findHeadingToken, type Token } from '../markdown.ts';
 import type { PageBody } from '../page-layout.ts';
@@ -60,6 +60,6 @@ export function addLevelLinks(
     const link = html`<p class="level">
       <a href="${GAME_PAGE}#level=${id}">Break it: ${title}</a>. ${mistake} ${goal}
     </p>`;
-    return all.toSpliced(end < 0 ? all.length : end, 0, createFinished(beside, link));
+    return all.toSpliced(end < 0 ? all.length : end, 0, createRawHtml(beside, link));
   }, tokens);
 }

@@ -12,7 +12,7 @@ export const LAB_OF: Readonly<Record<Level['system'], string>> = {
 };
 
 /** A notable event in a run, used to narrate the game and to track progress through a level. */
-export type Happening = {
+export type GameEvent = {
   readonly kind: string;
   readonly node: NodeId;
   /** The narration, or an empty string if the diagram already makes the event clear. */
@@ -35,7 +35,7 @@ export type Step = {
   /** The kinds of event that complete the step. Unset for the last step, which is the win. */
   readonly by?: string | readonly string[];
   /** An extra condition on the event. `before` has the events that completed earlier steps. */
-  readonly when?: (one: Happening, before: Happening[], all: readonly Happening[]) => boolean;
+  readonly when?: (one: GameEvent, before: GameEvent[], all: readonly GameEvent[]) => boolean;
 };
 
 export type Level = {
@@ -63,8 +63,8 @@ export type Level = {
 };
 
 /** Counts how many of a level's steps the events complete, in order. */
-export function countSteps(steps: readonly Step[], all: readonly Happening[]): number {
-  const extend = (before: Happening[], from: number): number => {
+export function countSteps(steps: readonly Step[], all: readonly GameEvent[]): number {
+  const extend = (before: GameEvent[], from: number): number => {
     const step = steps[before.length];
     let most = before.length;
     for (const [i, one] of all.entries()) {

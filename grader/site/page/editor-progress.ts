@@ -8,7 +8,7 @@ import {
   type GradingHistory,
   type LabStatus,
 } from '../../engine/grading/lab-status.ts';
-import { STEP_LOOKS } from '../editor/text/step-looks.ts';
+import { STEP_STYLES } from '../editor/text/step-styles.ts';
 import { readHistory, toGradingHistory } from '../editor/work/history.ts';
 import { KEY_PREFIX } from '../editor/work/safe-storage.ts';
 
@@ -43,8 +43,8 @@ function markSteps({ card, status }: Card): void {
   for (const { id, state } of status.steps) {
     const link = findLink(card, id);
     if (!link || state === 'incomplete') continue;
-    link.className = STEP_LOOKS[state].look;
-    link.lastElementChild?.replaceChildren(STEP_LOOKS[state].words);
+    link.className = STEP_STYLES[state].look;
+    link.lastElementChild?.replaceChildren(STEP_STYLES[state].words);
   }
 }
 

@@ -19,7 +19,7 @@ function onKey(event: KeyboardEvent): void {
 }
 
 /** Highlights the current section under "On this page" as the reader scrolls. */
-function followReader(list: Element): void {
+function highlightCurrentSection(list: Element): void {
   const links = [...list.querySelectorAll('a')];
   const headings = links.flatMap(
     (link) => document.getElementById(decodeURIComponent(link.hash.slice(1))) ?? [],
@@ -72,7 +72,7 @@ addEventListener('focusin', ({ target }) => {
   if (isOutside && contents?.matches(':popover-open')) contents.hidePopover();
 });
 const places = document.querySelector('#places');
-if (places) followReader(places);
+if (places) highlightCurrentSection(places);
 showEditorProgress();
 // The Back button may restore a stale page from the back/forward cache.
 addEventListener('pageshow', showEditorProgress);

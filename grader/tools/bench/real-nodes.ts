@@ -5,9 +5,9 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { Plugin } from 'esbuild';
 import type { NodeId } from '#harness';
 import { Cluster } from '../../cluster/cluster.ts';
-import { describeEnd } from '../../cluster/describe-end.ts';
+import { describeExit } from '../../cluster/describe-exit.ts';
 import { loadClusterLab } from '../../cluster/load-cluster-lab.ts';
-import type { NodeEnd } from '../../cluster/node-handle.ts';
+import type { NodeExit } from '../../cluster/node-handle.ts';
 import { solutionEntry } from '../../engine/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import { openSubmission } from '../../engine/programs/submission.ts';
@@ -47,8 +47,8 @@ async function measureWrites(plugins: readonly Plugin[]): Promise<number> {
   const { program } = await openSubmission(lab, solutionEntry(lab));
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-'));
   let failure: string | undefined;
-  const onFailure = (node: NodeId, end: NodeEnd): void => {
-    failure ??= describeEnd(node, end, program.mapStack);
+  const onFailure = (node: NodeId, end: NodeExit): void => {
+    failure ??= describeExit(node, end, program.mapStack);
   };
   const { roles } = load;
   const cluster = await Cluster.start({

@@ -79,8 +79,8 @@ async function buildExample(packages: string): Promise<string> {
 
 const writeViewerScript = ({ folder }: Lab): string =>
   `import { view } from './${findView(folder)}';
-  import { offerViewer } from './${EDITOR}/page/run-frame.ts';
-  offerViewer(view);`;
+  import { exposeViewer } from './${EDITOR}/page/run-frame.ts';
+  exposeViewer(view);`;
 
 /** Builds one asset. `packages` is the folder where the editor's packages are installed. */
 export type BuildAsset = (packages: string) => Promise<string>;

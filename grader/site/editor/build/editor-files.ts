@@ -28,7 +28,7 @@ const writeFailureScript = ({ message }: InstallError): string =>
   )};`;
 
 /** Installs packages and builds assets lazily, so students who only read the notes skip both. */
-export function createLateEditorFiles(
+export function createLazyEditorFiles(
   labs: readonly Lab[],
 ): (name: string) => Promise<string> | undefined {
   const assets = listEditorAssets(labs);

@@ -2,7 +2,7 @@
 import type { SitePage } from '../../course.ts';
 import { html } from '../../html.ts';
 import type { PageBody } from '../../page-layout.ts';
-import { findLabPage, findStepAddress } from '../../step-address.ts';
+import { findLabPage, findStepUrl } from '../../step-url.ts';
 
 /** Takes the buggy client from the assignment, since the student may have fixed the source file. */
 const findClient = (pages: readonly SitePage[]): string | undefined =>
@@ -55,7 +55,7 @@ export const renderExample = (pages: readonly SitePage[]): PageBody => ({
                 Next, write your own client for points. Careful: two clients on one machine would
                 both choose the ID <code>c1/1</code>.
               </p>
-              <a class="go" href="${findStepAddress(pages, 'lab1', 'A1')}">Continue to step A1</a>
+              <a class="go" href="${findStepUrl(pages, 'lab1', 'A1')}">Continue to step A1</a>
             </div>
           </div>
         </div>

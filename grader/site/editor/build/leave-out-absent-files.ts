@@ -3,7 +3,7 @@
  */
 import { copyToken } from '../../edit-tokens.ts';
 import type { Token } from '../../markdown.ts';
-import { isBesideProgram } from '../work/file-names.ts';
+import { isTestOrPlay } from '../work/file-names.ts';
 
 /** Matches the last clause of "Do not change the given files, except for the plays." */
 const EXCEPTION = /, except for [^]*the plays\.$/;
@@ -18,7 +18,7 @@ function cutException(text: Token): Token {
 }
 
 const namesAbsentFiles = (cell: Token | undefined): boolean =>
-  cell?.content.split(', ').every((name) => isBesideProgram(name.replaceAll('`', ''))) ?? false;
+  cell?.content.split(', ').every((name) => isTestOrPlay(name.replaceAll('`', ''))) ?? false;
 
 export function leaveOutAbsentFiles(tokens: readonly Token[]): Token[] {
   let isInAbsentRow = false;

@@ -1,12 +1,12 @@
 /** Renders the excerpt from the notes that the editor shows for each step. */
-import { findPlay, isNowDo, listCommands } from '../../browser-path.ts';
+import { findPlay, isNowDo, listCommands } from '../../adapt-for-browser.ts';
 import type { SitePage } from '../../course.ts';
-import { createFinished } from '../../edit-tokens.ts';
+import { createRawHtml } from '../../edit-tokens.ts';
 import { linkGlossary } from '../../glossary-links.ts';
 import { html, Html } from '../../html.ts';
 import type { SiteLinks } from '../../links.ts';
 import { findHeadingToken, type Token } from '../../markdown.ts';
-import { findRecordedRun, namePlay } from '../../play-addresses.ts';
+import { findRecordedRun, namePlay } from '../../play-urls.ts';
 import { renderMarkdown } from '../../render-markdown.ts';
 
 /** Steps that share a note section. `further` maps their other reading links to titles. */
@@ -68,13 +68,13 @@ function fitIntoPane(body: readonly Token[], links: SiteLinks): Token[] {
       const link = html`<a href="${links.plays.get(play)}"
         >Watch the example run ${play.slice(5)}</a
       >`;
-      return createFinished(token, html`<p class="ways">${link}</p>`);
+      return createRawHtml(token, html`<p class="ways">${link}</p>`);
     }
     const commands = listCommands(token);
     if (commands.length === 0) return token;
     // Emit the commands as inline code, which the editor's script turns into buttons or links.
     const others = commands.filter((one) => !shown.has(findPlay(one) ?? one));
-    return createFinished(token, html`${others.map((one) => html`<p><code>${one}</code></p>`)}`);
+    return createRawHtml(token, html`${others.map((one) => html`<p><code>${one}</code></p>`)}`);
   });
 }
 

@@ -14,9 +14,9 @@ import { listLabFiles } from '../../../engine/programs/dependency-labs.ts';
 import { readKnownMistakes } from '../../../engine/puzzles/known-mistakes.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { readSource, type SitePage } from '../../course.ts';
-import { findPlayAddresses } from '../../play-addresses.ts';
+import { findPlayUrls } from '../../play-urls.ts';
 import type { EditorData, EditorLab, Files } from '../editor-data.ts';
-import { isBesideProgram, isSource } from '../work/file-names.ts';
+import { isTestOrPlay, isSource } from '../work/file-names.ts';
 
 const normalize = (text: string): string => text.replaceAll('\r\n', '\n').replace(/^\uFEFF/, '');
 
@@ -49,7 +49,7 @@ function readOwnFiles(lab: Lab): [string, string][] {
   const all = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true }) : [];
   const files = all
     .map((name) => String(name).replaceAll(path.sep, '/'))
-    .filter((name) => isSource(name) && !isBesideProgram(name) && !lab.given.includes(name))
+    .filter((name) => isSource(name) && !isTestOrPlay(name) && !lab.given.includes(name))
     .filter((name) => !/(^|\/)(\.|node_modules\/)/.test(name))
     .flatMap((name): [string, string][] => {
       const { text } = readPlainFile(path.join(folder, name));
@@ -77,7 +77,7 @@ export async function readEditorData(
     ),
     harness: { [env]: normalize(readSource(env)) },
     pages: Object.fromEntries(named),
-    plays: Object.fromEntries(await findPlayAddresses(pages)),
+    plays: Object.fromEntries(await findPlayUrls(pages)),
     ...(isServed && { onDisk: Object.fromEntries(labs.flatMap(([lab]) => readOwnFiles(lab))) }),
   };
 }

@@ -63,6 +63,6 @@ export function writeTypesScript(labs: readonly Lab[], packages: string): string
     ...readHarness(),
     ...readLowerLabs(absent),
   ]);
-  return `import { answerQuestions } from './grader/site/editor/types/answer-questions.ts';
-    answerQuestions(${JSON.stringify(files)}, ${JSON.stringify(options)});`;
+  return `import { serveTypeQueries } from './grader/site/editor/types/serve-type-queries.ts';
+    serveTypeQueries(${JSON.stringify(files)}, ${JSON.stringify(options)});`;
 }

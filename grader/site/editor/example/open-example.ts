@@ -8,7 +8,7 @@ import type { ExampleCall, ExampleRun } from './example-run.ts';
 import { createStartClient } from './start-client.ts';
 
 const KEY = 'view:example text';
-/** The storage key for passing the fixed client to the editor. See `Work.takeStarts`. */
+/** The storage key for passing the fixed client to the editor. See `Work.importStarterCode`. */
 const START = 'start:labs/lab1-rpc/client.ts';
 const MAX_RUN_MS = 10_000;
 

@@ -15,7 +15,7 @@ const TITLES = ['deposit 10 for alice', 'balance of bob'];
 const MAX_EVENTS = 2000;
 const MAX_ARROWS = 8;
 /** How many ms to keep running after the scenario ends, so that the late reply arrives. */
-const AFTERMATH = 100;
+const EXTRA_RUN_MS = 100;
 
 const refuse = (): never => {
   throw new Error('the worked example has only the given bank');
@@ -30,7 +30,7 @@ const start = startWith({
 });
 const program = (() => ({ start })) as NodeProgram;
 
-async function tell(judge: LabKit): Promise<{ outcome: RunOutcome; events: TraceEvent[] }> {
+async function runPlay(judge: LabKit): Promise<{ outcome: RunOutcome; events: TraceEvent[] }> {
   const play = network.find(({ id }) => id === 'hasty');
   if (!play) throw new Error('Lab 1 has no play hasty.');
   const scenario = {
@@ -38,7 +38,7 @@ async function tell(judge: LabKit): Promise<{ outcome: RunOutcome; events: Trace
     limits: { ...play.scenario.limits, events: MAX_EVENTS },
     async run(story: never): Promise<void> {
       await play.scenario.run(story);
-      await (story as Story).sleep(AFTERMATH);
+      await (story as Story).sleep(EXTRA_RUN_MS);
     },
   };
   const events: TraceEvent[] = [];
@@ -94,9 +94,9 @@ export async function runExample(text: string): Promise<ExampleRun> {
     const reason = message.replace(/ \((\d+):\d+\)$/, ' on line $1');
     return { arrows: [], calls: [], problem: `Your code could not be parsed: ${reason}.` };
   }
-  const { outcome } = await tell(kit);
+  const { outcome } = await runPlay(kit);
   // A violation stops the run early, so rerun without rules to get the late reply into the diagram.
-  const { events } = await tell({ ...kit, rules: { rules: [], monitors: [] } });
+  const { events } = await runPlay({ ...kit, rules: { rules: [], monitors: [] } });
   const described = describeRun(events);
   return { ...described, problem: findProblem(outcome, described.calls) };
 }

@@ -78,10 +78,10 @@ class WorkerGrader implements PageGrader {
   }
 
   async #ask(worker: Worker, request: PageRequest, watch: Required<Watch>): Promise<PageResult> {
-    const tell = (message: ToGrader): void => worker.postMessage(message);
+    const send = (message: ToGrader): void => worker.postMessage(message);
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stop = (): void => {
-      tell({ type: 'stop' });
+      send({ type: 'stop' });
       timer = setTimeout(() => this.#endWorker('Stopped before results were ready.'), MAX_STOP_MS);
     };
     try {
@@ -104,11 +104,11 @@ class WorkerGrader implements PageGrader {
           if (data.type === 'failed') return reject(new Error(data.sentence));
           if (data.event.type === 'loading-bundler')
             void loadText(this.#assets, BUNDLER_SCRIPT).then((text) =>
-              tell({ type: 'bundler', text }),
+              send({ type: 'bundler', text }),
             );
           watch.onEvent(data.event);
         };
-        tell({ type: 'grade', request });
+        send({ type: 'grade', request });
         if (watch.signal.aborted) stop();
         watch.signal.addEventListener('abort', stop);
       });

@@ -1,6 +1,6 @@
 import type { EditorData, EditorLab } from '../editor-data.ts';
-import type { Action, GradeWish, Place } from '../text/commands.ts';
-import { GreenVersions } from '../work/green-versions.ts';
+import type { Action, GradeSelection, EditorContext } from '../text/commands.ts';
+import { PassingVersions } from '../work/passing-versions.ts';
 import { SafeStorage } from '../work/safe-storage.ts';
 import { folderOf, Work } from '../work/work.ts';
 import { CodePane } from './code-pane.ts';
@@ -8,10 +8,10 @@ import { createCodeSetup } from './code-setup.ts';
 import { find, onClick } from './elements.ts';
 import { FileBar } from './file-bar.ts';
 import { Guide } from './guide.ts';
-import { keepWorkSafe } from './keeping.ts';
+import { watchStorage } from './watch-storage.ts';
 import { Results } from './results.ts';
 import { listenToSplitter } from './splitter.ts';
-import { followAddress } from './step-address.ts';
+import { watchStepUrl } from './step-url.ts';
 import { Transfer } from './transfer.ts';
 import { TypeHelp } from './type-help.ts';
 import { showEarlierVersions } from './versions.ts';
@@ -21,7 +21,7 @@ const TYPES_AFTER = 3000;
 
 /** Creates the editor's components and connects them. */
 export class Editor {
-  readonly #place: Place;
+  readonly #place: EditorContext;
   readonly #storage = new SafeStorage(() => localStorage);
   readonly #work: Work;
   readonly #types: TypeHelp;
@@ -33,7 +33,7 @@ export class Editor {
   constructor(data: EditorData, lab: EditorLab) {
     this.#place = { ...data, lab };
     const work = (this.#work = new Work(this.#storage, data.labs, data.harness));
-    if (lab.id === 'lab1') work.takeStarts();
+    if (lab.id === 'lab1') work.importStarterCode();
     this.#types = new TypeHelp(() =>
       Object.assign({}, ...data.labs.map((one) => ({ ...work.readLab(one), ...one.given }))),
     );
@@ -41,20 +41,20 @@ export class Editor {
     this.#code = new CodePane(work, (path) => [setup, this.#types.createExtension(path)]);
     this.#files = new FileBar(lab, data.harness, work, this.#code);
     this.#guide = new Guide(this.#place, this.#act);
-    const [greens, code] = [new GreenVersions(this.#storage), this.#code];
+    const [passingVersions, code] = [new PassingVersions(this.#storage), this.#code];
     const parts = { place: this.#place, storage: this.#storage, guide: this.#guide };
-    this.#results = new Results({ ...parts, work, greens, code, act: this.#act });
+    this.#results = new Results({ ...parts, work, passingVersions, code, act: this.#act });
     const onRestore = (path = code.path): void => code.goTo(path);
-    const showVersions = (): void => showEarlierVersions({ lab, work, greens, onRestore });
+    const showVersions = (): void => showEarlierVersions({ lab, work, passingVersions, onRestore });
     const transfer = new Transfer(lab, data.labs, work, showVersions);
     const { download } = transfer;
-    keepWorkSafe({ lab, storage: this.#storage, work, download, showVersions });
+    watchStorage({ lab, storage: this.#storage, work, download, showVersions });
     if (data.onDisk) transfer.explainDisk(data.onDisk, this.#storage);
     onClick('versions', showVersions);
     this.#listen();
     this.#listenToControls();
     this.#resume();
-    this.#results.keepOldSteps();
+    this.#results.saveOutdatedSteps();
   }
 
   #listen(): void {
@@ -76,7 +76,7 @@ export class Editor {
       if (path === this.#code.path) this.#code.follow();
       this.#files.draw();
       this.#results.showPasses();
-      this.#results.keepOldSteps();
+      this.#results.saveOutdatedSteps();
       setTimeout(() => void (this.#results.grading.isRunning || this.#types.load()), TYPES_AFTER);
     };
     addEventListener('storage', () => this.#results.showPasses());
@@ -122,7 +122,7 @@ export class Editor {
   /** Restores the student's last step and open file, unless the URL specifies a different step. */
   #resume(): void {
     const lastStep = this.#recall('step');
-    const step = followAddress((id) => this.#guide.showStep(id)) ?? lastStep;
+    const step = watchStepUrl((id) => this.#guide.showStep(id)) ?? lastStep;
     const path = this.#recall('open') ?? '';
     const steps = this.#place.lab.parts.flatMap((part) => part.steps);
     this.#guide.showStep((steps.find(({ id }) => id === step) ?? steps[0])?.id ?? '');
@@ -152,13 +152,13 @@ export class Editor {
     this.#code.open(marked ?? paths[0] ?? '');
   }
 
-  async #grade(wish: GradeWish): Promise<void> {
-    await this.#results.grade(wish);
+  async #grade(selection: GradeSelection): Promise<void> {
+    await this.#results.grade(selection);
     void this.#types.load();
   }
 
   readonly #act = (action: Action): void => {
-    if (action.kind === 'grade') void this.#grade(action.wish);
+    if (action.kind === 'grade') void this.#grade(action.selection);
     if (action.kind === 'run') void this.#results.showRun(action.scenario);
     if (action.kind === 'rule') this.#guide.showRule(action.rule);
     if (action.kind === 'code') this.#code.goTo(action.path, action.line);

@@ -6,7 +6,7 @@ import {
   formatCostValue,
 } from '../../../kit/costs.ts';
 import type { GradeHistory, ScenarioPass } from '../grading/page-grade.ts';
-import { nameLab, type Place } from '../text/commands.ts';
+import { nameLab, type EditorContext } from '../text/commands.ts';
 import type { Guide } from './guide.ts';
 import { button, html } from './elements.ts';
 
@@ -31,7 +31,7 @@ type Passes = readonly (readonly [scenario: string, pass: ScenarioPass])[];
 const createRow = (tag: 'th' | 'td', ...cells: readonly (Node | string)[]): HTMLElement =>
   html('tr', {}, ...cells.map((cell) => html(tag, {}, cell)));
 
-function createComparison({ parts }: Place['lab'], passes: Passes): HTMLElement[] {
+function createComparison({ parts }: EditorContext['lab'], passes: Passes): HTMLElement[] {
   const own = passes.map(([id, { costs }]) => ({
     part: parts.find(({ scenarios }) => scenarios.includes(id))?.id ?? '',
     costs,
@@ -63,7 +63,7 @@ function createCosts(passes: Passes): HTMLElement[] {
 }
 
 export function createFinish(
-  { lab, labs, pages }: Place,
+  { lab, labs, pages }: EditorContext,
   history: GradeHistory,
   stamp: string,
   guide: Guide,

@@ -1,22 +1,27 @@
 import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
-import { describeWish, hasScenario, parseCommand, type Place } from '../text/commands.ts';
-import { STEP_LOOKS } from '../text/step-looks.ts';
+import {
+  describeSelection,
+  hasScenario,
+  parseCommand,
+  type EditorContext,
+} from '../text/commands.ts';
+import { STEP_STYLES } from '../text/step-styles.ts';
 import { listOldSteps } from '../work/passes.ts';
 import { button, createPiece, find, html, type Act } from './elements.ts';
-import { showAddress } from './step-address.ts';
+import { setStepUrl } from './step-url.ts';
 
 type Tab = 'step' | 'lab' | 'rules' | 'run';
 const TABS: readonly Tab[] = ['step', 'lab', 'rules', 'run'];
 
-function replaceCommand(code: Element, place: Place, act: Act): void {
+function replaceCommand(code: Element, place: EditorContext, act: Act): void {
   const piece = parseCommand(code.textContent, place);
   const { action } = piece;
   const before = code.previousSibling?.textContent ?? '';
   // If the preceding word is "run", reword to avoid "run the grading run for part B".
   const words =
-    action?.kind === 'grade' && !action.wish.isOnReference && /\brun(ning)?\s+$/i.test(before)
-      ? `the tests for ${describeWish(action.wish, place.lab.id)}`
+    action?.kind === 'grade' && !action.selection.isOnReference && /\brun(ning)?\s+$/i.test(before)
+      ? `the tests for ${describeSelection(action.selection, place.lab.id)}`
       : piece.text;
   // Capitalize at the start of a sentence. A table cell continues its heading, so it doesn't count.
   const isFirst = before.trim() === '' ? !code.closest('td') : /[.?!]\s*$/.test(before);
@@ -29,7 +34,7 @@ export class Guide {
   step = '';
   onStep = (): void => {};
   onTab = (_tab: Tab): void => {};
-  readonly #place: Place;
+  readonly #place: EditorContext;
   /** Each step's hints, detached from the DOM until the student asks for them. */
   readonly #hints = new Map<string, HTMLDetailsElement>();
   readonly #hint = button('Hint', () => this.showHint(), { id: 'hint' });
@@ -37,11 +42,11 @@ export class Guide {
   #failure: { readonly step: string; readonly hints: readonly HTMLElement[] } | undefined;
   readonly #shownHints = html('div', { class: 'hints', tabindex: -1 });
 
-  constructor(place: Place, act: Act) {
+  constructor(place: EditorContext, act: Act) {
     this.#place = place;
     for (const code of find('guide').querySelectorAll(':not(pre) > code'))
       if (/^npm\s+run\s/.test(code.textContent)) replaceCommand(code, place, act);
-    for (const link of find('guide').querySelectorAll('a')) this.#leadLink(link, act);
+    for (const link of find('guide').querySelectorAll('a')) this.#rewriteLink(link, act);
     for (const name of find('guide').querySelectorAll('[data-part] > details > summary > b'))
       this.#hints.set(name.textContent, name.closest('details') as HTMLDetailsElement);
     for (const fold of this.#hints.values()) fold.remove();
@@ -64,7 +69,7 @@ export class Guide {
       section.hidden = section.dataset['part'] !== this.part;
     for (const note of find('step').querySelectorAll<HTMLElement>('[data-steps]'))
       note.hidden = !note.dataset['steps']?.split(' ').includes(step);
-    showAddress(step);
+    setStepUrl(step);
     const cells = [...find('step').querySelectorAll('[data-part] td:first-child')];
     const row = cells.find((cell) => cell.textContent === step)?.closest('tr');
     const [, task, done] = [
@@ -143,7 +148,7 @@ export class Guide {
     const old = listOldSteps(history, stamp);
     for (const input of find('steps').querySelectorAll('input')) {
       const state = old.includes(input.value) ? 'outdated' : (steps[input.value] ?? 'incomplete');
-      const { look, words } = STEP_LOOKS[state] ?? STEP_LOOKS.incomplete;
+      const { look, words } = STEP_STYLES[state] ?? STEP_STYLES.incomplete;
       input.className = look;
       input.ariaLabel = `Step ${input.value}${words}`;
     }
@@ -173,7 +178,7 @@ export class Guide {
   }
 
   /** Makes rule links open in the Rules pane, and all other links in a new browser tab. */
-  #leadLink(link: HTMLAnchorElement, act: Act): void {
+  #rewriteLink(link: HTMLAnchorElement, act: Act): void {
     const href = link.getAttribute('href') ?? '';
     const rule = link.textContent;
     link.target = '_blank';

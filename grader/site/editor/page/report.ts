@@ -1,6 +1,6 @@
 import { VERDICT_EXPLANATIONS } from '../../../formats/text/verdict-explanations.ts';
 import type { PageEvent, PageResult } from '../grading/page-grade.ts';
-import { splitReport, type ReportPiece, type ReportPlace } from '../text/report-pieces.ts';
+import { splitReport, type ReportPiece, type ReportContext } from '../text/report-pieces.ts';
 import { createWordLinker, type WordLinker } from './glossary-words.ts';
 import type { Guide } from './guide.ts';
 import { createSimilarHint } from './similar-hint.ts';
@@ -24,7 +24,7 @@ function createLine(pieces: readonly ReportPiece[], act: Act, linkWords: WordLin
   return line;
 }
 
-function createFailureHints(result: PageResult, place: ReportPlace, act: Act): HTMLElement[] {
+function createFailureHints(result: PageResult, place: ReportContext, act: Act): HTMLElement[] {
   const ofRule = result.hints.map(({ title, lines }) => {
     const rows = splitReport(lines, place).map((pieces) =>
       createLine(pieces, act, (text) => [text]),
@@ -135,7 +135,7 @@ export function createLookReport(
  */
 export function showReport(
   result: PageResult | string,
-  { guide, place, act }: { guide: Guide; place: ReportPlace; act: Act },
+  { guide, place, act }: { guide: Guide; place: ReportContext; act: Act },
   scope: string,
 ): void {
   const report = find('report');

@@ -3,7 +3,7 @@ import type { LabView } from '../../../viewer/lab-view.ts';
 import { RunViewer } from '../../../viewer/page/run-viewer.ts';
 import type { RunFrame } from './run-pane.ts';
 
-export function offerViewer(view: LabView): void {
+export function exposeViewer(view: LabView): void {
   (window as RunFrame).showRun = (shown, onCode) => {
     const viewer = new RunViewer(structuredClone(shown), view, onCode);
     document.body.append(viewer.element);

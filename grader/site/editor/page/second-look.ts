@@ -11,7 +11,7 @@ export function readFoundSeed(storage: SafeStorage, lab: string): Record<string,
   return scenario ? { [scenario]: Number(seed) } : {};
 }
 
-export function keepFoundSeed(storage: SafeStorage, lab: string, { grade }: PageResult): void {
+export function saveFoundSeed(storage: SafeStorage, lab: string, { grade }: PageResult): void {
   const [row] = grade.rows;
   const text = row ? `${row.id} ${row.failure?.seed?.number}` : '';
   if (text !== (storage.get(`found:${lab}`) ?? '')) storage.set(`found:${lab}`, text);
@@ -35,12 +35,17 @@ export class LookBox {
   }
 
   /** @param content the report, or undefined to remove the box because testing didn't finish */
-  finish(content: readonly HTMLElement[] | undefined, hasFound: boolean, huntOn: () => void): void {
+  finish(
+    content: readonly HTMLElement[] | undefined,
+    hasFound: boolean,
+    keepSearching: () => void,
+  ): void {
     if (!content) return this.#box.remove();
     this.#runs.remove();
     this.#box.classList.toggle('found', hasFound);
     if (hasFound) this.#title.append(' found a bug. Your score is not affected.');
-    else this.#title.after(' ', button('Search until I stop it', huntOn, { class: 'inline' }));
+    else
+      this.#title.after(' ', button('Search until I stop it', keepSearching, { class: 'inline' }));
     this.#box.append(...content);
   }
 }

@@ -1,7 +1,7 @@
 /** Shows a function's signature in a tooltip while its arguments are being typed. */
 import { StateEffect, StateField, type Extension } from '@codemirror/state';
 import { EditorView, keymap, showTooltip, type Tooltip } from '@codemirror/view';
-import type { Signature } from '../types/type-questions.ts';
+import type { Signature } from '../types/type-queries.ts';
 import { html } from './elements.ts';
 
 const SET_TIP = StateEffect.define<Tooltip | null>();

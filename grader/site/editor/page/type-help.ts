@@ -10,7 +10,7 @@ import { linter, lintGutter, type Diagnostic } from '@codemirror/lint';
 import { StateEffect, type Extension } from '@codemirror/state';
 import { EditorView, hoverTooltip, keymap, type Tooltip } from '@codemirror/view';
 import type { Files } from '../editor-data.ts';
-import type { Answers, Question, Suggestion } from '../types/type-questions.ts';
+import type { QueryResults, TypeQuery, Suggestion } from '../types/type-queries.ts';
 import { find, html, loadScript, openDialog } from './elements.ts';
 import { createSignatureTip } from './signature-tip.ts';
 
@@ -88,21 +88,21 @@ export class TypeHelp {
     this.#worker = this.#loading = undefined;
   }
 
-  #ask<K extends keyof Answers>(
+  #ask<K extends keyof QueryResults>(
     kind: K,
     path: string,
     at = 0,
     chosen?: Suggestion,
-  ): Promise<Answers[K] | undefined> {
+  ): Promise<QueryResults[K] | undefined> {
     return new Promise((resolve) => {
       if (!this.#worker) return resolve(undefined);
       const { port1, port2 } = new MessageChannel();
-      port1.onmessage = ({ data }: MessageEvent<Answers[K]>) => {
+      port1.onmessage = ({ data }: MessageEvent<QueryResults[K]>) => {
         port1.close();
         resolve(data);
       };
-      const question: Question = { kind, path, at, chosen, files: this.#readFiles() };
-      this.#worker.postMessage(question, [port2]);
+      const query: TypeQuery = { kind, path, at, chosen, files: this.#readFiles() };
+      this.#worker.postMessage(query, [port2]);
     });
   }
 
@@ -144,7 +144,7 @@ export class TypeHelp {
       const insertion = view.state.update(insertCompletionText(view.state, label, from, to));
       view.dispatch(insertion);
       const before = insertion.state.sliceDoc(0, from);
-      const edit = (details: Answers['details']): void => {
+      const edit = (details: QueryResults['details']): void => {
         const edits = details?.edits ?? [];
         if (view.state.sliceDoc(0, from) === before && edits.every((one) => one.to <= from))
           view.dispatch({ changes: edits });

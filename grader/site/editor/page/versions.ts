@@ -1,7 +1,7 @@
 /** The "Earlier versions" dialog, and the diff view that is also used for updated skeletons. */
 import { structuredPatch } from 'diff';
 import type { EditorLab } from '../editor-data.ts';
-import type { GreenVersion, GreenVersions } from '../work/green-versions.ts';
+import type { PassingVersion, PassingVersions } from '../work/passing-versions.ts';
 import type { EarlierVersion, Work } from '../work/work.ts';
 import { button, html, openDialog } from './elements.ts';
 
@@ -18,7 +18,7 @@ const LINE_CLASSES: Readonly<Record<string, string>> = { '+': 'green', '-': 'red
 /** Beyond this limit, show the whole new text, because computing the diff would freeze the page. */
 const MAX_CHANGED_LINES = 1000;
 
-export function createDifference(was: string, is: string): HTMLElement {
+export function createDiff(was: string, is: string): HTMLElement {
   const options = { context: 2, maxEditLength: MAX_CHANGED_LINES };
   const hunks = structuredPatch('', '', was, is, '', '', options)?.hunks;
   const lines = hunks?.flatMap((hunk) => [`line ${hunk.newStart}:`, ...hunk.lines]);
@@ -52,16 +52,20 @@ function createVersion(version: EarlierVersion, work: Work, onRestore: () => voi
   return item;
 }
 
-export type Shelf = {
+export type VersionsContext = {
   readonly lab: EditorLab;
   readonly work: Work;
-  readonly greens: GreenVersions;
+  readonly passingVersions: PassingVersions;
   /** Called after a restore. `path` is set if a single file was restored. */
   readonly onRestore: (path?: string) => void;
 };
 
-function createGreenVersion(version: GreenVersion, shelf: Shelf, close: () => void): HTMLElement {
-  const { lab, work, greens, onRestore } = shelf;
+function createPassingVersion(
+  version: PassingVersion,
+  context: VersionsContext,
+  close: () => void,
+): HTMLElement {
+  const { lab, work, passingVersions, onRestore } = context;
   const title = html('b', { class: 'green' }, `✓ Passed ${version.steps.join(', ')}`);
   const item = html('details', {}, html('summary', {}, title, ` ${formatTime(version.time)}`));
   const restore = (): void => {
@@ -70,7 +74,7 @@ function createGreenVersion(version: GreenVersion, shelf: Shelf, close: () => vo
     onRestore();
   };
   const forget = (): void => {
-    greens.forget(version);
+    passingVersions.forget(version);
     item.remove();
   };
   const fill = (): void => {
@@ -79,7 +83,7 @@ function createGreenVersion(version: GreenVersion, shelf: Shelf, close: () => vo
       .filter((path) => now[path] !== version.files[path])
       .flatMap((path) => [
         html('h3', {}, `What restoring would change in ${path.slice(5)}`),
-        createDifference(now[path] ?? '', version.files[path] ?? ''),
+        createDiff(now[path] ?? '', version.files[path] ?? ''),
       ]);
     item.append(
       ...(changes.length > 0
@@ -93,13 +97,13 @@ function createGreenVersion(version: GreenVersion, shelf: Shelf, close: () => vo
   return item;
 }
 
-export function showEarlierVersions(shelf: Shelf): void {
-  const { lab, work, greens, onRestore } = shelf;
+export function showEarlierVersions(context: VersionsContext): void {
+  const { lab, work, passingVersions, onRestore } = context;
   const close = (): void => dialog.close();
-  const passed = greens
+  const passed = passingVersions
     .list()
     .filter((version) => version.lab === lab.id)
-    .map((version) => ({ ...version, item: createGreenVersion(version, shelf, close) }));
+    .map((version) => ({ ...version, item: createPassingVersion(version, context, close) }));
   const lost = work.listEarlier().map((version) => ({
     ...version,
     item: createVersion(version, work, () => {

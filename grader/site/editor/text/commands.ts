@@ -2,7 +2,7 @@
 import type { EditorData, EditorLab } from '../editor-data.ts';
 
 /** What to grade. Defaults to the whole lab if no part, step or scenario is set. */
-export type GradeWish = {
+export type GradeSelection = {
   readonly part?: string;
   readonly step?: string;
   readonly scenario?: string;
@@ -11,7 +11,7 @@ export type GradeWish = {
 };
 
 export type Action =
-  | { readonly kind: 'grade'; readonly wish: GradeWish }
+  | { readonly kind: 'grade'; readonly selection: GradeSelection }
   | { readonly kind: 'run'; readonly scenario: string }
   | { readonly kind: 'rule'; readonly rule: string }
   | { readonly kind: 'code'; readonly path: string; readonly line?: number }
@@ -22,14 +22,19 @@ export type Action =
 /** A piece of text with an optional click action. */
 export type Piece = { readonly text: string; readonly action?: Action };
 
-export type Place = Pick<EditorData, 'labs' | 'pages' | 'plays'> & { readonly lab: EditorLab };
+export type EditorContext = Pick<EditorData, 'labs' | 'pages' | 'plays'> & {
+  readonly lab: EditorLab;
+};
 
 export const nameLab = (id: string): string => `Lab ${id.slice(3)}`;
 
 export const hasScenario = ({ parts }: EditorLab, id: string): boolean =>
   parts.some(({ scenarios }) => scenarios.includes(id));
 
-export function describeWish({ part, step, scenario, seeds }: GradeWish, lab: string): string {
+export function describeSelection(
+  { part, step, scenario, seeds }: GradeSelection,
+  lab: string,
+): string {
   const what = scenario ?? (step ? `step ${step}` : part ? `part ${part}` : nameLab(lab));
   return seeds === undefined ? what : `${what} with ${seeds} seeds`;
 }
@@ -38,16 +43,19 @@ const findFlag = (words: readonly string[], flag: string): string | undefined =>
   words.includes(flag) ? words[words.indexOf(flag) + 1] : undefined;
 
 /** Parses a grading target such as `lab3a1`, or a scenario ID. */
-function parseTarget(word: string, { labs }: Place): { id: string; wish: GradeWish } | undefined {
+function parseTarget(
+  word: string,
+  { labs }: EditorContext,
+): { id: string; selection: GradeSelection } | undefined {
   const owner = labs.find((lab) => hasScenario(lab, word));
-  if (owner) return { id: owner.id, wish: { scenario: word } };
+  if (owner) return { id: owner.id, selection: { scenario: word } };
   const [, id, letter, number] = /^(lab\d)(?:([a-z])(\d)?)?$/.exec(word) ?? [];
   if (id === undefined) return undefined;
   const part = letter?.toUpperCase();
-  return { id, wish: { ...(part && { part }), ...(number && { step: `${part}${number}` }) } };
+  return { id, selection: { ...(part && { part }), ...(number && { step: `${part}${number}` }) } };
 }
 
-function parseGrade(words: readonly string[], place: Place): Piece | undefined {
+function parseGrade(words: readonly string[], place: EditorContext): Piece | undefined {
   // The editor doesn't support these flags, and ignoring them would grade something different.
   if (words.includes('--suites') || words.includes('--entry')) return undefined;
   const target = parseTarget(words[0] ?? '', place);
@@ -58,19 +66,19 @@ function parseGrade(words: readonly string[], place: Place): Piece | undefined {
   }
   const seeds = Number(findFlag(words, '--seeds'));
   const isOnReference = findFlag(words, '--base') === 'solution';
-  const wish = {
-    ...target.wish,
+  const selection = {
+    ...target.selection,
     ...(seeds > 0 && { seeds }),
     ...(isOnReference && { isOnReference }),
   };
-  const text = `the grading run for ${describeWish(wish, target.id)}`;
+  const text = `the grading run for ${describeSelection(selection, target.id)}`;
   return {
     text: isOnReference ? `${text}, using the reference for earlier labs` : text,
-    action: { kind: 'grade', wish },
+    action: { kind: 'grade', selection },
   };
 }
 
-function parsePlay(words: readonly string[], { plays }: Place): Piece | undefined {
+function parsePlay(words: readonly string[], { plays }: EditorContext): Piece | undefined {
   const story = findFlag(words, '--story');
   const href = plays[`${words[0]} ${story ?? ''}`.trim()];
   if (href === undefined) return undefined;
@@ -80,7 +88,11 @@ function parsePlay(words: readonly string[], { plays }: Place): Piece | undefine
   };
 }
 
-function parseWords(name: string, words: readonly string[], place: Place): Piece | undefined {
+function parseWords(
+  name: string,
+  words: readonly string[],
+  place: EditorContext,
+): Piece | undefined {
   const [first = ''] = words;
   if (name === 'grade') return parseGrade(words, place);
   if (name === 'play') return parsePlay(words, place);
@@ -95,13 +107,13 @@ function parseWords(name: string, words: readonly string[], place: Place): Piece
 }
 
 /** Converts a command such as `npm run grade lab1a` to a description and an editor action. */
-export function parseCommand(command: string, place: Place): Piece {
+export function parseCommand(command: string, place: EditorContext): Piece {
   const [name = '', ...words] = command.trim().split(/\s+/).slice(2);
   const piece = parseWords(name, words, place);
   if (piece) return piece;
   const target = name === 'open' ? parseTarget(words[0] ?? '', place) : undefined;
   const what = target
-    ? `the open tests for ${describeWish(target.wish, target.id)}`
+    ? `the open tests for ${describeSelection(target.selection, target.id)}`
     : `the command ${[name, ...words].filter((word) => word !== '--').join(' ')}`;
   return { text: `${what} (needs a terminal)`, action: { kind: 'clone' } };
 }

@@ -1,10 +1,10 @@
 /** Finds the clickable parts of a report, such as commands, file paths, rules and scenarios. */
 import type { PageResult, ReportSpan } from '../grading/page-grade.ts';
-import { hasScenario, nameLab, parseCommand, type Piece, type Place } from './commands.ts';
+import { hasScenario, nameLab, parseCommand, type Piece, type EditorContext } from './commands.ts';
 
 export type ReportPiece = Piece & Pick<ReportSpan, 'looks'>;
 
-export type ReportPlace = Place & {
+export type ReportContext = EditorContext & {
   readonly hasFile: (path: string) => boolean;
   readonly hasRule: (rule: string) => boolean;
   readonly hasRun: (scenario: string) => boolean;
@@ -18,7 +18,7 @@ const RULE_OR_SCENARIO = /(?<=✗ )[a-z][\w/-]*|\b\d[a-z]-[a-z0-9-]+/.source;
 const LEVEL = /break-it\.html#level=[\w-]+ \(npm run notes\)/.source;
 const CLICKABLE = new RegExp(`(${LEVEL}|${COMMAND}|${FILE}(?:${IN_FILE})?|${RULE_OR_SCENARIO})`);
 
-function parsePath(text: string, place: ReportPlace): Piece {
+function parsePath(text: string, place: ReportContext): Piece {
   const [, path = '', anchor = ''] = /^([^#: ]+)(#.*)?/.exec(text) ?? [];
   const page = Object.hasOwn(place.pages, path) ? place.pages[path] : undefined;
   if (page) {
@@ -36,7 +36,7 @@ function parsePath(text: string, place: ReportPlace): Piece {
   };
 }
 
-function parsePiece(text: string, place: ReportPlace): Piece {
+function parsePiece(text: string, place: ReportContext): Piece {
   if (text.startsWith('npm run ')) return parseCommand(text, place);
   const [href, level] = /^break-it\.html#level=(\S+)/.exec(text) ?? [];
   if (href) return { text: `the level ${level}`, action: { kind: 'link', href } };
@@ -50,7 +50,7 @@ function parsePiece(text: string, place: ReportPlace): Piece {
 const TERMINAL_LINE = /^ {2}(Replay|See it):/;
 const TERMINAL_WORDS = /(?<=open tests? fails?): npm run open \w+/;
 
-export const splitSpan = ({ text, looks }: ReportSpan, place: ReportPlace): ReportPiece[] =>
+export const splitSpan = ({ text, looks }: ReportSpan, place: ReportContext): ReportPiece[] =>
   text
     .replace(TERMINAL_WORDS, '')
     .split(CLICKABLE)
@@ -58,7 +58,7 @@ export const splitSpan = ({ text, looks }: ReportSpan, place: ReportPlace): Repo
     .filter((piece) => piece.text !== '');
 
 /** Splits each report line into pieces, dropping terminal-only lines and repeated blank lines. */
-export function splitReport(lines: PageResult['lines'], place: ReportPlace): ReportPiece[][] {
+export function splitReport(lines: PageResult['lines'], place: ReportContext): ReportPiece[][] {
   const shown = lines
     .filter((spans) => !TERMINAL_LINE.test(spans.map(({ text }) => text).join('')))
     .map((spans) => spans.flatMap((span) => splitSpan(span, place)));

@@ -5,7 +5,7 @@ import { hashText } from '../../../../labs/harness/data/random.ts';
 import { findOriginalName } from '../../../class/submission/copy-names.ts';
 import { MAX_FILE_BYTES, MAX_FILES, MAX_LAB_BYTES } from '../../../class/submission/limits.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
-import { isBesideProgram, isSource } from './file-names.ts';
+import { isTestOrPlay, isSource } from './file-names.ts';
 
 /** Rejects an upload. The message is shown to the student. */
 export class OpenError extends Error {}
@@ -94,7 +94,7 @@ function nameFiles({ lab, path }: Folder, all: readonly PackedFile[]): [string, 
     const own = file.path.slice(path.length);
     const original = findOriginalName(own);
     const name = known.includes(original) && !names.has(original) ? original : own;
-    return isSource(name) && !isBesideProgram(name) ? [[name, file]] : [];
+    return isSource(name) && !isTestOrPlay(name) ? [[name, file]] : [];
   });
 }
 
@@ -125,16 +125,16 @@ const isUntouched = ({ lab, files }: Program): boolean =>
   );
 
 /** Ranks folders like the `class` command: the lab's standard name first, then the shallowest. */
-const ratePlace = ({ isNamed, path }: Folder): number =>
+const rankFolder = ({ isNamed, path }: Folder): number =>
   (isNamed ? 0 : 100) + path.split('/').filter((name) => name !== 'labs').length;
 
 /** @throws OpenError */
 function chooseProgram(programs: readonly Program[]): ChosenWork | undefined {
-  const [chosen, ...others] = programs.toSorted((a, b) => ratePlace(a) - ratePlace(b));
+  const [chosen, ...others] = programs.toSorted((a, b) => rankFolder(a) - rankFolder(b));
   if (!chosen) return undefined;
   const sorted = ({ files }: Program): string => JSON.stringify(Object.entries(files).toSorted());
   const rivals = others.filter((one) => sorted(one) !== sorted(chosen));
-  const tied = rivals.find((one) => ratePlace(one) === ratePlace(chosen));
+  const tied = rivals.find((one) => rankFolder(one) === rankFolder(chosen));
   if (tied)
     throw new OpenError(`Found two programs: ${chosen.path} and ${tied.path}. Include only one.`);
   const passedOver = rivals.map(({ path }) => `The program in ${path} was skipped.`);

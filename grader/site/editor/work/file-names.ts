@@ -3,7 +3,7 @@
 export const isSource = (name: string): boolean => /\.(ts|[cm]?js)$/.test(name);
 
 /** Whether a file in a lab's folder is a test, play or example instead of part of the program. */
-export const isBesideProgram = (name: string): boolean =>
+export const isTestOrPlay = (name: string): boolean =>
   /\.test\.ts$|^(play\.ts$|plays\/|worked-example\.ts$)/i.test(name);
 
 const PLAIN_NAME = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]*(?<!\.)$/u;
@@ -21,7 +21,7 @@ export function findNameProblem(name: string, taken: readonly string[]): string 
   if (!pieces.every((piece) => PLAIN_NAME.test(piece)))
     return 'Use letters, digits, - and _, as in timers.ts or util/timers.ts.';
   if (!isSource(name)) return 'The name must end in .ts, as in timers.ts.';
-  if (isBesideProgram(name)) return 'Open tests and plays run only in a clone of the course.';
+  if (isTestOrPlay(name)) return 'Open tests and plays run only in a clone of the course.';
   const reserved = pieces.find((piece) => RESERVED_NAME.test(piece));
   if (reserved !== undefined) return `The name ${reserved} is reserved. Choose a different name.`;
   // Ignore case, as many file systems do. A file also can't share its name with a folder.

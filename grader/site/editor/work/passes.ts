@@ -13,7 +13,7 @@ export function readProgram(work: Work, lab: EditorLab, labs: readonly EditorLab
 }
 
 /** Computes a short hash that identifies a version of the student's code. */
-export function stampFiles(files: Files, labs: readonly EditorLab[]): string {
+export function hashProgramFiles(files: Files, labs: readonly EditorLab[]): string {
   const toStable = (path: string, text: string): string =>
     labs.find(({ skeletons }) => skeletons[path] === text)?.stableSkeletons?.[path] ?? text;
   const text = Object.entries(files)

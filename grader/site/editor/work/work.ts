@@ -5,7 +5,7 @@
 import type { EditorLab, Files } from '../editor-data.ts';
 import type { SafeStorage } from './safe-storage.ts';
 
-export type KeepReason = 'tab' | 'replaced' | 'deleted' | 'renamed' | 'given' | 'cut';
+export type BackupReason = 'tab' | 'replaced' | 'deleted' | 'renamed' | 'given' | 'cut';
 
 /** A file backup. Only `cut` backups (made before a large deletion) expire automatically. */
 export type EarlierVersion = {
@@ -24,23 +24,23 @@ const [FILE, SKELETON, EARLIER, START] = ['file:', 'skeleton:', 'earlier:', 'sta
 export const folderOf = ({ folder }: Pick<EditorLab, 'folder'>): string => `labs/${folder}/`;
 
 /** The number of backups to keep for large deletions. */
-const MAX_CUTS = 20;
+const MAX_DELETION_BACKUPS = 20;
 /** A deletion is large if the removed lines total this many characters, or half of the file. */
-const MIN_CUT_LETTERS = 300;
+const MIN_DELETED_CHARS = 300;
 
 function isLargeDeletion(was: string, is: string): boolean {
   const listLines = (text: string): string[] => text.split('\n').map((line) => line.trim());
   const left = new Set(listLines(is));
   const gone = listLines(was).filter((line) => line !== '' && !left.has(line));
   // Editing a line also makes it look removed, so for a single line compare the file's length.
-  if (gone.length < 2) return was.length - is.length >= MIN_CUT_LETTERS;
-  return gone.join('').length >= Math.min(MIN_CUT_LETTERS, listLines(was).join('').length / 2);
+  if (gone.length < 2) return was.length - is.length >= MIN_DELETED_CHARS;
+  return gone.join('').length >= Math.min(MIN_DELETED_CHARS, listLines(was).join('').length / 2);
 }
 
 export class Work {
   /** Called when a file is changed, added or removed. */
   onChange = (_path: string): void => {};
-  onKeep = (_path: string, _reason: KeepReason): void => {};
+  onBackup = (_path: string, _reason: BackupReason): void => {};
   readonly #storage: SafeStorage;
   readonly #skeletons: Files;
   readonly #given: Files;
@@ -94,8 +94,9 @@ export class Work {
 
   /** Saves what the student has typed. */
   write(path: string, text: string): void {
-    this.#keepUnseen(path);
-    if (this.isEdited(path) && isLargeDeletion(this.read(path) ?? '', text)) this.#keepCut(path);
+    this.#backUpOtherTabEdit(path);
+    if (this.isEdited(path) && isLargeDeletion(this.read(path) ?? '', text))
+      this.#backUpBeforeDeletion(path);
     const skeleton = this.#skeletons[path];
     if (skeleton !== undefined && (!this.isEdited(path) || text === skeleton))
       this.#storage.set(SKELETON + path, skeleton);
@@ -105,7 +106,7 @@ export class Work {
   /**
    * Imports starter code saved by another page, but never overwrites a file that has been edited.
    */
-  takeStarts(): void {
+  importStarterCode(): void {
     for (const path of this.#storage.list(START)) {
       const text = this.#storage.get(START + path) ?? '';
       this.#storage.free(START + path);
@@ -116,7 +117,7 @@ export class Work {
   /** Replaces a file's contents, backing up any edits first. */
   replace(path: string, text: string): void {
     if (text === this.read(path)) return;
-    if (this.isEdited(path)) this.#keep(path, this.#texts.get(path), 'replaced');
+    if (this.isEdited(path)) this.#backUp(path, this.#texts.get(path), 'replaced');
     this.write(path, text);
   }
 
@@ -129,9 +130,9 @@ export class Work {
   }
 
   /** Backs up and removes a stored file. */
-  remove(path: string, reason: KeepReason = 'deleted'): void {
-    this.#keepUnseen(path);
-    this.#keep(path, this.#texts.get(path), reason);
+  remove(path: string, reason: BackupReason = 'deleted'): void {
+    this.#backUpOtherTabEdit(path);
+    this.#backUp(path, this.#texts.get(path), reason);
     this.#store(path, undefined);
   }
 
@@ -185,7 +186,7 @@ export class Work {
       // rest.
       this.#storage.cancel(key);
       const stored = this.#storage.get(key);
-      for (const text of [mine, after]) if (text !== stored) this.#keep(path, text, 'tab');
+      for (const text of [mine, after]) if (text !== stored) this.#backUp(path, text, 'tab');
     }
     this.#adopt(path);
   }
@@ -198,7 +199,7 @@ export class Work {
     for (const path of new Set([...this.#texts.keys(), ...this.#storage.list(FILE)])) {
       const mine = this.#texts.get(path);
       const isGone = this.#storage.get(FILE + path) === undefined;
-      if (isGone && mine && !this.#isKept(path, mine)) this.#restore(path, mine);
+      if (isGone && mine && !this.#isBackedUp(path, mine)) this.#restore(path, mine);
       else this.#adopt(path);
     }
     this.#storage.flush();
@@ -228,31 +229,31 @@ export class Work {
   }
 
   /** Backs up the stored version if another tab has changed it since this tab last read it. */
-  #keepUnseen(path: string): void {
+  #backUpOtherTabEdit(path: string): void {
     const stored = this.#storage.get(FILE + path);
-    if (stored !== this.#texts.get(path)) this.#keep(path, stored, 'tab');
+    if (stored !== this.#texts.get(path)) this.#backUp(path, stored, 'tab');
   }
 
-  #keepCut(path: string): void {
+  #backUpBeforeDeletion(path: string): void {
     const cuts = this.listEarlier().filter(({ reason }) => reason === 'cut');
-    for (const old of cuts.slice(MAX_CUTS - 1)) this.forgetEarlier(old);
-    this.#keep(path, this.#texts.get(path), 'cut');
+    for (const old of cuts.slice(MAX_DELETION_BACKUPS - 1)) this.forgetEarlier(old);
+    this.#backUp(path, this.#texts.get(path), 'cut');
   }
 
   /**
    * Whether this text is already backed up. Backups with the reason `cut` expire, so they don't
    * count when a permanent backup is needed.
    */
-  #isKept(path: string, text: string, reason?: KeepReason): boolean {
+  #isBackedUp(path: string, text: string, reason?: BackupReason): boolean {
     return this.listEarlier().some(
       (one) => one.path === path && one.text === text && (one.reason !== 'cut' || reason === 'cut'),
     );
   }
 
-  #keep(path: string, text: string | undefined, reason: KeepReason): void {
-    if (!text || this.#isKept(path, text, reason)) return;
+  #backUp(path: string, text: string | undefined, reason: BackupReason): void {
+    if (!text || this.#isBackedUp(path, text, reason)) return;
     const unique = Math.random().toString(36).slice(2, 8);
     this.#storage.set(`${EARLIER}${Date.now()} ${unique} ${reason} ${path}`, text);
-    this.onKeep(path, reason);
+    this.onBackup(path, reason);
   }
 }

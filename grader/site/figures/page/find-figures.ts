@@ -1,8 +1,8 @@
 /** A figure in the static HTML, which shows the run as text for readers without JavaScript. */
-export type WrittenFigure = { readonly element: HTMLElement; readonly run: string };
+export type StaticFigure = { readonly element: HTMLElement; readonly run: string };
 
-export const findFigures = (): WrittenFigure[] =>
+export const findFigures = (): StaticFigure[] =>
   [...document.querySelectorAll<HTMLElement>('figure.run[data-figure]')].map((element) => {
-    const { run = '' } = JSON.parse(element.dataset['figure'] ?? '{}') as Partial<WrittenFigure>;
+    const { run = '' } = JSON.parse(element.dataset['figure'] ?? '{}') as Partial<StaticFigure>;
     return { element, run };
   });

@@ -8,7 +8,7 @@ import { createChip } from '../../../viewer/page/create-chip.ts';
 import { button, html, moveFocus } from '../../../viewer/page/dom.ts';
 import { nameLink } from '../run/run-changes.ts';
 import type { PictureCard, Scene } from '../run/scene.ts';
-import { FLIGHT_MS, isStill, keyOf, Ring } from './ring.ts';
+import { FLIGHT_MS, prefersReducedMotion, keyOf, Ring } from './ring.ts';
 
 /**
  * Describes a button. `key` identifies its action, so that focus can be restored after a redraw.
@@ -111,7 +111,7 @@ export class Picture {
     const focused = this.element.querySelector<HTMLElement>('[data-key]:focus');
     const places = [...this.element.querySelectorAll('[data-key]')];
     this.#layOut(scene);
-    const isArriving = this.#ring.showFlights(scene, isMoving && !isStill());
+    const isArriving = this.#ring.showFlights(scene, isMoving && !prefersReducedMotion());
     this.#ring.showLinks(scene, (a, b) => offers.ofLink(a, b).map(createButton));
     for (const [node, card] of this.#cards)
       if (scene.nodes.includes(node))
@@ -169,7 +169,7 @@ export class Picture {
       card.className = `server ${stopped ?? ''}${shown.alarm ? ' harmed' : ''}`;
       state.replaceChildren(...createState(shown, stopped, stages));
       for (const one of isMoving ? listValues() : [])
-        if (!before.has(one.className + one.textContent) && !isStill())
+        if (!before.has(one.className + one.textContent) && !prefersReducedMotion())
           one.animate({ scale: [1.5, 1], opacity: [0, 1] }, { duration: 350, easing: 'ease-out' });
     }
   }

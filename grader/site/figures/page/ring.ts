@@ -17,7 +17,8 @@ const MAX_MESHED = 5;
 /** The most messages drawn per link and direction. The rest appear only in the message list. */
 const MAX_STACKED = 3;
 
-export const isStill = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+export const prefersReducedMotion = (): boolean =>
+  matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 export const keyOf = ({ send, state }: Flight): string =>
   `${send.id}${state === 'held' ? ' held' : ''}`;
@@ -87,7 +88,7 @@ export class Ring {
 
   /** Plays a ripple animation to show that a node's timer fired. */
   fireTimer(nodes: readonly NodeId[], node: NodeId): void {
-    if (isStill()) return;
+    if (prefersReducedMotion()) return;
     const wave = put(html('span', { class: 'disc wave' }), placeNode(nodes, node));
     this.#letters.append(wave);
     wave.animate({ scale: [1, 2], opacity: [1, 0] }, 600).onfinish = () => wave.remove();
@@ -106,7 +107,7 @@ export class Ring {
       const place = stacks.get(link) ?? 0;
       if (flight.state === 'arrived' || place >= MAX_STACKED) continue;
       stacks.set(link, place + 1);
-      this.#drawn.set(keyOf(flight), { flight, letter: this.#createLetter(nodes, flight, place) });
+      this.#drawn.set(keyOf(flight), { flight, letter: this.#createLabel(nodes, flight, place) });
     }
     const arriving = [...before].filter(
       ([key, { flight }]) =>
@@ -139,7 +140,7 @@ export class Ring {
   }
 
   /** Creates a message's label, placed near the sender and on the outer side of the link. */
-  #createLetter(nodes: readonly NodeId[], flight: Flight, place: number): HTMLElement {
+  #createLabel(nodes: readonly NodeId[], flight: Flight, place: number): HTMLElement {
     const { send, text, note = '', colour, state } = flight;
     const [from, to] = [placeNode(nodes, send.node), placeNode(nodes, send.to)];
     const [dx, dy] = [to[0] - from[0], to[1] - from[1]];

@@ -17,7 +17,7 @@ export async function runFigure(
   { id, isRecorded }: FigurePlay,
   changes: RunChanges,
 ): Promise<FigureRun | undefined> {
-  if (!isRecorded || isChanged(changes)) return (await loadEngine(lab)).tell(id, changes);
+  if (!isRecorded || isChanged(changes)) return (await loadEngine(lab)).runPlay(id, changes);
   await loadPart(recordingFile(lab, id));
   return findRecording(lab, id);
 }

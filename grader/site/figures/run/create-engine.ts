@@ -1,11 +1,11 @@
 import type { FigureEngine } from './figure-engine.ts';
 import { runExperiment } from './run-experiment.ts';
-import { canTell, runPlay, type FigureLab } from './run-play.ts';
+import { canRunPlay, runPlay, type FigureLab } from './run-play.ts';
 
 export const createEngine = (lab: FigureLab): FigureEngine => ({
-  async tell(id, changes) {
+  async runPlay(id, changes) {
     const play = lab.plays.find((one) => one.id === id);
-    return play && canTell(lab, play) ? runPlay(lab, play, changes) : undefined;
+    return play && canRunPlay(lab, play) ? runPlay(lab, play, changes) : undefined;
   },
   measure(id, dial) {
     const experiment = lab.experiments.find((one) => one.id === id);

@@ -25,7 +25,7 @@ export type FigureLab = {
    */
   findProgram(name: string): NodeProgram | undefined;
   /** The steps that the student has completed. */
-  readonly greenSteps: readonly string[];
+  readonly completedSteps: readonly string[];
 };
 
 export type FigureRun = {
@@ -83,7 +83,7 @@ const findCourseProgram = (lab: FigureLab, play: Play): NodeProgram | undefined 
   lab.findProgram(providedProgramName(play)) ?? ownProgram(lab, play);
 
 /** Whether a program is available to run the play. */
-export const canTell = (lab: FigureLab, play: Play): boolean =>
+export const canRunPlay = (lab: FigureLab, play: Play): boolean =>
   findCourseProgram(lab, play) !== undefined;
 
 /**
@@ -93,7 +93,7 @@ export const canTell = (lab: FigureLab, play: Play): boolean =>
 export async function runPlay(lab: FigureLab, play: Play, changes: RunChanges): Promise<FigureRun> {
   const own = ownProgram(lab, play);
   const isAboutAnother = play.program !== undefined || play.misreading !== undefined;
-  if (own && !isAboutAnother && lab.greenSteps.includes(play.scenario.steps[0])) {
+  if (own && !isAboutAnother && lab.completedSteps.includes(play.scenario.steps[0])) {
     const ownRun = await runOn(lab, play, changes, own);
     if (ownRun.decisive >= 0) return { ...ownRun, code: 'your code' };
   }

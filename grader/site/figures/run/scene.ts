@@ -3,7 +3,7 @@ import type { NodeId } from '#harness';
 import type { ColourKey, StateCard } from '../../../viewer/lab-view.ts';
 import type { Flight } from './flights.ts';
 
-export type MessageWords = {
+export type MessageLabel = {
   /** A short label for the message in the diagram. */
   readonly text: string;
   /** The label's second line. */
@@ -27,5 +27,5 @@ export type Scene = {
   readonly stopped: ReadonlyMap<NodeId, 'down' | 'paused'>;
   /** The partitioned links, as `nameLink` keys. */
   readonly cuts: ReadonlySet<string>;
-  readonly flights: readonly (Flight & MessageWords)[];
+  readonly flights: readonly (Flight & MessageLabel)[];
 };

@@ -6,7 +6,7 @@ import { LEVELS } from '../levels.ts';
 import { formatGameLink, parseGameLink } from '../run/game-link.ts';
 import { NEW_GAME, type Game } from '../run/game.ts';
 import { findOpponent, type Programs } from '../run/opponents.ts';
-import { Table } from './table.ts';
+import { LevelView } from './level-view.ts';
 
 const storage = new SafeStorage(() => localStorage);
 
@@ -30,7 +30,7 @@ export function openGame(release: string, ids: readonly string[], programs: Prog
   const findLevel = (id: string | undefined) => levels.find((one) => one.id === id);
   const createLink = (level: Level, game: Game): string =>
     new URL(GAME_PAGE + formatGameLink(level.id, release, game), location.href).href;
-  const table = new Table(element, {
+  const view = new LevelView(element, {
     levels,
     programs,
     createLink,
@@ -42,7 +42,7 @@ export function openGame(release: string, ids: readonly string[], programs: Prog
       if (isWhole) history.replaceState('own game', '', createLink(level, game));
     },
   });
-  if (!isWhole) return table.open(first, NEW_GAME);
+  if (!isWhole) return view.open(first, NEW_GAME);
 
   const notice = html('p', { class: 'notice', role: 'alert', hidden: true });
   const dismiss = button('OK', () => (notice.hidden = true));
@@ -63,7 +63,7 @@ export function openGame(release: string, ids: readonly string[], programs: Prog
     markLevels(level);
     // Resume the player's own game after a reload, but open a shared game as a paused replay.
     const isShared = history.state === null && link.game.now > 0;
-    table.open(level, link.game, isShared ? 'paused' : undefined);
+    view.open(level, link.game, isShared ? 'paused' : undefined);
   }
   // Ignore the "Skip to content" link, which also changes the fragment.
   addEventListener('hashchange', () => location.hash !== '#text' && openLink());

@@ -34,8 +34,8 @@ function listChoices(level: Level, game: Game, position: Position): Choice[] {
   return offers.canAdvance ? [next, ...moves] : moves;
 }
 
-const findStep = ({ steps }: Level, { happenings }: Position): Step | undefined =>
-  steps[countSteps(steps, happenings)];
+const findStep = ({ steps }: Level, { gameEvents }: Position): Step | undefined =>
+  steps[countSteps(steps, gameEvents)];
 
 /** The next move of the stored solution, if the player has followed it so far. */
 function findSolutionMove(level: Level, game: Game, position: Position): Choice | undefined {

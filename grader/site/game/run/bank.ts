@@ -6,9 +6,9 @@ import { RunFacts } from '../../../labs/lab1-rpc/rules/run-facts.ts';
 import { createBankBoot } from '../../../labs/lab1-rpc/story/boot.ts';
 import { labels } from '../../../labs/lab1-rpc/story/labels.ts';
 import type { Chip } from '../../../viewer/lab-view.ts';
-import type { MessageWords } from '../../figures/run/scene.ts';
-import type { Happening } from '../level.ts';
-import type { GameCard, GameLab, RunFollower } from './game-lab.ts';
+import type { MessageLabel } from '../../figures/run/scene.ts';
+import type { GameEvent } from '../level.ts';
+import type { GameCard, GameLab, StateTracker } from './game-lab.ts';
 
 const AMOUNT = 10;
 
@@ -16,7 +16,7 @@ const AMOUNT = 10;
 const readNumber = (message: Plain): number =>
   Number((message as { id: string }).id.split('/').at(-1));
 
-function describeMessage(message: Plain): MessageWords {
+function describeMessage(message: Plain): MessageLabel {
   const number = readNumber(message);
   const text = (message as { kind: string }).kind === 'request' ? `Deposit ${AMOUNT}` : 'Done';
   return { text, note: `#${number}`, colour: number };
@@ -24,7 +24,7 @@ function describeMessage(message: Plain): MessageWords {
 
 const toChip = (number: number): Chip => ({ text: `#${number}`, colour: number, stage: 'kept' });
 
-class BankFollower implements RunFollower {
+class BankTracker implements StateTracker {
   #balance = 0;
   /** The deposit number of each payment. A number repeats if that deposit was paid twice. */
   readonly #paid: number[] = [];
@@ -41,15 +41,17 @@ class BankFollower implements RunFollower {
     if (canRemember) this.#remembered = [];
   }
 
-  follow(event: TraceEvent): Happening[] {
+  follow(event: TraceEvent): GameEvent[] {
     if (!('node' in event)) return [];
-    const tell = (kind: string, text: string): Happening[] => [{ kind, node: event.node, text }];
+    const toEvents = (kind: string, text: string): GameEvent[] => [
+      { kind, node: event.node, text },
+    ];
     if (event.type === 'crash')
       this.#remembered &&= this.#remembered.filter(({ stage }) => stage === 'kept');
     if (event.type === 'invoke') this.#answered.set(event.call, false);
     if (event.type === 'return') {
       this.#answered.set(event.call, true);
-      return tell('answered', 'The client gets its reply and stops retrying.');
+      return toEvents('answered', 'The client gets its reply and stops retrying.');
     }
     if (event.type === 'durable') {
       const { balances, lastPage } = (event.cells['books'] ?? {}) as Partial<Books>;
@@ -64,7 +66,7 @@ class BankFollower implements RunFollower {
         ? saved.map((one) => toChip(Number(one)))
         : [{ ...toChip(number), stage: 'begun' }];
       this.#paid.push(number);
-      return tell('pays', `The bank pays deposit #${number} into the account.`);
+      return toEvents('pays', `The bank pays deposit #${number} into the account.`);
     }
     if (event.type !== 'send') return [];
     const number = readNumber(event.message);
@@ -72,12 +74,12 @@ class BankFollower implements RunFollower {
       const isPaidNow = this.#unreplied > 0;
       this.#unreplied -= Number(isPaidNow);
       const text = `The bank recognizes deposit #${number} and does not pay it again.`;
-      return isPaidNow ? [] : tell('recognizes', text);
+      return isPaidNow ? [] : toEvents('recognizes', text);
     }
     if (this.#sent.has(number))
-      return tell('retries', 'The client has no reply yet, so it retries.');
+      return toEvents('retries', 'The client has no reply yet, so it retries.');
     this.#sent.add(number);
-    return tell('asks', `The client sends deposit #${number}.`);
+    return toEvents('asks', `The client sends deposit #${number}.`);
   }
 
   describe(node: NodeId): GameCard {
@@ -126,7 +128,7 @@ export const bank: GameLab = {
     },
   },
   describeMessage,
-  createFollower: () => new BankFollower(true),
+  createTracker: () => new BankTracker(true),
 };
 
 /** Uses Lab 1's example server. It already executes duplicate requests, so no mutant is needed. */
@@ -134,6 +136,6 @@ export const exampleBank: GameLab = {
   ...bank,
   roles: { ...bank.roles, bank: { server: 'given' } },
   stages: {},
-  createFollower: () => new BankFollower(false),
+  createTracker: () => new BankTracker(false),
   corrected: bank,
 };

@@ -2,8 +2,8 @@ import type { NodeId, Plain, TraceEvent } from '#harness';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import type { MonitorFactory } from '../../../kit/monitor.ts';
 import type { LabView } from '../../../viewer/lab-view.ts';
-import type { MessageWords, PictureCard } from '../../figures/run/scene.ts';
-import type { Happening } from '../level.ts';
+import type { MessageLabel, PictureCard } from '../../figures/run/scene.ts';
+import type { GameEvent } from '../level.ts';
 
 /** A node's state card, with the actions that the player can take on the node. */
 export type GameCard = PictureCard & {
@@ -14,8 +14,8 @@ export type GameCard = PictureCard & {
 };
 
 /** Tracks node state from a run's events. It infers in-memory state from how the program works. */
-export type RunFollower = {
-  follow(event: TraceEvent): readonly Happening[];
+export type StateTracker = {
+  follow(event: TraceEvent): readonly GameEvent[];
   describe(node: NodeId): GameCard;
 };
 
@@ -35,8 +35,8 @@ export type GameLab = Pick<LabKit, 'labels' | 'createBoot'> &
     >;
     /** The fixed version of this system, if the bug comes from `roles` instead of a mutant. */
     readonly corrected?: GameLab;
-    describeMessage(message: Plain): MessageWords;
-    createFollower(): RunFollower;
+    describeMessage(message: Plain): MessageLabel;
+    createTracker(): StateTracker;
   };
 
 export const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];

@@ -25,18 +25,20 @@ function describeMove(move: Move): string {
 }
 
 /** Describes the effects of the last move or round in a few sentences. */
-export function narrate(game: Game, { happenings, flights, harm }: Position): string {
+export function narrate(game: Game, { gameEvents, flights, harm }: Position): string {
   if (game.now === 0) return 'The simulation is paused until you make a move.';
   const move = findLastMove(game);
   const since = move?.at ?? countRounds(game.now) * ROUND;
-  const told = happenings.filter(({ at, text }) => at >= since && text).map(({ text }) => text);
+  const descriptions = gameEvents
+    .filter(({ at, text }) => at >= since && text)
+    .map(({ text }) => text);
   const isIdle = !flights.some(({ state }) => state === 'flying');
   const arrivals = flights.flatMap(({ state, send, text }) =>
     state === 'arrived' ? `${send.to} gets “${text}”.` : [],
   );
   const sentences = [
-    move ? describeMove(move) : told.length === 0 && [...new Set(arrivals)].join(' '),
-    ...new Set(told),
+    move ? describeMove(move) : descriptions.length === 0 && [...new Set(arrivals)].join(' '),
+    ...new Set(descriptions),
     !move && !harm && isIdle && 'Nothing else happens until you make a move.',
     isFull(game) && 'This game has reached its maximum length. Go back or start over.',
   ];

@@ -4,9 +4,9 @@ import { ANSWER_RULES, AnswerRules } from '../../../labs/lab7-project/rules/answ
 import { createServerBoot } from '../../../labs/lab7-project/story/boot.ts';
 import { labels } from '../../../labs/lab7-project/story/labels.ts';
 import type { Chip } from '../../../viewer/lab-view.ts';
-import type { MessageWords } from '../../figures/run/scene.ts';
-import type { Happening } from '../level.ts';
-import { createRoles, type GameCard, type GameLab, type RunFollower } from './game-lab.ts';
+import type { MessageLabel } from '../../figures/run/scene.ts';
+import type { GameEvent } from '../level.ts';
+import { createRoles, type GameCard, type GameLab, type StateTracker } from './game-lab.ts';
 
 /** The fields that can appear in the reference solution's messages and stored state. */
 type Fields = {
@@ -34,9 +34,9 @@ function paintValue(value: string | null | undefined): Chip {
 
 const paintSaved = (value: Fields['value']): Chip => ({ ...paintValue(value), stage: 'kept' });
 
-function describeMessage(message: Plain): MessageWords {
+function describeMessage(message: Plain): MessageLabel {
   const { kind, method, args, reply = {}, value } = message as Message;
-  const about = (words: string, one: Fields['value'], note = ''): MessageWords => {
+  const about = (words: string, one: Fields['value'], note = ''): MessageLabel => {
     const { text, colour } = paintValue(one);
     return { text: `${words} ${text}`, note, colour };
   };
@@ -64,7 +64,7 @@ type Server = {
   calls: { readonly call: number; readonly text: string; answer?: Chip }[];
 };
 
-class QuorumFollower implements RunFollower {
+class QuorumTracker implements StateTracker {
   readonly #isPaxos: boolean;
   readonly #servers = new Map<NodeId, Server>();
   #writes = 0;
@@ -79,7 +79,7 @@ class QuorumFollower implements RunFollower {
     return server;
   }
 
-  follow(event: TraceEvent): Happening[] {
+  follow(event: TraceEvent): GameEvent[] {
     if (!('node' in event)) return [];
     const { node } = event;
     const server = this.#get(node);
@@ -112,7 +112,7 @@ class QuorumFollower implements RunFollower {
     }
   }
 
-  #followAnswer(server: Server, { node, call, method, value }: EventOf<'return'>): Happening[] {
+  #followAnswer(server: Server, { node, call, method, value }: EventOf<'return'>): GameEvent[] {
     const answer = method === 'put' ? { text: 'done' } : paintValue(value as string | null);
     for (const one of server.calls) if (one.call === call) one.answer = answer;
     const said = { put: 'the write is done', get: `the value is ${answer.text}` }[method];
@@ -120,7 +120,7 @@ class QuorumFollower implements RunFollower {
     return [{ kind: `answers ${method}`, node, text, value: answer.text }];
   }
 
-  #followSave(node: NodeId, server: Server, cell: Fields): Happening[] {
+  #followSave(node: NodeId, server: Server, cell: Fields): GameEvent[] {
     const before = server.disk;
     server.disk = cell;
     const value = nameValue((cell.accepted ?? cell).value);
@@ -133,7 +133,7 @@ class QuorumFollower implements RunFollower {
     ];
   }
 
-  #followSend(server: Server, { node, message }: EventOf<'send'>): Happening[] {
+  #followSend(server: Server, { node, message }: EventOf<'send'>): GameEvent[] {
     const { method, args, reply, value } = message as Message;
     server.decided ??= value;
     const text = `${node} refuses: it has promised ballot ${reply?.refused}.`;
@@ -196,7 +196,7 @@ export const paxos: GameLab = {
   roles: createRoles({ workload: 'consensus' }),
   harms: { agreement: 'Two clients got different decisions.' },
   calls: { propose: (node) => ['propose', 'drink', DRINKS[node] ?? ''] },
-  createFollower: () => new QuorumFollower(true),
+  createTracker: () => new QuorumTracker(true),
 };
 
 export const register: GameLab = {
@@ -205,5 +205,5 @@ export const register: GameLab = {
   roles: createRoles({ workload: 'register' }),
   harms: { linearizable: 'A read went back in time.' },
   calls: { write: (_, nth) => ['put', 'x', nameWrite(nth)], read: () => ['get', 'x'] },
-  createFollower: () => new QuorumFollower(false),
+  createTracker: () => new QuorumTracker(false),
 };

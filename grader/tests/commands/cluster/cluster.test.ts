@@ -4,7 +4,7 @@ import type { NodeId } from '#harness';
 import { readTrace } from '../../../../labs/harness/real/index.ts';
 import { choosePartition } from '../../../cluster/choose-partition.ts';
 import type { Cluster } from '../../../cluster/cluster.ts';
-import { describeEnd } from '../../../cluster/describe-end.ts';
+import { describeExit } from '../../../cluster/describe-exit.ts';
 import { Session } from '../../../cluster/session.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { startTestCluster, until } from './start-cluster.ts';
@@ -95,7 +95,7 @@ test('a program that throws ends its node, and its line is named', async () => {
   const { cluster, ends, program } = await startTestCluster({ roles, entry });
   expect(await cluster.invoke('n2', 'propose', 'throw')).toBe(undefined);
   const [ended] = await until(() => (ends.length > 0 ? ends : undefined));
-  expect(ended && describeEnd(ended.node, ended.end, program.mapStack)).toMatch(
+  expect(ended && describeExit(ended.node, ended.end, program.mapStack)).toMatch(
     /^n2 threw RangeError: as it was told \(grader\/tests\/\S+\/throws-when-told.ts:\d+\)$/,
   );
   expect(cluster.get('n2')).toBe(undefined);

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import type { NodeId } from '#harness';
 import { Cluster, type ClusterOptions } from '../../../cluster/cluster.ts';
-import type { NodeEnd } from '../../../cluster/node-handle.ts';
+import type { NodeExit } from '../../../cluster/node-handle.ts';
 import { solutionEntry } from '../../../engine/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import type { Lab } from '../../../labs/index.ts';
@@ -15,7 +15,7 @@ export type TestCluster = {
   readonly cluster: Cluster;
   readonly program: Program;
   /** Nodes that have ended by themselves. */
-  readonly ends: readonly { readonly node: NodeId; readonly end: NodeEnd }[];
+  readonly ends: readonly { readonly node: NodeId; readonly end: NodeExit }[];
 };
 
 /** Starts a cluster in a temporary folder. `onEnd` schedules the removal of both. */
@@ -27,7 +27,7 @@ export async function startTestCluster(
   const lab = options.lab ?? findLab('lab3');
   const { program } = await openSubmission(lab, options.entry ?? solutionEntry(lab));
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'cluster-'));
-  const ends: { node: NodeId; end: NodeEnd }[] = [];
+  const ends: { node: NodeId; end: NodeExit }[] = [];
   const cluster = await Cluster.start({
     lab,
     code: program.code,

@@ -17,6 +17,6 @@ export async function loadFigureLab(lab: Lab): Promise<FigureLab> {
     plays,
     experiments,
     findProgram: (name) => programs.get(name),
-    greenSteps: [],
+    completedSteps: [],
   };
 }

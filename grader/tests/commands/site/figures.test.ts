@@ -143,9 +143,9 @@ describe("a student's program", async () => {
   const reference = lab.findProgram('reference');
   const play = lab.plays.find(({ id }) => id === 'crossed-replies');
   if (!reference || !play) throw new Error('the lab lacks something');
-  const runWith = (own: NodeProgram, greenSteps: readonly string[]) => {
+  const runWith = (own: NodeProgram, completedSteps: readonly string[]) => {
     const findProgram = (name: string) => (name === 'own A' ? own : lab.findProgram(name));
-    return runPlay({ ...lab, findProgram, greenSteps }, play, NO_CHANGES);
+    return runPlay({ ...lab, findProgram, completedSteps }, play, NO_CHANGES);
   };
 
   test('tells a run as soon as it has written the step', async () => {

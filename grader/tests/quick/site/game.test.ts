@@ -63,7 +63,7 @@ test.each(LEVELS.filter(({ solution }) => solution))(
       if ('do' in intent) expect(listIntents(level, stage, position)).toContainEqual(intent);
       else expect(position.flights.map(({ state }) => state)).toContain('flying');
       if (i === stages.length - 2)
-        expect(countSteps(level.steps, position.happenings)).toBe(level.steps.length - 1);
+        expect(countSteps(level.steps, position.gameEvents)).toBe(level.steps.length - 1);
     }
     const { harm, cards } = await play(level, game);
     expect(Object.keys(findLab(level.id).harms)).toContain(harm?.rule);
@@ -171,9 +171,9 @@ describe('in a game', () => {
 
   test('a cut loses what is on its link, but not the copy that the player holds', async () => {
     const keys = 'timeout n1; copy n1 n2; cut n1 n2,n3; heal n1 n2,n3; >';
-    const { flights, happenings } = await press('real-raft', keys);
+    const { flights, gameEvents } = await press('real-raft', keys);
     expect(flights.map(({ state }) => state)).toEqual(['held']);
-    expect(happenings.map(({ kind }) => kind)).not.toContain('votes');
+    expect(gameEvents.map(({ kind }) => kind)).not.toContain('votes');
   });
 
   test('a broken rule is only a hint, and an entry in memory is not lost', async () => {

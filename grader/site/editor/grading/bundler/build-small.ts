@@ -14,7 +14,7 @@ import type {
   PluginBuild,
 } from 'esbuild';
 import { findForbiddenSyntax } from '../../../../engine/loader/refused-text.ts';
-import { BundlerDoubt } from './bundler-doubt.ts';
+import { UnsupportedSourceError } from './unsupported-source-error.ts';
 import { LINKER_PREFIX, readModule, type ModuleImport, type SourceModule } from './read-module.ts';
 
 /** The subset of esbuild's result that the loader uses. */
@@ -26,7 +26,7 @@ export type BuiltProgram = {
 type Hook<Args, Result> = readonly [{ readonly filter: RegExp }, (args: Args) => Result];
 
 /** Calls the matching plugin hooks in order and returns the first result. */
-async function askHooks<Args extends { path: string }, Result extends { errors?: unknown[] }>(
+async function callHooks<Args extends { path: string }, Result extends { errors?: unknown[] }>(
   hooks: readonly Hook<Args, Result | undefined>[],
   args: Args,
 ): Promise<Result> {
@@ -35,7 +35,7 @@ async function askHooks<Args extends { path: string }, Result extends { errors?:
     if (result && !result.errors?.length) return result;
     if (result) break;
   }
-  throw new BundlerDoubt(`the plugins do not accept ${args.path}`);
+  throw new UnsupportedSourceError(`the plugins do not accept ${args.path}`);
 }
 
 /** A bundled module: the variable that holds it, and the expression for each of its exports. */
@@ -65,14 +65,14 @@ class Linker {
   resolve(wanted: string, importer = ''): Promise<OnResolveResult> {
     const kind = importer === '' ? 'entry-point' : 'import-statement';
     const args = { path: wanted, kind, importer, resolveDir: path.dirname(importer) };
-    return askHooks(this.#resolvers, args as OnResolveArgs);
+    return callHooks(this.#resolvers, args as OnResolveArgs);
   }
 
   /** Appends a module after its dependencies. Returns undefined for a circular import. */
   async link(file: string): Promise<LinkedModule | undefined> {
     if (this.#modules.has(file)) return this.#modules.get(file);
     this.#modules.set(file, undefined);
-    const { contents } = await askHooks(this.#loaders, { path: file } as OnLoadArgs);
+    const { contents } = await callHooks(this.#loaders, { path: file } as OnLoadArgs);
     const source = readModule(String(contents));
     const variable = `${LINKER_PREFIX}${this.files.push(file)}`;
     const linked = { variable, exports: new Map(source.exports) };
@@ -85,27 +85,29 @@ class Linker {
 
   /** Links one import, and returns the statements that declare its local names. */
   async #bind(wanted: ModuleImport, importer: string, own: LinkedModule): Promise<string[]> {
-    const { names, isExportedWhole } = wanted;
+    const { names, isStarExport } = wanted;
     const { path: file = '', external } = await this.resolve(wanted.path, importer);
-    if (external && !isExportedWhole)
+    if (external && !isStarExport)
       return names.map(({ local, name }) => {
         const whole = `require(${quote(file)})`;
         if (name === undefined) return `var ${local} = { ...${whole}, default: ${whole} };`;
         return `var ${local} = ${name === 'default' ? whole : `${whole}[${quote(name)}]`};`;
       });
     // Allow a module to import its own namespace. Given files do so to freeze their exports.
-    const isOwnWhole = file === importer && !isExportedWhole && names.every(({ name }) => !name);
-    const other = isOwnWhole ? own : external ? undefined : await this.link(file);
-    if (!other && names.length === 0 && !isExportedWhole) return [];
-    if (!other) throw new BundlerDoubt(`${file} is imported in a cycle`);
-    for (const name of isExportedWhole ? other.exports.keys() : []) {
-      if (own.exports.get(name)?.includes('[')) throw new BundlerDoubt(`${name} is ambiguous`);
+    const isOwnNamespace = file === importer && !isStarExport && names.every(({ name }) => !name);
+    const other = isOwnNamespace ? own : external ? undefined : await this.link(file);
+    if (!other && names.length === 0 && !isStarExport) return [];
+    if (!other) throw new UnsupportedSourceError(`${file} is imported in a cycle`);
+    for (const name of isStarExport ? other.exports.keys() : []) {
+      if (own.exports.get(name)?.includes('['))
+        throw new UnsupportedSourceError(`${name} is ambiguous`);
       if (name !== 'default' && !own.exports.has(name))
         own.exports.set(name, `${other.variable}[${quote(name)}]`);
     }
     return names.map(({ local, name }) => {
       if (name === undefined) return `var ${local} = ${other.variable};`;
-      if (!other.exports.has(name)) throw new BundlerDoubt(`${file} does not export ${name}`);
+      if (!other.exports.has(name))
+        throw new UnsupportedSourceError(`${file} does not export ${name}`);
       return `var ${local} = ${other.variable}[${quote(name)}];`;
     });
   }
@@ -137,7 +139,7 @@ export async function buildSmall(options: BuildOptions): Promise<BuiltProgram> {
   const code = linker.lines.join('\n');
   // Let esbuild decide: the forbidden text may be in a comment or dead code that it would remove.
   if (findForbiddenSyntax(code, () => undefined).length > 0)
-    throw new BundlerDoubt('it has a text that may be refused');
+    throw new UnsupportedSourceError('it has a text that may be refused');
   const sources = linker.files.map((file) => path.relative(absWorkingDir, file));
   const urls = sources.map((file) => file.replaceAll('%', '%25'));
   const map = JSON.stringify({ version: 3, names: [], sources: urls, mappings: linker.mappings });

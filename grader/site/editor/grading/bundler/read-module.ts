@@ -3,7 +3,7 @@ import { parse, type AnyNode, type Identifier, type Literal, type Program } from
 import { fullAncestor } from 'acorn-walk';
 import { analyze } from 'eslint-scope';
 import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.ts';
-import { BundlerDoubt } from './bundler-doubt.ts';
+import { UnsupportedSourceError } from './unsupported-source-error.ts';
 import { stripTypes } from './strip-types.ts';
 
 /** An imported binding. `name` is the exported name, or undefined for a namespace import. */
@@ -13,7 +13,7 @@ export type ModuleImport = {
   readonly path: string;
   readonly names: readonly ImportedName[];
   /** Set for `export * from`. */
-  readonly isExportedWhole?: true;
+  readonly isStarExport?: true;
 };
 
 export type SourceModule = {
@@ -40,14 +40,14 @@ function assertVariables(tree: Program, exported: ReadonlySet<string>): void {
     sourceType: 'module',
   });
   if (globalScope?.through.some(({ identifier }) => MODULE_GLOBALS.has(identifier.name)))
-    throw new BundlerDoubt('it uses a variable of CommonJS');
+    throw new UnsupportedSourceError('it uses a variable of CommonJS');
   for (const { name, defs, references, scope } of scopes.flatMap(({ variables }) => variables)) {
     if (!references.some((reference) => reference.isWrite() && !reference.init)) continue;
     const isFixed = defs.some(({ type, parent }) =>
       type === 'Variable' ? parent.kind === 'const' : type !== 'Parameter',
     );
     if (isFixed || (scope.type === 'module' && exported.has(name)))
-      throw new BundlerDoubt(`it assigns to ${name}`);
+      throw new UnsupportedSourceError(`it assigns to ${name}`);
   }
 }
 
@@ -57,18 +57,18 @@ function findWriteTarget(node: AnyNode): AnyNode | undefined {
   return isDelete || node.type === 'UpdateExpression' ? node.argument : undefined;
 }
 
-function assertExpressions(tree: Program, wholeModules: ReadonlySet<string>): void {
+function assertExpressions(tree: Program, namespaceImports: ReadonlySet<string>): void {
   fullAncestor(tree, (node, _, ancestors) => {
     const isAwait =
       node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await);
     if (isAwait && !ancestors.some(({ type }) => type.includes('Function')))
-      throw new BundlerDoubt('it waits outside of a function');
+      throw new UnsupportedSourceError('it waits outside of a function');
     if (node.type === 'MetaProperty' && node.meta.name === 'import')
-      throw new BundlerDoubt('it reads import.meta');
+      throw new UnsupportedSourceError('it reads import.meta');
     const target = findWriteTarget(node);
     const owner = target?.type === 'MemberExpression' && target.object;
-    if (owner && owner.type === 'Identifier' && wholeModules.has(owner.name))
-      throw new BundlerDoubt(`it changes the module ${owner.name}`);
+    if (owner && owner.type === 'Identifier' && namespaceImports.has(owner.name))
+      throw new UnsupportedSourceError(`it changes the module ${owner.name}`);
   });
 }
 
@@ -99,7 +99,8 @@ class ModuleReader {
   }
 
   read(node: AnyNode): void {
-    if (node.type === 'ExportDefaultDeclaration') throw new BundlerDoubt('it has a default export');
+    if (node.type === 'ExportDefaultDeclaration')
+      throw new UnsupportedSourceError('it has a default export');
     if (node.type === 'ImportDeclaration') {
       const names = node.specifiers.map((one): ImportedName => {
         const local = one.local.name;
@@ -109,8 +110,8 @@ class ModuleReader {
       this.imports.push({ path: nameOf(node.source), names });
     } else if (node.type === 'ExportAllDeclaration') {
       const path = nameOf(node.source);
-      if (!node.exported) this.imports.push({ path, names: [], isExportedWhole: true });
-      else this.imports.push({ path, names: [{ local: this.#passOn(node.exported) }] });
+      if (!node.exported) this.imports.push({ path, names: [], isStarExport: true });
+      else this.imports.push({ path, names: [{ local: this.#reexport(node.exported) }] });
     } else if (node.type !== 'ExportNamedDeclaration') return this.#declareAsVariable(node);
     else if (node.declaration) {
       for (const name of listDeclaredNames(node.declaration)) this.exports.set(name, name);
@@ -118,7 +119,7 @@ class ModuleReader {
       return this.#declareAsVariable(node.declaration);
     } else if (node.source) {
       const names = node.specifiers.map(({ local, exported }) => ({
-        local: this.#passOn(exported),
+        local: this.#reexport(exported),
         name: nameOf(local),
       }));
       this.imports.push({ path: nameOf(node.source), names });
@@ -128,7 +129,7 @@ class ModuleReader {
   }
 
   /** Registers a re-export, and returns the name of the variable that will hold it. */
-  #passOn(exported: Identifier | Literal): string {
+  #reexport(exported: Identifier | Literal): string {
     const local = `${LINKER_PREFIX}Export${this.exports.size}`;
     this.exports.set(nameOf(exported), local);
     return local;
@@ -150,17 +151,17 @@ class ModuleReader {
   }
 }
 
-/** @throws BundlerDoubt or a parse error */
+/** @throws UnsupportedSourceError or a parse error */
 export function readModule(source: string): SourceModule {
   if (MISREAD_TEXT.test(source) || source.includes(LINKER_PREFIX))
-    throw new BundlerDoubt('it has text that would be misread');
+    throw new UnsupportedSourceError('it has text that would be misread');
   const text = stripTypes(source);
   const tree = parse(text, { ecmaVersion: 2023, sourceType: 'module', ranges: true });
   const reader = new ModuleReader(text);
   for (const statement of tree.body) reader.read(statement);
   const { imports, exports, edits } = reader;
-  const wholeModules = imports.flatMap(({ names }) => names).filter(({ name }) => !name);
+  const namespaceImports = imports.flatMap(({ names }) => names).filter(({ name }) => !name);
   assertVariables(tree, new Set(exports.values()));
-  assertExpressions(tree, new Set(wholeModules.map(({ local }) => local)));
+  assertExpressions(tree, new Set(namespaceImports.map(({ local }) => local)));
   return { code: applyEdits(text, edits), imports, exports };
 }

@@ -5,7 +5,7 @@
 import { tsPlugin } from '@sveltejs/acorn-typescript';
 import { Parser } from 'acorn';
 import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.ts';
-import { BundlerDoubt } from './bundler-doubt.ts';
+import { UnsupportedSourceError } from './unsupported-source-error.ts';
 
 /** The AST node fields that we use. The parser has no type definitions for TypeScript nodes. */
 type TreeNode = {
@@ -90,12 +90,12 @@ class TypeStripper {
       !type.endsWith('ParameterDeclaration') &&
       /,\s*>/.test(this.#source.slice(start, end));
     if (hasLastComma || type === 'TSTypeCastExpression')
-      throw new BundlerDoubt('a type looks wrong');
+      throw new UnsupportedSourceError('a type looks wrong');
     if (isType && type.endsWith('Specifier')) return this.#blankItem(node);
     if (isType) return this.#blank(start, end, TYPES.test(type) ? ' ' : ';');
     if (CASTS.test(type) && node.expression) return this.#stripCast(node, node.expression);
     if (type === 'ArrowFunctionExpression' && /^<[^>]*\n/.test(this.#source.slice(start, end)))
-      throw new BundlerDoubt('a line break would end a return statement');
+      throw new UnsupportedSourceError('a line break would end a return statement');
     if (type.startsWith('Class') && node.id !== undefined) this.#stripClass(node);
     if (MEMBERS.test(type) && node.key) this.#stripMember(node, node.key);
     if (type === 'VariableDeclarator' && node.definite && node.id) this.#blankMark(node.id);
@@ -124,7 +124,9 @@ class TypeStripper {
       /^[^\S\n]*\n\s*[([`]/.test(this.#source.slice(end, end + 200)) ||
       expression.type === 'BinaryExpression'
     )
-      throw new BundlerDoubt('without its type, an expression may be read in another way');
+      throw new UnsupportedSourceError(
+        'without its type, an expression may be read in another way',
+      );
     this.visit(expression);
     this.#blank(expression.end, end);
   }
@@ -132,7 +134,7 @@ class TypeStripper {
   #stripMember({ start, optional, definite, computed }: TreeNode, key: TreeNode): void {
     // The parser treats a modifier at the end of a line as a field name, but esbuild may not.
     if (!computed && IS_MODIFIER.test(key.name ?? ''))
-      throw new BundlerDoubt('a member has the name of a modifier');
+      throw new UnsupportedSourceError('a member has the name of a modifier');
     // Add a semicolon. With modifiers removed, a leading `[` or `*` would continue the last field.
     this.edits.push({ at: start, text: ';' });
     this.#blankMatches(MODIFIERS, start, key.start);
@@ -151,22 +153,22 @@ class TypeStripper {
       if (!value || names.length === 0) continue;
       this.edits.push({ at: body.start + 1, text: names.map((name) => `${name};`).join('') });
       const text = names.map((name) => `;this.${name} = ${name};`).join('');
-      this.edits.push({ at: findPlaceAfterSuper(value.body as TreeNode, this.#source), text });
+      this.edits.push({ at: findOffsetAfterSuper(value.body as TreeNode, this.#source), text });
     }
   }
 }
 
 /** Returns the first offset in a constructor's body at which `this` can be used. */
-function findPlaceAfterSuper(block: TreeNode, source: string): number {
+function findOffsetAfterSuper(block: TreeNode, source: string): number {
   const call = (block.body as readonly TreeNode[]).find(
     ({ expression }) => expression?.callee?.type === 'Super',
   );
   if (!call && /\bsuper\b/.test(source.slice(block.start, block.end)))
-    throw new BundlerDoubt('a constructor calls super within another statement');
+    throw new UnsupportedSourceError('a constructor calls super within another statement');
   return call?.end ?? block.start + 1;
 }
 
-/** @throws BundlerDoubt or a parse error */
+/** @throws UnsupportedSourceError or a parse error */
 export function stripTypes(source: string): string {
   const options = {
     ecmaVersion: 2023,

@@ -6,7 +6,7 @@ import { toV8Stack } from '../../../../engine/loader/to-v8-stack.ts';
 import type { EventSample } from '../../../../kit/lab-kit.ts';
 import { IS_WEBKIT } from './browser-engine.ts';
 import { MAX_GROWTH, type FromHost, type ToHost } from './host-messages.ts';
-import { markProgram } from './mark-program.ts';
+import { instrumentProgram } from './instrument-program.ts';
 import { ProcessorClock } from './processor-clock.ts';
 import { TaskWatchdog } from './task-watchdog.ts';
 
@@ -154,7 +154,7 @@ export class WorkerHosts implements HostSource {
 
   #mark(code: string): string {
     if (this.#marked.size > MAX_MARKED_PROGRAMS) this.#marked.clear();
-    const marked = this.#marked.get(code) ?? markProgram(code, IS_WEBKIT);
+    const marked = this.#marked.get(code) ?? instrumentProgram(code, IS_WEBKIT);
     this.#marked.set(code, marked);
     return marked;
   }

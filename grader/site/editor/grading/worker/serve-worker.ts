@@ -7,8 +7,8 @@ import type { FromGrader, PageEvent, PageRequest, ToGrader } from '../page-grade
 import { LabGrader } from './lab-grader.ts';
 import type { PackedLab } from './packed-lab.ts';
 
-const tell = (message: FromGrader): void => postMessage(message);
-const emit = (event: PageEvent): void => tell({ type: 'event', event });
+const send = (message: FromGrader): void => postMessage(message);
+const emit = (event: PageEvent): void => send({ type: 'event', event });
 
 const describeFailure = (error: unknown): string =>
   error instanceof UsageError
@@ -27,9 +27,9 @@ function serveGrades(packed: PackedLab): void {
     stop = new AbortController();
     try {
       if (!grader) throw new Error('the worker has not been given its script');
-      tell({ type: 'result', result: await grader.grade(request, stop.signal, emit) });
+      send({ type: 'result', result: await grader.grade(request, stop.signal, emit) });
     } catch (error) {
-      tell({ type: 'failed', sentence: describeFailure(error) });
+      send({ type: 'failed', sentence: describeFailure(error) });
     }
   };
   addEventListener('message', ({ data }: MessageEvent<ToGrader>) => {

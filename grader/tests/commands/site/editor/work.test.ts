@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findNameProblem } from '../../../../site/editor/work/file-names.ts';
-import { GreenVersions } from '../../../../site/editor/work/green-versions.ts';
+import { PassingVersions } from '../../../../site/editor/work/passing-versions.ts';
 import { describePoints, isPartFinished } from '../../../../site/editor/work/passes.ts';
 import { KEY_PREFIX } from '../../../../site/editor/work/safe-storage.ts';
 import type { Work } from '../../../../site/editor/work/work.ts';
@@ -119,15 +119,21 @@ test('a large deletion keeps the text before it, and typing keeps nothing', () =
 
 test('green versions make room, but the newest of each step stays, and comes back whole', () => {
   const { work, storage } = openTab();
-  const greens = new GreenVersions(storage);
+  const passingVersions = new PassingVersions(storage);
   const keep = (time: number, step: string, text: string): void =>
-    greens.keep({ lab: 'lab1', stamp: `s${time}`, time, steps: [step], files: { [CLIENT]: text } });
+    passingVersions.keep({
+      lab: 'lab1',
+      stamp: `s${time}`,
+      time,
+      steps: [step],
+      files: { [CLIENT]: text },
+    });
   keep(1, 'A1', 'passed A1');
   for (let time = 2; time < 8; time++) keep(time, 'A2', 'x'.repeat(400_000));
-  expect(greens.list().map(({ time }) => time)).toEqual([7, 6, 1]);
+  expect(passingVersions.list().map(({ time }) => time)).toEqual([7, 6, 1]);
   work.write(CLIENT, 'broken');
   work.write(ADDED, 'added later');
-  work.replaceLab(LAB1, greens.find('lab1', 'A1')?.files ?? {});
+  work.replaceLab(LAB1, passingVersions.find('lab1', 'A1')?.files ?? {});
   expect([work.read(CLIENT), work.read(ADDED)]).toEqual(['passed A1', undefined]);
   expect(listKept(work).toSorted()).toEqual(['added later', 'broken']);
 });
@@ -154,12 +160,12 @@ test('a text to begin with is taken once, and never in the place of work', () =>
   const offer = (text: string): string | undefined => {
     memory.setItem(`${KEY_PREFIX}start:${CLIENT}`, text);
     const { work } = openTab(memory);
-    work.takeStarts();
+    work.importStarterCode();
     return work.read(CLIENT);
   };
   expect([offer('first'), offer('second')]).toEqual(['first', 'first']);
   const { work } = openTab(memory);
   work.replace(CLIENT, work.findSkeleton(CLIENT) ?? '');
-  work.takeStarts();
+  work.importStarterCode();
   expect(work.isEdited(CLIENT)).toBe(false);
 });

@@ -6,7 +6,7 @@ import { installPackages } from '../../../../engine/install/install-packages.mjs
 import { findOriginal } from '../../../../engine/loader/skeletons.ts';
 import { ROOT } from '../../../../engine/paths.ts';
 import { LABS } from '../../../../labs/index.ts';
-import { markProgram } from '../../../../site/editor/grading/host/mark-program.ts';
+import { instrumentProgram } from '../../../../site/editor/grading/host/instrument-program.ts';
 import { readSolution } from '../../../../tools/browser/read-solution.ts';
 
 await installPackages(path.join(ROOT, 'grader/site/editor'), "the editor's packages");
@@ -115,11 +115,11 @@ test('marks change neither the lines of a program nor its result', () => {
     new Function('require', `${text}\nreturn result;`)(() => ({
       lookAtProgram: (n: number) => growths.push(n),
     }));
-  const marked = markProgram(code);
+  const marked = instrumentProgram(code);
   expect(marked.split('\n')).toHaveLength(code.split('\n').length);
   expect(run(marked)).toEqual(run(code));
   // Of 300, those after the last look are missing.
   expect(growths.reduce((a, b) => a + b)).toBeGreaterThan(300 - 65);
-  expect(run(markProgram(code, true))).toEqual(run(code));
-  expect(markProgram('() => f()', true)).toContain('=> ($$result = (f()))');
+  expect(run(instrumentProgram(code, true))).toEqual(run(code));
+  expect(instrumentProgram('() => f()', true)).toContain('=> ($$result = (f()))');
 });

@@ -1,7 +1,7 @@
 /**
  * The CSS classes and screen reader text for each step state, shared by the site and the editor.
  */
-export const STEP_LOOKS = {
+export const STEP_STYLES = {
   complete: { look: 'complete', words: ', complete' },
   outdated: { look: 'complete old', words: ', passed, but not graded since your edit' },
   broken: { look: 'broken', words: ', passed earlier but now fails' },

@@ -7,7 +7,7 @@ import { loadPlays } from '../engine/run/plays.ts';
 import { LABS } from '../labs/index.ts';
 
 /** URLs with keys such as `lab1 lost-reply`. A bare lab ID maps to the lab's first play. */
-export type PlayAddresses = ReadonlyMap<string, string>;
+export type PlayUrls = ReadonlyMap<string, string>;
 
 /** Converts `npm run play` arguments, such as `lab1 -- --story lost-reply`, to a lookup key. */
 export function namePlay(run: string): string {
@@ -19,7 +19,7 @@ export function namePlay(run: string): string {
 export const findRecordedRun = (info: string): string | undefined =>
   /\brun="([^"]*)"/.exec(info)?.[1];
 
-export async function findPlayAddresses(pages: readonly SitePage[]): Promise<PlayAddresses> {
+export async function findPlayUrls(pages: readonly SitePage[]): Promise<PlayUrls> {
   const runs = pages.flatMap(({ file, text }) =>
     (text?.fences ?? []).map(({ info }) => ({
       file,

@@ -1,13 +1,17 @@
 /** Runs the TypeScript language service in a worker. */
 import ts from 'typescript';
 import type { Files } from '../editor-data.ts';
-import type { Answers, Question, Suggestion } from './type-questions.ts';
+import type { QueryResults, TypeQuery, Suggestion } from './type-queries.ts';
 
 /** Matches the compiler's advice to add Node or DOM types, which don't apply in the labs. */
 const COMPILER_HINT = / Do you need to .*$/;
 
-type Answerers = {
-  readonly [K in keyof Answers]: (file: string, at: number, chosen?: Suggestion) => Answers[K];
+type QueryHandlers = {
+  readonly [K in keyof QueryResults]: (
+    file: string,
+    at: number,
+    chosen?: Suggestion,
+  ) => QueryResults[K];
 };
 
 const PREFERENCES: ts.UserPreferences = {
@@ -32,7 +36,7 @@ function findSignature(
   service: ts.LanguageService,
   file: string,
   at: number,
-): Answers['signature'] {
+): QueryResults['signature'] {
   const help = service.getSignatureHelpItems(file, at, undefined);
   const item = help?.items[help.selectedItemIndex];
   if (!help || !item) return undefined;
@@ -56,7 +60,7 @@ function findDefinition(
   service: ts.LanguageService,
   file: string,
   at: number,
-): Answers['definition'] {
+): QueryResults['definition'] {
   const [found] = service.getDefinitionAtPosition(file, at) ?? [];
   const source = found && service.getProgram()?.getSourceFile(found.fileName);
   if (!found || !source) return undefined;
@@ -80,7 +84,7 @@ function findDetails(
   file: string,
   at: number,
   chosen: Suggestion | undefined,
-): Answers['details'] {
+): QueryResults['details'] {
   const { entry } =
     listEntries(service, file, at).find(
       (one) => one.entry.name === chosen?.label && one.module === chosen.module,
@@ -108,7 +112,7 @@ function findDetails(
   };
 }
 
-const createAnswerers = (service: ts.LanguageService): Answerers => ({
+const createHandlers = (service: ts.LanguageService): QueryHandlers => ({
   problems: (file) =>
     findDiagnostics(service, file).map(({ start = 0, length = 0, messageText }) => ({
       from: start,
@@ -143,12 +147,12 @@ const createAnswerers = (service: ts.LanguageService): Answerers => ({
  * @param fixed the files that never change, such as the standard library and the harness
  * @param compilerOptions options in tsconfig.json format
  */
-export function answerQuestions(fixed: Files, compilerOptions: object): void {
+export function serveTypeQueries(fixed: Files, compilerOptions: object): void {
   const { options } = ts.convertCompilerOptionsFromJson(compilerOptions, '/');
   const globals = Object.keys(fixed).filter((path) => /^labs\/.*\.d\.ts$/.test(path));
   let [files, roots]: [Files, string[]] = [{}, []];
   const read = (file: string): string | undefined => files[file.slice(1)] ?? fixed[file.slice(1)];
-  const answerers = createAnswerers(
+  const handlers = createHandlers(
     ts.createLanguageService({
       getCompilationSettings: () => options,
       getScriptFileNames: () => roots,
@@ -164,7 +168,7 @@ export function answerQuestions(fixed: Files, compilerOptions: object): void {
       readFile: read,
     }),
   );
-  addEventListener('message', ({ data, ports: [port] }: MessageEvent<Question>) => {
+  addEventListener('message', ({ data, ports: [port] }: MessageEvent<TypeQuery>) => {
     files = data.files;
     // Include all of the lab's files as roots, so that their exports are offered as auto-imports.
     const folder = `${data.path.split('/', 2).join('/')}/`;
@@ -173,7 +177,7 @@ export function answerQuestions(fixed: Files, compilerOptions: object): void {
       (path) => `/${path}`,
     );
     try {
-      port?.postMessage(answerers[data.kind](`/${data.path}`, data.at, data.chosen));
+      port?.postMessage(handlers[data.kind](`/${data.path}`, data.at, data.chosen));
     } catch {
       // The compiler can throw on incomplete code. Return no result, and keep serving requests.
       port?.postMessage(undefined);

@@ -8,11 +8,11 @@ import { full } from 'acorn-walk';
 import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.ts';
 
 /** The number of loop iterations and function calls between checks by the host. */
-const MARKS_PER_LOOK = 64;
+const MARKS_PER_CHECK = 64;
 
 const PROLOGUE =
   'var $$result, $$marks = 0, $$growth = 0, $$look = require("#harness").lookAtProgram;' +
-  `var $$mark = () => { $$marks = ${MARKS_PER_LOOK}; $$look($$growth); $$growth = 0; };`;
+  `var $$mark = () => { $$marks = ${MARKS_PER_CHECK}; $$look($$growth); $$growth = 0; };`;
 const MARK = '--$$marks < 0 && $$mark()';
 const GROWTH = '++$$growth';
 
@@ -72,7 +72,7 @@ function preventTailCall(node: AnyNode): Wrapping[] {
 }
 
 /** Returns the code unchanged if it doesn't parse, so that the host reports the syntax error. */
-export function markProgram(code: string, hasTailCalls = false): string {
+export function instrumentProgram(code: string, hasTailCalls = false): string {
   const opening: TextEdit[] = [];
   const closing: TextEdit[] = [];
   const visit = (node: AnyNode): void => {

@@ -2,7 +2,7 @@
 import type { Files } from '../editor-data.ts';
 import type { SafeStorage } from './safe-storage.ts';
 
-export type GreenVersion = {
+export type PassingVersion = {
   readonly lab: string;
   readonly stamp: string;
   readonly time: number;
@@ -15,13 +15,13 @@ const GREEN = 'green:';
  * The size budget for snapshots, out of the roughly 5 million characters that browsers allow. Each
  * step's newest snapshot is kept even if it exceeds the budget.
  */
-const MAX_LETTERS = 1_000_000;
+const MAX_CHARS = 1_000_000;
 
-const keyOf = ({ lab, stamp }: GreenVersion): string => `${GREEN}${lab} ${stamp}`;
+const keyOf = ({ lab, stamp }: PassingVersion): string => `${GREEN}${lab} ${stamp}`;
 
-function parseVersion(json = ''): GreenVersion | [] {
+function parseVersion(json = ''): PassingVersion | [] {
   try {
-    const version = JSON.parse(json) as GreenVersion;
+    const version = JSON.parse(json) as PassingVersion;
     const texts = [version.lab, version.stamp, ...version.steps, ...Object.values(version.files)];
     return texts.every((text) => typeof text === 'string') ? version : [];
   } catch {
@@ -29,7 +29,7 @@ function parseVersion(json = ''): GreenVersion | [] {
   }
 }
 
-export class GreenVersions {
+export class PassingVersions {
   readonly #storage: SafeStorage;
 
   constructor(storage: SafeStorage) {
@@ -37,7 +37,7 @@ export class GreenVersions {
   }
 
   /** Lists the snapshots for all labs, newest first. */
-  list(): GreenVersion[] {
+  list(): PassingVersion[] {
     return this.#storage
       .list(GREEN)
       .flatMap((name) => parseVersion(this.#storage.get(GREEN + name)))
@@ -45,11 +45,11 @@ export class GreenVersions {
   }
 
   /** Finds the newest snapshot that passed a step. */
-  find(lab: string, step: string): GreenVersion | undefined {
+  find(lab: string, step: string): PassingVersion | undefined {
     return this.list().find((one) => one.lab === lab && one.steps.includes(step));
   }
 
-  keep(version: GreenVersion): void {
+  keep(version: PassingVersion): void {
     const key = keyOf(version);
     const before = this.list().find((one) => keyOf(one) === key)?.steps ?? [];
     const steps = [...new Set([...before, ...version.steps])].toSorted();
@@ -59,17 +59,17 @@ export class GreenVersions {
     this.#makeRoom();
   }
 
-  forget(version: GreenVersion): void {
+  forget(version: PassingVersion): void {
     this.#storage.free(keyOf(version));
   }
 
   #makeRoom(): void {
     const covered = new Set<string>();
-    let letters = 0;
+    let chars = 0;
     for (const version of this.list()) {
       const steps = version.steps.map((step) => version.lab + step);
-      letters += Object.values(version.files).join('').length;
-      if (letters > MAX_LETTERS && steps.every((step) => covered.has(step))) this.forget(version);
+      chars += Object.values(version.files).join('').length;
+      if (chars > MAX_CHARS && steps.every((step) => covered.has(step))) this.forget(version);
       for (const step of steps) covered.add(step);
     }
   }

@@ -1,7 +1,7 @@
 /** The UI for playing one level: the cluster diagram, the controls, and the narration and hints. */
 import { button, html, moveFocus } from '../../../viewer/page/dom.ts';
 import { createLegend, Picture, type Offer } from '../../figures/page/picture.ts';
-import { isStill } from '../../figures/page/ring.ts';
+import { prefersReducedMotion } from '../../figures/page/ring.ts';
 import { countSteps, type Level } from '../level.ts';
 import { advise, type Advice } from '../run/advise.ts';
 import { readSolution } from '../run/game-link.ts';
@@ -20,7 +20,7 @@ import { findOpponent, type Programs } from '../run/opponents.ts';
 import { playGame, type Position } from '../run/play-game.ts';
 import { celebrate, createHint, createLabLink, createOutcome, createSteps } from './outcome.ts';
 
-export type Surroundings = {
+export type LevelContext = {
   readonly levels: readonly Level[];
   readonly programs: Programs;
   createLink(level: Level, game: Game): string;
@@ -29,13 +29,13 @@ export type Surroundings = {
 };
 
 /** The delay between the steps of a replay. */
-const WATCH_MS = 1000;
+const REPLAY_STEP_MS = 1000;
 
-export class Table {
+export class LevelView {
   readonly #element: HTMLElement;
-  readonly #around: Surroundings;
+  readonly #context: LevelContext;
   readonly #story = html('p', { class: 'story', 'aria-live': 'polite' });
-  readonly #next = button('Next', () => this.#goOn(), { class: 'next', 'data-key': 'next' });
+  readonly #next = button('Next', () => this.#advance(), { class: 'next', 'data-key': 'next' });
   readonly #back = button('Back', () => this.#goBack(), { 'data-key': 'back' });
   readonly #again = button('Start over', () => this.open(this.#level, NEW_GAME), {
     'data-key': 'again',
@@ -46,15 +46,15 @@ export class Table {
   #level!: Level;
   #game: Game = NEW_GAME;
   /** The game being replayed, or undefined if the player is in control. */
-  #watched: Game | undefined;
+  #replayed: Game | undefined;
   #isCorrect = false;
-  #isNudged = false;
+  #isHintRequested = false;
   #isPaused = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(element: HTMLElement, around: Surroundings) {
+  constructor(element: HTMLElement, context: LevelContext) {
     this.#element = element;
-    this.#around = around;
+    this.#context = context;
     this.#find('board').replaceChildren(this.#picture.element);
     const keys = { ArrowRight: this.#next, ArrowLeft: this.#back };
     for (const [key, one] of Object.entries(keys)) one.ariaKeyShortcuts = key;
@@ -71,11 +71,11 @@ export class Table {
 
   /** @param replay if set, replays `game` from the start. A replayed win isn't recorded */
   open(level: Level, game: Game, replay?: 'playing' | 'paused', isCorrect = false): void {
-    if (level !== this.#level) this.#isNudged = false;
+    if (level !== this.#level) this.#isHintRequested = false;
     [this.#level, this.#isCorrect] = [level, isCorrect];
-    this.#watched = replay && game;
+    this.#replayed = replay && game;
     this.#isPaused = replay === 'paused';
-    const number = this.#around.levels.indexOf(level) + 1;
+    const number = this.#context.levels.indexOf(level) + 1;
     const mistake = isCorrect ? 'This is the correct program, with the same moves.' : level.mistake;
     const goal = isCorrect ? 'See why the attack no longer works.' : level.goal;
     const texts = {
@@ -96,10 +96,10 @@ export class Table {
 
   /** The replay's next state, if there is one. */
   get #ahead(): Game | undefined {
-    return this.#watched && listStages(this.#watched).find(({ now }) => now > this.#game.now);
+    return this.#replayed && listStages(this.#replayed).find(({ now }) => now > this.#game.now);
   }
 
-  #goOn(): void {
+  #advance(): void {
     const ahead = this.#ahead;
     if (ahead) void this.#show(ahead, true);
     else this.#play(addRound(this.#game));
@@ -112,14 +112,14 @@ export class Table {
   }
 
   #play(game: Game): void {
-    this.#watched = undefined;
+    this.#replayed = undefined;
     void this.#show(game, true);
   }
 
   async #show(game: Game, isMoving: boolean): Promise<void> {
     clearTimeout(this.#timer);
     this.#game = game;
-    const opponent = findOpponent(this.#level, this.#around.programs, this.#isCorrect);
+    const opponent = findOpponent(this.#level, this.#context.programs, this.#isCorrect);
     const level = this.#level;
     const position = await playGame(opponent, game);
     const advice = await advise(level, opponent, game, position);
@@ -144,8 +144,9 @@ export class Table {
       moveFocus(
         focusable.map((one) => this.#element.querySelector<HTMLElement>(one)).find(Boolean),
       );
-    if (!this.#watched && !this.#isCorrect) this.#around.onChange(level, game);
-    if (this.#ahead && !this.#isPaused) this.#timer = setTimeout(() => this.#goOn(), WATCH_MS);
+    if (!this.#replayed && !this.#isCorrect) this.#context.onChange(level, game);
+    if (this.#ahead && !this.#isPaused)
+      this.#timer = setTimeout(() => this.#advance(), REPLAY_STEP_MS);
     this.#element.dataset['now'] = String(game.now);
   }
 
@@ -166,15 +167,15 @@ export class Table {
   /** Updates the progress checklist and the advice for the next move. */
   #guide(position: Position, advice: Advice): void {
     const { steps, solution } = this.#level;
-    const done = position.harm ? steps.length : countSteps(steps, position.happenings);
-    const isPlaying = !this.#watched && !position.harm && !this.#isCorrect;
-    const isAdvised = isPlaying && (this.#isNudged || steps[done]?.cue !== undefined);
+    const done = position.harm ? steps.length : countSteps(steps, position.gameEvents);
+    const isPlaying = !this.#replayed && !position.harm && !this.#isCorrect;
+    const isAdvised = isPlaying && (this.#isHintRequested || steps[done]?.cue !== undefined);
     const listed = this.#isCorrect || solution === undefined ? [] : steps;
     this.#find('progress').replaceChildren(...createSteps(listed, done, isAdvised));
     this.#element.querySelector('.cue')?.classList.remove('cue');
     const coach = this.#find('coach');
     const nudge = (): void => {
-      this.#isNudged = true;
+      this.#isHintRequested = true;
       this.#guide(position, advice);
       coach.focus();
     };
@@ -195,9 +196,9 @@ export class Table {
 
   #conclude(position: Position, isMoving: boolean): void {
     const [level, game, { harm }] = [this.#level, this.#game, position];
-    const { levels, programs, createLink } = this.#around;
-    const hasHeld = this.#isCorrect && this.#watched !== undefined && !this.#ahead;
-    const isOwn = !this.#watched;
+    const { levels, programs, createLink } = this.#context;
+    const hasHeld = this.#isCorrect && this.#replayed !== undefined && !this.#ahead;
+    const isOwn = !this.#replayed;
     const outcome = this.#find('outcome');
     const isOver = harm !== undefined || hasHeld;
     this.#element.classList.toggle('over', isOver);
@@ -219,13 +220,13 @@ export class Table {
     );
     if (!isMoving) return;
     outcome.focus({ preventScroll: true });
-    const behavior = isStill() ? 'instant' : 'smooth';
+    const behavior = prefersReducedMotion() ? 'instant' : 'smooth';
     setTimeout(() => {
       if (document.activeElement === outcome)
         outcome.scrollIntoView({ block: 'nearest', behavior });
-    }, WATCH_MS);
+    }, REPLAY_STEP_MS);
     if (!harm || !isOwn) return;
-    this.#around.onWin(level);
-    if (!isStill()) celebrate(this.#find('ring'));
+    this.#context.onWin(level);
+    if (!prefersReducedMotion()) celebrate(this.#find('ring'));
   }
 }

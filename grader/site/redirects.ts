@@ -22,7 +22,7 @@ const MOVED: Readonly<Record<string, string>> = {
 /**
  * Lists pairs of old and current URLs. Also registers the targets in `links`, so they get built.
  */
-export function findFormerAddresses(links: SiteLinks): [former: string, present: string][] {
+export function listRedirects(links: SiteLinks): [former: string, present: string][] {
   const { resolve } = links.of({});
   // A workspace leaves some of these files out, so there is nothing to redirect to.
   return Object.entries(MOVED)
@@ -34,7 +34,7 @@ export function findFormerAddresses(links: SiteLinks): [former: string, present:
  * Renders a redirect for a page that became a section of another page. Other moved pages are served
  * as copies instead, so that links to their anchors keep working.
  */
-export const renderForwarding = (address: string): string =>
+export const renderRedirect = (address: string): string =>
   html`<!doctype html>
     <html lang="en">
       <head>

@@ -1,12 +1,12 @@
 import type { NodeId } from '#harness';
 import { escapeControlChars } from '../engine/base/escape-control-chars.ts';
 import type { SourceLocation } from '../engine/loader/stack-mapper.ts';
-import type { NodeEnd } from './node-handle.ts';
+import type { NodeExit } from './node-handle.ts';
 
 /** Explains why a node exited unexpectedly, such as a disk error or an exception in its code. */
-export function describeEnd(
+export function describeExit(
   node: NodeId,
-  end: NodeEnd,
+  end: NodeExit,
   mapStack: (stack: string) => readonly SourceLocation[],
 ): string {
   if (end.type === 'killed') return `${node} was killed by another process (${end.signal}).`;

@@ -1,14 +1,20 @@
 /** Turns the steps and terminal commands in notes and assignments into links to site pages. */
 import type { SitePage } from './course.ts';
-import { copyToken, createFinished, editWords, isInside, replaceMatches } from './edit-tokens.ts';
+import {
+  copyToken,
+  createRawHtml,
+  editInlineTokens,
+  isInside,
+  replaceMatches,
+} from './edit-tokens.ts';
 import { linkGlossary } from './glossary-links.ts';
 import { html, type Html } from './html.ts';
 import type { Token } from './markdown.ts';
-import { findRecordedRun, namePlay, type PlayAddresses } from './play-addresses.ts';
-import { findLabPage, findStepAddress } from './step-address.ts';
+import { findRecordedRun, namePlay, type PlayUrls } from './play-urls.ts';
+import { findLabPage, findStepUrl } from './step-url.ts';
 
 /** The pages and figures that a terminal command can be linked to. */
-export type SitePlaces = { readonly pages: readonly SitePage[]; readonly plays: PlayAddresses };
+export type LinkTargets = { readonly pages: readonly SitePage[]; readonly plays: PlayUrls };
 
 const NEEDS_TERMINAL = html` <small class="terminal">needs a terminal</small>`;
 
@@ -29,24 +35,28 @@ export function findPlay(command: string): string | undefined {
 }
 
 /** Returns the URL of the page that is equivalent to a command, if there is one. */
-function findAddress(command: string, { pages, plays }: SitePlaces): string | undefined {
+function findCommandUrl(command: string, { pages, plays }: LinkTargets): string | undefined {
   const [, name, word = '', flags] = /^npm run (\S+) ?(\S*)( .*)?$/.exec(command) ?? [];
   if (name === 'play') return plays.get(findPlay(command) ?? '');
   if (name !== 'grade' || flags !== undefined) return undefined;
   const [, lab, step] = /^(lab\d)([a-z]\d?)?$/.exec(word) ?? [];
   const editor = findLabPage(pages, lab, 'editor');
-  return editor && step ? findStepAddress(pages, lab, step.toUpperCase()) : editor?.file;
+  return editor && step ? findStepUrl(pages, lab, step.toUpperCase()) : editor?.file;
 }
 
-const findRules = (command: string, { lab }: SitePage, { pages }: SitePlaces): string | undefined =>
+const findRules = (
+  command: string,
+  { lab }: SitePage,
+  { pages }: LinkTargets,
+): string | undefined =>
   command.startsWith('npm run explain') ? findLabPage(pages, lab?.id, 'rules')?.file : undefined;
 
 /** Links phrases such as "Now do A1" to their steps. */
-const linkSteps = (tokens: readonly Token[], { lab }: SitePage, { pages }: SitePlaces): Token[] =>
-  editWords(tokens, (word, before, text) => {
+const linkSteps = (tokens: readonly Token[], { lab }: SitePage, { pages }: LinkTargets): Token[] =>
+  editInlineTokens(tokens, (word, before, text) => {
     if (word.type !== 'text' || !isNowDo(text) || !isInside(before, 'strong')) return undefined;
     return replaceMatches(word, /(Now do )?\b((step )?[A-Z]\d|part [A-Z])\b/g, (match) => {
-      const href = findStepAddress(pages, lab?.id, match.split(' ').at(-1) ?? '');
+      const href = findStepUrl(pages, lab?.id, match.split(' ').at(-1) ?? '');
       return href === undefined ? undefined : html`<a href="${href}">${match}</a>`;
     });
   });
@@ -55,20 +65,20 @@ const linkSteps = (tokens: readonly Token[], { lab }: SitePage, { pages }: SiteP
  * Links inline commands to their equivalent pages. Labels a paragraph "needs a terminal" if one of
  * its commands has no such page, or if it asks the reader to edit a play's source file.
  */
-function linkCommands(tokens: readonly Token[], page: SitePage, places: SitePlaces): Token[] {
+function linkCommands(tokens: readonly Token[], page: SitePage, targets: LinkTargets): Token[] {
   const needTerminal = new Set<string>();
-  const linked = editWords(tokens, (word, _, text) => {
+  const linked = editInlineTokens(tokens, (word, _, text) => {
     if (word.type !== 'code_inline') return undefined;
-    const href = findAddress(word.content, places) ?? findRules(word.content, page, places);
+    const href = findCommandUrl(word.content, targets) ?? findRules(word.content, page, targets);
     if (href !== undefined)
-      return [createFinished(word, html`<a href="${href}"><code>${word.content}</code></a>`)];
+      return [createRawHtml(word, html`<a href="${href}"><code>${word.content}</code></a>`)];
     const isEdit = /\bplays\/\S+\.ts$/.test(word.content) && ASKS_FOR_EDIT.test(text.content);
     if (isEdit || /^npm run (?!notes$)\w/.test(word.content)) needTerminal.add(text.content);
     return undefined;
   });
   return linked.map((text) => {
     if (!text.children || !needTerminal.has(text.content)) return text;
-    return copyToken(text, { children: [...text.children, createFinished(text, NEEDS_TERMINAL)] });
+    return copyToken(text, { children: [...text.children, createRawHtml(text, NEEDS_TERMINAL)] });
   });
 }
 
@@ -83,7 +93,7 @@ function listFollowingPlays(tokens: readonly Token[], from: number): string[] {
   return runs.flatMap((run) => (run === undefined ? [] : namePlay(run)));
 }
 
-function renderWay(command: string, href: string): Html {
+function renderCommandLink(command: string, href: string): Html {
   const play = findPlay(command)?.split(' ')[1] ?? '';
   const words = command.startsWith('npm run play')
     ? `Watch the example run ${play}`
@@ -95,33 +105,33 @@ function renderWay(command: string, href: string): Html {
  * Removes each command block whose runs all appear as figures later in the section. Other command
  * blocks get links to the equivalent pages, or a "needs a terminal" label.
  */
-function replaceBlocks(tokens: readonly Token[], places: SitePlaces): Token[] {
+function replaceBlocks(tokens: readonly Token[], targets: LinkTargets): Token[] {
   return tokens.flatMap((token, index) => {
     if (!isCommandBlock(token)) return token;
     const lines = token.content.trim().split('\n');
     const following = listFollowingPlays(tokens, index);
     // A figure's caption already shows its command, which makes the block redundant.
     const isFollowing = (line: string): boolean =>
-      following.some((play) => places.plays.get(play) === (findAddress(line, places) ?? ''));
+      following.some((play) => targets.plays.get(play) === (findCommandUrl(line, targets) ?? ''));
     if (lines.every(isFollowing)) return [];
     const ways = lines.flatMap((line) => {
-      const href = findAddress(line, places);
-      return href === undefined ? [] : renderWay(line, href);
+      const href = findCommandUrl(line, targets);
+      return href === undefined ? [] : renderCommandLink(line, href);
     });
     const label =
       ways.length === lines.length
         ? html`<p class="ways">${ways} <span>Or, in a terminal:</span></p>`
         : html`<p class="ways">${NEEDS_TERMINAL}</p>`;
-    return [createFinished(token, label), token];
+    return [createRawHtml(token, label), token];
   });
 }
 
 /** Adapts a note or an assignment for readers without a terminal, and links glossary terms. */
-export function leadThroughSite(
+export function adaptForBrowser(
   tokens: readonly Token[],
   page: SitePage,
-  places: SitePlaces,
+  targets: LinkTargets,
 ): Token[] {
-  const linked = linkCommands(linkSteps(tokens, page, places), page, places);
-  return linkGlossary(replaceBlocks(linked, places), places.pages);
+  const linked = linkCommands(linkSteps(tokens, page, targets), page, targets);
+  return linkGlossary(replaceBlocks(linked, targets), targets.pages);
 }

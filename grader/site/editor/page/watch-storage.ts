@@ -1,12 +1,12 @@
 /** Shows whether the student's work is saved, and keeps it in sync across browser tabs. */
 import type { EditorLab } from '../editor-data.ts';
 import { KEY_PREFIX, type SafeStorage } from '../work/safe-storage.ts';
-import type { KeepReason, Work } from '../work/work.ts';
+import type { BackupReason, Work } from '../work/work.ts';
 import { find, html, openDialog } from './elements.ts';
 import { hideNotice, showNotice } from './notices.ts';
-import { createDifference } from './versions.ts';
+import { createDiff } from './versions.ts';
 
-export type Keeping = {
+export type StorageContext = {
   readonly lab: EditorLab;
   readonly storage: SafeStorage;
   readonly work: Work;
@@ -19,7 +19,7 @@ const PROBLEMS = {
   forbidden: 'This browser does not let the page store anything, so your work is not being saved.',
 } as const;
 
-const KEPT: Readonly<Record<KeepReason, string | undefined>> = {
+const BACKUP_MESSAGES: Readonly<Record<BackupReason, string | undefined>> = {
   tab: 'was changed in two tabs at the same time. The other version was saved',
   replaced: 'was replaced. Your previous version was saved',
   deleted: 'was deleted. A copy was saved',
@@ -28,7 +28,7 @@ const KEPT: Readonly<Record<KeepReason, string | undefined>> = {
   cut: undefined,
 };
 
-function showStorage({ storage, download, showVersions }: Keeping): void {
+function showStorage({ storage, download, showVersions }: StorageContext): void {
   const { problem } = storage;
   find('saved').textContent = problem ? 'Not saved' : 'Saved in this browser';
   find('saved').classList.toggle('red', problem !== undefined);
@@ -41,13 +41,13 @@ function showStorage({ storage, download, showVersions }: Keeping): void {
   });
 }
 
-function showChangedSkeletons({ lab, work }: Keeping): void {
+function showChangedSkeletons({ lab, work }: StorageContext): void {
   const changed = work.listChangedSkeletons(lab);
   if (changed.length === 0) return;
   const names = changed.map(({ path }) => path.split('/').at(-1)).join(', ');
   const differences = changed.flatMap(({ path, was, is }) => [
     html('h3', {}, path),
-    createDifference(was, is),
+    createDiff(was, is),
   ]);
   const advice = html('p', {}, 'If your code needs one of these changes, make it yourself.');
   showNotice('skeletons', {
@@ -57,17 +57,17 @@ function showChangedSkeletons({ lab, work }: Keeping): void {
   });
 }
 
-export function keepWorkSafe(keeping: Keeping): void {
-  const { storage, work, showVersions } = keeping;
-  storage.onWrite = () => showStorage(keeping);
-  work.onKeep = (path, reason) => {
-    if (KEPT[reason] === undefined) return;
-    const text = `${path.split('/').slice(2).join('/')} ${KEPT[reason]}.`;
+export function watchStorage(context: StorageContext): void {
+  const { storage, work, showVersions } = context;
+  storage.onWrite = () => showStorage(context);
+  work.onBackup = (path, reason) => {
+    if (BACKUP_MESSAGES[reason] === undefined) return;
+    const text = `${path.split('/').slice(2).join('/')} ${BACKUP_MESSAGES[reason]}.`;
     showNotice('kept', { text, buttons: { 'Earlier versions': showVersions } });
   };
-  showStorage(keeping);
+  showStorage(context);
   work.setAsideGiven();
-  showChangedSkeletons(keeping);
+  showChangedSkeletons(context);
   addEventListener('storage', ({ key, oldValue, newValue }) => {
     if (key === null) work.refresh();
     else if (key.startsWith(KEY_PREFIX))

@@ -26,7 +26,7 @@ export type Description = {
   readonly comment: string;
 };
 
-export type Answers = {
+export type QueryResults = {
   readonly problems: readonly TypeProblem[];
   readonly suggestions: readonly Suggestion[];
   readonly description: Description | undefined;
@@ -35,8 +35,8 @@ export type Answers = {
   readonly definition: Definition | undefined;
 };
 
-export type Question = {
-  readonly kind: keyof Answers;
+export type TypeQuery = {
+  readonly kind: keyof QueryResults;
   /** The current contents of all lab files. */
   readonly files: Files;
   readonly path: string;

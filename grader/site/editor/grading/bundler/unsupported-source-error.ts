@@ -1,2 +1,2 @@
 /** Thrown when the small bundler can't handle a program, so that esbuild is used instead. */
-export class BundlerDoubt extends Error {}
+export class UnsupportedSourceError extends Error {}

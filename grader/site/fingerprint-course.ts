@@ -29,4 +29,4 @@ function describeFolder(folder: string): string {
 }
 
 /** Returns a fingerprint of file modification times, for detecting when to rebuild the site. */
-export const describeCourseState = (): string => FOLDERS.map(describeFolder).join('\n');
+export const fingerprintCourse = (): string => FOLDERS.map(describeFolder).join('\n');

@@ -12,7 +12,7 @@ export const findLabPage = (
  * @param name a step such as `A1`, or a part such as `C` for that part's first step
  * @returns undefined if the site doesn't have this step
  */
-export function findStepAddress(
+export function findStepUrl(
   pages: readonly SitePage[],
   lab: string | undefined,
   name: string,
