@@ -16,6 +16,7 @@ import {
   type SavedAssignment,
   type SavedSuite,
 } from './ledger.ts';
+import { hasOtherPoints } from './released-points.ts';
 
 export type GradeItem = Pick<
   SavedAssignment,
@@ -66,7 +67,7 @@ export const isFromSuite = ({ column, result }: JournalLine): boolean =>
   result.scenarios.some(({ id }) => !BUILT_IN_IDS.has(id));
 
 /** Reconstructs what a ledger from before 1.5.0 didn't record, by reversing `suggestName`. */
-function inferAssignment(name: string, { entries }: Ledger, journal: Journal) {
+function inferAssignment(name: string, { entries, flags }: Ledger, journal: Journal) {
   const [latest] = entries
     .filter(({ gradeItems, resultKeys }) => (gradeItems ?? Object.keys(resultKeys)).includes(name))
     .toSorted((a, b) => b.lastRun - a.lastRun);
@@ -78,7 +79,11 @@ function inferAssignment(name: string, { entries }: Ledger, journal: Journal) {
   const pieces = /-([a-e]\d?(?:\+[a-e]\d?)*)$/.exec(name)?.[1]?.split('+') ?? [''];
   const target =
     isScenario || TARGET_NAME.test(name) ? name : pieces.map((id) => lab + id).join('+');
-  const hasSuite = target !== name || (line !== undefined && isFromSuite(line));
+  const hasSuite =
+    target !== name ||
+    (line !== undefined && isFromSuite(line)) ||
+    // Flags have been recorded since 1.3.0.
+    (flags?.[name] !== undefined && hasOtherPoints(name, journal.lines));
   return { lab, target, suite: hasSuite ? {} : undefined };
 }
 

@@ -8,6 +8,7 @@ import { displayPath } from '../paths.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
 import { describeSuiteFailure } from './suite-mistakes.ts';
 import { openSuiteAuditor, openSuitePool, type CustomSuite } from './load-suite.ts';
+import { findUntrackedInputs } from './outside-inputs.ts';
 import { findReferenceEntry } from './references.ts';
 import type { SuiteEntry } from './suite.ts';
 import { findRepeatedIds } from './suite-warnings.ts';
@@ -66,10 +67,12 @@ export async function precheckSuite(
   const { lab, folder } = suite;
   const only = chooseEntries(suite, options).map(({ id }) => id);
   const entry = findReferenceEntry(suite);
-  const repeats = findRepeatedIds(suite).map((warning) => `! ${warning}`);
-  if (only.length === 0) return repeats;
+  const warnings = [...findRepeatedIds(suite), ...(await findUntrackedInputs(suite))].map(
+    (warning) => `! ${warning}`,
+  );
+  if (only.length === 0) return warnings;
   if (entry === undefined)
-    return [...repeats, "! The suite wasn't checked, because its reference program is missing."];
+    return [...warnings, "! The suite wasn't checked, because its reference program is missing."];
   rejectIfAny([...(await findNondeterministic(suite, options)).values()]);
   const { seeds, salt, seedKey, jobs, rejectsBroken } = options;
   const pool = openSuitePool(suite, jobs);
@@ -79,16 +82,16 @@ export async function precheckSuite(
   if (buildErrors) {
     const problem = `The suite's reference program doesn't build: ${buildErrors.join(' ')}`;
     if (rejectsBroken) rejectIfAny([problem]);
-    return [...repeats, `! ${problem}`];
+    return [...warnings, `! ${problem}`];
   }
   const describe = (row: GradedScenario): string => describeSuiteFailure(folder, row);
   const failed = rows.filter(({ verdict }) => verdict !== 'pass');
   const isFatal = ({ verdict, failure }: GradedScenario): boolean =>
     failure?.isSuiteError ?? (rejectsBroken === true && verdict === 'broken');
   rejectIfAny(failed.filter(isFatal).map(describe));
-  if (failed.length === 0) return repeats;
+  if (failed.length === 0) return warnings;
   return [
-    ...repeats,
+    ...warnings,
     ...failed.map((row) => `! The reference program doesn't pass ${row.id}. ${describe(row)}`),
     `  For details, run: npm run suite check ${quoteForShell(displayPath(folder) || '.')}`,
   ];

@@ -8,6 +8,7 @@ import { BundleError } from '../loader/bundle-submission.ts';
 import { readSubmission, type Program, type Submission } from '../programs/submission.ts';
 import { findSourceLine } from './find-source-line.ts';
 import type { CustomSuite } from './custom-suite.ts';
+import { listOutsideInputs } from './outside-inputs.ts';
 import { findReferenceEntry } from './references.ts';
 import { rewriteSuite } from './rewrite-suite.ts';
 import { runSeed } from './run-seed.ts';
@@ -36,6 +37,9 @@ type Comparison = { readonly differs: boolean; readonly inputs: readonly string[
 
 const listInputs = ({ sightings = [] }: ScenarioResult): string[] =>
   sightings.map(({ place }) => place);
+
+const repeatSeeds = (seeds: readonly Seed[]): Seed[] =>
+  Array.from({ length: Math.ceil(MIN_COMPARISONS / seeds.length) }, () => seeds).flat();
 
 /** Whether a failure turned out differently when its own worker repeated it. */
 const isUnstable = ({ nondeterministic, run }: TracedRun): boolean =>
@@ -78,8 +82,7 @@ export class SuiteAuditor {
 
   /** Returns an error message if a scenario's runs differ with the reference program. */
   async findNondeterminism(id: string, seeds: readonly Seed[]): Promise<string | undefined> {
-    const rounds = Math.ceil(MIN_COMPARISONS / seeds.length);
-    const repeated = Array.from({ length: rounds }, () => seeds).flat();
+    const repeated = repeatSeeds(seeds);
     const { differs, inputs } = await this.#compareReference(id, repeated, MAX_EVENTS.routine);
     if (differs) return this.#describe(id, inputs);
     // The second seed shows whether the first has left anything behind.
@@ -91,33 +94,72 @@ export class SuiteAuditor {
   }
 
   /**
-   * Changes a failure to `broken` (not graded) if the suite caused it. Runs that differ aren't
-   * enough, or a program could escape a bad grade by being nondeterministic itself.
+   * Changes a result to `broken` (not graded) if the suite may have made it a matter of luck. Runs
+   * that differ aren't enough, or a nondeterministic program could escape a bad grade.
    */
   async review(
     row: GradedScenario,
     program: Program,
     seeds: readonly Seed[],
   ): Promise<GradedScenario> {
-    const { id, verdict, failure } = row;
-    if (verdict === 'pass' || verdict === 'not-started' || verdict === 'broken') return row;
+    const { id, verdict } = row;
+    if (verdict === 'not-started' || verdict === 'broken') return row;
     const located = locateSuiteError(row, this.#suite);
     const isBuiltIn = this.#suite.entries.some((entry) => entry.id === id && entry.isBuiltIn);
     if (isBuiltIn || located.verdict === 'broken') return located;
-    // A hang or a missed coverage condition has no single run that we could repeat.
-    const text =
-      failure?.trace && !failure.isFromDiagnosticRerun
-        ? ((await this.#findCause(id, failure.trace, program, seeds.slice(0, row.seeds.ran))) ??
-          (await this.#findState(id, failure.trace, program, seeds)))
-        : await this.findNondeterminism(id, seeds);
+    const text = await (verdict === 'pass'
+      ? this.#auditPass(id, program, seeds.slice(0, row.seeds.ran))
+      : this.#auditFailure(row, program, seeds));
     if (text === undefined) return row;
-    return { ...row, verdict: 'broken', failure: { text, places: [], isSuiteError: true } };
+    return {
+      ...row,
+      score: 0,
+      verdict: 'broken',
+      failure: { text, places: [], isSuiteError: true },
+    };
   }
 
   end(): void {
     this.#plain.end();
     this.#skewed.end();
     this.#state.end();
+  }
+
+  async #auditFailure(
+    { id, failure, seeds: { ran } }: GradedScenario,
+    program: Program,
+    seeds: readonly Seed[],
+  ): Promise<string | undefined> {
+    // A hang or a missed coverage condition has no single run that we could repeat.
+    if (!failure?.trace || failure.isFromDiagnosticRerun) return this.findNondeterminism(id, seeds);
+    return (
+      (await this.#findCause(id, failure.trace, program, seeds.slice(0, ran))) ??
+      this.#findState(id, failure.trace, program, seeds)
+    );
+  }
+
+  /** Repeats the passing seeds, but only if the suite's code has a way to vary. */
+  async #auditPass(
+    id: string,
+    program: Program,
+    seeds: readonly Seed[],
+  ): Promise<string | undefined> {
+    if ((await listOutsideInputs(this.#suite)).length === 0) return undefined;
+    let events = 0;
+    for (const seed of repeatSeeds(seeds)) {
+      const result = await this.#runSkewed(program, id, seed);
+      if (!result?.passed) return this.#describe(id, result ? listInputs(result) : []);
+      events += result.events;
+      if (events >= MAX_EVENTS.routine) break;
+    }
+    return undefined;
+  }
+
+  /** If the suite can't run with the skewed globals, an ordinary repetition still tests it. */
+  async #runSkewed(program: Program, id: string, seed: Seed): Promise<ScenarioResult | undefined> {
+    return (
+      (await runSeed(this.#skewed, program, id, seed)) ?? runSeed(this.#plain, program, id, seed)
+    );
   }
 
   async #findState(
@@ -142,14 +184,13 @@ export class SuiteAuditor {
     const own = await this.#repeatFailure(id, trace, program);
     if (!own.differs) return undefined;
     const divergence = trace.nondeterministic?.divergence;
-    if (divergence && isScenarioChoice(divergence)) return this.#describe(id, own.inputs);
+    const canVary = own.inputs.length > 0 || (await listOutsideInputs(this.#suite)).length > 0;
+    if (canVary || (divergence && isScenarioChoice(divergence)))
+      return this.#describe(id, own.inputs);
     const { number, seed } = trace;
     const suspect = Array.from({ length: SUSPECT_COMPARISONS }, () => ({ number, seed }));
     const reference = await this.#compareReference(id, [...suspect, ...seeds], MAX_EVENTS.suspect);
-    if (reference.differs) return this.#describe(id, [...reference.inputs, ...own.inputs]);
-    // The reference says nothing about a branch of the scenario that only this program reaches.
-    const untested = own.inputs.filter((stack) => !reference.inputs.includes(stack));
-    return untested.length > 0 ? this.#describe(id, untested) : undefined;
+    return reference.differs ? this.#describe(id, reference.inputs) : undefined;
   }
 
   async #repeatFailure(id: string, trace: TracedRun, program: Program): Promise<Comparison> {
@@ -157,7 +198,7 @@ export class SuiteAuditor {
     const inputs: string[] = [];
     let differs = isUnstable(trace);
     for (let i = 0; i < MIN_COMPARISONS && i * run.events < MAX_EVENTS.routine; i++) {
-      const result = await runSeed(this.#skewed, program, id, { number, seed });
+      const result = await this.#runSkewed(program, id, { number, seed });
       if (!result) break;
       inputs.push(...listInputs(result));
       const again = result.failures[0]?.run;
@@ -177,8 +218,11 @@ export class SuiteAuditor {
     let events = 0;
     for (const seed of seeds) {
       if (!program || events >= maxEvents) break;
-      const pools = [this.#plain, this.#skewed, this.#skewed];
-      const outcomes = await Promise.all(pools.map((pool) => runSeed(pool, program, id, seed)));
+      const outcomes = await Promise.all([
+        runSeed(this.#plain, program, id, seed),
+        this.#runSkewed(program, id, seed),
+        this.#runSkewed(program, id, seed),
+      ]);
       const results = outcomes.filter((result) => result !== undefined);
       inputs.push(...results.flatMap(listInputs));
       const variants = new Set(results.map(({ digests, passed }) => `${digests} ${passed}`));
@@ -186,7 +230,7 @@ export class SuiteAuditor {
         ({ failures: [first] }) => first && isUnstable(first),
       );
       if (variants.size > 1 || hasUnstableFailure) return { differs: true, inputs };
-      events += results.length < pools.length ? Infinity : (results[0]?.events ?? 0);
+      events += results.length < outcomes.length ? Infinity : (results[0]?.events ?? 0);
     }
     return { differs: false, inputs };
   }
@@ -197,13 +241,17 @@ export class SuiteAuditor {
     return read instanceof BundleError ? undefined : read;
   }
 
-  #describe(id: string, inputs: readonly string[]): string {
+  async #describe(id: string, inputs: readonly string[]): Promise<string> {
     const { folder } = this.#suite;
+    const file = `scenarios/${id}.ts`;
     const source = findSourceLine([...new Set(inputs)].join('\n'), folder);
-    const place = source ? formatPlace(folder, source.file, source.line) : `scenarios/${id}.ts`;
+    const place = source ? formatPlace(folder, source.file, source.line) : file;
+    const listed = await listOutsideInputs(this.#suite);
+    const input = listed.find((one) => one.place.startsWith(file)) ?? listed[0];
+    const suspect = input ? `${input.name} at ${input.place}` : 'Math.random, the real clock';
     const advice = source
       ? 'This line reads Math.random or the real clock. Use story.dice and story.now().'
-      : 'Look for Math.random, the real clock, or state that is kept outside run().';
+      : `Look for ${suspect}, or state that is kept outside run().`;
     return (
       `${place}: the suite's scenario ${id} is nondeterministic: one seed gave two different ` +
       `runs. ${advice}`

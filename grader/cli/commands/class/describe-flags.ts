@@ -48,6 +48,27 @@ export function describeFlagChanges(typed: Flags<'class'>, now: Cells, item?: Gr
   ];
 }
 
+/** Lists the flags that affect scores, aren't reused, and were passed last time but not now. */
+export const listOmittedFlags = (typed: Flags<'class'>, item?: GradeItem): string[] =>
+  (['seeds', 'base'] as const)
+    .filter((flag) => item?.flags?.[flag] && typed[flag] === undefined)
+    .map((flag) => showFlag(flag, item?.flags?.[flag]));
+
+/** Asks for review if a new suite may have been meant as a correction of an earlier one. */
+export const askAboutLookalikes = ({ query, item }: ItemMatch, table: KnownTable): string[] =>
+  table.items
+    .filter(
+      ({ lab, name }) =>
+        !item && query.column === undefined && lab === query.lab && name === query.name,
+    )
+    .filter(({ suite }) => suite?.scenarios?.some((id) => query.suite?.scenarios.includes(id)))
+    .map(
+      (other) =>
+        `? This suite resembles that of ${quote(other.column ?? other.name)}, whose scores are ` +
+        'unchanged. If it should replace that suite, copy it over the earlier folder, delete the ' +
+        `new column, and rerun with ${showSuite(other.suite, table)}.`,
+    );
+
 export function describeSuiteChanges(
   { suites }: Flags<'class'>,
   now: SavedSuite | undefined,

@@ -68,8 +68,7 @@ function findBySuite(
   const isEditedVersion = (item: GradeItem): boolean => {
     const { scenarios = [] } = item.suite ?? {};
     if (column !== undefined && isInGradebook(item, table)) return false;
-    if (isSuiteGone(item, table)) return scenarios.some((id) => typed.scenarios.includes(id));
-    return item.name === name && scenarios.join() === typed.scenarios.join();
+    return isSuiteGone(item, table) && scenarios.some((id) => typed.scenarios.includes(id));
   };
   // While the original exists, a copy with its own `--column` is a second assignment.
   const others = items.filter((item) => column === undefined || isSuiteGone(item, table));

@@ -40,10 +40,12 @@ import {
   type KnownTable,
 } from './find-grade-item.ts';
 import {
+  askAboutLookalikes,
   describeFlagChanges,
   describeFlags,
   describeSiblings,
   describeSuiteChanges,
+  listOmittedFlags,
   showSuite,
 } from './describe-flags.ts';
 import { assertPieces, readColumn, readSettings, readTargets } from './read-class-args.ts';
@@ -176,6 +178,18 @@ const LEGACY_SEEDS =
   "This column keeps its seeds from before version 1.5.0, which students can't replay. To change " +
   'that, regrade it with a new --salt.';
 
+const UNKNOWN_SEEDS =
+  'This table has no ledger. If its grades are from before version 1.5.0, the same salt now ' +
+  'selects different seeds. To give everyone the same seeds, regrade every download.';
+
+function describeSeeds(
+  { salt, seedKey }: GradeSettings,
+  { ledger, journal }: SavedTable,
+): string[] {
+  if (seedKey) return [LEGACY_SEEDS];
+  return salt && !ledger && journal.lines.length > 0 ? [UNKNOWN_SEEDS] : [];
+}
+
 /** Version 1.5.0 changed how a salt selects seeds. A column must not switch in mid-term. */
 function keepLegacySeeds(settings: GradeSettings, item: GradeItem | undefined): GradeSettings {
   const { salt, ...others } = settings;
@@ -183,6 +197,11 @@ function keepLegacySeeds(settings: GradeSettings, item: GradeItem | undefined): 
   const legacySalt = item.aliases ? item.legacySalt : (item.flags ?? settings).salt;
   return salt === legacySalt ? { ...others, seedKey: salt } : settings;
 }
+
+const listDoubts = (matches: readonly ItemMatch[], typed: Flags<'class'>, table: KnownTable) => ({
+  questions: matches.flatMap((match) => askAboutLookalikes(match, table)),
+  omittedFlags: [...new Set(matches.flatMap(({ previous }) => listOmittedFlags(typed, previous)))],
+});
 
 /** Resolves the assignment of each column that the command asks for. @throws UsageError */
 export async function recallAssignments(
@@ -210,10 +229,8 @@ export async function recallAssignments(
     matches.map(({ target }) => resolveAssignment(target, typed, typedSuite, defaults)),
   );
   const { suite, settings: resolved } = assignments[0] ?? {};
-  await assertPieces(
-    matches.map(({ target }) => target),
-    suite,
-  );
+  const asked = matches.map(({ target }) => target);
+  await assertPieces(asked, suite);
   const flags = { ...resolved, ...(title !== undefined && { column: title }) };
   const settings = keepLegacySeeds(readSettings(flags), previous);
   if (suite && settings.only !== undefined) assertScenarioExists(suite.lab, settings.only);
@@ -224,12 +241,13 @@ export async function recallAssignments(
   const targets = matches.map((match) => nameColumn(match, title, suite, table));
   const remarks = [
     ...skipped,
-    ...(settings.seedKey ? [LEGACY_SEEDS] : []),
+    ...describeSeeds(settings, saved),
     ...(previous ? describeSuiteChanges(typed, savedSuite, previous, table) : []),
     ...describeFlagChanges(typed, savedFlags, previous),
     ...new Set(matches.flatMap((match) => describeSiblings(match, savedSuite, table))),
   ];
-  return { targets, suite, settings, course, version, column, remarks, savedSuite, savedFlags };
+  const notices = { remarks, ...listDoubts(matches, typed, table) };
+  return { targets, suite, settings, course, version, column, notices, savedSuite, savedFlags };
 }
 
 export type RecalledAssignments = Awaited<ReturnType<typeof recallAssignments>>;

@@ -206,5 +206,60 @@ test('a suite that reads files itself is always regraded, and needs review', asy
   fs.appendFileSync(`${top}/a/tests/scenarios/large.ts`, "export { readFileSync } from 'node:fs';");
   await run(SUITE);
   const { code, said } = await run(SUITE);
-  expect([code, said]).toEqual([1, expect.stringMatching(/imports node:fs[^]*1 new grade/)]);
+  expect([code, said]).toEqual([
+    1,
+    expect.stringMatching(/inputs can't be detected[^]*1 new grade/),
+  ]);
+});
+
+test.each([{ seeds: 9 }, { base: 'solution' }])(
+  'omitting %o needs review if a score changes',
+  async (flags) => {
+    const { run } = startTerm();
+    const runTasks = (tasks, onEnd) =>
+      gradeWithStubSuite(tasks, (task, result) => onEnd(task, { ...result, score: 7 }));
+    await run({ ...flags, runTasks });
+    expect(await run()).toMatchObject({ code: 1, said: expect.stringContaining('omitted --') });
+    expect((await run()).code).toBe(0);
+  },
+);
+
+test("a suite with the same folder name and scenario IDs doesn't overwrite the first", async () => {
+  const { top, run } = startTerm(stubSuite('b/tests', 'lab1', 2));
+  await run(SUITE);
+  const table = { tests: '101,', 'lab1-tests': '201,' };
+  expect(await run({ suites: 'b/tests' })).toMatchObject({ code: 1, table });
+  // The advice for a suite that was meant as a replacement.
+  writeFiles(top, {
+    ...stubSuite('a/tests', 'lab1', 2),
+    'grades.csv': 'Login,One,Two,tests (of 100),remarks\nada,,,101,\nbo,,,,\n',
+  });
+  const replaced = await run(SUITE);
+  expect([replaced.code, replaced.table]).toEqual([0, { tests: '201,' }]);
+});
+
+test.each([
+  ['the built-in tests', 33, 3, 'accepted'],
+  ['a suite that dropped a scenario', 32, 3, 'was graded with a suite'],
+  ['a suite that moved points', 33, 4, 'was graded with a suite'],
+])('an old column named lab1 is recognized as using %s', async (_, length, score, expected) => {
+  const { run, downgrade } = startTerm();
+  const failed = Array.from({ length: length - 1 }, () => ({
+    id: '1a-swarm',
+    verdict: 'fail',
+    score: 0,
+  }));
+  const scenarios = [{ id: '1a-first-call', verdict: 'pass', score }, ...failed];
+  const runTasks = (tasks, onEnd) =>
+    gradeWithStubSuite(tasks, (task, result) => onEnd(task, { ...result, scenarios }));
+  await run({ column: 'One', runTasks });
+  downgrade();
+  expect(await run(LATE).then(() => 'accepted', String)).toContain(expected);
+});
+
+test('a salted table without a ledger is told that its seeds may differ', async () => {
+  const { top, run } = startTerm();
+  expect((await run({ salt: 'old' })).said).not.toContain('different seeds');
+  fs.rmSync(`${top}/grades.ledger.json`);
+  expect((await run({ ...LATE, salt: 'old' })).said).toContain('different seeds');
 });

@@ -36,7 +36,7 @@ function submit(term, { lab, download, student, points }) {
   term[lab].uploads.push({ student, points, download, time: term.clock });
 }
 
-function expectModel(term, { rows, code, said }) {
+function expectModel(term, { rows, code, said }, hasForgottenFlag) {
   const cell = (lab, student) =>
     `${term[lab].manual[student] ?? term[lab].grades[student]?.score ?? ''}`;
   expect(rows).toEqual(STUDENTS.map((one) => [one, cell('lab1', one), cell('lab3', one)]));
@@ -50,7 +50,7 @@ function expectModel(term, { rows, code, said }) {
     students.split(', ').map((student) => `${download} ${student}`),
   );
   expect(new Set(named)).toEqual(new Set(outdated));
-  expect(code, said).toBe(outdated.length > 0 ? 1 : 0);
+  expect(code, said).toBe(outdated.length > 0 || hasForgottenFlag ? 1 : 0);
   term.seen.add(`exit ${code}`);
 }
 
@@ -101,7 +101,8 @@ const ACTIONS = {
     }
     const revision = folder ? model.revision : 0;
     const version = `${revision} ${seeds}`;
-    model.lastRun = { folder, version };
+    const earlier = Object.values(model.grades).filter(({ student }) => !model.manual[student]);
+    model.lastRun = { folder, version, seeds };
     for (const upload of model.uploads.filter((one) => one.download === download))
       if (upload.time >= (model.grades[upload.student]?.time ?? 0))
         model.grades[upload.student] = {
@@ -110,7 +111,8 @@ const ACTIONS = {
           score: upload.points + 100 * revision,
         };
     const result = await run;
-    expectModel(term, result);
+    const isChanged = earlier.some(({ student, score }) => model.grades[student].score !== score);
+    expectModel(term, result, isChanged && lastRun.seeds && !seeds);
     expect(result.said.includes('Reusing --suites')).toBe(tests === 'omitted' && revision > 0);
   },
 };

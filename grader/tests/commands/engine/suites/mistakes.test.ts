@@ -8,6 +8,7 @@ import type { ScenarioResult } from '../../../../engine/host/protocol.ts';
 import { checkSuite, loadSuiteMutants } from '../../../../engine/suites/check-suite.ts';
 import { loadSuite, openSuitePool } from '../../../../engine/suites/load-suite.ts';
 import { findNondeterministic, precheckSuite } from '../../../../engine/suites/precheck-suite.ts';
+import { scanForInputs } from '../../../../engine/suites/outside-inputs.ts';
 import { SuiteAuditor } from '../../../../engine/suites/suite-auditor.ts';
 import { GraderFault } from '../../../../engine/faults/grader-fault.ts';
 import { LABS } from '../../../../labs/index.ts';
@@ -18,7 +19,7 @@ const START =
   `const { check, state } = await import('../helper.ts'); story.addGivenBank(); ` +
   "story.addClients(['c1']); await check(story);";
 const HELPER = `import { ok as verify } from 'node:assert';
-  export const state = { runs: 0, isUsed: false, amount: process.pid };
+  export const state = { runs: 0, isUsed: false };
   const read = async (story) => verify(await story.balance('c1'));
   export async function check(story) { await read(story); }`;
 const MUTANT = `import { RpcClient } from '#course/solutions/lab1-rpc/client.ts';
@@ -35,7 +36,11 @@ function load(bodies: Record<string, string>, manifest = {}) {
     id,
     `${START + body} }, steps: ['A1'], end() {`,
   ]);
-  const files = { 'helper.ts': HELPER, 'mutants/one-try.ts': MUTANT };
+  const files = {
+    'helper.ts': HELPER,
+    'loaded.ts': 'export const amount = process.pid;',
+    'mutants/one-try.ts': MUTANT,
+  };
   return loadSuite(
     writeTestSuite(
       'lab1',
@@ -53,7 +58,7 @@ test('the quick check finds rare and slow nondeterminism, but not a harmless clo
     year: "await story.deposit('c1', new Date().getFullYear());",
     counter: 'if (++state.runs % 20 === 0) await check(story);',
     flag: 'assert(!state.isUsed); state.isUsed = true;',
-    loaded: "await story.deposit('c1', state.amount);",
+    loaded: "await story.deposit('c1', (await import('../loaded.ts')).amount);",
   };
   const harmless = 'const t = Date.now(); assert(Math.abs(Date.now() - t) < 1e9);';
   const problems = await findNondeterministic(await load({ ...unstable, harmless }));
@@ -111,14 +116,8 @@ test('nondeterminism stops a command, and a failing reference is a warning', asy
   expect((await precheckSuite(suite, { only: 'typo' }))[0]).toMatch(/^! .*typo.ts:5/);
 });
 
-test("a suite's nondeterminism withholds the grade, and a program's doesn't", async () => {
-  const bodies = {
-    flag: 'assert(!state.isUsed); state.isUsed = true;',
-    year: `assert(new Date().getFullYear() > ${new Date().getFullYear()});`,
-    branch: `${LOSE} if (!r.value) await story.deposit('c1', ++state.runs); assert(r.value);`,
-    fair: `${LOSE} assert(r.value, String(Date.now()));`,
-    accused: `${LOSE} assert(r.value, String(Date.now()));`,
-  };
+/** Grades the mutant, which is reported as nondeterministic in the scenario `accused`. */
+async function gradeMutant(bodies: Record<string, string>) {
   const suite = await load(bodies, { seeds: { story: 4 } });
   const pool = openSuitePool(suite, 1);
   onTestFinished(() => pool.workers.end());
@@ -136,9 +135,40 @@ test("a suite's nondeterminism withholds the grade, and a program's doesn't", as
   };
   await loadSuiteMutants(suite);
   const { rows } = await finishGrade(grade(options, { ...pool, runner: { jobs: 1, run } }));
-  expect(
-    rows.map(({ verdict, failure }) => (failure?.isSuiteError ? `suite ${verdict}` : verdict)),
-  ).toEqual(['suite broken', 'suite broken', 'suite broken', 'fail', 'nondeterministic']);
+  return rows.map(({ verdict, failure }) => (failure?.isSuiteError ? `suite ${verdict}` : verdict));
+}
+
+test("a suite's state withholds the grade, and a program's nondeterminism doesn't", async () => {
+  const verdicts = await gradeMutant({
+    flag: 'assert(!state.isUsed); state.isUsed = true;',
+    branch: `${LOSE} if (!r.value) await story.deposit('c1', ++state.runs); assert(r.value);`,
+    accused: `${LOSE} assert(r.value);`,
+  });
+  expect(verdicts).toEqual(['suite broken', 'suite broken', 'nondeterministic']);
+});
+
+test('if a suite has an unseeded input, only results that repeat count', async () => {
+  const verdicts = await gradeMutant({
+    year: `assert(new Date().getFullYear() > ${new Date().getFullYear()});`,
+    lucky: `${LOSE} assert(r.value || new Date().getFullYear() === ${new Date().getFullYear()});`,
+    accused: `${LOSE} assert(r.value, String(performance.now()));`,
+    fair: `${LOSE} assert(r.value, String(Date.now()));`,
+    harmless: 'assert(Date.now() > 0);',
+  });
+  expect(verdicts).toEqual(['suite broken', 'suite broken', 'suite broken', 'fail', 'pass']);
+});
+
+test.each([
+  ['a.ts', 'const n = process.env.POINTS;', 'process.env', true],
+  ['a.ts', 'const { env } = process;', 'process', true],
+  ['a.ts', "const fs = await import('fs/promises');", 'fs/promises', true],
+  ['lab.ts', 'const isLate = new Date() > due;', 'new Date', true],
+  ['a.ts', "f('http://a', globalThis.crypto.randomUUID());", 'crypto.randomUUID', false],
+  ['a.ts', 'import { randomInt } from "node:crypto";', 'node:crypto', false],
+  ['node_modules/a/a.js', 'process.env.NODE_ENV', 'process.env', false],
+])('%s has an outside input in: %s', (file, code, name, isUntracked) => {
+  const source = `/* Don't use\r\nprocess.env. */ n = Math.min(1); // Math.random()\r\n${code}`;
+  expect(scanForInputs(file, source)).toEqual([{ name, place: `${file}:3`, isUntracked }]);
 });
 
 test('a check warns about each test that cannot fail or cannot grade', async () => {

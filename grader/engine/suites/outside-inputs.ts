@@ -1,0 +1,68 @@
+/** Finds the places where a suite's code can read something other than its seed and its files. */
+import path from 'node:path';
+import { packageFolder } from '../paths.ts';
+import type { CustomSuite } from './custom-suite.ts';
+import { readSuiteFiles } from './suite-files.ts';
+
+export type OutsideInput = {
+  /** As written in the code, such as `Math.random` or `node:fs`. */
+  readonly name: string;
+  /** The file and line, relative to the suite's folder. */
+  readonly place: string;
+  /** Whether it can change the tests between two commands, which repeating a run can't detect. */
+  readonly isUntracked: boolean;
+};
+
+const MODULE = '(?:node:)?(?:fs(?:/promises)?|child_process|crypto|os|perf_hooks|process)';
+const INPUT = new RegExp(
+  [
+    String.raw`\b(?:Math\.random|new Date|Date\.now|(?:performance|crypto|process)\.\w+)\b`,
+    String.raw`(?<==\s?)(?:Math|Date|performance|crypto|process)(?![\w.(])`,
+    String.raw`(?<=\b(?:from|import|require)[\s(]*['"])${MODULE}(?=['"])`,
+  ].join('|'),
+  'g',
+);
+const UNTRACKED = /^(node:)?(fs|child_process|process$|process\.(env|argv)$)/;
+const STRING_OR_COMMENT = /(['"`])(?:\\.|(?!\1)[^\\\n])*\1|\/\/.*|\/\*[^]*?\*\//g;
+
+const removeComments = (source: string): string =>
+  source.replace(STRING_OR_COMMENT, (text, quote) => (quote ? text : text.replace(/.+/g, '')));
+
+export function scanForInputs(file: string, source: string): OutsideInput[] {
+  if (!/\.[cm]?[jt]sx?$/.test(file)) return [];
+  const isOwn = !file.split('/').includes('node_modules');
+  const lines = removeComments(source).split('\n');
+  return lines.flatMap((line, i) =>
+    [...line.matchAll(INPUT)].map(([name]) => ({
+      name,
+      place: `${file}:${i + 1}`,
+      // The manifest runs once per command, and it selects the scenarios and their points.
+      isUntracked: isOwn && (file === 'lab.ts' || UNTRACKED.test(name)),
+    })),
+  );
+}
+
+const scans = new WeakMap<CustomSuite, Promise<OutsideInput[]>>();
+
+/** Searches the source text, so an input that it lists may never be read, or may be harmless. */
+export function listOutsideInputs(suite: CustomSuite): Promise<OutsideInput[]> {
+  // As in a host, the suite can import any package that the course has installed.
+  const nodePaths = [path.dirname(packageFolder('zod'))];
+  const scan =
+    scans.get(suite) ??
+    readSuiteFiles(suite, { nodePaths }).then((files) =>
+      [...files].flatMap(([file, bytes]) => scanForInputs(file, bytes.toString())),
+    );
+  scans.set(suite, scan);
+  return scan;
+}
+
+/** Returns one warning if the suite's files alone may not determine its tests. */
+export async function findUntrackedInputs(suite: CustomSuite): Promise<string[]> {
+  const input = (await listOutsideInputs(suite)).find(({ isUntracked }) => isUntracked);
+  if (!input) return [];
+  return [
+    `${input.place}: the suite uses ${input.name}, so its tests can change without notice. ` +
+      'Put the data in a file, and load it with import.',
+  ];
+}
