@@ -2,20 +2,20 @@ import { shorten, type Plain, type TimelineLabels, type TraceEvent } from '#harn
 import { clipText } from '../../labs/harness/timeline/text.ts';
 import type { CardLine, Chip } from './lab-view.ts';
 
-/** Something that the application asked of a node, and what it was told. */
+/** An application call to a node, with its result once it has returned. */
 type Call = { readonly call: number; readonly text: string; readonly answer?: string };
-/** The calls of one node, the oldest first. */
+/** A node's recent calls, oldest first. */
 export type Calls = readonly Call[];
 
-/** More of them would push the other nodes out of sight. */
+/** Limits a card's height, so that the other nodes' cards stay visible. */
 const MAX_CALLS = 8;
-/** A chip with more letters would take two lines. */
+/** The most characters that fit in a one-line chip. */
 const MAX_LENGTH = 42;
 
 const formatCall = (method: string, args: readonly Plain[]): string =>
   [method, ...args.map((arg) => shorten(arg))].join(' ');
 
-/** Follows the calls of one node. A crash ends those that are open: nobody is told anything. */
+/** Updates a node's calls for one event. A crash drops pending calls, which never return. */
 export function followCalls(calls: Calls, event: TraceEvent, labels: TimelineLabels): Calls {
   const { describeCall = formatCall, describeAnswer = (_, value) => shorten(value) } = labels;
   switch (event.type) {

@@ -1,56 +1,56 @@
 import type { NodeId, Plain, TimelineLabels, TraceEvent } from '#harness';
 
-/** A number that things share which belong together: the term, the task, the configuration. */
+/** Gives related items the same color: for example, a term, task or configuration number. */
 export type ColourKey = number;
 
-/** Told of every event of a run, in order; returns what it belongs to. */
+/** Called with every event of a run, in order. Returns the event's color key, if any. */
 export type Painter = (event: TraceEvent) => ColourKey | undefined;
 
-/** An entry of a log, a task, an account: a small box with a text. */
+/** A small labeled box that represents an item such as a log entry, a task or an account. */
 export type Chip = {
   readonly text: string;
   readonly colour?: ColourKey;
-  /** How far it has come. The lab's view has the words for it. */
+  /** The item's progress. `LabView.stages` labels the stages for each lab. */
   readonly stage?: Stage;
-  /** All that there is to know of it, for those who point at it. */
+  /** A tooltip with the full details. */
   readonly title?: string;
 };
 
-/** From what a crash would undo to what is done for ever. */
+/** Stages of progress, from volatile (a crash would undo it) to final. */
 export type Stage = 'begun' | 'kept' | 'agreed' | 'done';
 
-/** A line of a card: what it is, and its values. */
+/** A labeled row of chips in a state card. */
 export type CardLine = { readonly name: string; readonly chips: readonly Chip[] };
 
-/** What a node, or the cluster, is like at one moment. */
+/** The state of a node, or of the cluster, at one point in a run. */
 export type StateCard = {
   readonly node?: NodeId;
   readonly title: string;
-  /** "leader, voted for n2" */
+  /** For example, "leader, voted for n2". */
   readonly summary: string;
-  /** What gives it its colour: "term 2". */
+  /** A colored label in the card's heading, such as "term 2". */
   readonly badge?: Chip;
-  /** It leads the others, or thinks so. */
+  /** Whether the node believes that it is the leader. */
   readonly isInCharge?: boolean;
   readonly lines: readonly CardLine[];
 };
 
 /**
- * How the runs of one lab are shown. `S`: what is known of the cluster; it is never changed, but
- * replaced, so that the state at any moment can be kept.
+ * Defines how a lab's runs are displayed. `S` is the cluster state derived from the events. It must
+ * be immutable, because the viewer caches earlier states.
  */
 export type LabView<S = unknown> = {
   readonly labels: TimelineLabels;
   createPainter(): Painter;
-  /** What has a colour of its own: "term". */
+  /** What the colors represent, such as "term". Shown in the legend. */
   readonly coloured?: string;
-  /** Whether a message says nothing new if it repeats the one before it: a heartbeat. */
+  /** Whether a message, such as a heartbeat, can be hidden when it repeats the previous one. */
   isRoutine?(message: Plain): boolean;
-  /** What the stages of chips mean here. */
+  /** The legend's label for each stage. */
   readonly stages: { readonly [stage in Stage]?: string };
   /**
-   * Which rules look at which events, by the name that `nameSubject` gives to an event. A rule that
-   * stands nowhere looks at all.
+   * The rules that check each kind of event, keyed by the result of `nameSubject`. A rule that
+   * isn't listed is assumed to check every event.
    */
   readonly checks?: { readonly [subject: string]: readonly string[] };
   readonly initialState: S;

@@ -2,10 +2,10 @@ import type { Plain, TraceEvent } from '#harness';
 import { packValues, unpackValues, type PackedValues } from './packed-values.ts';
 import type { RunDocument } from './run-document.ts';
 
-/** A document as it is written into a page. */
+/** The form in which a document is embedded in a page. */
 export type PackedDocument = RunDocument<PackedValues>;
 
-/** How large a datagram or a save was is nothing that a page shows, and no two are alike. */
+/** Zeroes message and write sizes, which the page doesn't show and which compress poorly. */
 const leaveOutSize = (event: TraceEvent): TraceEvent =>
   'bytes' in event ? { ...event, bytes: 0 } : event;
 
@@ -17,7 +17,7 @@ export const packDocument = (shown: RunDocument): PackedDocument => ({
   })),
 });
 
-/** Each run is unpacked when somebody looks at it. */
+/** Unpacks each run's events lazily, on first access. */
 export const unpackDocument = (packed: PackedDocument): RunDocument => ({
   ...packed,
   runs: packed.runs.map(({ events, ...run }) => {

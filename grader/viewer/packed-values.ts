@@ -1,54 +1,55 @@
 import type { Plain } from '#harness';
 
 /**
- * Plain data as tables. A trace says the same again and again: a message when it is sent and when
- * it arrives, a log in every save. Here each value stands once, in a table of those that are built
- * alike, and numbers are differences. A list that has grown, as a log does, is the list before it
- * and what is new. Unpacked, equal values are one object.
+ * A compact, columnar encoding of plain data. Traces are repetitive: a message appears when it is
+ * sent and again when it is delivered, and every save may contain the whole log. So each distinct
+ * value is stored once, in a table of values with the same shape, and numbers are delta-encoded. An
+ * array that extends an earlier one is stored as a reference plus the new items. After unpacking,
+ * equal values share one object.
  */
 export type PackedValues = {
   readonly texts: readonly string[];
   readonly shapes: readonly PackedShape[];
-  /** The shape of each value, in the order in which they are built: parts before the whole. */
+  /** The shape index of each value, in build order: children before their parents. */
   readonly order: readonly number[];
-  /** Which of them are the values that were packed. */
+  /** The delta-encoded indexes of the top-level values. */
   readonly roots: readonly number[];
 };
 
-/** What a field holds: a number, in thousandths or as it is; a text; a value; or a constant. */
+/** How a field is encoded. `text` is a string, and `value` is a nested object or array. */
 type FieldKind = 'thousandths' | 'number' | 'text' | 'value' | 'null' | 'true' | 'false';
 
-/** A field, and its content: the place of a text or of a value, or a number. */
+/** `content` is the number itself, or the index of a string or nested value. */
 type PackedField = readonly [kind: FieldKind, content: number];
 
 type Build = {
-  /** The names of the fields. A list has none. */
+  /** An object's keys. Undefined for an array. */
   readonly keys?: readonly string[];
-  /** The first field is a list, and the second its new end. */
+  /** Set if the value is an earlier array (field 0) with one item appended (field 1). */
   readonly isGrown?: true;
 };
 type PackedShape = Build & {
   readonly kinds: readonly FieldKind[];
-  /** For each field, what it holds in each value of this shape. */
+  /** One column per field, with an entry for each value of this shape. */
   readonly columns: readonly (readonly number[])[];
 };
 
 type Composite = readonly Plain[] | { readonly [key: string]: Plain };
 type GrowingShape = PackedShape & { readonly index: number; readonly columns: number[][] };
 
-/** So many items are looked for at the end of a list that has grown. */
+/** An array can reuse an earlier one that is up to this many items shorter. */
 const MAX_GROWTH = 8;
 
-/** Thousandths of larger numbers, and their differences, are not exact. */
+/** Below this bound, scaling by 1,000 and delta-encoding don't lose precision. */
 const MAX_EXACT = 2 ** 40;
 
-/** Times are whole µs: as such, their differences are small and exact. */
+/** Timestamps are whole microseconds, so scaling them by 1,000 gives small, exact deltas. */
 const hasThousandths = (value: number): boolean =>
   Math.abs(value) < MAX_EXACT && Math.round(value * 1000) / 1000 === value;
 
 /**
- * Fields of one name and kind are counted together, whatever they stand in: the time of an event is
- * close to that of the event before.
+ * Fields with the same name and kind share one delta sequence (a slot) across all shapes, because
+ * an event's timestamp is close to the previous event's, whatever its type.
  */
 const slotOf = ({ keys }: Build, field: number, kind: FieldKind): string =>
   `${keys?.[field] ?? field} ${kind}`;
@@ -69,10 +70,10 @@ class ValuePacker {
   readonly order: number[] = [];
   readonly #places = new Map<string, number>();
   readonly #lists = new Map<string, number>();
-  /** The last content of each slot. */
+  /** The last number encoded in each slot. */
   readonly #last = new Map<string, number>();
 
-  /** @returns the place of the value in the order */
+  /** @returns the value's index in `order` */
   pack(value: Composite): number {
     const fields = Object.values(value).map((field: Plain) => this.#packField(field));
     return Array.isArray(value)
@@ -87,7 +88,7 @@ class ValuePacker {
     return place;
   }
 
-  /** A list without its last items may be there already. */
+  /** Encodes an array as an extension of a prefix that is already packed, if there is one. */
   #growList(name: string, items: readonly PackedField[]): number | undefined {
     let shorter = name;
     for (let missing = 1; missing <= MAX_GROWTH && missing < items.length; missing++) {
@@ -164,20 +165,20 @@ export function packValues(values: readonly Composite[]): PackedValues {
   };
 }
 
-/** What the last field of a name and kind held, in whatever value it stood. */
+/** The running total of a delta sequence. See `slotOf`. */
 type Slot = { last: number };
 
-/** Reads one field of all values of a shape, one after the other. */
+/** The state for decoding one column of a shape. */
 type FieldReader = {
   readonly key: string | number;
   readonly kind: FieldKind;
   readonly column: readonly number[];
   readonly slot: Slot;
-  /** What the value before this one had there. */
+  /** This field's content in the previous value of the same shape. */
   content: number;
 };
 
-/** @param place that of the value which has the field */
+/** @param place the index of the value that contains the field */
 function readContent({ kind, slot }: FieldReader, written: number, place: number): number {
   if (kind === 'value') return place - written;
   if (kind === 'number') return written;
@@ -216,7 +217,7 @@ function createReaders(shape: PackedShape, slots: Map<string, Slot>): FieldReade
   });
 }
 
-/** Builds the values again, each from parts that are there already. */
+/** The inverse of `packValues`. */
 export function unpackValues({ texts, shapes, order, roots }: PackedValues): Plain[] {
   const built: Plain[] = [];
   const slots = new Map<string, Slot>();
@@ -224,8 +225,8 @@ export function unpackValues({ texts, shapes, order, roots }: PackedValues): Pla
     isList: !shape.keys,
     isGrown: shape.isGrown,
     readers: createReaders(shape, slots),
-    // An engine copies an object faster than it adds its fields one by one; and the value before
-    // this one has most of them already.
+    // Each object starts as a copy of the previous one of its shape. Copying is faster than adding
+    // fields one by one, and most fields don't change.
     before: Object.fromEntries((shape.keys ?? []).map((key): [string, Plain] => [key, null])),
     used: 0,
   }));

@@ -1,4 +1,4 @@
-/** How a program is drawn whose protocol is unknown: its disks, and what it is asked. */
+/** The default view for a program with an unknown protocol. Shows each node's disk and calls. */
 import {
   isFields,
   shorten,
@@ -10,13 +10,13 @@ import {
 import { describeCalls, followCalls, type Calls } from './call-state.ts';
 import type { CardLine, LabView, StateCard } from './lab-view.ts';
 
-/** The cells that are durable, in the order of their last saves. */
+/** A node's durable cells, with the most recently saved last. */
 type Disk = readonly (readonly [name: string, value: Plain])[];
 type Node = { readonly disk: Disk; readonly calls: Calls };
 type Nodes = { readonly [node: NodeId]: Node };
 
 const NEW_NODE: Node = { disk: [], calls: [] };
-/** A log may have a cell for each entry. More would push the other nodes out of sight. */
+/** A log may use one cell per entry, which would push the other nodes' cards off the screen. */
 const MAX_CELLS = 6;
 
 const saveCells = (disk: Disk, cells: Cells): Disk => [
@@ -24,7 +24,7 @@ const saveCells = (disk: Disk, cells: Cells): Disk => [
   ...Object.entries(cells).filter(([, value]) => value !== null),
 ];
 
-/** Each field has a chip of its own, so that a line can break between two of them. */
+/** Uses one chip per field, so that the line can wrap between fields. */
 function describeCell([name, value]: Disk[number]): CardLine {
   const texts = isFields(value)
     ? Object.entries(value).map(([key, field]) => `${key}: ${shorten(field, 3)}`)

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '#harness';
 import type { Recording } from '../engine/recording/recording.ts';
 
-/** A rule that the runs are judged by, in the words of the lab. */
+/** The parts of a rule's description that the viewer shows. */
 export type JudgingRule = {
   readonly id: string;
   readonly sentence: string;
@@ -9,36 +9,36 @@ export type JudgingRule = {
   readonly withoutCrash?: { readonly question: string };
 };
 
-/** Where a run does something that another one does not. */
+/** The point where a run diverges from another. */
 export type Parting = {
-  /** The other run, by its name. */
+  /** The name of the other run. */
   readonly from: string;
-  /** The place of the first event that differs. */
+  /** The index of the first event that differs. */
   readonly event: number;
 };
 
-/** One run, with what is said of it. */
+/** A run's events and metadata. */
 export type RecordedRun<Events = readonly TraceEvent[]> = {
-  /** What tells it from the others of a page: "Shrunk run". */
+  /** Identifies the run within its page, for example "Shrunk run". */
   readonly name: string;
   readonly events: Events;
-  /** How many events it had; of a longer run, a page has only the last. */
+  /** The total number of events. If the run was truncated, `events` has only the last ones. */
   readonly eventCount: number;
   readonly digest: string;
-  /** It is there to be compared with the first run: another program in the same world. */
+  /** Set if this run replays the first run's conditions with a different program. */
   readonly isComparison?: true;
   readonly partings?: readonly Parting[];
-  /** The student's own code: a page that others get has none. */
+  /** A recording of the student's code. Omitted from pages meant for other people. */
   readonly recording?: Recording;
 };
 
-/** What a page shows: the runs of one scenario, the first of them first. */
+/** A page's data: the runs of one scenario. The first run is shown initially. */
 export type RunDocument<Events = readonly TraceEvent[]> = {
   readonly lab: string;
   readonly scenario: string;
-  /** The claim that the scenario makes. */
+  /** The scenario's title, which states the property that it tests. */
   readonly title: string;
-  /** In the order of the lab: causes before effects. */
+  /** In the lab's order, which lists root causes before their symptoms. */
   readonly rules: readonly JudgingRule[];
   readonly runs: readonly RecordedRun<Events>[];
 };
@@ -46,7 +46,7 @@ export type RunDocument<Events = readonly TraceEvent[]> = {
 export const SHORTEST_RUN = 'Shrunk run';
 export const WHOLE_RUN = 'Whole run';
 
-/** A run as a host tells of it. */
+/** The fields that we need from a host's result. */
 type TracedRun = {
   readonly tail: readonly TraceEvent[];
   readonly eventCount: number;
@@ -65,7 +65,7 @@ export const toRecordedRun = (
   ...(recording && { recording }),
 });
 
-/** Leaves out all else that a lab says of a rule. */
+/** Copies only the fields that the viewer needs. */
 export const toJudgingRule = ({
   id,
   sentence,

@@ -10,11 +10,11 @@ import { rowCentre, type DiagramLayout } from './layout.ts';
 import { chooseMark } from './marks.ts';
 import { line, mark, shape, text, type Shape } from './shapes.ts';
 
-/** Of rows that are lower than this only the landmarks have texts. */
+/** Below this row height, only landmark rows are labeled. */
 const MIN_TEXT_HEIGHT = 14;
 const hasTexts = ({ layout }: Drawing): boolean => layout.rowHeight >= MIN_TEXT_HEIGHT;
 
-/** The life of a node, as a line that changes with its state. */
+/** Draws a node's lane: a vertical line whose style shows the node's state. */
 function drawLane(
   { layout }: Drawing,
   node: NodeId,
@@ -58,10 +58,10 @@ function drawRow(drawing: Drawing, place: number): Shape[] {
   return [markMoment(drawing, row.main, shape('g', { class: 'row' }, ...parts))];
 }
 
-/** A row must be seen, however low it is. */
+/** Keeps highlights visible at any zoom level. */
 const MIN_BACK_HEIGHT = 3;
 
-/** The rows that prove a violation stand out, and the one that is selected. */
+/** Draws the backgrounds of the selected row and the rows that prove the violation. */
 export function drawBacks(
   { width, rowHeight }: DiagramLayout,
   { proofRows, selectedRow }: Highlights,
@@ -75,7 +75,7 @@ export function drawBacks(
   ];
 }
 
-/** A line where another run went another way. */
+/** Draws a horizontal line wherever another run diverges from this one. */
 const drawPartings = ({ run, layout }: Drawing): Shape[] =>
   run.partings.flatMap(({ from, moment }) => {
     const y = findRowFrom(run, moment) * layout.rowHeight;
@@ -86,7 +86,7 @@ const drawPartings = ({ run, layout }: Drawing): Shape[] =>
     ];
   });
 
-/** The part of a diagram between two rows, both included. */
+/** Draws rows `first` through `last`, inclusive. */
 export function drawRows(drawing: Drawing, first: number, last: number): Shape[] {
   const { run } = drawing;
   const places = Array.from({ length: last - first + 1 }, (_, i) => first + i);

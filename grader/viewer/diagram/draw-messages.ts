@@ -5,11 +5,11 @@ import { rowCentre, type DiagramLayout } from './layout.ts';
 import { BARS, CROSS } from './marks.ts';
 import { arrow, line, mark, type Shape } from './shapes.ts';
 
-/** Arrows begin and end beside a column, not on it. */
+/** The gap between a lane and the end of an arrow, in pixels. */
 const CLEARANCE = 5;
 const HEAD = 8;
 
-/** A message that arrived, or found nobody. */
+/** Draws a message that was delivered, or dropped on arrival. */
 export function drawArrow(drawing: Drawing, { send, end, fromRow, toRow }: Arrow): Shape[] {
   const { run, layout } = drawing;
   const [sent, ended] = [run.moments[send]?.event, run.moments[end]?.event];
@@ -25,11 +25,11 @@ export function drawArrow(drawing: Drawing, { send, end, fromRow, toRow }: Arrow
   return [markMoment(drawing, end, way)];
 }
 
-/** How much of its way a message goes before it is seen to be lost. */
+/** The maximum length of the line for a dropped or held message, in pixels. */
 const STUB = 30;
 export const stubLength = ({ gap }: DiagramLayout): number => Math.min(STUB, gap / 2);
 
-/** The messages of a row that come to no arrow: the network has lost them, or keeps them. */
+/** Draws stubs for the messages in a row that the network dropped or held. */
 export function drawStoppedMessages(drawing: Drawing, row: MomentRow, y: number): Shape[] {
   const { run, layout } = drawing;
   const drawn = new Set<number>();

@@ -3,10 +3,10 @@ import { drawLandmarks } from './draw-texts.ts';
 import { rowCentre } from './layout.ts';
 import { line, shape, type Shape } from './shapes.ts';
 
-/** Rows that are lower than this are not drawn one by one. */
+/** Below this row height, the overview is drawn instead of individual rows. */
 export const MIN_ROW_HEIGHT = 4;
 
-/** All messages of one colour are one path, in which no line is drawn twice. */
+/** Draws all messages of the same color as a single path, without duplicate lines. */
 function drawMessages(drawing: Drawing): Shape[] {
   const { run, layout } = drawing;
   const lines = new Map<string, Set<string>>();
@@ -25,7 +25,7 @@ function drawMessages(drawing: Drawing): Shape[] {
   );
 }
 
-/** When nodes were down. What is shorter than a pixel cannot be seen. */
+/** Draws lanes that show only whether a node is up or down. Finer detail wouldn't be visible. */
 function drawLives({ layout, run }: Drawing): Shape[] {
   const end = run.rows.length * layout.rowHeight;
   return [...run.laneChanges].flatMap(([node, changes]) => {
@@ -42,7 +42,7 @@ function drawLives({ layout, run }: Drawing): Shape[] {
   });
 }
 
-/** A whole run at a glance. */
+/** Draws a zoomed-out view of the whole run. */
 export const drawOverview = (drawing: Drawing): Shape[] => [
   ...drawLives(drawing),
   ...drawMessages(drawing),

@@ -6,7 +6,7 @@ import type { Drawing } from './drawing.ts';
 import { CHARACTER_WIDTH, rowCentre, TIME_WIDTH, type DiagramLayout } from './layout.ts';
 import { text, type Shape } from './shapes.ts';
 
-/** From the middle of a line of text down to where its letters stand. */
+/** The offset from the vertical center of a line of text to its baseline. */
 const BASELINE = 4;
 
 export const formatTime = (at: number): string => at.toFixed(1);
@@ -16,7 +16,7 @@ export const describeParting = (from: string): string => `${from} differs`;
 const timeText = ({ layout }: Drawing, { at }: Row, place: number): Shape =>
   text('time', [TIME_WIDTH, rowCentre(layout, place) + BASELINE], formatTime(at), 'end');
 
-/** The time of a row, unless the row above has the same. */
+/** Draws a row's timestamp, unless it repeats the previous one. A quiet row shows its duration. */
 export function drawTime(drawing: Drawing, row: Row, place: number): Shape[] {
   const { run, layout } = drawing;
   const at = [TIME_WIDTH, rowCentre(layout, place) + BASELINE] as const;
@@ -31,10 +31,10 @@ export function drawTime(drawing: Drawing, row: Row, place: number): Shape[] {
 }
 
 export const LINE_HEIGHT = 14;
-/** Between the texts of two rows. */
+/** The minimum vertical gap between the labels of adjacent rows. */
 const MIN_LEADING = 3;
 
-/** The lines of a row's text. All begin where the actors stand; the first has its actor in it. */
+/** Wraps a row's label, prefixed with the node name, to the space right of `layout.actors`. */
 export function wrapWords(
   { width, actors }: DiagramLayout,
   { actor, words }: ReturnType<typeof describeRow>,
@@ -61,7 +61,7 @@ function drawWrappedWords({ run, layout, labels }: Drawing, row: MomentRow, y: n
   ];
 }
 
-/** The node and what it did, as far as there is room for it. */
+/** Draws a row's label (the node and what it did), wrapped or truncated to fit. */
 export function drawWords(drawing: Drawing, row: MomentRow, place: number): Shape[] {
   const { run, layout, labels } = drawing;
   const y = rowCentre(layout, place) + BASELINE;
@@ -69,7 +69,7 @@ export function drawWords(drawing: Drawing, row: MomentRow, place: number): Shap
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
   const x = actor === '' ? layout.actors : layout.words;
-  // The name of a parting stands at the end of the row above it.
+  // Leave room for a divergence label, which is drawn at the end of the row above its line.
   const parting = run.partings.find(({ moment }) => findRowFrom(run, moment) === place + 1);
   const taken = parting ? describeParting(parting.from).length + 2 : 0;
   const room = Math.max(0, Math.floor((layout.width - x) / CHARACTER_WIDTH) - taken);
@@ -79,10 +79,10 @@ export function drawWords(drawing: Drawing, row: MomentRow, place: number): Shap
   ];
 }
 
-/** From one text down to the next, where rows are too low to have a text each. */
+/** The minimum vertical distance between landmark labels. */
 const TEXT_HEIGHT = 16;
 
-/** The texts of landmarks, as far as there is room. The last is the first: there a run ends. */
+/** Labels as many landmarks as fit. Works backward, so that the end of the run takes priority. */
 export function drawLandmarks(drawing: Drawing, [first, last]: readonly [number, number]): Shape[] {
   const { run, layout } = drawing;
   let free = Infinity;

@@ -3,23 +3,23 @@ import type { RunModel } from '../run/run-model.ts';
 import type { DiagramLayout } from './layout.ts';
 import type { Shape } from './shapes.ts';
 
-/** What is drawn, with which words, and where. */
+/** The input to the drawing functions. */
 export type Drawing = {
   readonly run: RunModel;
   readonly labels: TimelineLabels;
   readonly layout: DiagramLayout;
 };
 
-/** What is made to stand out, while the drawing stays as it is. */
+/** The parts of a diagram that can change without redrawing its rows. */
 export type Highlights = {
   readonly selectedRow: number;
   /** The rows that prove the violation. */
   readonly proofRows: ReadonlySet<number>;
-  /** Which moments led to the one that is selected. Undefined: nothing is faded. */
+  /** One flag per event: 0 if it is faded in the causal past view. Undefined if that is off. */
   readonly past: Uint8Array | undefined;
 };
 
-/** Terms and the like take turns in so many colours. */
+/** The size of the palette. Color keys, such as Raft terms, cycle through it. */
 const HUE_COUNT = 6;
 
 export const hueClass = (key: number | undefined): string =>
@@ -28,7 +28,7 @@ export const hueClass = (key: number | undefined): string =>
 export const colourClass = ({ run }: Drawing, moment: number): string =>
   hueClass(run.colours[moment]);
 
-/** Says to which moment a shape belongs, so that it can be faded; what is of no node never is. */
+/** Tags a shape with its event's index so it can be faded. Events with no node aren't tagged. */
 export function markMoment({ run }: Drawing, moment: number, shape: Shape): Shape {
   const event = run.moments[moment]?.event;
   if (!event || !('node' in event || 'from' in event)) return shape;

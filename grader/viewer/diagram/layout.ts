@@ -1,37 +1,37 @@
 import type { NodeId } from '#harness';
 
-/** Where things stand in a diagram, in pixels: times, a column for each node, and the texts. */
+/** A diagram's geometry, in pixels. From left to right: timestamps, node columns, labels. */
 export type DiagramLayout = {
   readonly width: number;
   readonly rowHeight: number;
   readonly columns: ReadonlyMap<NodeId, number>;
-  /** From one column to the next. */
+  /** The distance between adjacent columns. */
   readonly gap: number;
-  /** Where the names of those who do something begin, and what they do. */
+  /** The x coordinates of a label's two parts: the node name and the description. */
   readonly actors: number;
   readonly words: number;
-  /** The text of a row is broken into so many lines. Without this, a long text is cut. */
+  /** Wraps labels to at most this many lines. By default, long labels are truncated. */
   readonly lines?: number;
 };
 
-/** A character of the texts takes so much at most, whichever font the reader has. */
+/** An upper bound on the width of a label character, whichever monospace font is used. */
 export const CHARACTER_WIDTH = 7.25;
 
-/** Times end here. */
+/** The width of the timestamp column. */
 export const TIME_WIDTH = 66;
-/** From the times to the first column, and from the last column to the texts. */
+/** The padding to the left and right of the node columns. */
 const INDENT = 24;
 const MIN_GAP = 22;
-/** Columns that are too many for that move together, and their names stand upright. */
+/** The minimum gap when there are many nodes. Names that don't fit are then set vertically. */
 const MIN_CROWDED_GAP = 11;
 const MAX_SPACIOUS_NODES = 8;
 const MAX_GAP = 130;
-/** What the columns may take of the width: on a phone less, for texts need so many letters. */
+/** The node columns' share of the width. It is smaller on phones, to leave room for labels. */
 const COLUMN_SHARE = 0.45;
 const NARROW_SHARE = 0.25;
 const NARROW = 600;
 
-/** @param minLetters texts get room for so many, even beyond the width */
+/** @param minLetters reserves this many characters for labels, even if that exceeds `width` */
 export function createLayout(
   nodes: readonly NodeId[],
   width: number,
@@ -57,12 +57,13 @@ export function createLayout(
   };
 }
 
-/** An arrow between two neighbours can still be seen. */
+/** The smallest gap at which an arrow between adjacent columns is still easy to see. */
 const PACKED_GAP = 40;
 
 /**
- * Moves the columns together, to leave more room for the texts.
- * @param wanted so many pixels, or as many as there are; by default only of a narrow diagram
+ * Moves the columns closer together to make more room for labels.
+ * @param wanted how many pixels to free, if possible. The default is as many as possible in a
+ * narrow diagram, and none otherwise.
  */
 export function packLayout(
   layout: DiagramLayout,
@@ -76,6 +77,6 @@ export function packLayout(
   return { ...layout, columns: packed, gap: gap - saved, actors: actors - all, words: words - all };
 }
 
-/** The middle of a row. */
+/** The y coordinate of a row's center. */
 export const rowCentre = ({ rowHeight }: DiagramLayout, row: number): number =>
   (row + 0.5) * rowHeight;

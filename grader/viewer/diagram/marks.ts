@@ -1,8 +1,8 @@
 import type { TraceEvent } from '#harness';
 
-/** What stands for an event in the column of its node. */
+/** The symbol for an event in its node's column. */
 export type Mark = {
-  /** Drawn around 0, 0. */
+  /** An SVG path centered on the origin. */
   readonly path: string;
   readonly style: string;
 };
@@ -18,7 +18,7 @@ export const BARS = 'M-3 -5v10M3 -5v10';
 const BOLT = 'M2 -7L-4 1h3.5L-2 7L4 -1H0.5z';
 export const CROSS = 'M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5';
 
-/** The marks, for readers who see them for the first time. */
+/** The entries of the diagram's legend. */
 export const SIGNS: readonly (readonly [Mark, string])[] = [
   [{ path: DOT, style: 'mark' }, 'a message is sent or received'],
   [{ path: CROSS, style: 'cross' }, 'a message is lost, or a node crashes'],
@@ -33,7 +33,7 @@ export const SIGNS: readonly (readonly [Mark, string])[] = [
   [{ path: DISC, style: 'mark faded' }, 'faded events could not have affected the selected event'],
 ];
 
-/** Form says what colour says too, for readers who cannot tell the colours apart. */
+/** Marks differ in shape as well as color, so that color-blind readers can tell them apart. */
 export function chooseMark({ type }: TraceEvent): Mark {
   switch (type) {
     case 'start':

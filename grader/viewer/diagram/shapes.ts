@@ -1,4 +1,4 @@
-/** A part of a drawing as data: a page makes elements of it, and a test reads it. */
+/** An SVG element as plain data, so that tests can inspect a drawing without a DOM. */
 export type Shape = {
   readonly tag: 'g' | 'path' | 'rect' | 'text' | 'svg';
   readonly attributes: Readonly<Record<string, string | number>>;
@@ -15,16 +15,16 @@ const round = (value: number): number => Math.round(value * 10) / 10;
 
 export type Point = readonly [x: number, y: number];
 
-/** A line through some points. */
+/** A polyline through `points`. */
 export const line = (style: string, ...points: readonly Point[]): Shape => {
   const path = points.map(([x, y], i) => `${i === 0 ? 'M' : 'L'}${round(x)} ${round(y)}`);
   return shape('path', { class: style, d: path.join('') });
 };
 
-/** Half the width of an arrow's head, as a part of its length. */
+/** Half the width of an arrowhead, as a fraction of its length. */
 const HEAD_WIDTH = 0.42;
 
-/** A line that ends in a head of so many pixels. */
+/** An arrow whose head is `head` pixels long. */
 export function arrow(style: string, from: Point, to: Point, head: number): Shape {
   const [x1, y1] = from;
   const [x2, y2] = to;
@@ -41,6 +41,6 @@ export function arrow(style: string, from: Point, to: Point, head: number): Shap
 export const text = (style: string, [x, y]: Point, words: string, anchor = 'start'): Shape =>
   shape('text', { class: style, x: round(x), y: round(y), 'text-anchor': anchor }, words);
 
-/** A small path that is drawn around a point. */
+/** A symbol centered on the given point. */
 export const mark = (style: string, [x, y]: Point, path: string): Shape =>
   shape('path', { class: style, d: path, transform: `translate(${round(x)} ${round(y)})` });

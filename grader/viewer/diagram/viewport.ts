@@ -1,10 +1,10 @@
-/** The part of a diagram that can be seen, in pixels from its top. */
+/** The visible part of a diagram, in pixels from its top. */
 export type Viewport = { readonly top: number; readonly height: number };
 
-/** So many rows are left between the selected one and the edge. */
+/** The number of rows to keep between the selection and the edge of the viewport. */
 const MARGIN_ROWS = 3;
 
-/** The rows that can be seen, and some above and below: a small scroll needs no work. */
+/** Returns the visible rows, plus `spare` on each side so that a small scroll needs no redraw. */
 export function findVisibleRows(
   { top, height }: Viewport,
   rowHeight: number,
@@ -16,13 +16,13 @@ export function findVisibleRows(
   return [Math.max(0, first), Math.min(rowCount - 1, last)];
 }
 
-/** Below the last row, so that it does not stand on the edge. */
+/** The padding below the last row. */
 export const BOTTOM = 16;
 
 export const diagramHeight = (rowHeight: number, rowCount: number): number =>
   rowHeight * rowCount + BOTTOM;
 
-/** Where the viewport has to be to show a row: where it is, if that will do. */
+/** Returns the scroll position that brings `row` into view with the least movement. */
 export function revealRow(
   { top, height }: Viewport,
   rowHeight: number,

@@ -6,14 +6,16 @@ import type { RunModel } from '../run/run-model.ts';
 import { LINE_HEIGHT, wrapWords } from './draw-texts.ts';
 import { CHARACTER_WIDTH, createLayout, packLayout, type DiagramLayout } from './layout.ts';
 
-/** All rows are as high as the highest. For a longer text, the diagram scrolls sideways. */
+/** Every row is as tall as the tallest, so beyond this many lines we widen the diagram instead. */
 const MAX_LINES = 3;
-/** Between the texts of two rows. */
+/** The vertical gap between the labels of adjacent rows. */
 const LEADING = 8;
-/** With less room, lines would be broken within their words. */
+/** Narrower labels would wrap in the middle of words. */
 const MIN_LETTERS = 16;
 
-/** A layout in which no text is cut. It reads every row, so it is for short runs. */
+/**
+ * Creates a layout that never truncates labels. It measures every row, so use it for short runs.
+ */
 export function createWrappedLayout(
   run: RunModel,
   labels: TimelineLabels,
@@ -34,15 +36,18 @@ export function createWrappedLayout(
   return { ...layout, lines, rowHeight: lines * LINE_HEIGHT + LEADING };
 }
 
-/** Of a long run, so many of the last rows say how long its texts are. */
+/** Label width is estimated from this many rows at the end of the run. */
 const MAX_MEASURED_ROWS = 300;
 const TWO_LINES_HEIGHT = 25;
-/** With less room, the diagram had better scroll sideways. */
+/** With less room for labels than this, horizontal scrolling is better than wrapping. */
 const MIN_READABLE_LETTERS = 30;
 
 const longestTexts = new WeakMap<RunModel, number>();
 
-/** For a run of any length: the columns make room for the texts, and then a text gets two lines. */
+/**
+ * Creates a layout for a run of any length. To fit the labels, it first packs the columns and then
+ * wraps to two lines. Returns undefined if `width` is too small.
+ */
 export function createReadableLayout(
   run: RunModel,
   labels: TimelineLabels,

@@ -1,8 +1,8 @@
 import type { Plugin } from 'esbuild';
 
 /**
- * No module that a page imports does anything but export: so what nobody uses can be left out, as
- * the rules of a lab beside the words of its messages.
+ * Marks every module as free of side effects, which is true of everything that a page imports.
+ * esbuild can then drop unused code, such as a lab's rules when only its message labels are needed.
  */
 export const leaveOutUnused: Plugin = {
   name: 'leave out what is not used',

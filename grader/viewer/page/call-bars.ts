@@ -3,15 +3,16 @@ import type { CallBar } from '../run/proof-calls.ts';
 import type { RunModel } from '../run/run-model.ts';
 import { button, html } from './dom.ts';
 
-/** Puts an element into the grid, from one column up to another. */
+/** Positions an element in the grid, spanning columns `from` to `to` (exclusive). */
 function place(element: HTMLElement, line: number, from: number, to = from + 1): HTMLElement {
   element.style.gridArea = `${line + 1} / ${from} / auto / ${to}`;
   return element;
 }
 
 /**
- * Only the order of calls and answers matters, so each of them has a column, which is as wide as
- * the texts need it. The first column has the names, and the last one the open ends.
+ * Draws calls as horizontal bars. Only the order of invocations and returns matters, so each gets
+ * one grid column, sized to fit the labels. The first column holds the node names, and calls that
+ * never returned extend into the last.
  */
 export function createCallBars(
   { moments }: RunModel,

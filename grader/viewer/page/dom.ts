@@ -14,7 +14,7 @@ function fill<E extends Element>(
   return node;
 }
 
-/** An element. Texts become text: nothing that a program wrote is ever read as HTML. */
+/** Creates an element. Strings become text nodes, so program output is never parsed as HTML. */
 export const html = <T extends keyof HTMLElementTagNameMap>(
   tag: T,
   attributes: Attributes = {},

@@ -4,7 +4,7 @@ import { isQuiet } from '../run/rows.ts';
 import type { RunModel } from '../run/run-model.ts';
 import { html } from './dom.ts';
 
-/** What an event carries, for those who want to see all of it. */
+/** Returns an event's payload, for the expandable "Content" section. */
 function findContent(event: TraceEvent): Plain | undefined {
   switch (event.type) {
     case 'send':
@@ -28,7 +28,7 @@ function findContent(event: TraceEvent): Plain | undefined {
   }
 }
 
-/** More than this nobody reads, and it would be slow to show. */
+/** Longer payloads are truncated: they are slow to render and too long to read. */
 const MAX_CONTENT = 5000;
 
 function formatContent(content: Plain): string {
@@ -36,7 +36,7 @@ function formatContent(content: Plain): string {
   return text.length > MAX_CONTENT ? `${text.slice(0, MAX_CONTENT)}…` : text;
 }
 
-/** All that happened in a row: its event, and what its node did at once. */
+/** Lists all events in a row, followed by the main event's payload. */
 export function createEventPanel(
   { rows, moments }: RunModel,
   place: number,

@@ -2,7 +2,7 @@ import type { RunFilter } from '../run/run-model.ts';
 import type { RunReading } from '../run/run-reading.ts';
 import { html } from './dom.ts';
 
-/** Which nodes, which messages, and which time are shown. */
+/** A drop-down menu that filters the diagram by node, message kind and time range. */
 export class FilterMenu {
   readonly element: HTMLDetailsElement;
   readonly #body = html('div', { class: 'menu' });
@@ -31,7 +31,7 @@ export class FilterMenu {
     this.#onChange();
   }
 
-  /** A checkbox for each name: those without a tick are hidden. */
+  /** Creates a checkbox for each name. Unchecking one hides that node or message kind. */
   #createChoices(
     title: string,
     names: readonly string[],
@@ -51,7 +51,7 @@ export class FilterMenu {
     return html('fieldset', {}, html('legend', {}, title), ...choices);
   }
 
-  /** A moment in ms. An empty field stands for the beginning, or for the end. */
+  /** Creates an input for one end of the time range, in ms. A blank input means no limit. */
   #createTime(field: 'from' | 'to', empty: number): HTMLElement {
     const value = this.#reading.filter[field];
     const input = html('input', { type: 'number', min: 0, value: value === empty ? '' : value });

@@ -20,14 +20,14 @@ const createKeys = (commands: readonly Command[]): HTMLElement[] =>
     html('dd', {}, text),
   ]);
 
-/** What each sign of a diagram means. */
+/** Creates the legend entries that explain the diagram's symbols. */
 export const createSigns = (): HTMLElement[] =>
   SIGNS.flatMap(([{ path, style }, text]) => {
     const sign = shape('svg', { width: 16, height: 16 }, mark(style, [8, 8], path));
     return [html('dt', {}, toSvg(sign)), html('dd', {}, text)];
   });
 
-/** What the keys do, and what the signs mean. It opens over the page. */
+/** Creates the dialog with the keyboard shortcuts and the legend. */
 export function createHelp(commands: readonly Command[]): HTMLDialogElement {
   const dialog = html(
     'dialog',

@@ -1,17 +1,17 @@
-/** Something that a reader can do with a key. */
+/** A keyboard shortcut. */
 export type Command = {
-  /** As the browser names them. */
+  /** `KeyboardEvent.key` values. */
   readonly keys: readonly string[];
   readonly text: string;
   readonly run: () => void;
 };
 
-/** Whether somebody is writing, or using a control that has this key for itself. */
+/** Whether the focused element, such as a text field, handles this key itself. */
 const isBusy = ({ target, key }: KeyboardEvent): boolean =>
   target instanceof HTMLElement &&
   target.matches(`input, select, textarea${key === 'Enter' ? ', a, button, summary' : ''}`);
 
-/** @param within where the keys are for these commands */
+/** @param within the shortcuts are active only while the focus is inside this element */
 export function listenToKeys(
   commands: readonly Command[],
   within: Document | HTMLElement = document,

@@ -3,7 +3,7 @@ import { unpackDocument, type PackedDocument } from '../packed-document.ts';
 import type { RunDocument } from '../run-document.ts';
 import { RunViewer } from './run-viewer.ts';
 
-/** The runs that were written into this page. */
+/** Decodes the runs embedded in this page. */
 async function readDocument(): Promise<RunDocument> {
   const text = atob(document.getElementById('run')?.textContent ?? '');
   const bytes = new Uint8Array(text.length);

@@ -7,11 +7,11 @@ import { button, html } from './dom.ts';
 
 type Checked = { readonly state: RuleState };
 
-/** First the rule that is broken, and then those that were checked last. */
+/** Sorts the broken rule first, followed by the most recently checked rules. */
 const compareChecks = ({ state: a }: Checked, { state: b }: Checked): number =>
   Number(b.isBroken) - Number(a.isBroken) || b.checked - a.checked;
 
-/** The rules as a strip, a mark for each, and as a list for those who want to know. */
+/** Shows the status of each rule as a strip of indicators, with an expandable list of details. */
 export class RulesPanel {
   readonly element: HTMLElement;
   readonly #rules: readonly JudgingRule[];

@@ -8,9 +8,9 @@ import { BOTTOM, diagramHeight, findVisibleRows, revealRow } from '../diagram/vi
 import { html, toSvg } from './dom.ts';
 import { EventList } from './event-list.ts';
 
-/** The height of the row with the names of the nodes: the style sheet says the same. */
+/** The height of the row of node names. Must match `.heads` in run-diagram.css. */
 const HEAD_HEIGHT = 30;
-/** Rows that are drawn above and below the visible ones, for the next steps. */
+/** Extra rows to draw above and below the viewport, so that most steps need no redraw. */
 const SPARE_ROWS = 12;
 
 function createHead(node: NodeId, x: number): HTMLElement {
@@ -19,23 +19,23 @@ function createHead(node: NodeId, x: number): HTMLElement {
   return head;
 }
 
-/** From texts that can be read to a part of the run at a glance; beyond that, all of it. */
+/** The row height at each zoom level. One further level fits the whole run in the viewport. */
 const ROW_HEIGHTS = [22, 10, 5] as const;
 export const MAX_ZOOM = ROW_HEIGHTS.length;
 
-/** A diagram that scrolls sideways has room for texts of so many letters. */
+/** The label width, in characters, when the diagram scrolls horizontally. */
 const WIDE_LETTERS = 48;
 
-/** On paper there are so many rows before the visible ones, and after them. */
+/** Printing includes up to this many rows on each side of the visible ones. */
 const MAX_PRINTED_ROWS = 1000;
-/** In pixels, as browsers count them on A4 and on Letter. */
+/** The printable width of A4 and Letter paper, in CSS pixels. */
 const PAPER_WIDTH = 700;
 
-/** A diagram that scrolls. However long the run is, only what can be seen is there. */
+/** A scrollable run diagram. It is virtualized: only rows near the viewport are in the DOM. */
 export class RunDiagram {
-  /** With less room for the texts than so many letters, it scrolls sideways. */
+  /** The diagram scrolls horizontally if labels would get fewer characters than this. */
   minLetters = 8;
-  /** Lays out a run in the place of the zoom, if it can. */
+  /** An optional custom layout. If it returns undefined, the zoom level determines the layout. */
   layOut: ((run: Drawing['run'], width: number) => DiagramLayout | undefined) | undefined;
   readonly element = html('div', {
     class: 'diagram',
@@ -51,14 +51,17 @@ export class RunDiagram {
   readonly #space = html('div', { class: 'space' }, this.#canvas);
   #drawing: Drawing | undefined;
   #highlights: Highlights = { selectedRow: 0, proofRows: new Set(), past: undefined };
-  /** The rows that are there, from the first to the last. */
+  /** The range of rows currently in the DOM, inclusive. */
   #drawn: readonly [number, number] = [0, -1];
-  // Kept, because to ask the browser for them costs a layout.
+  // Cached, because reading these from the DOM forces a layout.
   #width = 0;
   #height = 0;
   #top = 0;
 
-  /** @param onPick told of a row that is clicked; `onResize`: what was drawn does not fit now */
+  /**
+   * @param onPick called when the user clicks a row
+   * @param onResize called when the size changes and the diagram needs redrawing
+   */
   constructor(onPick: (row: number) => void, onResize: () => void) {
     this.#canvas.append(this.#backs, this.#rows);
     this.element.append(this.#events.element, this.#heads, this.#space);
@@ -78,7 +81,7 @@ export class RunDiagram {
     window.addEventListener('afterprint', onResize);
   }
 
-  /** Draws a run, with the selected row in view. `zoom`: 0 for texts that can be read, up to 3. */
+  /** Draws a run and scrolls to the selected row. `zoom` is from 0 (closest) to `MAX_ZOOM`. */
   show({ run, labels }: Omit<Drawing, 'layout'>, highlights: Highlights, zoom: number): void {
     const { layout, run: shownRun } = this.#drawing ?? {};
     const wanted = (this.#width > 0 && this.layOut?.(run, this.#width)) || this.#fit(run, zoom);
@@ -88,7 +91,8 @@ export class RunDiagram {
     if (!isSame || run !== shownRun) this.#arrange({ run, labels, layout: wanted });
     this.#highlights = highlights;
     this.#events.show({ run, labels }, highlights);
-    // Once the height is known, the row comes up from below, and what led to it is in view.
+    // Stay at the top until the height is known. The selected row then scrolls in from the bottom,
+    // so the events leading up to it are visible.
     const row = this.#height > 0 ? highlights.selectedRow : 0;
     const top = revealRow(this.#viewport, rowHeight, run.rows.length, row);
     const isMoved = top !== this.#top;
@@ -141,7 +145,7 @@ export class RunDiagram {
     if (this.#drawMissing()) this.#highlight();
   }
 
-  /** Draws if a row that can be seen is not there. */
+  /** Redraws if any visible row isn't in the DOM. Returns whether it did. */
   #drawMissing(): boolean {
     if (!this.#drawing) return false;
     const { layout, run } = this.#drawing;
@@ -167,7 +171,7 @@ export class RunDiagram {
     this.#rows.replaceChildren(...shapes.map(toSvg));
   }
 
-  /** Most steps change nothing but what stands out. */
+  /** Updates the highlights without redrawing the rows, which is all that most steps need. */
   #highlight(): void {
     if (!this.#drawing) return;
     const { past } = this.#highlights;

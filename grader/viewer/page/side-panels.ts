@@ -4,7 +4,7 @@ import type { RunModel } from '../run/run-model.ts';
 import { CodePanel } from './code-panel.ts';
 import { button, html } from './dom.ts';
 
-/** Beside the diagram: the cluster, and the student's code if the run has any. */
+/** The panels next to the diagram: the cluster state and, if recorded, the student's code. */
 export class SidePanels {
   readonly element: HTMLElement;
   readonly #code: CodePanel;
@@ -20,7 +20,7 @@ export class SidePanels {
     this.#choose(true);
   }
 
-  /** A small screen has room for one of the two. */
+  /** Switches tabs. Only wide screens show both panels at once. */
   toggle(): void {
     this.#choose(!this.#isCodeChosen);
   }

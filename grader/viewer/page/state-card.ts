@@ -4,7 +4,7 @@ import type { PlacedCard } from '../run/run-reading.ts';
 import { createChip } from './create-chip.ts';
 import { html } from './dom.ts';
 
-/** What a node is, and what it has. One that is down, or stands still, is nothing else. */
+/** Renders a state card. If the node is down or paused, that status replaces its summary. */
 export function createStateCard(
   { card, lane, isSelected }: PlacedCard,
   { stages }: LabView,
@@ -24,7 +24,7 @@ export function createStateCard(
   return html('section', { class: `card ${lane}${isSelected ? ' selected' : ''}` }, head, ...body);
 }
 
-/** What the looks of chips mean, and the colours of everything. */
+/** Creates the legend that explains the chip styles and colors. */
 export const createLegend = ({ stages, coloured }: LabView): HTMLElement =>
   html(
     'div',

@@ -3,15 +3,15 @@ import type { RunReading } from '../run/run-reading.ts';
 import { button, html } from './dom.ts';
 import { FilterMenu } from './filter-menu.ts';
 
-/** What the toolbar cannot do itself. `zoom`: out by so many steps, or in. */
+/** Callbacks into the viewer. `zoom` takes a positive step to zoom out, negative to zoom in. */
 type ToolbarCommands = {
   readonly showHelp: () => void;
-  /** From the toolbar to the events, where the keys are for them. */
+  /** Moves the focus to the diagram, so that its keyboard shortcuts work. */
   readonly focusRun: () => void;
   readonly zoom: (by: number) => void;
 };
 
-/** Which run is shown, and which part of it. */
+/** The controls for choosing a run, filtering, searching and zooming. */
 export class Toolbar {
   readonly element: HTMLElement;
   readonly #reading: RunReading;
@@ -86,7 +86,7 @@ export class Toolbar {
   update(): void {
     const { runIndex } = this.#reading;
     if (runIndex !== this.#shownRun) {
-      // Another run has other nodes and messages, and other rows that were found.
+      // The filter options and search results belong to the previous run.
       this.#filter.close();
       this.#found.textContent = '';
       this.#shownRun = runIndex;

@@ -1,19 +1,19 @@
 import type { TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 import { NONE, type EventLinks } from './event-links.ts';
 
-/** A message under way, as places among the moments and rows of a run. */
+/** A message's arrow. `send` and `end` are event indexes. */
 export type Arrow = {
   readonly send: number;
-  /** Where it arrived, or was lost on arrival. */
+  /** The event in which the message was delivered, or dropped on arrival. */
   readonly end: number;
   readonly fromRow: number;
   readonly toRow: number;
 };
 
-/** So many rows share a list of the arrows that touch them. */
+/** The number of rows per bucket. Each bucket lists the arrows that overlap its rows. */
 const BLOCK = 64;
 
-/** Finds the arrows that cross some rows, however far away their ends are. */
+/** Finds the arrows that cross a range of rows, even if both ends are outside it. */
 export class ArrowIndex {
   readonly #blocks = new Map<number, Arrow[]>();
 
@@ -34,7 +34,7 @@ export class ArrowIndex {
     }
   }
 
-  /** The arrows of which a part lies between two rows, both included. */
+  /** Returns the arrows that overlap rows `first` through `last`, inclusive. */
   findBetween(first: number, last: number): Arrow[] {
     const found = new Set<Arrow>();
     for (let block = blockOf(first); block <= blockOf(last); block++)

@@ -11,17 +11,17 @@ import type { RunModel } from './run-model.ts';
 import { REPEATED } from './message-kinds.ts';
 import { findMarks, isQuiet, type MomentRow } from './rows.ts';
 
-/** In whose column an event has its mark. */
+/** Returns the node in whose column an event is drawn. */
 export function findNodeOf(event: TraceEvent): NodeId | undefined {
   if ('node' in event) return event.node;
   return event.type === 'drop' ? event.to : undefined;
 }
 
-/** The receivers of a row's messages, each once, in the order in which these leave. */
+/** Lists the distinct recipients of a row's messages, in sending order. */
 const describeTargets = (moments: readonly TimelineEvent[]): string =>
   [...new Set(moments.flatMap(({ event }) => (event.type === 'send' ? [event.to] : [])))].join(' ');
 
-/** A message that nobody was there to receive. */
+/** Describes a message that was dropped on arrival. */
 function describeLoss({ moments, links }: RunModel, i: number, labels: TimelineLabels): string {
   const sent = moments[links.cause[i] ?? NONE]?.event;
   const why = describeTimelineEvent(moments[i] as TimelineEvent, labels);
@@ -29,7 +29,7 @@ function describeLoss({ moments, links }: RunModel, i: number, labels: TimelineL
   return `${(labels.describe ?? describeMessage)(sent.message)} ← ${sent.node}, ${why}`;
 }
 
-/** What the first mark of a row stands for. */
+/** Describes a row's main event. */
 function describeMain(run: RunModel, { main: i, moments }: MomentRow, labels: TimelineLabels) {
   const main = run.moments[i];
   if (!main) return '';
@@ -38,7 +38,7 @@ function describeMain(run: RunModel, { main: i, moments }: MomentRow, labels: Ti
   switch (event.type) {
     case 'invoke':
     case 'return':
-      // The number of a call pairs it with its answer; here they stand in one column.
+      // Omit the call number, since a call and its return appear in the same column.
       return words.replace(/ #\d+/, '');
     case 'violation':
       return `breaks ${event.rule}`;
@@ -60,7 +60,7 @@ function describeMain(run: RunModel, { main: i, moments }: MomentRow, labels: Ti
   }
 }
 
-/** The node that acts in a row, and what it does, in a few words. */
+/** Returns a row's label: the node, and a short description of what it did. */
 export function describeRow(
   run: RunModel,
   row: MomentRow,
@@ -73,7 +73,7 @@ export function describeRow(
   return { actor: '', words: `${nodes.join(', ')}: ${words}` };
 }
 
-/** What a time was filled with that looks quiet, because it brought no news. */
+/** Labels a quiet row with the number of repeated messages that it hides. */
 export function describeQuiet({ rows, moments, kinds }: RunModel, place: number): string {
   const [before, after] = [rows[place - 1], rows[place + 1]];
   if (!before || !after || isQuiet(before) || isQuiet(after)) return '';
@@ -83,10 +83,10 @@ export function describeQuiet({ rows, moments, kinds }: RunModel, place: number)
   return count === 0 ? '' : `${count} ${count === 1 ? 'repeated message' : REPEATED}`;
 }
 
-/** What happened in a moment, and to whom, for those who read it without the picture. */
+/** Describes an event, including its node, so that it makes sense without the diagram. */
 export function describeMoment(moment: TimelineEvent, labels: TimelineLabels): string {
   const { event } = moment;
-  // What the storyteller says has no actor.
+  // These events come from the scenario, not from a node.
   const actor = event.type === 'note' || event.type === 'calm' ? '' : `${describeActor(event)}: `;
   return makePrintable(actor + describeTimelineEvent(moment, labels), true);
 }

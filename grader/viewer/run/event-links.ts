@@ -1,27 +1,27 @@
 import type { NodeId, TraceEvent } from '#harness';
 
-/** Nothing came before an event, as far as the trace shows. */
+/** A sentinel index, meaning no such event or row. */
 export const NONE = -1;
 
-/** What led to each event of a trace, as places in it: Lamport's "happened before". */
+/** The indexes of each event's direct predecessors in Lamport's happened-before relation. */
 export type EventLinks = {
   /**
-   * What its node knew before: its last event; and, where a new life begins, the last save that is
-   * on its disk, for all else is forgotten.
+   * The previous event on the same node. For a restart, this is the last write that reached the
+   * disk, because the node has lost everything else.
    */
   readonly previous: Int32Array;
-  /** The sending of what arrived, the start of a save, a call; what a rule has judged. */
+  /** The matching send, save or invocation. For a violation, the event that triggered it. */
   readonly cause: Int32Array;
 };
 
-/** Remembers what later events refer to. */
+/** Tracks the sends, saves and calls that later events refer to. */
 class LinkFinder {
   readonly #lastAtNode = new Map<NodeId, number>();
   readonly #onDisk = new Map<NodeId, number>();
   readonly #sends = new Map<number, number>();
   readonly #saves = new Map<string, number>();
   readonly #calls = new Map<number, number>();
-  /** The last thing that a node did, was told or was asked. */
+  /** The latest event on any node, excluding sends. */
   #lastAct = NONE;
 
   findCause(event: TraceEvent, i: number): number {
@@ -46,7 +46,7 @@ class LinkFinder {
         return this.#saves.get(`${event.node} ${event.save}`) ?? NONE;
       case 'return':
         return this.#calls.get(event.call) ?? NONE;
-      // A rule looks at every event; it may blame another node than the one that has just acted.
+      // A rule may blame a different node than the one whose event triggered it.
       case 'violation':
         return this.#lastAct;
       default:
@@ -55,7 +55,7 @@ class LinkFinder {
   }
 
   findPrevious(event: TraceEvent, i: number): number {
-    // What the storyteller sends in a node's name, no node has sent.
+    // A forged message comes from the scenario, so it isn't part of the node's history.
     if (!('node' in event) || (event.type === 'send' && event.forged)) return NONE;
     const { node, type } = event;
     const last = type === 'start' ? this.#onDisk.get(node) : this.#lastAtNode.get(node);
@@ -77,11 +77,11 @@ export function linkEvents(events: readonly TraceEvent[]): EventLinks {
   return { previous, cause };
 }
 
-/** What could have led to an event: a 1 for it, and for each event that happened before it. */
+/** Returns one flag per event: 1 for event `of` and every event that happened before it. */
 export function findCausalPast({ previous, cause }: EventLinks, of: number): Uint8Array {
   const past = new Uint8Array(previous.length);
   past[of] = 1;
-  // An event is always linked to earlier ones: one pass backwards finds them all.
+  // Links always point to earlier events, so one backward pass is enough.
   for (let i = of; i >= 0; i--) {
     if (past[i] === 0) continue;
     for (const before of [previous[i], cause[i]])

@@ -1,4 +1,4 @@
-/** The place of the last item that is not above a limit, where they grow; -1: all are above it. */
+/** Binary search in ascending order. Returns the last index whose key is at most `limit`, or -1. */
 export function findLastUpTo<T>(
   items: readonly T[],
   limit: number,

@@ -10,8 +10,8 @@ const isLandmark = (event: TraceEvent): boolean =>
   (event.type === 'fault' && event.phase === 'begin');
 
 /**
- * Finds the rows by which a reader finds their way in a long run: crashes, new lives, what was done
- * to the world, and the first row of each term, or of whatever gives colours to a lab.
+ * Finds the rows that help readers navigate a long run: faults, restarts, notes, failures, and the
+ * first row of each color (in Raft, of each term).
  */
 export function findLandmarks({ moments, colours }: RunHistory, rows: readonly Row[]): number[] {
   const shownColours = new Set<number | undefined>([undefined]);

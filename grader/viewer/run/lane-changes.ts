@@ -2,11 +2,11 @@ import type { NodeId } from '#harness';
 import type { LaneState, TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 import { findLastUpTo } from './find-last.ts';
 
-/** From this row on a node is up, or down, or waits for its disk. */
+/** A node's new state, such as up, down or saving, and the row where it begins. */
 export type LaneChange = { readonly row: number; readonly state: LaneState };
 export type LaneChanges = ReadonlyMap<NodeId, readonly LaneChange[]>;
 
-/** When the state of each node changed, in the order of the rows. */
+/** Lists each node's state changes in row order. */
 export function findLaneChanges(
   moments: readonly TimelineEvent[],
   rowOf: Int32Array,
@@ -18,7 +18,7 @@ export function findLaneChanges(
   for (const [i, { event, lanes: now }] of moments.entries()) {
     row = Math.max(row, rowOf[i] ?? 0);
     if (now === lanes) continue;
-    // An event changes the state of its own node; only the first tells those of all.
+    // The first event initializes every lane. After that, a node's event affects only its own lane.
     const changed = lanes && 'node' in event ? [event.node] : nodes;
     lanes = now;
     for (const node of changed) {
@@ -30,7 +30,7 @@ export function findLaneChanges(
   return changes;
 }
 
-/** The changes that matter between two rows: the last one before them, and those within. */
+/** Returns the change in effect at row `first`, and all later ones through row `last`. */
 export function selectChanges(
   changes: readonly LaneChange[],
   first: number,

@@ -3,24 +3,23 @@ import type { TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 import type { LabView } from '../lab-view.ts';
 import { NONE, type EventLinks } from './event-links.ts';
 
-/** Messages that say what the one before them said, and are answered as it was. */
+/** The kind given to routine messages and replies that are identical to the previous ones. */
 export const REPEATED = 'repeated messages';
 
 const readFields = (message: Plain): Fields => (isFields(message) ? message : {});
 
-/** A message is called by its method, or else by its kind. */
 function nameMessage({ method, kind }: Fields): string {
   return [method, kind].find((name) => typeof name === 'string') ?? 'message';
 }
 
-/** Equal values are often one object: then there is no need to look into them. */
+/** Equal values often share one object, so check identity before comparing contents. */
 const isSame = (a: Plain | undefined, b: Plain): boolean =>
   a === b || (a !== undefined && canonical(a) === canonical(b));
 
-/** Finds routine messages that repeat the one before them. */
+/** Detects routine messages that repeat the previous one on the same link. */
 class RepetitionFinder {
   readonly #isRoutine: NonNullable<LabView['isRoutine']>;
-  /** The last request and the last reply from one node to another, if they were routine. */
+  /** For each link, the last request (if it was routine) and the last reply. */
   readonly #requests = new Map<string, Plain | undefined>();
   readonly #replies = new Map<string, Plain | undefined>();
   readonly #repeatedCalls = new Set<Plain>();
@@ -46,7 +45,7 @@ class RepetitionFinder {
   }
 }
 
-/** What each moment carries, if it carries a message. */
+/** Returns each event's message kind, or undefined for events that involve no message. */
 export function findMessageKinds(
   moments: readonly TimelineEvent[],
   { cause }: EventLinks,

@@ -5,13 +5,13 @@ import type { RunModel } from './run-model.ts';
 
 type Direction = 1 | -1;
 
-/** The moment that gives a row its mark; NONE for a quiet time. */
+/** Returns the index of a row's main event, or NONE for a quiet row. */
 export function mainMoment({ rows }: RunModel, row: number): number {
   const one = rows[row];
   return !one || isQuiet(one) ? NONE : one.main;
 }
 
-/** The last moment of a row: what it leaves behind is the state at this row. */
+/** Returns the index of a row's last event. The viewer shows the state after this event. */
 export function lastMoment(run: RunModel, row: number): number {
   const one = run.rows[row];
   return !one || isQuiet(one) ? NONE : (one.moments.at(-1) ?? NONE);
@@ -22,7 +22,7 @@ export function nodeOfRow({ moments, ...run }: RunModel, row: number): NodeId | 
   return event && 'node' in event ? event.node : undefined;
 }
 
-/** The next row in a direction that is wanted; the same row if there is none. */
+/** Returns the nearest matching row in the given direction, or `from` if there is none. */
 function findRow(
   { rows }: RunModel,
   from: number,
@@ -34,7 +34,7 @@ function findRow(
   return from;
 }
 
-/** So many rows on, or back, but never at a quiet time. */
+/** Moves by `steps` rows (backward if negative), without landing on a quiet row. */
 export function moveBy(run: RunModel, from: number, steps: number): number {
   const direction = steps < 0 ? -1 : 1;
   const hasEvent = (row: number): boolean => mainMoment(run, row) !== NONE;
@@ -44,7 +44,7 @@ export function moveBy(run: RunModel, from: number, steps: number): number {
   return next === target ? from : next;
 }
 
-/** What the same node did before, or after. */
+/** Returns the next or previous row on the same node. */
 export function moveAtNode(run: RunModel, from: number, direction: Direction): number {
   const node = nodeOfRow(run, from);
   return findRow(run, from, direction, (row) => node !== undefined && nodeOfRow(run, row) === node);
@@ -53,14 +53,14 @@ export function moveAtNode(run: RunModel, from: number, direction: Direction): n
 const isNote = ({ moments, ...run }: RunModel, row: number): boolean =>
   moments[mainMoment({ moments, ...run }, row)]?.event.type === 'note';
 
-/** Where the storyteller says something: a run with several notes has scenes. */
+/** Returns the rows with the scenario's notes, which divide a run into scenes. */
 export const findNotes = (run: RunModel): number[] =>
   run.rows.flatMap((_, row) => (isNote(run, row) ? [row] : []));
 
 export const moveToNote = (run: RunModel, from: number, direction: Direction): number =>
   findRow(run, from, direction, (row) => isNote(run, row));
 
-/** From the arrival of a message to its sending; from a sending to its first arrival. */
+/** Given the row where a message arrived, returns the row where it was sent, and vice versa. */
 export function findOtherEnd(run: RunModel, row: number): number {
   const arrows = run.arrows.findBetween(row, row);
   const arrived = arrows.find(({ toRow }) => toRow === row);
@@ -68,7 +68,7 @@ export function findOtherEnd(run: RunModel, row: number): number {
   return arrows.find(({ fromRow }) => fromRow === row)?.toRow ?? row;
 }
 
-/** The row of a moment; if it is hidden, the next row after it. */
+/** Returns an event's row or, if the event is hidden, the next visible row. */
 export function findRowFrom({ rowOf, rows }: RunModel, moment: number): number {
   for (let i = moment; i < rowOf.length; i++) {
     const row = rowOf[i] ?? NONE;
@@ -77,7 +77,7 @@ export function findRowFrom({ rowOf, rows }: RunModel, moment: number): number {
   return rows.length;
 }
 
-/** The row of a moment; if it is hidden, the last row before it. */
+/** Returns an event's row or, if the event is hidden, the previous visible row. */
 export function findRowOf(run: RunModel, moment: number): number {
   for (let i = moment; i >= 0; i--) {
     const row = run.rowOf[i] ?? NONE;

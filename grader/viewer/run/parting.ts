@@ -1,6 +1,6 @@
 import { shorten, type Plain, type TraceEvent } from '#harness';
 
-/** What was decided in a value: `voteGranted: true`, `status: refused`. */
+/** Collects the fields that express a decision: booleans such as `voteGranted`, and `status`. */
 function collectDecisions(value: Plain | undefined): string[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, field]: [string, Plain]) =>
@@ -11,8 +11,8 @@ function collectDecisions(value: Plain | undefined): string[] {
 }
 
 /**
- * What happens in an event, whichever form a program gives to its data: two correct programs may
- * save and send other fields, and yet do the same.
+ * Summarizes an event without the details of its data format, because two correct programs can
+ * behave the same way while saving and sending different fields.
  */
 function outlineEvent(event: TraceEvent): string {
   const { type } = event;
@@ -37,10 +37,10 @@ function outlineEvent(event: TraceEvent): string {
   }
 }
 
-/** What students print changes nothing of a run. */
+/** Printed output doesn't affect a run, so it is ignored. */
 const isCompared = ({ type }: TraceEvent): boolean => type !== 'say';
 
-/** The places in two runs where one of them does what the other does not; undefined: nowhere. */
+/** Returns the index in each run where they first diverge, or undefined if they never do. */
 export function findParting(
   one: readonly TraceEvent[],
   other: readonly TraceEvent[],

@@ -3,21 +3,21 @@ import { followCalls, type Calls } from '../call-state.ts';
 import { findViolation } from './proof.ts';
 import type { RunHistory } from './run-history.ts';
 
-/** A call of a proof, as a bar. Its ends are moments of the run. */
+/** A call cited by a proof, drawn as a bar. `begin` and `end` are event indexes. */
 export type CallBar = {
   readonly node: NodeId;
-  /** Calls of one node that overlap have a line each. */
+  /** The bar's line in the chart. Overlapping calls from the same node get separate lines. */
   readonly line: number;
   readonly text: string;
   readonly begin: number;
-  /** Undefined if the proof has no answer: the call may take effect at any later time. */
+  /** Undefined if the proof cites no return, so the call may take effect at any later time. */
   readonly end: number | undefined;
 };
 
-/** These rules say that no order of some calls explains their answers. */
+/** The rules that fail when no valid ordering of the calls explains their results. */
 const ORDER_RULES = ['linearizable', 'fresh-answers', 'no-lost-update'];
 
-/** The calls of a proof about their order, node by node. Any other proof has no bars. */
+/** Returns the calls that prove an ordering violation, grouped by node. Empty for other rules. */
 export function findCallBars(
   { moments, proof, nodes }: RunHistory,
   labels: TimelineLabels,

@@ -2,28 +2,28 @@ import type { Millis, NodeId, TraceEvent } from '#harness';
 import type { TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 
 /**
- * What happens at one node in one instant: a message arrives, a save begins, answers leave. The
- * moments of a run are numbered; a row has the numbers of its own.
+ * A diagram row. It groups related events, typically what one node does in one instant: receive a
+ * message, start a save and send replies. `moments` holds the events' indexes.
  */
 export type MomentRow = {
   at: Millis;
-  /** The one that gives it its text. */
+  /** The index of the event that provides the row's label. */
   main: number;
   readonly moments: number[];
 };
-/** For so long nothing happened that is shown. */
+/** A row that represents a period of `quiet` ms with no visible events. */
 export type QuietRow = { readonly at: Millis; readonly quiet: Millis };
 export type Row = MomentRow | QuietRow;
 
 export const isQuiet = (row: Row): row is QuietRow => 'quiet' in row;
 
-/** A quiet time as long as this has a row of its own. */
+/** The shortest idle period that gets its own row. */
 const MIN_QUIET: Millis = 40;
 
-/** What a fault does to its node at once stands in the row of the fault. */
+/** These events share a row with the injected fault that causes them. */
 const LIFE_EVENTS: readonly TraceEvent['type'][] = ['crash', 'torn', 'start', 'pause', 'resume'];
 
-/** Whether the network has lost or kept what was sent: that has a row of its own. */
+/** Whether the network dropped or held a sent message. Such sends get a separate row. */
 export const isStopped = ({ outcomes, isCopyHeld }: TimelineEvent): boolean =>
   outcomes.some(({ type }) => type === 'drop' || (type === 'hold' && !isCopyHeld));
 
@@ -31,7 +31,7 @@ class RowBuilder {
   readonly rows: Row[] = [];
   readonly rowOf: Int32Array;
   readonly #moments: readonly TimelineEvent[];
-  /** The last row of each node in this instant, and that of its messages that were lost. */
+  /** Each node's latest row in this instant, and its row for dropped or held messages. */
   readonly #current = new Map<NodeId, MomentRow>();
   readonly #stopped = new Map<NodeId, MomentRow>();
   #at: Millis = 0;
@@ -66,7 +66,7 @@ class RowBuilder {
     return row;
   }
 
-  /** The row that an event belongs to, if it is there already. */
+  /** Returns the existing row that an event should join, if any. */
   #findRow(event: TraceEvent, i: number): MomentRow | undefined {
     if (event.type === 'send' || event.type === 'save') return this.#current.get(event.node);
     const last = this.rows.at(-1);
@@ -74,7 +74,7 @@ class RowBuilder {
     const main = this.#moments[last.main]?.event;
     if (!main) return undefined;
     if (belongTogether(main, event)) return last;
-    // Of several faults in a row, none is that of one node.
+    // A row with several faults can't be labeled with a single node's event.
     if (!isCompletedBy(main, event) || (main.type === 'fault' && last.moments.length > 1))
       return undefined;
     last.main = i;
@@ -91,7 +91,7 @@ class RowBuilder {
 
 const isFirstLife = (event: TraceEvent): boolean => event.type === 'start' && event.life === 1;
 
-/** The moments of a row that have a mark: one, or the first lives of several nodes. */
+/** Returns the events to draw symbols for: the main one, or all initial starts that share a row. */
 export function findMarks(
   moments: readonly TimelineEvent[],
   { main, moments: own }: MomentRow,
@@ -101,7 +101,7 @@ export function findMarks(
   return own.filter((i) => moments[i]?.event.type === 'start');
 }
 
-/** Whether two events of one instant are read as one. */
+/** Whether two events are simultaneous and related closely enough to share a row. */
 function belongTogether(main: TraceEvent, event: TraceEvent): boolean {
   if (main.at !== event.at) return false;
   if (main.type === 'fault') return event.type === 'fault' && event.phase === main.phase;
@@ -109,7 +109,7 @@ function belongTogether(main: TraceEvent, event: TraceEvent): boolean {
   return isFirstLife(main) && isFirstLife(event);
 }
 
-/** Whether the event says all that a reader wants to know of the one in the row before it. */
+/** Whether `event` is the outcome of `main`, and can replace it as the row's main event. */
 function isCompletedBy(main: TraceEvent, event: TraceEvent): boolean {
   if (main.type === 'save')
     return event.type === 'durable' && event.node === main.node && event.save === main.save;
@@ -120,11 +120,11 @@ function isCompletedBy(main: TraceEvent, event: TraceEvent): boolean {
 
 export type RunRows = {
   readonly rows: readonly Row[];
-  /** The row of each moment; -1: it is not shown. */
+  /** Maps each event index to its row, or to -1 if the event is hidden. */
   readonly rowOf: Int32Array;
 };
 
-/** The rows of a diagram, for the moments that are shown. */
+/** Groups the events that satisfy `isWanted` into diagram rows. */
 export function buildRows(
   moments: readonly TimelineEvent[],
   isWanted: (moment: number) => boolean,

@@ -5,14 +5,14 @@ import { NONE } from './event-links.ts';
 import { findLastUpTo } from './find-last.ts';
 import { findViolation } from './proof.ts';
 
-/** What a rule that stands in no list looks at. */
+/** A wildcard subject for rules that `LabView.checks` doesn't list. */
 const EVERYTHING = '';
 
 const toName = (field: Plain | undefined): string => (typeof field === 'string' ? field : '?');
 
 /**
- * What rules look at in an event: `AppendEntries` and `AppendEntries reply` when they are sent, a
- * probe by its name, and everything else by its type.
+ * Returns an event's key in `LabView.checks`: the message name for a send (such as `AppendEntries`
+ * or `AppendEntries reply`), the probe name for a probe, and otherwise the event type.
  */
 export function nameSubject(event: TraceEvent): string {
   if (event.type === 'probe') return event.name;
@@ -22,15 +22,15 @@ export function nameSubject(event: TraceEvent): string {
   return typeof method === 'string' && kind === 'rpc' ? method : toName(kind);
 }
 
-/** How a rule stands at one moment of a run. */
+/** A rule's status at one point in a run. */
 export type RuleState = {
   readonly id: string;
-  /** The last moment in which it was checked; NONE: never so far. */
+  /** The index of the last event that the rule checked, or NONE if there hasn't been one. */
   readonly checked: number;
   readonly isBroken: boolean;
 };
 
-/** When each rule was checked, in one run. */
+/** Looks up when each rule was last checked during a run. */
 export class RuleChecks {
   readonly #moments = new Map<string, number[]>();
   readonly #subjects = new Map<string, string[]>();

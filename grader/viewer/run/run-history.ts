@@ -6,30 +6,33 @@ import { linkEvents, type EventLinks } from './event-links.ts';
 import { findMessageKinds } from './message-kinds.ts';
 import { findProof, type ProofMoment } from './proof.ts';
 
-/** What happened in a run, and what led to what. Its moments are numbered. */
+/**
+ * A run's events and the facts derived from them, before filtering. Throughout the viewer, a
+ * *moment* is an annotated trace event, usually referred to by its index in `moments`.
+ */
 export type RunHistory = {
   readonly moments: readonly TimelineEvent[];
   readonly nodes: readonly NodeId[];
-  /** They were sent messages, but never ran. A majority may need them all the same. */
+  /** Nodes that were sent messages but never started. They still count toward the cluster size. */
   readonly absentNodes: readonly NodeId[];
   readonly links: EventLinks;
-  /** What each moment carries, if it carries a message. */
+  /** Each event's message kind, if it involves a message. */
   readonly kinds: readonly (string | undefined)[];
-  /** What each moment belongs to: it gives it its colour. */
+  /** Each event's color key. */
   readonly colours: readonly (ColourKey | undefined)[];
   readonly proof: readonly ProofMoment[];
-  /** Where other runs went another way. */
+  /** The points where other runs diverge from this one. */
   readonly partings: readonly { readonly from: string; readonly moment: number }[];
 };
 
-/** All that take part: a node that the storyteller plays sends messages, but never starts. */
+/** Lists all nodes, including scripted peers, which send messages but have no start event. */
 function findNodes(moments: readonly TimelineEvent[], known: readonly NodeId[]): NodeId[] {
   const nodes = new Set(known);
   for (const { event } of moments) if (event.type === 'send' && event.forged) nodes.add(event.node);
   return [...nodes];
 }
 
-/** A short run leaves out the nodes that it can do without. */
+/** Finds recipients that never started, such as nodes that shrinking removed. */
 function findAbsentNodes(moments: readonly TimelineEvent[], known: readonly NodeId[]): NodeId[] {
   const absent = new Set<NodeId>();
   for (const { event } of moments)
@@ -37,7 +40,10 @@ function findAbsentNodes(moments: readonly TimelineEvent[], known: readonly Node
   return [...absent].filter((node) => !known.includes(node)).toSorted();
 }
 
-/** The moment of an event. What the network did with a message belongs to that of its sending. */
+/**
+ * Finds a trace event's index in `moments`. Network outcomes are merged into their send events, so
+ * those are matched by time instead.
+ */
 function findMoment(moments: readonly TimelineEvent[], event: TraceEvent | undefined): number {
   const exact = moments.findIndex((moment) => moment.event === event);
   return exact < 0 ? moments.findIndex((moment) => moment.event.at >= (event?.at ?? 0)) : exact;

@@ -7,7 +7,7 @@ import { REPEATED } from './message-kinds.ts';
 import { buildRows, type RunRows } from './rows.ts';
 import type { RunHistory } from './run-history.ts';
 
-/** What a reader does not want to see. */
+/** Which nodes and message kinds to hide, and which time range to show. */
 export type RunFilter = {
   readonly hiddenNodes: ReadonlySet<NodeId>;
   readonly hiddenKinds: ReadonlySet<string>;
@@ -22,16 +22,16 @@ export const FIRST_FILTER: RunFilter = {
   to: Infinity,
 };
 
-/** A run as it is looked at. */
+/** A run that has been filtered and arranged into rows for display. */
 export type RunModel = RunHistory &
   RunRows & {
     readonly arrows: ArrowIndex;
     readonly laneChanges: LaneChanges;
-    /** The rows by which a reader finds their way. */
+    /** The rows that keep their labels when zoomed out. See `findLandmarks`. */
     readonly landmarks: readonly number[];
   };
 
-/** Whether a lab has words for a probe depends on its name alone: it is asked once for each. */
+/** Memoizes `isShown` for probes, where the result depends only on the probe's name. */
 function createWordCheck(labels: TimelineLabels): (event: TraceEvent) => boolean {
   const hasWords = isShown(labels);
   const probes = new Map<string, boolean>();
@@ -43,7 +43,7 @@ function createWordCheck(labels: TimelineLabels): (event: TraceEvent) => boolean
   };
 }
 
-/** Tells which moments have a place in the diagram. What proves the violation always has. */
+/** Returns a predicate for the events to draw. The filter never hides a violation or its proof. */
 function createSelection(
   { moments, nodes, kinds, proof }: RunHistory,
   { hiddenNodes, hiddenKinds, from, to }: RunFilter,
@@ -53,8 +53,8 @@ function createSelection(
   const proves = new Set(proof.map(({ moment }) => moment));
   return (i) => {
     const event = moments[i]?.event;
-    // That a message goes on is seen when it arrives; that it came to a node that the run does
-    // without is nothing to see.
+    // Skip releases, since the delivery shows that a held message was released. Also skip drops at
+    // nodes that aren't in this run.
     if (!event || event.type === 'release' || !hasWords(event)) return false;
     if (event.type === 'drop' && !nodes.includes(event.to)) return false;
     if (event.type === 'violation' || proves.has(i)) return true;

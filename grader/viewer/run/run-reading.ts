@@ -21,11 +21,11 @@ type LoadedRun = {
   readonly checks: RuleChecks;
 };
 
-/** A card, and what its node is like beside what the lab says of it. */
+/** A card from the lab's view, plus the node's status in the simulator. */
 export type PlacedCard = {
   readonly card: StateCard;
   readonly lane: LaneState | 'absent';
-  /** The selected event happens there. */
+  /** Whether the selected event is on this node. */
   readonly isSelected: boolean;
 };
 
@@ -37,7 +37,7 @@ const createAbsentCard = (node: NodeId): PlacedCard => ({
 
 const FAULTS = ['crash', 'torn', 'pause', 'drop', 'hold', 'tamper', 'bug', 'violation'];
 
-/** Where a reader is: in which run, at which event, and what is hidden. It knows no page. */
+/** The viewer's state: the current run, the selected row and the filter. It doesn't use the DOM. */
 export class RunReading {
   readonly #runs: readonly RecordedRun[];
   readonly #view: LabView;
@@ -81,7 +81,6 @@ export class RunReading {
     return this.#load().history.nodes;
   }
 
-  /** The kinds of messages that this run has. */
   get messageKinds(): readonly string[] {
     const kinds = this.#run.kinds.filter((kind) => kind !== undefined);
     return [...new Set(kinds)].toSorted();
@@ -107,9 +106,9 @@ export class RunReading {
     this.#search = new RowSearch(run, this.#view.labels);
   }
 
-  // ---- What is shown ----
+  // ---- Choosing and filtering runs ----
 
-  /** Opens another run at its proof. */
+  /** Switches to a run, resets the filter, and selects the evidence for its violation. */
   showRun(index: number): void {
     this.#runIndex = index;
     this.#filter = FIRST_FILTER;
@@ -117,14 +116,14 @@ export class RunReading {
     this.moveToEvidence();
   }
 
-  /** The same failure, as long as it was found, or as short as it can be. */
+  /** Switches between the shrunk run and the whole run. */
   showOtherLength(): void {
     this.#showNext(({ isComparison }) => !isComparison);
   }
 
   /**
-   * What another program did in the same world, at the same event; or where the two runs part, if
-   * that was before.
+   * Switches to the next program's run under the same conditions. Keeps the same event selected, or
+   * selects the point of divergence if that comes earlier.
    */
   showComparison(): void {
     this.#compareWith(() =>
@@ -132,7 +131,7 @@ export class RunReading {
     );
   }
 
-  /** Opens a run that is chosen: another program's at the same event, others at their proof. */
+  /** Like `showRun`, but tries to keep the position when switching to or from a comparison run. */
   openRun(index: number): void {
     const isCompared = [index, this.#runIndex].some((one) => this.#runs[one]?.isComparison);
     if (isCompared) this.#compareWith(() => this.showRun(index));
@@ -159,13 +158,13 @@ export class RunReading {
     this.select(navigation.findRowOf(this.#run, selected));
   }
 
-  // ---- Where the reader is ----
+  // ---- Navigation ----
 
   select(row: number): void {
     this.#row = navigation.moveBy(this.#run, row, 0);
   }
 
-  /** A moment that is hidden is where the last row before it is. */
+  /** Selects an event's row or, if the event is hidden, the previous visible row. */
   selectMoment(moment: number): void {
     this.select(navigation.findRowOf(this.#run, moment));
   }
@@ -178,7 +177,7 @@ export class RunReading {
     this.#row = navigation.moveAtNode(this.#run, this.#row, direction);
   }
 
-  /** To the next words of the storyteller, or to those before. */
+  /** Selects the scenario's next or previous note. */
   moveToNote(direction: 1 | -1): void {
     this.#row = navigation.moveToNote(this.#run, this.#row, direction);
   }
@@ -188,8 +187,9 @@ export class RunReading {
   }
 
   /**
-   * To the blamed node's last event in the proof. A row may also tell of what has not happened: if
-   * all do, to the broken rule, where the tasks that wait are shown.
+   * Selects the blamed node's last event in the proof, preferring one with recorded code. There may
+   * be none, since a proof can also cite things that didn't happen. In that case, selects the last
+   * row, where the violation and the waiting tasks are shown.
    */
   moveToEvidence(): void {
     const { proof, moments, rowOf } = this.#run;
@@ -208,19 +208,19 @@ export class RunReading {
     else this.moveBy(Infinity);
   }
 
-  /** After the last event of the proof comes the first. */
+  /** Selects the next event in the proof, wrapping around at the end. */
   moveToNextProof(): void {
     const rows = this.#run.proof.flatMap(({ moment }) => this.#run.rowOf[moment] ?? []);
     this.#row = rows.find((row) => row > this.#row) ?? rows[0] ?? this.#row;
   }
 
-  /** To where another run went another way. */
+  /** Selects the point where another run diverges from this one. */
   moveToParting(): void {
     const [first] = this.#run.partings;
     if (first) this.selectMoment(first.moment);
   }
 
-  /** Goes to the next row that has these words, or the one before. @returns all such rows */
+  /** Selects the next or previous match, wrapping around. Returns all matching rows. */
   search(query: string, direction: 1 | -1): readonly number[] {
     const rows = this.#search.find(query);
     const next =
@@ -231,9 +231,12 @@ export class RunReading {
     return rows;
   }
 
-  // ---- What is known there ----
+  // ---- State at the selected row ----
 
-  /** What could have led to the selected event, and all evidence. Undefined: nobody asks. */
+  /**
+   * Flags the events that stay unfaded: the selected event's causal past, the proof and all faults.
+   * Undefined if nothing should be faded.
+   */
   get past(): Uint8Array | undefined {
     const main = navigation.mainMoment(this.#run, this.#row);
     const event = this.#run.moments[main]?.event;
@@ -248,7 +251,7 @@ export class RunReading {
     return past;
   }
 
-  /** The cluster when the selected event has happened. */
+  /** The cluster state after the selected row. */
   get cards(): readonly PlacedCard[] {
     const last = navigation.lastMoment(this.#run, this.#row);
     const lanes = this.#run.moments[last]?.lanes;
@@ -262,12 +265,12 @@ export class RunReading {
     return [...cards, ...this.#run.absentNodes.map(createAbsentCard)];
   }
 
-  /** How a rule stands when the selected event has happened. */
+  /** Returns a rule's status after the selected row. */
   stateOfRule(id: string): RuleState {
     return this.#load().checks.stateAt(id, navigation.lastMoment(this.#run, this.#row));
   }
 
-  /** Whether a moment belongs to the selected row. */
+  /** Whether an event is in the selected row. */
   isSelected(moment: number): boolean {
     return this.#run.rowOf[moment] === this.#row;
   }

@@ -4,7 +4,7 @@ import { NONE } from './event-links.ts';
 import { mainMoment } from './navigation.ts';
 import type { RunModel } from './run-model.ts';
 
-/** Finds rows by their words. They are made once, when somebody searches for the first time. */
+/** Text search over a run's rows. The row descriptions are built on the first search. */
 export class RowSearch {
   readonly #run: RunModel;
   readonly #labels: TimelineLabels;
@@ -15,7 +15,7 @@ export class RowSearch {
     this.#labels = labels;
   }
 
-  /** The rows in which each of the words stands. */
+  /** Returns the rows that contain every word of `query`, ignoring case. */
   find(query: string): number[] {
     const words = query.toLowerCase().split(/\s+/).filter(Boolean);
     if (words.length === 0) return [];

@@ -1,14 +1,14 @@
 import type { TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 import type { LabView } from '../lab-view.ts';
 
-/** After so many moments the state is kept: from there it takes few steps to any other. */
+/** The number of events between checkpoints. Other states are replayed from a checkpoint. */
 const INTERVAL = 256;
 
-/** The state of the cluster at any moment, as the lab derives it from the events. */
+/** Computes the cluster state at any event by applying the lab's `follow` function. */
 export class StateHistory<S> {
   readonly #view: LabView<S>;
   readonly #moments: readonly TimelineEvent[];
-  /** The states before each interval, as far as anybody has asked. */
+  /** Checkpoints of the state at the start of each interval, computed on demand. */
   readonly #kept: S[];
 
   constructor(view: LabView<S>, moments: readonly TimelineEvent[]) {
@@ -17,7 +17,7 @@ export class StateHistory<S> {
     this.#kept = [view.initialState];
   }
 
-  /** The state when this moment, and all before it, have happened. */
+  /** Returns the state after all events up to and including `moment`. */
   stateAfter(moment: number): S {
     const interval = Math.floor((moment + 1) / INTERVAL);
     while (this.#kept.length <= interval) {
