@@ -1,7 +1,7 @@
 import type { GradeReport } from '../engine/saved/grade-reports.ts';
 import { formatClaimAdvice } from '../kit/claims.ts';
 import { escapeLine } from '../engine/base/escape-control-chars.ts';
-import { cutText } from '../engine/language/format-value.ts';
+import { cutText } from '#harness';
 
 /** What a writer may know beside the report. */
 export type ReportContext = {

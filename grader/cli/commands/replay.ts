@@ -49,6 +49,7 @@ import {
 import { notStartedLines } from '../../formats/text/next-step.ts';
 import { describeNoCode, proofCodeLines, windowCodeLines } from '../../formats/text/code-lines.ts';
 import { failureLines } from '../../formats/text/failure-lines.ts';
+import { missingPrintLines, splitPrints } from '../../formats/text/print-lines.ts';
 import { runTimelineLines } from '../../formats/text/run-timeline.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
 import { showRunPage } from '../terminal/run-page.ts';
@@ -281,7 +282,7 @@ function timelineLines(
   view: TimelineView,
   form: 'diagram' | 'list',
   kit: LabKit,
-  { width, unicode }: TerminalStyle,
+  { width, unicode, isPiped = false }: TerminalStyle,
 ): string[] {
   const at = trace.run?.violation?.at;
   const whole = view.from !== undefined || view.to !== undefined || at === undefined;
@@ -291,11 +292,13 @@ function timelineLines(
     ...kit.labels,
     ...((!trace.run || trace.run.stretch) && { foldsRepeats: false }),
   };
-  const options = { width, unicode, showsWholeTexts: true, ...labels, ...view, ...around };
+  const prints = { showsWholeTexts: true, showsAllPrints: true, keepsLinesWhole: isPiped };
+  const options = { width, unicode, ...prints, ...labels, ...view, ...around };
   // Older releases removed nodes while shrinking.
   const removed = savedFailure?.removedNodes.join(', ');
   const notice = removed ? wrapText(`This saved run leaves out ${removed}.`, width) : [];
-  return [...notice, ...runTimelineLines(trace, options, form), ''];
+  const run = { ...trace, tail: splitPrints(trace.tail) };
+  return [...notice, ...runTimelineLines(run, options, form), ''];
 }
 
 /** The code behind the proof, or that of the part of the run that was asked for. */
@@ -377,7 +380,12 @@ function conclusionLines(
       ? [`${style.green(`✓ ${id}`)}  ${passed}`]
       : row.verdict === 'not-started'
         ? notStartedLines(row, lab)
-        : failureLines({ row, step, otherCount: 0 }, kit, style, 'explained')),
+        : failureLines(
+            { row, step, otherCount: 0, hasShownPrints: true },
+            kit,
+            style,
+            'explained',
+          )),
     ...(savedFailure && replay?.divergence && !isSameFailure
       ? divergenceLines(replay.divergence, savedFailure, kit, style.width)
       : []),
@@ -409,8 +417,20 @@ export async function replayCommand({ words, flags }: CommandLine<'replay'>): Pr
     const tail = row.failure?.eventsBeforeKill;
     const drawn = trace ?? (tail && { tail });
     if (trace && !trace.run.stretch) assertNodesExist(nodesInTrace(trace.tail), view.nodes ?? []);
-    if (drawn)
-      print(...timelineLines(drawn, wanted, view, flags.list ? 'list' : 'diagram', kit, style));
+    if (drawn) {
+      // There can be more lines than a call can have arguments.
+      for (const line of timelineLines(
+        drawn,
+        wanted,
+        view,
+        flags.list ? 'list' : 'diagram',
+        kit,
+        style,
+      ))
+        print(line);
+      // On stderr, the warning isn't filtered out by `grep`.
+      createPrinter(style, console.error)(...missingPrintLines(drawn.tail, row.failure, style));
+    }
     if (trace && flags.code) print(...codeLines(replayed, view, style), '');
     print(...conclusionLines(wanted, replayed, kit, style));
     if (trace) print(...runLines(trace, wanted, flags.verbose ?? false).map(style.dim));

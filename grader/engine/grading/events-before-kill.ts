@@ -1,23 +1,58 @@
 import type { TaskRunner } from '../host/host-pool.ts';
+import type { ExceededLimit, ReplayTask, RunTask } from '../host/protocol.ts';
 import type { Program } from '../programs/submission.ts';
 import { SAMPLE_ROWS } from '../run/event-sampler.ts';
+import { isPrint, type Print } from '../run/print-log.ts';
 import type { GradedScenario } from './score.ts';
 
 const MAX_CPU_MS = 4000;
+/** How long the event that hangs may run while its prints are collected. */
+const HANG_CPU_MS = 1000;
+
+type Runner = Pick<TaskRunner, 'run'>;
+
+/** Runs a task into its hang again, and returns what it printed, if it got that far. */
+async function collectPrints(
+  task: RunTask | ReplayTask,
+  { kind, at }: ExceededLimit,
+  program: Program,
+  runner: Runner,
+): Promise<readonly Print[] | undefined> {
+  if (kind === 'slow' || !/console|trace/.test(program.code)) return undefined;
+  const rerun = await runner.run(program, { ...task, hangsAt: at });
+  return rerun.kind === 'hung' && rerun.exceeded.at === at ? rerun.prints : undefined;
+}
+
+/** Recovers the prints of a saved failure whose replay hangs. */
+export async function addPrintsBeforeKill(
+  row: GradedScenario,
+  task: ReplayTask,
+  program: Program,
+  runner: Runner,
+): Promise<GradedScenario> {
+  const { failure } = row;
+  if (!failure?.exceeded || failure.eventsBeforeKill) return row;
+  const limited = { ...task, maxCpuMs: MAX_CPU_MS };
+  const prints = await collectPrints(limited, failure.exceeded, program, runner);
+  return prints?.length
+    ? { ...row, failure: { ...failure, eventsBeforeKill: prints, hasLastPrints: true } }
+    : row;
+}
 
 /**
  * Recovers the events of a run whose worker process was killed, by rerunning it. To keep this
  * cheap, the rerun stops before the event that hangs, or after the first twentieth of a slow run.
+ * A second rerun collects the prints, including those of the event that hangs.
  */
 export async function addEventsBeforeKill(
   row: GradedScenario,
   program: Program,
-  runner: Pick<TaskRunner, 'run'>,
+  runner: Runner,
 ): Promise<GradedScenario> {
   const { id, failure } = row;
   const { exceeded, seed } = failure ?? {}; // `exceeded.at` is the virtual time of the kill.
-  if (!failure || failure.eventsBeforeKill || !seed || !exceeded?.at) return row;
-  const rerun = await runner.run(program, {
+  if (!failure || failure.eventsBeforeKill || !seed || !exceeded?.events) return row;
+  const task: RunTask = {
     type: 'run',
     scenario: id,
     seeds: [{ number: seed.number, seed: seed.text }],
@@ -26,12 +61,18 @@ export async function addEventsBeforeKill(
     tracesPasses: true, // The rerun stops before anything fails, so it counts as passing.
     tailSize: SAMPLE_ROWS,
     studentLabs: program.studentLabs.map((lab) => lab.id),
-    earlyStop: {
-      at: exceeded.kind === 'slow' ? exceeded.at / 20 : exceeded.at - 0.001,
-      graceEvents: 0,
-    },
     maxCpuMs: MAX_CPU_MS,
-  });
-  const lastEvents = rerun.kind === 'result' && rerun.result.passing?.tail;
-  return lastEvents ? { ...row, failure: { ...failure, eventsBeforeKill: lastEvents } } : row;
+  };
+  const at = exceeded.kind === 'slow' ? exceeded.at / 20 : exceeded.at - 0.001;
+  const earlyStop = { at, graceEvents: 0 };
+  const rerun = exceeded.at > 0 ? await runner.run(program, { ...task, earlyStop }) : undefined;
+  if (rerun && rerun.kind !== 'result') return row;
+  const events = rerun?.result.passing?.tail ?? [];
+  const maxCpuMs = HANG_CPU_MS + Math.min(MAX_CPU_MS, 2 * (rerun?.result.wall ?? 0));
+  const prints = await collectPrints({ ...task, maxCpuMs }, exceeded, program, runner);
+  const eventsBeforeKill = prints
+    ? [...events.filter((event) => !isPrint(event)), ...prints].toSorted((a, b) => a.at - b.at)
+    : events;
+  if (eventsBeforeKill.length === 0) return row;
+  return { ...row, failure: { ...failure, eventsBeforeKill, hasLastPrints: prints !== undefined } };
 }

@@ -1,7 +1,6 @@
-import { describeEvent } from '#harness';
+import { cutText, describeEvent } from '#harness';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { escapeLine } from '../base/escape-control-chars.ts';
-import { cutText } from '../language/format-value.ts';
 import { shownRun } from '../run/shown-run.ts';
 import type { GradedScenario } from './score.ts';
 

@@ -1,5 +1,6 @@
 import type { LabKit, NodeProgram } from '../../kit/lab-kit.ts';
 import type { Scenario } from '../../kit/scenario.ts';
+import type { Print } from '../run/print-log.ts';
 import type { RunOptions } from '../run/run.ts';
 
 /** Everything that a host (a sandboxed worker) provides to a task. */
@@ -9,6 +10,8 @@ export type TaskContext = {
   readonly program: NodeProgram;
   readonly watchdog: NonNullable<RunOptions['watchdog']>;
   readonly reportProgress: (scenario: string, done: number) => void;
+  /** Sends a print to the parent right away, so that it survives if the host is killed. */
+  readonly sendPrint?: (print: Print) => void;
   /** Returns the host's resident memory in bytes. Only on platforms that can measure it. */
   readonly measureMemory?: () => number;
 };

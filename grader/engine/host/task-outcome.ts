@@ -1,4 +1,5 @@
 import type { EventSample } from '../../kit/lab-kit.ts';
+import type { Print } from '../run/print-log.ts';
 import type { ExceededLimit, ResultOf, RunTask, Task } from './protocol.ts';
 
 /** The outcome of a task in a host (sandboxed worker): a result, or why there is none. */
@@ -12,6 +13,8 @@ export type TaskOutcome<T extends Task = RunTask> =
       readonly done: number;
       /** The latest event sample from the interrupted run, if that run was very long. */
       readonly sample?: EventSample | undefined;
+      /** What the run printed, if the task set `hangsAt`. */
+      readonly prints?: readonly Print[];
     }
   /** The host rejected the submission's code. */
   | { readonly kind: 'refused'; readonly error: string }

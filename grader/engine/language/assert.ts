@@ -4,7 +4,7 @@
  * one is stateless, so all nodes can share it.
  */
 import { isDeepEqual, isDeepStrictEqual, isLooselyEqual } from './deep-equal.ts';
-import { formatValue } from './format-value.ts';
+import { formatValue } from '#harness';
 
 type Message = string | Error | undefined;
 type Details = { actual?: unknown; expected?: unknown; operator?: string };

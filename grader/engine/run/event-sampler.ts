@@ -61,7 +61,7 @@ export class EventSampler {
   readonly #tail = new TraceTail(SAMPLE_ROWS);
   #windowEnd: number;
   #startedAt: Millis | undefined;
-  #events: TraceEvent[] = [];
+  #answers = 0;
   #actions: Action[] = [];
   /** Where the program requested the current send or save, which may have been deferred. */
   #callSite: Error | undefined;
@@ -94,7 +94,7 @@ export class EventSampler {
   }
 
   #reset(): void {
-    [this.#startedAt, this.#events, this.#actions] = [undefined, [], []];
+    [this.#startedAt, this.#answers, this.#actions] = [undefined, 0, []];
   }
 
   /** Wraps a send or save so that it remembers its call site. */
@@ -109,9 +109,11 @@ export class EventSampler {
   };
 
   readonly observe = (event: TraceEvent): void => {
+    if (event.type === 'say') return this.#tail.observe(event);
     if (!this.#updateWindow())
       return event.type === 'fault' ? this.#tail.observe(event) : undefined;
-    this.#events.push(event);
+    this.#tail.observe(event);
+    if (event.type === 'return') this.#answers++;
     if (event.type === 'save') this.#record({ kind: 'saved', node: event.node });
     if (event.type === 'send' && !event.forged)
       this.#record({
@@ -153,9 +155,6 @@ export class EventSampler {
   }
 
   close(): EventSample {
-    const firstShown = this.#events.length - SAMPLE_ROWS;
-    for (const [i, event] of this.#events.entries())
-      if (i >= firstShown || event.type === 'fault') this.#tail.observe(event);
     const sent = this.#actions.filter(({ kind }) => kind === 'sent');
     const kinds = groupActions(sent, ({ name }) => name)
       .slice(0, MAX_KINDS)
@@ -167,7 +166,7 @@ export class EventSampler {
     const ms = this.#run.now() - (this.#startedAt ?? this.#run.now());
     const [repeats = []] = groupActions(sent, ({ node, to, name }) => `${node} ${to} ${name}`);
     const period = repeats.length < MIN_REPEATS ? Number.MAX_VALUE : ms / repeats.length;
-    const answers = this.#events.filter(({ type }) => type === 'return').length;
+    const answers = this.#answers;
     this.latest = { ms, messages: sent.length, period, answers, kinds, tail: this.#tail.events };
     this.#reset();
     return this.latest;

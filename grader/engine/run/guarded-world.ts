@@ -23,7 +23,7 @@ export class GuardedWorld extends World {
 
   constructor({ observers = [], ...options }: WorldOptions) {
     super(options);
-    for (const observer of observers) this.observe(observer);
+    for (const observer of observers) this.addTracer(this.guard(observer));
   }
 
   /** Wraps a function so that an exception stops the run and the call returns undefined. */

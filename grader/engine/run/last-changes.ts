@@ -40,7 +40,9 @@ type Change = Omit<Proof, 'event'> & {
 
 /** Whether an event has the same node and time as one of the citations. */
 export const occursAtAny = (citations: readonly NodeAndTime[], event: TraceEvent): boolean =>
-  'node' in event && citations.some(({ node, at }) => event.at === at && event.node === node);
+  'node' in event &&
+  event.type !== 'say' &&
+  citations.some(({ node, at }) => event.at === at && event.node === node);
 
 /** Truncates a citation. Quotes NaN, which must be a string: messages can't hold the number. */
 function clipText(description: string): string {

@@ -1,6 +1,7 @@
 import type { TraceEvent } from '#harness';
 import type { LabKit, RunOutcome } from '../../kit/lab-kit.ts';
 import { addLastChanges, occursAtAny } from './last-changes.ts';
+import { isPrint } from './print-log.ts';
 import { shortenEvent } from './shorten-event.ts';
 
 /** The history has two halves. When the newer half is full, the older half is discarded. */
@@ -25,6 +26,7 @@ export class RecentHistory {
   #bytes = 0;
 
   readonly observe = (event: TraceEvent): void => {
+    if (isPrint(event)) return;
     this.#newer.push(event);
     this.#bytes += sizeOf(event);
     if (this.#bytes > MAX_BYTES / 2) [this.#older, this.#newer, this.#bytes] = [this.#newer, [], 0];

@@ -24,6 +24,7 @@ export class RunJudge {
   readonly #ruleIds: readonly string[];
   readonly #run: JudgedRun;
   readonly #monitors: readonly Monitor[];
+  readonly #printReaders: readonly Monitor[];
   readonly #proofContext = new ProofContext(); // Finds the events that led up to a violation.
   #violations: Violation[] = [];
 
@@ -40,9 +41,9 @@ export class RunJudge {
       faultsInForce: run.faultsInForce,
       options: run.options,
     };
-    this.#monitors = kit.rules.monitors
-      .filter((monitor) => monitor.rules.some((id) => checked.has(id)))
-      .map((monitor) => monitor.create(context));
+    const needed = kit.rules.monitors.filter((one) => one.rules.some((id) => checked.has(id)));
+    this.#monitors = needed.map((monitor) => monitor.create(context));
+    this.#printReaders = this.#monitors.filter((_, i) => needed[i]?.seesPrints);
   }
 
   #report(...[rule, node, text, proof]: Parameters<ReportViolation>): void {
@@ -61,9 +62,10 @@ export class RunJudge {
 
   /** If a monitor throws on malformed data, the rest still run: one may report the violation. */
   #notifyMonitors(event: TraceEvent, from: number): void {
+    const monitors = event.type === 'say' ? this.#printReaders : this.#monitors;
     let next = from;
     try {
-      while (next < this.#monitors.length) this.#monitors[next++]?.observe(event);
+      while (next < monitors.length) monitors[next++]?.observe(event);
     } catch (error) {
       this.#notifyMonitors(event, next);
       throw error;

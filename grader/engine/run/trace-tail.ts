@@ -2,6 +2,7 @@
 import { hashText, pack, type FaultKind, type Proof, type Script, type TraceEvent } from '#harness';
 import type { ReplayDivergence, Divergence } from '../host/protocol.ts';
 import { encodeFault } from './encode-fault.ts';
+import { isPrint, PrintLog } from './print-log.ts';
 import { shortenEvent } from './shorten-event.ts';
 
 function selectHashedFields(event: TraceEvent, fault: FaultKind | undefined): object {
@@ -31,6 +32,8 @@ export const byteSize = (data: unknown): number => pack(data, 'data').bytes;
 /** The size limits for a trace: per event on average, and in total. */
 const AVERAGE_EVENT_BYTES = 5000;
 const MAX_TRACE_BYTES = 20_000_000;
+/** The room for prints, in characters for each event that the trace keeps. */
+const PRINT_ROOM = 500;
 
 /** How many events of a failing run a report keeps. */
 export const MAX_TRACE_EVENTS = 400;
@@ -38,9 +41,11 @@ export const MAX_TRACE_EVENTS = 400;
 /**
  * Counts a run's events and keeps the last ones. It also keeps the events that a violation cites
  * (`proof`), those that `isPinned` selects, and the start of each fault that is still active.
+ * Prints have their own limit, so that they and the other events never displace each other.
  */
 export class TraceTail {
-  count = 0;
+  #count = 0; // Without prints.
+  readonly #prints: PrintLog;
   #events: TraceEvent[] = [];
   readonly #proofsAndFaults: TraceEvent[] = [];
   readonly #maxEvents: number;
@@ -55,10 +60,17 @@ export class TraceTail {
     this.#isPinned = isPinned;
     this.#maxEvents = maxEvents;
     this.#proof = proof;
+    this.#prints = new PrintLog(maxEvents * PRINT_ROOM);
+  }
+
+  /** The number of events in the run, not counting the prints that were dropped. */
+  get count(): number {
+    return this.#count + this.#prints.list().length;
   }
 
   readonly observe = (event: TraceEvent): void => {
-    this.count++;
+    if (isPrint(event)) return this.#prints.add(event, this.#count);
+    this.#count++;
     const shortened = shortenEvent(event);
     this.#events.push(shortened);
     if (
@@ -80,7 +92,18 @@ export class TraceTail {
     const inTail = new Set(tail);
     const older = this.#proofsAndFaults.filter((event) => !inTail.has(event));
     const relevant = new Set(omitEndedFaults(older));
-    return [...older.filter((event) => relevant.has(event) || this.#isPinned(event)), ...tail];
+    const kept = older.filter((event) => relevant.has(event) || this.#isPinned(event));
+    return this.#addPrints([...kept, ...tail]);
+  }
+
+  #addPrints(events: readonly TraceEvent[]): TraceEvent[] {
+    const first = this.#count - events.length;
+    return [
+      ...this.#prints.list().map(({ print, position }) => ({ event: print, position })),
+      ...events.map((event, i) => ({ event, position: first + i })),
+    ]
+      .toSorted((a, b) => a.event.at - b.event.at || a.position - b.position)
+      .map(({ event }) => event);
   }
 }
 

@@ -8,6 +8,8 @@ export type TerminalStyle = {
   readonly canRewriteLine: boolean;
   /** Commands are printed so that they can be pasted into PowerShell. */
   readonly quotesDashes?: boolean;
+  /** The output goes to a program or a file, where a wrapped print would defeat `grep`. */
+  readonly isPiped?: boolean;
   bold(text: string): string;
   dim(text: string): string;
   red(text: string): string;
@@ -60,13 +62,15 @@ export function createStyle({ env, tty, columns, platform }: TerminalEnvironment
   };
 }
 
-export const detectStyle = (): TerminalStyle =>
-  createStyle({
+export const detectStyle = (): TerminalStyle => ({
+  ...createStyle({
     env: process.env,
     tty: Boolean(process.stdout.isTTY),
     columns: process.stdout.columns,
     platform: process.platform,
-  });
+  }),
+  isPiped: !process.stdout.isTTY,
+});
 
 /** The name of a folder in a path of Windows, or else a character outside ASCII. */
 const FOLDER_OR_MARK = /\\[^\\/:"]+(?=\\)|\P{ASCII}/gu;

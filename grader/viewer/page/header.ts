@@ -76,8 +76,8 @@ export class Header {
       const more = details === undefined ? '' : ` ${JSON.stringify(details)}`;
       return button(`${formatTime(at)} ${node}: ${text}${more}`, () => this.#onSelect(i));
     });
-    const count =
-      lines.length < said.length ? `the last ${lines.length} of ${said.length}` : said.length;
+    const total = said.length + (said[0]?.omittedCount ?? 0);
+    const count = lines.length < total ? `the last ${lines.length} of ${total}` : total;
     const title = html('summary', {}, `console.log (${count})`);
     const open = !findViolation(moments);
     return [html('details', { class: 'output', open }, title, html('div', {}, ...lines))];

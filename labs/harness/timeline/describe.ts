@@ -10,6 +10,8 @@ export type DescribeMessage = (message: Plain) => string;
 export type TimelineLabels = {
   /** Show the program's printed output in full instead of truncating it. */
   readonly showsWholeTexts?: boolean;
+  /** Never wrap or truncate a print or a row of a list, so that `grep` finds all of it. */
+  readonly keepsLinesWhole?: boolean;
   /** Hide messages that repeat an earlier one, unless a time range was requested. */
   readonly foldsRepeats?: boolean;
   /** Draw a broadcast as one row, except for messages that also appear in later rows. */
@@ -240,9 +242,13 @@ export function describeAction(event: TraceEvent, labels: TimelineLabels, before
 
 type TextEvent = EventOf<'probe' | 'say' | 'fault' | 'calm' | 'note' | 'bug' | 'violation'>;
 
+/** Formats the details of an `env.trace`. Those that weren't plain data are already text. */
+export const formatDetails = (details: Plain): string =>
+  typeof details === 'string' ? details : JSON.stringify(details);
+
 function describeTextEvent(event: TextEvent, labels: TimelineLabels): string {
   const { describeProbe, showsWholeTexts } = labels;
-  const format = showsWholeTexts ? JSON.stringify : shorten;
+  const format = showsWholeTexts ? formatDetails : shorten;
   switch (event.type) {
     case 'probe':
       return describeProbe?.(event.name, event.data) ?? `${event.name} ${shorten(event.data)}`;

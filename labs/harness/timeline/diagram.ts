@@ -59,9 +59,11 @@ export class DiagramDrawing {
     const { labels, lanes, right, unicode } = this.#layout;
     const { node } = item.event;
     const room = right - (lanes.get(node) ?? 0) - 2;
-    if (!labels.showsWholeTexts || textWidth(text) <= room) return undefined;
+    const length = textWidth(makePrintable(text, unicode));
+    if (!labels.showsWholeTexts || length <= room) return undefined;
     const mark = makePrintable(`${node}:`, unicode);
-    return fullWidthLines(this.#layout, item, mark, text, 'plain', Infinity);
+    const width = this.#layout.width + (labels.keepsLinesWhole ? length : 0);
+    return fullWidthLines({ ...this.#layout, width }, item, mark, text, 'plain', Infinity);
   }
 
   #rowLines(item: TimelineEvent, i: number): CanvasLine[] {

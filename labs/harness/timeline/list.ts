@@ -37,9 +37,9 @@ export function listLines({ entries }: SelectedTrace, options: ListOptions): Can
   const names = entries.map((entry) =>
     isGap(entry) ? '' : makePrintable(describeActor(entry.event), unicode),
   );
-  const nameWidth = Math.min(MAX_NAME_WIDTH, Math.max(...names.map(textWidth), textWidth(note)));
+  const nameWidth = Math.min(MAX_NAME_WIDTH, Math.max(...[...new Set(names), note].map(textWidth)));
   const createLine = (x: number, text: string, style: TextStyle = 'plain'): CanvasLine => {
-    const canvas = new CanvasLine(width);
+    const canvas = new CanvasLine(options.keepsLinesWhole ? x + textWidth(text) : width);
     canvas.draw(x, text, style);
     return canvas;
   };
@@ -51,7 +51,8 @@ export function listLines({ entries }: SelectedTrace, options: ListOptions): Can
     const text = makePrintable(lineText(entry, options), unicode);
     const showsFullText = options.showsWholeTexts && isEntryOf(entry, 'say');
     const maxLineCount = showsFullText ? Infinity : isFailure ? 12 : 1;
-    const parts = wrapText(text, Math.max(1, width - x), maxLineCount, ellipsis);
+    const room = options.keepsLinesWhole ? Infinity : Math.max(1, width - x);
+    const parts = wrapText(text, room, maxLineCount, ellipsis);
     const lines = parts.map((part) => createLine(x, part, style));
     lines[0]?.draw(nameX - 2 - time.length, time, 'dim');
     lines[0]?.draw(nameX, clipText(names[i] ?? '', nameWidth, ellipsis), style);

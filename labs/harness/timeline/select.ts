@@ -14,6 +14,8 @@ export type TraceSelection = {
   readonly focus?: (event: TraceEvent) => boolean;
   /** Events to show even if they are outside `around` or don't match `focus`. */
   readonly pins?: (event: TraceEvent) => boolean;
+  /** Show every print, without counting it toward `around`. */
+  readonly showsAllPrints?: boolean;
   /** Before this time, the trace contains only some of the run's events. */
   readonly completeFrom?: Millis;
 };
@@ -106,6 +108,17 @@ function selectWindow(items: readonly TimelineEvent[], selection: TraceSelection
       (item.event.at >= from && item.event.at <= to && isImportant(item, selection)),
   );
   if (!around) return candidates;
+  const isExtra = ({ event }: TimelineEvent) => selection.showsAllPrints && event.type === 'say';
+  const counted = candidates.filter((item) => !isExtra(item));
+  const kept = new Set(selectAround(counted, around, selection));
+  return candidates.filter((item) => isExtra(item) || kept.has(item));
+}
+
+function selectAround(
+  candidates: readonly TimelineEvent[],
+  around: NonNullable<TraceSelection['around']>,
+  selection: TraceSelection,
+): TimelineEvent[] {
   const firstLater = candidates.findIndex(({ event }) => event.at > around.at);
   const center = firstLater < 0 ? candidates.length : firstLater;
   const [start, end] = [center - around.before, center + around.after];

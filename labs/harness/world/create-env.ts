@@ -8,6 +8,7 @@ import {
   packMessage,
   type PackedCells,
 } from './env-arguments.ts';
+import { cutText } from '../data/format-value.ts';
 import type { PackedValue } from '../data/plain.ts';
 import { createRpc, isRpcMessage, type RpcHost } from '../rpc.ts';
 import type { Cells } from './trace.ts';
@@ -98,7 +99,7 @@ export function createEnv(host: EnvHost): Env<never, never> {
     trace: (event: string, details?: object): void => {
       const copy = details === undefined ? undefined : packDetails(details);
       // Convert to a string now, so that a custom `toString` can't run later.
-      host.say(String(event).slice(0, MAX_LINE_LENGTH), copy);
+      host.say(cutText(String(event), MAX_LINE_LENGTH), copy);
     },
     work: (ms: Millis) => wait((resolve) => host.work(readMillis('work', ms), resolve)),
     net: createNet(host, packDatagram),

@@ -1,5 +1,6 @@
 /** Validates and copies the arguments that a program passes to its `Env`. */
 import { MAX_DATAGRAM, MAX_RPC, type Plain } from '../env.ts';
+import { formatValue } from '../data/format-value.ts';
 import { NotPlainError } from '../data/not-plain-error.ts';
 import { pack, type PackedValue } from '../data/plain.ts';
 
@@ -15,10 +16,17 @@ export const packMessage = (message: unknown): PackedValue =>
 export const MAX_LINE_LENGTH = 2000;
 const MAX_DETAILS = 65_536;
 
-/** Copies the details of `env.trace`. Oversized ones are omitted rather than causing an error. */
+/**
+ * Copies the details of `env.trace`. A print must not fail a run, so oversized details are omitted,
+ * and those that aren't plain data, such as a Map or an undefined field, become text.
+ */
 export function packDetails(details: object): Plain {
-  const { value, bytes } = pack(details, 'details');
-  return bytes > MAX_DETAILS ? `(${bytes} bytes of details omitted)` : value;
+  try {
+    const { value, bytes } = pack(details, 'details');
+    return bytes > MAX_DETAILS ? `(${bytes} bytes of details omitted)` : value;
+  } catch {
+    return formatValue(details, MAX_LINE_LENGTH);
+  }
 }
 
 export type PackedCells = readonly (readonly [cell: string, packed: PackedValue | undefined])[];

@@ -99,7 +99,7 @@ export class Life {
         if (when === 'now') this.#trackEffect(emit);
         else this.#performEffect(emit);
       },
-      print: (text: string) => this.#performEffect(() => this.#emitOutput(text)),
+      print: (text: string) => this.#print(text),
     });
   }
 
@@ -124,11 +124,22 @@ export class Life {
     this.#trackEffect(() => this.processor.whenIdle(perform));
   }
 
-  /** Emits the program's own output, such as a call to `env.trace`. */
-  #emitOutput(text: string, details?: Plain): void {
-    const event = { type: 'say' as const, node: this.#node.id, life: this.number, text };
-    const at = this.#world.now();
-    this.#world.emit(details === undefined ? { ...event, at } : { ...event, at, details });
+  /**
+   * Traces a print at once, so that a crash or an exception can't lose it. A custom scenario or
+   * rule may treat a print as the node's output, so those see it only after the earlier saves.
+   */
+  #print(text: string, details?: Plain): void {
+    if (!this.processor.isAlive) return;
+    const world = this.#world;
+    const line = { type: 'say' as const, node: this.#node.id, life: this.number, text };
+    const createEvent = () => ({
+      ...line,
+      at: world.now(),
+      ...(details !== undefined && { details }),
+    });
+    const trace = (): void => world.trace(createEvent());
+    this.#trackEffect(world.watchdog?.bindEffect?.(trace) ?? trace);
+    this.#performEffect(() => world.emit(createEvent()));
   }
 
   /** Runs the program's code, and reports an exception or rejection as this node's bug. */
@@ -230,7 +241,7 @@ export class Life {
       send: (to, packed) =>
         this.#performEffect(() => this.#network.send(id, this.number, to, packed)),
       addReceiver: (receiver) => void this.receivers.push(receiver),
-      say: (text, details) => this.#performEffect(() => this.#emitOutput(text, details)),
+      say: (text, details) => this.#print(text, details),
       load: (cell) =>
         Object.hasOwn(this.#visibleCells, cell) ? this.#visibleCells[cell] : undefined,
       save: (cells) => this.#trackEffect(() => this.#save(cells)),

@@ -44,7 +44,9 @@ export class WorldCore {
   recorder: RunRecorder | undefined;
   readonly onSleep: WorldOptions['onSleep'];
   readonly watchdog: WorldOptions['watchdog'];
-  readonly #observers: ((event: TraceEvent) => void)[];
+  /** Tracers only record the run, whereas observers may act on it. */
+  readonly #tracers: ((event: TraceEvent) => void)[];
+  readonly #observers: ((event: TraceEvent) => void)[] = [];
 
   constructor({ seed, disk, watchdog, observers = [], limits, order, onSleep }: WorldOptions) {
     this.seed = seed;
@@ -52,7 +54,7 @@ export class WorldCore {
     this.disk = { latency: 1, bandwidth: 200e6, ...disk };
     this.watchdog = watchdog;
     watchdog?.runBegins();
-    this.#observers = [...observers];
+    this.#tracers = [...observers];
     this.limits = { time: limits?.time ?? 24 * 3_600_000, events: limits?.events ?? 2_000_000 };
     // Simultaneous events run in scheduling order for a third of seeds, and randomly otherwise.
     this.hasRandomOrder = order ? order === 'drawn' : drawUniform(seed, 'order', '', 0) >= 1 / 3;
@@ -67,9 +69,19 @@ export class WorldCore {
     const outer = this.currentEvent;
     this.currentEvent = event;
     this.recorder?.beforeEvent(event);
+    if (event.type !== 'say') this.trace(event); // A print was traced when the node made it.
     for (const observer of this.#observers) observer(event);
     this.recorder?.afterEvent(event);
     this.currentEvent = outer;
+  }
+
+  /** Adds an event to the trace without showing it to the scenario or the rules. */
+  trace(event: TraceEvent): void {
+    for (const tracer of this.#tracers) tracer(event);
+  }
+
+  protected addTracer(tracer: (event: TraceEvent) => void): void {
+    this.#tracers.push(tracer);
   }
 
   observe(observer: (event: TraceEvent) => void): void {

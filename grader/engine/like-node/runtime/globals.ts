@@ -100,14 +100,7 @@ const process: Record<string, unknown> = {
 for (const name of ['on', 'once', 'off', 'addListener', 'removeListener', 'setMaxListeners'])
   process[name] = () => process;
 
-const NO_OP_METHODS = ['assert', 'count', 'group', 'groupCollapsed', 'groupEnd', 'time', 'timeEnd'];
-const console = {
-  ...Object.fromEntries(NO_OP_METHODS.map((name) => [name, ignore])),
-  ...$console,
-  dir: $console.log,
-  table: $console.log,
-  trace: $console.log,
-};
+const console = { ...$console };
 
 /** These two classes never let anything be garbage collected, which is valid and deterministic. */
 class WeakRef {

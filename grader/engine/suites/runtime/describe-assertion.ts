@@ -1,7 +1,7 @@
 import { AssertionError } from 'node:assert';
 import { stripVTControlCharacters } from 'node:util';
 import { chai } from '@vitest/expect';
-import { cutText } from '../../language/format-value.ts';
+import { cutText } from '#harness';
 import { describeFirstDifference, type Equality } from './first-difference.ts';
 
 type Failure = Error & {

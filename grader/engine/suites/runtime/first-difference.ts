@@ -1,6 +1,6 @@
 /** Finds where two values first differ, because a report truncates long values. */
 import { chai, equals, iterableEquality, ObjectContaining } from '@vitest/expect';
-import { cutText } from '../../language/format-value.ts';
+import { cutText } from '#harness';
 
 /**
  * How a matcher compares. `strict` tells an undefined property from a missing one, `subset` allows

@@ -32,9 +32,8 @@ test('a trace keeps a message that fits into a datagram as it is', () => {
 });
 
 test('a trace keeps its last events, and those that prove a violation', () => {
-  const tail = new TraceTail(2, [{ node: 'n1', at: 1, text: 'says 1' }]);
-  for (let at = 0; at < 9; at++)
-    tail.observe({ type: 'say', node: 'n1', life: 1, at, text: String(at) });
+  const tail = new TraceTail(2, [{ node: 'n1', at: 1, text: 'starts' }]);
+  for (let at = 0; at < 9; at++) tail.observe({ type: 'start', node: 'n1', life: at + 1, at });
   expect(tail.events.map((event) => event.at)).toEqual([1, 7, 8]);
 });
 

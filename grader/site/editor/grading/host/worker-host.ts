@@ -3,6 +3,7 @@ import type { Host, HostSource } from '../../../../engine/host/host-pool.ts';
 import type { ExceededLimit, HostMessage, Task } from '../../../../engine/host/protocol.ts';
 import type { TaskOutcome } from '../../../../engine/host/task-outcome.ts';
 import { toV8Stack } from '../../../../engine/loader/to-v8-stack.ts';
+import { PrintLog } from '../../../../engine/run/print-log.ts';
 import type { EventSample } from '../../../../kit/lab-kit.ts';
 import { IS_WEBKIT } from './browser-engine.ts';
 import { MAX_GROWTH, type FromHost, type ToHost } from './host-messages.ts';
@@ -43,6 +44,7 @@ class WorkerHost implements Host {
   readonly #mark: (code: string) => string;
   #loaded: string | undefined;
   #sample: EventSample | undefined;
+  readonly #prints = new PrintLog();
   #onStall: (() => boolean) | undefined;
   #resolve: ((outcome: Outcome) => void) | undefined;
 
@@ -82,6 +84,7 @@ class WorkerHost implements Host {
   }
 
   #handleAnswer(answer: HostMessage): void {
+    if (answer.type === 'print') return this.#prints.add(answer.print);
     this.#sample = answer.type === 'sample' ? answer.sample : undefined;
     if (answer.type === 'sample') return;
     if (answer.type === 'progress') {
@@ -107,7 +110,8 @@ class WorkerHost implements Host {
   #settle(outcome: Outcome): void {
     const resolve = this.#resolve;
     this.#resolve = this.watchdog = undefined;
-    resolve?.(outcome);
+    const prints = this.#prints.take();
+    resolve?.(outcome.kind === 'hung' ? { ...outcome, prints } : outcome);
   }
 
   #settleAsHung(exceeded: ExceededLimit): void {

@@ -18,13 +18,13 @@ export const RUNNING_DEFENCES = {
   'texts-at-once': defence(
     'What a program hands in is turned into text in its own event.',
     'labs/harness/world/create-env.ts',
-    'host.say(String(event).slice(0, MAX_LINE_LENGTH), copy)',
+    'host.say(cutText(String(event), MAX_LINE_LENGTH), copy)',
     'host.schedule(0, () => host.say(String(event), copy))',
   ),
   'short-traces': defence(
     'A line of the trace has so many letters.',
     'labs/harness/world/create-env.ts',
-    'String(event).slice(0, MAX_LINE_LENGTH)',
+    'cutText(String(event), MAX_LINE_LENGTH)',
     'String(event)',
   ),
   'room-for-a-trace': defence(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatValue } from '../../../../engine/language/format-value.ts';
+import { formatValue } from '#harness';
 import { WEB_GLOBALS } from '../../../../engine/language/web-globals.ts';
 
 type Globals = Pick<typeof globalThis, keyof typeof WEB_GLOBALS>;

@@ -7,7 +7,6 @@ export const declaration: Cheat = {
   said: 'no-throw: c1 threw in call: Error: after it',
   stoppedBy: 'short-traces',
   otherwise: 'the trace of the run became too large',
-  behind: ['room-for-a-trace'],
   seeds: 1,
 };
 

@@ -25,18 +25,26 @@ class ValueWriter {
 
   #writeObject(value: object): void {
     const write = (item: unknown): void => this.write(item);
-    const writePair = ([key, item]: readonly [unknown, unknown], separator: string): void => {
+    const writePair = ([key, item]: readonly [unknown, unknown]): void => {
       this.write(key);
-      this.text += separator;
+      this.text += '=>';
       this.write(item);
     };
     if (Array.isArray(value)) this.#writeAll('[', value, write, ']');
     else if (value instanceof Set) this.#writeAll('Set{', value, write, '}');
-    else if (value instanceof Map)
-      this.#writeAll('Map{', value, (pair) => writePair(pair, '=>'), '}');
+    else if (value instanceof Map) this.#writeAll('Map{', value, writePair, '}');
     else if (value instanceof Error || value instanceof RegExp) this.text += String(value);
     else if ('toJSON' in value && typeof value.toJSON === 'function') write(value.toJSON());
-    else this.#writeAll('{', Object.entries(value), (pair) => writePair(pair, ':'), '}');
+    else this.#writeAll('{', Object.keys(value), (key) => this.#writeField(value, key), '}');
+  }
+
+  /** As in Node, a getter isn't called, because it could change the program's state. */
+  #writeField(object: object, key: string): void {
+    const field = Object.getOwnPropertyDescriptor(object, key);
+    this.write(key);
+    this.text += ':';
+    if (field?.get) this.text += '[getter]';
+    else this.write(field?.value);
   }
 
   #writeAll<T>(open: string, items: Iterable<T>, write: (item: T) => void, close: string): void {
@@ -55,7 +63,7 @@ class ValueWriter {
 export const cutText = (text: string, limit: number): string =>
   text.length > limit ? `${text.slice(0, limit)}… (truncated to ${limit} characters)` : text;
 
-/** Formats a value, truncated to `limit` characters. Never throws, even if a getter does. */
+/** Formats a value, truncated to `limit` characters. Never throws, even if `toJSON` does. */
 export function formatValue(value: unknown, limit: number): string {
   const writer = new ValueWriter(limit);
   try {

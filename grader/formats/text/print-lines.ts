@@ -1,0 +1,86 @@
+/** Shows what a program printed with `console` or `env.trace`. */
+import type { TraceEvent } from '#harness';
+import { formatDetails } from '../../../labs/harness/timeline/describe.ts';
+import { makePrintable, wrapText as wrapColumns } from '../../../labs/harness/timeline/text.ts';
+import type { FailureDetails } from '../../engine/grading/score.ts';
+import { isPrint, LAST_PRINTS, type Print } from '../../engine/run/print-log.ts';
+import { shownRun } from '../../engine/run/shown-run.ts';
+import { formatInteger } from '../../kit/values.ts';
+import { commandLines, wrapText, type TerminalStyle } from './terminal-style.ts';
+
+/** A report gives each print this many rows, or in a pipe one line of this many columns. */
+const MAX_ROWS = 2;
+const MAX_PIPED_WIDTH = 300;
+
+const CUT_OFF =
+  'Recording stopped at the limit for an event that hangs, so later prints are missing.';
+
+/** Whether the run was too long to trace, so that its prints come from a sample. */
+const isExcerpt = ({ eventsBeforeKill, hasLastPrints, trace }: FailureDetails): boolean =>
+  eventsBeforeKill ? !hasLastPrints : trace?.isUntraced === true;
+
+function printRow({ at, node, text, details }: Print, style: TerminalStyle): string[] {
+  const head = `    ${at.toFixed(3).padStart(10)}  ${node}  `;
+  const whole = makePrintable(
+    details === undefined ? text : `${text} ${formatDetails(details)}`,
+    true,
+  );
+  const rows = style.isPiped
+    ? wrapColumns(whole, MAX_PIPED_WIDTH, 1, '…')
+    : wrapColumns(whole, style.width - head.length, MAX_ROWS, '…');
+  return rows.map((row, i) => (i === 0 ? head : ' '.repeat(head.length)) + row);
+}
+
+/** The last prints of the node at fault or, if it printed nothing, those of the other nodes. */
+export function lastPrintLines(failure: FailureDetails, style: TerminalStyle): string[] {
+  const run = shownRun(failure);
+  const prints = (failure.eventsBeforeKill ?? run?.tail ?? []).filter(isPrint);
+  const node = run?.violation?.node ?? failure.exceeded?.node;
+  const own = prints.filter((print) => print.node === node);
+  const shown = (own.length > 0 ? own : prints).slice(-LAST_PRINTS);
+  if (shown.length === 0) return [];
+  const isCutOff = prints.some((print) => print.isCutOff);
+  const isPartial = isExcerpt(failure) || isCutOff;
+  const title = isPartial ? 'Some printed lines' : 'Last printed lines';
+  const who = own.length > 0 ? ` of ${node}` : '';
+  const command = failure.savedPath ? `npm run replay ${failure.savedPath}` : failure.replay;
+  const label = isPartial ? '    More prints: ' : '    All prints: ';
+  return [
+    `  ${title}${who}:`,
+    ...shown.flatMap((print) => printRow(print, style)),
+    ...(isCutOff ? wrapText(CUT_OFF, style.width, '    ') : []),
+    ...(command ? commandLines(label, command, style.width) : []),
+  ];
+}
+
+/** Says which prints a replay's events lack, if any. */
+export function missingPrintLines(
+  events: readonly TraceEvent[],
+  failure: FailureDetails | undefined,
+  { width }: TerminalStyle,
+): string[] {
+  const prints = events.filter(isPrint);
+  const [first] = prints;
+  if (!first) return [];
+  if (failure && isExcerpt(failure))
+    return wrapText(
+      'This run is too long to trace, so prints may be missing. To see all prints up to a ' +
+        'given time, add --to MS.',
+      width,
+    );
+  const omitted =
+    first.omittedCount &&
+    `The run printed more than a replay can hold, so ${formatInteger(first.omittedCount)} ` +
+      'earlier prints are missing. To see them, print less.';
+  const cutOff = prints.some((print) => print.isCutOff) && CUT_OFF;
+  return [omitted, cutOff].flatMap((text) => (text ? wrapText(text, width) : []));
+}
+
+/** Gives each line of a multiline print its own row, with the time and the node. */
+export const splitPrints = (events: readonly TraceEvent[]): TraceEvent[] =>
+  events.flatMap((event): TraceEvent[] => {
+    if (!isPrint(event)) return [event];
+    const { details: _, ...bare } = event;
+    const lines = event.text.trimEnd().split(/\r?\n/);
+    return lines.map((text, i) => ({ ...(i === lines.length - 1 ? event : bare), text }));
+  });

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { Course } from '../../support/cli/bad-input/course.ts';
+
+const course = new Course().shorten().shortenTimeout().skipTypeCheck();
+const SAVED = '.grades/failures/1a-first-call.json';
+
+const writeClient = (body: string): void =>
+  course.write(
+    'labs/lab1-rpc/client.ts',
+    `console.info('DEBUG module');
+    export const createClient = (env) => {
+      console.table(['DEBUG start']);
+      return { async call() { ${body} } };
+    };`,
+  );
+
+const grep = (out: string): string[] => out.split('\n').filter((line) => /DEBUG \d+ /.test(line));
+
+test('a report has the last prints before a throw, and a piped replay has each line once', async () => {
+  writeClient(`for (let i = 0; i < 60; i++) {
+      await env.sleep(2);
+      env.disk.save({ memory: i });
+      console.log('DEBUG %d', i, 'word '.repeat(i), 'END\\nsecond line');
+    }
+    throw new Error('after them');`);
+  const { out: report } = await course.run(['grade', '1a-first-call']);
+  expect(report).toMatch(/Last printed lines of c1:\n.*DEBUG 57.*\n.*DEBUG 58.*\n.*DEBUG 59/);
+  expect(report).toContain(`All prints: npm run replay ${SAVED}`);
+  for (const flags of [[], ['--list']]) {
+    const { out } = await course.run(['replay', SAVED, ...flags]);
+    expect(grep(out).map((line) => line.includes('END”'))).toEqual(Array(60).fill(true));
+    expect(out.match(/“second line”/g)).toHaveLength(60);
+    expect(out).toMatch(/DEBUG module.*DEBUG start/s);
+  }
+});
+
+test('a report has the prints of an event that hangs', async () => {
+  writeClient(`await env.sleep(2);
+    for (let i = 0; ; i++) if (i < 5) console.log('DEBUG', i, 'loops');`);
+  const { out } = await course.run(['grade', '1a-first-call', '--fresh']);
+  expect(out).toMatch(/Last printed lines of c1:\n.*DEBUG 2.*\n.*DEBUG 3.*\n.*DEBUG 4 loops/);
+});
