@@ -1,4 +1,4 @@
-/** Which of a student's attempts counts for a lab. */
+/** Decides which of a student's attempts (uploads) counts toward their grade for a lab. */
 import path from 'node:path';
 import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
@@ -8,19 +8,19 @@ import type { Attempt } from './read-hand-ins.ts';
 import { quote } from '../submission/items.ts';
 
 export type AttemptChoice = {
-  /** Undefined if none has the lab, or if there is a doubt. */
+  /** Undefined if no attempt contains the lab, or if the instructor has to decide. */
   readonly counting?: Attempt;
   readonly doubt?: string;
   readonly superseded: readonly Attempt[];
-  /** Reasons to think that the student has meant something else. */
+  /** Warnings that the student may have meant a different attempt to count. */
   readonly warnings: readonly string[];
 };
 
-/** Its path tells a folder from a zip of the same name. */
+/** Formats an attempt for a message. Prefers its path, which distinguishes `ada` from `ada.zip`. */
 export const showAttempt = ({ name, paths }: Attempt): string =>
   quote(paths.length === 1 ? (paths[0] ?? name) : name);
 
-/** The same with its download, for attempts of several runs. */
+/** Like `showAttempt`, but includes the download's name, to distinguish attempts across runs. */
 function showSource(attempt: Attempt, lab: Lab): string {
   const { downloadPath: source = '' } = attempt.history?.entries[lab.id] ?? {};
   const [first = attempt.name] = attempt.paths;
@@ -30,13 +30,14 @@ function showSource(attempt: Attempt, lab: Lab): string {
 export type OrderEvidence = {
   readonly lab: Lab;
   readonly findMoment: (attempt: Attempt) => Moment | undefined;
-  /** Whether a decision names this very file. */
+  /** Whether the decisions file refers to this specific upload by its file name. */
   readonly isChosen: (attempt: Attempt) => boolean;
 };
 
 /**
- * Names such as `ada_9` and `ada_10` have an order of their own, which the files may contradict.
- * @returns NaN if they differ in several numbers that are not a date with the year first
+ * Orders names that differ only in their numbers, such as `ada_9` and `ada_10`. The result may
+ * disagree with the files' modification times.
+ * @returns NaN if several numbers differ, unless the name contains a year-first date
  */
 function compareNames(a: Attempt, b: Attempt): number {
   const [one = [], other = []] = [a, b].map(({ name }) => name.split(/(\d+)/));
@@ -48,13 +49,13 @@ function compareNames(a: Attempt, b: Attempt): number {
   return isOrdered ? Math.sign(Number(one[first]) - Number(other[first])) : NaN;
 }
 
-/** The common answer of those signs that say anything; 0 if they disagree. */
+/** Returns the sign that all nonzero comparison results share, or 0 if they disagree. */
 function agree(...signs: readonly number[]): number {
   const [first = 0, other] = new Set(signs.filter((one) => one !== 0).map(Math.sign));
   return other === undefined ? first || 0 : 0;
 }
 
-/** Positive if `a` is later than `b`, negative if it is earlier, and 0 if nobody knows. */
+/** Positive if `a` is later than `b`, negative if it is earlier, and 0 if the order is unknown. */
 function compareAttempts(
   a: Attempt,
   b: Attempt,
@@ -76,11 +77,11 @@ function compareAttempts(
     const byFile = a.modified - b.modified;
     return (isPlain && byFile ? agree(byFile, compareNames(a, b)) : 0) || decided;
   }
-  // What a later run has seen first is newer, unless the files say otherwise.
+  // An attempt that first appeared in a later run is newer, unless file times or names disagree.
   const byRun = one.firstRun - other.firstRun;
   if (one.lastRun === 0 || other.lastRun === 0) return byRun;
   if (isPlain) return agree(byRun, one.modified - other.modified, compareNames(a, b)) || decided;
-  // An upload by mail may be later than all of a download that was graded after it.
+  // An emailed submission may be newer than a platform download that was graded after it.
   const isOrdered = isSamePlatform || !(byRun > 0 ? a : b).sender.platform;
   return (isOrdered ? byRun : 0) || decided;
 }

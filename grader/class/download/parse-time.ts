@@ -1,4 +1,4 @@
-/** Reads the times that platforms write into names and tables, in the language of their user. */
+/** Parses the localized timestamps that course platforms put in file names and tables. */
 
 const LANGUAGES = 'en de fr es pt it nl sv da nb fi pl cs tr ru ca'.split(' ');
 
@@ -6,7 +6,7 @@ const simplify = (word: string): string => word.toLowerCase().normalize().replac
 
 let months: ReadonlyMap<string, number> | undefined;
 
-/** The names of the months, long and short, as they stand in a date. */
+/** Maps long and short month names, in the form used in dates, to month numbers. */
 function listMonths(): Map<string, number> {
   const formats = LANGUAGES.flatMap((language) =>
     (['long', 'short'] as const).map(
@@ -20,7 +20,7 @@ function listMonths(): Map<string, number> {
       return [simplify(name).split(' ').at(-1) ?? '', month + 1];
     }),
   );
-  // If two languages use one word for different months, the earlier language decides.
+  // If two languages use the same word for different months, the first in `LANGUAGES` wins.
   return new Map([['mrz', 3], ...names.toReversed()]);
 }
 
@@ -28,7 +28,7 @@ const YEAR_FIRST = /^\D*(\d{4})\s?[-/.年]\s?(\d\d?)\s?[-/.月]\s?(\d\d?)(.*)/su
 const WITH_NAME = /^(.*?)(?<!\d)(\d{4})(?!\d)(.*)/su;
 
 const WITH_NUMBERS = /^\D*(\d\d?)([-/.])(\d\d?|\p{L}+)\2((?:\d\d){1,2})(?![\d:])(.*)/su;
-/** No deadline of this course is earlier, so `19/03/26` is not in 2019. */
+/** The earliest plausible year for a deadline. This rules out reading `19/03/26` as 2019. */
 const FIRST_YEAR = 2025;
 /** Thai dates use the Buddhist era, in which 2026 is `2569` or `69`. */
 const BUDDHIST_YEAR = /^(25)?(6[89]|[78]\d)$/;
@@ -38,7 +38,7 @@ const EAST_ASIAN = /[\p{sc=Han}\p{sc=Hangul}]/u;
 /** Year, month, day, and the text after them. */
 type Day = [number, number, number, string];
 
-/** A date as a spreadsheet writes it. Nobody can tell which month `03/04/2026` is in. */
+/** Parses a spreadsheet-style date. Returns undefined if it's ambiguous, like `03/04/2026`. */
 function readShortDay([text, first, sign, middle = '', last = '', rest = '']: RegExpExecArray):
   | Day
   | undefined {
@@ -63,18 +63,18 @@ function findDay(text: string): Day | undefined {
   if (short) return readShortDay(short);
   const [, before = '', named, after = ''] = WITH_NAME.exec(text) ?? [];
   const known = (months ??= listMonths());
-  // The day of the week comes first, and in Spanish `mar` is also Tuesday.
+  // Take the last match, because the weekday comes first and Spanish `mar` also means Tuesday.
   const word = before.match(/\p{L}+/gu)?.findLast((one) => known.has(simplify(one))) ?? '';
   const [number, other] = before.match(/\d+/g) ?? [];
   const found = known.get(simplify(word));
   return found && number && !other ? [Number(named), found, Number(number), after] : undefined;
 }
 
-/** `10:12`, `1012`, `10h12`, `10-12-33`; Windows has no colon in the names of files. */
+/** Matches `10:12`, `1012`, `10h12` and `10-12-33`. Windows doesn't allow colons in file names. */
 const CLOCK = /^(\D*)(\d\d?)([-:._]| ?h ?| |)(\d\d)(?:(?=\W|_)\3(\d\d)(?:[.,]\d+)?)?(?!\d)(.*)$/is;
 const ZONE = /(?:z|utc|gmt|(?:utc|gmt|(?= ?[+-]\d\d)) ?([+-])(\d\d?)(?::?(\d\d))?)$/;
 
-/** Words beside a clock that change nothing, such as "at" and "o'clock" in several languages. */
+/** Words to ignore around a time of day, such as "at" and "o'clock" in several languages. */
 const FILLERS = new Set(
   't at à a la las às as ás um om alle ore kl klo o r v saat uhr uur h hs hrs г в les 日 分'.split(
     ' ',
@@ -92,7 +92,7 @@ const HALVES: Readonly<Record<string, number>> = {
   오후: 12,
 };
 
-/** The hour of the day, if every word beside the clock is known. */
+/** Converts an hour to 24-hour time. Returns undefined if a surrounding word is unrecognized. */
 function readHour(hour: number, beside: string): number | undefined {
   const text = beside.replaceAll(WEEKDAY, ' ').replaceAll(/(?<!\p{L})([ap])\.? ?m\b/gu, '$1m');
   const [half, other] = text.split(/[\s.,_-]+/).filter((one) => one !== '' && !FILLERS.has(one));
@@ -103,15 +103,15 @@ function readHour(hour: number, beside: string): number | undefined {
 }
 
 export type Moment = {
-  /** What the clock showed, in ms, as if it showed UTC. */
+  /** The local wall-clock time, interpreted as UTC, in ms since the epoch. */
   readonly time: number;
-  /** How many minutes that clock is ahead of UTC, if the text says so. */
+  /** The UTC offset in minutes, if the timestamp included one. */
   readonly offset?: number | undefined;
 };
 
 const MAX_OFFSET_HOURS = 14;
 
-/** @returns undefined unless all of the text is understood, and in only one way */
+/** Parses a date and time. Returns undefined if it's unrecognized or ambiguous. */
 export function parseMoment(text: string): Moment | undefined {
   const plain = text
     .normalize('NFKC')
@@ -130,18 +130,18 @@ export function parseMoment(text: string): Moment | undefined {
   return { time: date.getTime(), ...(zone !== '' && { offset }) };
 }
 
-/** A time that an instructor has typed. A day alone means its end. */
+/** Parses a deadline entered by an instructor. A date without a time means 23:59. */
 export const parseDeadline = (text: string): Moment | undefined =>
   parseMoment(findDay(text)?.[3] === '' ? `${text} 23:59` : text);
 
-/** A number by which moments of one platform can be sorted. */
+/** Converts to ms since the epoch, for sorting. A time without a zone is treated as UTC. */
 export const toInstant = ({ time, offset = 0 }: Moment): number => time - 60_000 * offset;
 
-/** "2026-03-04 10:12" */
+/** Formats a time as "2026-03-04 10:12". */
 export const formatTime = (time: number): string =>
   new Date(time).toISOString().slice(0, 16).replace('T', ' ');
 
-/** The same with its zone, if it has one: "2026-03-04 10:12 -05:00". */
+/** Formats a time with its UTC offset, if it has one: "2026-03-04 10:12 -05:00". */
 export function formatMoment({ time, offset }: Moment): string {
   if (offset === undefined) return formatTime(time);
   const ahead = formatTime(60_000 * Math.abs(offset)).slice(-5);

@@ -1,4 +1,4 @@
-/** Reads what a class has handed in, as a platform hands it over. It does not ask whose it is. */
+/** Reads the submissions in a platform's download. They are matched to students later. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
@@ -36,25 +36,25 @@ import { asSubmission, readLabs, type SubmittedLabs } from '../submission/read-l
 import { UploadBudget } from '../submission/upload-budget.ts';
 import type { AttemptHistory } from '../term/ledger.ts';
 
-/** A submission that is graded. */
+/** A submission that has been selected for grading. */
 export type HandIn = {
-  /** Its name in the download, under which its grades are saved. */
+  /** The submission's name in the download. Its results are saved under this name. */
   readonly student: string;
-  /** When it was handed in, in ms. */
+  /** When the work was submitted, in ms since the epoch. Falls back to the modification time. */
   readonly at: number;
   readonly labs: HandedInLabs;
-  /** The labs for which it counts, if not for all that it has. */
+  /** The IDs of the labs to grade. Defaults to all the labs in the submission. */
   readonly counts?: readonly string[];
 };
 
-/** What a student has handed in at one time. */
+/** One upload: the files that a student submitted together. */
 export type Attempt = Pick<ParsedName, 'sender' | 'moment' | 'order' | 'isLate'> & {
   readonly name: string;
-  /** The name of the folder that it lies in. */
+  /** The name of the parent folder. */
   readonly folder: string;
-  /** Its files and folders, as the download has them. */
+  /** The paths of the attempt's files and folders within the download. */
   readonly paths: readonly string[];
-  /** The names that the student gave to them. */
+  /** The student's original file names, without archive extensions. */
   readonly uploads: readonly string[];
   readonly modified: number;
   readonly parsed: SubmittedLabs;
@@ -68,10 +68,10 @@ export type Download = { readonly attempts: Attempt[]; readonly others: OtherFil
 
 export type DownloadOptions = {
   readonly labsToGrade: readonly Lab[];
-  /** The labs below the wanted ones are not used, as with `--base solution`. */
+  /** Whether the reference solution replaces the student's earlier labs (`--base solution`). */
   readonly isOnReference?: boolean;
   readonly findRow?: ((name: string) => number | undefined) | undefined;
-  /** Whether the instructor wants this name or path to be left out. */
+  /** Whether the instructor has excluded this name or path. */
   readonly isIgnored?: (name: string) => boolean;
   /** The files that the command itself reads and writes. */
   readonly ownFiles?: readonly string[];
@@ -81,7 +81,7 @@ type NamedItem = ParsedName & { readonly item: Item };
 
 const WRITTEN = new Set(LABS.flatMap((lab) => listLabFiles(lab).written));
 
-/** The files of an attempt, under the names that the student gave to them. */
+/** Restores an attempt's original file names, keeping only the newest upload of each lab file. */
 function restoreNames(parts: readonly NamedItem[]): Item[] {
   const items = parts.map(({ item, upload, order = 0 }) => {
     const name = item.kind === 'folder' || upload === '' ? item.name : upload;
@@ -95,7 +95,7 @@ function restoreNames(parts: readonly NamedItem[]): Item[] {
   return items.filter((item) => !isReplaced(item));
 }
 
-/** In a platform's download, the time of a file only says when it was unpacked. */
+/** Overrides modification times, which in a platform's download only show when it was unpacked. */
 const withTime = (item: Item, modified: number): Item => ({
   ...item,
   modified,
@@ -138,7 +138,7 @@ async function readParts(
   }
 }
 
-/** Too many arguments would overflow the stack. */
+/** Avoids `Math.max(...all)`, which overflows the stack on a large array. */
 const findMax = (all: readonly number[]): number => all.reduce((a, b) => Math.max(a, b));
 
 async function readAttempt(
@@ -171,7 +171,7 @@ async function readAttempt(
 
 const IGNORED = 'Excluded by the decisions file.';
 
-/** Why something is not a part of any submission. */
+/** Explains why an item isn't part of a submission, or returns undefined if it is part of one. */
 function explainOther(named: NamedItem, options: DownloadOptions): OtherFile | undefined {
   const { item, sender, attempt, upload } = named;
   const other = (why: string): OtherFile => ({ path: item.path, why });
@@ -186,7 +186,10 @@ function explainOther(named: NamedItem, options: DownloadOptions): OtherFile | u
   return { ...other('Not a folder or archive, and its name matches no student.'), isOdd: true };
 }
 
-/** The list in an inner archive may be a student's own, so it must not stop the command. */
+/**
+ * Reads Gradescope's metadata. In a nested archive, a student may have supplied that file, so an
+ * error there must not stop the command.
+ */
 async function readList({ items, shared }: HandInFolder, download: Download) {
   const file = items.find(isGradescopeList);
   try {
@@ -218,7 +221,7 @@ async function readFolder(folder: HandInFolder, download: Download, options: Dow
     download.attempts.push(await readAttempt(parts, folder, options));
 }
 
-/** Submissions of one name in two folders may be of two students, so they get their paths. */
+/** Prefixes a name with its folder if it occurs in several, as they may be different students. */
 function makeNamesDistinct(attempts: readonly Attempt[]): Attempt[] {
   const findFolder = ({ paths }: Attempt): string => path.posix.dirname(paths[0] ?? '');
   const folders = new Map<string, Set<string>>();
@@ -235,7 +238,7 @@ function makeNamesDistinct(attempts: readonly Attempt[]): Attempt[] {
   });
 }
 
-/** Grades are saved by name. Of a folder and a zip with the same name, the newer one keeps it. */
+/** Numbers duplicate names, because grades are saved by name. The newest attempt keeps its name. */
 function numberNamesakes(attempts: readonly Attempt[]): Attempt[] {
   const counts = new Map<string, number>();
   return attempts
@@ -248,7 +251,7 @@ function numberNamesakes(attempts: readonly Attempt[]): Attempt[] {
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** A zip that is too large for one student can still be that of a class. */
+/** Opens a folder or archive. Allows a zip over the per-student limit, as it may hold a class. */
 async function openLarge(
   item: Item,
   opened: number[],
@@ -277,7 +280,7 @@ export async function readDownload(file: string, options: DownloadOptions): Prom
       { name: top.name, items },
       {
         findRow: options.findRow,
-        // What cannot be read here counts as a submission, and is refused with the reason.
+        // An unreadable item is treated as a submission, and is later rejected with the reason.
         open: (item, budget) => openLarge(item, opened, budget).catch(() => []),
         isLeftOut: ({ path: shown, file: own = '' }) =>
           Boolean(options.ownFiles?.includes(own) || options.isIgnored?.(shown)),

@@ -1,4 +1,4 @@
-/** Reads one submission within the archive of a class, exactly as `npm run class` does. */
+/** Reads a single submission from a class's download, exactly as `npm run class` does. */
 import path from 'node:path';
 import type { Lab } from '../../labs/index.ts';
 import { quote, RefusedError } from '../submission/items.ts';
@@ -6,7 +6,7 @@ import type { SubmittedLabs } from '../submission/read-labs.ts';
 import { parsePlainName } from './platform-names.ts';
 import { readDownload } from './read-hand-ins.ts';
 
-/** @param inner a path within the download, as the table of files has it, or a submission's name */
+/** @param inner a submission's name, or its path in the download as shown in `.files.csv` */
 export async function readOneHandIn(
   lab: Lab,
   download: string,

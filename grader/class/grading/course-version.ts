@@ -6,20 +6,20 @@ import type { SuiteFiles } from '../../engine/suites/suite-files.ts';
 import { LABS } from '../../labs/index.ts';
 import { listFolder } from '../../engine/install/list-folder.mjs';
 
-/** What a score depends on, beside the submission. */
+/** The course folders whose contents can affect a score. */
 const FOLDERS = ['grader/engine', 'grader/kit', 'grader/labs', 'labs/harness', 'solutions'];
-/** Programs, pages, tests and installed tools that no submission is graded with. */
+/** Folders that grading never uses. `UNUSED` also excludes unit tests and viewer code. */
 const UNUSED_FOLDERS = 'mutants|alternates|variants|starting-points|install';
 const UNUSED = new RegExp(`/(${UNUSED_FOLDERS}|(view|hand-written-run|.*\\.test)\\.ts)(/|$)`);
 
-/** Whether a score can depend on this file of a course. */
+/** Whether this course file can affect scores. */
 export const affectsScores = (file: string): boolean =>
   [...FOLDERS, 'suites'].some((folder) => file.startsWith(`${folder}/`)) &&
   !UNUSED.test(file) &&
   /\.([cm]?[jt]s|ts\.txt|json)$/.test(file);
 
 function listSources(folder: string): string[] {
-  // Some instructors remove the solutions: Lab 1, 2 and 3 are graded without them.
+  // Some instructors delete the solutions, which aren't needed to grade Labs 1 to 3.
   if (!fs.existsSync(path.resolve(ROOT, folder))) return [];
   return listFolder(path.resolve(ROOT, folder)).flatMap((one) => {
     const name = `${folder}/${one.name}`;
@@ -36,7 +36,7 @@ export function listCourseFiles(): string[] {
 }
 
 /**
- * Two copies of the course with the same version give each submission the same score.
+ * Hashes the course. Two copies with the same hash give every submission the same score.
  * @param suite the files of the instructor's suite, if one is used
  */
 export function readCourseVersion(suite: SuiteFiles = new Map()): string {

@@ -19,13 +19,13 @@ export class ChangedFileError extends GraderFault {
   }
 }
 
-/** Moving a folder away and back leaves no trace on its files, only on its own change time. */
+/** Moving a folder away and back updates the folder's ctime, but leaves its files untouched. */
 const wasTouched = (before: fs.Stats, after: fs.Stats): boolean =>
   before.isDirectory()
     ? before.ctimeMs !== after.ctimeMs && before.mtimeMs === after.mtimeMs
     : fingerprint(before) !== fingerprint(after);
 
-/** Ensures that work reads some files only as they were when the guard was created. */
+/** Runs tasks that depend on a set of files, and fails them if those files have changed. */
 export class FileGuard {
   readonly #files = new Map<string, { fingerprint: string; readonly hash: string }>();
   readonly #paths: Set<string>; // The files and all folders above them.

@@ -11,55 +11,55 @@ import type { HandIn } from '../download/read-hand-ins.ts';
 import { explainFailedWrite } from '../tables/class-files.ts';
 import { PacedWriter } from '../tables/paced-writer.ts';
 
-/** A job, and whose it is. */
+/** A grading job, with the submission and the column that it's for. */
 export type ClassTask = {
   readonly student: string;
   readonly column: string;
   readonly key: string;
   readonly job: GradeJob;
-  /** When the submission was written, in ms. */
+  /** The submission time, in ms since the epoch. */
   readonly at: number;
-  /** The student has a grade in this column, for other files or from another course version. */
+  /** Whether the journal already has a result for this submission name and column. */
   readonly isRegrade: boolean;
 };
 
-/** Grades tasks somewhere, in this order if it can, and tells of each what came of it. */
+/** Grades tasks, in order if possible, and calls `onEnd` with each result or error. */
 export type RunTasks = (
   tasks: readonly ClassTask[],
   onEnd: (task: ClassTask, result: JobResult | Error) => void,
 ) => Promise<void>;
 
 export type GradeColumn = {
-  /** `lab1`, `lab1a` where a part was asked for, or `lab3b1+lab3b2`. */
+  /** The column's name, such as `lab1`, `lab1a` (one part) or `lab3b1+lab3b2`. */
   readonly name: string;
   readonly lab: string;
   /** Identifies the tests and settings of this run. It's saved with each grade. */
   readonly version?: string;
 };
 
-/** What this run does with each submission, by its name and that of the column. */
+/** Looks up this run's job keys and errors by submission name and column. */
 export type KnownGrades = {
   readonly findJob: (submission: string, column: string) => string | undefined;
-  /** Why this machine could not grade a submission. */
+  /** Returns the error that prevented a submission from being graded, if any. */
   readonly findError: (submission: string, column: string) => string | undefined;
 };
 
 export type ClassPlan = {
   readonly targets: readonly (ClassTarget & Pick<GradeColumn, 'name'>)[];
-  /** What has a grade is graded again. */
+  /** Regrades submissions even if they have an up-to-date result. */
   readonly isForced?: boolean;
   readonly settings: GradeSettings;
   readonly course: string;
   readonly handIns: readonly HandIn[];
   readonly journal: Journal;
   readonly writeTable: (known: KnownGrades) => void;
-  /** Each grade needs a report, with the shortest run. */
+  /** Whether each grade needs a student report, which includes a minimized failing run. */
   readonly hasReports?: boolean;
   readonly runTasks: RunTasks;
   readonly onProgress?: (done: number, of: number, student: string) => void;
 };
 
-/** Students who wait for their first grade come before regrades. */
+/** Creates a task per submission and column. First-time grades come before regrades. */
 function planTasks({
   targets,
   settings,
@@ -85,14 +85,14 @@ function planTasks({
   return tasks.toSorted((a, b) => Number(a.isRegrade) - Number(b.isRegrade));
 }
 
-/** What came of a class: how many grades are new, and what could not be graded. */
+/** The outcome of grading a class: the number of new grades, and any grading errors. */
 export type ClassOutcome = {
   readonly graded: number;
   readonly errors: ReadonlyMap<string, string>;
   readonly known: KnownGrades;
 };
 
-/** Grades what has no grade so far, and keeps the table up to date. @throws UsageError */
+/** Grades submissions with no up-to-date result, and updates the table. @throws UsageError */
 export async function gradeClass(plan: ClassPlan): Promise<ClassOutcome> {
   const { journal, runTasks, writeTable, onProgress } = plan;
   explainFailedWrite('The .jsonl', () => journal.prepare());

@@ -1,4 +1,4 @@
-/** Loads the course and the suite in a known version, so that results can be saved under it. */
+/** Loads the course and the suite, and computes the version hash that results are saved with. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { GraderFault } from '../../engine/faults/grader-fault.ts';
@@ -23,7 +23,7 @@ export type GradingInputs = {
 /** These affect builds, but aren't part of the version, because they differ between installs. */
 const BUILD_FILES = ['package.json', 'tsconfig.json', INSTALLED_LIST];
 
-/** Why a job whose version isn't that of the inputs can't be graded. */
+/** The error for a job whose course version differs from the version that was loaded. */
 export const CHANGED_AT_STARTUP = 'the course or the suite changed while the command was starting';
 
 const inRoot = (file: string): string => path.join(ROOT, file);
@@ -34,7 +34,7 @@ function wasTouchedSinceLoad(file: string): boolean {
   return ctimeMs > LOAD_STARTED_AT && ctimeMs <= Date.now();
 }
 
-/** A bundle has all its code from the start. Otherwise, an import may read a temporary edit. */
+/** A bundle loads all its code at startup. Without one, an import may pick up a temporary edit. */
 const IS_BUNDLED = import.meta.url.endsWith('.mjs');
 
 const identifyContent = (file: string): string =>
@@ -51,10 +51,10 @@ function identifyUntouchedFiles(): Map<string, string> {
   }
 }
 
-/** Read on import, because until then a harmless `chmod` can't be told from an edit. */
+/** Hashed on import. Without an earlier hash, a harmless `chmod` looks the same as an edit. */
 const LOADED_CONTENTS = identifyUntouchedFiles();
 
-/** Node never reloads a module, so after such a change we can't tell which version it runs. */
+/** Rejects files that changed during startup: Node caches modules, and may have either version. */
 function assertUnchangedSinceLoad(files: readonly string[]): void {
   for (const file of files)
     if (wasTouchedSinceLoad(file) && LOADED_CONTENTS.get(file) !== identifyContent(file))

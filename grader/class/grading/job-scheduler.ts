@@ -8,13 +8,13 @@ export type HostShare = { hosts: number; onChange?: (hosts: number) => void };
 const REASSIGN_AFTER_MS = 2000;
 
 /**
- * Divides this machine's cores among the submissions that are being graded. Only cores are shared:
- * each submission starts its own hosts, so no program can reach the grade of another.
+ * Divides this machine's cores among the submissions being graded. Only the cores are shared: each
+ * submission runs in its own processes, so it can't affect another student's grade.
  */
 export class JobScheduler {
   /** The most submissions that the caller may grade at once. */
   readonly jobs: number;
-  /** How many of those can really run in parallel. */
+  /** How many submissions can actually run in parallel. */
   readonly cores: number;
   readonly #running = new Map<HostShare, Promise<unknown>>();
   #exclusive: Promise<unknown> | undefined;
@@ -49,7 +49,9 @@ export class JobScheduler {
     }
   }
 
-  /** Runs `work` while nothing else runs, with few enough hosts that each can fill its memory. */
+  /**
+   * Runs `work` exclusively, with only as many processes as fit in memory at their maximum size.
+   */
   async runAlone<T>(work: (hosts: number) => Promise<T>): Promise<T> {
     while (this.#exclusive) await this.#exclusive;
     const result = Promise.allSettled(this.#running.values()).then(() =>

@@ -1,6 +1,6 @@
 /**
- * Keeps every result as a line of its own, as soon as it is there. A process that is killed can
- * lose the line that it is writing, and no other: the next one grades that submission again.
+ * The *journal* is an append-only log with one grading result per line. A killed process loses at
+ * most the line that it was writing, and the next run regrades that submission.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -10,15 +10,15 @@ import { isSuspectZero, JobResult } from './grade-job.ts';
 
 const JournalLine = z.strictObject({
   student: z.string(),
-  /** `lab1`, or `lab1a` where a part was asked for. */
+  /** The column's name, such as `lab1` or `lab1a`. */
   column: z.string(),
-  /** What was graded, and how: the key of the job. */
+  /** The job's key: a hash of the code, the settings and the course version. */
   key: z.string(),
   result: JobResult,
 });
 export type JournalLine = z.infer<typeof JournalLine>;
 
-/** @returns 'newer' if a later version of the course has written it */
+/** @returns 'newer' if the line was written by a later version of the course */
 function parseLine(text: string): JournalLine | 'newer' | 'damaged' {
   try {
     const value: unknown = JSON.parse(text);
@@ -32,16 +32,16 @@ function parseLine(text: string): JournalLine | 'newer' | 'damaged' {
   }
 }
 
-/** The latest result of each student in each column. */
+/** Reads and appends to the journal, and tracks the latest result per submission and column. */
 export class Journal {
   readonly #file: string;
   readonly #latest = new Map<string, JournalLine>();
   readonly #byKey = new Map<string, JournalLine>();
   readonly #isTorn: boolean;
-  /** The numbers of the lines that cannot be read. They stay in the file. */
+  /** The line numbers of unreadable lines, which are left in the file. */
   readonly damaged: number[] = [];
 
-  /** @throws UsageError if it is of a newer format; then nothing is written */
+  /** @throws UsageError if the file has a newer format */
   constructor(file: string) {
     this.#file = file;
     const text = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : '';
@@ -59,10 +59,13 @@ export class Journal {
     this.#isTorn = text !== '' && !text.endsWith('\n');
   }
 
-  /** The file is there before the table is: it shows that the table may be written again. */
+  /**
+   * Creates the journal. Call before writing the table: later runs won't overwrite a table that has
+   * no journal.
+   */
   prepare(): void {
     fs.mkdirSync(path.dirname(this.#file), { recursive: true });
-    // Half a line, which a kill has left, must not spoil the next one.
+    // End any partial line left by a killed process, so that it doesn't corrupt the next line.
     fs.appendFileSync(this.#file, this.#isTorn ? '\n' : '');
   }
 
@@ -73,7 +76,7 @@ export class Journal {
     this.#byKey.set(name + line.key, line);
   }
 
-  /** The result of one job, even if a later one has the same name. */
+  /** Returns a specific job's result, even if the submission has been regraded since. */
   findResult(student: string, column: string, key: string): JobResult | undefined {
     const line = this.#byKey.get(JSON.stringify([student, column]) + key);
     return line && !isSuspectZero(line.result) ? line.result : undefined;
@@ -89,7 +92,7 @@ export class Journal {
     return line && !isSuspectZero(line.result) ? line : undefined;
   }
 
-  /** A sentence about the lines that cannot be read, if there are any. */
+  /** Returns a warning if any lines are unreadable. */
   describeDamage(): string[] {
     const [first, ...others] = this.damaged;
     if (first === undefined) return [];
@@ -105,7 +108,7 @@ export class Journal {
     return [...this.#byKey.values()];
   }
 
-  /** The latest one comes last. */
+  /** The latest line for each submission and column, oldest first. */
   get lines(): JournalLine[] {
     return [...this.#latest.values()];
   }

@@ -16,7 +16,7 @@ export const runHere =
     const scheduler = new JobScheduler(jobs);
     const labIds = suite ? [] : tasks.map(({ job }) => job.lab);
     const load = (): Promise<GradingInputs> => loadGradingInputs(labIds, suite);
-    // A file that is touched without being changed spoils only the attempt that is under way.
+    // Retry once, because loading also fails if a file is only touched, without being changed.
     const inputs = await load().catch(load).catch(toError);
     async function attempt(
       { job }: ClassTask,
@@ -27,7 +27,7 @@ export const runHere =
       return inputs.guard.run(() => gradeJob(job, hosts, inputs.suite)).catch(toError);
     }
     const failed: ClassTask[] = [];
-    // If a result can't be saved, start no more submissions, but let the others stop their hosts.
+    // If saving a result fails, start no new jobs, but let the running ones finish and clean up.
     let saveError: unknown;
     await runConcurrently(tasks, scheduler.cores, async (task) => {
       if (saveError) return;
@@ -40,7 +40,7 @@ export const runHere =
       }
     });
     if (saveError) throw saveError;
-    // The cause may be gone by now, and can no longer be another student's program.
+    // Retry failed jobs alone, in case the cause was temporary or another student's program.
     for (const task of failed)
       onEnd(task, await scheduler.runAlone((hosts) => attempt(task, hosts)));
   };

@@ -1,4 +1,4 @@
-/** Kills the grading of a class again and again: no grade may be lost, and none may come twice. */
+/** Repeatedly kills a class grading run, and checks that no grade is lost or duplicated. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -12,7 +12,7 @@ import { killTestScore, killTestStudent } from './kill-test-child.ts';
 
 export type KillTestOutcome = {
   readonly kills: number;
-  /** Those that came within 50 ms of a write. */
+  /** The number of kills that happened within 50 ms of a write. */
   readonly nearWrite: number;
   readonly classes: number;
   /** What went wrong, if anything did. */
@@ -21,20 +21,20 @@ export type KillTestOutcome = {
 
 const STUDENTS = 30;
 const NEAR_MS = 50;
-/** From the start of the process: so some kills come before its first grade. */
+/** The longest delay before a random kill. It includes startup, so some kills precede any grade. */
 const MAX_LIFE_MS = 900;
 
 const childSource = (): string => {
   const file = JSON.stringify(path.join(ROOT, 'grader/class/kill-test/kill-test-child.ts'));
   return (
-    // The libraries for archives and encodings require modules of Node, also within a bundle.
+    // The archive and encoding libraries call `require` for Node built-ins, even when bundled.
     `globalThis.require = (await import('node:module')).createRequire(import.meta.url);\n` +
     `const { gradeKillTestClass } = await import(${file});\n` +
     `await gradeKillTestClass(process.argv[2] ?? '', ${STUDENTS});`
   );
 };
 
-/** The scores that a table shows, or what is wrong with the table. */
+/** Returns the table's scores, or an error message if the table is wrong. */
 export function readKillTestTable(text: string): (number | undefined)[] | string {
   const [, ...rows] = parseCsv(text);
   const names = rows.map(([student]) => student);
@@ -51,7 +51,7 @@ export function readKillTestTable(text: string): (number | undefined)[] | string
 
 const sizeOf = (file: string): number => fs.statSync(file, { throwIfNoEntry: false })?.size ?? 0;
 
-/** Waits until the right moment for a kill, or until the process has ended. */
+/** Waits until it's time to kill the process. Returns true if it has already exited. */
 async function waitForMoment(journal: string, isNear: boolean, ended: Promise<unknown>) {
   let hasEnded = false;
   void ended.then(() => (hasEnded = true));
@@ -62,7 +62,7 @@ async function waitForMoment(journal: string, isNear: boolean, ended: Promise<un
   return hasEnded;
 }
 
-/** What is wrong after a kill: a grade that was there has gone, or is there twice. */
+/** Checks for lost or duplicated grades after a kill. */
 function findProblem(folder: string, before: readonly (number | undefined)[]) {
   const table = path.join(folder, 'grades.csv');
   if (!fs.existsSync(table)) return { scores: before };
@@ -76,7 +76,7 @@ function findProblem(folder: string, before: readonly (number | undefined)[]) {
   return { scores };
 }
 
-/** Half of the kills come within 50 ms of a write, the others at any moment. */
+/** Half of the kills happen within 50 ms of a write, and the rest at random times. */
 export async function runKillTest(
   kills: number,
   onKill: (done: number) => void = () => {},
@@ -94,7 +94,7 @@ export async function runKillTest(
         const ended = once(child, 'exit');
         const isNear = done.kills % 2 === 0;
         const journal = path.join(folder, 'grades.jsonl');
-        // After the last kill, the class is graded to its end.
+        // After the last kill, let grading run to completion.
         hasEnded = done.kills >= kills || (await waitForMoment(journal, isNear, ended));
         if (!hasEnded) {
           child.kill('SIGKILL');

@@ -1,6 +1,7 @@
 /**
- * A word beside an id may be a stranger's name, but also the title of the work or of a group.
- * The other submissions show which: a platform writes all names in one form.
+ * An unrecognized word next to a student ID in a file name could be someone else's name, or just an
+ * assignment title or group name. A platform names all files the same way, so the other submissions
+ * show which it is.
  */
 import type { Sender } from '../download/platform-names.ts';
 import { LONG_NUMBER, type Match } from './match-plain-name.ts';
@@ -10,11 +11,17 @@ import { splitPlainWords } from './spelling.ts';
 const WORD = /[\p{L}\p{N}.+-]+@[\p{L}\p{N}.-]+|[\p{L}\p{M}\p{N}]+/gu;
 const GROUP = /\d|team|group|grup|groep|equip/;
 
-/** A place beside the id is for names, unless most submissions lack one, and more than so many. */
+/**
+ * A threshold for each position next to the ID. We assume that a position holds student names,
+ * unless most submissions, and more than the threshold, have no roster name there.
+ */
 const PLACES = { Canvas: 1, before: 2, after: 0 };
 type Places = Partial<Record<keyof typeof PLACES, string[]>>;
 
-/** Other platforms have nothing but a person's name beside the id. */
+/**
+ * Splits a file name into the words before and after the ID. On platforms other than Canvas, those
+ * words are always a person's name, so this returns nothing for them.
+ */
 function splitAtId(people: People, { platform, text }: Sender): Places {
   if (platform) return platform === 'Canvas' ? { Canvas: splitPlainWords(text) } : {};
   const words = text.normalize('NFKC').match(WORD) ?? [];
@@ -24,7 +31,7 @@ function splitAtId(people: People, { platform, text }: Sender): Places {
   return at < 0 ? {} : { before: words.slice(0, at), after: words.slice(at + 1) };
 }
 
-/** Takes back the doubts about words that stand where the download has no names. */
+/** Accepts ambiguous matches whose unrecognized words appear to be titles or group names. */
 export function acceptTitles(people: People, senders: readonly Sender[], matches: Match[]) {
   const places = new Map(senders.map((one) => [one.key, splitAtId(people, one)]));
   const isKnown = (word: string): boolean =>

@@ -1,9 +1,9 @@
-/** One line of the decisions. */
+/** One row of the instructor's decisions file. */
 export type Decision = {
   readonly submission: string;
-  /** One student or several; empty while the question is open. */
+  /** One or more students. Empty until the instructor fills it in. */
   readonly students: string;
   readonly note: string;
-  /** "Line 3 of grades.decisions.csv" */
+  /** The row's location for messages, such as "Line 3 of grades.decisions.csv". */
   readonly location: string;
 };

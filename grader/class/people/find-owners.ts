@@ -1,4 +1,4 @@
-/** Gives each attempt to its students: as the instructor has decided, or as the roster shows. */
+/** Assigns each attempt (upload) to students, using the instructor's decisions and the roster. */
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { matchStudents } from './match-students.ts';
@@ -20,19 +20,19 @@ import { addTo, listRows, type People } from './people.ts';
 import { countKnownHeaders } from './roster-columns.ts';
 import { normalizeId } from './spelling.ts';
 
-/** A row of the table, and what belongs into it. */
+/** A student in the grade table, with their attempts. */
 export type Owner = {
-  /** Its place in the roster; undefined if it is added below the roster. */
+  /** The roster row index. Undefined for a submitter who isn't on the roster. */
   readonly row: number | undefined;
   readonly studentKey: StudentKey;
   /** A login if there is one, or else the name of the submission. */
   readonly id: string;
-  /** "Ada Lovelace (ada)" */
+  /** A display name, such as "Ada Lovelace (ada)". */
   readonly label: string;
   readonly attempts: readonly Attempt[];
-  /** What must be said about submissions that may be of this student. */
+  /** Notes about unmatched submissions that may belong to this student. */
   readonly remarks: readonly string[];
-  /** What the instructor should check about the student's team. */
+  /** Warnings for the instructor about the student's team. */
   readonly warnings: readonly string[];
 };
 
@@ -47,11 +47,11 @@ export type Owners = {
   readonly owners: readonly Owner[];
   readonly matchProblems: readonly MatchProblem[];
   readonly people: People | undefined;
-  /** The rows that the roster alone shows for each attempt. */
+  /** The roster rows that each attempt matched, excluding attempts assigned by the instructor. */
   readonly matched: ReadonlyMap<Attempt, readonly number[]>;
-  /** The attempts that a decision names by their own file. */
+  /** The attempts that the decisions file refers to by file name. */
   readonly chosen: ReadonlySet<Attempt>;
-  /** The attempts whose id counts, although the roster lacks a word beside it. */
+  /** The attempts that were matched by ID even though their names contain unrecognized words. */
   readonly unchecked: readonly Attempt[];
 };
 
@@ -69,7 +69,10 @@ export const NO_HISTORY: MatchHistory = {
   checkRosterLine: () => undefined,
 };
 
-/** With the name of its download, a decision can tell `late/ada.zip` from an earlier `ada.zip`. */
+/**
+ * Lists the file names by which a decision can refer to an attempt. Including the download's name
+ * distinguishes `late/ada.zip` from an earlier `ada.zip`.
+ */
 const listOwnNames = (attempt: Attempt): string[] => [
   ...listEntries(attempt).flatMap(({ downloadPath }) =>
     attempt.paths.map((one) => `${path.posix.basename(downloadPath)}/${one}`),
@@ -84,12 +87,12 @@ export const listNames = (attempt: Attempt): string[] => [
   attempt.sender.key,
 ];
 
-/** Whose an attempt is. One with a question has only candidates. */
+/** An attempt and its owners. If matching failed, `question` has the candidates. */
 type Placed = {
   readonly attempt: Attempt;
   readonly keys: readonly StudentKey[];
   readonly question?: Match;
-  /** The instructor has named its students, so no team is added. */
+  /** The instructor assigned the students explicitly, so no teammates are added. */
   readonly isDecided?: boolean;
   readonly warning?: string | undefined;
 };
@@ -116,7 +119,7 @@ function describeQuestion(people: People | undefined, match: Match): string {
   return ['No grade, because the student is ambiguous.', why, ask].filter(Boolean).join(' ');
 }
 
-/** Stops before the grading if the list cannot be that of the class. @throws UsageError */
+/** Rejects a roster that has no header row or matches no submission. @throws UsageError */
 function assertRosterFits(roster: Roster, attempts: readonly Attempt[], placed: readonly Placed[]) {
   const { file, header } = roster;
   const columns = header.map(quote).join(', ');
@@ -138,7 +141,7 @@ type Sources = {
   readonly history: MatchHistory;
 };
 
-/** A new roster must not move an attempt from one student to another. */
+/** Applies a roster match. A new roster must never move an attempt to a different student. */
 function placeByRoster(attempt: Attempt, match: Match | undefined, history: MatchHistory): Placed {
   const earlier = history.findPreviousOwners(attempt);
   const keys = earlier.map(({ studentKey }) => studentKey);
@@ -160,7 +163,7 @@ function placeByRoster(attempt: Attempt, match: Match | undefined, history: Matc
   return doubt(attempt, [...match.rows, ...keys], `An earlier roster matched it to ${names}.`);
 }
 
-/** A decision names a submission, or the student who has handed in for a team. */
+/** Applies any decision that names this submission, or the student who uploaded it for a team. */
 function applyDecision(placed: Placed, { people, decisions, history }: Sources): Placed {
   const { attempt, keys, question } = placed;
   const ids = keys.flatMap((one) => (typeof one === 'string' ? one : (people?.listIds(one) ?? [])));
@@ -176,7 +179,7 @@ function applyDecision(placed: Placed, { people, decisions, history }: Sources):
   };
 }
 
-/** The teams of the lines that name no submission, or one of the members. */
+/** Lists the teams declared by rows whose "submission" cell is empty or names a team member. */
 function listDeclaredTeams({ people, decisions, history }: Sources): Map<Decision, StudentKey[]> {
   const teams = decisions.lines.flatMap((line): [Decision, StudentKey[]][] => {
     const { submission } = line;
@@ -197,7 +200,7 @@ function listDeclaredTeams({ people, decisions, history }: Sources): Map<Decisio
   return new Map(teams);
 }
 
-/** Gives the uploads of each member to the whole team. */
+/** Credits each member's uploads to the whole team. */
 function shareInTeams(all: readonly Placed[], sources: Sources): Placed[] {
   const { people, decisions } = sources;
   const known = all.filter(({ question }) => !question);
@@ -286,7 +289,7 @@ export function findOwners(
   if (people) decisions.assertWholeTeams(people);
   const sources = { people, decisions, history };
   const members = new Set([...listDeclaredTeams(sources).values()].flat());
-  // Canvas writes the name of a group beside the number of one member.
+  // For a group submission, Canvas combines the group's name with one member's user ID.
   const accept = ({ sender }: Attempt, match: Match | undefined): Match | undefined =>
     sender.platform === 'Canvas' && match?.foreign && match.rows.every((row) => members.has(row))
       ? { kind: 'found', rows: match.rows }

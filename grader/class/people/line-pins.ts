@@ -1,4 +1,4 @@
-/** A decision may name a student as `line 7`. This notices if that line becomes somebody else's. */
+/** A decision can refer to a student as `line 7` of the roster. This detects when that changes. */
 import fs from 'node:fs';
 import * as z from 'zod';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -18,7 +18,7 @@ const isSame = (one: Person, other: Person): boolean =>
 export const nameLinePins = (decisions: string): string =>
   `${decisions.replace(/\.\w+$/, '')}.lines.json`;
 
-/** Who stood in each line when its decision was first read. It lies beside the decisions. */
+/** Records who was on each cited roster line when first seen. Saved next to the decisions file. */
 export class LinePins {
   readonly file: string;
   readonly #pins: z.infer<typeof Pins> = {};
@@ -42,8 +42,8 @@ export class LinePins {
   }
 
   /**
-   * @param people the rows of the roster for which a new decision was written, if it is another one
-   * @returns why the decision cannot be trusted any more, if it cannot
+   * @param people the roster that a new decision was written for, if it isn't the current one
+   * @returns an error message if a cited line now has a different student
    */
   checkRosterLine(
     { submission, students, note, location }: Decision,

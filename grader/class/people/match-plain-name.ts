@@ -1,28 +1,28 @@
-/** Finds the student in a name that somebody has chosen, such as `ada_4711_lab3` or `lab1-ada`. */
+/** Matches a free-form file name, such as `ada_4711_lab3` or `lab1-ada`, to a student. */
 import { LABS } from '../../labs/index.ts';
 import { quote } from '../submission/items.ts';
 import { listRows, type IdHit, type People } from './people.ts';
 import { dropAccents, splitPlainWords } from './spelling.ts';
 
 export type Match = {
-  /** The words beside its id that are nobody's on the roster. */
+  /** The words next to the ID that don't match the student's roster entry. */
   readonly foreign?: readonly string[];
 } & (
   | {
-      /** One student, who may be listed twice, or a team. */
+      /** Matched a team or a single student, who may be listed on the roster twice. */
       readonly kind: 'found';
       readonly rows: readonly number[];
       readonly isByName?: boolean;
-      /** What the instructor should check all the same. */
+      /** A warning for the instructor, even though the match succeeded. */
       readonly warning?: string;
     }
-  /** It is of one of these, perhaps. `why` is a sentence, if the rows do not explain the doubt. */
+  /** `rows` has the candidates. `why` explains the ambiguity if it isn't obvious from them. */
   | { readonly kind: 'ambiguous'; readonly rows: readonly number[]; readonly why?: string }
-  /** It is of nobody on the roster, but these students have something in common with its name. */
+  /** Nobody on the roster matched. `rows` has partial matches to suggest. */
   | { readonly kind: 'unknown'; readonly rows: readonly number[] }
 );
 
-/** The match if exactly these rows fit. */
+/** Turns candidate rows into a match, which is ambiguous if they are different students. */
 export function judgeRows(people: People, rows: readonly number[], isByName = false): Match {
   if (rows.length === 0) return { kind: 'unknown', rows };
   return people.areSame(rows) ? { kind: 'found', rows, isByName } : { kind: 'ambiguous', rows };
@@ -30,7 +30,7 @@ export function judgeRows(people: People, rows: readonly number[], isByName = fa
 
 export const DISAGREEMENT = 'The ID and the name belong to different students.';
 
-/** The members of the group with this name; undefined if the roster has no such group. */
+/** Matches a group name to its members. Returns undefined if the roster has no such group. */
 export function matchGroup(people: People, name: string, hasLostSigns = false): Match | undefined {
   const alike = people.findGroup(name);
   if (alike.length === 0) return undefined;
@@ -42,42 +42,42 @@ export function matchGroup(people: People, name: string, hasLostSigns = false): 
 }
 
 export type NameContext = {
-  /** Words that the names of the whole class have, such as those of the assignment's title. */
+  /** Words that appear in file names across the class, such as the assignment's title. */
   readonly shared: ReadonlySet<string>;
-  /** The platform puts the login at the end: `ada-2` is another account than `ada`. */
+  /** Whether the platform puts the login last, so that `ada-2` and `ada` are different accounts. */
   readonly isLoginLast: boolean;
 };
 
 const LAB_WORDS = LABS.flatMap(({ folder }) => folder.split('-').slice(1)).join('|');
 
-/** Words that say what was handed in, and are nobody's login. */
+/** Matches words that describe the submission rather than the student. */
 const FILLER = new RegExp(
   String.raw`^(\d+|v\d+|(lab|hw|homework|assignment|project|part|attempt|version)s?(\d+[a-e]?)?|` +
     `${LAB_WORDS}|(re)?submission|solution|final|late|new|old|fixed|updated|copy|main|master|` +
     'partial|failure|distributed|systems|abgabe)$',
 );
 
-/** A part of the name that is an id; `from` and `to` count words, and `to` is not in it. */
+/** A range of words that matches a roster ID. `from` is inclusive and `to` is exclusive. */
 type Span = {
   readonly from: number;
   readonly to: number;
   readonly hits: readonly IdHit[];
-  /** Whether it is all of an address, or only a part of one. */
+  /** Whether the range covers a whole email address or only part of one. */
   readonly address?: 'whole' | 'part' | undefined;
 };
 
-/** More words than any name of a submission has. */
+/** Only this many words of a name are examined. Real submission names are shorter. */
 const MAX_WORDS = 24;
 
-/** The ids in a name. Of `ada` and `ada.l`, the longer one is meant. */
+/** Finds the roster IDs in a name. A longer match such as `ada.l` hides the `ada` inside it. */
 function findSpans(people: People, text: string, words: readonly RegExpExecArray[]): Span[] {
   const { github } = people.roster.columns;
   const spans = words.flatMap((first, from) =>
     words.slice(from).flatMap((last, i) => {
       const id = text.slice(first.index, last.index + last[0].length);
-      // A short number marks a second upload, or a lab.
+      // A short number is a copy number or lab number, not an ID.
       const all = /^\d{1,2}$/.test(id) ? [] : people.findId(id);
-      // An account on GitHub can have the name that another student has as a login.
+      // Prefer GitHub usernames, since one may be the same as a different student's login.
       const accounts = all.filter(({ column }) => github.includes(column));
       const hits = accounts.length > 0 ? accounts : all;
       if (hits.length === 0) return [];
@@ -93,16 +93,16 @@ function findSpans(people: People, text: string, words: readonly RegExpExecArray
   return spans.filter((span) => !spans.some((other) => isWithin(span, other)));
 }
 
-/** The words that could continue a login. A word such as `lab1` ends it for certain. */
+/** Returns the words that could be part of a longer login, stopping at a word such as `lab1`. */
 function takeNear(words: readonly string[]): readonly string[] {
   const end = words.findIndex((word) => FILLER.test(word) && !/^\d+$/.test(word));
   return end < 0 ? words : words.slice(0, end);
 }
 
-/** A student's number, or a login such as `s4711`. A year is not one. */
+/** Matches a student number or a login such as `s4711`, but not a year. */
 export const LONG_NUMBER = /^(?!20[2-4]\d$)(\d{4,}|\p{L}+\d{3,}\p{L}*)$/u;
 
-/** Whether the rest of the name leaves no room for a longer login of somebody else. */
+/** Whether an ID match is conclusive, rather than possibly part of someone else's longer login. */
 function isProof(people: People, span: Span, words: readonly string[], context: NameContext) {
   const { from, to, hits } = span;
   const [before, after] = [takeNear(words.slice(0, from).toReversed()), words.slice(to)];
@@ -126,7 +126,7 @@ function isProof(people: People, span: Span, words: readonly string[], context: 
   return isOwnName || rest.every((word) => own.includes(word));
 }
 
-/** The students whose names these words point to, if they do not fit the rows that an id names. */
+/** Finds other students whose names match `words`, contradicting the ID match in `rows`. */
 export function findOthers(
   people: People,
   words: readonly string[],
@@ -140,15 +140,16 @@ export function findOthers(
   return [...new Set(named)].filter((row) => !rows.includes(row));
 }
 
-/** What students call their work. */
+/** Generic words that students use in file names. */
 const WORK =
   /^(my)?(work|code|src|source|files?|upload|handin|submit|archive|zip|client|server|and|of|for)$/;
 
 const dropVowels = (word: string): string => word.replaceAll(/[aeiouyø]/g, '');
 
 /**
- * Makes a doubt of a match by an id if most words beside the id are not that student's, even if
- * they are nobody's. One half of a name may be new, or be spelled in another way.
+ * Marks an ID match as ambiguous if most words next to the ID don't fit that student, even if they
+ * match nobody else. Half of a name may differ, because it may have changed or be spelled
+ * differently.
  */
 export function checkBeside(people: People, words: readonly string[], match: Match): Match {
   if (match.kind !== 'found' || people.findName(words).some(({ row }) => match.rows.includes(row)))
@@ -165,7 +166,7 @@ export function checkBeside(people: People, words: readonly string[], match: Mat
         dropVowels(one) === dropVowels(word) ||
         (one.length > 2 && word.includes(one.slice(0, 4))),
     );
-  // The roster can contradict only what it has: a login, or a name in the same script.
+  // A word can only conflict with comparable roster data: a login, or a name in the same script.
   const canCompare = (word: string): boolean =>
     /\d/.test(word)
       ? logins.length > 0
@@ -193,7 +194,7 @@ export function matchPlainName(people: People, name: string, context: NameContex
   const byName = [words, telling].map((some) => listRows(canBeName ? people.findName(some) : []));
   const named = byName.find((rows) => rows.length > 0) ?? [];
   const wordsOf = ({ from, to }: Span): string[] => words.slice(from, to);
-  // Within a whole name, a first name that is also somebody's login is only a first name.
+  // If a full name matched, ignore any part of it that happens to be someone's login.
   const isPartOfName = (span: Span): boolean =>
     named.length > 0 &&
     wordsOf(span).length < telling.length &&
@@ -214,7 +215,8 @@ export function matchPlainName(people: People, name: string, context: NameContex
   const others = proven.length > 0 && canBeName ? findOthers(people, rest, proven) : [];
   if (others.length > 0)
     return { kind: 'ambiguous', rows: [...new Set([...rows, ...others])], why: DISAGREEMENT };
-  // Before a login, or before `lab1`, there may be the title of the course.
+  // Ignore a course code before the lab's name, as in `cs425_lab1`. One may also precede a login,
+  // so the surrounding words are checked only next to a student number or an email address.
   const isTitle = (word: string): boolean =>
     /\d/.test(word) && (words[words.indexOf(word) + 1] ?? '').startsWith('lab');
   const hasNumber = proofs.some(

@@ -1,4 +1,4 @@
-/** Finds the student whose name and number Canvas, Moodle or Brightspace has written. */
+/** Matches the names and IDs from Canvas, Moodle, Brightspace and Gradescope to the roster. */
 import type { Sender, Submitter } from '../download/platform-names.ts';
 import { quote } from '../submission/items.ts';
 import {
@@ -12,7 +12,7 @@ import {
 import { listRows, type NameHit, type People } from './people.ts';
 import { dropAccents, splitName, splitPlainWords } from './spelling.ts';
 
-/** The rows with this whole name: with the first name first, or with its parts in another order. */
+/** The rows that match a full name, split by whether its words are in the same order. */
 export type NamedRows = { readonly inOrder: number[]; readonly turned: number[] };
 
 export function findNamedRows(people: People, name: string): NamedRows {
@@ -25,16 +25,16 @@ export function findNamedRows(people: People, name: string): NamedRows {
   const isInOrder = (hit: NameHit): boolean => plain(hit.words).join('') === plain(words).join('');
   const all = hits.filter(isInOrder);
   const withAccents = all.filter((hit) => hit.words.join(' ') === words.join(' '));
-  // A name without accents may have lost them.
+  // Accents break ties only if the name has some, because the platform may have stripped them.
   const hasAccents = plain(words).join(' ') !== words.join(' ');
   const inOrder = listRows(hasAccents && withAccents.length > 0 ? withAccents : all);
   return { inOrder, turned: listRows(hits.filter((hit) => !isInOrder(hit))) };
 }
 
-/** How many names of the download fit the roster only as they stand, and only if turned. */
+/** How many of the download's names match the roster only as written, or only when reordered. */
 export type NameOrder = { readonly inOrder: number; readonly turned: number };
 
-/** A site shows all names in one order: Wei Li is Li Wei only if the others are turned too. */
+/** A platform uses one name order, so "Li Wei" matches Wei Li only if most names are reversed. */
 function matchWholeName(people: People, name: string, order: NameOrder): Match {
   const { inOrder, turned } = findNamedRows(people, name);
   const hasFixedOrder = /\p{Script=Latin}/u.test(name);
@@ -45,7 +45,7 @@ function matchWholeName(people: People, name: string, order: NameOrder): Match {
   return { kind: 'ambiguous', rows: [...new Set([...inOrder, ...turned])] };
 }
 
-/** Some sites put the login or the group before the name: `ada1 Ada Lovelace`. */
+/** Matches a display name, which may start with a login or group: `ada1 Ada Lovelace`. */
 function matchLabel(people: People, { platform, text }: Sender, order: NameOrder): Match {
   // Canvas writes `Lovelace, Ada` as `lovelaceada`.
   if (platform === 'Canvas')
@@ -67,9 +67,7 @@ function matchLabel(people: People, { platform, text }: Sender, order: NameOrder
   return matchWholeName(people, text.split(' - ').at(-1) ?? '', order);
 }
 
-/**
- * If the roster has the platform's own numbers, they decide, unless the name is another student's.
- */
+/** Matches by the platform's user ID, for a roster that lists it. The name must not conflict. */
 function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
   const { platform, number = '' } = sender;
   const { Canvas } = people.roster.columns;
@@ -84,16 +82,16 @@ function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
   }
   const isOfOther = label.kind !== 'unknown' && !label.rows.some((row) => rows.includes(row));
   const words = splitPlainWords(sender.text);
-  // An anonymous submission of Moodle has only the word for "participant".
+  // In an anonymous Moodle submission, the name is just the word for "participant".
   const isNamed = label.kind === 'unknown' && (platform === 'Canvas' || words.length > 1);
   if (!isOfOther) return checkBeside(people, isNamed ? words : [], judgeRows(people, rows));
-  // Moodle gives new numbers for each assignment, so the worksheet may be that of another one.
+  // Moodle renumbers participants for each assignment, so this may be the wrong worksheet.
   const ask = platform === 'Moodle' ? ' Is the worksheet from a different assignment?' : '';
   const why = `${DISAGREEMENT}${ask}`;
   return { kind: 'ambiguous', rows: [...rows, ...label.rows], why };
 }
 
-/** The address, the number and the name must agree, as far as the roster has them. */
+/** Matches a Gradescope submitter. Their email, ID and name must not match different students. */
 function matchSubmitter(people: People, { name, sid, email }: Submitter): Match {
   const [mailbox = ''] = email.split('@');
   const asLogin = people.findId(mailbox).filter(({ isMailbox }) => !isMailbox);
@@ -104,7 +102,7 @@ function matchSubmitter(people: People, { name, sid, email }: Submitter): Match 
   const agreed = all.filter((row) => evidence.every((rows) => rows.includes(row)));
   if (agreed.length === 0 && all.length > 0)
     return { kind: 'ambiguous', rows: all, why: DISAGREEMENT };
-  // The beginning of an address, or a name, is weaker than an id.
+  // A name, or the local part of an email address, is weaker evidence than an ID.
   const hasAddress = agreed.some((row) => people.listIds(row).some((id) => id.includes('@')));
   const isProven = byId.flat().length > 0 || evidence.length > 1;
   const isNameAlone = named.length > 0 && !(hasAddress && email !== '');
@@ -137,13 +135,14 @@ export function matchPlatformName(people: People, sender: Sender, order: NameOrd
   const label = matchLabel(people, sender, order);
   if ((platform === 'Canvas' || platform === 'Moodle') && columns[platform] !== undefined)
     return matchOwnNumber(people, sender, label);
-  // The roster's numbers may be others, such as those of the university, and be equal by chance.
+  // The roster may use different IDs, such as the university's, which could match by coincidence.
   const numbered = number.length > 2 ? listRows(people.findId(number)) : [];
   const hasNames = columns.names.length > 0;
   const agreeing = numbered.filter((row) => !hasNames || label.rows.includes(row));
   if (agreeing.length > 0) return judgeRows(people, agreeing);
   if (label.kind !== 'unknown') return label;
-  // A name such as `ada_4711_2_lab3` only looks like one of Canvas, and some sites show logins.
+  // The name may be a login. Some sites display logins, and a student-chosen file name such as
+  // `ada_4711_2_lab3` can match Canvas's format by accident.
   const byLogin = listRows(people.findId(text));
   return byLogin.length > 0
     ? judgeRows(people, byLogin, true)

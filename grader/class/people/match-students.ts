@@ -1,4 +1,4 @@
-/** Finds out whose each submission is. Nothing is guessed: a doubt is left to the instructor. */
+/** Matches submissions to students. Ambiguous cases are left for the instructor to decide. */
 import type { Sender } from '../download/platform-names.ts';
 import { acceptTitles } from './accept-titles.ts';
 import {
@@ -15,12 +15,12 @@ import { splitName, splitPlainWords } from './spelling.ts';
 import type { Attempt } from '../download/read-hand-ins.ts';
 import type { Roster } from './roster.ts';
 
-/** What an attempt says about the student. */
+/** The fields of an attempt that can identify its author. */
 export type Claim = Pick<Attempt, 'sender' | 'uploads' | 'folder' | 'name'>;
 
 const hasChosenName = ({ platform }: Sender): boolean => !platform || platform === 'Blackboard';
 
-/** The words that all names begin with, or that nearly all have, and that are no student's. */
+/** Finds words that start every file name or appear in nearly all, and that match no student. */
 function findSharedWords(people: People, claims: readonly Claim[]): Set<string> {
   const chosen = claims.filter(({ sender }) => hasChosenName(sender));
   const names = [...new Set(chosen.map(({ sender }) => sender.text))].map(splitPlainWords);
@@ -39,7 +39,7 @@ function findSharedWords(people: People, claims: readonly Claim[]): Set<string> 
   return new Set([...words, ...titles.flatMap((title) => splitPlainWords(title ?? ''))]);
 }
 
-/** A repository of a team has the name of the team where others have a login. */
+/** Matches a team's repository, which is named after the team instead of a login. */
 function matchRepositoryOfTeam(
   people: People,
   name: string,
@@ -57,13 +57,13 @@ function matchRepositoryOfTeam(
   return teams.find(Boolean);
 }
 
-/** `Otters.zip` or `Otters_lab3.zip`. A lone letter or number proves no team. */
+/** Matches a team name in `Otters.zip` or `Otters_lab3.zip`, but not a number or single letter. */
 function matchTeamName(people: People, name: string): Match | undefined {
   const bare = name.replace(/^lab ?\d[a-e]?[-_ ]+|[-_ ]+lab ?\d[a-e]?$/i, '');
   return /\p{L}/u.test(bare) && bare.length > 1 ? matchGroup(people, bare) : undefined;
 }
 
-/** More students than this with the same word in their names are no hint. */
+/** A name that is shared by more students than this is too common to suggest candidates. */
 const MAX_HINTS = 3;
 
 function findHints(people: People, { sender }: Claim): number[] {
@@ -109,12 +109,12 @@ function matchAll(people: People, claims: readonly Claim[]): Match[] {
       ? compareReceipt(people, sender, matchChosen(sender))
       : matchPlatformName(people, sender, order);
     if (match.kind !== 'unknown') return match;
-    // Gradescope's table of grades has the number of each folder.
+    // A roster exported from Gradescope lists each submission's folder number.
     const numbered = sender.submitters && matchChosen({ key: claim.name, text: claim.name });
     if (numbered?.kind === 'found') return numbered;
     const own = uploads.map((one) => matchPlainName(people, one, { shared, isLoginLast: false }));
     const rows = [...new Set(own.flatMap((one) => (one.kind === 'found' ? one.rows : [])))];
-    // The student has chosen these names. They count only if the roster has nothing better.
+    // Students choose their own file names, so trust them only if the roster has nothing better.
     const isAllThereIs =
       !hasChosenName(sender) && names.length === 0 && (Canvas ?? Moodle) === undefined;
     if (isAllThereIs && rows.length > 0) return judgeRows(people, rows, true);
@@ -125,7 +125,7 @@ function matchAll(people: People, claims: readonly Claim[]): Match[] {
   return acceptTitles(people, senders, matches);
 }
 
-/** Two users of a platform are two people, although the roster may have only one of them. */
+/** Marks a match by name as ambiguous if a different platform user matched the same roster row. */
 function separateUsers(claims: readonly Claim[], matches: readonly Match[]): Match[] {
   const senders = new Map<number, Sender[]>();
   for (const [i, { sender }] of claims.entries())
@@ -149,7 +149,10 @@ function separateUsers(claims: readonly Claim[], matches: readonly Match[]): Mat
 const countFound = (matches: readonly Match[]): number =>
   matches.filter(({ kind }) => kind === 'found').length;
 
-/** A column with an unknown name is taken for the ids only if more submissions are found by it. */
+/**
+ * Indexes the roster. An unrecognized column is used for IDs only if that matches more submissions,
+ * or if there is no known ID column.
+ */
 function choosePeople(roster: Roster, claims: readonly Claim[]): People {
   const { ids, possibleIds } = roster.columns;
   const known = new People(roster, ids);
@@ -174,7 +177,7 @@ function choosePeople(roster: Roster, claims: readonly Claim[]): People {
   return ids.length === 0 || isBetter ? rival : known;
 }
 
-/** @returns a match for each claim, in the same order */
+/** Returns the roster index and one match per attempt, in the same order. */
 export function matchStudents(
   roster: Roster,
   claims: readonly Claim[],
@@ -183,7 +186,7 @@ export function matchStudents(
   return { people, matches: separateUsers(claims, matchAll(people, claims)) };
 }
 
-/** Says roughly whether a name is that of a student's submission, before all names are known. */
+/** Returns an approximate name-to-row lookup, for use before the whole download has been read. */
 export function createRowFinder(roster: Roster): (name: string) => number | undefined {
   const people = new People(roster, [...roster.columns.ids, ...roster.columns.possibleIds]);
   const context = { shared: new Set<string>(), isLoginLast: false };

@@ -5,7 +5,7 @@ import { quote } from '../submission/items.ts';
 import type { Decision } from './decision.ts';
 
 export type Override = Decision & {
-  /** The column that it is for, in small letters and without spaces; empty for the only one. */
+  /** The target column, in lowercase without spaces. May be empty if there is only one. */
   readonly lab: string;
   readonly rawLab: string;
   readonly due?: Moment;
@@ -15,15 +15,15 @@ export type Override = Decision & {
 
 export const simplifyColumn = (name: string): string => name.toLowerCase().replaceAll(/\s/g, '');
 
-/** A spreadsheet saves `+5` as `5`, and `=68` as `68`, so only a word can say "instead". */
+/** Spreadsheets save `+5` as `5` and `=68` as `68`, so setting a score requires the word "to". */
 const POINTS = /^(?:(to) ?|([+-]) ?)?(\d+(?:[.,]\d\d?)?)$/i;
 
-/** What the command writes beside its questions. */
+/** Matches the notes that the command itself adds to the decisions file. */
 const OWN_NOTE = /^(Not on the roster\.|No grade, because)/;
 
 export type OverrideCells = Readonly<Record<'lab' | 'due' | 'points' | 'handed in', string>>;
 
-/** @returns undefined if the line only says whose a submission is @throws UsageError */
+/** @returns undefined if the row only assigns students @throws UsageError */
 export function parseOverride(line: Decision, cells: OverrideCells): Override | undefined {
   const { lab, due, points, 'handed in': handedIn } = cells;
   const fail = (what: string): never => {

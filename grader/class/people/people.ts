@@ -1,4 +1,4 @@
-/** Looks up the rows of a roster by id and by name, each in a time that does not grow with it. */
+/** Indexes a roster for constant-time lookups by ID and by name. */
 import { isFilled } from '../tables/csv.ts';
 import { isPointsPossible, isSummaryRow, type Roster } from './roster.ts';
 import {
@@ -12,7 +12,7 @@ import {
 export type IdHit = {
   readonly row: number;
   readonly column: number;
-  /** It is only what stands before the @ of an address, which others may have as their login. */
+  /** Only the local part of an email address matched, which could be someone else's login. */
   readonly isMailbox?: true;
 };
 
@@ -32,7 +32,7 @@ const MAX_NAME_WORDS = 12;
 export class People {
   readonly roster: Roster;
   readonly #ids = new Map<string, IdHit[]>();
-  /** By all letters of the name, beginning with any of its words. */
+  /** Keyed by every rotation of the name's words, joined without spaces or accents. */
   readonly #names = new Map<string, NameHit[]>();
   readonly #words = new Map<string, number[]>();
   readonly #participants = new Map<string, number[]>();
@@ -74,19 +74,19 @@ export class People {
       .filter((words) => words.length > 0 && words.length <= MAX_NAME_WORDS);
   }
 
-  /** The cells that have exactly this id. A login goes before the beginning of an address. */
+  /** Finds the cells with this ID. A full match takes priority over an email's local part. */
   findId(id: string): readonly IdHit[] {
     const hits = this.#ids.get(normalizeId(id)) ?? [];
     const whole = hits.filter(({ isMailbox }) => !isMailbox);
     return whole.length > 0 ? whole : hits;
   }
 
-  /** The names that have the same letters as these words together, in any order of their parts. */
+  /** Finds a full name, ignoring spaces, accents and whether the first or last name comes first. */
   findName(words: readonly string[]): readonly NameHit[] {
     return this.#names.get(words.map(dropAccents).join('')) ?? [];
   }
 
-  /** The rows whose name has this word. That is a hint, but never a proof. */
+  /** Finds the rows whose name contains this word. That alone is never enough for a match. */
   findWord(word: string): readonly number[] {
     return this.#words.get(word) ?? [];
   }
@@ -95,12 +95,12 @@ export class People {
     return this.#participants.get(number) ?? [];
   }
 
-  /** The rows whose group has the same words as this name, whatever its signs and accents are. */
+  /** Finds the members of the group with this name, ignoring symbols and accents. */
   findGroup(name: string): readonly number[] {
     return this.#groups.get(splitPlainWords(name).join(' ')) ?? [];
   }
 
-  /** Those of them whose group has the same signs, too. */
+  /** Like `findGroup`, but symbols such as `+` and `#` must match too. */
   findExactGroup(name: string): readonly number[] {
     const wanted = normalizeGroup(name);
     return this.findGroup(name).filter((row) => normalizeGroup(this.readGroup(row)) === wanted);
@@ -115,7 +115,7 @@ export class People {
     return this.#listNames(row).flat().map(dropAccents);
   }
 
-  /** The ids of a row, the best one first: a login is easier to know than a number. */
+  /** Lists a row's IDs, most recognizable first: logins, then email addresses, then numbers. */
   listIds(row: number): string[] {
     const { rows, columns } = this.roster;
     const ids = (columns.ids.length > 0 ? columns.ids : columns.possibleIds)
@@ -129,7 +129,7 @@ export class People {
     return ids.toSorted((a, b) => rate(a) - rate(b));
   }
 
-  /** Whether these rows list one student several times: with the same ids and the same name. */
+  /** Whether all these rows are the same student, with identical IDs and names. */
   areSame(rows: readonly number[]): boolean {
     const describe = (row: number): string =>
       JSON.stringify([this.listIds(row), this.#listNames(row)]);
@@ -141,7 +141,7 @@ export class People {
     );
   }
 
-  /** A gradebook can have lines that say something about its columns. */
+  /** Whether the row is a student, rather than gradebook metadata or totals. */
   isStudent(row: number): boolean {
     const hasName = this.findDisplayName(row) !== '' || this.listIds(row).length > 0;
     return (
@@ -160,7 +160,7 @@ export class People {
     return names.find(isFilled) ?? '';
   }
 
-  /** "Ada Lovelace (ada)" */
+  /** Formats a student as "Ada Lovelace (ada)". */
   describe(row: number): string {
     const name = this.findDisplayName(row);
     const line = `line ${(this.roster.places[row] ?? 0) + 1}`;

@@ -1,19 +1,19 @@
-/** Which columns of a roster say who a student is. Their names decide, and then their cells. */
+/** Finds the roster columns that identify students, using their headers and then their contents. */
 import { isFilled } from '../tables/csv.ts';
 import { splitPlainWords } from './spelling.ts';
 
-/** Columns are counted from 0. */
+/** Zero-based column indexes. */
 export type RosterColumns = {
-  /** Logins, numbers and addresses. */
+  /** Logins, student numbers and email addresses. */
   readonly ids: readonly number[];
-  /** Columns with an unknown name, whose cells might be ids. */
+  /** Columns with an unrecognized header that might contain IDs. */
   readonly possibleIds: readonly number[];
-  /** Each entry makes a whole name: one column, or the first and the last name. */
+  /** Each entry forms a full name: either one column, or first and last name columns. */
   readonly names: readonly (readonly number[])[];
-  /** The numbers by which Canvas and Moodle know a student in their downloads. */
+  /** The columns with the user IDs that Canvas and Moodle put in file names. */
   readonly Canvas: number | undefined;
   readonly Moodle: number | undefined;
-  /** The accounts and repositories on GitHub. */
+  /** GitHub usernames and repository names. */
   readonly github: readonly number[];
   readonly group: number | undefined;
 };
@@ -34,19 +34,19 @@ const LOGIN = new RegExp(
 );
 const NUMBER = /\b(number|no|nr|\w*nummer|numero|matri[ck]\w+)\b/;
 const GROUP = anyOf('group, group name, team, team name, gruppe, groupe, grupo, gruppo, groep');
-/** These columns are about somebody or something else. */
+/** Matches the headers of columns that don't identify the student, such as "Partner ID". */
 const FOREIGN = new RegExp(
   String.raw`\b(partner|tutor|ta|teacher|instructor|advis[eo]r|marker|grader|parent|group|team|` +
     String.raw`section|course|assignment|points|pts|score|grade|phone|url|room|seat)\b`,
 );
-/** Platforms add this to the title of an assignment, which can have any word in it. */
+/** Matches the suffixes that platforms add to grade columns, whose titles can contain any word. */
 const OF_GRADES = /(\(\d+\)|\(Real\)|\|\d+|>)\s*$/;
-/** What Moodle writes before the number of a participant. */
+/** Matches Moodle's "Participant" prefix in several languages. */
 const PARTICIPANT = /^(parti[cz]ip|partecip|teilnehm|deelnem|delta[gk]|uczestn|участн)/i;
 
 const simplify = (header: string): string => splitPlainWords(header).join(' ');
 
-/** How many cells of a line are usual names of columns. */
+/** Counts the cells that look like the header of a name or ID column. */
 export const countKnownHeaders = (cells: readonly string[]): number =>
   cells
     .map(simplify)
@@ -61,12 +61,12 @@ type Column = { readonly place: number; readonly name: string; readonly cells: r
 const mostly = ({ cells }: Column, pattern: RegExp): boolean =>
   cells.filter((cell) => pattern.test(cell)).length > cells.length / 2;
 
-/** Names begin with a capital, or are in a script that has none. */
+/** Whether most cells look like names: capitalized, or in a script without letter case. */
 const isWords = (column: Column): boolean => mostly(column, /^[\p{Lu}\p{Lo}][^\d@]*$/u);
 const hasSeveralWords = (column: Column): boolean => mostly(column, /^\p{L}[^\d@]*[ ,]\p{L}/u);
 const isDistinct = ({ cells }: Column): boolean => new Set(cells).size > cells.length / 2;
 
-/** Row numbers and points, which are no proof of a person. */
+/** Whether the column looks like row numbers or points, which don't identify anyone. */
 const isSmallNumbers = (column: Column): boolean =>
   mostly(column, /^-?\d{1,3}([.,]\d{0,2})?$/) ||
   (column.cells.includes('1') && column.cells.every((cell) => /^\d+$/.test(cell)));
@@ -76,7 +76,7 @@ function findNames(columns: readonly Column[]): Column[][] {
   const [first, last] = [find(FIRST_NAME), find(LAST_NAME)];
   const whole = columns.filter(({ name }) => NAME.test(name));
   if (first && last) return [[first, last], ...whole.map((one) => [one])];
-  // Beside a first name, "Name" is the last name, and the reverse.
+  // If there is a first name column, "Name" means the last name, and vice versa.
   const [other] = whole;
   if (other && (first ?? last))
     return [[first ?? other, last ?? other], ...(hasSeveralWords(other) ? [[other]] : [])];
@@ -88,9 +88,9 @@ function findNames(columns: readonly Column[]): Column[][] {
   return one === last || !isDistinct(one) ? [] : [[one]];
 }
 
-/** Moodle's worksheet has `Participant 5201`, or `Teilnehmer/in5201`. */
+/** Detects Moodle's ID column, with cells like `Participant 5201` or `Teilnehmer/in5201`. */
 function isParticipants({ place, cells }: Column, width: number): boolean {
-  // The instructor may have added a line, such as one of sums.
+  // A majority is enough, because the instructor may have added a row, such as totals.
   const known = cells.filter((cell) => PARTICIPANT.test(cell) && /^\D+\d+$/.test(cell));
   if (known.length > cells.length / 2) return true;
   const words = new Set(cells.map((cell) => /^(\D+)\d+$/.exec(cell)?.[1]));
@@ -99,7 +99,7 @@ function isParticipants({ place, cells }: Column, width: number): boolean {
   return place === 0 && width > 6 && /^(\p{Lu}\p{Ll}{4}|\p{Lo})/u.test(word);
 }
 
-/** Classroom 50 calls the account `username`: only `github_id` shows that it is one on GitHub. */
+/** Classroom 50 lists GitHub accounts under `username`, so detect it by its `github_id` column. */
 function findGithubColumns(ids: readonly Column[]): Column[] {
   const named = ids.filter(({ name }) => /github(?! id)|repository/.test(name));
   const isClassroom50 = named.length === 0 && ids.some(({ name }) => name === 'github id');
@@ -135,7 +135,7 @@ export function findColumns(
   return {
     ids: places(ids),
     possibleIds: places(possible),
-    // In GitHub Classroom, the instructor chooses whether "identifier" is a name.
+    // In GitHub Classroom, the instructor may have put full names in the "identifier" column.
     names: [...names, ...ids.filter(hasSeveralWords).map((one) => [one])].map(places),
     Canvas: isCanvas ? all.slice(1, 3).find(({ name }) => name === 'id')?.place : undefined,
     Moodle: all.find((one) => isParticipants(one, all.length))?.place,

@@ -1,4 +1,4 @@
-/** The list of a class, as a platform or a spreadsheet saves it. */
+/** Reads a class roster exported from a course platform or a spreadsheet. */
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { isFilled, type CsvLine } from '../tables/csv.ts';
 import { countKnownHeaders, findColumns, type RosterColumns } from './roster-columns.ts';
@@ -7,21 +7,20 @@ import { readSheet, type Sheet } from '../tables/read-sheet.ts';
 export type Roster = {
   readonly file: string;
   readonly sheet: Sheet;
-  /** The names of its columns. */
   readonly header: readonly string[];
-  /** All lines below them that are not empty, each as wide as the header. */
+  /** The nonempty rows below the header, padded to the same width. */
   readonly rows: readonly (readonly string[])[];
-  /** For each row, its place among the lines of the sheet. */
+  /** Each row's index in `sheet.lines`. */
   readonly places: readonly number[];
   readonly columns: RosterColumns;
 };
 
-/** The header is among so many lines at the top. */
+/** How many lines at the top of the file are searched for the header. */
 const MAX_TITLES = 30;
 
 const countFilled = ({ cells }: CsvLine): number => cells.filter(isFilled).length;
 
-/** Titles above the header fill few cells, and do not have the usual names of columns. */
+/** Finds the header, skipping title lines, which have few cells and no known column names. */
 function findHeader(lines: readonly CsvLine[]): CsvLine | undefined {
   const counts = lines.map(countFilled).toSorted((a, b) => a - b);
   const usual = counts[(counts.length - 1) >> 1] ?? 0;
@@ -32,15 +31,15 @@ function findHeader(lines: readonly CsvLine[]): CsvLine | undefined {
     .toSorted((a, b) => known(b) - known(a))[0];
 }
 
-/** Canvas has this line, and sometimes others, between the header and the students. */
+/** Detects "Points Possible", one of the rows that Canvas puts between the header and students. */
 export const isPointsPossible = (row: readonly string[]): boolean =>
   row.some((cell) => /^\s*Points\sPossible\s*$/.test(cell));
 
 const SUMMARY = /^((grand|class) )?(totals?|average|median):?$/i;
-/** These are also people's names. */
+/** Summary labels that could also be a person's name. */
 const AMBIGUOUS_SUMMARY = /^(sum|mean):?$/i;
 
-/** Whether a row such as "Total, , 21" sums up the others: its label is its only name or ID. */
+/** Detects a summary row such as "Total, , 21", which has a label but no other name or ID. */
 export function isSummaryRow({ rows, columns }: Roster, row: number): boolean {
   const identifying = [...new Set([...columns.ids, ...columns.names.flat()])];
   const [label = '', ...others] = identifying.flatMap((one) => rows[row]?.[one]?.trim() || []);
@@ -51,7 +50,7 @@ export function isSummaryRow({ rows, columns }: Roster, row: number): boolean {
   return SUMMARY.test(label) && (lacksId || identifying.length > 1);
 }
 
-/** A spreadsheet saves the number 202601000123 as 2.02601E+11. */
+/** Warns if a spreadsheet program has rounded IDs, turning 202601000123 into 2.02601E+11. */
 export function warnAboutRoundedIds({ file, rows, columns }: Roster): string[] {
   const ids = rows.flatMap((row) => columns.ids.map((column) => row[column]?.trim() ?? ''));
   const id = ids.find((one) => /^\d([.,]\d+)?E\+\d+$/i.test(one));

@@ -8,16 +8,16 @@ import { normalizeId, splitName } from './spelling.ts';
 export const Person = z.object({
   /** The words of the name, sorted. */
   name: z.string(),
-  /** By the keys of their columns. */
+  /** The person's IDs, by column key. */
   ids: z.record(z.string(), z.string()),
-  /** The other cells, which tell namesakes apart. */
+  /** The remaining cells, used to distinguish students with the same name. */
   others: z.record(z.string(), z.string()),
   /** Tells identical rows apart: this row's index among them. */
   twin: z.string(),
 });
 export type Person = z.infer<typeof Person>;
 
-/** Who each of these rows is. */
+/** Extracts the identifying details from each row. */
 export function describePeople(rows: readonly Cells[], layout: Layout): Person[] {
   const pick = (cells: Cells, keys: readonly string[]): Cells =>
     Object.fromEntries(keys.flatMap((key) => (cells[key] ? [[key, normalizeId(cells[key])]] : [])));
@@ -31,7 +31,7 @@ export function describePeople(rows: readonly Cells[], layout: Layout): Person[]
   });
   for (const twins of equals.values())
     for (const [i, one] of twins.entries())
-      // Without an id, one twin more or less leaves open which is which.
+      // Include the count: without IDs, identical rows can't be paired if one is added or removed.
       one.twin = Object.keys(one.ids).length > 0 ? `${i}` : `${i}/${twins.length}`;
   return people;
 }
@@ -44,14 +44,14 @@ export function describeRoster(roster: Roster, graded?: number): Person[] {
   );
 }
 
-/** In how many of the columns that both have they differ. */
+/** Counts the columns in which both rows have a value and the values differ. */
 export const countConflicts = (one: Cells, other: Cells): number =>
   Object.keys(one).filter((key) => other[key] !== undefined && other[key] !== one[key]).length;
 
 const hasNoConflict = (one: Person, other: Person): boolean =>
   countConflicts(one.ids, other.ids) === 0;
 
-/** A name or an id can change, but more must speak for the same person than against. */
+/** Tolerates a changed name or ID, as long as more details match than conflict. */
 function isMostlyEqual(one: Person, other: Person): boolean {
   const ids = Object.values(other.ids);
   const shared = new Set(Object.values(one.ids).filter((id) => ids.includes(id))).size;
@@ -62,12 +62,12 @@ function isMostlyEqual(one: Person, other: Person): boolean {
 }
 
 type Evidence = {
-  /** Two people with the same key are candidates, unless a third has it too. */
+  /** Returns lookup keys. Two people are candidates if they share a key that nobody else has. */
   readonly list: (one: Person) => string[];
   readonly fits: (one: Person, other: Person) => boolean;
 };
 
-/** The strongest comes first. */
+/** The ways to recognize a person, most reliable first. */
 const EVIDENCE: readonly Evidence[] = [
   { list: (one) => [JSON.stringify(one)], fits: () => true },
   {
@@ -90,7 +90,7 @@ function indexPeople(people: readonly Person[], list: Evidence['list']): Map<str
   return places;
 }
 
-/** For each place in the newer list, that of the same person in the older one, if it is certain. */
+/** Maps each index in `newer` to the same person's index in `older`. Omits uncertain matches. */
 export function pairPeople(
   older: readonly Person[],
   newer: readonly Person[],
@@ -104,7 +104,7 @@ export function pairPeople(
       const [then = -1, oldRival] = before.get(key) ?? [];
       const [one, other] = [older[then], newer[now]];
       if (!one || !other || (rival ?? oldRival) !== undefined) continue;
-      // If the id leads to one row and the name to another, one of the lists is wrong.
+      // If the ID and the name match different rows, one of the lists is wrong.
       const isSwapped =
         one.name !== other.name && newNames?.has(one.name) && oldNames?.has(other.name);
       if (pairs.has(now) || taken.has(then) || isSwapped || !fits(one, other)) continue;

@@ -1,6 +1,6 @@
-/** Ids and names in a form in which two spellings of the same one are equal. */
+/** Normalizes IDs and names, so that different spellings compare equal. */
 
-/** An id without what platforms and spreadsheets add: `#ada`, `="007"`, `4,101`, `4101.0`. */
+/** Strips formatting added by platforms and spreadsheets: `#ada`, `="007"`, `4,101`, `4101.0`. */
 export function normalizeId(id: string): string {
   const bare = id
     .trim()
@@ -15,7 +15,7 @@ export function normalizeId(id: string): string {
     .replace(/^0+(?=\d)/, '');
 }
 
-/** The words of a name, with their accents. Some platforms drop the apostrophe of O'Neil. */
+/** Splits text into lowercase words. Keeps accents, but drops apostrophes as some platforms do. */
 export const splitWords = (text: string): string[] =>
   text
     .normalize('NFKC')
@@ -23,16 +23,16 @@ export const splitWords = (text: string): string[] =>
     .replaceAll(/['’`]/g, '')
     .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
-/** Only the accents of Latin, Greek and Cyrillic: in other scripts, such marks are letters. */
+/** Strips Latin, Greek and Cyrillic accents only. In other scripts, combining marks are letters. */
 export const dropAccents = (word: string): string =>
   word.normalize('NFD').replaceAll(/[\u0300-\u036F]/g, '');
 
 export const splitPlainWords = (text: string): string[] => splitWords(text).map(dropAccents);
 
-/** The name of a group. Signs that a file's name can have count: `C++` is not `C#`. */
+/** Normalizes a group name, keeping symbols that are valid in file names: `C++` isn't `C#`. */
 export const normalizeGroup = (name: string): string =>
   [...splitPlainWords(name), ...(name.match(/[+#!$%@=~^\p{So}]/gu) ?? [])].join(' ');
 
-/** The words of a person's name, first name first, also if it is written `Lovelace, Ada`. */
+/** Splits a name into words, first name first, even if it's written as `Lovelace, Ada`. */
 export const splitName = (name: string): string[] =>
   splitWords(name.split(',').toReversed().join(' '));

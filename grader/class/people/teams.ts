@@ -1,17 +1,17 @@
-/** A team's last upload counts for all its members, whoever has uploaded it. */
+/** Finds students' teams. The latest upload from any member counts for the whole team. */
 import type { Attempt } from '../download/read-hand-ins.ts';
 import { addTo } from './people.ts';
 
 /** A roster row index, or a unique string for someone who isn't on the roster. */
 export type StudentKey = number | string;
 
-/** Brightspace writes the group before the member who has uploaded: `Team 4 - Ada Lovelace`. */
+/** Extracts the group from a Brightspace name such as `Team 4 - Ada Lovelace`. */
 export function findGroupLabel({ sender }: Attempt): string | undefined {
   const parts = sender.platform === 'Brightspace' ? sender.text.split(' - ') : [];
   return parts.length > 1 ? parts.slice(0, -1).join(' - ') : undefined;
 }
 
-/** Finds the largest of these teams that have all of some students. */
+/** Returns a lookup for the teams that include all the given students, ignoring subteams. */
 export function createTeamFinder(teams: readonly (readonly StudentKey[])[]) {
   const distinct = new Map(
     teams.map((team) => [JSON.stringify([...new Set(team)].toSorted()), new Set(team)]),

@@ -11,13 +11,13 @@ import { hasQueuePackages } from './connect.ts';
 import { runOnQueue } from './run-on-queue.ts';
 import { findMissingPostgres, startPostgres } from './start-postgres.ts';
 
-/** How many submissions some workers have graded in a minute. */
+/** Grading throughput, in submissions per minute, for a given number of workers. */
 export type ClassSpeed = { readonly workers: number; readonly perMinute: number };
 
 const SUBMISSIONS = 8;
 const SEEDS = 3;
 
-/** The solution of a lab as a student would hand it in, with a line that nobody else has. */
+/** Creates a task from the lab's solution, with a unique comment so that it isn't deduplicated. */
 function createTask(lab: Lab, course: string, index: number): ClassTask {
   const written = new Set(lab.parts.flatMap(({ files }) => files));
   const files = [...written].map((file) => {
@@ -29,14 +29,14 @@ function createTask(lab: Lab, course: string, index: number): ClassTask {
   return { student: `${index}`, column: lab.id, key: jobKey(job), job, at: 0, isRegrade: false };
 }
 
-/** Grades submissions with so many workers, each of which has one process for the runs. */
+/** Measures throughput with the given number of workers, each limited to one grading process. */
 async function measure(url: string, tasks: readonly ClassTask[], workers: number) {
   const args = ['grader/start.mjs', 'class-worker', '--queue', url, '--jobs', '1'];
   const children = Array.from({ length: workers }, () =>
     spawn(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 'pipe', 'ignore'] }),
   );
   try {
-    // What it prints first says that it is ready.
+    // A worker's first output means that it's ready.
     await Promise.all(children.map((child) => once(child.stdout, 'data')));
     const started = performance.now();
     await runOnQueue(url)(tasks, (_, result) => {
@@ -48,7 +48,7 @@ async function measure(url: string, tasks: readonly ClassTask[], workers: number
   }
 }
 
-/** Measures one worker, then two. @returns why nothing was measured, if it cannot be */
+/** Benchmarks one worker, then two. Returns an explanation if the benchmark can't run. */
 export async function benchClass(): Promise<ClassSpeed[] | string> {
   const missing = hasQueuePackages() ? findMissingPostgres() : 'the packages are not installed';
   const [lab] = LABS;

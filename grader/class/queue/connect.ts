@@ -1,6 +1,6 @@
 /**
- * BullMQ, which hands jobs to machines and takes them back from those that have died. Its packages
- * are installed only where a class is graded on several machines.
+ * Connects to a BullMQ queue, which distributes jobs to workers and reassigns them if a worker
+ * dies. Its packages are installed on demand, since only multi-machine grading needs them.
  */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -38,7 +38,7 @@ type Connected = {
   on(event: 'error', listen: (error: Error) => void): unknown;
 };
 
-/** As much of BullMQ as is used here. */
+/** The subset of BullMQ's queue API that we use. */
 export type Queue = Connected & {
   addBulk(jobs: readonly NewJob[]): Promise<unknown>;
   remove(id: string): Promise<unknown>;
@@ -81,40 +81,40 @@ let packagesFolder = path.join(ROOT, PACKAGE);
 const load = <Name extends keyof Packages>(name: Name): Packages[Name] =>
   createRequire(path.join(packagesFolder, 'package.json'))(name) as Packages[Name];
 
-/** To be called before a queue or a worker is opened. @throws UsageError, InstallError */
+/** Call before opening a queue or a worker. @throws UsageError, InstallError */
 export async function installQueuePackages(url: string): Promise<void> {
-  // A mistyped address is refused before anything is installed.
+  // Validate the URL before installing anything.
   isPostgres(url);
   packagesFolder = await installPackages(path.join(ROOT, PACKAGE), 'the packages of the queue');
 }
 
-/** @throws UsageError for what is neither PostgreSQL nor Redis */
+/** @throws UsageError if the URL is for neither PostgreSQL nor Redis */
 function isPostgres(url: string): boolean {
   if (/^(postgres(ql)?|rediss?):\/\//.test(url)) return url.startsWith('postgres');
   throw new UsageError(`--queue needs an address like postgres://HOST/DATABASE, not "${url}".`);
 }
 
 function configurePostgres(url: string): object {
-  // A client that loses its server in the middle of a task would otherwise end the process.
+  // Without an error listener, a client that loses its connection would crash the process.
   class Client extends load('pg').Client {
     constructor(options: object) {
       super(options);
       this.on('error', () => {});
     }
   }
-  // The tables are made by whoever comes first; others wait for that.
+  // The first client to connect creates the tables, while the others wait.
   return { connectionString: url, migrate: true, Client };
 }
 
-/** Machines with another version of the course have another queue: their scores could differ. */
+/** Each course version has its own queue, because different versions can give different scores. */
 const queueName = (course: string): string => `class-${course}`;
 
-/** A connection that does not repair itself: after a failure, its user opens another. */
+/** A connection that doesn't reconnect. After a failure, the caller must open a new one. */
 export type QueueConnection = {
   readonly queue: Queue;
-  /** Why it was lost, if its driver has said so. */
+  /** The first connection error that the driver reported, if any. */
   lastError?: Error;
-  /** Ends it without waiting for a server that may never answer. */
+  /** Closes the connection without waiting for the server, which may never respond. */
   drop(): void;
 };
 
@@ -140,12 +140,12 @@ export function openQueue(url: string, course: string): QueueConnection {
       for (const socket of sockets) socket.destroy();
     },
   };
-  // Without a listener, an interrupted connection would end the process.
+  // Without an error listener, a dropped connection would crash the process.
   for (const one of [redis, queue]) one?.on('error', (error) => (opened.lastError ??= error));
   return opened;
 }
 
-/** An error of a driver as a few words. Of a name with several addresses, it has no message. */
+/** Summarizes a driver error. Its message is empty if the host resolved to several addresses. */
 export const describeQueueError = (error: unknown): string => {
   const { message, code } = error as NodeJS.ErrnoException;
   if (message?.includes('client password must be'))
@@ -153,7 +153,7 @@ export const describeQueueError = (error: unknown): string => {
   return escapeControlChars(message || code || String(error)).replace(/\.$/, '');
 };
 
-/** Whether the address or the password is wrong: then waiting does not help. */
+/** Whether the error is due to a bad URL or credentials, so that retrying won't help. */
 export const isRefusal = (error: unknown): boolean => {
   const { message = '', code = '' } = error as NodeJS.ErrnoException;
   return (
@@ -161,15 +161,15 @@ export const isRefusal = (error: unknown): boolean => {
   );
 };
 
-/** The pause before a queue that cannot be reached is tried again, in ms. */
+/** The delay before retrying an unreachable queue. */
 export const RETRY_MS = 1000;
 
-/** A machine may be killed as often as this during one job; then the job itself is the suspect. */
+/** How many workers may die while running a job before we blame the job and fail it. */
 const MAX_STALLED_COUNT = 10;
 
 /**
- * A job is taken back when its lock of 30 s has run out, and two looks have found it so. With the
- * 30 s that BullMQ leaves between two looks, that can take more than the minute that we promise.
+ * A job is reassigned once its 30 s lock has expired and two checks have found it stalled. With
+ * BullMQ's default interval of 30 s, that could take longer than our target of one minute.
  */
 const LOOK_FOR_STALLED_MS = 10_000;
 
@@ -178,7 +178,7 @@ export type WorkerSettings = Omit<WorkerOptions, 'maxStalledCount'> & {
   readonly onFailure?: (why: string) => void;
 };
 
-/** Takes jobs until it is closed. */
+/** Starts a worker that processes jobs until it's closed. */
 export function openWorker(
   url: string,
   course: string,
@@ -203,7 +203,7 @@ export function openWorker(
       const why = describeQueueError(error);
       onFailure?.(why);
       if (error instanceof SignatureError) return { rejected: why } satisfies Rejection;
-      // The queue stores the message and the stack as they are.
+      // Throw a sanitized error, because the queue stores the message and stack verbatim.
       throw new Error(why, { cause: error });
     }
   };

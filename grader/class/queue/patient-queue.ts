@@ -10,18 +10,18 @@ import {
   type QueueConnection,
 } from './connect.ts';
 
-/** The queue could not be reached for so long that nobody waits for it any more. */
+/** Thrown when the queue has been unreachable for so long that we give up. */
 export class QueueLost extends Error {}
 
 export type QueuePatience = {
-  /** How long one answer may take, in ms. */
+  /** The timeout for a single request. */
   readonly maxAnswerMs?: number;
-  /** How long a queue may be away, in ms. */
+  /** How long to keep retrying while the queue is unreachable. */
   readonly maxLostMs?: number;
   readonly say?: (sentence: string) => void;
 };
 
-/** A queue that is connected again when it fails or does not answer. */
+/** A queue client that reconnects and retries after an error or a timeout. */
 export class PatientQueue {
   readonly #open: () => QueueConnection;
   readonly #maxAnswerMs: number;
@@ -37,8 +37,8 @@ export class PatientQueue {
   }
 
   /**
-   * @param question may be asked more than once
-   * @throws QueueLost, or UsageError if the address or the password is wrong
+   * @param question the request to run. It may be retried, so it must be idempotent.
+   * @throws QueueLost, or UsageError if the URL or the password is wrong
    */
   async ask<T>(question: (queue: Queue) => Promise<T>): Promise<T> {
     let isTooLate = false;
@@ -64,7 +64,7 @@ export class PatientQueue {
     question: (queue: Queue) => Promise<T>,
   ): Promise<{ answer: T; why?: never } | { answer?: never; why: string }> {
     let timer: AwakeTimer | undefined;
-    // The timer alone would let the process end while a driver waits without a socket.
+    // Keep the process alive. The timeout alone doesn't, and the driver may have no open socket.
     const alive = setInterval(() => {}, this.#maxAnswerMs);
     try {
       const { queue } = (this.#connection ??= this.#open());

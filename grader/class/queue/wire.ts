@@ -9,7 +9,7 @@ export const SECRET_VARIABLE = 'PARTIAL_FAILURE_QUEUE_SECRET';
 /** The secret that `class` shares with its workers, or '' if there is none. */
 export const readSecret = (): string => process.env[SECRET_VARIABLE] ?? '';
 
-/** Where a message belongs. This is signed too, so that a message is valid nowhere else. */
+/** Identifies a message. These fields are signed too, to prevent replay for a different job. */
 export type Address = {
   readonly kind: 'job' | 'result';
   /** The course version, which names the queue. */
@@ -20,7 +20,7 @@ export type Address = {
 /** A message has the wrong signature, or lacks one. */
 export class SignatureError extends Error {}
 
-/** A worker's reply to a job whose signature it rejects. It's unsigned, and never a grade. */
+/** A worker's reply to a job with a bad signature. It's unsigned, so it can't carry a grade. */
 export type Rejection = { readonly rejected: string };
 
 type Packed = { readonly base64: string; readonly signature?: string };

@@ -1,4 +1,4 @@
-/** One page about a whole class. It has no script, and loads nothing. */
+/** Builds the instructor's class overview: a self-contained HTML page with no scripts. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { formatCount } from '../../formats/text/format-count.ts';
@@ -18,21 +18,21 @@ import { noteManualGrade } from '../tables/grades-table.ts';
 import { formatMinutes, roundPoints, type Lateness } from '../term/lateness.ts';
 import type { StudentGrade } from '../term/compute-grades.ts';
 
-/** One student in one column. */
+/** One student's grade in one column. */
 export type ReportRow = {
   readonly student: Student;
   readonly grade: StudentGrade;
   readonly submission?: string;
   readonly time?: Lateness | undefined;
-  /** The files of the report and of the run page. */
+  /** The paths of the text report and of the page with the failing run's diagram. */
   readonly text?: string;
   readonly page?: string;
 };
 
-/** A column of a table: its heading, and the HTML of its cell in a row. */
+/** A table column: its heading, and a function that renders a row's cell as HTML. */
 type Column<T> = readonly [string, (row: T) => string];
 
-/** A column that has nothing in any row is left out. */
+/** Renders an HTML table, omitting columns that are empty in every row. */
 function formatTable<T>(kind: string, rows: readonly T[], all: readonly Column<T>[]): string {
   const columns = all.filter(([, cell]) => rows.some((row) => cell(row) !== ''));
   const head = columns.map(([heading]) => `<th scope="col">${heading}</th>`).join('');
@@ -46,7 +46,7 @@ function formatTable<T>(kind: string, rows: readonly T[], all: readonly Column<T
 const formatBar = (count: number, most: number): string =>
   `<span class="bar" style="width:${((80 * count) / most).toFixed(1)}%"></span>${count}`;
 
-/** Ten ranges of scores at most, and a row of its own for full marks. */
+/** Renders a histogram with up to ten buckets, plus one for a perfect score. */
 function formatDistribution(scores: readonly number[], of: number): string {
   const step = Math.max(1, Math.ceil(of / 10));
   const starts = [
@@ -115,7 +115,7 @@ function formatRemarks({ student, grade }: ReportRow): string {
 
 function formatColumn(name: string, rows: readonly ReportRow[], rules: readonly Rule[]): string {
   const results = rows.flatMap(({ grade }) => grade.result ?? []);
-  // A number beside no program may be a spreadsheet's sum.
+  // Skip rows with no graded submission, since a number there could be a spreadsheet total.
   const scores = rows
     .filter(({ grade }) => grade.result)
     .map(({ grade }) => [grade.manualGrade, grade.score] as const)
@@ -154,10 +154,10 @@ const STYLES = ['viewer/page/colours.css', 'class/reports/instructor-page.css'];
 const readStyle = (file: string): string =>
   fs.readFileSync(path.join(ROOT, 'grader', file), 'utf8');
 
-/** Version 1.1.0 did not name the table of a section. */
+/** Matches a section of an existing page. Version 1.1.0 didn't write `data-table`. */
 const SECTION = /<section(?: data-table="([^"]*)")?><h2>([^<]*)<\/h2>.*?<\/section>/gs;
 
-/** @param earlier the page so far, whose sections about other columns and tables stay */
+/** @param earlier the existing page, whose sections for other columns and tables are preserved */
 export function createInstructorPage(
   list: ClassList,
   columns: readonly GradeColumn[],

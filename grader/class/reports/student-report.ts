@@ -1,4 +1,4 @@
-/** What a student may see of a grade. It travels with the result, so that nothing is run twice. */
+/** Builds a student's report. It's saved with the result, so `--reports` needs no regrade. */
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { gradeReportLines } from '../../formats/text/grade-report.ts';
 import { createStyle } from '../../formats/text/terminal-style.ts';
@@ -17,13 +17,13 @@ import { findFirstFailure } from '../../engine/grading/order-failures.ts';
 
 export type StudentReport = {
   readonly text: string;
-  /** The run of the failure that the text is about. */
+  /** The failing run that the report describes. */
   readonly run?: RunDocument;
 };
 
 const FILE_STYLE = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
 
-/** The command that replays a run needs the salt, and a folder that is gone. */
+/** Removes the replay command, which contains the secret salt and a temporary folder's path. */
 function withoutReplay(row: GradedScenario): GradedScenario {
   if (!row.failure) return row;
   const { replay: _, ...failure } = row.failure;
@@ -59,8 +59,8 @@ async function findRun(grade: Grade, kit: LabKit, suite: CustomSuite | undefined
 }
 
 /**
- * The report of a grade, without the salt, and without what a suite hides.
- * @param folder the beginning of the program's paths, which the student does not know
+ * Builds and compresses a student's report, omitting the salt and anything that the suite hides.
+ * @param folder the temporary folder to strip from file paths
  */
 export async function packReport(
   grade: Grade,
@@ -90,7 +90,7 @@ export async function packReport(
 
 const MAX_REPORT_BYTES = 50_000_000;
 
-/** @returns undefined if it is damaged */
+/** @returns undefined if the report is corrupt */
 export function unpackReport(packed: string): StudentReport | undefined {
   try {
     const json = gunzipSync(Buffer.from(packed, 'base64'), { maxOutputLength: MAX_REPORT_BYTES });

@@ -1,10 +1,7 @@
-/** What a program does, as others can see it: which messages its nodes send, in which order. */
+/** Compares programs by their observable behavior: the sequence of messages that they send. */
 import type { Plain, TraceEvent } from '#harness';
 
-/**
- * The form of a message without its values. Texts are values too, but for the `kind` and `method`
- * that say what a message is.
- */
+/** Describes a message's type by its `kind` and `method`, or else its keys. Ignores the payload. */
 function describeForm(message: Plain): string {
   if (typeof message !== 'object' || message === null) return typeof message;
   if (Array.isArray(message)) return 'list';
@@ -14,8 +11,8 @@ function describeForm(message: Plain): string {
 }
 
 /**
- * What each node sends to which other, in order. Kinds are numbered as they appear, so that other
- * names for the same messages change nothing.
+ * Lists the sender, receiver and type of each message, in order. Types are numbered by first
+ * appearance, so renaming them has no effect.
  */
 export function readBehaviour(events: readonly TraceEvent[]): string[] {
   const kinds = new Map<string, number>();
@@ -27,22 +24,22 @@ export function readBehaviour(events: readonly TraceEvent[]): string[] {
   });
 }
 
-/** Shorter runs look alike because there is so little in them. */
+/** Runs with fewer messages are skipped, because even unrelated programs look alike in them. */
 const MIN_MESSAGES = 12;
 
-/** Scenario → what a submission did in it. */
+/** The messages that a submission sent, by scenario ID. */
 export type Behaviours = ReadonlyMap<string, readonly string[]>;
 
 export type SimilarPair = {
   readonly one: string;
   readonly other: string;
-  /** Scenarios in which both sent the same messages in the same order. */
+  /** The scenarios in which both submissions sent the same messages in the same order. */
   readonly same: readonly string[];
-  /** Scenarios that both were compared in. */
+  /** The number of scenarios that were compared. */
   readonly compared: number;
 };
 
-/** Compares two submissions in the scenarios that say enough of both. */
+/** Compares two submissions on the scenarios in which both sent enough messages. */
 export function comparePair(
   [one, ones]: readonly [string, Behaviours],
   [other, others]: readonly [string, Behaviours],

@@ -12,15 +12,15 @@ import type { HandIn } from '../download/read-hand-ins.ts';
 import { unpackLabs } from '../submission/unpack-labs.ts';
 import { createSeed } from '../../engine/base/seeds.ts';
 
-/** More messages than this say nothing that fewer do not. */
+/** The number of events to keep per run. More wouldn't improve the comparison. */
 const MAX_EVENTS = 3000;
 
-/** A program that hangs so often is not run in what is left: each hang costs seconds. */
+/** After this many hangs, skip a program's remaining scenarios. Each hang takes seconds. */
 const MAX_HANGS = 3;
 
 export type ObserveOptions = { readonly only?: string; readonly jobs?: number | undefined };
 
-/** Runs every scenario of a lab or part once on each program, at the same seed for all. */
+/** Creates an observer that runs each scenario once per program, always with the same seed. */
 export async function createObserver(target: GradeTarget, { only, jobs }: ObserveOptions) {
   const { lab } = target;
   const { workers, suite } = await openLabPool(lab, jobs);
@@ -53,7 +53,7 @@ export async function createObserver(target: GradeTarget, { only, jobs }: Observ
   }
 
   return {
-    /** What a student's program does. */
+    /** Records the messages that a student's program sends. */
     async observeHandIn({ labs }: HandIn): Promise<Behaviours> {
       const top = unpackLabs({ [lab.id]: labs[lab.id] ?? {} });
       try {

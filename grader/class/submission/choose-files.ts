@@ -1,4 +1,4 @@
-/** Which files of a lab's folder are graded: those of the assignment, and all that they import. */
+/** Selects the files to grade: those that the assignment asks for, and everything they import. */
 import path from 'node:path';
 import { listCandidates } from '../../engine/loader/find-file.ts';
 import { decodeSource } from '../../engine/loader/plain-file.ts';
@@ -15,25 +15,25 @@ import {
 } from './limits.ts';
 import type { UploadBudget } from './upload-budget.ts';
 
-/** The files that a student wrote for one lab: path in the lab's folder → text. */
+/** The contents of a student's files for one lab, by path within the lab's folder. */
 export type LabFiles = Readonly<Record<string, string>>;
-/** The same for all labs that were handed in, by the id of the lab. */
+/** The files of each submitted lab, by lab ID. */
 export type HandedInLabs = Readonly<Record<string, LabFiles>>;
 
 export type ChosenFiles = {
   readonly files: LabFiles;
-  /** Where each of them was found. */
+  /** Where each file was found in the submission. */
   readonly items: readonly Item[];
   readonly remarks: readonly string[];
 };
 
-/** A terminal obeys some of these, and Windows has no file with the others. */
+/** Control characters, which terminals interpret, and characters that Windows bans in paths. */
 const ODD_NAME = /[\p{Cc}<>:"|?*\\]/u;
 
-/** Any text in quotes that may be an import. One too many does no harm. */
+/** Matches any quoted relative path, since it may be an import. False positives are harmless. */
 const RELATIVE_PATH = /(?=(['"])(\.\.?(?:\/.{0,300}?)?)\1)/g;
 
-/** Looking for imports in so many bytes takes as long as looking at one file of a folder. */
+/** Scanning this many bytes for imports takes about as long as examining one folder entry. */
 const BYTES_PER_ENTRY = 200;
 
 const isSource = (name: string): boolean => /\.(ts|[cm]?js)$/.test(name);
@@ -53,7 +53,7 @@ async function readSource(item: Item, budget: UploadBudget): Promise<string> {
   return decodeSource(await budget.read(item));
 }
 
-/** What is in a folder, by the names under which an import can find it. */
+/** A folder's contents, indexed for resolving imports. */
 type FolderIndex = {
   readonly exact: ReadonlyMap<string, readonly Item[]>;
   readonly renamed: ReadonlyMap<string, readonly Item[]>;
@@ -81,7 +81,7 @@ function indexFolder(items: readonly Item[]): FolderIndex {
 
 type FoundFile = { readonly name: string; readonly items: readonly Item[] };
 
-/** Finds files within the folder of a lab. Each folder is listed once. */
+/** Finds files in a lab's folder, listing each subfolder at most once. */
 class FileFinder {
   readonly #top: FolderIndex;
   readonly #budget: UploadBudget;
@@ -92,7 +92,7 @@ class FileFinder {
     this.#budget = budget;
   }
 
-  /** The folder in which a file should be. @throws RefusedError */
+  /** Returns the index of the file's parent folder, if it exists. @throws RefusedError */
   #findBeside(file: string): FolderIndex | undefined {
     let index = this.#top;
     for (const [i, name] of file.split('/').slice(0, -1).entries()) {
@@ -108,7 +108,7 @@ class FileFinder {
     return index;
   }
 
-  /** The file that one of these names means, or else its renamed copies. */
+  /** Finds the first name that exists, falling back to renamed copies such as `client (1).ts`. */
   find(names: readonly string[]): FoundFile | undefined {
     const places = names.map((name) => ({ name, beside: this.#findBeside(name) }));
     for (const isExact of [true, false])
@@ -121,7 +121,7 @@ class FileFinder {
   }
 }
 
-/** For each import of a file, the names that it can mean, in the loader's order. */
+/** Lists the paths that each import could resolve to, in the order that the loader tries them. */
 function listImports(lab: Lab, file: string, text: string, budget: UploadBudget): string[][] {
   const folder = `/labs/${lab.folder}/`;
   const wanted = new Set<string>();
@@ -139,7 +139,7 @@ function listImports(lab: Lab, file: string, text: string, budget: UploadBudget)
   });
 }
 
-/** The text of a file that may be there several times. @throws RefusedError if they differ */
+/** Reads a file that may have several copies. @throws RefusedError if the copies differ */
 async function readFound({ name, items }: FoundFile, budget: UploadBudget): Promise<string> {
   const texts = new Set<string>();
   for (const item of items) {
@@ -154,7 +154,7 @@ async function readFound({ name, items }: FoundFile, budget: UploadBudget): Prom
   return [...texts].join('');
 }
 
-/** Names the copies of the assignment's files that play no part: one may be the real work. */
+/** Warns about ignored copies of the assignment's files, since one may contain the real work. */
 function describeCopies(lab: Lab, top: readonly Item[], used: ReadonlySet<Item>): string[] {
   const { written } = listLabFiles(lab);
   return top
@@ -166,7 +166,7 @@ function describeCopies(lab: Lab, top: readonly Item[], used: ReadonlySet<Item>)
 }
 
 /**
- * @param top what is in the folder of the lab
+ * @param top the contents of the lab's folder
  * @throws RefusedError
  */
 export async function chooseFiles(

@@ -1,6 +1,6 @@
 /**
- * The name that a file had before a browser, a platform or an editor changed it: `Client.ts`,
- * `client-1.ts`, `client (1).ts`, `client copy.ts` and `client.ts.txt` were `client.ts`.
+ * Undoes renaming by a browser, platform or editor. `Client.ts`, `client-1.ts`, `client (1).ts`,
+ * `client copy.ts` and `client.ts.txt` all become `client.ts`.
  */
 export const findOriginalName = (name: string): string =>
   name

@@ -1,4 +1,4 @@
-/** Searches a submission for folders that hold a lab, at any depth, and also in archives. */
+/** Recursively searches a submission, including nested archives, for folders that contain a lab. */
 import { decodeSource } from '../../engine/loader/plain-file.ts';
 import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
@@ -8,36 +8,36 @@ import { describeProblem, isClutter, quote, RefusedError, type Item } from './it
 import { MAX_ARCHIVES, MAX_FILE_BYTES } from './limits.ts';
 import { OverBudgetError, type UploadBudget } from './upload-budget.ts';
 
-/** A folder, or the top of an archive, with files of a lab. */
+/** A folder or archive root that contains a lab's files. */
 export type LabFolder = {
   readonly lab: Lab;
   readonly path: string;
   readonly items: readonly Item[];
-  /** The outermost archive that it is in. */
+  /** The outermost archive that contains the folder. */
   readonly archive: Item | undefined;
-  /** It has the name that the course gives to the lab's folder. */
+  /** Whether the folder has the lab's standard name, such as `lab1-rpc`. */
   readonly isNamed: boolean;
-  /** How many folders are around it, within its archive. `labs/` does not count. */
+  /** The folder's nesting depth within its archive, not counting `labs/`. */
   readonly depth: number;
 };
 
 export type SearchOptions = {
-  /** The labs that will be graded. They decide if the names of the files fit several. */
+  /** The labs being graded. They take priority if the file names match several labs. */
   readonly labsToGrade: readonly Lab[];
   readonly budget: UploadBudget;
-  /** What the instructor wants to be left out. */
+  /** Whether the instructor has excluded an item. */
   readonly isIgnored?: (item: Item) => boolean;
 };
 
 export type SearchResult = {
   readonly folders: readonly LabFolder[];
-  /** What could not be searched, and why. */
+  /** The paths that couldn't be searched, each with an error message. */
   readonly problems: readonly { readonly path: string; readonly text: string }[];
 };
 
 type Place = Pick<LabFolder, 'path' | 'archive' | 'depth'> & {
   readonly name: string;
-  /** It is in the folder of this lab, so its files are not those of another. */
+  /** The lab whose folder we are inside. Files here can't belong to a different lab. */
   readonly within?: Lab | undefined;
 };
 
@@ -45,7 +45,7 @@ const WRITTEN = new Map(LABS.map((lab) => [lab, listLabFiles(lab).written]));
 
 const ALL_WRITTEN = new Set([...WRITTEN.values()].flat());
 
-/** Most folders have no file of any lab, and are then looked through only once. */
+/** Filters for files that belong to any lab, so that most folders can skip the per-lab checks. */
 const listLabsFiles = (items: readonly Item[]): Item[] =>
   items.filter(({ name, kind }) => kind !== 'folder' && ALL_WRITTEN.has(findOriginalName(name)));
 
@@ -58,12 +58,12 @@ const NAMED = new Map(LABS.map((lab) => [lab.folder, lab]));
 
 const findNamedLab = (name: string): Lab | undefined => NAMED.get(name.toLowerCase());
 
-/** Whether these are the files of a lab, or the top of a clone. */
+/** Whether the items look like a lab's files or the root of a course clone. */
 export const looksLikeWork = (items: readonly Item[]): boolean =>
   items.some(({ name }) => name === 'labs' || findNamedLab(name)) ||
   listLabsFiles(items).length > 0;
 
-/** The lab that has most of these names. @throws RefusedError if they do not tell */
+/** Returns the lab that matches the most file names. @throws RefusedError if it's ambiguous */
 function guessLab(items: readonly Item[], labsToGrade: readonly Lab[]): Lab | undefined {
   const counts = LABS.map((lab) => listOwnFiles(lab, items).length);
   const best = LABS.filter((_, i) => counts[i] === Math.max(1, ...counts));
@@ -86,8 +86,9 @@ async function hasFunction(item: Item, name: string, budget: UploadBudget): Prom
 }
 
 /**
- * The lab of files that are in no folder of a lab. A `consensus.ts` may belong to somebody's Raft,
- * and a `raft.ts` to their store of Lab 7: there, the text decides, and not the number of names.
+ * Identifies the lab for files outside a standard lab folder. Names alone can mislead: a Raft may
+ * have a `consensus.ts`, and a Lab 7 store may have a `raft.ts`. In such cases, this also checks
+ * the files' contents.
  */
 async function identifyLab(
   items: readonly Item[],
@@ -107,28 +108,28 @@ async function identifyLab(
   return guessLab(telling, labsToGrade);
 }
 
-/** Each solution of the course has this file, and no lab has it. */
+/** Detects `DEBRIEF.md`, which every reference solution has and the starter code doesn't. */
 export const isDebrief = ({ name }: Item): boolean => name === 'DEBRIEF.md';
 
-/** Students may also call the folder of their own work `solutions`. */
+/** Detects the reference solutions. The name isn't enough: students may use `solutions` too. */
 const isOurSolutions = ({ name, list }: Item): boolean =>
   name === 'solutions' &&
   list().some(
     (one) => one.kind === 'folder' && findNamedLab(one.name) && one.list().some(isDebrief),
   );
 
-/** A clone or a workspace has programs of the course, which nobody hands in. */
+/** Whether a folder in a clone or workspace holds course code rather than the student's work. */
 function isOfCourse({ name, kind, list }: Item, beside: readonly Item[]): boolean {
   if (kind !== 'folder') return false;
   if (name === 'harness') return true;
-  // A play can have the name of a file of the assignment.
+  // A play (interactive demo) can have the same file name as an assignment file.
   if (name === 'plays') return looksLikeWork(beside);
   if (name === 'grader') return list().some((one) => one.name === 'labs');
   const isInClone = (): boolean => beside.some((one) => ['labs', 'grader'].includes(one.name));
   return (name === 'solutions' || name === 'notes') && isInClone();
 }
 
-/** Nobody reads more sentences about one submission. */
+/** The maximum number of problems to report for one submission. */
 const MAX_PROBLEMS = 100;
 
 class Search implements SearchResult {
@@ -197,7 +198,7 @@ class Search implements SearchResult {
 }
 
 /**
- * @param top what one student has handed in, and the folder in which that lies
+ * @param top the name, path and contents of the submission's root folder
  * @throws OverBudgetError
  */
 export async function findLabFolders(

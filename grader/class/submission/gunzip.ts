@@ -1,4 +1,4 @@
-/** Unpacks gzip piece by piece. Node's own reader fails at bytes that a mail program has added. */
+/** A streaming gzip decoder. Node's own fails on the trailing bytes that some mail programs add. */
 import { crc32, createInflateRaw } from 'node:zlib';
 import { ENTRIES_PER_ARCHIVE } from './limits.ts';
 import type { UploadBudget } from './upload-budget.ts';
@@ -10,7 +10,7 @@ export const isGzip = (bytes: Buffer): boolean => bytes[0] === 0x1f && bytes[1] 
 const CHUNK_BYTES = 1 << 18;
 const [HAS_CHECKSUM, HAS_EXTRA, HAS_NAME, HAS_COMMENT] = [2, 4, 8, 16];
 
-/** The length of the header of a member: RFC 1952, §2.3. */
+/** Returns the length of a gzip member's header (RFC 1952, §2.3). */
 function measureHeader(member: Buffer): number {
   const flags = member.readUInt8(3);
   let at = 10;
@@ -19,9 +19,9 @@ function measureHeader(member: Buffer): number {
   return flags & HAS_CHECKSUM ? at + 2 : at;
 }
 
-/** @throws Error if it is damaged */
+/** @throws Error if the data is corrupt */
 export async function* gunzip(bytes: Buffer, budget: UploadBudget): AsyncGenerator<Buffer> {
-  // Packed files that are joined end to end are one file, with several members.
+  // A gzip file can consist of several concatenated members.
   for (let rest = bytes; isGzip(rest) && rest[2] === DEFLATE;) {
     budget.spend('listed', ENTRIES_PER_ARCHIVE);
     const packed = rest.subarray(measureHeader(rest));

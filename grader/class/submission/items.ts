@@ -1,46 +1,46 @@
-/** Files and folders, whether they lie on a disk or in an archive. */
+/** A common interface for files and folders, whether they are on disk or in an archive. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { escapeControlChars } from '../../engine/base/escape-control-chars.ts';
 
 export type Item = {
   readonly name: string;
-  /** From the top of what was typed, with forward slashes. An archive counts as a folder. */
+  /** Relative to the input path, with forward slashes. Archives are treated as folders. */
   readonly path: string;
   readonly kind: 'file' | 'folder' | 'link' | 'other';
   readonly size: number;
-  /** What it takes in its zip, which can be far more. */
+  /** The compressed size in a zip. In a crafted archive, it can be much larger than `size`. */
   readonly packedSize?: number;
-  /** When it was written, in ms. Only the order matters, and 0 means that it says nothing. */
+  /** The modification time in ms, or 0 if unknown. Used only for ordering. */
   readonly modified: number;
-  /** Where it lies, if it is not in an archive. */
+  /** The path on disk, unless the item is inside an archive. */
   readonly file?: string;
-  /** The bytes of a file. The caller checks `size` first. */
+  /** Reads the whole file. The caller must check `size` first. */
   readonly read: () => Promise<Buffer>;
-  /** What is in a folder, by name. `onCount` is told how many, before they are looked at. */
+  /** Lists a folder, sorted by name. `onCount` gets the entry count, and can throw to abort. */
   readonly list: (onCount?: (count: number) => void) => readonly Item[];
 };
 
-/** Something that is not graded. The message is a sentence for the instructor. */
+/** A file or submission was rejected. The message is shown to the instructor. */
 export class RefusedError extends Error {}
 
 export const quote = (name: string): string => `"${escapeControlChars(name.slice(0, 200))}"`;
 
 export const formatLimit = (limit: number): string => limit.toLocaleString('en');
 
-/** Why something cannot be read, whatever is wrong with it. */
+/** Converts any error from reading an item into a message for the instructor. */
 export function describeProblem(error: unknown, item: Pick<Item, 'path'>): string {
   if (error instanceof RefusedError) return error.message;
-  // Even a mistake of ours costs only this submission its grade, and is named.
+  // Report unexpected errors too, so that a bug in our code affects only this submission.
   const { code = String(error) } = error as NodeJS.ErrnoException;
   return `${quote(item.path)} cannot be read: ${code}.`;
 }
 
-/** What systems, editors and package managers leave in folders. */
+/** Whether a file is hidden, or was left by an operating system, editor or package manager. */
 export const isClutter = (name: string): boolean =>
   /^(\..*|node_modules|__MACOSX|thumbs\.db|desktop\.ini)$/is.test(name);
 
-/** Browsers and platforms number a second copy before the last dot: `ada.tar-1.gz`. */
+/** Matches archive extensions, even with a copy number inserted, as in `ada.tar-1.gz`. */
 export const ARCHIVE_END = /\.(zip|tgz|tar|tar[-_ ()\d]*\.gz|7z|rar|tar\.(bz2|xz|zst))$/i;
 
 const joinPath = (folder: string, name: string): string => (folder ? `${folder}/${name}` : name);
@@ -53,10 +53,10 @@ function findKind(stats: fs.Stats): Item['kind'] {
   return stats.isFile() ? 'file' : 'other';
 }
 
-// Windows has neither; there a link is found before the file is opened.
+// Windows lacks the last two flags, so there we rely on `lstat` having detected any symlink.
 const { O_RDONLY, O_NOFOLLOW = 0, O_NONBLOCK = 0 } = fs.constants;
 
-/** Reads no more than was there at first: the file may have been exchanged since. */
+/** Reads at most `size` bytes, in case the file was replaced after its size was checked. */
 function readFile(file: Buffer, size: number): Buffer {
   const opened = fs.openSync(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
   try {
@@ -68,8 +68,8 @@ function readFile(file: Buffer, size: number): Buffer {
 }
 
 /**
- * A file or folder of the disk. Links in it are never followed.
- * @param place its path, as bytes if a name in it might not be in UTF-8
+ * Creates an item for a file or folder on disk. Symlinks are never followed.
+ * @param place the path, as a buffer if it might not be valid UTF-8
  */
 export function openOnDisk(place: string | Buffer, shown: string): Item {
   const [bytes, file] = [Buffer.from(place), place.toString()];
@@ -90,18 +90,18 @@ export function openOnDisk(place: string | Buffer, shown: string): Item {
   return { name, path: shown, kind: findKind(stats), size, modified, file, read, list };
 }
 
-/** What the list of an archive says of one file or folder. */
+/** A file or folder in an archive's listing. */
 export type ArchiveEntry = Pick<
   Item,
   'path' | 'kind' | 'size' | 'packedSize' | 'modified' | 'read'
 >;
 
-/** An entry, with the part of its path that is within some folder. */
+/** An archive entry, with its path relative to the folder being listed. */
 type EntryWithin = { readonly entry: ArchiveEntry; readonly rest: string };
 
 const listNothing = (): Item[] => [];
 
-/** Makes only one level of folders: a path of 64 KB can name 32,000 of them. */
+/** Builds the tree lazily, one level at a time, because a 64 KB path can nest 32,000 folders. */
 function arrangeLevel(entries: readonly EntryWithin[], outer: string): Item[] {
   const items: Item[] = [];
   const folders = new Map<string, EntryWithin[]>();
@@ -132,7 +132,7 @@ function arrangeLevel(entries: readonly EntryWithin[], outer: string): Item[] {
   return items.toSorted(byName);
 }
 
-/** Some programs of Windows write its own separator. */
+/** Matches absolute paths and `..` segments. Some Windows programs use backslashes in archives. */
 const LEADS_OUT = /^([a-z]:)?[/\\]|(^|[/\\])\.\.([/\\]|$)/i;
 const NEEDS_CLEANING = /\\|\/\/|\/$|(^|\/)\.(\/|$)/;
 
@@ -142,7 +142,7 @@ const cleanPath = (written: string): string =>
     .filter((name) => name !== '' && name !== '.')
     .join('/');
 
-/** Arranges the list of an archive as folders. @throws RefusedError */
+/** Turns an archive's flat listing into a folder tree. @throws RefusedError */
 export function arrangeEntries(entries: readonly ArchiveEntry[], archive: string): Item[] {
   const within: EntryWithin[] = [];
   for (const entry of entries) {

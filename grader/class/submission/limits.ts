@@ -1,40 +1,40 @@
-/** How much of a class's files is read. The guide for instructors lists these numbers. */
+/** Limits on reading a class's files. The instructor guide also lists these numbers. */
 
-/** The files that a program is made of, for each lab. */
+/** Limits on the source files of each submitted lab. */
 export const MAX_FILES = 200;
 export const MAX_FILE_BYTES = 1_000_000;
 export const MAX_LAB_BYTES = 5_000_000;
 
-/** One student's archive, which is read into memory. */
+/** The size limit for one student's archive, which is read into memory. */
 export const MAX_ARCHIVE_BYTES = 200_000_000;
-/** The bytes that are read or unpacked for one submission. Of a tar that is all, of a zip not. */
+/** Bytes read or unpacked per submission. A tar is unpacked in full, but a zip only as needed. */
 export const MAX_UNPACKED_BYTES = 500_000_000;
-/** The files and folders that the archives of one submission list, and those that are searched. */
+/** The most entries that a submission's archives may list, and the most that may be searched. */
 export const MAX_ENTRIES = 200_000;
-/** Opening an archive or a source file takes as long as listing so many files. */
+/** Opening an archive or a source file takes about as long as listing this many entries. */
 export const ENTRIES_PER_ARCHIVE = 40;
-/** The same for a text that may be an import, which can mean several files. */
+/** The cost, in entries, of resolving a possible import, which has several candidate paths. */
 export const ENTRIES_PER_IMPORT = 10;
-/** The archives that are opened in one submission: an archive can even contain itself. */
+/** The most archives to open per submission. An archive can even contain itself. */
 export const MAX_ARCHIVES = 20;
-/** The folders with files of a lab in one submission. Each of them is read. */
+/** The most folders in a submission that may contain the same lab, since each one is read. */
 export const MAX_LAB_FOLDERS = 50;
 export const MAX_DEPTH = 32;
 
-/** The zip of a whole class, which is read from the disk piece by piece. */
+/** The size limit for a whole class's zip, which is read from disk incrementally. */
 export const MAX_DOWNLOAD_BYTES = 20_000_000_000;
 export const MAX_SUBMISSIONS = 20_000;
-/** Opening the download may cost so many times as much as one submission. */
+/** The budget for opening the download, as a multiple of one submission's budget. */
 export const DOWNLOAD_BUDGETS = 5;
-/** The submissions in an archive within the download share so many budgets. */
+/** How many single-submission budgets the submissions in a nested archive may use in total. */
 export const SHARED_BUDGETS = 10;
-/** They get one more for so many bytes of that archive. */
+/** A nested archive gets one extra single-submission budget per this many bytes of its size. */
 export const BYTES_PER_SHARED_BUDGET = 1_000_000;
 
-/** A roster or a file of decisions. */
+/** Limits on a roster or decisions file. */
 export const MAX_TABLE_BYTES = 20_000_000;
 export const MAX_TABLE_ROWS = 20_000;
 export const MAX_TABLE_COLUMNS = 2000;
-/** What is in an xlsx, unpacked. */
+/** Limits on the uncompressed contents of an xlsx file. */
 export const MAX_WORKBOOK_BYTES = 100_000_000;
 export const MAX_WORKBOOK_CELLS = 5_000_000;

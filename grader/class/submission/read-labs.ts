@@ -1,4 +1,4 @@
-/** Reads one submission. `--entry`, `npm run class` and the autograder all come here. */
+/** Reads the labs in a submission. Shared by `--entry`, `npm run class` and the autograder. */
 import { listOriginalTexts } from '../../engine/loader/skeletons.ts';
 import { normalizeLineEnds } from '../../engine/loader/plain-file.ts';
 import { listLabFiles, listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
@@ -16,19 +16,18 @@ import { describeProblem, quote, type Item } from './items.ts';
 import { MAX_LAB_FOLDERS } from './limits.ts';
 import { OverBudgetError, type UploadBudget } from './upload-budget.ts';
 
-/** What a submission has of one lab: a program, or a reason why none can be graded. */
+/** One lab of a submission: either its files, or the reason why it was rejected. */
 export type HandedInLab = {
   readonly files?: LabFiles;
   readonly refused?: string;
-  /** The paths of its files. */
+  /** Where the lab's files were found in the download. */
   readonly paths: readonly string[];
   readonly remarks: readonly string[];
-  /** It has nothing but skeletons. */
+  /** Whether all the files are unedited starter code. */
   readonly isUntouched: boolean;
 };
 
 export type SubmittedLabs = {
-  /** By the id of the lab. */
   readonly labs: Readonly<Record<string, HandedInLab>>;
   readonly problems: SearchResult['problems'];
 };
@@ -51,7 +50,7 @@ const isUntouched = ({ lab, files, refused }: Program): boolean =>
   refused === undefined &&
   Object.entries(files).every(([name, text]) => isSkeleton(lab, name, text));
 
-/** It is graded all the same: an instructor tries a platform with the solution. */
+/** This is only a warning, because instructors submit the solution to test their platform setup. */
 const describeDebrief = ({ path }: Item): string =>
   `The code is next to ${quote(path)}, so it may be the course's reference solution.`;
 
@@ -69,7 +68,7 @@ async function readProgram(folder: LabFolder, budget: UploadBudget): Promise<Pro
   }
 }
 
-/** Files of one lab that lie in several folders, each file once, are one program. */
+/** Merges a lab's files from several folders into one program, if no file appears twice. */
 function joinScattered(folders: readonly LabFolder[]): readonly LabFolder[] {
   const [first] = folders;
   if (!first || folders.some((one) => one.isNamed || one.archive !== first.archive)) return folders;
@@ -84,10 +83,10 @@ const keepBest = <T>(all: readonly T[], rate: (one: T) => number): T[] => {
   return all.filter((one) => rate(one) === best);
 };
 
-/** Within one upload, the folder with the lab's name goes first, and then the outermost. */
+/** Ranks the folders in one upload: the lab's standard folder name wins, then the shallowest. */
 const ratePlace = ({ isNamed, depth }: Program): number => (isNamed ? 0 : -100) - depth;
 
-/** The programs that may count: work before skeletons, and the newest upload before others. */
+/** Returns the best candidates, preferring edited code to starter code, then the newest upload. */
 function findCounting(programs: readonly Program[]): Program[] {
   const written = keepBest(programs, (one) => Number(!isUntouched(one)));
   const uploads = [...new Set(written.map(({ archive }) => archive))].flatMap((archive) =>
@@ -105,7 +104,7 @@ function findCounting(programs: readonly Program[]): Program[] {
 const isSame = (a: Program, b: Program): boolean =>
   a.refused === b.refused && JSON.stringify(a.files) === JSON.stringify(b.files);
 
-/** A file of the program: its folder may be the top, which has no name. */
+/** Identifies a program by one of its files, because its folder may be the unnamed root. */
 const showProgram = ({ items, path }: Program): string => quote(items[0]?.path ?? path);
 
 function chooseProgram(programs: readonly Program[]): HandedInLab[] {
@@ -130,7 +129,7 @@ function chooseProgram(programs: readonly Program[]): HandedInLab[] {
   return [{ files, paths, remarks: [...passedOver, ...remarks], isUntouched: isUntouched(chosen) }];
 }
 
-/** A lab must not run on the reference because the student's own lab below it was refused. */
+/** Rejects labs that depend on a rejected lab, rather than substituting the reference solution. */
 function refuseAbove(labs: Record<string, HandedInLab>): void {
   for (const lab of LABS) {
     const own = labs[lab.id];
@@ -141,7 +140,7 @@ function refuseAbove(labs: Record<string, HandedInLab>): void {
   }
 }
 
-/** What lies in a folder, as a submission. Anything else is a submission of one file. */
+/** Treats a folder's contents as a submission, and any other item as a single-file submission. */
 export const asSubmission = (
   item: Item,
   budget: UploadBudget,
@@ -150,7 +149,7 @@ export const asSubmission = (
     ? { ...item, items: budget.list(item) }
     : { ...item, name: '', items: [item] };
 
-/** Finds the wanted labs in a submission, and those that they stand on. @throws OverBudgetError */
+/** Reads the requested labs and their dependencies from a submission. @throws OverBudgetError */
 export async function readLabs(
   top: Parameters<typeof findLabFolders>[0],
   options: SearchOptions & { readonly isOnReference?: boolean },
@@ -160,7 +159,7 @@ export async function readLabs(
   const labs: Record<string, HandedInLab> = {};
   for (const lab of needed) {
     const programs: Program[] = [];
-    // The lab of a suite is a copy of the course's, so only the ids are equal.
+    // Compare IDs, because a suite has its own copy of the lab object.
     const own = folders.filter((one) => one.lab.id === lab.id);
     if (own.length > MAX_LAB_FOLDERS) {
       const refused = `It has files of ${lab.id} in more than ${MAX_LAB_FOLDERS} folders.`;
@@ -175,13 +174,13 @@ export async function readLabs(
   return { labs, problems };
 }
 
-/** The programs of a submission, as they are graded. */
+/** Returns the files of each lab that wasn't rejected, by lab ID. */
 export const listPrograms = ({ labs }: SubmittedLabs): Record<string, LabFiles> =>
   Object.fromEntries(
     Object.entries(labs).flatMap(([id, { files }]) => (files ? [[id, files]] : [])),
   );
 
-/** Why a submission has no program for any of these labs. */
+/** Explains why none of the requested labs was found in a submission. */
 export function explainNoLab({ problems }: SubmittedLabs, labsToGrade: readonly Lab[]): string {
   if (problems.length > 0)
     return problems

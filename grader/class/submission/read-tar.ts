@@ -12,15 +12,15 @@ const KINDS: Readonly<Record<string, ArchiveEntry['kind']>> = {
   5: 'folder',
 };
 
-/** Nobody reads the packages and the history of a clone, nor a file that is over its limit. */
+/** Whether to keep a file in memory. Skips oversized files, `node_modules`, `.git` and the like. */
 function isNeeded({ name, size }: TarHeader): boolean {
-  // Gradescope's list of its export is a file of YAML.
+  // Gradescope's metadata file is YAML, and can be large.
   const mayBeLarge = ARCHIVE_END.test(name) || name.endsWith('.yml');
   if (size > (mayBeLarge ? MAX_ARCHIVE_BYTES : MAX_FILE_BYTES)) return false;
   return !name.split('/', 100).some((one) => one !== '.' && isClutter(one));
 }
 
-/** A field of a header costs about as much time as so many bytes of a file. */
+/** Parsing one extended header field takes about as long as unpacking this many bytes. */
 const BYTES_PER_FIELD = 256;
 
 const readNothing = async (): Promise<Buffer> => Buffer.alloc(0);
@@ -38,7 +38,7 @@ export async function listTar(
 ): Promise<ArchiveEntry[]> {
   const entries: ArchiveEntry[] = [];
   const files = new Map<string, ArchiveEntry>();
-  /** A file is paid for when its header comes, so that a large one is never unpacked. */
+  /** Files are charged to the budget by their declared size, so a huge one is never unpacked. */
   let [paid, unpacked, announced] = [isGzip(bytes) ? 0 : bytes.length, 0, 0];
   const pay = (): void => {
     const due = Math.max(paid, unpacked, announced);
@@ -51,10 +51,10 @@ export async function listTar(
     budget.spendOnHeader(path.length);
     announced += size;
     pay();
-    // A file that is named twice is stored once, and then as a hard link to itself.
+    // If a file is added twice, tar stores the second copy as a hard link to the same path.
     const original = type === HARD_LINK ? files.get(target) : undefined;
     if (original) return void (target === path || entries.push({ ...original, path }));
-    // The oldest format marks a folder only by the end of its name.
+    // The old v7 format marks a folder only with a trailing slash.
     const kind = path.endsWith('/') ? 'folder' : (KINDS[type] ?? 'other');
     const isKept = kind === 'file' && size > 0 && isNeeded(header);
     const content = isKept ? Buffer.allocUnsafe(size) : undefined;

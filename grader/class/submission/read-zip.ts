@@ -1,4 +1,4 @@
-/** Lists a zip. No file is unpacked before it is asked for, and never more than the list says. */
+/** Lists a zip. Files are unpacked on demand, and never beyond their declared size. */
 import { isUtf8 } from 'node:buffer';
 import { Readable } from 'node:stream';
 import { crc32 } from 'node:zlib';
@@ -6,28 +6,28 @@ import yauzl from 'yauzl';
 import { quote, RefusedError, type ArchiveEntry } from './items.ts';
 import { UploadBudget } from './upload-budget.ts';
 
-/** The upper half of a file's attributes is its mode on Unix: these bits say what it is. */
+/** The file type bits of a Unix mode. Zip stores the mode in the top 16 bits of the attributes. */
 const FILE_TYPE = 0o170000;
 const LINK = 0o120000;
 
 const END_OF_LIST = 'PK\u0005\u0006';
-/** The end of the list has 22 bytes, and the last two are the length of a comment behind it. */
+/** The size of the end-of-central-directory record. Its last two bytes are the comment's length. */
 const END_BYTES = 22;
 
-/** The library would refuse paths that we want to name, and misread the names of macOS. */
+/** Decode names ourselves: yauzl rejects paths that we want to report, and garbles macOS names. */
 const OPTIONS = { decodeStrings: false, autoClose: false } as const;
 
 const refuse = (shown: string, problem: string): RefusedError =>
   new RefusedError(`The zip ${quote(shown)} ${problem}.`);
 
-/** Some mail and upload programs add bytes, which the library does not accept. */
+/** Removes the trailing bytes that some mail and upload programs add, which yauzl rejects. */
 function cutAtEnd(zip: Buffer): Buffer {
   const end = zip.lastIndexOf(END_OF_LIST, -END_BYTES, 'latin1');
   if (end < 0 || end + END_BYTES > zip.length) return zip;
   return zip.subarray(0, end + END_BYTES + zip.readUInt16LE(end + END_BYTES - 2));
 }
 
-/** The library's own reader lets the event loop turn twice for each entry. */
+/** A synchronous reader. yauzl's own takes two event loop iterations per entry. */
 class BufferReader extends yauzl.RandomAccessReader {
   readonly #bytes: Buffer;
 
@@ -70,12 +70,12 @@ async function unpack(zip: yauzl.ZipFile, entry: yauzl.Entry, shown: string): Pr
     });
     if (crc32(content) === entry.crc32) return content;
   } catch {
-    // A wrong size and a wrong checksum get the same sentence.
+    // Fall through: a wrong size is reported in the same way as a wrong checksum.
   }
   throw refuse(shown, 'is damaged: a file in it is not what its list says');
 }
 
-/** All that is needed to unpack an entry, without its buffers, which take far more memory. */
+/** Copies only the fields needed to unpack an entry. Its buffers would take far more memory. */
 function keepPlace(entry: yauzl.Entry): yauzl.Entry {
   const place = new yauzl.Entry();
   place.generalPurposeBitFlag = entry.generalPurposeBitFlag;
@@ -89,7 +89,7 @@ function keepPlace(entry: yauzl.Entry): yauzl.Entry {
 
 function describeEntry(zip: yauzl.ZipFile, entry: yauzl.Entry, shown: string): ArchiveEntry {
   const { fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields } = entry;
-  // Many programs write UTF-8 without the flag that says so.
+  // Many programs write UTF-8 names without setting the UTF-8 flag.
   const path = isUtf8(raw)
     ? raw.toString()
     : yauzl.getFileNameLowLevel(flags, raw, extraFields, false);
@@ -106,7 +106,7 @@ function describeEntry(zip: yauzl.ZipFile, entry: yauzl.Entry, shown: string): A
 }
 
 /**
- * @param source the bytes of the zip, or an open file, which the caller closes
+ * @param source the zip's contents, or a file descriptor that the caller must close
  * @throws RefusedError
  */
 export async function listZip(

@@ -1,28 +1,28 @@
 /**
- * Reads the headers of a tar as its bytes come: v7, ustar, GNU and pax. The library that writes our
- * tars makes a stream for each file, and so needs over ten seconds to count to our limit.
+ * A streaming tar parser for the v7, ustar, GNU and pax formats. The library that we use to write
+ * tars creates a stream per file, so it takes over ten seconds to reach our entry limit.
  */
 
 export type TarHeader = {
   readonly name: string;
-  /** The letter of the format: `0` is a file, `1` a hard link, `2` a link, `5` a folder. */
+  /** The type flag: `0` is a file, `1` a hard link, `2` a symlink, and `5` a folder. */
   readonly type: string;
   readonly size: number;
-  /** In ms. */
+  /** The modification time, in ms since the epoch. */
   readonly modified: number;
   readonly target: string;
 };
 
-/** Is told of each file. @returns a buffer of its size for the content, if that is needed */
+/** Called for each entry. Returns a buffer to receive its contents, or undefined to skip them. */
 export type OnTarFile = (header: TarHeader) => Buffer | undefined;
 
 const BLOCK = 512;
-/** A header that describes the next one: a long name, a long target, or fields of pax. */
+/** The type flags of extended headers, which hold a long name, a long link target or pax fields. */
 const EXTENSIONS = 'LKxXg';
 const MAX_EXTENSION_BYTES = 8 << 20;
-/** A zip has no room for a longer path either. */
+/** The same path length limit as in the zip format. */
 const MAX_PATH_LENGTH = 0xffff;
-/** Links, devices, folders and pipes have no content, whatever their size says. */
+/** Links, devices, folders and pipes have no content, regardless of their size field. */
 const WITHOUT_CONTENT = '123456';
 
 function readText(bytes: Buffer, from: number, length: number): string {
@@ -31,7 +31,7 @@ function readText(bytes: Buffer, from: number, length: number): string {
   return end === from ? '' : bytes.toString('utf8', from, end);
 }
 
-/** A number is octal, or binary if its first bit is set. */
+/** Parses a numeric field, which is octal text, or binary if its high bit is set. */
 function readNumber(block: Buffer, from: number, length: number): number {
   const field = from + length;
   if ((block[from] ?? 0) >= 0x80) return block.readUIntBE(field - 6, 6);
@@ -44,7 +44,7 @@ function readNumber(block: Buffer, from: number, length: number): number {
   return number;
 }
 
-/** The checksum counts its own eight bytes as spaces. */
+/** Computes a header's checksum, treating the eight bytes of the checksum field as spaces. */
 function sumBytes(block: Buffer): number {
   let sum = 0;
   for (let i = 0; i < BLOCK; i++) sum += block[i] as number;
@@ -54,7 +54,7 @@ function sumBytes(block: Buffer): number {
 
 const SUM_OF_EMPTY_BLOCK = 8 * 0x20;
 
-/** Each field of pax is `LENGTH key=value\n`. */
+/** Parses pax records, which have the form `LENGTH key=value\n`. */
 function parsePax(bytes: Buffer, fields: Map<string, string>, onField: () => void): void {
   for (let at = 0; at < bytes.length && bytes[at] !== 0;) {
     const space = bytes.indexOf(' ', at);
@@ -73,26 +73,26 @@ export class TarParser {
   readonly #onFile: OnTarFile;
   readonly #onField: () => void;
   readonly #block = Buffer.alloc(BLOCK);
-  /** What extensions have said of the next file. */
+  /** The fields from extended headers, which apply to the next file. */
   readonly #fields = new Map<string, string>();
-  /** The piece that is being read: where it is copied to, if anywhere, and what follows it. */
+  /** The current read: its destination (undefined to skip), length, progress and continuation. */
   #into: Buffer | undefined = this.#block;
   #length = BLOCK;
   #done = 0;
   #next: () => void = () => this.#readHeader();
   #hasEnded = false;
 
-  /** @param onField is told of each extension, and of each field in it: they take time too */
+  /** @param onField called for each extended header and pax field, so the caller can limit them */
   constructor(onFile: OnTarFile, onField: () => void) {
     [this.#onFile, this.#onField] = [onFile, onField];
   }
 
-  /** Whether the bytes so far are a whole tar. Some programs leave out its two empty blocks. */
+  /** Whether the input so far is a complete tar. Some programs omit the two final empty blocks. */
   get isWhole(): boolean {
     return this.#hasEnded || (this.#into === this.#block && this.#done === 0);
   }
 
-  /** @throws Error if it is damaged */
+  /** @throws Error if the tar is corrupt */
   write(chunk: Buffer): void {
     for (let at = 0; at < chunk.length && !this.#hasEnded;) {
       const count = Math.min(chunk.length - at, this.#length - this.#done);
@@ -148,7 +148,7 @@ export class TarParser {
     this.#expectContent(size, bytes, () => {
       if (type === 'L') this.#fields.set('path', readText(bytes, 0, size));
       else if (type === 'K') this.#fields.set('linkpath', readText(bytes, 0, size));
-      // What `git archive` says of all files is only a comment.
+      // Ignore global headers. The one that `git archive` writes is only a comment.
       else if (type !== 'g') parsePax(bytes, this.#fields, this.#onField);
     });
   }

@@ -1,4 +1,4 @@
-/** Makes a program that the engine can load out of the folder or archive that `--entry` names. */
+/** Turns the folder or archive passed to `--entry` into a program that the engine can load. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -19,12 +19,12 @@ import {
 import { OverBudgetError, UploadBudget } from './upload-budget.ts';
 
 export type UnpackedEntry = {
-  /** The path of its index.ts. */
+  /** The path of the program's index.ts. */
   readonly entry: string;
   readonly remarks: readonly string[];
 };
 
-/** The copy stays, because the report names its lines, and a saved failure is replayed on it. */
+/** Saves a permanent copy, because reports cite its lines and saved failures are replayed on it. */
 function keepCopy(labs: HandedInLabs): string {
   const name = createHash('sha256').update(JSON.stringify(labs)).digest('hex').slice(0, 8);
   const top = path.join(GRADES_FOLDER, 'submissions', name);
@@ -32,12 +32,12 @@ function keepCopy(labs: HandedInLabs): string {
     writeLabs(top, labs);
     return top;
   } catch {
-    // A course that cannot be written to still grades.
+    // Fall back to a temporary folder, so that grading works in a read-only course.
     return unpackLabs(labs);
   }
 }
 
-/** The folder of a lab comes with the labs below it, if they lie beside it. */
+/** Opens a submission. For a lab's folder, includes sibling folders of the labs it depends on. */
 function openSubmission(
   lab: Lab,
   file: string,
@@ -64,8 +64,8 @@ async function readSubmission(lab: Lab, file: string): Promise<SubmittedLabs | R
 }
 
 /**
- * @param inner the path of the submission within `file`, if that is the download of a class
- * @returns why it is not a submission for this lab, if it is not
+ * @param inner the submission's path within `file`, if `file` is a whole class's download
+ * @returns an error if the input isn't a valid submission for this lab
  */
 export async function unpackEntry(
   lab: Lab,

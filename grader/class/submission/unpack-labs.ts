@@ -27,9 +27,9 @@ export function writeLabs(top: string, labs: HandedInLabs): void {
   for (const [file, text] of placeLabs(top, labs)) writeFileAtomic(file, text);
 }
 
-/** Writes what was handed in into a folder of its own. The caller removes it. */
+/** Writes the submitted labs to a new temporary folder, which the caller must remove. */
 export function unpackLabs(labs: HandedInLabs): string {
-  // Reports name files by their real path, and on macOS the temporary folder lies behind a link.
+  // Reports show real paths, and on macOS the temporary folder's path contains a symlink.
   const top = fs.mkdtempSync(path.join(fs.realpathSync(os.tmpdir()), 'partial-failure-'));
   try {
     writeLabs(top, labs);

@@ -1,16 +1,16 @@
-/** What reading one submission may cost, counted over all its folders and archives. */
+/** Limits the total work of reading one submission, across all its folders and archives. */
 import { formatLimit, quote, RefusedError, type Item } from './items.ts';
 import { MAX_DEPTH, MAX_ENTRIES, MAX_UNPACKED_BYTES } from './limits.ts';
 
-/** The whole submission is refused, and not only the file that was being read. */
+/** Rejects the whole submission, not just the file that was being read. */
 export class OverBudgetError extends RefusedError {}
 
 const LIMITS = {
-  /** What the lists of archives name, whether it is looked at or not. */
+  /** Entries listed in archives, whether or not they are examined. */
   listed: MAX_ENTRIES,
-  /** Files, folders and imports that are looked at. */
+  /** Files, folders and imports that are examined. */
   searched: MAX_ENTRIES,
-  /** What is read or unpacked. */
+  /** Bytes read or unpacked. */
   bytes: MAX_UNPACKED_BYTES,
 };
 
@@ -24,19 +24,19 @@ const EXCESSES: Readonly<Record<Resource, (limit: string) => string>> = {
   bytes: (limit) => `unpacks to more than ${limit} bytes`,
 };
 
-/** Each method is called before the work that it pays for, and throws an OverBudgetError. */
+/** Charge the budget before doing the work. Exceeding a limit throws an OverBudgetError. */
 export class UploadBudget {
   readonly #owner: string;
   readonly #times: number;
   readonly #outer: UploadBudget | undefined;
   readonly #spent = { listed: 0, searched: 0, bytes: 0 };
-  /** Why nothing more is read, once that is so. */
+  /** Set once a limit is exceeded. All later spending throws this error. */
   refusal: OverBudgetError | undefined;
 
   /**
-   * @param owner how a sentence names what is read
-   * @param times it may cost so many times as much as one submission
-   * @param outer the budget of an archive that has several submissions, which pays too
+   * @param owner the subject of the error message, such as `The zip "a.zip"`
+   * @param times a multiplier for the per-submission limits
+   * @param outer the enclosing archive's shared budget, which is charged too
    */
   constructor({ owner = 'It', times = 1, outer }: BudgetOptions = {}) {
     [this.#owner, this.#times, this.#outer] = [owner, times, outer];
@@ -51,13 +51,13 @@ export class UploadBudget {
     this.#outer?.spend(resource, amount);
   }
 
-  /** A long name, or many extra fields, take as much time and memory as many files. */
+  /** Counts a large header as several entries: long names and extra fields cost time and memory. */
   spendOnHeader(bytes: number): void {
     if (bytes >= HEADER_BYTES_PER_ENTRY)
       this.spend('listed', Math.floor(bytes / HEADER_BYTES_PER_ENTRY));
   }
 
-  /** @param level how many folders and archives are around the things in it, itself included */
+  /** @param level the item's nesting depth in folders and archives, including the item itself */
   assertDepth({ path }: Pick<Item, 'path'>, level: number): void {
     if (level > MAX_DEPTH) this.#refuse(`${quote(path)} lies more than ${MAX_DEPTH} folders deep.`);
   }

@@ -1,9 +1,9 @@
-/** A cell of an xlsx need not say where it is, but the library that reads them insists on it. */
+/** Cell addresses are optional in xlsx, but the library that we read it with requires them. */
 
 const ROW_OR_CELL = /<((?:\w+:)?(row|c))((?:\s[^<>]*)?\/?)>/g;
 const ADDRESS = /\sr\s*=\s*["']([A-Z]*)(\d+)["']/;
 
-/** `A` is 1, and `AA` is 27. */
+/** Converts column letters to a number: `A` is 1, and `AA` is 27. */
 export const parseColumn = (letters: string): number =>
   [...letters].reduce((sum, one) => 26 * sum + one.charCodeAt(0) - 64, 0);
 
@@ -12,7 +12,7 @@ const formatColumn = (number: number): string =>
     ? ''
     : formatColumn(Math.floor((number - 1) / 26)) + String.fromCharCode(65 + ((number - 1) % 26));
 
-/** Gives each cell without an address the one that follows the cell before it. */
+/** Fills in missing addresses, placing each such cell right after the previous one. */
 export function addressCells(xml: string): string {
   let [row, column] = [0, 0];
   return xml.replace(ROW_OR_CELL, (whole, tag: string, kind: string, attributes: string) => {
@@ -21,7 +21,7 @@ export function addressCells(xml: string): string {
       [row, column] = [Number(number ?? row + 1), 0];
       return whole;
     }
-    // No sheet has a column with more than three letters.
+    // Valid columns have at most three letters, so there's no need to parse more than four.
     column = letters ? parseColumn(letters.slice(0, 4)) : column + 1;
     row = Number(number ?? row);
     return number === undefined ? `<${tag} r="${formatColumn(column)}${row}"${attributes}>` : whole;

@@ -1,23 +1,23 @@
-/** Rows by the names of their columns, so that they stay valid if columns come, go or move. */
+/** Stores rows by column name, so that they stay valid when columns are added, removed or moved. */
 import * as z from 'zod';
 import { isFormula } from '../../formats/csv.ts';
 import type { Roster } from '../people/roster.ts';
 
-/** The filled cells of a row, by the keys of their columns. */
+/** A row's nonempty cells, by column key. */
 export const Cells = z.record(z.string(), z.string());
 export type Cells = z.infer<typeof Cells>;
 
 const Keys = z.array(z.string());
 
-/** The keys of a roster's columns, and which of them say who a student is. */
+/** The keys of a roster's columns, and which of those columns identify students. */
 export const Layout = z.object({ roster: Keys, ids: Keys, name: Keys, others: Keys });
 export type Layout = z.infer<typeof Layout>;
 
-/** A text that begins like a formula has got an apostrophe. */
+/** Trims a cell, and removes the apostrophe that escapes text resembling a formula. */
 export const readCell = (cell = ''): string =>
   (cell.startsWith("'") && isFormula(cell.slice(1)) ? cell.slice(1) : cell).trim();
 
-/** A key for each column. The second one with the name `remarks` is `2 remarks`. */
+/** Returns a unique key per column. For example, the second `remarks` column is `2 remarks`. */
 export function listKeys(header: readonly string[]): string[] {
   const counts = new Map<string, number>();
   return header.map((cell) => {
@@ -32,20 +32,20 @@ export const showKey = (key: string): string => key.replace(/^\d+ /, '');
 export const readCells = (keys: readonly string[], row: readonly string[]): Cells =>
   Object.fromEntries(keys.map((key, i) => [key, readCell(row[i])]).filter(([, text]) => text));
 
-/** Spreadsheets and platforms write 3 as `3.00` or `3,00`. */
+/** Parses a numeric cell. Spreadsheets and platforms may write 3 as `3.00` or `3,00`. */
 export const readNumber = (cell = ''): number | undefined =>
   /^[+-]?\d+([.,]\d+)?$/.test(cell) ? Number(cell.replace(',', '.')) : undefined;
 
 export const isSameCell = (one = '', other = ''): boolean =>
   one === other || (readNumber(one) ?? NaN) === readNumber(other);
 
-/** @param graded the column that gets the scores, which says nothing about who a student is */
+/** @param graded the column that receives the scores, which is never used to identify students */
 export function describeLayout(roster: Roster | undefined, graded?: number): Layout {
   const keys = listKeys(roster?.header ?? ['student']);
   if (!roster) return { roster: keys, ids: keys, name: [], others: [] };
   const { ids, possibleIds, names, Moodle } = roster.columns;
   const [name = []] = names;
-  // Moodle numbers the participants of each assignment anew.
+  // Moodle's participant numbers change with each assignment, so they aren't stable IDs.
   const lasting = ids.filter((column) => column !== Moodle);
   const known = lasting.length + name.length > 0 ? lasting : [ids[0] ?? possibleIds[0] ?? 0];
   const others = [...keys.keys()].filter((column) => ![...known, ...name].includes(column));

@@ -1,4 +1,4 @@
-/** Tables as text, for spreadsheets and for the platforms that import grades: RFC 4180. */
+/** Reads and writes CSV (RFC 4180) for spreadsheets and gradebook imports. */
 import { formatCell } from '../../formats/csv.ts';
 
 /** Without this mark, some spreadsheets read a name like Zoë as ZoÃ«. */
@@ -8,26 +8,26 @@ export const formatCsv = (rows: readonly (readonly (string | number)[])[]): stri
   BYTE_ORDER_MARK +
   rows.map((row) => `${row.map((cell) => formatCell(cell)).join(',')}\r\n`).join('');
 
-/** Spreadsheets separate cells as the language of the computer wants it. */
+/** Spreadsheet programs choose the separator based on the system locale. */
 export const SEPARATORS = ['\t', ';', ','] as const;
 export type Separator = (typeof SEPARATORS)[number];
 
-/** A line of a table, with all that is needed to write it again as it was. */
+/** A parsed line, with enough detail to write it back unchanged. */
 export type CsvLine = {
   readonly cells: readonly string[];
-  /** The same cells with their quotes. */
+  /** The raw text of each cell, including any quotes. */
   readonly written: readonly string[];
   readonly end: string;
 };
 
-/** The text within quotes, or else the cell as it is; then what ends it. */
+/** Captures a raw cell, its contents if it's quoted, and the separator or line ending after it. */
 const cellPattern = (separator: Separator): RegExp =>
   new RegExp(
     String.raw`( *"([^"]*(?:""[^"]*)*)" *|[^${separator}\r\n]*)(${separator}|\r\n|\n|\r|$)`,
     'gy',
   );
 
-/** Reads a table line by line, also its empty lines. */
+/** Parses CSV line by line, including empty lines. */
 export function* splitCsv(text: string, separator: Separator): Generator<CsvLine> {
   let [cells, written]: [string[], string[]] = [[], []];
   const content = text.replace(/^\uFEFF+/, '');
@@ -42,7 +42,7 @@ export function* splitCsv(text: string, separator: Separator): Generator<CsvLine
 
 export const isFilled = (cell: string): boolean => cell.trim() !== '';
 
-/** Reads a table. Lines without any text are left out. */
+/** Parses CSV into rows of cells, skipping blank rows. */
 export const parseCsv = (text: string, separator: Separator = ','): string[][] =>
   Array.from(splitCsv(text, separator), ({ cells }) => [...cells]).filter((row) =>
     row.some(isFilled),

@@ -1,11 +1,11 @@
-/** Compares two grades of a class: whose score is another, and which scenarios are why. */
+/** Compares two sets of class grades, showing which scores changed and why. */
 import type { JobResult } from '../grading/grade-job.ts';
 
 export type ComparedGrade = {
   readonly student: string;
   readonly column: string;
   readonly result: JobResult | undefined;
-  /** With a penalty and the instructor's changes, if it may differ from that of the result. */
+  /** The score after late penalties and adjustments. Defaults to the result's score. */
   readonly score?: number;
 };
 
@@ -14,13 +14,12 @@ const scoreOf = (grade: ComparedGrade | undefined): number | undefined =>
 
 type ScenarioResult = JobResult['scenarios'][number];
 
-/** A score that is not what it was. */
 export type ScoreChange = {
   readonly student: string;
   readonly column: string;
   readonly before: number | undefined;
   readonly after: number | undefined;
-  /** A sentence for each scenario whose score changed. */
+  /** One line per cause of the change, such as a scenario whose score differs. */
   readonly reasons: readonly string[];
 };
 
@@ -59,7 +58,7 @@ function explainChange(
   ];
 }
 
-/** All scores that differ, by student and column. */
+/** Lists the scores that differ, sorted by student and column. */
 export function compareGrades(
   older: readonly ComparedGrade[],
   newer: readonly ComparedGrade[],
@@ -79,7 +78,7 @@ export function compareGrades(
 
 const formatScore = (score: number | undefined): string => String(score ?? '–');
 
-/** "ada  lab1  85 → 82" with a line below for each reason. */
+/** Formats each change as "ada  lab1  85 → 82", followed by one line per reason. */
 export function changeLines(changes: readonly ScoreChange[]): string[] {
   return changes.flatMap(({ student, column, before, after, reasons }) => [
     `${student}  ${column}  ${formatScore(before)} → ${formatScore(after)}`,

@@ -1,4 +1,4 @@
-/** Accounts for everything in a download: it is graded, superseded, or named with a reason. */
+/** Builds `.files.csv`, which shows whether each file in a download was graded, and if not, why. */
 import type { ClassList, Student } from '../people/class-list.ts';
 import { showAttempt } from '../download/choose-attempt.ts';
 import { addTo } from '../people/people.ts';
@@ -40,7 +40,7 @@ function judgeFile(
   return ['not used', explainNoLab(attempt.parsed, labsToGrade)];
 }
 
-/** A row for each file and folder among the submissions. */
+/** Returns a header, and a row for each submitted or skipped file or folder. */
 export function createFilesTable(list: ClassList): string[][] {
   const owners = new Map<Attempt, Student[]>();
   for (const student of list.students)

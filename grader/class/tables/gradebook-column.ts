@@ -1,4 +1,4 @@
-/** Writes the grades into a column that the platform's gradebook already has: `--column`. */
+/** Implements `--column`, which writes grades into an existing column of a platform's gradebook. */
 import { formatCell, isFormula } from '../../formats/csv.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import type { CsvLine } from './csv.ts';
@@ -11,10 +11,10 @@ const simplify = (name: string): string =>
 
 const MAX_NAMED_COLUMNS = 30;
 
-/** What continues a word or a number: `Lab 1` is not `Lab 10`, `Lab 1b`, `Lab 1.5` or `Lab 1-2`. */
+/** Prevents `Lab 1` from matching as a prefix of `Lab 10`, `Lab 1b`, `Lab 1.5` or `Lab 1-2`. */
 const CONTINUES = /^[.,_/+-]?[\p{L}\p{M}\p{N}]/u;
 
-/** What platforms add to the title of an assignment. */
+/** Matches the suffixes that platforms append to an assignment's title. */
 const ADDED = /( \((\d+|real)\)|( points grade)? <[^<>]*>| \[[^[\]]*\] ?(\|\d+)?| ?\|\d+)$/;
 
 export const findTitle = (name: string): string => simplify(name).replace(ADDED, '');
@@ -26,7 +26,7 @@ const beginsWith = (name: string, words: string): boolean =>
 const findColumns = (header: readonly string[], fits: (name: string) => boolean): number[] =>
   header.flatMap((name, i) => (fits(simplify(name)) ? [i] : []));
 
-/** Returns the columns with this name, or else this title, or else that begin with these words. */
+/** Finds columns by their full header, falling back to the assignment title, then to a prefix. */
 export function matchGradebookColumns(header: readonly string[], typed: string): number[] {
   const wanted = simplify(typed);
   const matches = [
@@ -37,7 +37,7 @@ export function matchGradebookColumns(header: readonly string[], typed: string):
   return matches.find((found) => found.length > 0) ?? [];
 }
 
-/** The column with this title, or the only one that begins with these words. @throws UsageError */
+/** Returns the index of the one grade column that matches `typed`. @throws UsageError */
 export function findGradebookColumn(roster: Roster, typed: string): number {
   const { header, file, columns, rows } = roster;
   const wanted = simplify(typed);
@@ -69,7 +69,7 @@ export function findGradebookColumn(roster: Roster, typed: string): number {
   return column;
 }
 
-/** `100`, `100.00`, `100,00` or `1,000.00`. */
+/** Parses a number such as `100`, `100.00`, `100,00` or `1,000.00`. */
 function parsePoints(text = ''): number | undefined {
   if (/^[\d.]+e[+-]?\d+$/i.test(text)) return Number(text);
   const [, whole, part = '0'] =
@@ -81,16 +81,16 @@ function parsePoints(text = ''): number | undefined {
 const MAXIMUM_IN_NAME =
   /MaxPoints:\s*([\d.,]+)|\[[^[\]:]*:[^[\]\d]*([\d.,]+)[^[\]]*\]\s*(?:\|\d+)?$/;
 
-/** The points that the platform allows in a column, if its table says so. */
+/** Returns a column's maximum score, if the gradebook export includes it. */
 export function findColumnMaximum({ header, rows, columns }: Roster, column: number) {
   const [, brightspace, blackboard] = MAXIMUM_IN_NAME.exec(header[column]?.trim() ?? '') ?? [];
   const canvas = rows.find(isPointsPossible)?.[column];
-  // Moodle's worksheet and GitHub's grades have it in the next column of each row.
+  // Moodle worksheets and GitHub grade exports put the maximum in the next column.
   const hasNext = columns.Moodle !== undefined || /maxim|available/i.test(header[column + 1] ?? '');
   return parsePoints(brightspace ?? blackboard ?? canvas ?? (hasNext ? rows[0]?.[column + 1] : ''));
 }
 
-/** The roster as it was, byte for byte, except for these cells and the apostrophes of formulas. */
+/** Applies `changes` to the roster and escapes formulas. All other bytes are preserved. */
 export function fillCells(
   { sheet, places }: Roster,
   changes: readonly ReadonlyMap<number, string>[],

@@ -1,4 +1,4 @@
-/** The cells of the table of grades. */
+/** Helpers for filling in the grade table's cells. */
 import { describeStudent, type ClassList, type Student } from '../people/class-list.ts';
 import type { StudentRecord } from '../term/ledger.ts';
 import type { ClassGrades, StudentGrade } from '../term/compute-grades.ts';
@@ -10,7 +10,7 @@ export const noteManualGrade = ({ manualGrade, score }: StudentGrade): string[] 
     ? []
     : [`Kept the manual grade "${manualGrade}"; the computed score is ${score}.`];
 
-/** @param student undefined for somebody of whom only the ledger knows */
+/** @param student undefined for someone who appears only in earlier runs */
 export function composeRemarks(
   record: StudentRecord,
   student: Student | undefined,
@@ -24,13 +24,13 @@ export function composeRemarks(
   ].join(' ');
 }
 
-/** The points that can be had in a column, as soon as anybody has a grade there. */
+/** Returns a column's maximum score, or undefined if nobody has a result in it yet. */
 export const findMaximum = (grades: ClassGrades, column: string): number | undefined =>
   [...grades.values()]
     .flat()
     .find((one) => one.column.name === column && one.result && !one.isCarriedOver)?.result?.of;
 
-/** The column of the roster in which a stranger's submission is named. */
+/** Picks the column in which to show the name of a submitter who isn't on the roster. */
 export function findNameColumn({ roster, people, students }: ClassList): number {
   const first = students.find(({ row, attempts }) => row !== undefined && attempts.length > 0);
   const { sender } = first?.attempts[0] ?? {};

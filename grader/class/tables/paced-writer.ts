@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** After each write, so many times as long is left to other work. */
+/** The pause after each write, as a multiple of the time that the write took. */
 const PAUSE_FACTOR = 20;
 
-/** A virus scanner or a backup lets go of a file within moments. */
+/** Virus scanners and backup tools lock files only briefly, so a few retries are enough. */
 const RETRY_PAUSES_MS = [100, 400, 1500];
 
-/** Keeps a file up to date, at a cost that does not grow with the number of changes. */
+/** Throttles writes to a file, so that frequent updates take only a fixed share of the time. */
 export class PacedWriter {
   readonly #write: () => void;
   #nextAt = 0;
@@ -16,7 +16,7 @@ export class PacedWriter {
     this.#write = write;
   }
 
-  /** Writes now or soon. A file that is locked meanwhile does not stop the caller's work. */
+  /** Writes now, or schedules a write. Ignores errors, so a locked file doesn't stop the caller. */
   update(): void {
     const begun = performance.now();
     if (begun < this.#nextAt) {
@@ -26,7 +26,7 @@ export class PacedWriter {
     try {
       this.#write();
     } catch {
-      // The last write tries again, and says what is wrong.
+      // `flush` will retry later, and throw if the problem persists.
     }
     this.#nextAt = performance.now() + PAUSE_FACTOR * (performance.now() - begun);
   }
@@ -36,7 +36,7 @@ export class PacedWriter {
     this.update();
   }
 
-  /** Writes now. @throws what the last try throws */
+  /** Writes immediately, with retries. @throws the last error if every attempt fails */
   async flush(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;

@@ -12,7 +12,7 @@ import { UsageError } from '../../engine/base/usage-error.ts';
 import { explainFailedWrite, type ClassFiles } from './class-files.ts';
 
 const HEARTBEAT_MS = 500;
-/** A run that has been silent for this long loses its lock. If it wakes up, it stops. */
+/** A lock expires after this long without a heartbeat. If its holder resumes, that run aborts. */
 const EXPIRY_MS = 30_000;
 const POLL_MS = 100;
 
@@ -41,7 +41,7 @@ function hasExited({ pid, host }: Claim): boolean {
   }
 }
 
-/** Waits until the claim's owner shows a heartbeat, or turns out to be gone. */
+/** Waits until the other run updates its lock file, or turns out to be gone. */
 async function isAlive(claim: Claim): Promise<boolean> {
   const readHeartbeat = () => fs.statSync(claim.file, { throwIfNoEntry: false })?.mtimeMs;
   const first = readHeartbeat() ?? 0;
@@ -74,7 +74,7 @@ function holdLock(file: string, table: string, top: string): TableLock {
         for (let dir = path.dirname(file); dir.startsWith(top); dir = path.dirname(dir))
           fs.rmdirSync(dir);
       } catch {
-        // The folder isn't empty: it contains the table, or another run's claim.
+        // The folder isn't empty: it contains the table, or another run's lock file.
       }
     },
   };

@@ -27,7 +27,7 @@ export type GradeItem = Pick<
   readonly column: string | undefined;
   /** Before 1.5.0, a ledger recorded nothing about the suite, so all its fields are missing. */
   readonly suite?: Partial<SavedSuite> | undefined;
-  /** Undefined in a ledger of 1.2.0, which has only the late policy. */
+  /** Undefined in a 1.2.0 ledger, which recorded only the late policy. */
   readonly flags: Cells | undefined;
   readonly latePolicy: LatePolicy;
 };

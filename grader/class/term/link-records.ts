@@ -43,7 +43,7 @@ export function createOwnerFinder(records: Records): MatchHistory['findPreviousO
 
 export const NOT_ON_ROSTER = 'Not on this roster.';
 
-/** Someone never on a roster. Roster rows always have a `twin` (an index among identical rows). */
+/** A placeholder for someone who was never on a roster, recognizable by its empty `twin`. */
 const NEVER_ON_ROSTER: Person = { name: '', ids: {}, others: {}, twin: '' };
 
 export const wasOnRoster = ({ person }: StudentRecord): boolean =>

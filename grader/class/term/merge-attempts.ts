@@ -87,7 +87,8 @@ function findSameUpload(
   const digest = digestProgram(attempt, lab);
   const same = own.find((entry) => entry.digest === digest);
   if (same || attempt.parsed.labs[lab.id]?.refused === undefined) return same;
-  // A rejected program's digest covers our message, and rewording that isn't a new upload.
+  // The digest of a rejected upload includes our error message, which may be reworded between
+  // versions. That must not make the upload look new.
   return own.find((entry) => entry.refused && entry.digest && entry.downloadPath === downloadPath);
 }
 

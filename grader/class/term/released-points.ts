@@ -1,4 +1,4 @@
-/** Recognizes a suite of 1.4.0 that only dropped or reweighted built-in scenarios. */
+/** Detects results from a 1.4.0 suite that only dropped or reweighted built-in scenarios. */
 import type { JournalLine } from '../grading/journal.ts';
 
 /** Each built-in scenario's points in 1.3.0 and 1.4.0, in order, as one hexadecimal digit. */
@@ -26,7 +26,7 @@ export function hasOtherPoints(name: string, lines: readonly JournalLine[]): boo
   const latest = results.findLast(({ scenarios }) => scenarios.length > 0);
   if (points === undefined || !latest) return false;
   if (latest.of !== 100 || latest.scenarios.length !== points.length) return true;
-  // A result shows the points of only those scenarios that it passed.
+  // A result reveals what a scenario is worth only if that scenario passed.
   return results.some(
     ({ scenarios }) =>
       scenarios.length === points.length &&

@@ -1,4 +1,4 @@
-/** Not every command can work everywhere: a clone has more than a package, or a workspace. */
+/** Checks that a command can run here. Some need a clone or a workspace, not just the package. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -7,11 +7,11 @@ import { isInstalledCourse, RECORD_FILE } from '../../engine/install/places.mjs'
 import { ROOT, WORKSPACE } from '../../engine/paths.ts';
 import { type CommandName, COMMANDS } from '../commands/declarations/index.ts';
 
-/** The installed command was typed in a folder that has no labs. */
+/** Whether the installed command is being run from a folder that isn't a workspace. */
 export const isOutsideWorkspace = (): boolean =>
   ROOT !== WORKSPACE && !fs.existsSync(path.join(WORKSPACE, RECORD_FILE));
 
-/** Whether this course has what a command needs, wherever it is typed. */
+/** Whether this copy of the course supports the command, regardless of the current folder. */
 export function isOffered(name: CommandName): boolean {
   const { needs } = COMMANDS[name];
   if (needs === 'clone') return !isInstalledCourse(ROOT);

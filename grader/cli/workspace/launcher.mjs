@@ -1,11 +1,11 @@
-// Every command of a workspace starts here. Plain JavaScript: it runs before anything is installed.
+// The entry point for workspace commands. It's plain JavaScript, as nothing may be installed yet.
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { installOwnPackages } from '../../engine/install/install-packages.mjs';
 import { resumeUpdate } from '../commands/update/finish-update.mjs';
 import { findNodeProblem } from '../../engine/install/find-node-problem.mjs';
 
-// `init` bundles this file, and writes it into the folder `.course`.
+// `init` bundles this file into the workspace's `.course` folder.
 const workspace = path.resolve(fileURLToPath(import.meta.url), '../..');
 
 resumeUpdate(workspace);

@@ -3,8 +3,8 @@ import { transform } from 'esbuild';
 export const PACKED_HEADER = '// @ts-nocheck -- packed: this file is not meant to be read\n';
 
 /**
- * A module without its comments, types, layout and local names. It keeps its exports and the names
- * of its methods, so other modules can import it and extend its classes as before.
+ * Minifies a module so that it's hard to read. Export and method names are preserved, so other
+ * modules can still import it and extend its classes.
  */
 export async function packCode(file: string, source: Buffer): Promise<Buffer> {
   if (source.toString().startsWith(PACKED_HEADER)) return source;

@@ -1,4 +1,4 @@
-/** What `init` has written into a workspace, and with which choices. */
+/** The workspace record: the files that `init` wrote, and the options that it was given. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,9 +9,9 @@ import { ROOT } from '../../engine/paths.ts';
 
 export { RECORD_FILE };
 
-/** The course that a workspace brings along, as an npm package. */
+/** The workspace's copy of the course, as an npm tarball. */
 export const COURSE_ARCHIVE = '.course/course.tgz';
-/** Where npm unpacks it. */
+/** Where npm installs the course. */
 export const INSTALLED_COURSE = 'node_modules/partial-failure';
 
 export const RECORD_FORMAT = 1;
@@ -20,9 +20,9 @@ const WorkspaceRecord = z.object({
   format: z.literal(RECORD_FORMAT),
   version: z.string(),
   choices: z.object({
-    /** Without this field, the workspace has all labs, also those of a later course. */
+    /** If omitted, the workspace has all labs, including any that later versions add. */
     labs: z.array(z.string()).optional(),
-    /** They lie in the packed course, as `suites/NAME`. */
+    /** The names of the suites, which the course package stores as `suites/NAME`. */
     suites: z.array(z.string()),
     hasSolutions: z.boolean(),
   }),
@@ -42,7 +42,7 @@ const WorkspaceRecord = z.object({
 export type WorkspaceRecord = z.infer<typeof WorkspaceRecord>;
 export type FileKind = WorkspaceRecord['files'][string]['kind'];
 
-/** Editors and git may give a text other line ends, and it is the same file. */
+/** Hashes a file, normalizing the line endings in text, since editors and git may change them. */
 export function hashFile(bytes: Buffer): string {
   const isText = !bytes.includes(0);
   const same = isText
@@ -74,7 +74,10 @@ export function readWorkspaceRecord(folder: string): WorkspaceRecord | undefined
   );
 }
 
-/** The flags with which `init` makes the same workspace again. @param course has the suites */
+/**
+ * Returns the `init` flags that recreate a workspace.
+ * @param course the course folder that contains the suites
+ */
 export const toInitFlags = (
   { labs, suites, hasSolutions }: WorkspaceRecord['choices'],
   course = ROOT,

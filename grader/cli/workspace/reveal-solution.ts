@@ -1,4 +1,4 @@
-/** In a workspace, the solution of a lab appears when the lab is passed, or on request. */
+/** Adds a lab's solution to the workspace when the student passes the lab or asks for it. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { readCourseSources } from '../../engine/install/course-sources.ts';
@@ -12,7 +12,7 @@ import type { Lab } from '../../labs/index.ts';
 export const revealedFolder = ({ folder }: Lab): string =>
   path.join(WORKSPACE, 'solutions', folder);
 
-/** Writes only the files that are not there. @returns those that the student has changed */
+/** Writes any missing solution files. Returns the names of existing files that differ. */
 export function revealSolution(lab: Lab): string[] {
   const differing: string[] = [];
   fs.mkdirSync(revealedFolder(lab), { recursive: true });
@@ -30,7 +30,7 @@ function isPassed(lab: Lab): boolean {
   return steps.every(({ id }) => record.get(id) === 'complete' || lab.ungradedSteps?.includes(id));
 }
 
-/** To be called after a grade. The command says what is new when it ends. */
+/** Call after grading. If the solution is revealed, a notice is printed when the command ends. */
 export function revealIfPassed(lab: Lab): void {
   const folder = revealedFolder(lab);
   if (!HANDOUT?.hasSolutions || fs.existsSync(folder) || !isPassed(lab)) return;

@@ -1,4 +1,4 @@
-/** The course uses little of core-js, whose small files would take 16 MB in every workspace. */
+/** Trims core-js to the parts that we use. In full, it would take 16 MB in every workspace. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
@@ -7,7 +7,7 @@ import type { Files } from './course-files.ts';
 
 export const POLYFILLS = 'core-js';
 
-/** The files of it that the course imports, as a package that is bundled with the course. */
+/** Returns the core-js files that the course imports, laid out as a bundled dependency. */
 export async function trimPolyfills(course: Files): Promise<Files> {
   const folder = packageFolder(POLYFILLS);
   const imported = [...course]

@@ -1,20 +1,20 @@
-/** Writes a workspace so that a kill leaves nothing in the way of the next `init`. */
+/** Writes a workspace so that `init` can simply be rerun if it's killed partway through. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { renameWithRetry } from '../../engine/install/rename-with-retry.mjs';
 import type { Files } from './course-files.ts';
 
-/** The folder itself may be a mount or a repository, so the files are prepared within it. */
+/** Files are staged inside the target folder, because it may be a mount point or a repository. */
 const PART = '.init-part-';
-/** The name of that folder when it has all files. */
+/** The staging folder is renamed to this once all the files are written. */
 const WHOLE = '.init-whole';
 
-/** What a killed `init` has left, before it moved anything into its place. */
+/** Whether this is an incomplete staging folder, left by an `init` that was killed. */
 export const isUnfinished = (name: string): boolean => name.startsWith(PART);
 
 const remove = (folder: string): void => fs.rmSync(folder, { recursive: true, force: true });
 
-/** Moves prepared files into their places. @returns false if there are none */
+/** Moves the staged files into place. Returns false if there is no complete staging folder. */
 export function finishWorkspace(folder: string): boolean {
   const whole = path.join(folder, WHOLE);
   if (!fs.existsSync(whole)) return false;
@@ -29,7 +29,7 @@ export function finishWorkspace(folder: string): boolean {
   return true;
 }
 
-/** @throws what writing throws */
+/** @throws if a file can't be written or moved into place */
 export function writeWorkspace(folder: string, files: Files): void {
   const part = path.join(folder, `${PART}${process.pid}`);
   const created = fs.mkdirSync(folder, { recursive: true });

@@ -1,4 +1,7 @@
-/** Histories of Jepsen, Knossos, Maelstrom and Porcupine: each call and answer is an event. */
+/**
+ * Parses Jepsen, Knossos, Maelstrom and Porcupine histories, which record calls and responses as
+ * separate events.
+ */
 import { compareNumber } from 'lossless-json';
 import { readEdnMaps, readKeyword, type Edn, type EdnMap } from './edn.ts';
 import {
@@ -40,7 +43,7 @@ function readField(event: EdnMap, name: string): Edn {
 const isPair = (value: Edn | undefined): value is readonly [Edn, Edn] =>
   Array.isArray(value) && value.length === 2;
 
-/** Equal values get equal texts: the order within a set or a map means nothing. */
+/** Formats a value canonically. Sets and maps are sorted, so equal values give equal strings. */
 function formatEdn(value: Edn): string {
   if (value === null) return 'nil';
   if (typeof value !== 'object') return JSON.stringify(value);
@@ -70,7 +73,7 @@ function findNumber({ fields }: EdnMap, name: string): string | undefined {
     : undefined;
 }
 
-/** Nothing for the nemesis: it disturbs the store, and does not use it. */
+/** Parses an event. Skips the nemesis, which injects faults and isn't a client. */
 function readEvent(map: EdnMap, position: number): HistoryEvent[] {
   const process = readField(map, 'process');
   if (readKeyword(process) === 'nemesis') return [];
@@ -109,7 +112,7 @@ function pairEvents(events: readonly HistoryEvent[]): Call[] {
   return calls;
 }
 
-/** `jepsen.independent` writes [key value] for each value: a read asks [k nil], a cas [k [a b]]. */
+/** Detects the [key value] pairs of `jepsen.independent`: [k nil] in a read, [k [a b]] in a cas. */
 function hasKeyInValue({ invoke: { f, fields } }: Call): boolean {
   const value = fields.get('value');
   if (fields.has('key') || !isPair(value)) return false;
@@ -128,7 +131,7 @@ function readKeyAndValue(event: HistoryEvent, keys: KeyPlace): readonly [Edn, Ed
   return value;
 }
 
-/** What a read has found. All else in an :ok must be as it was invoked. */
+/** Returns an :ok event's value. Except for a read's result, it must match the :invoke event. */
 function readAnswer({ invoke, end }: Required<Call>, keys: KeyPlace): Edn {
   const isRead = OPS[invoke.f] === 'get';
   if (!isRead && (end.fields.get('value') ?? null) === null) return null;
@@ -138,7 +141,7 @@ function readAnswer({ invoke, end }: Required<Call>, keys: KeyPlace): Edn {
   return told[1];
 }
 
-/** After :info, or without an end, the operation may take effect at any later time, or never. */
+/** A call that ends in :info, or never ends, may take effect at any later time or not at all. */
 function readCall({ invoke, end }: Call, keys: KeyPlace): RecordedOperation {
   const [key, input] = readKeyAndValue(invoke, keys);
   const ok = end?.type === 'ok' ? end : undefined;
@@ -169,7 +172,7 @@ const READ_FIELDS = new Set(['process', 'type', 'f', 'value', 'key', 'time', 'in
 const listUnread = (event: EdnMap | undefined): [string, Edn][] =>
   [...(event?.fields ?? [])].filter(([name]) => !READ_FIELDS.has(name));
 
-/** Refuses a field that is not read, and that could change the verdict. */
+/** Rejects unsupported fields that could affect the verdict. */
 function assertFields(calls: readonly Call[], keys: KeyPlace): void {
   const asked = calls.map(
     ({ invoke }) => new Map(listUnread(invoke).map(([name, one]) => [name, formatEdn(one)])),
@@ -184,7 +187,7 @@ function assertFields(calls: readonly Call[], keys: KeyPlace): void {
     );
   for (const { end } of calls) {
     if (end?.type !== 'ok') continue;
-    // Some tests note "not found" as the error of a read that returns nil.
+    // Some tests report a "not found" error for a read that returns nil.
     const isEmptyRead = OPS[end.f] === 'get' && end.fields.get('value') === null;
     const [name] =
       listUnread(end).find(([field, value]) => {
@@ -201,7 +204,7 @@ function assertFields(calls: readonly Call[], keys: KeyPlace): void {
   }
 }
 
-/** The first event whose number in this field is less than that of the event before it. */
+/** Finds the first event at which the given numeric field decreases. */
 const findStepBack = (events: readonly EdnMap[], name: string): EdnMap | undefined =>
   events.find((event, i) => {
     const [before, now] = [findNumber(events[i - 1] ?? event, name), findNumber(event, name)];
@@ -209,13 +212,14 @@ const findStepBack = (events: readonly EdnMap[], name: string): EdnMap | undefin
   });
 
 /**
- * A line of `history.txt`, such as `3 :invoke :cas [1 4]`, or of a log. A log names its logger
- * first: with a colon in `jepsen.log`, with nothing on the screen, and with a dash in old logs.
+ * Matches an event such as `3 :invoke :cas [1 4]` in `history.txt` or a log. In a log, the logger's
+ * name comes first, followed by a colon (`jepsen.log`), a dash (old logs) or just a space
+ * (console).
  */
 const LOG_LINE =
   /^(?:.*?\sjepsen\.\w+(?::| -)? )?\s*(\d+)\s+(:(?:invoke|ok|fail|info))\s+(:\S+)\s+(.*)/;
 
-/** A log has other lines, too. One that looks like an event must not be skipped with them. */
+/** Unrelated log lines are skipped, but a line that resembles an event must be reported. */
 const [A_TYPE, AN_OP] = [TYPES, Object.keys(OPS)].map((words) => `:?(?:${words.join('|')})`);
 const LIKE_EVENT = new RegExp(
   String.raw`(?:^|[\s,])${A_TYPE}[\s,]+(?=:)${AN_OP}(?![\w-])|` +
@@ -232,7 +236,7 @@ function readLog(text: string): EdnMap[] {
     if (process === undefined) return [];
     if (type === ':invoke' && rest.trim().includes('\t'))
       throw refuse(place, 'has more than one value');
-    // An error, in any form, may follow the value. The value of a failure is not needed.
+    // A free-form error message may follow the value. We don't need the value of :fail or :info.
     const value = type === ':fail' || type === ':info' ? 'nil' : rest.split('\t')[0];
     return readEdnMaps(`{:process ${process} :type ${type} :f ${f} :value ${value}}`, i + 1);
   });
@@ -252,9 +256,9 @@ export function readJepsenHistory(text: string): RecordedHistory {
   const hasKeyField = events.some(({ fields }) => fields.has('key'));
   const keys = hasKeyField ? 'field' : calls.some(hasKeyInValue) ? 'value' : 'none';
   assertFields(calls, keys);
-  // An operation that has failed has not happened.
+  // In Jepsen, :fail means that the operation didn't take effect.
   const operations = calls.flatMap((one) => (one.end?.type === 'fail' ? [] : readCall(one, keys)));
-  // The store of Porcupine's histories has :get, and never answers it with nil.
+  // Porcupine's key-value histories use :get, and never return nil from it.
   const isKv =
     events.some(({ f }) => f === 'get') &&
     !operations.some((one) => one.op === 'get' && one.return !== null && one.value === null);

@@ -1,4 +1,4 @@
-/** Our own format of histories. */
+/** Parses the course's own JSON history format. */
 import { compareNumber, LosslessNumber, parse } from 'lossless-json';
 import * as z from 'zod';
 import {
@@ -11,7 +11,7 @@ import {
 } from './recorded-history.ts';
 import { findUnreadKey, isNamedLikeKey, OTHER_OUTCOME } from './unread-fields.ts';
 
-/** Says "is missing" if it is, and else what must stand there. */
+/** Builds a zod error message that distinguishes a missing value from one of the wrong type. */
 const expecting = (what: string) => ({
   error: ({ input }: { readonly input?: unknown }) =>
     input === undefined ? `${what} is missing` : `expected ${what}`,
@@ -33,7 +33,7 @@ const operation = z.discriminatedUnion('op', [
   z.looseObject({
     ...common,
     op: z.literal('cas'),
-    /** What the client expected, and what it wanted to write. */
+    /** The expected value and the new value. */
     input: z.tuple([value, value], expecting('[expected, new]')),
     output: z.boolean(expecting('true, false or null')).nullish(),
   }),

@@ -1,4 +1,4 @@
-/** Where a file can be read in two ways, it gets a verdict only if both ways lead to it. */
+/** Checks a history. An ambiguous file gets a verdict only if its interpretations agree. */
 import { checkStore, type Verdict } from '#harness';
 import {
   applyReading,
@@ -8,13 +8,13 @@ import {
   type Value,
 } from './recorded-history.ts';
 
-/** What the user has said of how to read it. */
+/** The user's `--model` and `--initial` options. */
 export type ReadingOptions = {
   readonly model?: HistoryModel | undefined;
   readonly initial?: Value | undefined;
 };
 
-/** Another way to read a history, and what to tell the user if it has another verdict. */
+/** An alternative interpretation, and the question to ask the user if it changes the verdict. */
 type Doubt = Partial<Reading> & { readonly question: string };
 
 const listValues = ({ operations }: RecordedHistory): NonNullable<Value>[] =>
@@ -48,7 +48,7 @@ function* listDoubts(
       usesTimes: true,
       question: 'whether events are ordered by line or by :time. Sort the lines by :time',
     };
-  // Many tests of Jepsen begin with 0, and their histories do not say so.
+  // Many Jepsen tests use an initial value of 0 without recording it in the history.
   const mayBeginWithZero = history.format === 'jepsen' && initial === undefined;
   if (mayBeginWithZero && status === 'no' && values.some(({ text }) => text === '0'))
     yield {
@@ -62,7 +62,7 @@ export const chooseReading = (history: RecordedHistory, options: ReadingOptions)
   initial: options.initial ?? null,
 });
 
-/** @returns the verdict, or what it depends on */
+/** @returns the verdict, or a description of the ambiguity that it depends on */
 export function judgeHistory(history: RecordedHistory, options: ReadingOptions): Verdict | string {
   const reading = chooseReading(history, options);
   const verdict = checkStore(applyReading(history, reading));

@@ -1,26 +1,26 @@
-/** A history as its file has it, whatever the format, and the ways in which it can be read. */
+/** A format-independent representation of a history file, and the options for interpreting it. */
 import { compareNumber, isSafeNumber, splitNumber } from 'lossless-json';
 import type { StoreCommand, StoreOperation, StoreValue } from '#harness';
 
-/** A file is no history. The message goes on after "FILE is not a history:". */
+/** The file isn't a valid history. The message is printed after "FILE is not a history:". */
 export class HistoryError extends Error {}
 
-/** The number 1 and the text "1" have the same `text`. null: nothing is there. */
+/** A key or value, or null if absent. The number 1 and the string "1" differ only in `kind`. */
 export type Value = { readonly text: string; readonly kind: 'text' | 'number' | 'other' } | null;
 
-/** In a `register`, null is nothing, and '' is a text. In `kv`, both are nothing. */
+/** In the `register` model, only null means a missing value. In `kv`, so does the empty string. */
 export const MODELS = ['register', 'kv'] as const;
 export type HistoryModel = (typeof MODELS)[number];
 
-/** Numbers as they were written, for they may have more digits than a double. null: no answer. */
+/** Times are strings, since they may not fit in a double. A null `return` means no response. */
 export type Interval = { readonly call: string; readonly return: string | null };
 
 export type RecordedOperation = Interval & {
-  /** Where the file has it: its index in our JSON, and else its line. */
+  /** The operation's index in a JSON history, or its line number in other formats. */
   readonly place: number;
   readonly client: string;
   readonly key: Value;
-  /** If `call` and `return` are places in the file: what a clock has said. */
+  /** The recorded timestamps, for formats in which `call` and `return` are event positions. */
   readonly times?: Interval;
 } & (
     | { readonly op: 'get' | 'put'; readonly value: Value }
@@ -39,11 +39,11 @@ export type RecordedHistory = {
   readonly model?: HistoryModel | undefined;
   readonly isLinearizable?: boolean | undefined;
   readonly operations: readonly RecordedOperation[];
-  /** The times of its events do not have the order of the file. */
+  /** Whether the events' timestamps disagree with their order in the file. */
   readonly hasOtherTimeOrder?: boolean;
 };
 
-/** Equal numbers get equal texts, and different ones never do. */
+/** Converts a number to a canonical string without losing precision. */
 export function readNumber(written: string): NonNullable<Value> {
   if (isSafeNumber(written)) return { text: String(Number(written)), kind: 'number' };
   const { sign, digits, exponent } = splitNumber(written);
@@ -52,17 +52,17 @@ export function readNumber(written: string): NonNullable<Value> {
   return { text: sign + text, kind: 'number' };
 }
 
-/** What a file leaves open. */
+/** The choices needed to interpret a history, which its file may not specify. */
 export type Reading = {
   readonly model: HistoryModel;
-  /** What each key holds in the beginning. */
+  /** The initial value of every key. */
   readonly initial: Value;
-  /** Whether the number 1 differs from the text "1". */
+  /** Whether the number 1 differs from the string "1". */
   readonly keepsKinds?: boolean;
   readonly usesTimes?: boolean;
 };
 
-/** Only the order of times matters. If a double would round one of them, all get their rank. */
+/** Maps times to numbers. Only their order matters, so it uses ranks if any would be rounded. */
 function createClock(intervals: readonly Interval[]): (time: string) => number {
   const times = intervals.flatMap((one) => [one.call, one.return ?? one.call]);
   if (times.every((time) => isSafeNumber(time))) return Number;
@@ -85,11 +85,11 @@ function toCommand(one: RecordedOperation, reading: Reading): StoreCommand {
   const [key, value] = [toText(one.key, reading) ?? '', toText(one.value, reading)];
   if (one.op === 'cas') return { op: 'cas', key, expected: toText(one.expected, reading), value };
   if (one.op === 'put') return { op: 'put', key, value };
-  // Where '' is nothing, an append of '' does nothing.
+  // In the `kv` model, appending '' is a no-op, so treat it as a read with an unknown result.
   return one.op === 'append' && value !== null ? { op: 'append', key, value } : { op: 'get', key };
 }
 
-/** The operations for the checker: those of the file in its order, then those that set up keys. */
+/** Converts the operations for the checker, in file order, then adds writes for initial values. */
 export function applyReading({ operations }: RecordedHistory, reading: Reading): StoreOperation[] {
   const intervals = operations.map((one) => (reading.usesTimes && one.times) || one);
   const readTime = createClock(intervals);

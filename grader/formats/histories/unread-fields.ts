@@ -1,24 +1,24 @@
-/** Most fields that the checker does not read are comments. These could change the verdict. */
+/** Detects unsupported fields that could affect the verdict. Most others are harmless metadata. */
 
 const OTHER_KEY = /^(k|.*key.*|register|path|name|object|item|var.*)$/i;
-/** With these, one key can mean several things. */
+/** Namespace fields, which let the same key refer to different objects. */
 const KEY_SPACE = /^(table|bucket|namespace|ns|db|database|collection)$/i;
 export const OTHER_OUTCOME =
   /^(ok\??|type|status|err.*|succe.*|fail.*|outcome|timed?[-_]?out\??)$/i;
 
-/** Who has done it, where and when: nothing of that is a key. */
+/** Metadata fields, such as who ran an operation, where and when. These are never keys. */
 const COMMENT = new RegExp(
   'time|index|node|host|server|replica|leader|client|process|thread|worker|session|seq|' +
     'request|msg|trace|comment|note|latency|duration|elapsed|^(op[-_]?id|ts|term|line)$',
   'i',
 );
 
-/** So many operations with a value of their own each show that a field only numbers them. */
+/** A field is taken to be an operation ID if it has at least this many values, all distinct. */
 const MIN_NUMBERED = 10;
 
 /**
- * A field that may tell keys apart, although it is not read.
- * @param operations the fields of each operation that are not read, with their values as texts
+ * Finds an unsupported field that might distinguish keys.
+ * @param operations each operation's unsupported fields, with their values as strings
  */
 export function findUnreadKey(
   operations: readonly ReadonlyMap<string, string>[],

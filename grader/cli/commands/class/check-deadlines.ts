@@ -29,7 +29,7 @@ function listDeadlines({ list, overrides }: GradingSession, { due }: LatePolicy)
 const nameDay = ({ time }: Moment): string =>
   new Date(time).toLocaleDateString('en-US', { dateStyle: 'full', timeZone: 'UTC' });
 
-/** `--late` is never reused, so ask for review if omitting it can have raised a score. */
+/** `--late` doesn't carry over between runs, so warn if omitting it may have raised a score. */
 function checkForgottenPenalty(
   { ledger, columns, list }: GradingSession,
   { penalty }: LatePolicy,
@@ -73,7 +73,7 @@ export function checkDeadlines(
     const question =
       `? ${title}, ${formatMoment(due)}, is ${days} days from the nearest submission. ` +
       "If that's a mistake, correct it, with the year first and in full.";
-    // A long extension can be intended, so it's reported only once.
+    // A long extension may be intentional, so report it only once.
     if (student === undefined || instants.some((at) => at > toInstant(due))) return question;
     const [key, reviewed = []] = [`${student} ${due.time}`, session.ledger.reviewedExtensions];
     if (reviewed.includes(key)) return [];

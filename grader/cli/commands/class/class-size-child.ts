@@ -1,4 +1,4 @@
-/** Runs the whole command on a class, with a grader that takes no time, and prints the cost. */
+/** Benchmarks `npm run class` with an instant fake grader, and prints its CPU and memory use. */
 import path from 'node:path';
 import { setImmediate as yieldOnce } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';

@@ -1,4 +1,4 @@
-/** Decides which of a table's assignments (*grade items*) a run of `class` continues, if any. */
+/** Decides which of a table's assignments (*grade items*) a `class` run updates, if any. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { ClassTarget } from '../../../class/grading/grade-job.ts';
@@ -24,7 +24,7 @@ export type ItemQuery = {
 export type ItemMatch = {
   readonly target: ClassTarget;
   readonly query: ItemQuery;
-  /** The item that the run continues. Undefined if it starts a new one. */
+  /** The existing grade item that this run updates. Undefined if the run creates a new one. */
   readonly item: GradeItem | undefined;
   /** The item whose flags the run reuses. */
   readonly previous: GradeItem | undefined;
@@ -58,7 +58,7 @@ export const isInColumn = (item: GradeItem, { column }: ItemQuery, table: KnownT
 export const isSuiteGone = ({ suite }: GradeItem, { folder }: KnownTable): boolean =>
   suite?.path !== undefined && !fs.existsSync(path.resolve(folder, suite.path, 'lab.ts'));
 
-/** Recognizes a suite that was edited, copied or moved, and tells it from a second suite. */
+/** Finds a suite's item even after an edit, copy or move, without matching an unrelated suite. */
 function findBySuite(
   items: readonly GradeItem[],
   { name, column }: ItemQuery,
@@ -70,7 +70,7 @@ function findBySuite(
     if (column !== undefined && isInGradebook(item, table)) return false;
     return isSuiteGone(item, table) && scenarios.some((id) => typed.scenarios.includes(id));
   };
-  // While the original exists, a copy with its own `--column` is a second assignment.
+  // If the original suite still exists, a copy with its own `--column` is a separate assignment.
   const others = items.filter((item) => column === undefined || isSuiteGone(item, table));
   return (
     items.find(({ suite }) => suite?.path === typed.path) ??
@@ -80,7 +80,11 @@ function findBySuite(
   );
 }
 
-/** Without `--suites`, only a column leads to a suite's item. @throws UsageError */
+/**
+ * Finds the grade item for a run without `--suites`. An item that uses a suite matches only if its
+ * column is in the gradebook or has the requested name.
+ * @throws UsageError
+ */
 function findByDefault(
   items: readonly GradeItem[],
   { name, target, column }: ItemQuery,
@@ -88,7 +92,7 @@ function findByDefault(
 ): GradeItem | undefined {
   const builtIn = items.find(({ suite }) => !suite);
   if (column !== undefined) return builtIn;
-  // Of several items in one column, the first is the current one.
+  // If several items share a column, the first is the current one.
   const columns = items.map((item) => locateItem(item, table));
   const inGradebook = items.filter(
     (_, i) => columns[i] !== undefined && columns.indexOf(columns[i]) === i,
@@ -106,7 +110,7 @@ function findByDefault(
 /** @throws UsageError if the command could mean several items */
 export function findGradeItem(query: ItemQuery, table: KnownTable): GradeItem | undefined {
   const { lab, target, name, suite } = query;
-  // The target of an old item was inferred from its name, which is the better evidence.
+  // For an item from before 1.5.0, trust the name, since the target was only inferred from it.
   const isOldNamesake = (item: GradeItem): boolean =>
     item.name === name && item.suite !== undefined && item.suite.path === undefined;
   const items = table.items.filter(
@@ -121,7 +125,7 @@ export function findGradeItem(query: ItemQuery, table: KnownTable): GradeItem | 
   );
 }
 
-/** Finds the item that last filled the column with the same steps, such as `lab1a` for `lab1`. */
+/** Finds the latest item in this column that covers some of the same steps, such as `lab1a`. */
 export const findPredecessor = (query: ItemQuery, table: KnownTable): GradeItem | undefined =>
   table.items.find(
     (item) =>
@@ -131,8 +135,8 @@ export const findPredecessor = (query: ItemQuery, table: KnownTable): GradeItem 
   );
 
 /**
- * Finds a suite's item that a new `--column` may be meant to continue: its column has disappeared
- * from the gradebook, or it never had one. Only the instructor knows whether that is so.
+ * Finds an item that was graded with a suite but has no column in the gradebook. A new `--column`
+ * might be intended for that item, so the caller must ask the instructor.
  */
 export function findStrandedSuite(
   { query, item, previous }: ItemMatch,

@@ -15,15 +15,15 @@ import { createProgressBar } from './progress-bar.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import type { Flags } from '../declarations/index.ts';
 
-/** The reference takes part: its text is public. */
+/** The reference solution is compared too, because students can read it. */
 const SOLUTION = 'the solution';
 
-/** A pair is shown from this share of scenarios on: see docs/instructors/class.md. */
+/** A pair is reported if at least this fraction of scenarios match (docs/instructors/class.md). */
 const MIN_SHARE = 0.5;
 
 const shareOf = ({ same, compared }: SimilarPair): number => same.length / Math.max(1, compared);
 
-/** All pairs that behave alike in at least half of the scenarios, the most alike first. */
+/** Returns the pairs that behave identically in at least half the scenarios, most similar first. */
 export function findSimilarPairs(all: readonly (readonly [string, Behaviours])[]): SimilarPair[] {
   const pairs = all.flatMap((one, i) => all.slice(i + 1).map((other) => comparePair(one, other)));
   return pairs
@@ -31,7 +31,7 @@ export function findSimilarPairs(all: readonly (readonly [string, Behaviours])[]
     .toSorted((a, b) => shareOf(b) - shareOf(a) || b.compared - a.compared);
 }
 
-/** Puts pairs together that have somebody in common: five copies are one group, not ten pairs. */
+/** Groups pairs that share a submission, so that five copies show as one group, not ten pairs. */
 export function groupPairs(pairs: readonly SimilarPair[]): SimilarPair[][] {
   const groups: SimilarPair[][] = [];
   for (const pair of pairs) {
@@ -45,7 +45,7 @@ export function groupPairs(pairs: readonly SimilarPair[]): SimilarPair[][] {
   return groups.filter((group) => group.length > 0);
 }
 
-/** "ada and eve: …" for a pair; "ada, bert and eve: …" for a group, then each of its pairs. */
+/** Formats a pair as one line, and a larger group as a summary followed by a line per pair. */
 export function describeGroup(group: readonly SimilarPair[]): string[] {
   const names = [...new Set(group.flatMap(({ one, other }) => [one, other]))];
   const who = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
@@ -62,7 +62,7 @@ export function describeGroup(group: readonly SimilarPair[]): string[] {
   ];
 }
 
-/** `npm run class similar SUBMISSIONS/ lab1`. */
+/** `npm run class similar SUBMISSIONS/ lab1`: finds submissions that behave alike. */
 export async function similarCommand(
   words: readonly string[],
   flags: Flags<'class'>,

@@ -6,7 +6,7 @@ const BAR_WIDTH = 24;
 const formatMinutes = (ms: number): string =>
   ms < 90_000 ? `${Math.ceil(ms / 1000)} s` : `${Math.ceil(ms / 60_000)} min`;
 
-/** "######------------------  12/50  about 4 min left  ada" */
+/** Formats a line such as "######------------------  12/50  about 4 min left  ada". */
 export function progressText(done: number, of: number, elapsed: number, student: string): string {
   const filled = Math.floor((BAR_WIDTH * done) / of);
   const bar = '#'.repeat(filled) + '-'.repeat(BAR_WIDTH - filled);
@@ -14,7 +14,7 @@ export function progressText(done: number, of: number, elapsed: number, student:
   return `${bar}  ${done}/${of}${left}  ${student}`;
 }
 
-/** Rewrites one line of a terminal. Where that cannot be done, it prints a line at each tenth. */
+/** Shows progress in place. If the terminal can't rewrite a line, prints a new one every 10%. */
 export function createProgressBar(
   style: TerminalStyle,
 ): (done: number, of: number, student: string) => void {

@@ -30,13 +30,13 @@ import type { Flags } from '../declarations/index.ts';
 export type ClassSources = {
   readonly roster?: Roster | undefined;
   readonly decisions?: Decisions;
-  /** What the command reads and writes besides, which may lie among the submissions. */
+  /** The command's other input and output files, which may be inside the submissions folder. */
   readonly ownFiles?: readonly string[];
-  /** Nobody has named the targets: an elective is one only if a submission has work in it. */
+  /** Skips electives that no student has started. Set when the command names no labs. */
   readonly skipsElectives?: boolean;
 };
 
-/** The folder or archive with the submissions. @throws UsageError */
+/** Resolves the path of the submissions folder or archive. @throws UsageError */
 export function findDownload(typed: string | undefined): string {
   if (typed === undefined)
     throw new UsageError('Specify the submissions folder: npm run class -- SUBMISSIONS/');
@@ -46,7 +46,7 @@ export function findDownload(typed: string | undefined): string {
   throw new UsageError(`${typed} is not a folder, zip or tar.gz of submissions.`);
 }
 
-/** Reads a download, and says which of the labs get a column. @throws UsageError */
+/** Reads a download, and determines which labs get a column. @throws UsageError */
 export async function readClass(
   download: string,
   targets: readonly GradeTarget[],
@@ -72,11 +72,11 @@ export async function readClass(
   );
 }
 
-/** `--only` may name a part, as a word does, or a scenario. */
+/** Whether `--only` names a target such as `lab1b`, rather than a scenario. */
 const namesTarget = (only: string | undefined): only is string =>
   only !== undefined && targetNames().includes(only);
 
-/** Makes one column of these labs, parts and steps. @throws UsageError */
+/** Combines parts and steps of one lab into a single column's target. @throws UsageError */
 function joinTargets(targets: readonly GradeTarget[]): ClassTarget {
   const [first, other] = targets;
   if (!first || targets.some(({ lab }) => lab !== first.lab))
@@ -90,7 +90,7 @@ function joinTargets(targets: readonly GradeTarget[]): ClassTarget {
   return { lab, pieces: pieces.toSorted() };
 }
 
-/** @throws UsageError if no scenario shows one of the steps */
+/** @throws UsageError if a requested step has no scenarios */
 export async function assertPieces(
   targets: readonly ClassTarget[],
   suite?: CustomSuite,
@@ -104,8 +104,8 @@ export async function assertPieces(
 }
 
 /**
- * The labs that get a column: those that were named, or all.
- * @param suite the lab of the instructor's own suite, if one is used
+ * Returns one target per column. Defaults to the suite's lab, or to all labs.
+ * @param suite the lab of the instructor's suite, if one is used
  * @throws UsageError
  */
 export function readTargets(
@@ -142,7 +142,7 @@ export function readSettings({ only, salt, seeds, base = 'mine' }: Flags<'class'
   };
 }
 
-/** The deadline, and what being late costs. @throws UsageError */
+/** Parses the deadline and the late penalty. @throws UsageError */
 export function readLatePolicy({ due: typed, late, reports }: Flags<'class'>): LatePolicy {
   if (late !== undefined && !isPenalty(late))
     throw new UsageError(
@@ -160,7 +160,7 @@ export function readLatePolicy({ due: typed, late, reports }: Flags<'class'>): L
   );
 }
 
-/** Decisions last: a run that names no file takes that of the run before. @throws UsageError */
+/** Locates the decisions file, defaulting to the one from the previous run. @throws UsageError */
 export function findDecisions(
   files: ClassFiles,
   ledger: Ledger | undefined,
@@ -191,7 +191,7 @@ export function findDecisions(
   return { file, remarks };
 }
 
-/** The column of the roster that `--column` names. @throws UsageError */
+/** Returns the index of the roster column that `--column` selects. @throws UsageError */
 export function readColumn(
   { column }: Flags<'class'>,
   roster: Roster | undefined,

@@ -1,4 +1,4 @@
-/** A later run into a column reuses its suite and its salt, and reports other flags that differ. */
+/** Reuses the suite and salt from a column's previous run, and reports other flags that changed. */
 import path from 'node:path';
 import { readCourseVersion } from '../../../class/grading/course-version.ts';
 import type { ClassTarget, GradeSettings } from '../../../class/grading/grade-job.ts';
@@ -84,7 +84,7 @@ function findSuiteFolder(item: GradeItem | undefined, table: KnownTable): string
   );
 }
 
-/** Matches each of the run's columns to an item, and recalls `--column`. @throws UsageError */
+/** Matches each column to a grade item, reusing the saved `--column`. @throws UsageError */
 function matchItems(
   words: readonly string[],
   flags: Flags<'class'>,
@@ -166,7 +166,7 @@ function nameColumn(
 ) {
   const usual = suggestName(target, undefined, suite && path.basename(suite.folder));
   const name = item?.name ?? makeNameUnique(query.name, query.lab, items);
-  // `--only` makes a quick trial of what the lab will get.
+  // A run with `--only` previews the lab's grades, so the lab's decisions apply to it too.
   const isTrial = query.target !== nameTarget(target);
   const aliases = [...new Set([...(item?.aliases ?? []), usual])].filter(
     (alias) => isTrial || !items.some((other) => other.name === alias),

@@ -3,7 +3,7 @@ import { hashVersion, nameTarget, type GradeItem } from '../../../class/term/gra
 import type { GradingSession } from '../../../class/term/open-session.ts';
 import type { RecalledAssignments } from './recall-assignments.ts';
 
-/** Whether the little that an old ledger records shows that it used different tests. */
+/** Whether the limited information in an old ledger shows that it used different tests. */
 const hasOtherTests = ({ suite, flags }: GradeItem, hasSuite: boolean, now: Cells): boolean =>
   Boolean(suite) !== hasSuite || hashVersion('', flags ?? now) !== hashVersion('', now);
 
@@ -28,7 +28,7 @@ export function recordAssignments(
       ...(ledger.assignments ?? []).filter((one) => one !== old),
       { name, lab, target, columnKey, suite, version, assumedVersion, legacySalt, aliases },
     ];
-    // A run that omits the late penalty must not stop later runs from warning about that.
+    // Keep the previous late policy if this run omits it, so that later runs can still warn.
     const { due, late } = item?.flags ?? {};
     (ledger.flags ??= {})[name] = { ...(due && late && { due, late }), ...flags };
   }

@@ -4,9 +4,9 @@ import { onTestFinished } from 'vitest';
 import { runBundler } from '../../../engine/loader/run-bundler.ts';
 import { ROOT } from '../../../engine/paths.ts';
 
-/** As the command line is bundled: only so does a program find the course's packages. */
+/** Bundles the test worker like the CLI, so that it can find the course's packages. */
 export async function bundleWorker(): Promise<string> {
-  // Beside the packages that it imports.
+  // Write the bundle inside node_modules, so that its imports resolve.
   const outfile = path.join(ROOT, `node_modules/.cache/queue-worker-${process.pid}.mjs`);
   const { outputFiles } = await runBundler(() => ({
     stdin: {

@@ -10,7 +10,7 @@ import {
   type PrivateDatabase,
 } from '../../../class/queue/start-postgres.ts';
 
-/** It saves nothing, so a crash loses all jobs. */
+/** Starts Redis without persistence, so a crash loses all jobs. */
 export async function startRedis(): Promise<PrivateDatabase> {
   const port = await findFreePort();
   const args = [

@@ -7,7 +7,7 @@ import { editSource } from '../../../tools/edit-source.ts';
 
 type Change = (file: string, text: string) => string;
 
-/** A folder of correct submissions for Lab 1, each changed in its own way. */
+/** Creates a folder of Lab 1 submissions by applying each student's change to the solution. */
 export function makeClass(
   students: Readonly<Record<string, Change>>,
   top = createTestFolder('class-'),
@@ -26,7 +26,7 @@ export function makeClass(
 }
 
 export const unchanged: Change = (_, text) => text;
-/** A program that cannot be read. */
+/** Introduces a syntax error. */
 export const broken: Change = (file, text) => (file === 'client.ts' ? `${text}\n}}` : text);
 /** The same program, disguised: no comments, different indentation and a renamed variable. */
 export const renamed: Change = (file, text) => {

@@ -6,10 +6,13 @@ import { gradeJob, GradeJob, type JobResult } from '../../../class/grading/grade
 
 export const QUEUE_TEST_COURSE = 'queue-test';
 
-/** The jobs that end the first worker that takes them. */
+/** Selects the jobs that kill the first worker to run them. */
 const isDeadly = (score: number): boolean => score % 15 === 7;
 
-/** The score is the text of a file. A test that wants kills names a folder, which counts them. */
+/**
+ * A fake grader that reads the score from client.ts. If QUEUE_TEST_KILLS names a folder, some jobs
+ * kill the worker, and record each kill there.
+ */
 async function pretendToGrade(data: unknown): Promise<JobResult> {
   await sleep(20);
   const score = Number(GradeJob.parse(data).files['lab1']?.['client.ts']);
@@ -19,7 +22,10 @@ async function pretendToGrade(data: unknown): Promise<JobResult> {
   return { score, of: 100, scenarios: [], remarks: [] };
 }
 
-/** A worker that is soon missed when it has been killed. For a real course it really grades. */
+/**
+ * Starts a worker with a short lock timeout, so that its jobs are reassigned soon after a kill. It
+ * uses the real grader if given a real course version.
+ */
 export function serveQueueTest(url: string, course = QUEUE_TEST_COURSE): void {
   const times = { lockDuration: 3000, stalledInterval: 500 };
   const grade = (data: unknown): Promise<JobResult> => gradeJob(GradeJob.parse(data), 1);

@@ -1,4 +1,4 @@
-/** Plays random terms with suites, and compares the table with a model after every run. */
+/** Simulates random semesters with suites, and checks the table against a model after each run. */
 import fs from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -79,7 +79,7 @@ const ACTIONS = {
     const { lastRun } = model;
     if (!model.uploads.some((one) => one.download === download)) submit(term, step);
     const tests = lastRun ? step.tests : 'typed';
-    // Without --column, a suite gets a column of its own next to that of the built-in tests.
+    // Without --column, a suite would get a new column next to the one for the built-in tests.
     const needsColumn = !lastRun || (tests === 'typed' && !lastRun.folder);
     const folder = { typed: model.folder, omitted: lastRun?.folder }[tests];
     const before = readOutputs(term.top);

@@ -3,13 +3,13 @@ import { crc32, deflateRawSync } from 'node:zlib';
 export type ZipFile = {
   readonly name: string;
   readonly text: string;
-  /** A Unix mode: a link has 0o120777. */
+  /** The Unix file mode, such as 0o120777 for a symlink. */
   readonly mode?: number;
-  /** The size that the list claims. */
+  /** Overrides the uncompressed size that the zip declares. */
   readonly claimedSize?: number;
 };
 
-/** A zip as other programs write it, or with a lie in its list. */
+/** Builds a zip by hand, so that tests can use ZIP64, symlinks and false sizes. */
 export function writeZip(files: readonly ZipFile[], { isZip64 = false } = {}): Buffer {
   const bodies: Buffer[] = [];
   const list: Buffer[] = [];
@@ -28,7 +28,7 @@ export function writeZip(files: readonly ZipFile[], { isZip64 = false } = {}): B
     listed.writeUInt32LE(mode * 2 ** 16, 6);
     listed.writeUInt32LE(at, 10);
     const body = Buffer.concat([Buffer.from('PK\u0003\u0004'), fields, path, packed]);
-    // ZIP64 marks the size as unknown, and has it in an extra field with the id 1.
+    // ZIP64 sets the size to 0xffffffff, and stores the real size in the extra field with ID 1.
     const extra = Buffer.from(isZip64 ? '010008000000000000000000' : '', 'hex');
     if (isZip64) {
       extra.writeUInt32LE(content.length, 4);

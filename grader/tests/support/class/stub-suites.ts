@@ -6,7 +6,7 @@ import { readScores, within, type Files } from './try-class.ts';
 const revisions = new Map<string, number>();
 const written = new Set<string>();
 
-/** The files of a suite. It adds `100 * revision` to each score. */
+/** Returns a suite's files. The stub grader adds `100 * revision` to scores from this suite. */
 export function stubSuite(folder: string, lab: string, revision: number, id = 'large'): Files {
   const files = {
     'lab.ts': `export default { lab: '${lab}', parts: { A: ['${id}'] } };`,
