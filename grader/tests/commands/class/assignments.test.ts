@@ -1,4 +1,4 @@
-/** Which column a run fills, and with which tests. A score's hundreds are the suite's revision. */
+/** Tests which column and suite a run uses. A score's hundreds digit is the suite's revision. */
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { gradeWithStubSuite, stubSuite } from '../../support/class/stub-suites.ts';
@@ -22,7 +22,7 @@ function startTerm(files = {}) {
       .filter(([name, cells]) => !['Login', 'remarks'].includes(name) && cells !== ',');
     return { ...result, table: Object.fromEntries(columns) };
   }
-  /** Removes the fields that a ledger of 1.4.0 didn't have. */
+  /** Removes the fields that a 1.4.0 ledger didn't have. */
   function downgrade() {
     const text = fs.readFileSync(`${top}/grades.ledger.json`, 'utf8');
     const old = text.replaceAll(/"(assignments|versions?)":/g, '"unknown":');
@@ -76,7 +76,7 @@ test('two gradebook columns of one lab each remember their suite', async () => {
   expect((await run({ ...LATE, column: 'one' })).table).toEqual({ One: '101,101', Two: '201,201' });
 });
 
-test('a renamed column asks for its suite, and keeps it for more parts', async () => {
+test('a renamed column needs --suites again, and reuses it when parts are added', async () => {
   const { top, run } = startTerm();
   await run({ ...SUITE, column: 'One', labs: ['lab1a'] });
   writeFiles(top, { 'roster.csv': 'Login,RPC\nada,\nbo,\n' });
@@ -86,7 +86,7 @@ test('a renamed column asks for its suite, and keeps it for more parts', async (
   expect([code, table, said]).toEqual([1, { RPC: '101,101' }, expect.stringContaining('/in: ada')]);
 });
 
-test("a trial of one scenario doesn't make a column forget its suite", async () => {
+test("grading a single scenario doesn't make a column forget its suite", async () => {
   const { run } = startTerm();
   await run({ ...SUITE, column: 'One' });
   await run({ ...SUITE, column: 'One', only: 'large' });
@@ -153,7 +153,7 @@ test('a decision keeps applying under the former name of a replacement suite', a
   expect((await run({ suites: 'c' })).table).toEqual({ One: '206,' });
 });
 
-test('a student who is regraded with other settings is the one who is listed', async () => {
+test('regrading one student with other settings marks only that grade as outdated', async () => {
   const { run } = startTerm();
   await run();
   await run(LATE);
@@ -229,7 +229,7 @@ test("a suite with the same folder name and scenario IDs doesn't overwrite the f
   await run(SUITE);
   const table = { tests: '101,', 'lab1-tests': '201,' };
   expect(await run({ suites: 'b/tests' })).toMatchObject({ code: 1, table });
-  // The advice for a suite that was meant as a replacement.
+  // Follow the printed advice for replacing the first suite.
   writeFiles(top, {
     ...stubSuite('a/tests', 'lab1', 2),
     'grades.csv': 'Login,One,Two,tests (of 100),remarks\nada,,,101,\nbo,,,,\n',
@@ -257,7 +257,7 @@ test.each([
   expect(await run(LATE).then(() => 'accepted', String)).toContain(expected);
 });
 
-test('a salted table without a ledger is told that its seeds may differ', async () => {
+test('using --salt on a table without a ledger warns that the seeds may differ', async () => {
   const { top, run } = startTerm();
   expect((await run({ salt: 'old' })).said).not.toContain('different seeds');
   fs.rmSync(`${top}/grades.ledger.json`);

@@ -14,12 +14,12 @@ import { broken, makeClass, renamed, unchanged } from './make-class.ts';
 import { makeFolder } from '../../support/class/try-class.ts';
 import { runCommand } from '../../../cli/main.ts';
 
-/** One scenario, few seeds: what is tested is not the grade. */
+/** One scenario and two seeds are enough, since these tests aren't about grading itself. */
 const SHORT = ['--only', '1a-first-call', '--seeds', '2'];
 
 const run = (...args: string[]) => captureOutput(() => runCommand('class', args));
 
-test('a class is graded, and a second time only what has changed', async () => {
+test('a second run regrades only the submissions that changed', async () => {
   const top = makeClass({ ada: unchanged, bert: broken });
   const [folder, out, roster] = ['submissions', 'grades.csv', 'roster.csv'].map((name) =>
     path.join(top, name),
@@ -51,7 +51,7 @@ test('a class is graded, and a second time only what has changed', async () => {
 });
 
 test.each(['', '\0\0\0'])(
-  'tables that a loss of power has left blank are written again',
+  'output files that a power failure left blank can be overwritten',
   (text) => {
     const ends = ['csv', 'jsonl', 'files.csv', 'remarks.csv'];
     const top = makeFolder(Object.fromEntries(ends.map((end) => [`grades.${end}`, text])));
@@ -72,7 +72,7 @@ test('a file that the command did not write is not overwritten', async () => {
   expect(fs.readFileSync(roster, 'utf8')).toBe(list);
 });
 
-test('--only names a part as well as a scenario, and a suite is for one lab', () => {
+test('--only accepts a part or a scenario, and a suite is rejected for the wrong lab', () => {
   const name = (only: string, suite?: Lab) =>
     readTargets(['lab1'], { only }, suite).map(({ lab, part }) => lab.id + (part?.id ?? ''));
   expect([name('lab1b'), name('1a-first-call')]).toEqual([['lab1B'], ['lab1']]);
@@ -80,7 +80,7 @@ test('--only names a part as well as a scenario, and a suite is for one lab', ()
   expect(() => name('lab1b', findLab('lab3'))).toThrow('The suite is for lab3, not for lab1.');
 });
 
-test('a zero has a remark that says why', async () => {
+test('a zero score comes with an explanation', async () => {
   const lab = findLab('lab1');
   const skeletons = lab.parts
     .flatMap((part) => part.files)
@@ -111,7 +111,7 @@ test('a zero has a remark that says why', async () => {
   ]);
 });
 
-test('parts and steps are summed, and a broken lab below is named, or replaced', async () => {
+test('parts and steps are summed, and a broken earlier lab is reported or replaced', async () => {
   const job = {
     course: '',
     lab: 'lab1',
@@ -133,7 +133,7 @@ test('parts and steps are summed, and a broken lab below is named, or replaced',
   expect(await findRemarks('solution')).not.toMatch(/lab ?3/i);
 });
 
-test('a file that was not handed in costs only what belongs in it', async () => {
+test('a missing file loses points only in the scenarios that need it', async () => {
   const top = makeClass({ ada: unchanged });
   const folder = path.join(top, 'submissions/ada/labs/lab1-rpc');
   const readOwn = (...names: string[]) =>
@@ -156,7 +156,7 @@ test('a file that was not handed in costs only what belongs in it', async () => 
   });
 });
 
-test('a renamed copy behaves like its original', async () => {
+test('class similar detects a disguised copy', async () => {
   const top = makeClass({ ada: unchanged, eve: renamed });
   const { lines } = await run('similar', path.join(top, 'submissions'), '--only', '1b-ghost');
   expect(lines).toContain(
@@ -164,7 +164,7 @@ test('a renamed copy behaves like its original', async () => {
   );
 });
 
-test('20 × kill -9 lose no grade, and double none', async () => {
+test('no grade is lost or duplicated after 20 kills', async () => {
   const outcome = await runKillTest(20);
   expect(outcome).toEqual({ kills: 20, nearWrite: 10, classes: expect.any(Number) });
 });

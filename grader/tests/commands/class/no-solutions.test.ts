@@ -4,13 +4,13 @@ import { beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
-/** The course as some instructors have it: they have removed the solutions. */
+/** A copy of the course without the solutions, which some instructors delete. */
 const course = new Course();
 beforeAll(() => {
   fs.rmSync(course.path('solutions'), { recursive: true });
   const labs = course.path('submissions/ada/labs');
   fs.cpSync(course.path('labs/lab1-rpc'), `${labs}/lab1-rpc`, { recursive: true });
-  // What stands in the course is taken for the course's own.
+  // Keep this helper only in the submission, so that it can't be mistaken for a course file.
   fs.rmSync(course.path('labs/lab1-rpc/asking.ts'));
   fs.cpSync(course.path('labs/lab4-kv'), `${labs}/lab4-kv`, { recursive: true });
 });
@@ -18,18 +18,18 @@ beforeAll(() => {
 const gradeClass = (lab: string) =>
   course.run(['class', 'submissions', lab, '--seeds', '1', '--out', `${lab}.csv`]);
 
-test('without solutions, a class is graded', async () => {
+test('a class can be graded without the solutions', async () => {
   expect(await gradeClass('lab1a')).toMatchObject({ code: 0 });
   expect(course.read('lab1a.csv')).toContain('ada,25,');
 });
 
-test('a lab that needs the reference of an earlier lab says what to put back', async () => {
+test("a lab that needs an earlier lab's solution says which folder to restore", async () => {
   const { code, out } = await gradeClass('lab4a');
   expect(out).toContain('to use instead. Restore the folder solutions/lab3-raft.');
   expect(code).toBe(2);
 });
 
-test('an autograder is made without them, too', async () => {
+test('an autograder can be built without the solutions', async () => {
   for (const name of ['notes', 'package-lock.json'])
     fs.cpSync(path.join(ROOT, name), course.path(name), { recursive: true });
   const { code, out } = await course.run(['gradescope', 'lab1', 'autograder.zip']);

@@ -48,7 +48,7 @@ const createTask = (index: number): ClassTask => {
   return { student, column: 'lab1', key: jobKey(job), job, at: index, isRegrade: false };
 };
 
-/** What came of tasks: a score, or why there is none. */
+/** Runs tasks on the queue, and returns each one's score or error message. */
 async function runTasks(tasks: ClassTask[], patience: QueuePatience = {}): Promise<unknown[]> {
   const ends: unknown[] = [];
   await runOnQueue(database.url, { say: () => {}, ...patience })(tasks, (_, result) => {
@@ -78,7 +78,7 @@ function useDatabase({ missing, start: startDatabase }: (typeof DATABASES)[numbe
 describe.for(DATABASES)('on $name', (one) => {
   useDatabase(one);
 
-  test('3 workers, 8 × kill -9: each job that was added twice has one result', async () => {
+  test('each job gets one result, even though 3 workers are killed 8 times in all', async () => {
     const { url } = database;
     const program = await bundleWorker();
     const tasks = Array.from({ length: 120 }, (_, index) => createTask(index));
@@ -87,7 +87,7 @@ describe.for(DATABASES)('on $name', (one) => {
       void scores.push(result instanceof Error ? result.message : result.score);
     const kills = createTestFolder('kills-');
     vi.stubEnv('QUEUE_TEST_KILLS', kills);
-    // As when the command has been killed and started again: the second half is there already.
+    // Enqueue the second half first, so that the next run starts with jobs already in the queue.
     const half = runOnQueue(url)(tasks.slice(60), () => {});
     await sleep(300);
     const all = Promise.all([half, runOnQueue(url)(tasks.slice(0, 60), collect)]);
@@ -105,7 +105,7 @@ describe.for(DATABASES)('on $name', (one) => {
   test('npm run class and npm run class-worker grade together', async () => {
     const { url } = database;
     const top = makeClass({ ada: unchanged });
-    // The worker waits for a database that is not there yet.
+    // The worker must wait for the database to start.
     await database.crash();
     const worker = start('grader/start.mjs', 'class-worker', '--queue', url);
     let errors = '';
@@ -135,14 +135,14 @@ describe.for(DATABASES)('on $name', (one) => {
     expect(await ended).toEqual(process.platform === 'win32' ? [null, 'SIGINT'] : [0, null]);
   });
 
-  test('equal submissions share one grade, whatever letters it has', async () => {
+  test('identical submissions share one job, and results can contain any character', async () => {
     const perform = vi.fn<() => JobResult>(() => SEVEN);
     const tasks = Array.from({ length: 101 }, (_, i) => ({ ...createTask(500), student: `s${i}` }));
     expect(await runWith(tasks, perform)).toEqual(Array(101).fill(7));
     expect(perform).toHaveBeenCalledOnce();
   });
 
-  test('a job that fails is tried again, and is not graded after three tries', async () => {
+  test('a failing job is retried, up to three attempts in total', async () => {
     const failing = (times: number) => (): JobResult => {
       if (times-- > 0) throw new Error('no room\0');
       return SEVEN;
@@ -173,7 +173,7 @@ describe.for(DATABASES)('on $name', (one) => {
       ...pack(value, address),
       ...pack({ ...(value as object), ...change }, address, ''),
     });
-    // What reaches the database differs from what was signed, in one way for each task.
+    // Tamper with the messages, so that each task fails verification in a different way.
     vi.spyOn(wire, 'pack').mockImplementation((value, address) => {
       if (address.kind === 'result') return forge(value, address, { score: 100 });
       const text = (value as ClassTask['job']).files['lab1']?.['client.ts'];
@@ -193,7 +193,7 @@ describe.for(DATABASES)('on $name', (one) => {
   });
 
   test.runIf(canSeeProcesses)(
-    'a database that stays paused or away leaves its jobs not graded',
+    'jobs fail with an error if the database stays frozen or down',
     async () => {
       const say = vi.fn<(sentence: string) => void>();
       const patience = { maxAnswerMs: 500, maxLostMs: 500, say };
@@ -211,7 +211,7 @@ describe.for(DATABASES)('on $name', (one) => {
   );
 });
 
-test('hand-ins come before regrades, and the newest first', () => {
+test('first-time grades come before regrades, and newer submissions before older ones', () => {
   const [older, newer] = [Date.UTC(2027, 1, 1), Date.UTC(2027, 1, 2)];
   const order = [
     { at: newer, isRegrade: false },

@@ -7,7 +7,7 @@ import { makeFolder, runClass, within, zip } from '../../support/class/try-class
 
 const SOLUTION = fs.readFileSync(path.join(ROOT, 'solutions/lab1-rpc/client.ts'), 'utf8');
 
-/** A correct client in UTF-16, under a copy's name, and with a helper in JavaScript. */
+/** A correct client that is UTF-16 encoded, is named like a copy, and has a JavaScript helper. */
 const FILES = {
   'Client (1).ts': Buffer.from(`\uFEFF${SOLUTION}export { FIRST } from './waits';`, 'utf16le'),
   'waits.js': 'export const FIRST = 50;',
@@ -37,7 +37,7 @@ function grade(top: string, entry: string) {
   return { status, report };
 }
 
-test('the same files get the same score in a class, and after --entry in any form', async () => {
+test('npm run class and every form of --entry give the same files the same score', async () => {
   const top = makeFolder({
     ...within('in/ada/my/work', FILES),
     'in/bert.zip': zip(within('bert/lab1-rpc', FILES)),
@@ -49,7 +49,7 @@ test('the same files get the same score in a class, and after --entry in any for
     expect(grade(top, entry), entry).toMatchObject({ status: 0, report: { score: 3, remarks } });
 });
 
-test('wrong files leave a report that says why, but a mistyped path leaves none', () => {
+test('an invalid submission produces an error report, but a mistyped path produces none', () => {
   const top = makeFolder({ 'ada/essay.txt': 'It was late.' });
   expect(grade(top, 'ada')).toMatchObject({
     status: 2,

@@ -1,4 +1,4 @@
-/** Draws classes whose names and logins are as alike as possible, on each platform. */
+/** Tests matching on each platform, using random classes with very similar names and logins. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
@@ -23,23 +23,23 @@ const Drawn = fc.record({
   first: fc.constantFrom(...WORDS),
   last: fc.constantFrom(...WORDS),
   login: fc.constantFrom(...LOGINS),
-  /** Three of four are on the roster. */
+  /** About three in four students are on the roster. */
   isListed: fc.nat(3).map((n) => n > 0),
-  /** The days on which this student hands in. */
+  /** The days on which this student submits. */
   days: fc.uniqueArray(fc.integer({ min: 8, max: 12 }), { maxLength: 2 }),
   isLoose: fc.boolean(),
-  /** A student may give any name to an upload. */
+  /** The upload's file name, which may be another student's login. */
   upload: fc.constantFrom(...LOGINS),
 });
 type Student = Person & { readonly days: readonly number[]; readonly isListed: boolean };
 
 type Platform = {
   readonly roster: keyof typeof ROSTERS;
-  /** What stands before the name of the uploaded file. */
+  /** Returns the prefix that the platform adds to an uploaded file's name. */
   readonly prefix: (one: Person, i: number, day: number) => string;
   /** The platform keeps only the last attempt. */
   readonly keepsOne?: true;
-  /** Its download has an id that its roster has, too. */
+  /** Whether the download's file names contain an ID that is also on the roster. */
   readonly hasId?: true;
 };
 
@@ -80,19 +80,22 @@ const PLATFORMS: Readonly<Record<string, Platform>> = {
   },
 };
 
-/** Each attempt has a score that no other one has. */
+/** Gives each attempt a unique score. */
 const scoreOf = (i: number, day: number): number => 100 * i + day;
 
 const letters = ({ first, last }: Person): string =>
   `${first} ${last}`.normalize('NFD').replaceAll(/\p{M}/gu, '').split(/[- ]/).toSorted().join();
 
-/** No download shows that a stranger is not the one student on the roster with the same name. */
+/**
+ * Without IDs, an unlisted submitter looks exactly like a listed student who has the same name and
+ * submitted nothing.
+ */
 const isUndetectable = (one: Student, all: readonly Student[]): boolean =>
   !one.isListed &&
   all.some((o) => o.isListed && letters(o) === letters(one) && o.days.length === 0);
 
 test.each(Object.entries(PLATFORMS))(
-  'on %s, no grade lands in the row of another, and each file is accounted for',
+  'on %s, no grade goes to the wrong student, and each file is accounted for',
   async (_, { roster, prefix, keepsOne, hasId }) => {
     const isRepository = roster === 'github' || roster === 'classroom50';
     const classes = fc.uniqueArray(Drawn, {

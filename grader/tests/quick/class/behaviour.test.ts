@@ -18,7 +18,7 @@ const send = (node: string, to: string, message: Plain): TraceEvent => ({
   bytes: 1,
 });
 
-/** A conversation in which the two kinds of messages have these names. */
+/** Returns the behavior of a repeated request and reply with the given message kinds. */
 const talk = (ask: string, tell: string, times: number): string[] =>
   readBehaviour(
     Array.from({ length: times }, (_, id) => [
@@ -27,7 +27,7 @@ const talk = (ask: string, tell: string, times: number): string[] =>
     ]).flat(),
   );
 
-test('other names for the same messages change nothing, another order does', () => {
+test('renamed messages still match, but a different message pattern does not', () => {
   const [one, renamed, other] = [talk('call', 'reply', 9), talk('a', 'b', 9), talk('a', 'a', 9)];
   expect(one.slice(0, 3)).toEqual(['c1>s1 0', 's1>c1 1', 'c1>s1 0']);
   const behave = (sent: string[]) => new Map([['1a-first-call', sent]]);
@@ -40,12 +40,12 @@ test('other names for the same messages change nothing, another order does', () 
   expect(comparePair(['ada', behave(one)], ['bert', behave(other)]).same).toEqual([]);
 });
 
-test('a short run is not compared: most programs agree on it', () => {
+test('short runs are not compared, because most programs look alike in them', () => {
   const short = new Map([['1a-first-call', talk('call', 'reply', 2)]]);
   expect(comparePair(['ada', short], ['eve', short]).compared).toBe(0);
 });
 
-test('pairs that have somebody in common are one group', () => {
+test('pairs that share a submission are grouped', () => {
   const pair = (one: string, other: string, same: number): SimilarPair => ({
     one,
     other,
@@ -62,13 +62,13 @@ test('pairs that have somebody in common are one group', () => {
   ]);
 });
 
-test('flags that would change nothing are refused', async () => {
+test('class similar rejects flags that would have no effect', async () => {
   await expect(runCommand('class', ['similar', 'class/', 'lab1', '--seeds', '3'])).rejects.toThrow(
     '--seeds is only for grading: npm run class similar takes --only and --jobs.',
   );
 });
 
-test('of a part, only its own scenarios are run', async () => {
+test("comparing one part runs only that part's scenarios", async () => {
   const observer = await createObserver(parseTarget('lab1b'), {});
   const behaviours = await observer.observeSolution();
   observer.end();

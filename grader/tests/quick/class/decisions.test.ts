@@ -21,7 +21,7 @@ const start = (decisions?: string) =>
     ...(decisions && { 'grades.decisions.csv': decisions }),
   });
 
-test('the command asks, the instructor answers, and later runs keep the answers', async () => {
+test('unmatched submissions go in the decisions file, and the answers are applied', async () => {
   const top = start();
   const first = await runClass(top);
   expect([first.code, first.scores]).toEqual([1, ['', '', '', '', '8', '9']]);
@@ -38,7 +38,7 @@ test('the command asks, the instructor answers, and later runs keep the answers'
   );
 });
 
-test('a folder and a zip of one name keep their own grades', async () => {
+test('two archives with the same base name are graded separately', async () => {
   const decisions = 'submission,students\nada.zip,bo\nada.tar,cy\n';
   const top = makeFolder({
     'in/ada.zip': work(7),
@@ -48,7 +48,7 @@ test('a folder and a zip of one name keep their own grades', async () => {
   expect((await runClass(top)).rows.map(String)).toEqual(['bo,7,', 'cy,8,']);
 });
 
-test('a decision can leave out one of two programs, and one about nothing is named', async () => {
+test('a decision can exclude one of two programs, and an unused decision is reported', async () => {
   const top = makeFolder({
     'in/ada.zip': zip({ [`a/${CLIENT}`]: '1', [`b/${CLIENT}`]: '7' }),
     'grades.decisions.csv': 'submission;students\nada.zip/a;-\nada;ada + bo\nadda;ada\n',
@@ -63,7 +63,7 @@ test.each([
   ['submission,students\nteam,Ilka Brandvold\n', /"Ilka Brandvold" doesn't match exactly one/],
   ['submission,students\nteam,oquen\nteam,tmarsk\n', /Line 3 .* an earlier decision/],
   ['team,oquen\n', /must begin with this line/],
-])('a wrong file stops the grading, and stays as it is: %#', async (text, sentence) => {
+])('an invalid file stops the run, and is left unchanged: %#', async (text, sentence) => {
   const top = start(text);
   await expect(runClass(top)).rejects.toThrow(sentence);
   expect(fs.readFileSync(`${top}/grades.decisions.csv`, 'utf8')).toBe(text);

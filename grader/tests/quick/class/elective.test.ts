@@ -12,11 +12,11 @@ async function listColumns(files: Files, labs: readonly string[] = []): Promise<
   return header.filter((name) => name.startsWith('lab'));
 }
 
-test('the skeletons of an elective add no column', async () => {
+test('an elective with only starter code gets no column', async () => {
   expect(await listColumns(clone)).toEqual(REQUIRED);
 });
 
-test('an elective has a column if it is named, or if somebody has begun it', async () => {
+test('an elective gets a column if it is requested or someone has started it', async () => {
   expect(await listColumns(clone, ['lab1', 'lab6'])).toEqual(['lab1', 'lab6']);
   const files = { ...clone, ...within('b', { 'gossip.ts': '55' }) };
   expect(await listColumns(files)).toEqual([...REQUIRED, 'lab6'].toSorted());
@@ -29,7 +29,7 @@ test('an elective has a column if it is named, or if somebody has begun it', asy
 const STORE = { 'replicated-store.ts': '40 createStore' };
 const RAFT = { 'raft.ts': '80', 'log.ts': '80' };
 
-/** The cells that are not empty, by their columns. */
+/** Grades one submission, and returns its nonempty scores by column name. */
 async function readScores(files: Files, ...labs: string[]): Promise<Record<string, string>> {
   const { read } = await tryClass(undefined, within('a', files), { labs });
   const [header = [], row = []] = read('grades.csv');
@@ -37,7 +37,7 @@ async function readScores(files: Files, ...labs: string[]): Promise<Record<strin
   return Object.fromEntries(cells.filter(([name, cell]) => name.startsWith('lab') && cell !== ''));
 }
 
-test('own files with the names of Lab 7 leave a Raft what it is', async () => {
+test('a Raft with helper files named like Lab 7 files is still graded as Lab 3', async () => {
   const helpers = { 'consensus.ts': '1', 'register.ts': '2' };
   const beside = { 'raft.ts': '80', ...helpers };
   expect(await readScores(beside, 'lab3')).toEqual({ lab3: '80' });
@@ -46,7 +46,7 @@ test('own files with the names of Lab 7 leave a Raft what it is', async () => {
   expect(await readScores({ ...RAFT, ...STORE }, 'lab3')).toEqual({ lab3: '80' });
 });
 
-test('own files with the names of Lab 3 leave a store of Lab 7 what it is', async () => {
+test('a Lab 7 store with helpers named like Lab 3 files is still graded as Lab 7', async () => {
   expect(await readScores({ ...STORE, ...RAFT }, 'lab7')).toEqual({ lab7: '40' });
   expect(await readScores({ 'replicated-store.ts': '5', ...RAFT }, 'lab7')).toEqual({ lab7: '5' });
   const both = { ...within('raft', RAFT), ...within('project', { ...STORE, 'log.ts': '1' }) };

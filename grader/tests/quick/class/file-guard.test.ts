@@ -27,7 +27,7 @@ test.each([
   ['an edit', () => write('new'), () => write('old')],
   ['a deletion', () => fs.rmSync(file), () => write('old')],
   ['a move', () => fs.renameSync(folder, `${folder}2`), () => fs.renameSync(`${folder}2`, folder)],
-])('%s voids the work that it overlaps, even if it is undone', async (_, change, undo) => {
+])('%s during grading is detected, even if it is undone', async (_, change, undo) => {
   const work = async (): Promise<void> => [change, undo].forEach((step) => step());
   await expect(guard.run(work)).rejects.toThrow('changed during grading');
   change();
@@ -40,7 +40,7 @@ test('other files in the folder may change', async () => {
   await expect(guard.run(async () => fs.writeFileSync(`${file}.swp`, ''))).resolves.toBeUndefined();
 });
 
-test('no file of a job is written if one would leave its folder', () => {
+test("no files are written if any path escapes the lab's folder", () => {
   for (const name of ['../../../x.ts', 'a/../../x.ts', '../lab1-rpc2/x.ts', '', file]) {
     const labs = { lab1: { 'client.ts': '', [name]: '' } };
     expect(() => writeLabs(path.join(folder, 'job'), labs)).toThrow("outside its lab's folder");

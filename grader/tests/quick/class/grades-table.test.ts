@@ -17,7 +17,7 @@ const result = (score: number, rule?: string): JobResult => ({
   remarks: [],
 });
 
-test('a table comes back as it was written', () => {
+test('a table survives a CSV round trip', () => {
   const table = [
     ['Zoë', 'a, b', 'say "hi"', 'two\nlines', ''],
     ['5', '', 'x', '', 'y'],
@@ -30,7 +30,7 @@ test('a table comes back as it was written', () => {
   expect(parseCsv('"Joe" Smith, "a, b"')).toEqual([['"Joe" Smith', 'a, b']]);
 });
 
-test('no text becomes a formula in a spreadsheet, and no number a text', () => {
+test('text that resembles a formula is escaped, but numbers are not', () => {
   const odd = ['=1+1', '+x', '-1+2', '@x', '\tx', '=HYPERLINK("http://x")'];
   const cells = parseCsv(formatCsv([odd]))[0] ?? [];
   expect(cells).toEqual(odd.map((text) => `'${text}`));
@@ -39,7 +39,7 @@ test('no text becomes a formula in a spreadsheet, and no number a text', () => {
   expect(formatCsv([[-1, 2.5]])).toBe('\uFEFF-1,2.5\r\n');
 });
 
-test('each student of the roster has one row, in its order, and others follow', async () => {
+test('rows follow the roster order, with unlisted submitters at the end', async () => {
   const runTasks: RunTasks = async (tasks, onEnd) => {
     for (const task of tasks)
       onEnd(task, task.student === 'bert' ? new Error('no memory') : result(7));
@@ -59,7 +59,7 @@ test('each student of the roster has one row, in its order, and others follow', 
   ]);
 });
 
-test('a student whose newest submission is refused keeps the grade, with a remark', async () => {
+test('a student whose newest submission is rejected keeps their grade, with a remark', async () => {
   const top = makeFolder({ 'in/ada.zip': work(7) });
   await runClass(top);
   writeFiles(top, { 'in/ada.zip': 'half' });
@@ -69,7 +69,7 @@ test('a student whose newest submission is refused keeps the grade, with a remar
   expect(said).toContain('The grade is from an earlier submission:\n  ! ada: lab1');
 });
 
-test('a table and a journal of version 1.0.0 are continued under the same names', async () => {
+test('a version 1.0.0 table and journal are updated under the same submission names', async () => {
   const names = ['Ilka Brandvold_5201_assignsubmission_file_', 'quennellosric_4102_90211_lab1'];
   const lines = names.map((student) => ({ student, column: 'lab1', key: '0', result: result(3) }));
   const journal = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
@@ -91,7 +91,7 @@ test('a table and a journal of version 1.0.0 are continued under the same names'
   ]);
 });
 
-test('a grade that the journal has lost stays in the table', async () => {
+test('a grade that is missing from the journal stays in the table', async () => {
   for (const rest of ['{"stud', '']) {
     const top = makeFolder({ 'in/ada.zip': work(7), 'in/bert.zip': work(8) });
     await runClass(top);
@@ -107,7 +107,7 @@ test('a grade that the journal has lost stays in the table', async () => {
   }
 });
 
-test('a journal of a newer format stops the command before it writes anything', async () => {
+test('a journal in a newer format stops the command before it writes anything', async () => {
   const line = { student: 'ada', column: 'lab1', key: '0', result: { ...result(3), bonus: 1 } };
   for (const newer of [JSON.stringify(line), '{"format":2}']) {
     const top = makeFolder({ 'in/ada.zip': work(7), 'grades.jsonl': newer });
@@ -117,7 +117,7 @@ test('a journal of a newer format stops the command before it writes anything', 
   }
 });
 
-test('a table that is locked during the grading costs no grade, and gets a sentence', async () => {
+test('a table that is locked during grading causes an error, but loses no grades', async () => {
   const top = makeFolder({ 'in/ada.zip': work(7), 'in/bert.zip': work(8) });
   const runTasks: RunTasks = async (tasks, onEnd) => {
     const locked = vi.spyOn(fs, 'renameSync').mockImplementation(() => {
@@ -134,7 +134,7 @@ test('a table that is locked during the grading costs no grade, and gets a sente
   expect([scores, said]).toEqual([['5', '5'], expect.stringContaining('0 new grades')]);
 });
 
-test('a difference names the student, the scenario and the rule', () => {
+test('a diff shows the student, the scenario and the rule', () => {
   const line = (student: string, score: number, rule?: string) => ({
     student,
     column: 'lab1',
@@ -149,7 +149,7 @@ test('a difference names the student, the scenario and the rule', () => {
   ]);
 });
 
-test('the kill test sees a lost row, a doubled row and a wrong score', () => {
+test('the kill test detects a lost row, a duplicate row and a wrong score', () => {
   const rows = Array.from({ length: 30 }, (_, i) => [`student, "${i}"`, i + 1, '']);
   const table = (...lines: (string | number)[][]) =>
     readKillTestTable(formatCsv([['student', 'lab1', 'remarks'], ...lines]));

@@ -19,7 +19,7 @@ import { editSource } from '../../../tools/edit-source.ts';
 const SALT = 'wEqKrZtLmPoHsNcVbXyA';
 const THROWER = "export const createClient = () => { throw new Error('<b>no</b>'); };";
 
-/** The text of each file below a folder, and of the runs that are packed into its pages. */
+/** Reads every file under a folder, including the run data embedded in HTML pages. */
 function readAll(folder: string): Record<string, string> {
   const names = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
   const files = names.filter((name) => fs.statSync(path.join(folder, name)).isFile());
@@ -30,7 +30,7 @@ function readAll(folder: string): Record<string, string> {
   );
 }
 
-test('reports come from saved grades, have no salt, and leave with their grade', async () => {
+test('reports use saved results, omit the salt, and move when a grade is reassigned', async () => {
   const top = makeFolder({ 'roster.csv': ROSTERS.plain(), 'in/ibrand/client.ts': THROWER });
   const run = { only: '1a-first-call', seeds: 1, salt: SALT, runTasks: 'really' } as const;
   await runClass(top, run);
@@ -59,7 +59,7 @@ test('reports come from saved grades, have no salt, and leave with their grade',
   expect(fs.readdirSync(reports).filter((name) => !name.includes('.'))).toEqual(['oquen']);
 });
 
-test('a report has nothing that a suite hides', async () => {
+test('a report omits everything that the suite hides', async () => {
   const top = makeFolder({ 'in/ada/client.ts': THROWER });
   const [suites, reports] = [path.join(top, 'exam'), path.join(top, 'reports')];
   const lab = findLab('lab1');
@@ -99,7 +99,7 @@ test.each([
   expect(fs.readFileSync(`${top}/reports/index.html`, 'utf8')).toContain('1 submitted late.');
 });
 
-test('the page counts scores and rules by student, and shows names as text', async () => {
+test('the overview counts students per score and per rule, and escapes names', async () => {
   const people = [...PEOPLE, { first: '<img src=x>', last: 'Li', login: '../li' }];
   const files = { 'ibrand.zip': work(100), 'oquen.zip': work(95), 'tmarsk.zip': work(90) };
   const top = makeFolder({ 'roster.csv': ROSTERS.plain(people), ...within('in', files) });
@@ -119,7 +119,7 @@ test('the page counts scores and rules by student, and shows names as text', asy
   expect(text).toMatch(/at-most-once [^.]+\. 2 /);
 });
 
-test("a folder with the instructor's own files gets no reports", async () => {
+test('--reports rejects a folder with unrelated files, and --due rejects a bad date', async () => {
   const top = makeFolder({ 'in/ada.zip': work(7), 'site/index.html': 'mine' });
   await expect(runClass(top, { reports: `${top}/site` })).rejects.toThrow('Pass a new folder');
   await expect(runClass(top, { reports: `${top}/r`, due: 'Friday' })).rejects.toThrow(

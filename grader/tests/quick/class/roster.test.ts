@@ -24,7 +24,7 @@ const ROWS = [
 
 const CELLS = [['Name', 'Login'], ...ROWS.map((row) => row.slice(0, 2))];
 
-/** The least that a spreadsheet accepts as an xlsx. */
+/** Builds a minimal xlsx file. */
 function writeWorkbook(
   rows: readonly (readonly (string | number)[])[],
   without?: RegExp,
@@ -60,16 +60,16 @@ test.each([
   ['the line that tells Excel the separator', `sep=;\r\n${LIST}`],
   ['Windows-1252', iconv.encode(LIST, 'windows-1252')],
   ['UTF-16', Buffer.from(`\uFEFF${LIST.replaceAll(';', '\t')}`, 'utf16le')],
-  ['UTF-16 without a mark', Buffer.from(LIST, 'utf16le').swap16()],
-  ['the format xlsx', writeWorkbook(CELLS)],
-  ['an xlsx without addresses', writeWorkbook(CELLS, / r="\w+"/g)],
-  ['an xlsx with some addresses', writeWorkbook(CELLS, / r="(B\d|A2|3)"/g)],
-])('a list with %s is read', async (_, content) => {
+  ['UTF-16 without a BOM', Buffer.from(LIST, 'utf16le').swap16()],
+  ['xlsx format', writeWorkbook(CELLS)],
+  ['no xlsx cell addresses', writeWorkbook(CELLS, / r="\w+"/g)],
+  ['only some xlsx cell addresses', writeWorkbook(CELLS, / r="(B\d|A2|3)"/g)],
+])('a roster with %s is read', async (_, content) => {
   const { read } = await tryClass(content, ADA);
   expect(read('grades.csv')).toEqual([['Name', 'Login', 'lab1', 'remarks'], ...ROWS]);
 });
 
-test('an encoding that was guessed is said, and another one can be named', async () => {
+test('a guessed encoding is reported, and --encoding overrides it', async () => {
   const czech = iconv.encode('Name,Login\nJiří Dvořák,ada\n', 'windows-1250');
   expect((await tryClass(czech, ADA)).said).toContain(
     'read as Windows-1252. If "Jiøí" looks wrong',
@@ -84,12 +84,12 @@ test('an encoding that was guessed is said, and another one can be named', async
 test.each([
   ['windows-1251', 'Имя,Фамилия,Login\nАнна,Иванова,ada\nСергей,Петров,sp\nОльга,Смирнова,os\n'],
   ['Shift_JIS', '名,姓,Login\nさくら,たなか,ada\nひろし,すずき,hs\n太郎,山田,ty\n'],
-])('a list in %s is recognized', async (encoding, text) => {
+])('a roster in %s is recognized', async (encoding, text) => {
   const { rows } = await tryClass(iconv.encode(text, encoding), ADA);
   expect(rows[0]?.slice(0, 3).join()).toBe(text.split('\n')[1]);
 });
 
-test('notes beside one student cost no row and no cell', async () => {
+test('extra cells in one row are preserved, and no row is lost', async () => {
   const { rows } = await tryClass(
     'Name,Login,,\nJo,jm,,\nBo,bo,ill,until,Friday\nAda,ada,,\n',
     ADA,
@@ -105,12 +105,12 @@ test.each([
   ['another class', 'Name,Login\nZed,zed\n', 'Its columns are "Name", "Login". They must'],
   ['no header', 'Lovelace,ada\nBert,bert\n', 'Its first line is "Lovelace", "ada".'],
   ['no students', 'Name,Login\n', 'lists no students'],
-  ['half an xlsx', 'PK\u0003\u0004', 'save it as CSV or xlsx'],
+  ['truncated xlsx data', 'PK\u0003\u0004', 'save it as CSV or xlsx'],
   ['an old Excel file', Buffer.from('d0cf11e0a1b11ae1', 'hex'), "Excel's old format"],
   ['too many lines', `Login\n${'ada\n'.repeat(20_000)}`, 'more than 20,000 lines'],
   ['a far cell', zip({ 'a.xml': '<c r="XFD1048576"><v>1</v></c>' }), 'more than 5,000,000 cells'],
   ['too many bytes', Buffer.alloc(20_000_001), 'the limit is 20,000,000'],
-])('a list with %s stops the grading', async (_, content, sentence) => {
+])('a roster with %s stops the run', async (_, content, sentence) => {
   await expect(tryClass(content, ADA)).rejects.toThrow(sentence);
 });
 
@@ -131,7 +131,7 @@ describe('--column', () => {
     ['blackboard', 'Lab 1', '"Needs Grading"', '"7"', undefined],
     ['brightspace', 'Lab 1', 'Ilka,,#', 'Ilka,7,#', 20],
   ] as const)(
-    'in the table of %s, only the one cell changes',
+    'in a %s export, only the graded cell changes',
     async (name, column, old, score, most) => {
       const encode = name === 'blackboard' ? utf16 : (text: string) => Buffer.from(text);
       const { bytes, said } = await fill(encode(ROSTERS[name]()), ILKA, column);
@@ -142,7 +142,7 @@ describe('--column', () => {
     },
   );
 
-  test('titles, odd bytes and line ends stay, and only a formula gets an apostrophe', async () => {
+  test('titles, unusual bytes and line endings are kept, and formulas are escaped', async () => {
     const text = (score: string, mark: string) =>
       Buffer.from(
         `Spring\n\nLogin;A;B;Lab\n\x81\x8A;-2,5;-;4\nibrand;${mark}=1+1;"${mark}@x"${score}`,
@@ -151,7 +151,7 @@ describe('--column', () => {
     expect((await fill(text('', ''), ILKA, 'Lab')).bytes).toEqual(text(';7', "'"));
   });
 
-  test('remarks and strangers go into a second file, and a changed score is said', async () => {
+  test('remarks and unlisted submitters get a second file, and changes are printed', async () => {
     const files = { ...ILKA, 'oquen.zip': 'half', 'zed.zip': work(9) };
     const run = { column: 'Lab', overwrite: true } as const;
     const { rows, read, said } = await tryClass('Login,Lab\nibrand,5\noquen,4\n', files, run);
@@ -163,7 +163,7 @@ describe('--column', () => {
     expect(said).toContain('The score in "Lab" changed for 1 student:\n  ibrand: 5 → 7');
   });
 
-  test('an xlsx comes back as CSV', async () => {
+  test('an xlsx roster is written back as CSV', async () => {
     const book = writeWorkbook([
       ['ID', 'Lab', 'Quiz'],
       [4101, '', 0.1 + 0.2],
@@ -177,19 +177,19 @@ describe('--column', () => {
     ['8810', 'Did you mean "Lab 10 (8810)"?'],
     ['SIS Login', 'identifies students'],
     ['Current', 'Canvas computes "Current Score" itself'],
-  ])('%s is refused', async (column, sentence) => {
+  ])('%s is rejected', async (column, sentence) => {
     await expect(tryClass(ROSTERS.canvas(), ILKA, { column })).rejects.toThrow(sentence);
   });
 
   test.each(['Lab 10 (8810)', 'Lab 1b', 'Lab 1.5', 'Lab 1-2'])(
-    '"Lab 1" is not %s',
+    '"Lab 1" does not match %s',
     async (name) => {
       const filling = tryClass(`Login,${name}\nibrand,\n`, ILKA, { column: 'Lab 1' });
       await expect(filling).rejects.toThrow(`Did you mean "${name}"?`);
     },
   );
 
-  test('it needs a roster and one lab, and overwrites no file of the instructor', async () => {
+  test('requires a roster and a single lab, and never overwrites unrelated files', async () => {
     const column = 'Lab 10';
     expect(() => readArgs('class', ['in', '--column', column])).toThrow('Add --roster');
     await expect(tryClass(ROSTERS.canvas(), ILKA, { column, labs: [] })).rejects.toThrow(
@@ -206,7 +206,7 @@ describe('--column', () => {
   });
 });
 
-test('a cell of an xlsx with an error is named', async () => {
+test('an xlsx cell that contains an error is reported', async () => {
   const roster = writeWorkbook([CELLS[0] ?? [], ['#NAME?', 'ada']]);
   expect((await tryClass(roster, { 'ada.zip': work(7) })).said).toContain('an error in cell A2');
 });

@@ -22,9 +22,9 @@ test('a second run stops and names the first, until the lock is released', async
   expect((await runClass(top)).scores).toEqual(['7']);
 });
 
-test('the lock of a dead process blocks nobody, even if its ID has been reused', async () => {
+test("a dead process's lock is ignored, even if its PID has been reused", async () => {
   const claim = (pid, host) => `grades.lock/${pid}@${encodeURIComponent(host)}@${randomUUID()}`;
-  // These two files are years old.
+  // `makeFolder` backdates these two lock files by years, so they have expired.
   const silent = { [claim(process.pid, os.hostname())]: '', [claim(1, 'container')]: '' };
   const top = makeFolder({ 'in/ada.zip': work(7), ...silent });
   const { pid } = spawnSync(process.execPath, ['--version']);

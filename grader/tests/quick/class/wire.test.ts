@@ -4,7 +4,7 @@ import { pack, SECRET_VARIABLE, unpack } from '../../../class/queue/wire.ts';
 
 const address = { kind: 'job', course: 'c', id: '1' } as const;
 
-test('without a secret, messages are those of 1.4.0', () => {
+test('without a secret, messages have the same format as in 1.4.0', () => {
   expect(pack({}, address, '')).toEqual({ base64: 'e30=' });
   expect(unpack({ base64: 'e30=' }, address, '')).toEqual({});
 });
