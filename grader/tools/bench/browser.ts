@@ -1,4 +1,4 @@
-/** What a first grade in a page costs: bytes to fetch, and processor time against Node's. */
+/** Measures a first grading run in the browser: its download size, and its CPU time versus Node. */
 import fs from 'node:fs';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -14,15 +14,15 @@ import { CourseCopy } from './grades/course-copy.ts';
 export type FetchedSize = { readonly lab: string; readonly gzip: number; readonly brotli: number };
 
 export type BrowserTime = {
-  /** As `npm run grade` names it. */
+  /** The argument to `npm run grade`, such as `lab3b`. */
   readonly target: string;
   readonly seconds: number;
   readonly nodeSeconds: number;
-  /** Every verdict and every digest is Node's. */
+  /** Whether all verdicts and digests match those on Node. */
   readonly isSame: boolean;
 };
 
-/** A lab's editor, all that it names, and its grader. In bytes. */
+/** The compressed size in bytes of a lab's editor page, its assets and its grader bundle. */
 function measureSize(site: SiteFiles, { id }: Lab): FetchedSize {
   const page = `${id}-editor.html`;
   const named = [...String(site.get(page)).matchAll(/<(?:script|link)\b[^>]*"(assets\/[^"?]+)/g)];
@@ -36,10 +36,10 @@ function measureSize(site: SiteFiles, { id }: Lab): FetchedSize {
   return { lab: id, gzip: sum(gzipSync), brotli: sum(brotliCompressSync) };
 }
 
-/** Linux counts processor time in hundredths of a second. */
+/** Linux reports CPU time in hundredths of a second. */
 const TICKS_PER_SECOND = 100;
 
-/** The processor time of all processes in a group, with those that have ended. */
+/** Returns the total CPU time of a process group, including children that have exited. */
 function readGroupSeconds(leader: number): number {
   let ticks = 0;
   for (const pid of fs.readdirSync('/proc').filter(Number)) {
@@ -51,7 +51,7 @@ function readGroupSeconds(leader: number): number {
         .map(Number);
       if (fields[2] === leader) ticks += fields.slice(11, 15).reduce((a, b) => a + b);
     } catch {
-      // The process has ended meanwhile.
+      // The process exited after we listed it.
     }
   }
   return ticks / TICKS_PER_SECOND;
@@ -60,7 +60,7 @@ function readGroupSeconds(leader: number): number {
 const listRuns = (rows: readonly { verdict: string; digests?: string | undefined }[]): string =>
   rows.map(({ verdict, digests }) => `${verdict} ${digests}`).join('\n');
 
-/** All of the first lab, and of each other one its second part, to keep the bench short. */
+/** Times all of Lab 1, but only the second part of the other labs, to keep the benchmark short. */
 async function* measureTimes(chromium: string, site: SiteFiles): AsyncGenerator<BrowserTime> {
   const scripts = [...site].filter(([file]) => file.startsWith('assets/grader-'));
   const page = await openGradingPage(
@@ -72,7 +72,7 @@ async function* measureTimes(chromium: string, site: SiteFiles): AsyncGenerator<
     for (const lab of LABS) {
       const part = lab === LABS[0] ? undefined : lab.parts[1]?.id;
       const target = lab.id + (part?.toLowerCase() ?? '');
-      // The first grade after an update bundles the grader, as the build of a site has done.
+      // Warm the bundle cache on Node, since the browser's grader is prebuilt too.
       await course.grade([lab.parts[0]?.scenarios[0] ?? '', '--solution', '--seeds', '1']);
       const onNode = await course.grade([target, '--solution', '--json']);
       const before = readGroupSeconds(page.pid);
@@ -88,7 +88,7 @@ async function* measureTimes(chromium: string, site: SiteFiles): AsyncGenerator<
   }
 }
 
-/** @returns the times, or why they cannot be measured */
+/** If timing isn't possible on this machine, `times` is a string that explains why. */
 export async function benchBrowser(): Promise<{
   readonly sizes: readonly FetchedSize[];
   readonly times: AsyncGenerator<BrowserTime> | string;

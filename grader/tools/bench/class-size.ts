@@ -1,4 +1,4 @@
-/** What a class costs besides its grading, for 300 students and for 3,000. */
+/** Measures the overhead of the `class` command, excluding grading, for 300 and 3,000 students. */
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -9,7 +9,7 @@ import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import { ROOT, solutionFolder } from '../../engine/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 
-/** What starting Node and loading the course takes is not in it. */
+/** Excludes starting Node and loading the course. */
 type ClassCost = {
   readonly graded: number;
   readonly seconds: number;
@@ -17,7 +17,7 @@ type ClassCost = {
 };
 
 const SIZES = [300, 3000] as const;
-/** Ten times the students cost at most so many times the processor time, and the memory. */
+/** The limit on how much CPU time and memory may grow with ten times as many students. */
 const MAX_RATIO = 12;
 
 const SYLLABLES = ['an', 'ka', 'li', 'mar', 'os', 'ra', 'sen', 'to', 'vik', 'zo'];
@@ -29,7 +29,7 @@ function createName(index: number): { first: string; last: string } {
   return { first: `E${spell(index % 50)}`, last: `B${spell(Math.floor(index / 50))}` };
 }
 
-/** A gradebook, and one zip with a zip for each student, as Brightspace hands them over. */
+/** Writes a roster and a Brightspace-style download: a zip that contains one zip per student. */
 function writeClass(top: string, students: number): void {
   const lab = findLab('lab1');
   const sources = listLabFiles(lab).written.map(
@@ -48,7 +48,7 @@ function writeClass(top: string, students: number): void {
   fs.writeFileSync(path.join(top, 'roster.csv'), header + rows.join(''));
 }
 
-/** In a process of its own, so that its memory is not that of another measurement. */
+/** Uses a new process, so that earlier measurements don't affect its memory usage. */
 async function measure(top: string, students: number): Promise<ClassCost> {
   writeClass(top, students);
   const args = ['--import', 'tsx', 'grader/cli/commands/class/class-size-child.ts', top, 'lab1'];

@@ -1,4 +1,4 @@
-/** The limits of the benches. A time is held only against another time of the same run. */
+/** Checks benchmarks against their limits. Time limits are always ratios within a single run. */
 import { benchClass } from '../../class/queue/bench.ts';
 import { solutionEntry, studentEntry } from '../../engine/grade.ts';
 import { readHistoryFolder } from '../../formats/histories/history-file.ts';
@@ -16,33 +16,33 @@ import { benchUploads } from './uploads.ts';
 import { startKernelBench } from './start-kernel.ts';
 import { benchViewer } from './viewer.ts';
 
-/** Without `isFine`, it is a figure that has no limit. */
+/** A line of output. `isFine` is omitted for measurements that have no limit. */
 export type BenchLine = { readonly text: string; readonly isFine?: boolean };
 export type BenchLines = AsyncGenerator<BenchLine>;
 
-/** A full event costs at most so many bare ones. */
+/** The limit on the cost of a simulated event, relative to a bare heap push and pop. */
 const MAX_HEAP_RATIO = 6;
-/** The last thousand seeds of a host take at most so much of the memory of the first. */
+/** The limit on a host's memory after all seeds, relative to after the first 1,000. */
 const MAX_MEMORY_GROWTH = 1.1;
-/** On no history does the checker take so many times the time of a plain search. */
+/** The limit on the checker's time for any one history, relative to the baseline search. */
 const MAX_SEARCH_RATIO = 1.2;
-/** Checking a history takes at most so many times as long as copying it through JSON. */
+/** The limit on the time to check a history, relative to a JSON round trip. */
 const MAX_CHECK_RATIO = 2;
-/** A run opens in at most so many times the time that a page needs to read its events. */
+/** The limit on the time to open a run, relative to a page that only parses its events. */
 const MAX_OPEN_RATIO = 2;
-/** A step to the next event takes at most this share of that time. */
+/** The limit on the time to step between events, relative to the same parse-only page. */
 const MAX_STEP_RATIO = 0.04;
 const MAX_RUN_PAGE_KB = 1000;
-/** The site is built in at most so many times the time of plain HTML from its Markdown. */
+/** The limit on the site's build time, relative to just rendering the Markdown. */
 const MAX_SITE_RATIO = 5;
-/** The game fetches at most so much more than a note with Raft's figures. */
+/** How much more the game may download than a note with Raft figures. */
 const MAX_GAME_EXTRA_KB = 30;
-/** Group commit makes real servers at least so many times as fast. */
+/** The minimum speedup from group commit on real servers. */
 const MIN_GROUP_COMMIT_RATIO = 1.2;
 
-/** Until its first grade, an editor fetches less than so many KB: Lab 1 of 1.1.0, and a tenth. */
+/** The editor's download limit through its first grading run: Lab 1's size in 1.1.0, plus 10%. */
 const MAX_EDITOR_KB = 522;
-/** A grade in a page takes at most so many times the processor time of Node. */
+/** The limit on the CPU time to grade in the browser, relative to Node. */
 const MAX_BROWSER_RATIO = 2;
 
 /** The limit on a class's CPU time with `--jobs 8`, relative to `--jobs 1`. */
@@ -59,7 +59,7 @@ function judgeRatio(what: string, ms: number, baseMs: number, limit: number): Be
   return { text, isFine: ms <= limit * baseMs };
 }
 
-/** The time of an event on the full path, against that of a bare heap, in one run. */
+/** Compares the cost of a fully simulated event with that of the event heap alone. */
 export async function* judgeKernel(): BenchLines {
   const { fullNs, heapNs, eventsPerSecond, virtualPerSecond, bytesPerEvent } =
     await startKernelBench();
@@ -97,7 +97,7 @@ export async function* judgeGrades(): BenchLines {
     }
 }
 
-/** The grades that students wait for, each against a first passing grade of the same lab. */
+/** Compares typical grading runs with an uncached run of the reference solution. */
 export async function* judgeRatios(names: readonly string[]): BenchLines {
   if (process.platform === 'win32') {
     yield { text: 'not measured: it takes a POSIX shell to time all processes of a grade' };
@@ -119,7 +119,9 @@ export async function* judgeMemory(seeds: number): BenchLines {
   }
 }
 
-/** The checker of histories, and against a plain search if a folder of histories is given. */
+/**
+ * Times the linearizability checker. Given a folder of histories, also times a baseline on them.
+ */
 export async function* judgeLinearizability(folder: string | undefined): BenchLines {
   for (const { name, ms, copyMs } of await benchHistories())
     yield judgeRatio(`${name}, against a copy`, ms, copyMs, MAX_CHECK_RATIO);
@@ -137,7 +139,7 @@ export async function* judgeLinearizability(folder: string | undefined): BenchLi
     .filter(({ isFine }) => !isFine);
 }
 
-/** How soon a page shows a long run, and goes from one event to the next. */
+/** Checks how quickly the viewer opens a long run and steps through it. */
 export async function* judgeViewer(): BenchLines {
   const measured = await benchViewer();
   if (typeof measured === 'string') yield { text: `not measured: ${measured}` };
@@ -155,7 +157,7 @@ export async function* judgeViewer(): BenchLines {
     }
 }
 
-/** What a first grade in an editor of the site costs. */
+/** Checks the download size and CPU time of a first grading run in the browser editor. */
 export async function* judgeEditors(): BenchLines {
   const { sizes, times } = await benchBrowser();
   for (const [i, { lab, gzip, brotli }] of sizes.entries()) {
@@ -182,7 +184,7 @@ export async function* judgeEditors(): BenchLines {
     }
 }
 
-/** What it brings that saves become durable together, on three real servers. */
+/** Checks the speedup from group commit on three real servers. */
 export async function* judgeRealNodes(): BenchLines {
   const { grouped, alone, fsync } = await benchGroupCommit();
   const ratio = grouped / alone;
@@ -224,12 +226,12 @@ export async function* judgeClassJobs(): BenchLines {
   yield { text, isFine: ratio <= MAX_WAITING_RATIO };
 }
 
-/** Ten times the upload must not either, and one that is too large is refused at once. */
+/** Reading an upload must scale linearly, and oversized uploads must be rejected quickly. */
 export async function* judgeUploads(): BenchLines {
   yield* await benchUploads();
 }
 
-/** How many submissions a minute several machines would grade; here they share one. */
+/** Measures the queue's throughput in submissions per minute, with all workers on this machine. */
 export async function* judgeQueue(): BenchLines {
   const measured = await benchClass();
   if (typeof measured === 'string') yield { text: `not measured: ${measured}` };

@@ -16,10 +16,7 @@ export type KernelBench = {
   readonly bytesPerEvent: number;
 };
 
-/**
- * A monitor's work at every event: looks at the message, remembers, compares. It watches Election
- * Safety (Raft, Figure 3).
- */
+/** Adds a typical monitor's cost to each event. It checks Election Safety (Raft, Figure 3). */
 function createMonitor(): (event: TraceEvent) => void {
   const leaders = new Map<number, string>();
   return (event) => {
@@ -63,7 +60,7 @@ async function measureFullPath(code: string, seed: string): Promise<Measurement>
   };
 }
 
-/** The floor: the same heap, as full as a run's, popped and pushed. */
+/** The baseline: nanoseconds per pop and push on an event heap of typical size. */
 function measureBareHeap(count: number): number {
   const heap = new EventHeap();
   const draws = new RandomStream('bench', 'latency', 'heap');
@@ -93,8 +90,9 @@ function measureBareHeap(count: number): number {
 }
 
 /**
- * Run in a process of its own: measures the full path of an event against a bare heap, in turns.
- * @param code the bundled program of the nodes
+ * Alternates between measuring the full simulator and a bare heap. Run it in a separate process,
+ * because it locks the realm and exits.
+ * @param code the bundled program that the nodes run
  */
 export async function benchKernel(code: string): Promise<void> {
   lockRealm();

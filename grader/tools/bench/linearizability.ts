@@ -9,7 +9,7 @@ import { measureTime } from './measure-time.ts';
 export type LinearizabilityBench = {
   readonly name: string;
   readonly ms: number;
-  /** The time to write the same history as JSON, and to read it again. */
+  /** The baseline: the time to serialize the history to JSON and parse it back. */
   readonly copyMs: number;
 };
 
@@ -24,10 +24,10 @@ const createHistory = (key: string, operations: number): StoreOperation[] =>
     key,
   }).toSorted((a, b) => a.call - b.call);
 
-/** A short history is repeated, so that the clock can tell its time. */
+/** Short histories are checked repeatedly, so that the total time is long enough to measure. */
 const MIN_OPERATIONS_TIMED = 20_000;
 
-/** The fastest of many runs: what each needs when nothing else disturbs it. */
+/** Takes the fastest of many rounds, to filter out noise. */
 async function measureWarm(
   name: string,
   history: readonly StoreOperation[],
@@ -43,7 +43,7 @@ async function measureWarm(
   return { name, ms, copyMs };
 }
 
-/** Long histories, and one that a monitor checks at every answer. */
+/** Times two long histories, and a short one like those that monitors check after each call. */
 export async function benchHistories(): Promise<LinearizabilityBench[]> {
   const keys = Array.from({ length: 50 }, (_, i) => createHistory(`k${i}`, 2000));
   return [
@@ -53,7 +53,7 @@ export async function benchHistories(): Promise<LinearizabilityBench[]> {
   ];
 }
 
-/** A plain search takes each key by itself, as ours does. */
+/** For a fair comparison, the baseline also checks each key separately. */
 function searchAllKeys(history: readonly StoreOperation[]): boolean {
   const keys = new Map<string, StoreOperation[]>();
   for (const one of history) {
@@ -66,7 +66,7 @@ function searchAllKeys(history: readonly StoreOperation[]): boolean {
 
 export type Comparison = { readonly name: string; readonly ours: number; readonly plain: number };
 
-/** Both checkers in turn, so that whatever else the machine does disturbs both. */
+/** Alternates between the two checkers, so that background load affects both equally. */
 export async function compareWithPlainSearch(
   histories: readonly SavedHistory[],
 ): Promise<Comparison[]> {

@@ -1,4 +1,4 @@
-/** Milliseconds of processor time, which other programs disturb less than they do the clock. */
+/** Returns CPU time in ms, which is less sensitive to background load than wall-clock time. */
 export async function measureTime(run: () => unknown): Promise<number> {
   const started = process.cpuUsage();
   await run();

@@ -3,10 +3,10 @@ import { openLabPool, solutionEntry } from '../../engine/grade.ts';
 import { openSubmission } from '../../engine/programs/submission.ts';
 import type { Lab } from '../../labs/index.ts';
 
-/** The bytes of a host after each thousand seeds of a scenario. */
+/** A host's memory usage in bytes after every 1,000 seeds of scenario `id`. */
 export type MemoryBench = { readonly id: string; readonly memory: readonly number[] };
 
-/** Memory of one host over many seeds of the swarm that makes the most events. */
+/** Tracks one host's memory over many seeds of the swarm that generates the most events. */
 export async function benchMemory(lab: Lab, seeds: number): Promise<MemoryBench> {
   const { workers, suite } = await openLabPool(lab, 1);
   try {

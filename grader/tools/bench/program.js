@@ -1,7 +1,7 @@
-// The program of the kernel's bench: the elections of Raft, as a student may write them. Five nodes
-// look at their election timers every 10 ms; the leader sends heartbeats, of which every fifth
-// carries an entry. It has no class: each life would evaluate it anew, and the engine would see as
-// many kinds of objects as there are lives; the bench is to measure the kernel.
+// The workload for the kernel benchmark: Raft elections, as a student might write them. Five nodes
+// poll their election timers every 10 ms, and every fifth heartbeat carries an entry. We avoid
+// classes because each incarnation of a node would redefine them, and the resulting variety of
+// object shapes would slow V8 down and distort the kernel's measurement.
 const TICK = 10;
 const HEARTBEAT = 50;
 

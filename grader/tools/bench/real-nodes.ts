@@ -17,7 +17,7 @@ import { editSource } from '../edit-source.ts';
 const WRITES = 1000;
 const WRITERS = 64;
 const ROUNDS = 3;
-/** ms of each fsync, besides what this disk takes: some answer before anything is durable. */
+/** Extra latency per fsync, in ms, because some disks acknowledge before the data is durable. */
 export const DISK_LATENCY = 5;
 
 const GROUP_COMMIT = 'this.#committing ??= this.#commitAll();';
@@ -28,7 +28,7 @@ const OWN_FSYNC = `
     fs.fdatasyncSync(this.#file);
     this.#options.onDurable(this.saves);`;
 
-/** Builds nodes that stand still in each save until it is durable. */
+/** Disables group commit: each save blocks the node until its own fsync completes. */
 export const fsyncInEachSave: Plugin = {
   name: 'an fsync in each save',
   setup({ onLoad }) {
@@ -39,7 +39,7 @@ export const fsyncInEachSave: Plugin = {
   },
 };
 
-/** Acknowledged writes a second, of the solution of Lab 3 on three real servers. */
+/** Measures acknowledged writes per second for the Lab 3 solution on three real servers. */
 async function measureWrites(plugins: readonly Plugin[]): Promise<number> {
   const lab = findLab('lab3');
   const { crashTest: load } = await loadClusterLab(lab);
@@ -65,13 +65,13 @@ async function measureWrites(plugins: readonly Plugin[]): Promise<number> {
     const client = load.createClient({
       invoke: (node, method, ...args) => cluster.invoke(node, method, ...args),
       async sleep(ms) {
-        // Otherwise the client would ask dead servers for ever.
+        // Otherwise the client would retry dead servers forever.
         if (failure !== undefined) throw new Error(`Nothing was measured: ${failure}`);
         await wait(ms);
       },
     });
     let next = 0;
-    // The first one waits for a leader.
+    // The first write isn't timed, because it has to wait for an election.
     await client.write(next++, 0);
     const started = performance.now();
     const workers = Array.from({ length: WRITERS }, async (_, worker) => {
@@ -86,10 +86,10 @@ async function measureWrites(plugins: readonly Plugin[]): Promise<number> {
 }
 
 export type GroupCommitBench = {
-  /** Writes a second. */
+  /** Writes per second with group commit. `alone` is the rate without it. */
   readonly grouped: number;
   readonly alone: number;
-  /** Milliseconds of one fsync, when nothing else waits for it. */
+  /** The median duration of an uncontended fsync, in ms. */
   readonly fsync: number;
 };
 
@@ -107,7 +107,7 @@ function measureFsync(): number {
   return median(times);
 }
 
-/** Both in turn, so that whatever else the machine does disturbs both. */
+/** Alternates between the two modes, so that background load affects both equally. */
 export async function benchGroupCommit(): Promise<GroupCommitBench> {
   const grouped: number[] = [];
   const alone: number[] = [];

@@ -11,7 +11,7 @@ import { measureTime } from './measure-time.ts';
 
 export type SiteBench = { readonly files: number; readonly ms: number; readonly plainMs: number };
 
-/** All pages, as `npm run notes` builds them, against plain HTML of all Markdown of the course. */
+/** Times the site build of `npm run notes`, and a baseline that only renders the Markdown. */
 export async function benchSite(): Promise<SiteBench> {
   const tree = readTree(ROOT);
   const texts = tree.files.filter((file) => file.endsWith('.md')).map(tree.read);
@@ -21,10 +21,10 @@ export async function benchSite(): Promise<SiteBench> {
   return { files, ms, plainMs };
 }
 
-/** Of the notes on Raft's elections, log and safety, this is the lightest. */
+/** The smallest download among the notes on Raft's elections, log and safety. */
 const RAFT_NOTE = '13-raft-safety.html';
 
-/** What the game fetches for all its levels, and a note whose runs nobody changes. With gzip. */
+/** Returns the gzipped download sizes of the whole game, and of a note with its default runs. */
 export async function weighGame(): Promise<{ readonly game: number; readonly note: number }> {
   const site = new Map([
     ...(await buildSite({ isServed: false })),

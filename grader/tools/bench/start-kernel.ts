@@ -6,7 +6,7 @@ import { bundlePrograms } from '../../engine/loader/host-bundle.ts';
 import { ROOT } from '../../engine/paths.ts';
 import type { KernelBench } from './kernel.ts';
 
-/** Measures the simulator in a process of its own, bundled as a host is. */
+/** Runs the kernel benchmark in a child process, bundled the same way as a host. */
 export async function startKernelBench(): Promise<KernelBench> {
   const { code } = await bundleSubmission(path.join(ROOT, 'grader/tools/bench/program.js'));
   const entry = JSON.stringify(

@@ -1,8 +1,8 @@
-/** Reads a download with one submission, and prints what that has cost. */
+/** Reads a download that contains one submission, and prints the CPU time and memory used. */
 import { readDownload } from '../../class/download/read-hand-ins.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 
-/** What starting Node and loading the course takes is not in it. */
+/** Excludes starting Node and loading the course. */
 export type UploadCost = {
   readonly hasProgram: boolean;
   readonly seconds: number;

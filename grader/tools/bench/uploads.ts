@@ -1,4 +1,4 @@
-/** What reading one upload costs: at two sizes within its budget, and far beyond it. */
+/** Measures the cost of reading an upload: at two allowed sizes, and far over the limits. */
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -10,9 +10,9 @@ import { packTar } from 'modern-tar';
 import { ROOT } from '../../engine/paths.ts';
 import type { UploadCost } from './uploads-child.ts';
 
-/** Ten times the input costs at most so many times the processor time, and the memory. */
+/** The limit on how much CPU time and memory may grow with ten times the input. */
 const MAX_RATIO = 12;
-/** A refusal costs at most so many times the reading of 60,000 files, a third of the budget. */
+/** The time limit for a rejection, relative to reading 60,000 files (a third of the budget). */
 const MAX_REFUSAL_RATIO = 4;
 const BASELINE = 'files in a zip';
 
@@ -29,13 +29,13 @@ const createFiles = (
   content: Uint8Array = NOTHING,
 ): Files => Object.fromEntries(Array.from({ length: count }, (_, i) => [name(i), content]));
 
-/** The blocks of one file in a tar. */
+/** Returns a single tar entry, without the end-of-archive marker. */
 async function createTarFile(name: string, size: number): Promise<Buffer> {
   const tar = await packTar([{ header: { name, size }, body: Buffer.alloc(size, ' ') }]);
   return Buffer.from(tar.subarray(0, -1024));
 }
 
-/** A program, and so many times the same file. */
+/** Creates a tar.gz with a program and `count` copies of a file of `size` bytes. */
 async function createTar(count: number, size: number): Promise<Buffer> {
   const [program, file] = [await createTarFile('client.ts', 1), await createTarFile('a/b', size)];
   const perMember = Math.min(count, Math.ceil(1e6 / file.length));
@@ -49,7 +49,7 @@ function createImports(times: number): Files {
   return { 'client.ts': Buffer.from(mentions), ...createFiles(2000 * times, (i) => `d/f${i}.txt`) };
 }
 
-/** Each makes the files of one student's folder, at 1 or 10 times a size. */
+/** Generators for a student's upload. `times` is the scale factor, 1 or 10. */
 const SHAPES: Readonly<Record<string, (times: number) => Files | Promise<Files>>> = {
   'imports in a zip': (times) => ({ 'a.zip': zip(createImports(times)) }),
   'imports in a folder': createImports,
@@ -81,7 +81,7 @@ const BOMBS: Readonly<Record<string, () => Files | Promise<Files>>> = {
   },
 };
 
-/** In a process of its own, so that its memory is not that of another measurement. */
+/** Uses a new process, so that earlier measurements don't affect its memory usage. */
 async function measure(files: Files, isRefused: boolean): Promise<UploadCost> {
   const top = fs.mkdtempSync(path.join(os.tmpdir(), 'uploads-'));
   try {

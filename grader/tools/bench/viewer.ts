@@ -16,12 +16,12 @@ import { createRunPage } from '../../viewer/file/run-page-file.ts';
 const EVENT_COUNT = 100_000;
 const STEPS = 50;
 
-/** Milliseconds of the page's processor time, and its size. */
+/** A page's CPU times and file size. */
 export type ViewerBench = {
   readonly lab: string;
   readonly openMs: number;
   readonly stepMs: number;
-  /** The time to open a page that only reads the same events from JSON. */
+  /** The baseline: the time to open a page that only parses the same events from JSON. */
   readonly plainMs: number;
   readonly bytes: number;
 };
@@ -35,7 +35,7 @@ const LONG = {
   limits: { events: 10 * EVENT_COUNT, time: 300_000 },
 } as const;
 
-/** A cluster of five that is asked for something all the time, and loses a server now and then. */
+/** Five Raft servers under constant load, with periodic crashes. */
 const raftScenario = defineScenario({
   ...LONG,
   steps: ['D3'],
@@ -53,7 +53,7 @@ const raftScenario = defineScenario({
   },
 });
 
-/** A store that executes thousands of requests, and forgets none of them. */
+/** A key-value store whose state accumulates over thousands of requests. */
 const storeScenario = defineStoreScenario({
   ...LONG,
   steps: ['C3'],
@@ -64,7 +64,7 @@ const storeScenario = defineStoreScenario({
   },
 });
 
-/** Three groups that hand their shards on while three clients write. */
+/** Shards migrate among three groups while three clients write. */
 const shardScenario = defineShardScenario({
   ...LONG,
   steps: ['C2'],
@@ -96,7 +96,7 @@ const createPlainPage = (events: readonly TraceEvent[]): string =>
   `<script type="application/json">${JSON.stringify(events).replaceAll('<', '\\u003c')}</script>` +
   '<script>JSON.parse(document.scripts[0].textContent)</script><p data-ready>Ready.</p>';
 
-/** Processor time of the page, in ms: other programs disturb it less than the clock. */
+/** Returns the CPU time in ms to open the page, and per step. Wall-clock time would be noisier. */
 async function measureTimes(browser: Browser, file: string): Promise<readonly [number, number]> {
   const page = await browser.newPage();
   const tools = await page.context().newCDPSession(page);
@@ -115,7 +115,7 @@ async function measureTimes(browser: Browser, file: string): Promise<readonly [n
   return [opened, ((await readTime()) - opened) / STEPS];
 }
 
-/** How the viewer copes with 100,000 events; or why that cannot be measured here. */
+/** Measures the viewer on runs of 100,000 events. Returns an explanation if there is no browser. */
 export async function benchViewer(): Promise<readonly ViewerBench[] | string> {
   const browser = await launchChromium();
   if (typeof browser === 'string') return browser;

@@ -1,6 +1,7 @@
 /**
- * A page with nothing but the grader, in a browser without a debugger: one would stop at every
- * rejection, and so at every event. The page asks a server on loopback what to do next.
+ * Runs the grader in an otherwise empty browser page. We don't attach a debugger, because it would
+ * pause at every promise rejection, and therefore at every event. Instead, the page long-polls a
+ * loopback server for jobs.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,14 +18,14 @@ import { ROOT } from '../../engine/paths.ts';
 import type { PageEvent, PageRequest, PageResult } from '../../site/editor/grading/page-grade.ts';
 
 export type WatchedGrade = PageResult & {
-  /** The types of the events, each once. */
+  /** The distinct event types that the grader emitted. */
   readonly events: readonly PageEvent['type'][];
 };
 
 export type GradingPage = {
-  /** The browser's process, which leads the group of all its others. */
+  /** The browser's process ID, which is also its process group ID. */
   readonly pid: number;
-  /** @param stopAt the grade is stopped at the first event of this type */
+  /** @param stopAt aborts grading at the first event of this type */
   grade(lab: string, request: PageRequest, stopAt?: PageEvent['type']): Promise<WatchedGrade>;
   close(): Promise<void>;
 };
@@ -66,13 +67,13 @@ async function writePage(folder: string, server: string): Promise<void> {
 function listFlags(executable: string, profile: string): string[] {
   if (executable.includes('firefox')) return ['--no-remote', '--profile', profile];
   const quiet = ['--disable-background-networking', '--disable-component-update', '--no-first-run'];
-  // It opens only a page that was written here, and may run as root in a container.
+  // Chromium's sandbox doesn't work as root in a container, and we open only our own page.
   return ['--no-sandbox', '--disable-gpu', ...quiet, `--user-data-dir=${profile}`];
 }
 
 type Answer = { readonly result?: WatchedGrade; readonly error?: string };
 
-/** Serves the page's files, and hands it one job after the other. */
+/** Serves the page's files, and sends it one job at a time. */
 class JobServer {
   readonly server = http.createServer((request, response) => void this.#serve(request, response));
   readonly #folder: string;
@@ -100,7 +101,7 @@ class JobServer {
   }
 }
 
-/** @param files the grader's scripts, by their paths in a site */
+/** @param files the grader's scripts, keyed by their paths in the site */
 export async function openGradingPage(
   executable: string,
   files: ReadonlyMap<string, string>,

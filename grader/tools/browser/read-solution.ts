@@ -4,7 +4,7 @@ import { solutionFolder } from '../../engine/paths.ts';
 import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** The solution as a student's files in a page. */
+/** Reads a lab's solution as if a student had written it, keyed by paths under `labs/`. */
 export function readSolution(lab: Lab): Readonly<Record<string, string>> {
   const folder = solutionFolder(lab);
   const isWritten = (name: string) =>

@@ -11,7 +11,7 @@ const STALE =
 const NOT_DRAWN = 'has no source in grader/tools/figures/. Draw it there, or delete the file.';
 const NO_ALTERNATIVE = 'has an image without a text alternative. Say in the [ ] what it shows.';
 
-/** The lines of the paragraphs that have an image of which a screen reader could say nothing. */
+/** Returns the line numbers of paragraphs that contain an image without alt text. */
 const findSilentImages = ({ tokens }: MarkdownPage): number[] =>
   tokens.flatMap(({ children, map }) =>
     children?.some(({ type, content }) => type === 'image' && content.trim() === '')
@@ -19,7 +19,7 @@ const findSilentImages = ({ tokens }: MarkdownPage): number[] =>
       : [],
   );
 
-/** The files of the figures are up to date, and every image has a text alternative. */
+/** Checks that the generated figures are up to date, and that every image has alt text. */
 export function checkFigures(
   tree: FileTree,
   pages: MarkdownPages,

@@ -6,7 +6,7 @@ import type { FileTree } from './tree.ts';
 const FORMER_NAMES = ['grader/labs/former-names/', 'labs/harness/former-names.ts'];
 const definesFormerNames = (file: string): boolean =>
   FORMER_NAMES.some((one) => file.startsWith(one));
-/** A file that students import by its path has its former names at its end, below this line. */
+/** Files that students import by path define their deprecated aliases at the end, after this. */
 const HEADING = '// Former names,';
 const ADVICE =
   'is a former name, kept for code of earlier releases. ' +
@@ -14,7 +14,7 @@ const ADVICE =
 
 const lineAt = (text: string, index: number): number => text.slice(0, index).split('\n').length;
 
-/** The compiler knows each use of what is marked `@deprecated`, also of a method or a field. */
+/** Asks the compiler for all uses of our `@deprecated` names, including methods and fields. */
 export async function findFormerNamesInCode(
   root: string,
   tree: FileTree,
@@ -43,10 +43,10 @@ const STORY_TABLE = /^const (?:\w+_STORY|NEMESIS|WORLD) = \{[^}]*\}/gm;
 const MEMBER = /@deprecated \*\/ (\w+): '/g;
 const EXPORT =
   /@deprecated\s*\*\/\s*(?:(?:type )?\w+ as |export (?:async )?(?:const|function|type) )(\w+)/g;
-/** Stories of later labs have these names as their own. */
+/** These names are deprecated in one story class, but are regular members in later labs. */
 const MEMBERS_IN_USE = new Set(['add', 'append', 'settle']);
 
-/** Pages have no types: what counts is a member of a story or its world, and an import. */
+/** Markdown isn't type-checked, so match imports and members of `story`, `nemesis` and `world`. */
 export function findFormerNamesInPages({ files, read }: FileTree): Problem[] {
   const sources = files.filter(definesFormerNames).map(read).join('\n');
   const tables = sources.match(STORY_TABLE)?.join('\n') ?? '';
@@ -70,7 +70,7 @@ export function findFormerNamesInPages({ files, read }: FileTree): Problem[] {
     );
 }
 
-/** Our own code and pages use today's names alone. */
+/** Checks that our own code and documentation don't use deprecated aliases. */
 export const checkFormerNames = async (root: string, tree: FileTree): Promise<Problem[]> => [
   ...(await findFormerNamesInCode(root, tree, 'grader/tools/check/tsconfig.all.json')),
   ...findFormerNamesInPages(tree),

@@ -6,7 +6,7 @@ import type { FileTree } from './tree.ts';
 
 const RULES_FILE = 'grader/tools/check/import-rules.ts';
 
-/** The import directions, checked file by file. */
+/** Checks every TypeScript file's imports against `IMPORT_RULES`. */
 export async function checkImports(tree: FileTree): Promise<Problem[]> {
   const sources = tree.files.filter((file) => /\.[cm]?ts$/.test(file) && !file.endsWith('.d.ts'));
   const { found, problems } = await scanImports(sources, tree);
@@ -19,7 +19,7 @@ export async function checkImports(tree: FileTree): Promise<Problem[]> {
   return all.toSorted((a, b) => (formatProblem(a) < formatProblem(b) ? -1 : 1));
 }
 
-/** Each `#` name of package.json, with the path that it leads to. */
+/** The `#` aliases in package.json, with their target paths. */
 type ImportNames = readonly (readonly [name: string, path: string])[];
 
 function readImportNames({ files, read }: FileTree): ImportNames {
@@ -52,8 +52,8 @@ const checkHomes = (names: ImportNames): Problem[] =>
   });
 
 /**
- * Finds the row of the table for an import, and says so if the row does not allow it.
- * @param resolved the file that a `#` name leads to
+ * Returns a problem if the importing file's rule doesn't allow this import.
+ * @param resolved the import's target, after resolving any `#` alias
  */
 function checkImport(
   { file, line, specifier, target, typeOnly }: Import,
@@ -90,7 +90,7 @@ function findRule(file: string): { arrow: ImportRule; lab: string | undefined } 
   return undefined;
 }
 
-/** A pattern of the table with its names filled in. */
+/** Expands the `{given}`, `{earlier}` and `{lab}` placeholders in a pattern. */
 function expandPattern(pattern: string, lab: string | undefined): string[] {
   if (pattern.includes('{given}')) {
     const given =

@@ -56,7 +56,7 @@ export function createChecks(fix: boolean): Check[] {
   ];
 }
 
-/** A check that breaks has found a problem: in itself. */
+/** If a check throws, reports the exception as a problem in the check itself. */
 const runCheck = async ({ name, run }: Check): Promise<Problem[]> => {
   try {
     return await run();
@@ -66,7 +66,7 @@ const runCheck = async ({ name, run }: Check): Promise<Problem[]> => {
   }
 };
 
-/** Runs all checks beside each other and prints them in their order. */
+/** Runs the checks concurrently, prints their results in order, and returns the exit code. */
 export async function runChecks(
   all: readonly Check[],
   print: (line: string) => void = console.log,

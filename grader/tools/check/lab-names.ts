@@ -1,21 +1,21 @@
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
 
-/** Code that serves every lab. One command belongs to one lab. */
+/** Code shared by all labs. The `mapreduce` command is exempt because it is specific to Lab 2. */
 const SHARED_FOLDERS = /^grader\/(engine|kit|formats|cli(?!\/commands\/mapreduce\/))\//;
-/** They say what can be typed, with examples. */
+/** Command declarations are exempt because their help text includes examples. */
 const DECLARATIONS = 'grader/cli/commands/declarations/';
 
-/** Ids of labs, and words that belong to one of them; a part or a step, `lab1b2`, is an example. */
+/** Matches lab IDs and lab-specific words, but not example targets such as `lab1b2`. */
 const LAB_NAMES = /(?<![a-z])(?:lab\d(?![a-z\d])|raft|bank)|Lab\d|Raft|Bank/;
 
-/** The same lines without their comments. */
+/** Strips comments while preserving line numbers. */
 const removeComments = (source: string): string =>
   source
     .replace(/\/\*[\s\S]*?\*\//g, (comment) => comment.replace(/[^\n]/g, ''))
     .replace(/(^|\s)\/\/.*$/gm, '');
 
-/** A lab that the engine knows by name is a lab that the next one has to be written beside. */
+/** Checks that shared code names no specific lab, so that adding a lab needs no changes there. */
 export function checkLabNames({ files, read }: FileTree): Problem[] {
   const shared = files.filter(
     (file) =>
@@ -26,7 +26,7 @@ export function checkLabNames({ files, read }: FileTree): Problem[] {
       .split(/\r?\n/)
       .flatMap((line, index) => {
         const name = LAB_NAMES.exec(line)?.[0];
-        // An example of a command has to name some lab.
+        // An example command has to name a lab.
         if (name === undefined || line.includes('npm run ')) return [];
         const text = `names "${name}", and serves every lab. Ask the lab's kit or manifest for it.`;
         return [{ file, line: index + 1, text }];

@@ -12,7 +12,7 @@ export const parsePages = (tree: FileTree): MarkdownPages =>
       .map((file) => [file, parsePage(tree.read(file))]),
   );
 
-/** Every relative link leads to a file that is there, and every #anchor to a heading in it. */
+/** Checks that every relative link points to an existing file and anchor. */
 export function checkLinks(tree: FileTree, pages = parsePages(tree)): Problem[] {
   return [...pages].flatMap(([file, page]) =>
     page.links.flatMap(({ href, line }) => {
@@ -42,7 +42,7 @@ function findLinkProblem(
 const pathExists = (target: string, { files }: FileTree): boolean =>
   target === '.' || files.some((file) => file === target || file.startsWith(`${target}/`));
 
-/** What is wrong with an anchor, if it leads nowhere. */
+/** Returns an error message if the target page has no such anchor. */
 export function findAnchorProblem(
   target: string,
   anchor: string,

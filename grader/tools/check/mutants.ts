@@ -8,7 +8,7 @@ import {
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
 
-/** That the records and their summary are about the mutants that exist. No mutant is run. */
+/** Checks that the recorded results and summary match the current mutants, without running them. */
 export async function checkMutants(tree: FileTree, fix: boolean): Promise<Problem[]> {
   const all = await Promise.all(LABS.map(readLabMutants));
   const problems = all.flatMap(findRecordProblems);

@@ -2,13 +2,13 @@ import { listHtmlAnchors, type MarkdownPage } from '../../site/markdown.ts';
 import type { MarkdownPages } from './links.ts';
 import type { Problem } from './problem.ts';
 
-/** The front matter of a note, and whether each key must say something. */
+/** The required front matter keys, and whether each may be empty. */
 const FRONT_MATTER_KEYS: Readonly<Record<string, 'something' | 'perhaps nothing'>> = {
   title: 'something',
   lab: 'something',
-  /** Notes and papers that it builds on. */
+  /** The notes and papers that this note builds on. */
   reads: 'perhaps nothing',
-  /** The note before it. */
+  /** The preceding note. */
   after: 'perhaps nothing',
   minutes: 'something',
 };
@@ -27,7 +27,7 @@ export function checkNotes(pages: MarkdownPages): Problem[] {
   });
 }
 
-/** A longer run shows more than its lesson. */
+/** A longer run would distract from the point that it illustrates. */
 const MAX_RUN_LINES = 60;
 
 const findLongRuns = (file: string, { fences }: MarkdownPage): Problem[] =>
@@ -44,7 +44,7 @@ const RAW_ANSWER =
   'has an answer directly after </summary>, where Markdown stays as it is. ' +
   'Put a blank line between them.';
 
-/** The lines of answers that would show their backticks and asterisks. */
+/** Finds answers that directly follow `</summary>`, where Markdown isn't rendered. */
 const findRawAnswers = ({ tokens }: MarkdownPage): number[] =>
   tokens.flatMap(({ type, content, map }) => {
     const isText = type === 'html_block' || type === 'inline';

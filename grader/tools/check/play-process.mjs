@@ -1,4 +1,5 @@
-// Plain JavaScript: it runs `npm run play` from its bundle, once for each message.
+// A child process that runs the bundled `play` command once per IPC message. It is plain
+// JavaScript, so it needs no TypeScript loader.
 import { format } from 'node:util';
 import { importBundledCli } from '../../bundled-cli.mjs';
 

@@ -1,4 +1,4 @@
-/** What is wrong, where, and what to do about it. */
+/** A problem found by a check. `text` says what is wrong and how to fix it. */
 export type Problem = {
   /** Relative to the repository, with forward slashes on every platform. */
   readonly file: string;
@@ -11,6 +11,6 @@ export type Check = {
   run(): Problem[] | Promise<Problem[]>;
 };
 
-/** One line, in the form that terminals and editors make clickable. */
+/** Uses the `file:line` format, which terminals and editors turn into a link. */
 export const formatProblem = ({ file, line, text }: Problem): string =>
   `${file}${line === undefined ? '' : `:${line}`} ${text}`;

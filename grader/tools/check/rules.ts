@@ -4,7 +4,7 @@ import type { MarkdownPages } from './links.ts';
 import type { Problem } from './problem.ts';
 import { findNoteProblems } from './scenarios.ts';
 
-/** What is read of a lab's rule book. */
+/** The parts of a lab's rules and monitors that this check needs. */
 export type RuleIndex = {
   readonly rules: readonly Pick<
     Rule,
@@ -19,7 +19,7 @@ const CRASH = /crash|restart/i;
 /** Only a node that has restarted can break these. */
 const NEED_A_CRASH = ['keeps-completed-work'];
 
-/** The ids in the tables of an assignment's section *The rules*, and of those that it links to. */
+/** Lists the rule IDs in an assignment's "The rules" section, following links to earlier labs. */
 function listStatedRules(pages: MarkdownPages, file: string): string[] {
   const { tokens = [], headings } = pages.get(file) ?? {};
   const start = tokens.findIndex((one) => headings?.get(one)?.anchor === 'the-rules');
@@ -34,7 +34,7 @@ function listStatedRules(pages: MarkdownPages, file: string): string[] {
   );
 }
 
-/** A student who breaks a rule reads its sentence, then its note; and code reports each rule. */
+/** Checks that each rule is well formed, documented for students, and reported by a monitor. */
 export async function checkRules(
   pages: MarkdownPages,
   labs: readonly Lab[],

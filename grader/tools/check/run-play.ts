@@ -1,4 +1,4 @@
-/** Most plays take less time than loading their command, so one process runs them all, in turn. */
+/** Most plays take less time than starting the command, so one process runs them all in turn. */
 import { fork, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
 import { ROOT } from '../../engine/paths.ts';
@@ -6,7 +6,7 @@ import type { RunPlay } from './snippets.ts';
 
 type ProcessResult = { readonly code: number; readonly stdout: string; readonly stderr: string };
 
-/** A play that never settles leaves its process waiting for the next one. */
+/** A timeout is needed because the IPC channel keeps the child alive even if a play hangs. */
 const MAX_PLAY_MS = 600_000;
 
 let player: ChildProcess | undefined;
@@ -15,11 +15,11 @@ let lastPlay: Promise<unknown> = Promise.resolve();
 function startPlayer(): ChildProcess {
   const child = fork(path.join(ROOT, 'grader/tools/check/play-process.mjs'), [ROOT], {
     cwd: ROOT,
-    // What is printed is compared: no colours, no terminal.
+    // The output is compared as plain text, so disable colors.
     env: { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined },
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
-  // It keeps nobody waiting while it is idle, and ends when this process has nothing left to do.
+  // An idle child must not keep this process alive. Disconnect it just before we exit.
   child.unref();
   child.channel?.unref();
   process.once('beforeExit', () => {
@@ -44,13 +44,13 @@ function askPlayer(args: readonly string[]): Promise<ProcessResult> {
   });
 }
 
-/** On the solution: the notes must not depend on what has been written and graded in this clone. */
+/** Always uses the solution, so that the notes don't depend on the student's work or grades. */
 export const runPlay: RunPlay = async (args) => {
   const playing = lastPlay.then(() => askPlayer([...args, '--solution']));
   lastPlay = playing.catch(() => {});
   const { code, stdout, stderr } = await playing;
   if (code !== 0) throw new Error(stderr.trim() || `it ended with code ${code}`);
-  // An edited play lacks its conclusion, and must not get into a note like that.
+  // An edited play doesn't print its conclusion, so its output must not end up in a note.
   if (stderr.includes('You have edited'))
     throw new Error('the play differs from its original. See: npm run check originals');
   return stdout;

@@ -6,17 +6,18 @@ import type { FileTree } from './tree.ts';
 export type Import = {
   readonly file: string;
   readonly line: number;
-  /** As it is written. */
+  /** The specifier as written in the source. */
   readonly specifier: string;
   /** A path in the repository, `#alias`, `node:name` or `npm:name`. */
   readonly target: string;
-  /** `import type`: gone before anything runs. */
+  /** Whether this is an `import type`, which is erased at compile time. */
   readonly typeOnly: boolean;
 };
 
 /**
- * Marks `import type` in the specifier, for esbuild forgets it before it asks where to look. And
- * hides an import whose name is computed, for esbuild would look for all files that could be meant.
+ * Works around two esbuild behaviors. It erases `import type` before resolving, so we turn those
+ * into ordinary imports with a `type:` prefix. It also expands a computed `import()` to every file
+ * that could match, so we hide those.
  */
 const prepareImportsForScan = (source: string): string =>
   source
@@ -27,7 +28,7 @@ const prepareImportsForScan = (source: string): string =>
     )
     .replace(/\bimport\((?!\s*(['"])[^'"]*\1\s*\))/g, 'computed(');
 
-/** All imports of some files: esbuild reads them, and is told of each that it may leave it be. */
+/** Lists the files' imports by parsing them with esbuild and marking every import as external. */
 export async function scanImports(
   files: readonly string[],
   tree: FileTree,
@@ -41,7 +42,7 @@ export async function scanImports(
     format: 'esm',
     target: 'es2023',
     logLevel: 'silent',
-    // Imports that only types use are kept: they are arrows too.
+    // Keep imports that are used only as types, since they are dependencies too.
     tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     plugins: [collectImports(tree, found)],
   }).then(() => [], toProblems);
@@ -53,7 +54,7 @@ function collectImports(tree: FileTree, found: Import[]): Plugin {
     name: 'collect-imports',
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /.*/ }, ({ kind, importer, path: written }) => {
-        // esbuild writes ./ before a name that it finds on the disk.
+        // esbuild adds `./` to entry points that exist on disk.
         if (kind === 'entry-point') {
           return { path: path.posix.normalize(written), namespace: 'tree' };
         }

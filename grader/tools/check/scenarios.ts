@@ -4,7 +4,7 @@ import { findAnchorProblem, type MarkdownPages } from './links.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
 
-/** What is read of a scenario; that the rest has its shape is the compiler's business. */
+/** The scenario fields that this check needs. The compiler checks the rest. */
 export type ScenarioHeading = {
   readonly steps: readonly string[];
   readonly points: number;
@@ -14,7 +14,7 @@ export type ScenarioHeading = {
 
 export type LoadHeading = (file: string) => Promise<ScenarioHeading>;
 
-/** Ids, titles, notes, points; and that the manifest and the folder know the same scenarios. */
+/** Checks scenario IDs, titles, notes and points, and that each manifest matches its folder. */
 export async function checkScenarios(
   tree: FileTree,
   pages: MarkdownPages,
@@ -27,7 +27,7 @@ export async function checkScenarios(
     const folder = `grader/labs/${lab.folder}/scenarios`;
     const points = new Map<string, number | undefined>();
     const stories = tree.files.filter((one) => path.posix.dirname(one) === folder);
-    // A README may stand beside them.
+    // The folder may also contain a README.
     for (const file of stories.filter((one) => !one.endsWith('.md'))) {
       const say = (text: string) => void problems.push({ file, line: 1, text });
       const id = path.posix.basename(file, '.ts');
@@ -77,7 +77,7 @@ function findTitleProblems(title: string): string[] {
   return problems;
 }
 
-/** What is wrong with a note that a scenario or a rule tells to read: `05-exactly-once#ids`. */
+/** Validates a scenario's or rule's reference to a note, such as `05-exactly-once#ids`. */
 export function findNoteProblems(note: string, pages: MarkdownPages): string[] {
   const [page = '', anchor] = note.split('#');
   const file = `notes/${page}.md`;
@@ -86,7 +86,6 @@ export function findNoteProblems(note: string, pages: MarkdownPages): string[] {
   return missing === undefined ? [] : [`tells to read the note "${note}": it ${missing}`];
 }
 
-/** Where a lab lists its scenarios. */
 const manifestFile = ({ folder }: Lab): string => `grader/labs/${folder}/lab.ts`;
 
 function findManifestProblems(

@@ -3,18 +3,20 @@ import type { MarkdownPages } from './links.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
 
-/** What `npm run play ARGS` prints. */
+/** Returns the output of `npm run play ARGS`. */
 export type RunPlay = (args: readonly string[]) => Promise<string>;
 
 export type SnippetOptions = {
   readonly playOutput: RunPlay;
-  /** Write the right text into the pages, instead of telling that it is wrong. */
+  /** Update outdated snippets instead of reporting them. */
   readonly fix: boolean;
 };
 
 type FenceEdit = { readonly fence: CodeFence; readonly text: string };
 
-/** Code in a page is a piece of a file, and a run is what the run prints: neither is typed. */
+/**
+ * Checks that `file=` code blocks match their source, and `run=` blocks match the play's output.
+ */
 export async function checkSnippets(
   tree: FileTree,
   pages: MarkdownPages,
@@ -41,7 +43,7 @@ export async function checkSnippets(
   return problems;
 }
 
-/** npm takes the first `--` for itself. */
+/** Drops the first `--`, as npm does. */
 const splitArguments = (args: string): string[] => {
   const all = args.split(/\s+/).filter((word) => word !== '');
   return all.includes('--') ? all.toSpliced(all.indexOf('--'), 1) : all;
@@ -59,7 +61,7 @@ function describeDifference(file: string, { fence, text }: FenceEdit): Problem {
 
 type SnippetText = { readonly text: string } | { readonly wrong: string };
 
-/** The text that a fence must hold; undefined if it names no origin. */
+/** Returns a code block's expected text, or undefined if it has no `file=` or `run=`. */
 async function loadSnippet(
   { info }: CodeFence,
   tree: FileTree,
@@ -85,8 +87,8 @@ const describeBadFence = (info: string): string =>
 const REGION_MARK = /^\s*\/\/ #(?:end)?region\b/;
 
 /**
- * The lines between `// #region name` and `// #endregion name`, or all lines if no name is given:
- * without the marks, and as far left as they go.
+ * Returns the lines between `// #region name` and `// #endregion name`, or the whole file if there
+ * is no name. Region markers and common indentation are removed.
  */
 export function extractRegion(source: string, file: string, name?: string): SnippetText {
   const lines = source.trimEnd().split(/\r?\n/);
@@ -102,7 +104,7 @@ export function extractRegion(source: string, file: string, name?: string): Snip
   return { text: `${inside.map((line) => line.slice(indent)).join('\n')}\n` };
 }
 
-/** The page with its fences' contents replaced, the last first, so that line numbers stay true. */
+/** Replaces the contents of code blocks from the bottom up, so that line numbers stay valid. */
 function applyEdits(source: string, edits: readonly FenceEdit[]): string {
   const lines = source.split('\n');
   for (const { fence, text } of edits.toReversed()) {

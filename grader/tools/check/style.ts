@@ -3,10 +3,10 @@ import type { FileTree } from './tree.ts';
 
 const MAX_COLUMNS = 100;
 
-/** A test that runs alone, or not at all, is a test that somebody forgot. */
+/** A focused or skipped test is usually left over from debugging. */
 const ONLY_OR_SKIP = /\b(?:describe|it|test|suite)\.(only|skip)\b/;
 
-/** What the formatter and the linter do not see: long strings and comments, and forgotten tests. */
+/** Finds what the formatter and linter miss: overlong lines, and focused or skipped tests. */
 export function checkStyle(tree: FileTree): Problem[] {
   const problems: Problem[] = [];
   for (const file of tree.files.filter((one) => one.endsWith('.ts'))) {

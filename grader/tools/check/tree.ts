@@ -2,14 +2,14 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { listFolder } from '../../engine/install/list-folder.mjs';
 
-/** The repository's files, by paths with forward slashes on every platform. */
+/** The repository's files. Paths use forward slashes on every platform. */
 export type FileTree = {
   readonly files: readonly string[];
   read(file: string): string;
   write(file: string, text: string): void;
 };
 
-/** Not ours, or not kept. */
+/** Folders that aren't part of the course's source. */
 const SKIPPED_FOLDERS = new Set(['node_modules', '.git', '.grades', 'submissions']);
 
 export function readTree(root: string): FileTree {

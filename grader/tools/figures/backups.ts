@@ -1,4 +1,4 @@
-/** Figures of primary-backup, fencing and chains: note 29. */
+/** Figures for note 29: primary-backup, fencing and chain replication. */
 import {
   box,
   caption,

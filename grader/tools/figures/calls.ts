@@ -1,4 +1,4 @@
-/** Figures of calls, messages and clocks: notes 03 to 06. */
+/** Figures for notes 03 to 06: calls, messages and clocks. */
 import {
   box,
   caption,
@@ -157,7 +157,7 @@ const twoGenerals: Figure = {
   ],
 };
 
-/** The events of the run `stamped-by-lamport`: the node, the place, and both kinds of stamp. */
+/** The events of the `stamped-by-lamport` play, with their Lamport and vector timestamps. */
 const DOOR_EVENTS = [
   { x: 104, y: 96, lamport: '1', vector: '1, 0, 0', name: 'writes\ngrey' },
   { x: 104, y: 146, lamport: '2', vector: '2, 0, 0', name: 'writes\nblack', tone: 'green' },

@@ -1,4 +1,4 @@
-/** Figures that show the numbers of a run: note 07. */
+/** Figures for note 07: charts of measurements from plays. */
 import {
   dot,
   horizontal,
@@ -16,7 +16,7 @@ type Chart = { readonly axes: Shapes; place(value: Point): Point };
 const [LEFT, RIGHT, TOP, BOTTOM] = [48, 396, 78, 268];
 const HEIGHT = 322;
 
-/** The rows of numbers in the output of a play, as pairs of the first column and another one. */
+/** Parses a table in a play's output into points: x is the first column, y the named column. */
 export function readColumn(output: string, heading: string): Point[] {
   const rows = output.split('\n').map((row) => row.trim().split(/ {2,}/));
   const column = rows.find((cells) => cells.includes(heading))?.indexOf(heading) ?? -1;
@@ -58,7 +58,7 @@ function createChart(across: Axis, up: Axis): Chart {
   return { axes, place };
 }
 
-/** @param output what the play `speedup` prints */
+/** @param output the output of the `speedup` play */
 export function drawAmdahl(output: string): Figure {
   const measured = readColumn(output, 'times as fast');
   const { axes, place } = createChart(
@@ -92,7 +92,7 @@ export function drawAmdahl(output: string): Figure {
   };
 }
 
-/** @param output what the play `capacity` prints */
+/** @param output the output of the `capacity` play */
 export function drawCapacity(output: string): Figure {
   const measured = readColumn(output, 'answered/s');
   const { axes, place } = createChart(

@@ -1,4 +1,4 @@
-/** Figures of what clients observe: note 17. */
+/** Figures for note 17: linearizability and CAP. */
 import {
   arrow,
   box,
@@ -15,7 +15,7 @@ import {
   type Shapes,
 } from './shapes.ts';
 
-/** A long `put`, and two `get`s during it, one after the other. */
+/** Draws a long `put` that overlaps two sequential `get`s. */
 const drawCalls = (first: string, second: string): Shapes => [
   text([16, 52], 'Each bar runs from a call to its answer.', 'dim start'),
   ['c1', 'c2', 'c3'].map((name, index) => [

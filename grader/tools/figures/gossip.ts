@@ -1,4 +1,4 @@
-/** Figures of replicas without a leader: notes 25 and 26. */
+/** Figures for notes 25 and 26: leaderless replication. */
 import {
   around,
   box,
@@ -13,7 +13,7 @@ import {
   type Shapes,
 } from './shapes.ts';
 
-/** For each round, the partner of every replica that has the write. */
+/** For each round, maps every replica that has the write to the peer that it pushes to. */
 const ROUNDS: readonly Readonly<Record<number, number>>[] = [
   { 0: 3 },
   { 0: 6, 3: 1 },

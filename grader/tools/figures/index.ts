@@ -1,4 +1,4 @@
-/** The figures of the notes. `npm run check -- --fix` writes them into `notes/figures/`. */
+/** All figures in the notes. `npm run check -- --fix` writes them to `notes/figures/`. */
 import { BACKUP_FIGURES } from './backups.ts';
 import { CALL_FIGURES } from './calls.ts';
 import { drawAmdahl, drawCapacity } from './charts.ts';

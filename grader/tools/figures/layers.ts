@@ -1,4 +1,4 @@
-/** What the programs of Labs 4 and 5 consist of: notes 18 and 19. */
+/** Figures for notes 18 and 19: the architecture of Labs 4 and 5. */
 import {
   box,
   caption,

@@ -1,4 +1,4 @@
-/** Figures of logs, as rows of boxes: notes 11 to 15. */
+/** Figures for notes 11 to 15: Raft logs, drawn as rows of boxes. */
 import {
   box,
   caption,
@@ -13,7 +13,7 @@ import {
 } from './shapes.ts';
 
 const TERM_TONES = ['teal', 'orange', 'blue', 'purple'];
-/** An entry that is named after a colour must not be drawn in another one. */
+/** Entries named after a color use that color instead of their term's. */
 const NAMED_TONES: Readonly<Record<string, string>> = {
   black: 'ink thick',
   white: 'ink hollow',
@@ -21,7 +21,7 @@ const NAMED_TONES: Readonly<Record<string, string>> = {
   blue: 'blue',
 };
 
-/** @param entries with spaces between them; each ends with its term, as in `black/t1` */
+/** @param entries space-separated entries, each ending with its term, as in `black/t1` */
 const drawLog = ([x, y]: Point, entries: string, step: number): Shapes =>
   (entries.match(/\S+/g) ?? []).map((entry, index) =>
     box(

@@ -1,4 +1,4 @@
-/** The data flow of a job: note 09. */
+/** The figure for note 09: the data flow of a MapReduce job. */
 import { box, line, link, text, type Figure, type Shapes } from './shapes.ts';
 
 const MAPS = [

@@ -1,4 +1,4 @@
-/** Figures of Paxos and Multi-Paxos: note 28. */
+/** Figures for note 28: Paxos and Multi-Paxos. */
 import {
   box,
   caption,
@@ -34,7 +34,7 @@ const paxosPhases: Figure = {
   ],
 };
 
-/** For each acceptor: the value that it accepts, `+` if it only promises, or `.` */
+/** `votes` has a word per acceptor: the accepted value, `+` for a promise only, `.` for neither. */
 const BALLOTS = [
   { ballot: 11, votes: 'red + + . .', story: 'free to choose:\nred' },
   { ballot: 15, votes: '. . blue blue blue', story: 'free to choose:\nblue is chosen' },
@@ -110,7 +110,7 @@ const duel: Figure = {
 
 const SLOT_TONES: Readonly<Record<string, string>> = { 11: 'teal', 12: 'orange', 23: 'purple' };
 
-/** @param votes with spaces between them, such as `a/11`; `.` is a slot without a vote */
+/** @param votes space-separated votes such as `a/11`, with `.` for an empty slot */
 const drawSlots = (y: number, name: string, votes: string): Shapes => [
   text([16, y], name, 'ink start bold'),
   votes.split(' ').map((vote, i) => {

@@ -1,4 +1,4 @@
-/** Figures of a register on quorums: note 27. */
+/** Figures for note 27: quorum-based registers. */
 import {
   box,
   caption,
@@ -16,7 +16,7 @@ import {
 
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-/** The write takes its servers from the left, and the read from the right. */
+/** The write quorum starts from the left and the read quorum from the right. */
 function drawQuorums(top: number, writes: number, reads: number, verdict: string): Shapes {
   const tone = writes + reads > SERVERS.length ? 'green' : 'red';
   const isInBoth = (i: number): boolean => i < writes && i >= SERVERS.length - reads;
@@ -85,7 +85,7 @@ const abdPhases: Figure = {
   ],
 };
 
-/** @param asked the place of the first of the two servers that the get hears from */
+/** @param asked the index of the first of the two servers in the get's quorum */
 const drawGet = (
   y: number,
   copies: string,

@@ -1,10 +1,10 @@
-/** The one style of all figures. */
+/** Renders figures as SVG, with a shared style. */
 import { escapeHtml } from '../../viewer/file/escape-html.ts';
 import { text, WIDTH, type Figure, type Shapes, type Tone } from './shapes.ts';
 
 type Palette = Readonly<Record<Tone | 'lane' | 'back', string>>;
 
-/** These are the colours of the site, in `viewer/page/colours.css`. */
+/** These match the site's colors in `viewer/page/colours.css`. */
 const LIGHT: Palette = {
   back: '#ffffff',
   ink: '#1c2230',
@@ -37,14 +37,14 @@ rect,circle,polyline{stroke:currentColor;stroke-width:1.4;stroke-linejoin:round}
 .start{text-anchor:start}.end{text-anchor:end}.bold{font-weight:700}.title{font-size:16px}
 .thick{stroke-width:2.8}.dashed{stroke-dasharray:4 4}.plain{stroke:none}`;
 
-/** Rules that a figure has only if it draws what they are for. */
+/** CSS rules that are included only if the figure matches their pattern. */
 const OPTIONAL_RULES = [
   [/<polyline /, 'polyline{stroke-linecap:round}'],
   [/<polyline |\bhollow\b/, 'svg polyline,svg rect.hollow,svg circle.hollow{fill:none}'],
   [/\bsolid\b/, 'svg circle.solid{fill:currentColor}'],
 ] as const;
 
-/** A pale, opaque shade of a colour, which hides the lines behind a box. */
+/** Blends a color with the background. The tint is opaque, so a box hides the lines behind it. */
 function mixTint(colour: string, back: string): string {
   const channels = [1, 3, 5].map((at) => {
     const read = (hex: string): number => Number.parseInt(hex.slice(at, at + 2), 16);
@@ -71,8 +71,8 @@ const listClasses = (svg: string): string[] =>
   [...svg.matchAll(/ class="(.*?)"/g)].flatMap(([, names = '']) => names.split(' '));
 
 /**
- * A figure brings its own background. Some browsers give an image the theme of the system instead
- * of the theme of its page, and the figure must be legible then, too.
+ * Each figure has its own background, so it stays legible in browsers that apply the system's color
+ * scheme to images instead of the page's.
  */
 export function renderFigure({ title, description, height, shapes }: Figure): string {
   const size = `width="${WIDTH * 1.25}" height="${Math.round(height * 1.25)}"`;

@@ -1,4 +1,4 @@
-/** What all figures are made of. A figure is 420 units wide, so its text is legible on a phone. */
+/** Drawing primitives for figures. A width of 420 units keeps their text legible on a phone. */
 import { escapeHtml } from '../../viewer/file/escape-html.ts';
 
 export const WIDTH = 420;
@@ -8,28 +8,28 @@ export type Shapes = string | readonly Shapes[];
 export type Point = readonly [x: number, y: number];
 export type Area = readonly [x: number, y: number, width: number, height: number];
 export type Tone = 'ink' | 'dim' | 'blue' | 'orange' | 'purple' | 'teal' | 'red' | 'green';
-/** A tone, and words that `render-figure.ts` has a style for, such as `red bold start`. */
+/** CSS classes from `render-figure.ts`: a tone plus modifiers, such as `red bold start`. */
 export type Look = string;
 
 export type Figure = {
   readonly title: string;
-  /** What the figure shows, for a reader who cannot see it. */
+  /** A text alternative for screen readers. */
   readonly description: string;
   readonly height: number;
   readonly shapes: Shapes;
 };
 
-/** Figures by the names of their files. */
+/** Figures keyed by file name, without the extension. */
 export type Figures = Readonly<Record<string, Figure>>;
 
 const LINE_HEIGHT = 17;
 
-/** Rounding also keeps the last digits of a sine, which differ between machines, out of a file. */
+/** Rounding also keeps the output reproducible: a sine's last digits vary between machines. */
 const round = (value: number): number => Math.round(value * 10) / 10;
 const formatPoints = (points: readonly Point[]): string =>
   points.map(([x, y]) => `${round(x)},${round(y)}`).join(' ');
 
-/** Lines of text, whose middle is at the point, unless the look says `start` or `end`. */
+/** Draws one or more lines of text, centered on the point unless `look` has `start` or `end`. */
 export function text([x, y]: Point, words: string, look: Look = 'ink'): Shapes {
   return words.split('\n').flatMap((one, index, lines) => {
     const baseline = round(y + 4.7 + (index - (lines.length - 1) / 2) * LINE_HEIGHT);
@@ -47,7 +47,7 @@ export function box(area: Area, words: string, look: Look): Shapes {
   ];
 }
 
-/** An outline around things that belong together, with their name in its upper left corner. */
+/** Outlines a group of shapes, with a label in the upper left corner. */
 export const frame = (area: Area, name: string): Shapes => [
   box(area, '', 'lane hollow'),
   text([area[0] + 10, area[1] + 15], name, 'dim start'),
@@ -75,14 +75,14 @@ export const vertical = (x: number, from: number, to: number, look?: Look): Shap
     look,
   );
 
-/** The point at this distance from `from`, on the way to `to`. */
+/** Returns the point `distance` units from `from` in the direction of `to`. */
 export function towards(from: Point, to: Point, distance: number): Point {
   const [across, down] = [to[0] - from[0], to[1] - from[1]];
   const share = distance / Math.hypot(across, down);
   return [from[0] + across * share, from[1] + down * share];
 }
 
-/** A point of a circle. Degrees count clockwise from the top. */
+/** Returns a point on a circle. The angle is measured clockwise from the top. */
 export function around([x, y]: Point, radius: number, degrees: number): Point {
   const angle = (degrees * Math.PI) / 180;
   return [x + radius * Math.sin(angle), y - radius * Math.cos(angle)];
@@ -99,7 +99,7 @@ export function arrow(points: readonly [Point, Point, ...Point[]], look: Look = 
   ];
 }
 
-/** A straight arrow that keeps a distance from both points, for example from two circles. */
+/** A straight arrow, shortened by `gap` at both ends, for example to connect two circles. */
 export const link = (from: Point, to: Point, gap: number, look: Look = 'ink'): Shapes =>
   arrow([towards(from, to, gap), towards(to, from, gap)], look);
 
@@ -107,13 +107,13 @@ export const link = (from: Point, to: Point, gap: number, look: Look = 'ink'): S
 export const cross = (at: Point): Shapes =>
   [45, 135].map((angle) => line([around(at, 8, angle), around(at, 8, angle + 180)], 'red thick'));
 
-/** A node of a diagram in which time runs downwards, as it does in a run. */
+/** A node's lifeline in a sequence diagram. Time runs downward. */
 export const lane = (x: number, name: string, top: number, bottom: number): Shapes => [
   text([x, top], name, 'ink bold'),
   vertical(x, top + 13, bottom, 'lane'),
 ];
 
-/** A message between two lanes, which arrives a little later than it was sent. */
+/** A message between two lanes. The arrow slopes down to show the delay. */
 export const message = (from: number, to: number, y: number, words: string, tone: Tone): Shapes => [
   link([from, y], [to, y + 12], 0, tone),
   text([(from + to) / 2, y - 8], words, tone),
@@ -128,5 +128,5 @@ export function lostMessage(from: number, to: number, y: number, words: string):
   ];
 }
 
-/** The lesson, in the last lines of a figure. */
+/** A caption at the bottom of a figure that states its main point. */
 export const caption = (y: number, words: string): Shapes => text([MIDDLE, y], words, 'dim');

@@ -1,4 +1,4 @@
-/** Figures of shards and transactions: notes 19 and 20. */
+/** Figures for notes 19 and 20: shards and transactions. */
 import {
   around,
   arrow,
@@ -99,7 +99,7 @@ const movingShard: Figure = {
   ],
 };
 
-/** The first phase, in which c1 locks one group after the other. */
+/** Draws what both two-phase commit figures share: the prepare phase, and the commit at g1. */
 const drawPrepare = (end: number, secondLockEnd: number): Shapes => [
   lane(52, 'g1', 58, 336),
   lane(210, 'c1', 58, end),

@@ -1,6 +1,6 @@
 import type { StoreCommand, StoreOperation, StoreValue } from '#harness';
 
-/** What an operation leaves that finds this value, or undefined if its answer does not fit it. */
+/** Returns the key's value after the operation, or undefined if its result contradicts `found`. */
 export function execute(found: StoreValue, one: StoreOperation): StoreValue | undefined {
   const { operation, answer, succeeded } = one;
   if (answer !== undefined && answer !== found) return undefined;
@@ -10,7 +10,7 @@ export function execute(found: StoreValue, one: StoreOperation): StoreValue | un
   return valueAfter(found, operation);
 }
 
-/** What a key holds after a command, if it held `found` before. */
+/** Returns a key's value after a command, given its previous value `found`. */
 export function valueAfter(found: StoreValue, command: StoreCommand): StoreValue {
   if (command.op === 'get') return found;
   if (command.op === 'append') return `${found ?? ''}${command.value}`;
@@ -18,8 +18,9 @@ export function valueAfter(found: StoreValue, command: StoreCommand): StoreValue
 }
 
 /**
- * Tries every order that real time allows. This is the definition of linearizability and nothing
- * more, so that the checker can be compared with it. It takes one key and at most 30 operations.
+ * Tries every order that is consistent with real time. This implements the definition of
+ * linearizability directly, as a test oracle for the checker. It supports one key and at most 30
+ * operations.
  */
 export function hasOrder(history: readonly StoreOperation[]): boolean {
   const required = history.reduce(
@@ -41,7 +42,7 @@ export function hasOrder(history: readonly StoreOperation[]): boolean {
   return search(0, null);
 }
 
-/** Why this order does not explain the history, if it does not. */
+/** Returns an error message if `order` isn't a valid linearization of the history. */
 export function findOrderError(
   history: readonly StoreOperation[],
   order: readonly number[],

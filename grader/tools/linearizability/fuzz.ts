@@ -20,7 +20,7 @@ function createFuzzHistory(draw: Draw): StoreOperation[] {
   return draw() < 0.7 ? damageHistory(draw, damageHistory(draw, history)) : history;
 }
 
-/** The core as the verdict means it: of a blind operation, only what it wrote is left. */
+/** Extracts a verdict's counterexample. Blind operations become plain puts with no result. */
 export function readCore(
   history: readonly StoreOperation[],
   { core, blind }: Extract<Verdict, { status: 'no' }>,
@@ -35,7 +35,7 @@ export function readCore(
   });
 }
 
-/** What is wrong with the verdict on a history of one key, if anything is. */
+/** Checks a verdict on a single-key history by brute force. Returns a message if it is wrong. */
 export function findVerdictError(
   history: readonly StoreOperation[],
   verdict: Verdict,
@@ -49,7 +49,7 @@ export function findVerdictError(
   return undefined;
 }
 
-/** Compares the checker with brute force on random histories, until they differ. */
+/** Compares the checker with brute force on random histories, stopping at the first mismatch. */
 export function fuzzChecker(seed: string, histories: number): FuzzResult {
   const draw = createRandom(seed, 'linearizability');
   let linearizable = 0;

@@ -4,13 +4,13 @@ import { execute } from './brute-force.ts';
 type Entry = {
   readonly id: number;
   readonly operation: StoreOperation;
-  /** Of a call: its return. */
+  /** For a call entry, the matching return entry. */
   readonly match: Entry | undefined;
   next: Entry | undefined;
   previous: Entry | undefined;
 };
 
-/** The calls and returns in real time, behind an entry that stands for nothing. */
+/** Builds a doubly linked list of calls and returns in time order, with a sentinel head. */
 function createList(history: readonly StoreOperation[]): Entry {
   const entries = history.flatMap((operation, id) => {
     const blank = { id, operation, next: undefined, previous: undefined };
@@ -47,8 +47,8 @@ function unlift(entry: Entry): void {
 }
 
 /**
- * The search of Wing & Gong (1993) with the cache of Lowe (2017) and nothing else, as most checkers
- * have it, for one key. The benchmark compares ours with it.
+ * The standard linearizability search for a single key: Wing & Gong (1993), with Lowe's (2017)
+ * cache and no other optimizations. It is the baseline for benchmarking our checker.
  */
 export function searchPlainly(history: readonly StoreOperation[]): boolean {
   const head = createList(history);

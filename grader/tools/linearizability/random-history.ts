@@ -1,26 +1,26 @@
 import type { StoreCommand, StoreOperation, StoreValue } from '#harness';
 import { valueAfter } from './brute-force.ts';
 
-/** Values that are hard to tell apart: a token may be the end of another, or of two others. */
+/** Deliberately ambiguous values: some are suffixes or concatenations of others. */
 const CONFUSING: readonly string[] = ['', 'a', 'b', 'ab', 'aa', 'ba'];
 
 export type HistoryShape = {
   readonly operations: number;
-  /** Whether the store tells what a key held before (as Lab 4 does), or sometimes, or never. */
+  /** Which writes return the key's previous value. In Lab 4, all of them do. */
   readonly answers: 'all' | 'some' | 'none';
   readonly hasUniqueValues: boolean;
-  /** How long an operation takes, in places of other operations. */
+  /** An operation's typical duration, where one operation takes effect per time unit. */
   readonly duration: number;
-  /** The share of operations with an unknown outcome. */
+  /** The fraction of operations with an unknown outcome. */
   readonly lost: number;
-  /** The share of writes that remove the key. */
+  /** The fraction of put and cas operations that delete the key. */
   readonly removals: number;
   readonly key?: string;
 };
 
 export type Draw = () => number;
 
-/** A random history of a store that makes no mistake. */
+/** Generates a random linearizable history. */
 export function createRandomHistory(draw: Draw, shape: HistoryShape): StoreOperation[] {
   const { operations, duration, lost, key = 'x' } = shape;
   const history: StoreOperation[] = [];
@@ -64,21 +64,21 @@ export function createRandomHistory(draw: Draw, shape: HistoryShape): StoreOpera
   return history;
 }
 
-/** Changes one operation, as a store would that makes a mistake. */
+/** Corrupts a random operation to simulate a buggy store. The result may still be linearizable. */
 export function damageHistory(draw: Draw, history: readonly StoreOperation[]): StoreOperation[] {
   const pick = (): number => Math.floor(draw() * history.length);
   const at = pick();
   const one = history[at] as StoreOperation;
   if (one.return === Infinity) return [...history];
   if (draw() < 0.3) {
-    // It was quicker than it can have been.
+    // Shrink the operation to an instant, which may exclude its linearization point.
     const places = one.return - one.call;
     const call = one.call + Math.floor(draw() * (places + 1));
     return history.with(at, { ...one, call, return: call });
   }
   if (one.succeeded !== undefined) return history.with(at, { ...one, succeeded: !one.succeeded });
   if (one.answer === undefined) return [...history];
-  // It found what another found, or wrote: something old, or something that is still to come.
+  // Return a value that another operation read or wrote, which may be stale or from the future.
   const other = history[pick()] as StoreOperation;
   const { operation } = other;
   const answer =

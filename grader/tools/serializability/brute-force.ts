@@ -2,7 +2,7 @@ import type { StoreValue, Transaction } from '#harness';
 
 type Store = ReadonlyMap<string, StoreValue>;
 
-/** What a transaction leaves behind, or undefined if its answers do not fit what is there. */
+/** Returns the store after a transaction, or undefined if its results contradict the store. */
 function execute(store: Store, { operations, answers }: Transaction): Store | undefined {
   const found = operations.map(({ key }) => store.get(key) ?? null);
   if (answers && found.some((value, i) => value !== answers[i])) return undefined;
@@ -15,13 +15,14 @@ function execute(store: Store, { operations, answers }: Transaction): Store | un
 }
 
 /**
- * Tries every order that real time allows. This is the definition of strict serializability and
- * nothing more, so that the checker can be compared with it. It takes a handful of transactions.
+ * Tries every order that is consistent with real time. This implements the definition of strict
+ * serializability directly, as a test oracle for the checker. It is practical only for a few
+ * transactions.
  */
 export function hasSerialOrder(history: readonly Transaction[]): boolean {
   const search = (store: Store, left: readonly Transaction[]): boolean => {
     const firstReturn = Math.min(...left.map((one) => one.return));
-    // Those that nobody was told of need not have happened.
+    // The remaining transactions never returned, so they need not have taken effect.
     if (firstReturn === Infinity) return true;
     return left.some((one) => {
       const next = one.call < firstReturn ? execute(store, one) : undefined;

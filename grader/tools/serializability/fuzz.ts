@@ -7,7 +7,7 @@ import {
 import { hasSerialOrder } from './brute-force.ts';
 import { createTransactions, damageTransactions } from './random-history.ts';
 
-/** Tells the checker of calls and answers in the order of their times. */
+/** Feeds a history's calls and returns to the checker in time order. */
 export function checkTransactions(history: readonly Transaction[]): TransactionError | undefined {
   const checker = new TransactionChecker();
   const known = new Map<Transaction, Transaction>();
@@ -28,11 +28,11 @@ export function checkTransactions(history: readonly Transaction[]): TransactionE
 export type TransactionFuzzResult = {
   readonly compared: number;
   readonly serializable: number;
-  /** On which the checker and brute force do not agree. */
+  /** A history on which the checker and brute force disagree. */
   readonly mismatch?: readonly Transaction[];
 };
 
-/** Compares the checker with brute force on random histories, until they differ. */
+/** Compares the checker with brute force on random histories, stopping at the first mismatch. */
 export function fuzzTransactionChecker(seed: string, histories: number): TransactionFuzzResult {
   const draw = createRandom(seed, 'serializability');
   let serializable = 0;

@@ -23,7 +23,7 @@ function createOperations(
   );
 }
 
-/** Some transactions of a store that makes no mistake. They overlap, and some have no answer. */
+/** Generates a strictly serializable history. Transactions overlap, and some never return. */
 export function createTransactions(draw: Draw, count: number): Transaction[] {
   const store = new Map<string, StoreValue>();
   let values = 0;
@@ -45,7 +45,7 @@ export function createTransactions(draw: Draw, count: number): Transaction[] {
   });
 }
 
-/** Changes one answer, as a store would that makes a mistake. */
+/** Replaces one result at random, to simulate a buggy store. */
 export function damageTransactions(
   draw: Draw,
   history: readonly Transaction[],

@@ -7,12 +7,12 @@ import { displayPath, labFolder, ROOT } from '../../engine/paths.ts';
 import type { TestedProgram } from '../../labs/tested-program.ts';
 import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 
-/** Marks the skeleton of a file that the program does not have. */
+/** A module ID suffix that loads the skeleton in place of a file that the program lacks. */
 const SKELETON = '?skeleton';
 
 /**
- * Open tests import what students write from the folder of the lab. This gives them the files of
- * another program instead, and a skeleton where it has none.
+ * Open tests import the student's files from the lab folder. This plugin redirects those imports to
+ * a different program, falling back to the skeleton for any missing file.
  */
 export function useTestedProgram({ lab, entry }: TestedProgram): Plugin {
   const own = path.dirname(entry);
@@ -23,9 +23,9 @@ export function useTestedProgram({ lab, entry }: TestedProgram): Plugin {
     name: 'tested-program',
     enforce: 'pre',
     resolveId(wanted, importer = '') {
-      // vite writes forward slashes on Windows, too.
+      // Vite uses forward slashes even on Windows.
       const isOwn = path.normalize(path.dirname(importer)) === own;
-      // What a program elsewhere imports by these names is the course's.
+      // Resolve `#` aliases against the course, even if the program is outside it.
       if (isOwn && wanted.startsWith('#')) return this.resolve(wanted, path.join(ROOT, 'any.ts'));
       if (!wanted.startsWith('.')) return undefined;
       const meant = path.resolve(path.dirname(importer), wanted);

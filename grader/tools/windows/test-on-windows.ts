@@ -1,4 +1,4 @@
-/** `npm test windows`: a student's way and the quick tests, on the Windows build of Node. */
+/** `npm test windows`: runs a student's workflow and the quick tests on Node for Windows. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -6,12 +6,12 @@ import { ROOT } from '../../engine/paths.ts';
 import { Wine, type Ended } from './wine.ts';
 
 const HOME = 'Zoë Müller';
-/** Each run of these must have the digest that it has on Linux. */
+/** These targets must produce the same run digests as on Linux. */
 const COMPARED = ['lab1a', 'lab3b2', 'lab6a1', 'lab7b1'];
 const LAB = 'labs/lab1-rpc';
 const ONE_SEED = ['--seeds', '1'];
 
-/** The files of this clone as they are now, also those that are not committed. */
+/** Copies the working tree, including uncommitted files. */
 function copyCourse(course: string): void {
   const listed = execFileSync('git', ['ls-files', '-z', '-co', '--exclude-standard'], {
     cwd: ROOT,
@@ -40,7 +40,7 @@ class WindowsTest {
     return path.join(this.#wine.drive, HOME, ...names);
   }
 
-  /** What a student types. */
+  /** Runs an npm script through cmd.exe, as a student would. */
   #type(cwd: string, ...words: readonly string[]): Ended {
     return this.#wine.run(cwd, 'cmd', '/c', 'npm.cmd', 'run', '--silent', ...words);
   }
@@ -114,7 +114,10 @@ class WindowsTest {
   }
 }
 
-/** @param words `student` leaves out the tests; other words choose tests, and nothing else runs */
+/**
+ * @param words `student` runs only the student workflow. Other words filter the tests and skip the
+ * workflow. With no words, both run.
+ */
 export function testOnWindows(words: readonly string[]): number {
   const wine = Wine.open();
   try {

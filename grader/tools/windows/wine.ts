@@ -1,4 +1,4 @@
-/** The Windows build of Node, under Wine. Made for Debian 12 on x86-64, which has Wine 8. */
+/** Runs Node for Windows under Wine. Written for Debian 12 on x86-64, which ships Wine 8. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -17,7 +17,7 @@ const isInstalled = (program: string): boolean => !spawnSync(program, ['--versio
 
 export class Wine {
   readonly #prefix = path.join(openUserCache(ROOT), 'wine');
-  /** What Windows calls `C:`. */
+  /** The Linux path of drive `C:`. */
   readonly drive = path.join(this.#prefix, 'drive_c');
 
   /** @throws UsageError */
@@ -32,7 +32,7 @@ export class Wine {
     return wine;
   }
 
-  /** The path of a file as Windows programs know it. */
+  /** Converts a Linux path to a Windows path. */
   name(file: string): string {
     const isOnDrive = file.startsWith(`${this.drive}/`);
     return (isOnDrive ? `C:${file.slice(this.drive.length)}` : `Z:${file}`).replaceAll('/', '\\');
@@ -43,14 +43,14 @@ export class Wine {
     return this.#start(cwd, ['wine', ...line]);
   }
 
-  /** Ends the processes of this Wine, and of no other. */
+  /** Kills the processes in our Wine prefix, leaving other prefixes alone. */
   close(): void {
     this.#start(ROOT, ['wineserver', '--kill']);
   }
 
   /**
-   * Under Wine 8, Node cannot connect to a registry. So its npm first runs on Linux, and fills the
-   * cache from which it installs later.
+   * Under Wine 8, Node can't connect to a registry. So we first run its npm on Linux to fill a
+   * cache, from which it later installs offline.
    * @throws UsageError
    */
   fetchPackages(): void {
@@ -68,7 +68,7 @@ export class Wine {
     fs.writeFileSync(fetched, lock);
   }
 
-  /** As in a new terminal: it has nothing of what `npm test` has set. */
+  /** Creates a clean environment, like a new terminal's, without the variables `npm test` sets. */
   #createEnvironment(): NodeJS.ProcessEnv {
     const kept = /^(PATH|HOME|USER|npm_config_registry)$/i;
     const settings = process.env['npm_config_userconfig'];
@@ -85,7 +85,7 @@ export class Wine {
     };
   }
 
-  /** The output goes through a file, because Node for Windows cannot write to a pipe of Linux. */
+  /** Captures output in a file, because Node for Windows can't write to a Linux pipe. */
   #start(cwd: string, [program = '', ...args]: readonly string[]): Ended {
     fs.mkdirSync(this.#prefix, { recursive: true });
     const log = path.join(this.#prefix, 'output.txt');
@@ -132,8 +132,8 @@ export class Wine {
   }
 
   /**
-   * esbuild and the compiler ask for ProcessPrng, which Wine 8 lacks. This library has no code: it
-   * forwards that name to an older function with the same arguments.
+   * esbuild and the compiler need ProcessPrng, which Wine 8 lacks. This builds a stub DLL that
+   * forwards it to an older function with the same arguments.
    */
   #addRandomSource(): void {
     const library = 'bcryptprimitives.dll';

@@ -11,10 +11,10 @@ import { readSolution } from '../../browser/read-solution.ts';
 
 const COPIED = ['grader', 'labs', 'notes', 'solutions', 'package.json', 'tsconfig.json'];
 
-/** A shell can say what a command has used, with all its processes. It outlives a Ctrl-C. */
+/** `times` reports the CPU time of the whole process tree. The trap lets it run after Ctrl-C. */
 const TIMED_COMMAND = 'trap : INT; "$@" 2>&1; times >&2';
 
-/** The seconds of the children, which are the second line of what `times` prints. */
+/** Parses the children's user plus system time, in seconds, from the output of `times`. */
 export function parseTimes(text: string): number {
   const times = [...text.matchAll(/(\d+)m\s*([\d.,]+)s/g)].slice(-2);
   if (times.length < 2) throw new Error(`the shell has not said how long a grade took: ${text}`);
@@ -25,7 +25,7 @@ export function parseTimes(text: string): number {
 
 export type TimedGrade = { readonly seconds: number; readonly output: string };
 
-/** A fresh clone, as a student has it: measuring there changes nobody's files or grades. */
+/** A temporary copy of the course with unsolved labs, so that benchmarks don't touch real work. */
 export class CourseCopy {
   readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-'));
 
@@ -58,15 +58,15 @@ export class CourseCopy {
       fs.writeFileSync(this.#path(file), text.replaceAll(`../../labs/${lab.folder}/`, './'));
   }
 
-  /** The next grade is a first one. */
+  /** Deletes the cached results, so that the next grading run starts cold. */
   forgetGrades(): void {
     fs.rmSync(this.#path('.grades'), { recursive: true, force: true });
   }
 
   /**
-   * Runs `npm run grade` at home, with one host, and measures its processor time.
-   * @param until Ctrl-C is pressed as soon as the command has printed this
-   * @param saves for `--watch`: files to edit first, one each time `until` is printed
+   * Runs the `grade` command with one host and no CI variables, and measures its CPU time.
+   * @param until interrupts the command as soon as its output matches
+   * @param saves for `--watch`: files to edit first, one each time `until` matches
    */
   grade(args: readonly string[], until?: RegExp, saves: string[] = []): Promise<TimedGrade> {
     const command = [process.execPath, 'grader/start.mjs', 'grade', ...args, '--jobs', '1'];
@@ -83,7 +83,7 @@ export class CourseCopy {
         SECOND_LOOK: 'off',
       },
       stdio: 'pipe',
-      // A group of its own, as on a terminal, where Ctrl-C reaches all of it.
+      // Use a separate process group, so that SIGINT reaches every process, as Ctrl-C does.
       detached: true,
     });
     const interrupt = (): void => void (child.pid && process.kill(-child.pid, 'SIGINT'));

@@ -1,12 +1,12 @@
-/** What the grades of a student's evening cost, each against a first passing grade of its lab. */
+/** Times typical grading runs, each relative to an uncached run of the reference solution. */
 import { findLab } from '../../../labs/run-scenario.ts';
 import { CourseCopy } from './course-copy.ts';
 
-/** A grade, and what it must print: otherwise something else would have been measured. */
+/** A grading command, and the output that confirms that we measured the intended case. */
 type MeasuredGrade = {
   readonly args: readonly string[];
   readonly prints: RegExp;
-  /** It is measured only until it has printed that. */
+  /** Stop the command as soon as its output matches `prints`. */
   readonly isInterrupted?: true;
 };
 
@@ -14,9 +14,9 @@ type GradeCase = {
   readonly title: string;
   readonly grade: MeasuredGrade;
   readonly against: MeasuredGrade;
-  /** It follows a grade with the same arguments. */
+  /** Reuse the cached results of the baseline, which has the same arguments. */
   readonly isRepeated?: true;
-  /** The most that the ratio may be. */
+  /** The maximum allowed ratio. */
   readonly limit: number;
 };
 
@@ -31,10 +31,10 @@ const RL_01 = 'grader/labs/lab3-raft/mutants/rl-01-counts-replicas-of-old-terms.
 const LIVELOCK = 'grader/labs/lab2-mapreduce/mutants/mr-16-lost-output-stays-lost.ts';
 const STAYS_LONG = 'grader/labs/lab4-kv/mutants/c1-restore-merges.ts';
 const DUEL = 'grader/tests/support/odd-programs/duels.ts';
-/** It fails only after hundreds of calls, and its run hardly shrinks. */
+/** This mutant fails only after hundreds of calls, and its failing run barely shrinks. */
 const GHOST = 'grader/labs/lab4-kv/mutants/b2-numbers-up-to-256.ts';
 const HANG = 'grader/tests/support/odd-programs/hangs-when-used.ts';
-/** The reference Raft under another name: the grader takes it for a student's, and watches it. */
+/** A renamed copy of the reference Raft, so that the grader monitors it as it would a student's. */
 const OWN_RAFT = 'solutions/lab3-raft/own.ts';
 
 export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
@@ -114,7 +114,7 @@ export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
 };
 
 export type GradeRatio = Pick<GradeCase, 'title' | 'limit'> & {
-  /** Processor time of all its processes, and the same of the passing grade. */
+  /** The CPU time of all processes. `against` is the same measurement for the baseline. */
   readonly seconds: number;
   readonly against: number;
 };
@@ -150,17 +150,17 @@ async function measure(course: CourseCopy, grade: MeasuredGrade): Promise<number
   throw new Error(`grade ${args.join(' ')} has not printed ${String(prints)}:\n${output}`);
 }
 
-/** Measures these cases, one after another. */
+/** Measures the named entries of `GRADE_CASES` sequentially. */
 export async function* measureGradeRatios(names: readonly string[]): AsyncGenerator<GradeRatio> {
   const cases = names.flatMap((name) => GRADE_CASES[name] ?? []);
   const course = new CourseCopy();
   const passing = new Map<MeasuredGrade, number>();
   try {
     course.copyFile('solutions/lab3-raft/index.ts', OWN_RAFT);
-    // The grader bundles itself once after each update of the course, and not for each grade.
+    // Warm the bundle cache. Students pay for bundling once per course update, not on every run.
     for (const { args } of new Set(cases.map(({ against }) => against)))
       await course.grade([`lab${/\d/.exec(args.join())?.[0]}a1`, '--solution', '--seed', '1']);
-    // A repeated grade is measured first: it needs what the passing one has kept.
+    // Repeated cases go first, because they need the baseline's cached results.
     const repeatedFirst = cases.toSorted((a, b) => Number(!a.isRepeated) - Number(!b.isRepeated));
     for (const { title, grade, against, isRepeated, limit } of repeatedFirst) {
       course.forgetGrades();

@@ -4,7 +4,7 @@ import type { Lab } from '../../../labs/index.ts';
 
 export type GradeBench = Readonly<Record<'seconds' | 'score' | 'of' | 'events', number>>;
 
-/** A whole grade, by the clock. */
+/** Measures the wall-clock time to grade a whole lab. */
 export async function timeGrade(lab: Lab, entry: string): Promise<GradeBench> {
   const started = performance.now();
   const { parts, rows } = await finishGrade(grade({ target: { lab }, entry }));
