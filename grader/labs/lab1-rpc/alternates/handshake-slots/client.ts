@@ -13,7 +13,7 @@ export function createClient(env: ClientEnv): Client {
   const asker = createAsker(env);
   const sessions = new Map<NodeId, { readonly session: string; readonly slots: Slot[] }>();
 
-  /** The first slot that carries no call. There are as many as calls were ever open at once. */
+  /** Claims the first free slot, adding a new one if all are busy. */
   function take(to: NodeId) {
     const one = sessions.get(to) ?? { session: newSession(env), slots: [] };
     sessions.set(to, one);

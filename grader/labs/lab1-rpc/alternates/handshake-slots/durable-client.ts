@@ -10,14 +10,14 @@ type Intent = {
   readonly outcome: Result | null;
   readonly dropped: boolean;
 };
-/** Of each server: the name of our session with it, and how many calls each slot has carried. */
+/** Our session with one server: its ID, and the last sequence number used in each slot. */
 type Session = { readonly session: string; readonly counts: readonly number[] };
 type Memory = {
   readonly sessions: { readonly [server: NodeId]: Session };
   readonly intents: readonly (readonly [name: string, intent: Intent])[];
 };
 
-/** What is on the disk, as maps; every change is saved by `save`. */
+/** Loads the persistent state into maps. Call `save` after changing them. */
 function openStore(env: ClientEnv) {
   const kept = env.disk.load('memory') as Memory | undefined;
   const sessions = new Map(Object.entries(kept?.sessions ?? {}));
@@ -26,7 +26,7 @@ function openStore(env: ClientEnv) {
   const save = (): void =>
     env.disk.save({ memory: { sessions: Object.fromEntries(sessions), intents: [...intents] } });
 
-  /** A slot is free when the outcome of its last call is on our disk: its reply may then go. */
+  /** Reusing a slot discards its cached reply, so wait until that outcome is on our disk. */
   function take(to: NodeId): Place {
     const { session, counts } = sessions.get(to) ?? { session: newSession(env), counts: [] };
     const open = [...intents.values()].filter((one) => one.to === to && one.outcome === null);

@@ -1,7 +1,7 @@
 import { balanceOf, enter, findOwn, move } from '../../../../../labs/lab1-rpc/bank.ts';
 import type { Books, Payment, PutReply } from '../../../../../labs/lab1-rpc/types.ts';
 
-/** What a payment is, beside its name, as one text. */
+/** Serializes everything but a payment's ID, for comparison. */
 const content = ({ from, to, amount }: Payment): string => JSON.stringify([from, to, amount]);
 
 export function putPayment(

@@ -8,7 +8,7 @@ import {
   type Service,
 } from '../../../../../labs/lab1-rpc/types.ts';
 
-/** Of each slot, the youngest call that was executed in it, and what that returned. */
+/** The most recently executed call in each slot, and its result. */
 type Slots = { readonly [slot: string]: { readonly sequence: number; readonly result: Result } };
 type Sessions = { readonly [session: string]: Slots };
 
@@ -23,7 +23,7 @@ export function createServer(env: ServerEnv, service: Service): void {
     if (message.kind === 'request') env.spawn('serve', () => serve(message, from));
   });
 
-  /** Saved before it is welcomed, so no later life takes it for a stranger. */
+  /** Saves a session before confirming it, so that the server still knows it after a restart. */
   function welcome(note: unknown, from: NodeId): void {
     const { hello: session } = (note ?? {}) as { readonly hello?: unknown };
     if (typeof session !== 'string') return;
@@ -34,7 +34,7 @@ export function createServer(env: ServerEnv, service: Service): void {
 
   function judge(session: string, slot: string, sequence: number): Verdict {
     const slots = findOwn(sessions(), session);
-    // A request that has overtaken its handshake will come again.
+    // The request arrived before its handshake. The client will retry.
     if (!slots) return 'nothing to say';
     const last = findOwn(slots, slot);
     if (!last || sequence > last.sequence) return 'new';
@@ -50,7 +50,7 @@ export function createServer(env: ServerEnv, service: Service): void {
     if (typeof early === 'object') return reply(early.known);
     if (early === 'nothing to say') return;
     const step = await service.begin(method, args);
-    // Meanwhile a copy may have been executed, or its client may have gone on to the next call.
+    // During the await, a duplicate may have executed, or the client may have reused the slot.
     const verdict = judge(session, slot, sequence);
     if (typeof verdict === 'object') return reply(verdict.known);
     if (verdict === 'nothing to say') return;

@@ -1,6 +1,7 @@
 /**
- * The client's side of a session. A session is named by its client and made known to one server by
- * a handshake of notes. It has slots; a slot carries one call at a time, and counts them.
+ * The client side of a session. The client picks the session ID and registers it with one server in
+ * a handshake of `note` messages. A session has slots, each with its own sequence number and at
+ * most one outstanding call.
  */
 import type { NodeId, Plain } from '#harness';
 import { isMessage, type ClientEnv, type Result } from '../../../../../labs/lab1-rpc/types.ts';
@@ -43,7 +44,7 @@ export function createAsker(env: ClientEnv): Asker {
     asking.answered(message.result);
   });
 
-  /** The server knows this session now: what it could not place before is sent again at once. */
+  /** Once the handshake completes, resends the requests that the server may have ignored. */
   function enter(note: Plain, from: NodeId): void {
     const { welcome: session } = (note ?? {}) as { readonly welcome?: unknown };
     if (typeof session !== 'string' || welcome.has(session)) return;
@@ -60,7 +61,7 @@ export function createAsker(env: ClientEnv): Asker {
   }
 
   async function keepAsking(asking: Asking): Promise<void> {
-    // Equal jitter: half of the pause is certain, the other half is drawn.
+    // Equal jitter: half of the delay is fixed and half is random.
     for (let pause = 120; asked.get(callId(asking.place)) === asking; pause *= 2) {
       knock(asking);
       const whole = Math.min(pause, 1_900);

@@ -1,6 +1,4 @@
-/**
- * Carries requests to servers until each is answered. Pauses grow by the same amount every time.
- */
+/** Retries each request with linear backoff until it is answered. */
 import type { Millis, NodeId, Plain } from '#harness';
 import { isMessage, type ClientEnv, type Result } from '../../../../../labs/lab1-rpc/types.ts';
 
@@ -14,14 +12,14 @@ export type Errand = {
   readonly delivered: (result: Result) => void;
 };
 
-/** Linear, and a quarter more or less by chance. */
+/** Linear backoff with ±25% jitter. */
 const pauseAfter = (tries: number, draw: number): Millis =>
   Math.min(STEP * tries, LONGEST) * (0.75 + draw / 2);
 
 export class Courier {
   readonly #env: ClientEnv;
   readonly #client: string;
-  /** The number below which nothing will be asked for again. */
+  /** Returns the watermark: calls with lower numbers will never be retried. */
   readonly #below: () => number;
   readonly #errands = new Map<number, Errand>();
 
@@ -67,6 +65,6 @@ export class Courier {
   }
 }
 
-/** Drawn, so that it is new in every life and on every node. */
+/** A random client ID, so that it is unique across nodes and restarts. */
 export const drawName = (env: ClientEnv): string =>
   Array.from({ length: 4 }, () => Math.floor(env.random() * 1e9).toString(36)).join('');

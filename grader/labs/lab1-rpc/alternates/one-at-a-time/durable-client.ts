@@ -14,7 +14,7 @@ type Memory = {
   readonly calls: number;
   readonly open: readonly Open[];
   readonly outcomes: readonly (readonly [intent: string, outcome: Result])[];
-  /** Open intents whose outcome nobody wants. */
+  /** Pending intents that were forgotten, so their outcomes will be discarded. */
   readonly unwanted: readonly string[];
 };
 

@@ -12,9 +12,7 @@ type Done = readonly (readonly [number: number, result: Result])[];
 type Memory = { readonly [client: string]: { readonly below: number; readonly done: Done } };
 type Job = { readonly request: RequestMessage; readonly from: NodeId };
 
-/**
- * Works on one request at a time, from looking it up to answering it; the others stand in a queue.
- */
+/** Queues requests and processes them one at a time, from the duplicate check to the reply. */
 class QueueServer {
   readonly #env: ServerEnv;
   readonly #service: Service;
@@ -27,7 +25,7 @@ class QueueServer {
   }
 
   accept(job: Job): void {
-    // A client that asks again while it waits in the queue keeps its place.
+    // Ignore retries of a request that is already queued.
     if (this.#queue.some((other) => other.request.id === job.request.id)) return;
     this.#queue.push(job);
     if (!this.#working) this.#env.spawn('work', () => this.#work());
@@ -52,7 +50,7 @@ class QueueServer {
     const before = known.done.find(([done]) => done === number);
     if (before) return before[1];
     if (number < known.below) return undefined;
-    // Nobody else works meanwhile: what was looked up is still so.
+    // No other request runs during this await, so the duplicate check stays valid.
     const step = await this.#service.begin(method, args);
     const { books, value } = step(this.#env.disk.load('books') ?? this.#service.initial);
     const result: Result = { status: 'ok', value };

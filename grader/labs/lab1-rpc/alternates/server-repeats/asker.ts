@@ -1,6 +1,4 @@
-/**
- * Asks under one client's name, acknowledges every reply, and again every reply that is repeated.
- */
+/** Sends and retries one client's requests, and acknowledges every reply, even duplicates. */
 import type { NodeId, Plain } from '#harness';
 import {
   isMessage,
@@ -15,13 +13,13 @@ export type Question = {
   readonly to: NodeId;
   readonly method: string;
   readonly args: Plain;
-  /** When it has returned, the reply is no longer needed at the server. */
+  /** Once this returns, the reply is acknowledged and the server may discard it. */
   readonly answered: (result: Result) => void;
 };
 
 export type Asker = {
   ask(question: Question): void;
-  /** Nobody wants the answer any more. */
+  /** Stops retrying, and tells the server that the reply isn't needed. */
   abandon(question: Question): void;
 };
 

@@ -8,7 +8,7 @@ type Wish = {
   readonly method: string;
   readonly args: Plain;
 };
-/** A wish is open, or granted, or open and forgotten: then its outcome is dropped when it comes. */
+/** An intent is pending (`open`), done (`granted`), or pending but unwanted (`forgotten`). */
 type State =
   | { readonly is: 'open' | 'forgotten'; readonly wish: Wish }
   | { readonly is: 'granted'; readonly outcome: Result };
@@ -28,7 +28,7 @@ export function createDurableClient(env: ClientEnv): DurableClient {
 
   const save = (): void => env.disk.save({ memory: { client, count, states: [...states] } });
 
-  /** Saved before it returns, so the acknowledgement leaves after it is durable. */
+  /** Saves before returning, so the acknowledgment is sent only once the outcome is durable. */
   function grant(intent: string, outcome: Result): void {
     if (states.get(intent)?.is === 'forgotten') states.delete(intent);
     else states.set(intent, { is: 'granted', outcome });

@@ -1,11 +1,11 @@
-/** What the server knows of its clients: in this life, and on the disk. */
+/** The server's deduplication state for each client, in memory and on disk. */
 import type { NodeId } from '#harness';
 import { findOwn } from '../../../../../labs/lab1-rpc/bank.ts';
 import type { Books, CallId, Result, ServerEnv } from '../../../../../labs/lab1-rpc/types.ts';
 import { nameOf, type CallName } from './protocol.ts';
 import { add, includes, type Ranges } from './ranges.ts';
 
-/** A reply that its client has not acknowledged, and where to. */
+/** A reply that hasn't been acknowledged yet, and its recipient. */
 export type Unacknowledged = { readonly to: NodeId; readonly result: Result };
 type Client = {
   readonly acknowledged: Ranges;
@@ -14,7 +14,7 @@ type Client = {
 type All = { readonly [client: string]: Client };
 
 export function openMemory(env: ServerEnv) {
-  /** Ahead of the disk by acknowledgements only: what a crash forgets of them is told again. */
+  /** Only acknowledgments can be unsaved. After a crash, resent replies are acknowledged again. */
   let all = (env.disk.load('memory') ?? {}) as All;
   const clientOf = ({ client }: CallName): Client =>
     findOwn(all, client) ?? { acknowledged: [], replies: {} };
@@ -26,15 +26,17 @@ export function openMemory(env: ServerEnv) {
       Object.entries(all).flatMap(([client, { replies }]) =>
         Object.keys(replies).map((number) => ({ client, number: Number(number) })),
       ),
-    /** The books and the reply in one save. */
+    /** Saves the books and the reply atomically. */
     commit(name: CallName, books: Books, reply: Unacknowledged): void {
       const client = clientOf(name);
       const replies = { ...client.replies, [name.number]: reply };
       env.disk.save({ books, memory: { ...all, [name.client]: { ...client, replies } } });
-      // What the disk hands out is frozen, and is saved again without being copied.
+      // Loaded values are frozen, so the next save doesn't need to copy them.
       all = env.disk.load('memory') as All;
     },
-    /** Saved with the next execution, for nothing is lost if it is not. */
+    /**
+     * Records an acknowledgment. Losing one is harmless, so it isn't saved until the next commit.
+     */
     release(id: CallId): void {
       const name = nameOf(id);
       if (name.client === '' || !Number.isSafeInteger(name.number)) return;

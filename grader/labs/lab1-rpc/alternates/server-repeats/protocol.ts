@@ -1,8 +1,8 @@
-/** What client and server of this design say to each other beside requests and replies. */
+/** The formats of call IDs and acknowledgments. */
 import type { Plain } from '#harness';
 import type { CallId } from '../../../../../labs/lab1-rpc/types.ts';
 
-/** A call's name: its client, and its number among that client's calls. */
+/** A parsed call ID: the client's ID and a per-client sequence number. */
 export type CallName = { readonly client: string; readonly number: number };
 
 export const idOf = ({ client, number }: CallName): CallId => `${number}@${client}`;
@@ -12,9 +12,7 @@ export function nameOf(id: CallId): CallName {
   return { client: id.slice(at + 1), number: Number(id.slice(0, at)) };
 }
 
-/**
- * A note of the client: nobody will ask for this call again, and its reply need not be sent again.
- */
+/** Tells the server that the client is done with a call, so it can stop resending the reply. */
 export const acknowledgement = (id: CallId): Plain => ({ acknowledged: id });
 
 export function acknowledged(note: Plain): CallId | undefined {

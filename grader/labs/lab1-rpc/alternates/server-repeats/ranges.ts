@@ -1,4 +1,4 @@
-/** A set of whole numbers as ranges, in order: nearly all of them, so nearly nothing to keep. */
+/** A set of integers as sorted ranges. It stays small because call numbers have few gaps. */
 export type Ranges = readonly (readonly [first: number, last: number])[];
 
 export const includes = (ranges: Ranges, n: number): boolean =>

@@ -35,7 +35,7 @@ export function createServer(env: ServerEnv, service: Service): void {
     const step = await service.begin(method, args);
     working.delete(id);
     const name = nameOf(id);
-    // Its client may have given it up meanwhile, and the note of that comes only once.
+    // The client may have abandoned the call during the await, and it tells us only once.
     if (memory.isOver(name)) return;
     const { books, value } = step(env.disk.load('books') ?? service.initial);
     const result: Result = { status: 'ok', value };
@@ -44,7 +44,7 @@ export function createServer(env: ServerEnv, service: Service): void {
     env.spawn('repeat', () => repeat(name));
   }
 
-  /** Sends the reply again and again, ever more rarely, until it is acknowledged. */
+  /** Resends a reply with exponential backoff until it is acknowledged. */
   async function repeat(name: CallName): Promise<void> {
     for (let pause = FIRST_REPEAT; ; pause = Math.min(2 * pause, LONGEST_REPEAT)) {
       await env.sleep(pause * (0.5 + env.random()));

@@ -24,7 +24,7 @@ function without<T>(
   return rest;
 }
 
-/** What is on the disk, and the ways in which it changes: each is one save. */
+/** Accessors for the persistent state. Each update is a single atomic save. */
 function openMemory(env: ClientEnv) {
   const blank: Memory = { name: randomName(env), numbers: 0, promised: {}, outcomes: {} };
   const memory = (): Memory => (env.disk.load('memory') as Memory | undefined) ?? blank;
@@ -39,7 +39,7 @@ function openMemory(env: ClientEnv) {
     memory,
     promisedAs,
     outcomeOf,
-    /** Below it, every outcome is on our disk. */
+    /** The watermark: every call with a lower number has durably completed. */
     floor(): number {
       const { numbers, promised } = memory();
       return Math.min(numbers + 1, ...Object.values(promised).map((one) => one.number));

@@ -1,4 +1,4 @@
-/** The pasts of the clients: of each a floor, below which all is over, and the answers above it. */
+/** For each client, a watermark (`floor`) below which calls are done, and the remaining replies. */
 import type { Plain } from '#harness';
 import { findOwn } from '../../../../../labs/lab1-rpc/bank.ts';
 import type { Result, ServerEnv } from '../../../../../labs/lab1-rpc/types.ts';
@@ -6,7 +6,7 @@ import type { Result, ServerEnv } from '../../../../../labs/lab1-rpc/types.ts';
 type Past = { readonly floor: number; readonly answers: { readonly [number: string]: Result } };
 type Memory = { readonly [name: string]: Past };
 
-/** What remains of a client's past when all below the floor is over. */
+/** Raises a client's watermark and discards the replies below it. */
 function above(past: Past, newFloor: number): Past {
   if (newFloor <= past.floor) return past;
   const answers = Object.entries(past.answers).filter(([number]) => Number(number) >= newFloor);
@@ -14,7 +14,7 @@ function above(past: Past, newFloor: number): Past {
 }
 
 export function openPasts(env: ServerEnv) {
-  /** Floors that the disk does not know of yet. */
+  /** Watermarks that haven't been saved yet. */
   const floors = new Map<string, number>();
   const memory = (): Memory => (env.disk.load('memory') ?? {}) as Memory;
   const of = (name: string): Past =>
@@ -27,7 +27,7 @@ export function openPasts(env: ServerEnv) {
       if (typeof name !== 'string' || typeof floor !== 'number') return;
       floors.set(name, Math.max(floor, floors.get(name) ?? 0));
     },
-    /** The memory to save: every past cut off at its floor, and one answer more. */
+    /** Returns the state to save, with the latest watermarks applied and this reply added. */
     withAnswer(name: string, number: number, result: Result): Memory {
       const next: Record<string, Past> = { ...memory() };
       for (const [one] of floors) if (Object.hasOwn(next, one)) next[one] = of(one);
@@ -36,7 +36,7 @@ export function openPasts(env: ServerEnv) {
       next[name] = { floor, answers: { ...answers, ...kept } };
       return next;
     },
-    /** The disk knows now what was told of the clients that it knows. */
+    /** Call after saving, to drop the pending watermarks that are now on disk. */
     saved(): void {
       for (const name of floors.keys()) if (Object.hasOwn(memory(), name)) floors.delete(name);
     },

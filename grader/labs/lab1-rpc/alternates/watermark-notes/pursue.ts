@@ -1,17 +1,17 @@
-/** Pursues calls until they are answered, and tells servers by notes what is over. */
+/** Retries calls until they are answered, and sends watermarks to servers as `note` messages. */
 import { deferred, type Millis, type NodeId, type Plain } from '#harness';
 import { isMessage, type ClientEnv, type Result } from '../../../../../labs/lab1-rpc/types.ts';
 
 const BASE: Millis = 100;
 const CAP: Millis = 1_900;
 
-/** Decorrelated jitter: drawn between the base and three times the last pause. */
+/** Decorrelated jitter: a random delay between the base and three times the previous delay. */
 export const decorrelated = (last: Millis, draw: number): Millis =>
   Math.min(CAP, BASE + draw * (3 * last - BASE));
 
 export type Pursuit = {
   readonly answer: Promise<Result>;
-  /** Ends it without an answer. */
+  /** Stops retrying, without resolving `answer`. */
   end(): void;
 };
 export type Pursue = (number: number, to: NodeId, method: string, args: Plain) => Pursuit;
@@ -22,7 +22,7 @@ export const randomName = (env: ClientEnv): string =>
     .join('-')
     .slice(0, 60);
 
-/** A pursuer for all calls of one client name. */
+/** Returns a function that starts a call on behalf of client `name`. */
 export function pursuer(env: ClientEnv, name: string): Pursue {
   const prefix = `${name}:`;
   const replied = new Map<string, (result: Result) => void>();
@@ -51,7 +51,7 @@ export function pursuer(env: ClientEnv, name: string): Pursue {
 }
 
 /**
- * All calls of this name below the floor are over. Lost notes do no harm: the next one says more.
+ * Tells a server that all calls below `floor` are done. If this is lost, the next one covers it.
  */
 export const sendFloor = (env: ClientEnv, to: NodeId, name: string, floor: number): void =>
   env.net.send(to, { kind: 'note', extra: { name, floor } });

@@ -16,7 +16,7 @@ function split(id: CallId): readonly [name: string, number: number] {
 
 export function createServer(env: ServerEnv, service: Service): void {
   const pasts = openPasts(env);
-  /** Calls that are being worked on, each with those who asked for it meanwhile. */
+  /** Calls in progress, with the nodes that are waiting for each reply. */
   const underWay = new Map<CallId, Set<NodeId>>();
 
   function hear(request: RequestMessage, from: NodeId): void {
@@ -39,7 +39,7 @@ export function createServer(env: ServerEnv, service: Service): void {
     const before = env.disk.load('books') ?? service.initial;
     const { books, value } = step(before);
     const result: Result = { status: 'ok', value };
-    // A read leaves the books as they are, and may be done again: nothing of it is kept.
+    // Reads are safe to repeat, so their replies aren't saved.
     if (books !== before) {
       env.disk.save({ books, memory: pasts.withAnswer(...split(id), result) });
       pasts.saved();

@@ -1,4 +1,4 @@
-/** Parts B to E. The coordinator: gives each task to a worker, until all are done. */
+/** Parts B to E. The coordinator assigns tasks to workers until all are done. */
 import type { Millis, NodeId } from '#harness';
 import type { MapReduceEnv, Progress } from './protocol.ts';
 import { SILENCE, type Plan } from '../../../../../labs/lab2-mapreduce/types.ts';
@@ -6,24 +6,24 @@ import { SILENCE, type Plan } from '../../../../../labs/lab2-mapreduce/types.ts'
 interface Task {
   readonly kind: 'map' | 'reduce';
   readonly index: number;
-  /** The worker that completed it. Of a map task, this is where its output should be. */
+  /** The worker that completed the task. For a map task, that worker should have the output. */
   doneBy?: NodeId | undefined;
 }
 
 interface Worker {
   readonly id: NodeId;
   task?: Task | undefined;
-  /** When it last answered. */
+  /** The time of the worker's last reply. */
   lastMessageAt: Millis;
 }
 
 /** The worker that completed each task. */
 type Journal = Readonly<Record<Task['kind'], readonly (NodeId | null)[]>>;
 
-/** A worker answers after 200 ms at the latest, if only with "not yet". */
+/** Workers reply within 200 ms, even if the task is still running. */
 const soon = { timeout: 400 };
 
-/** All that the loops of the workers share. */
+/** The state shared by the per-worker loops. */
 type JobState = {
   readonly maps: readonly Task[];
   readonly reduces: readonly Task[];
@@ -45,16 +45,16 @@ function createState(env: MapReduceEnv, plan: Plan, workerIds: readonly NodeId[]
 
 const allDone = (tasks: readonly Task[]) => tasks.every((task) => task.doneBy !== undefined);
 
-/** Only what is completed, and where. Who works on what, a new life finds out by asking. */
+/** Saves only completed tasks and their workers. After a restart, the rest are assigned again. */
 function save(env: MapReduceEnv, { maps, reduces }: JobState): void {
   const doneBy = (tasks: readonly Task[]) => tasks.map((task) => task.doneBy ?? null);
   env.disk.save({ memory: { map: doneBy(maps), reduce: doneBy(reduces) } satisfies Journal });
 }
 
-/** A task that nobody runs, or else a backup of the first that only one worker runs. */
+/** Picks an unassigned task, or else a backup of the first task that has only one worker. */
 function chooseTask({ maps, reduces, workers }: JobState, now: Millis): Task | undefined {
   const tasks = (allDone(maps) ? reduces : maps).filter((task) => task.doneBy === undefined);
-  /** As far as we know: a silent worker may be dead. */
+  /** Ignores workers that have been silent too long, since they may have crashed. */
   const countRunners = (task: Task) =>
     workers.filter((worker) => worker.task === task && now - worker.lastMessageAt < SILENCE).length;
   const runBy = (count: number) => tasks.find((task) => countRunners(task) === count);
@@ -76,7 +76,7 @@ export async function runJob(
     return env.rpc.call(worker, 'Reduce', { partition: index, sources }, soon);
   }
 
-  /** Asks until the worker has done the task, or cannot do it. Asking twice is harmless. */
+  /** Polls until the worker finishes or reports missing input. The request is idempotent. */
   async function runTask(worker: Worker, task: Task): Promise<void> {
     for (;;) {
       const reply = await ask(worker.id, task);
@@ -88,7 +88,7 @@ export async function runJob(
       }
       for (const { map, source } of reply.missing ?? []) {
         const lost = maps[map];
-        // Somebody else may have done it again since: then this is old news.
+        // Ignore a stale report if a different worker has since rerun the map task.
         if (lost?.doneBy === source) lost.doneBy = undefined;
       }
       if (reply.completed || reply.missing) return;
@@ -104,6 +104,6 @@ export async function runJob(
     }
   }
 
-  // The first who sees that all is done ends the job. The others may be waiting for the dead.
+  // Finish as soon as any loop does, because the others may be stuck on crashed workers.
   await Promise.race(workers.map(employ));
 }

@@ -1,21 +1,21 @@
-/** What coordinator and workers say to each other. */
+/** The RPCs between the coordinator and the workers. */
 import type { NodeId } from '#harness';
 import type { NodeEnv } from '../../../../../labs/lab2-mapreduce/types.ts';
 
-/** Map output that a reduce task did not find, and where it had looked. */
+/** Map output that a reduce task couldn't fetch, and the worker that should have had it. */
 export type Missing = { readonly map: number; readonly source: NodeId };
 
-/** Not completed, and nothing missing: the task is still running. */
+/** If `completed` is false and nothing is missing, the task is still running. */
 export type Progress = { readonly completed: boolean; readonly missing?: readonly Missing[] };
 
 export interface MapReduceProtocol {
-  /** The coordinator asks a worker to do a map task, or how far it is. */
+  /** Starts a map task on a worker, or polls it if it has already started. */
   Map(args: { readonly map: number }): Progress;
   /** The same for a reduce task. `sources[i]` is the worker that has the output of map task i. */
   Reduce(args: { readonly partition: number; readonly sources: readonly NodeId[] }): Progress;
   /**
-   * A worker asks another for the output of a map task for one reduce task: pairs, as JSON. `null`:
-   * it does not have that output.
+   * Fetches one partition of a map task's output from another worker, as JSON. Returns null if that
+   * worker doesn't have it.
    */
   Fetch(args: { readonly map: number; readonly partition: number }): string | null;
 }

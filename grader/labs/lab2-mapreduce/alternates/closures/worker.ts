@@ -1,7 +1,4 @@
-/**
- * Parts A and C. A worker: does the tasks that it is given, and keeps the output of its map
- * tasks.
- */
+/** Parts A and C. A worker runs its assigned tasks and keeps their map output in memory. */
 import type { NodeId } from '#harness';
 import type { MapReduceEnv, Progress } from './protocol.ts';
 import { groupByKey, partitionPairs } from './tasks.ts';
@@ -13,19 +10,19 @@ import {
   type Pair,
 } from '../../../../../labs/lab2-mapreduce/types.ts';
 
-/** ms: after so long a worker says "not yet", so that the coordinator knows that it lives. */
+/** After this many ms, a worker replies "still running" to show that it is alive. */
 const PATIENCE = 200;
 
-/** By map task, then by reduce task: pairs, as JSON. */
+/** JSON-encoded pairs, indexed by map task and then by partition. */
 type Outputs = (readonly string[])[];
 
-/** The pairs of a map task for a reduce task, or null if its worker is silent or has none. */
+/** Fetches one partition of map output. Returns null if `source` is unreachable or lacks it. */
 async function fetch(
   env: MapReduceEnv,
   outputs: Outputs,
   { source, map, partition }: { source: NodeId; map: number; partition: number },
 ): Promise<string | null> {
-  // A worker that could not reach `source` did the map task itself, and has the pairs here.
+  // Prefer a local copy: we may have rerun this map task because `source` was unreachable.
   const own = outputs[map]?.[partition];
   if (own !== undefined) return own;
   const start = env.now();

@@ -1,14 +1,14 @@
-/** Lends tasks to the workers that report, and believes the last report of each for a while. */
+/** Leases tasks to workers, and trusts each worker's latest report until its lease expires. */
 import type { Millis, NodeId } from '#harness';
 import { SILENCE, type Plan } from '../../../../../labs/lab2-mapreduce/types.ts';
 import type { Kind, LeaseEnv, Loan, Report, Run } from './protocol.ts';
 
-/** ms: a worker that has not reported for so long loses its tasks, and its map output. */
+/** A worker that doesn't report for this long is assumed to have lost its tasks and map output. */
 const LEASE: Millis = SILENCE;
-/** ms: an idle worker repeats a task that has been running for so long elsewhere. */
+/** Once a task has been running this long, an idle worker starts a backup. */
 const PATIENCE: Millis = 500;
 
-/** The last report of a worker, with the tasks that it was lent in reply. */
+/** A worker's latest report, plus the tasks assigned in the reply. */
 type Lease = Report & { readonly until: Millis; readonly running: { [K in Kind]: Run | null } };
 
 class Coordinator {
@@ -19,7 +19,7 @@ class Coordinator {
   readonly #leases = new Map<NodeId, Lease>();
   /** Output files are shared, so a reduce task stays completed when its worker crashes. */
   readonly #reduced = new Set<number>();
-  /** When the last map task ended: until then, reduce tasks can only wait. */
+  /** When the map phase finished. Reduce tasks only wait until then, so that time doesn't count. */
   #mappedAt: Millis = Infinity;
 
   constructor(env: LeaseEnv, plan: Plan, workers: readonly NodeId[]) {
@@ -51,13 +51,13 @@ class Coordinator {
     return { running: lease.running, holders };
   }
 
-  /** A restarted coordinator needs no journal: the workers tell it what they have. */
+  /** A restarted coordinator rebuilds its state from the workers' reports, so it needs no disk. */
   #hasRepliesOfAll(): boolean {
     const isOverdue = this.#env.now() - this.#startedAt > LEASE;
     return isOverdue || this.#workers.every((worker) => this.#leases.has(worker));
   }
 
-  /** A task that nobody runs, or else the one that a single worker has been running for longest. */
+  /** Picks an unassigned task, or else the slowest straggler that has no backup yet. */
   #chooseTask(kind: Kind, isOpen: (task: number) => boolean): Run | null {
     const count = kind === 'map' ? this.#plan.inputs.length : this.#plan.reducers;
     let slowest: Run | null = null;

@@ -1,6 +1,6 @@
 import type { Job, Key, Pair, Value } from '../../../../../labs/lab2-mapreduce/types.ts';
 
-/** Sorts the pairs first, so that equal keys are neighbours. */
+/** Sorts the pairs first, so that equal keys are adjacent. */
 export function groupByKey(
   pairs: readonly Pair[],
 ): readonly (readonly [key: Key, values: readonly Value[]])[] {

@@ -1,4 +1,4 @@
-/** Reports to the coordinator again and again, and runs the tasks that it is lent. */
+/** Reports to the coordinator periodically, and runs the tasks that are leased to it. */
 import type { Millis, NodeId } from '#harness';
 import {
   outputName,
@@ -10,9 +10,9 @@ import {
 import type { Kind, LeaseEnv, Loan, Run } from './protocol.ts';
 import { groupByKey, partitionPairs } from './tasks.ts';
 
-/** ms between two reports, if no task ends meanwhile. */
+/** The interval between reports. Finishing a task also triggers one. */
 const BEAT: Millis = 100;
-/** ms after which a reduce task looks again for map output that it lacks. */
+/** How long a reduce task waits before it retries fetching map output. */
 const PAUSE: Millis = 50;
 
 class Worker {
@@ -69,7 +69,7 @@ class Worker {
   }
 
   #begin(kind: Kind, lent: Run | null, execute: (task: number) => Promise<unknown>): void {
-    // The reply may be late: this worker may have begun another task since, or completed this one.
+    // The reply may be stale: we may have since started another task or finished this one.
     if (!lent || this.#running[kind] || this.#completed[kind].has(lent.task)) return;
     this.#running[kind] = { task: lent.task, since: this.#env.now() };
     this.#env.spawn(kind, async () => {
@@ -79,7 +79,7 @@ class Worker {
     });
   }
 
-  /** If the file is being mapped, or has been, this joins that run. */
+  /** Runs a map task at most once. Later calls share the same promise. */
   #map(map: number): Promise<readonly string[]> {
     const known = this.#outputs.get(map);
     if (known) return known;
@@ -98,7 +98,7 @@ class Worker {
     return (await this.#map(map))[partition] ?? '[]';
   }
 
-  /** It begins while others still map, and reduces when it has the output of all map tasks. */
+  /** Starts fetching during the map phase, and reduces once all map output has arrived. */
   async #reduce(partition: number): Promise<void> {
     const { inputs } = this.#job;
     const parts = await Promise.all(inputs.map((_, map) => this.#fetch(map, partition)));
@@ -113,8 +113,8 @@ class Worker {
   }
 
   /**
-   * Asks the workers that have the output. If none of them replies for two leases, but the
-   * coordinator still names them, only this worker cannot reach them: it maps the file itself.
+   * Fetches map output from any worker that has it. If none replies for two lease periods but the
+   * coordinator still lists them, we must be partitioned from them, so we rerun the map locally.
    */
   async #fetch(map: number, partition: number): Promise<string> {
     let since = this.#env.now();

@@ -2,19 +2,19 @@ import type { Millis, NodeId } from '#harness';
 import { SILENCE, type Plan } from '../../../../../labs/lab2-mapreduce/types.ts';
 import type { PullEnv, Source, Task } from './protocol.ts';
 
-/** ms: a task that has been running for so long is given to an idle worker as well. */
+/** Once a task has been running this long, an idle worker starts a backup. */
 const BACKUP_AFTER: Millis = 500;
 
-/** What the coordinator knows of the newest life of a worker. */
+/** The coordinator's record of a worker's latest incarnation. */
 interface Life extends Source {
   lastReport: Millis;
-  /** Stays until the worker reports it: a worker that asks twice is given the same task. */
+  /** Cleared only when the worker reports the task, so a retried request gets the same task. */
   running?: { readonly task: Task; readonly since: Millis } | undefined;
-  /** The map tasks whose output it has, each with the workers that could not fetch it. */
+  /** For each map output on this worker, the workers that failed to fetch it. */
   readonly outputs: Map<number, Set<NodeId>>;
 }
 
-/** Never sends a request. A new life of a worker replaces the old one, with all its map output. */
+/** Only responds to requests. When a worker restarts, its task and map output are forgotten. */
 class Coordinator {
   readonly #env: PullEnv;
   readonly #plan: Plan;
@@ -44,7 +44,7 @@ class Coordinator {
     while (this.#reduced.size < this.#plan.reducers) await this.#env.sleep(5);
   }
 
-  /** Returns undefined if the message was sent in a former life of the worker. */
+  /** Returns undefined if the message is from an earlier incarnation of the worker. */
   #updateLife(worker: NodeId, number: number): Life | undefined {
     const lastReport = this.#env.now();
     let life = this.#lives.get(worker);
@@ -75,7 +75,7 @@ class Coordinator {
     return worker.running?.task ?? null;
   }
 
-  /** Map tasks first: a worker can reduce when it can fetch the output of all of them. */
+  /** Offers reduce tasks only if this worker can reach all map output, and otherwise map tasks. */
   #listOpenTasks(worker: Life): readonly Task[] {
     const reduces = Array.from({ length: this.#plan.reducers }, (_, index) => index).filter(
       (index) => !this.#reduced.has(index),
@@ -97,7 +97,7 @@ class Coordinator {
     return holder && { worker: holder.worker, life: holder.life };
   }
 
-  /** A task that no living worker has, or else one that a single worker has had for long. */
+  /** Picks a task that no live worker is running, or else a straggler that has no backup yet. */
   #chooseTask(open: readonly Task[]): Task | undefined {
     const running = this.#listAlive().flatMap((life) => life.running ?? []);
     const listStarts = (task: Task): readonly Millis[] =>

@@ -1,14 +1,14 @@
 import type { NodeId } from '#harness';
 import type { NodeEnv, Pair } from '../../../../../labs/lab2-mapreduce/types.ts';
 
-/** A worker between two crashes. Its lives are numbered 1, 2, … */
+/** One incarnation of a worker. `life` starts at 1 and increases with each restart. */
 export type Source = { readonly worker: NodeId; readonly life: number };
 
 export type Task = {
   readonly kind: 'map' | 'reduce';
-  /** Of the input file, or of the output file. */
+  /** The index of a map task's input file, or of a reduce task's output file. */
   readonly index: number;
-  /** Only for a reduce task: element i has the output of map task i. */
+  /** For a reduce task, `sources[i]` is the worker that has the output of map task i. */
   readonly sources: readonly Source[];
 };
 
@@ -16,14 +16,14 @@ export type Task = {
 export interface PullProtocol {
   /** An idle worker asks for a task. `null` means that there is nothing to do now. */
   AskForTask(args: { readonly life: number }): Task | null;
-  /** The task is completed, unless the output of some map tasks was `missing`. */
+  /** Reports that a task completed, or that it failed because some map output was `missing`. */
   ReportTask(args: {
     readonly life: number;
     readonly task: Task;
     readonly missing: readonly number[];
   }): true;
   ReportLife(args: { readonly life: number }): true;
-  /** A worker fetches map output from another. `null` means that this life does not have it. */
+  /** Fetches map output from another worker. Returns null if it has restarted or has none. */
   Fetch(args: {
     readonly life: number;
     readonly map: number;

@@ -1,6 +1,6 @@
 import type { Job, Key, Pair, Value } from '../../../../../labs/lab2-mapreduce/types.ts';
 
-/** All values of each key, sorted by key. */
+/** Groups the values by key, in key order. */
 export function groupByKey(pairs: readonly Pair[]): readonly (readonly [Key, readonly Value[]])[] {
   const groups = new Map<Key, Value[]>();
   for (const [key, value] of pairs) {

@@ -8,11 +8,11 @@ import {
 import type { PullEnv, PullProtocol, Source, Task } from './protocol.ts';
 import { groupByKey, partitionPairs } from './tasks.ts';
 
-/** ms between two questions of an idle worker. */
+/** How often an idle worker polls for a task, in ms. */
 const ASK_EVERY = 20;
-/** ms between two signs of life. */
+/** The heartbeat interval, in ms. */
 const REPORT_LIFE_EVERY = 100;
-/** ms: the timeouts of the calls to a worker that has map output. */
+/** The timeouts for successive attempts to fetch map output, in ms. */
 const FETCH_TIMEOUTS = [100, 200, 400, 800, 1600];
 
 /** Does one task at a time, and asks for the next one when it is idle. */
@@ -23,7 +23,7 @@ class Worker {
   readonly #coordinator: NodeId;
   readonly #life: number;
   #attempts = 0;
-  /** By map task, then by reduce task. */
+  /** Map output, indexed by map task and then by partition. */
   readonly #outputs = new Map<number, readonly (readonly Pair[])[]>();
 
   constructor(env: PullEnv, job: Job, files: Files, coordinator: NodeId) {
@@ -88,7 +88,7 @@ class Worker {
     let lines = '';
     for (const [key, values] of groupByKey(parts.flatMap((part) => part ?? [])))
       lines += `${key} ${await this.#job.reduce(key, values)}\n`;
-    // No other attempt has this name, in any life of any worker.
+    // This name is unique across workers, restarts and attempts.
     const temporary = `tmp-${this.#env.id}-${this.#life}-${++this.#attempts}`;
     await this.#files.write(temporary, lines);
     await this.#files.rename(temporary, outputName(index));

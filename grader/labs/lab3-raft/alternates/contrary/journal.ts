@@ -8,12 +8,12 @@ import type {
   Term,
 } from '../../../../../labs/lab3-raft/types.ts';
 
-/** So many entries stay in the log in front of a snapshot: a peer that lags a little wants them. */
+/** How many snapshotted entries to retain, so that a slightly lagging peer needs no snapshot. */
 const SPARE = 3;
 
 /**
- * Term, vote, log and snapshot. What is written here is on the disk when `save` has been called,
- * and not before: a term that nobody was promised anything in may stay in memory.
+ * The persistent state: term, vote, log and snapshot. Changes reach the disk only on `save`, so a
+ * new term can stay in memory until the server votes or accepts data in it.
  */
 export class Journal {
   term: Term;
@@ -50,7 +50,7 @@ export class Journal {
     return this.termAt(this.last) ?? 0;
   }
 
-  /** The entry before the first that is kept. */
+  /** The index just before the first retained entry. */
   get before(): Index {
     return this.#before;
   }
@@ -67,7 +67,7 @@ export class Journal {
     return index === this.#before ? this.#termBefore : this.entry(index)?.term;
   }
 
-  /** Whether this entry is here, or lies where all logs agree. */
+  /** Whether the log matches at `index`. Compacted entries are committed, so they always match. */
   has(index: Index, term: Term): boolean {
     return index < this.#before || this.termAt(index) === term;
   }
@@ -81,7 +81,7 @@ export class Journal {
     this.#changed.add('log');
   }
 
-  /** Entries behind one that agrees; what conflicts with them goes. */
+  /** Appends entries after a matching index, truncating the log at the first conflict. */
   merge(after: Index, entries: readonly Entry[]): void {
     const first = entries.findIndex(({ term }, i) => !this.has(after + 1 + i, term));
     if (first < 0) return;
@@ -89,7 +89,7 @@ export class Journal {
     this.append(...entries.slice(first));
   }
 
-  /** The service's own snapshot: some entries in front of it stay. */
+  /** Stores a local snapshot and trims the log, retaining `SPARE` of the covered entries. */
   compact(snapshot: Snapshot): void {
     this.#take(snapshot);
     const before = Math.max(this.#before, snapshot.lastIncludedIndex - SPARE);
@@ -100,7 +100,7 @@ export class Journal {
     this.#changed.add('log');
   }
 
-  /** A leader's snapshot, whose last entry is not here: nothing of this log is worth anything. */
+  /** Installs a leader's snapshot whose last entry isn't in our log, and discards the whole log. */
   replace(snapshot: Snapshot): void {
     this.#take(snapshot);
     this.#beginBehind(snapshot);

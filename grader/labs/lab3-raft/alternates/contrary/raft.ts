@@ -11,17 +11,17 @@ import {
 } from '../../../../../labs/lab3-raft/types.ts';
 import { Server } from './server.ts';
 
-/** A candidate asks again who has not answered. */
+/** How often a candidate resends unanswered vote requests, in ms. */
 const ASK_AGAIN = 90;
-/** What is proposed within so many ms travels together. */
+/** Proposals within this many ms are sent as one batch. */
 const GATHER = 3;
 
 type Peer = { match: Index; next: Index; asked: boolean };
 
 /**
- * Takes the freedoms that the assignment leaves: answers late, decides late, keeps a term in memory
- * that nothing was promised in, asks twice, learns what is committed from a refused message, keeps
- * entries in front of its snapshot, and makes nothing of a snapshot that brings nothing new.
+ * A Raft that makes unusual choices wherever the assignment allows. It delays replies and vote
+ * decisions, saves new terms lazily, resends vote requests, learns the commit index from rejected
+ * messages, retains entries that its snapshot covers, and doesn't install redundant snapshots.
  */
 class Contrary extends Server implements Raft {
   #peers = new Map<NodeId, Peer>();
@@ -98,7 +98,7 @@ class Contrary extends Server implements Raft {
     peer.asked = false;
     if (reply.success) return this.#matched(id, peer, term, end);
     if (prevLogIndex !== peer.next - 1) return;
-    // Half of what is not known to agree, or of what the log still has of that.
+    // Back up halfway to the last known match, or to the start of the log if that is later.
     const low = prevLogIndex > journal.before ? Math.max(peer.match, journal.before) : peer.match;
     peer.next = low + 1 + Math.floor((prevLogIndex - low) / 2);
     if (prevLogIndex > peer.match) this.#tell(id, peer, term);

@@ -15,18 +15,18 @@ import {
 } from '../../../../../labs/lab3-raft/types.ts';
 import { Journal } from './journal.ts';
 
-/** Answers may take a while: so many ms at most. */
+/** The maximum random delay before replying, in ms. */
 const NAP = 8;
-/** The service takes so long for a command. */
+/** The delay between applying consecutive commands, in ms. */
 const APPLY = 0.3;
 
-/** … and it looks so often whether there is one. */
+/** How often the idle apply loop polls for committed entries, in ms. */
 const LOOK = 4;
 
-/** What a follower has heard of its leader's log, over all that leader's messages. */
+/** The highest commit index and matching index in any message from this term's leader. */
 type LeaderNews = { readonly term: Term; readonly commit: Index; readonly agreed: Index };
 
-/** Answers requests, each in its own time, and applies one entry after the other. */
+/** Handles requests with random delays, and applies committed entries one at a time. */
 export abstract class Server {
   role: 'follower' | 'candidate' | 'leader' = 'follower';
   readonly journal: Journal;
@@ -59,7 +59,7 @@ export abstract class Server {
     return this.env.sleep(this.env.random() * NAP);
   }
 
-  /** The whole span that is allowed, not only the paper's. */
+  /** Resets the election timer, using the full allowed range rather than just the paper's. */
   protected rest(): void {
     const span = 2 * ELECTION_TIMEOUT_MAX - ELECTION_TIMEOUT_MIN;
     this.#deadline = this.env.now() + ELECTION_TIMEOUT_MIN + this.env.random() * span;
@@ -74,7 +74,7 @@ export abstract class Server {
     }
   }
 
-  /** A newer term stays in memory, until something is promised in it. */
+  /** Adopts a newer term in memory only. It is saved with the next vote, entry or snapshot. */
   protected hear(term: Term): void {
     if (term <= this.journal.term) return;
     if (this.role === 'leader') this.rest();
@@ -83,7 +83,7 @@ export abstract class Server {
     this.journal.votedFor = null;
   }
 
-  /** Decides when it has slept on it. */
+  /** Sleeps before deciding on the vote, unlike the other handlers, which sleep afterward. */
   async #vote(args: RequestVoteArgs): Promise<RequestVoteReply> {
     await this.#nap();
     this.hear(args.term);
@@ -99,7 +99,7 @@ export abstract class Server {
     return { term, voteGranted: true };
   }
 
-  /** Has decided, and takes its time to say so. */
+  /** Delays a reply that has already been computed. */
   async #late<T>(reply: T): Promise<T> {
     await this.#nap();
     return reply;
@@ -126,7 +126,7 @@ export abstract class Server {
     return { term: journal.term, success };
   }
 
-  /** What was agreed once in a term is agreed, and what was committed once is committed. */
+  /** Both indexes stay valid for the whole term, so they can come from different messages. */
   #learn(term: Term, leaderCommit: Index, upTo: Index): void {
     const before = this.#leaderNews.term === term ? this.#leaderNews : { commit: 0, agreed: 0 };
     const commit = Math.max(before.commit, leaderCommit);
@@ -135,7 +135,7 @@ export abstract class Server {
     this.commitIndex = Math.max(this.commitIndex, Math.min(commit, agreed));
   }
 
-  /** A snapshot of what is in the log already says no more than that it is committed. */
+  /** If the log already has the snapshot's last entry, this only advances the commit index. */
   #install(args: InstallSnapshotArgs): InstallSnapshotReply {
     const { journal } = this;
     const { lastIncludedIndex, lastIncludedTerm, data } = args;

@@ -1,6 +1,6 @@
 import type { Server } from './server.ts';
 
-/** The only place that applies: in order, whatever comes first. */
+/** The only code that applies entries and snapshots, which guarantees that they stay in order. */
 export async function applierLoop(server: Server): Promise<void> {
   for (;;) {
     applyAll(server);
@@ -8,7 +8,7 @@ export async function applierLoop(server: Server): Promise<void> {
   }
 }
 
-/** `apply` may take a snapshot: everything is looked at anew for each index. */
+/** Rereads the state on every iteration, because `apply` may take a snapshot. */
 function applyAll(server: Server): void {
   for (;;) {
     const { snapshot, log, machine } = server;

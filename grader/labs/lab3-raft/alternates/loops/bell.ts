@@ -1,10 +1,9 @@
 import { deferred, type Deferred } from '#harness';
 
-/** Loops wait for it; whoever has changed something rings. */
+/** A condition variable: loops wait on `nextRing`, and `ring` wakes them all. */
 export class Bell {
   #next: Deferred<void> = deferred();
 
-  /** Resolves at the next ring. */
   nextRing(): Promise<void> {
     return this.#next.promise;
   }

@@ -4,7 +4,7 @@ import { replicateTo } from './replicator-loop.ts';
 import type { Server } from './server.ts';
 import { Table } from './table.ts';
 
-/** Sleeps until nobody was heard of for too long, and campaigns; a leader waits for its end. */
+/** Starts an election whenever the timer expires. Idles while this server is the leader. */
 export async function electionLoop(server: Server): Promise<void> {
   for (;;) {
     const left = server.patience - server.env.now();

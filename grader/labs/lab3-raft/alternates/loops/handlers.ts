@@ -8,7 +8,7 @@ import type {
 } from '../../../../../labs/lab3-raft/types.ts';
 import type { Server } from './server.ts';
 
-/** §5.4.1: the later last term wins; of equal ones, the longer log. */
+/** §5.4.1: whether the candidate's log is less up-to-date than ours. */
 function behindMine(server: Server, { lastLogTerm, lastLogIndex }: RequestVoteArgs): boolean {
   const { log } = server;
   return lastLogTerm < log.lastTerm || (lastLogTerm === log.lastTerm && lastLogIndex < log.last);
@@ -26,7 +26,7 @@ function vote(server: Server, args: RequestVoteArgs): RequestVoteReply {
   return { term: server.term, voteGranted };
 }
 
-/** A message of a leader of the current term. */
+/** Becomes a follower and resets the election timer. Returns false if `term` is stale. */
 function follow(server: Server, term: number): boolean {
   server.hear(term);
   if (term < server.term) return false;
@@ -62,7 +62,7 @@ function install(server: Server, args: InstallSnapshotArgs): InstallSnapshotRepl
   return { term: server.term };
 }
 
-/** The receivers of Figures 2 and 13: none of them waits, so each is atomic. */
+/** Registers the RPC handlers of Figures 2 and 13. They never await, so each is atomic. */
 export function handle(server: Server): void {
   const { rpc } = server.env;
   rpc.handle('RequestVote', (args) => vote(server, args));

@@ -2,7 +2,7 @@ import type { Entry, Index, LogCell, Snapshot, Term } from '../../../../../labs/
 
 const EMPTY: LogCell = { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: [] };
 
-/** A log as a value: what changes it gives another one. */
+/** An immutable log. Updates return a new one. */
 export class Log {
   readonly cell: LogCell;
 
@@ -10,13 +10,13 @@ export class Log {
     this.cell = cell;
   }
 
-  /** What a new life finds: a crash may have come between the snapshot's save and the log's. */
+  /** Restores the log, allowing for a crash between saving the snapshot and saving the log. */
   static recovered(cell: LogCell | undefined, snapshot: Snapshot | undefined): Log {
     const log = new Log(cell);
     return snapshot ? log.behind(snapshot.lastIncludedIndex, snapshot.lastIncludedTerm) : log;
   }
 
-  /** The entry before the first that is here. */
+  /** The index just before the first retained entry. */
   get base(): Index {
     return this.cell.lastIncludedIndex;
   }
@@ -29,7 +29,7 @@ export class Log {
     return this.cell.entries.at(-1)?.term ?? this.cell.lastIncludedTerm;
   }
 
-  /** Undefined: there is no such entry, or it has been trimmed. */
+  /** Returns undefined if the entry doesn't exist or has been compacted. */
   termAt(index: Index): Term | undefined {
     if (index === this.base) return this.cell.lastIncludedTerm;
     return this.entryAt(index)?.term;
@@ -59,21 +59,21 @@ export class Log {
     return new Log({ ...this.cell, entries: [...kept, ...entries.slice(news)] });
   }
 
-  /** The log behind a snapshot (§7): what follows its last entry stays, if that one is here. */
+  /** Compacts up to a snapshot (§7). Later entries survive only if its last entry matches ours. */
   behind(index: Index, term: Term): Log {
     if (index <= this.base) return this;
     const entries = this.termAt(index) === term ? this.cell.entries.slice(index - this.base) : [];
     return new Log({ lastIncludedIndex: index, lastIncludedTerm: term, entries });
   }
 
-  /** The first index of the run of one term that ends at `index`, as far as the log reaches. */
+  /** Returns the first retained index that has the same term as the entry at `index`. */
   runStart(index: Index): Index {
     let first = index;
     while (first - 1 > this.base && this.termAt(first - 1) === this.termAt(index)) first--;
     return first;
   }
 
-  /** The last entry of a term, if there is one. */
+  /** Returns the index of the last entry in `term`, if any. */
   lastOf(term: Term): Index | undefined {
     const place = this.cell.entries.findLastIndex((entry) => entry.term === term);
     return place < 0 ? undefined : this.base + place + 1;

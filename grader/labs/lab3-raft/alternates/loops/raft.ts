@@ -4,7 +4,7 @@ import { electionLoop } from './election-loop.ts';
 import { handle } from './handlers.ts';
 import { Server } from './server.ts';
 
-/** Figure 2 as loops: one that elects, one that applies, and for each peer one that replicates. */
+/** Figure 2 as concurrent loops: one for elections, one to apply, and one replicator per peer. */
 export const createRaft: CreateRaft = (env, servers, machine) => {
   const server = new Server(env, servers, machine);
   handle(server);

@@ -11,7 +11,7 @@ import type { Log } from './log.ts';
 import type { Server } from './server.ts';
 import type { Table } from './table.ts';
 
-/** One request after the other, for as long as this server leads in this term. */
+/** Replicates to one peer, a request at a time, for as long as this server leads `term`. */
 export async function replicateTo(
   server: Server,
   table: Table,
@@ -23,7 +23,7 @@ export async function replicateTo(
     const { snapshot } = server;
     const behind = table.next(peer) <= server.log.base && snapshot !== undefined;
     const beat = env.sleep(HEARTBEAT_INTERVAL);
-    // A reply that comes after the beat is heard all the same.
+    // A reply that arrives after the heartbeat interval is still processed.
     const round = behind
       ? install(server, table, peer, term, snapshot)
       : append(server, table, peer, term);
@@ -72,7 +72,7 @@ function stillLeads(server: Server, term: Term, replyTerm: Term): boolean {
   return server.leads(term);
 }
 
-/** §5.3: behind the last entry of the term that conflicts, or where the follower says. */
+/** §5.3: backs up to just after our last entry in `conflictTerm`, or else to `conflictIndex`. */
 function backedOff(log: Log, prevLogIndex: Index, reply: AppendEntriesReply): Index {
   const { conflictTerm, conflictIndex = prevLogIndex } = reply;
   const mine = conflictTerm === undefined ? undefined : log.lastOf(conflictTerm);
@@ -80,7 +80,7 @@ function backedOff(log: Log, prevLogIndex: Index, reply: AppendEntriesReply): In
   return Math.max(1, Math.min(hint, prevLogIndex));
 }
 
-/** §5.3 and §5.4.2: what a majority holds is committed, if it is of this term. */
+/** §5.3, §5.4.2: commits the highest index on a majority, if it is from the current term. */
 function matched(server: Server, table: Table, peer: NodeId, index: Index): void {
   table.matched(peer, index);
   const held = table.heldBy(server.majority - 1);

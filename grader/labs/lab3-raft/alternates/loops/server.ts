@@ -16,7 +16,7 @@ import { Log } from './log.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
-/** What a server is, and what all its loops and handlers share. Only `persist` writes the disk. */
+/** The state shared by all loops and handlers. Only `persist` writes to disk. */
 export class Server {
   readonly env: RaftEnv;
   readonly peers: readonly NodeId[];
@@ -30,14 +30,14 @@ export class Server {
   snapshot: Snapshot | undefined;
   commitIndex: Index;
   lastApplied: Index = 0;
-  /** Until then this server is content to wait for a leader. */
+  /** The election deadline. */
   patience = 0;
 
-  /** The role has changed. */
+  /** Signaled when the role changes. */
   readonly turned = new Bell();
-  /** There is something to send. */
+  /** Signaled when there are new entries to send. */
   readonly news = new Bell();
-  /** There is something to apply. */
+  /** Signaled when there are new entries to apply. */
   readonly committed = new Bell();
 
   #unsaved: Partial<RaftCells> = {};
@@ -55,7 +55,7 @@ export class Server {
     this.wait();
   }
 
-  /** Election timeouts are drawn anew each time (§5.2). */
+  /** Resets the election timer with a new random timeout (§5.2). */
   wait(): void {
     const span = ELECTION_TIMEOUT_MAX - ELECTION_TIMEOUT_MIN;
     this.patience = this.env.now() + ELECTION_TIMEOUT_MIN + this.env.random() * span;
@@ -63,7 +63,7 @@ export class Server {
 
   turn(role: Role): void {
     if (this.role === role) return;
-    // A former leader has not been waiting for anybody.
+    // A leader's election timer isn't running, so restart it when stepping down.
     if (this.role === 'leader') this.wait();
     this.role = role;
     this.turned.ring();
@@ -73,7 +73,7 @@ export class Server {
     return this.role === 'leader' && this.term === term;
   }
 
-  /** §5.1: whoever hears of a newer term follows in it. */
+  /** §5.1: on seeing a newer term, adopts it and becomes a follower. */
   hear(term: Term): void {
     if (term <= this.term) return;
     this.enter(term, null);
@@ -93,20 +93,20 @@ export class Server {
     this.#unsaved.log = log.cell;
   }
 
-  /** The snapshot takes the place of the entries up to it. */
+  /** Stores a snapshot and discards the entries that it covers. */
   keep(snapshot: Snapshot): void {
     this.snapshot = snapshot;
     this.#unsaved.snapshot = snapshot;
     this.become(this.log.behind(snapshot.lastIncludedIndex, snapshot.lastIncludedTerm));
   }
 
-  /** One save for all that a handler has changed, before it answers. */
+  /** Saves all pending changes atomically. Handlers call this before replying. */
   persist(): void {
     const cells = this.#unsaved;
     if (Object.keys(cells).length === 0) return;
     this.#unsaved = {};
     this.env.disk.save(cells);
-    // What comes back has been packed, and is not copied again with the next save.
+    // Loaded values are frozen, so the next save doesn't need to copy them.
     if (cells.log) this.log = new Log(this.env.disk.load('log'));
     if (cells.snapshot) this.snapshot = this.env.disk.load('snapshot');
   }

@@ -1,7 +1,7 @@
 import type { NodeId } from '#harness';
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
 
-/** nextIndex and matchIndex of one leadership: another one begins with another table. */
+/** A leader's nextIndex and matchIndex. Each election win creates a new table. */
 export class Table {
   readonly #next = new Map<NodeId, Index>();
   readonly #match = new Map<NodeId, Index>();
@@ -21,7 +21,7 @@ export class Table {
     return this.#match.get(peer) ?? 0;
   }
 
-  /** Replies come out of order: neither falls. */
+  /** Never decreases either index, because replies can arrive out of order. */
   matched(peer: NodeId, index: Index): void {
     this.#match.set(peer, Math.max(this.match(peer), index));
     this.#next.set(peer, Math.max(this.next(peer), this.match(peer) + 1));
@@ -31,7 +31,7 @@ export class Table {
     this.#next.set(peer, Math.max(this.match(peer) + 1, next));
   }
 
-  /** The highest index that so many peers hold, and the leader besides. */
+  /** Returns the highest index that is replicated on at least `peers` followers. */
   heldBy(peers: number): Index {
     const held = [...this.#match.values()].toSorted((a, b) => b - a);
     return held[peers - 1] ?? 0;

@@ -2,11 +2,11 @@ import type { NodeId } from '#harness';
 import type { LogCell, RaftEnv, Snapshot, Term } from '../../../../../labs/lab3-raft/types.ts';
 import { compact, EMPTY } from './logs.ts';
 
-/** The state is what the disk says: nothing is kept twice, and each change is a save of its own. */
+/** Persistent state with no in-memory copy: getters read the disk, and setters save immediately. */
 export class Cells {
   readonly #disk: RaftEnv['disk'];
 
-  /** A crash may have come between the save of a snapshot and that of the log. */
+  /** Finishes compaction, in case we crashed between saving the snapshot and saving the log. */
   constructor(env: RaftEnv) {
     this.#disk = env.disk;
     const { snapshot } = this;
@@ -42,7 +42,7 @@ export class Cells {
     return this.#disk.load('snapshot');
   }
 
-  /** First the snapshot, then the log, which may be older but never younger. */
+  /** Saves the snapshot before trimming the log, so that a crash in between leaves no gap. */
   set snapshot(snapshot: Snapshot) {
     this.#disk.save({ snapshot });
     this.log = compact(this.log, snapshot.lastIncludedIndex, snapshot.lastIncludedTerm);

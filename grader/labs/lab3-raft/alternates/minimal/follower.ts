@@ -17,7 +17,7 @@ import { entryAt, lastIndex, lastTerm, putAll, termAt } from './logs.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
-/** What every server does, whatever its role: it answers, it counts the time, it applies. */
+/** The behavior common to all roles: RPC handlers, the election timer, and applying entries. */
 export class Follower {
   readonly cells: Cells;
   role: Role = 'follower';
@@ -37,7 +37,7 @@ export class Follower {
     env.rpc.handle('InstallSnapshot', (args) => this.#install(args));
   }
 
-  /** As patient as is allowed: who is in no hurry disturbs nobody. */
+  /** Resets the election timer. The longest allowed timeouts avoid needless elections. */
   protected await(): void {
     this.#deadline = this.env.now() + ELECTION_TIMEOUT_MAX * (1 + this.env.random());
   }
@@ -46,7 +46,7 @@ export class Follower {
     return this.env.now() >= this.#deadline;
   }
 
-  /** §5.1. The old vote is on the disk with the new term for a moment: nobody was promised it. */
+  /** §5.1. The old vote is briefly saved with the new term. That is safe, as it was never sent. */
   protected hear(term: Term): void {
     if (term <= this.cells.currentTerm) return;
     if (this.role === 'leader') this.await();
@@ -103,7 +103,7 @@ export class Follower {
     const { snapshot } = this.cells;
     if (snapshot && snapshot.lastIncludedIndex > this.#lastApplied) this.#restore(snapshot);
     while (this.#lastApplied < this.commitIndex) {
-      // `apply` may compact the log: it is loaded anew for each entry.
+      // Reload the log for each entry, because `apply` may compact it.
       const entry = entryAt(this.cells.log, this.#lastApplied + 1);
       if (!entry) return;
       this.#machine.apply(++this.#lastApplied, entry.command);

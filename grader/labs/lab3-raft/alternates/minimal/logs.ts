@@ -15,19 +15,19 @@ export const termAt = (log: LogCell, index: Index): Term | undefined =>
 export const after = (log: LogCell, index: Index, most: number): readonly Entry[] =>
   log.entries.slice(index - log.lastIncludedIndex, index - log.lastIncludedIndex + most);
 
-/** Puts one entry at its place: undefined if it is there already, or was compacted. */
+/** Writes an entry and drops any later ones. Returns undefined if it is present or compacted. */
 export function put(log: LogCell, index: Index, entry: Entry): LogCell | undefined {
   const place = index - log.lastIncludedIndex - 1;
   if (place < 0 || log.entries[place]?.term === entry.term) return undefined;
   return { ...log, entries: [...log.entries.slice(0, place), entry] };
 }
 
-/** Figure 2, AppendEntries, 3 and 4. */
+/** Steps 3 and 4 of AppendEntries in Figure 2. */
 export function putAll(log: LogCell, prevLogIndex: Index, entries: readonly Entry[]): LogCell {
   return entries.reduce((all, entry, i) => put(all, prevLogIndex + 1 + i, entry) ?? all, log);
 }
 
-/** What is left behind a snapshot: nothing, unless its last entry stands in the log (Figure 13). */
+/** Compacts up to a snapshot. Later entries survive only if its last entry matches (Figure 13). */
 export function compact(log: LogCell, index: Index, term: Term): LogCell {
   if (index <= log.lastIncludedIndex) return log;
   const entries =

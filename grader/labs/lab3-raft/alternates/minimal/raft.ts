@@ -15,14 +15,14 @@ import { Follower } from './follower.ts';
 import { after, lastIndex, lastTerm, termAt } from './logs.ts';
 import { accepted, prevToAsk, refused, unknown, type Known } from './search.ts';
 
-/** So often this server looks around: it acts then, and when something comes. */
+/** How often the server checks its timers and applies entries, in ms. */
 const TICK = 10;
-/** A peer that lags by more entries gets a full message; others get one entry. */
+/** A peer that lags by more entries than this gets full batches instead of single entries. */
 const LAG = 8;
 
 type Peer = { known: Known; askedAt: number; waiting: boolean };
 
-/** One request at a time to each peer, one entry in each. */
+/** A stop-and-wait Raft: one request at a time per peer, usually with a single entry. */
 class Server extends Follower implements Raft {
   readonly #peers: readonly NodeId[];
   readonly #majority: number;
@@ -45,7 +45,7 @@ class Server extends Follower implements Raft {
     }
   }
 
-  /** Asks before it saves; its own vote counts from then on, when it is on the disk. */
+  /** Requests votes before saving the term, but counts its own vote only after saving it. */
   #campaign(): void {
     const { cells, env } = this;
     const { log } = cells;
@@ -124,7 +124,7 @@ class Server extends Follower implements Raft {
     return { term: reply.term, learn };
   }
 
-  /** §5.3, §5.4.2. The leader's own log is on its disk, always. */
+  /** §5.3, §5.4.2. The leader can count its whole log, because entries are saved immediately. */
   #advance(): void {
     const { log, currentTerm } = this.cells;
     const held = [...this.#followers.values()].map(({ known }) => known.match);

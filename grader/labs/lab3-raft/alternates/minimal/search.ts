@@ -1,19 +1,19 @@
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
 
 /**
- * What a leader knows of a peer's log: it agrees up to `match`, and does not at `ceiling`. What
- * lies between is found by halving: no hint is asked for.
+ * The bounds of a binary search for where a peer's log diverges: it matches through `match`, but
+ * not at `ceiling`. No conflict hints are needed.
  */
 export type Known = {
   readonly match: Index;
   readonly ceiling: Index;
-  /** A first question that is most often right. */
+  /** The first index to try: the end of the leader's log, which usually matches. */
   readonly guess?: Index;
 };
 
 export const unknown = (last: Index): Known => ({ match: 0, ceiling: last + 1, guess: last });
 
-/** The predecessor to name next; undefined if the log begins too late for any. */
+/** Returns the next `prevLogIndex` to try, or undefined if the peer needs a snapshot. */
 export function prevToAsk({ match, ceiling, guess }: Known, base: Index): Index | undefined {
   const low = Math.max(match, base);
   if (ceiling <= low) return undefined;
@@ -25,7 +25,7 @@ export function accepted({ match, ceiling }: Known, index: Index): Known {
   return { match: higher, ceiling: Math.max(ceiling, higher + 1) };
 }
 
-/** A refusal that was overtaken says nothing: what has matched stays matched. */
+/** Lowers the ceiling after a rejection. Ignores stale rejections at or below `match`. */
 export function refused(known: Known, prevLogIndex: Index): Known {
   const { match, ceiling } = known;
   if (prevLogIndex <= match) return known;

@@ -3,7 +3,7 @@ import { end, isBefore } from './log.ts';
 import { beat } from './leader.ts';
 import { majority, step, andThen, type ReplyEvent, type State, type Step } from './state.ts';
 
-/** §5.1. Whoever led has not waited for anybody, and does so from now on. */
+/** §5.1: adopts a newer term. A leader that steps down also restarts its election timer. */
 export function hear(state: State, term: Term): Step {
   if (term <= state.currentTerm) return step(state);
   const next: State = { ...state, currentTerm: term, votedFor: null, role: { is: 'follower' } };

@@ -7,7 +7,7 @@ import { hear } from './elections.ts';
 import { compacted, end, merged, termAt } from './log.ts';
 import { step, andThen, type State, type Step } from './state.ts';
 
-/** Undefined: it is not the leader of the current term who speaks. */
+/** Rejects a stale term. Otherwise becomes a follower, resets the timer and calls `heed`. */
 function follow(before: State, term: Term, heed: (state: State) => Step): Step {
   return andThen(hear(before, term), (state) => {
     if (term < state.currentTerm)
@@ -18,8 +18,8 @@ function follow(before: State, term: Term, heed: (state: State) => Step): Step {
 }
 
 /**
- * A refusal names where to go on: behind the end of a log that is too short; otherwise behind what
- * is committed, for there every leader agrees.
+ * Returns the index that the leader should retry from: just past the end of our log if it is too
+ * short, or else just past the commit index, up to which every leader's log matches.
  */
 function hint({ log, commitIndex }: State, prevLogIndex: number): number {
   const { index } = end(log);

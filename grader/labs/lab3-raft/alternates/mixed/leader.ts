@@ -14,7 +14,7 @@ import {
   type Step,
 } from './state.ts';
 
-/** A leader may keep its own entries in memory for so long: they do not count until then. */
+/** How long a leader may delay saving its entries, in ms. Its copy doesn't count until saved. */
 const LEISURE = 5;
 
 function request(state: State, { next }: Peer): Request {
@@ -28,7 +28,7 @@ function request(state: State, { next }: Peer): Request {
   return { method: 'AppendEntries', args };
 }
 
-/** Sends one request to each peer of which this is so. */
+/** Sends one request to each peer that satisfies `to`. */
 function send(state: State, to: (peer: Peer) => boolean): Step {
   const { role } = state;
   if (role.is !== 'leader') return step(state);
@@ -69,7 +69,7 @@ const matched =
     next: Math.max(next, index + 1),
   });
 
-/** A reply in the term in which this server asked, and still leads. */
+/** Handles a replication reply, if this server still leads the term of the request. */
 export function replied(state: State, event: Exclude<ReplyEvent, { on: 'vote' }>): Step {
   if (state.role.is !== 'leader' || event.args.term !== state.currentTerm) return step(state);
   return andThen(step(learnFromReply(state, event)), (now) => andThen(commit(now), sendNews));
@@ -87,7 +87,7 @@ function learnFromReply(state: State, event: Exclude<ReplyEvent, { on: 'vote' }>
   });
 }
 
-/** §5.3, §5.4.2. This server holds what it has saved. */
+/** §5.3, §5.4.2. The leader counts only its saved entries toward a majority. */
 export function commit(state: State): Step {
   if (state.role.is !== 'leader') return step(state);
   const held = [state.saved, ...peersOf(state).map(({ match }) => match)];

@@ -1,6 +1,6 @@
 import type { Entry, Index, LogCell, Term } from '../../../../../labs/lab3-raft/types.ts';
 
-/** Where an entry stands, and of which term it is. */
+/** A position in the log. */
 export type Place = { readonly index: Index; readonly term: Term };
 
 export const EMPTY: LogCell = { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: [] };
@@ -21,7 +21,7 @@ export function end(log: LogCell): Place {
 export const isBefore = (a: Place, b: Place): boolean =>
   a.term < b.term || (a.term === b.term && a.index < b.index);
 
-/** `count` entries behind an index. */
+/** Returns up to `count` entries after `index`. */
 export function sliceAfter(log: LogCell, index: Index, count: number): readonly Entry[] {
   const from = index - log.lastIncludedIndex;
   return log.entries.slice(from, from + count);
@@ -32,7 +32,7 @@ export const appended = (log: LogCell, ...entries: readonly Entry[]): LogCell =>
   entries: log.entries.concat(entries),
 });
 
-/** §5.3: the same value if all of it is there; otherwise cut at the first that differs. */
+/** §5.3: truncates at the first conflict and appends. Returns `log` itself if nothing is new. */
 export function merged(log: LogCell, prevLogIndex: Index, entries: readonly Entry[]): LogCell {
   const known = Math.max(0, log.lastIncludedIndex - prevLogIndex);
   let same = known;
@@ -43,7 +43,7 @@ export function merged(log: LogCell, prevLogIndex: Index, entries: readonly Entr
   return { ...log, entries: kept.concat(entries.slice(same)) };
 }
 
-/** §7. */
+/** Compacts up to a snapshot (§7). Later entries survive only if its last entry matches ours. */
 export function compacted(log: LogCell, { index, term }: Place): LogCell {
   if (index <= log.lastIncludedIndex) return log;
   const agrees = termAt(log, index) === term;

@@ -17,7 +17,7 @@ import type { Answer, Effect, Event, State } from './state.ts';
 
 type Doing = Exclude<Effect, { do: 'answer' }>;
 
-/** What a new life begins with. */
+/** Loads the initial state from disk. */
 function found({ id, disk }: RaftEnv, servers: readonly NodeId[]): State {
   const snapshot = disk.load('snapshot');
   const onDisk = disk.load('log') ?? EMPTY;
@@ -37,7 +37,7 @@ function found({ id, disk }: RaftEnv, servers: readonly NodeId[]): State {
   };
 }
 
-/** Holds the state, and does what the reducer says. */
+/** The imperative shell: holds the state and performs the reducer's effects. */
 class Shell {
   state: State;
   readonly #env: RaftEnv;
@@ -54,7 +54,7 @@ class Shell {
     this.#wait();
   }
 
-  /** `apply` may call back: what comes of that is done after what has been decided before. */
+  /** Effects are queued, so they stay in order even if `apply` calls back into Raft. */
   dispatch(event: Event): Answer {
     const { state, effects } = reduce(this.state, event);
     this.state = state;
@@ -140,10 +140,10 @@ class Shell {
   }
 }
 
-/** A pure reducer decides everything; this gives it events, and does its effects in order. */
+/** A Raft whose logic is a pure reducer. The shell feeds it events and performs its effects. */
 export const createRaft: CreateRaft = (env, servers, machine) => {
   const shell = new Shell(env, servers, machine);
-  // Each event is answered with what its name says.
+  // The casts are safe because each request event produces the matching reply type.
   const { rpc } = env;
   rpc.handle(
     'RequestVote',

@@ -5,7 +5,7 @@ import { beat, commit, propose, replied } from './leader.ts';
 import { compacted, end, entryAt, termAt } from './log.ts';
 import { step, andThen, type Effect, type Event, type State, type Step } from './state.ts';
 
-/** All of Raft: what happens to a server makes another server of it, and says what it does. */
+/** All of Raft as a pure function from a state and an event to a new state and effects. */
 export function reduce(before: State, event: Event): Step {
   const done = decide(before, event);
   const lazy = event.on === 'propose' || event.on === 'heartbeat';
@@ -46,8 +46,9 @@ function compact(state: State, index: Index, data: RaftCells['snapshot']['data']
 }
 
 /**
- * Puts a save of what has changed before all that tells of it. A leader that proposes or beats does
- * not save its entries yet; replies save them, for they may be what is missing to a majority.
+ * Prepends a save of any changes, so that they are durable before the other effects reveal them.
+ * Proposals and heartbeats (`lazy`) defer saving the log. A reply does save it, because the
+ * leader's copy may be needed for a majority.
  */
 function kept(before: State, { state, effects }: Step, lazy: boolean): Step {
   const cells: Partial<RaftCells> = {};

@@ -19,7 +19,7 @@ export type Peer = {
   readonly id: NodeId;
   readonly match: Index;
   readonly next: Index;
-  /** A request is on its way: the next one waits for its reply, or for the next heartbeat. */
+  /** Whether a request is in flight. If so, the next waits for the reply or for a heartbeat. */
   readonly asked: boolean;
 };
 
@@ -35,7 +35,7 @@ export type State = {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
   readonly log: LogCell;
-  /** Up to here the log is on the disk: a leader saves its own entries a little later. */
+  /** The last log index on disk. It can lag on a leader, which saves its entries lazily. */
   readonly saved: Index;
   readonly snapshot: Snapshot | undefined;
   readonly commitIndex: Index;
@@ -67,7 +67,7 @@ export type ReplyEvent =
       readonly reply: InstallSnapshotReply;
     };
 
-/** Whatever can happen to a server. */
+/** The reducer's inputs. */
 export type Event =
   | { readonly on: 'birth' | 'impatience' | 'heartbeat' | 'leisure' }
   | { readonly on: 'propose'; readonly command: Command }
@@ -80,16 +80,16 @@ export type Request =
   | { readonly method: 'AppendEntries'; readonly args: AppendEntriesArgs }
   | { readonly method: 'InstallSnapshot'; readonly args: InstallSnapshotArgs };
 
-/** Whatever a server can do about it. They are done in this order. */
+/** The reducer's outputs. The shell performs them in the order returned. */
 export type Effect =
   | { readonly do: 'save'; readonly cells: Partial<RaftCells> }
   | ({ readonly do: 'call'; readonly to: NodeId } & Request)
   | { readonly do: 'answer'; readonly with: Answer }
   | { readonly do: 'apply'; readonly index: Index; readonly command: Command }
   | { readonly do: 'restore'; readonly snapshot: Snapshot }
-  /** Be patient anew. */
+  /** Resets the election timer. */
   | { readonly do: 'wait' }
-  /** There is something to save when there is time for it. */
+  /** Schedules a deferred save. */
   | { readonly do: 'later'; readonly within: Millis };
 
 export type Answer =
@@ -103,7 +103,7 @@ export type Step = { readonly state: State; readonly effects: readonly Effect[] 
 
 export const step = (state: State, ...effects: readonly Effect[]): Step => ({ state, effects });
 
-/** First the one, then the other. */
+/** Runs `next` on the state from `first`, and concatenates their effects. */
 export function andThen(first: Step, next: (state: State) => Step): Step {
   const second = next(first.state);
   return { state: second.state, effects: [...first.effects, ...second.effects] };

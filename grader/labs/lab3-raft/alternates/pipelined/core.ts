@@ -28,13 +28,12 @@ type Call<M extends keyof RaftProtocol> = {
   readonly method: M;
   readonly args: Parameters<RaftProtocol[M]>[0];
 };
-/** A request that is to leave this server. */
+/** A request that is waiting to be sent. */
 export type Outgoing = Call<'RequestVote'> | Call<'AppendEntries'> | Call<'InstallSnapshot'>;
 
 /**
- * The whole of Raft as one reaction to messages. It waits for nothing and touches nothing: what it
- * wants sent stands in `outgoing`, what it wants kept is whatever it says it is, and its answers
- * may be given when that has been kept.
+ * Raft as a synchronous state machine with no I/O. The driver sends the requests in `outgoing` and
+ * saves the persistent fields. It must not send a reply until those fields are saved.
  */
 export class Core {
   readonly id: NodeId;
@@ -46,7 +45,7 @@ export class Core {
   snapshot: Snapshot | undefined;
   commitIndex: Index;
   outgoing: Outgoing[] = [];
-  /** There is a reason to wait for a whole election timeout from now on. */
+  /** Set to ask the driver to reset the election timer. */
   content = false;
   #votes: Set<NodeId> | undefined;
   #progress: Map<NodeId, Progress> | undefined;
@@ -66,7 +65,7 @@ export class Core {
     return this.#progress !== undefined;
   }
 
-  // ---- What comes from the service. ----
+  // ---- Calls from the service. ----
 
   propose(command: Command): Proposed | undefined {
     if (!this.#progress) return undefined;
@@ -82,7 +81,7 @@ export class Core {
     this.log.trim({ index, term });
   }
 
-  // ---- What time brings. ----
+  // ---- Timers. ----
 
   campaign(): void {
     this.#adopt(this.currentTerm + 1);
@@ -166,8 +165,8 @@ export class Core {
   }
 
   /**
-   * All of the log is on this server's disk now: §5.3, §5.4.2. A commit is looked for here only, so
-   * a leader never counts itself for what it has not saved.
+   * Called once the whole log is on disk. A leader advances its commit index only here, so it never
+   * counts its own unsaved entries toward a majority (§5.3, §5.4.2).
    */
   kept(): void {
     if (!this.#progress) return;
@@ -184,7 +183,7 @@ export class Core {
     this.currentTerm = term;
     this.votedFor = null;
     this.#votes = undefined;
-    // A former leader has not been waiting for anybody.
+    // Restart the election timer when stepping down as leader.
     if (this.#progress) this.content = true;
     this.#progress = undefined;
   }
@@ -193,7 +192,7 @@ export class Core {
     if (term > this.currentTerm) this.#adopt(term);
   }
 
-  /** Whether it comes from the leader of the current term. */
+  /** Becomes a follower of the sender. Returns false if `term` is stale. */
   #follow(term: Term): boolean {
     this.#hear(term);
     if (term < this.currentTerm) return false;
@@ -209,13 +208,13 @@ export class Core {
     this.beat();
   }
 
-  /** Undefined: the reply is to a request of another leadership. */
+  /** Returns undefined if this server no longer leads the term of the request. */
   #progressOf(peer: NodeId, asked: Term, replyTerm: Term): Progress | undefined {
     this.#hear(replyTerm);
     return asked === this.currentTerm ? this.#progress?.get(peer) : undefined;
   }
 
-  /** The follower names an entry; the leader goes on behind its own last that may agree with it. */
+  /** Returns the index after our last entry that could match the follower's conflict hint. */
   #hint(prevLogIndex: Index, { conflictIndex, conflictTerm }: AppendEntriesReply): Index {
     if (conflictIndex === undefined || conflictTerm === undefined) return prevLogIndex;
     return this.log.agreeable(conflictIndex, conflictTerm).index + 1;

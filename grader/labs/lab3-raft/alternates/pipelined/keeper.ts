@@ -2,7 +2,7 @@ import type { RaftCells, RaftEnv } from '../../../../../labs/lab3-raft/types.ts'
 import type { Core, Kept } from './core.ts';
 import { Log } from './log.ts';
 
-/** Brings what the core has become to the disk: each cell in a save of its own. */
+/** Persists the core's state, with separate saves for the term and vote, snapshot, and log. */
 export class Keeper {
   readonly #disk: RaftEnv['disk'];
 
@@ -10,7 +10,7 @@ export class Keeper {
     this.#disk = env.disk;
   }
 
-  /** What a new life begins with. The log may be older than the snapshot: it was saved after it. */
+  /** Loads the state at startup. The log is saved after the snapshot, so it may need trimming. */
   load(): Kept {
     const log = new Log();
     log.kept(this.#disk.load('log'));
@@ -24,7 +24,7 @@ export class Keeper {
     };
   }
 
-  /** The snapshot before the log: never is there a hole between them. */
+  /** Saves the snapshot before the log, so that a crash in between leaves no gap. */
   keep(core: Core): void {
     this.#keepTerm(core);
     const { snapshot, log } = core;
@@ -36,7 +36,7 @@ export class Keeper {
     log.kept(this.#disk.load('log'));
   }
 
-  /** Term and vote go together: a vote belongs to its term. */
+  /** Saves the term and vote atomically, because a vote is valid only in its term. */
   #keepTerm({ currentTerm, votedFor }: Core): void {
     const cells: Partial<RaftCells> = {};
     if ((this.#disk.load('currentTerm') ?? 0) !== currentTerm) cells.currentTerm = currentTerm;

@@ -2,13 +2,13 @@ import type { Entry, Index, LogCell, Term } from '../../../../../labs/lab3-raft/
 
 type Place = { readonly index: Index; readonly term: Term };
 
-/** A log that changes in place, and knows whether the disk has it so. */
+/** A mutable log that tracks whether it has unsaved changes. */
 export class Log {
   dirty = false;
   #base: Place = { index: 0, term: 0 };
   #entries: Entry[] = [];
 
-  /** The log is as the disk has it. */
+  /** Resets the log to the saved value and marks it clean. */
   kept(cell: LogCell | undefined): void {
     this.dirty = false;
     if (!cell) return;
@@ -48,7 +48,7 @@ export class Log {
     this.dirty = true;
   }
 
-  /** Takes what a leader sent behind an entry that agrees; cuts at the first that conflicts. */
+  /** Appends a leader's entries after a matching index, truncating at the first conflict. */
   take(prevLogIndex: Index, entries: readonly Entry[]): void {
     for (const [i, entry] of entries.entries()) {
       const index = prevLogIndex + 1 + i;
@@ -58,7 +58,7 @@ export class Log {
     }
   }
 
-  /** Forgets what a snapshot covers, and all the rest if it does not follow from the snapshot. */
+  /** Discards the entries that a snapshot covers, or all entries if its last one doesn't match. */
   trim(to: Place): void {
     if (to.index <= this.#base.index) return;
     const agrees = this.termAt(to.index) === to.term;
@@ -68,8 +68,8 @@ export class Log {
   }
 
   /**
-   * The highest index, not above this one, whose entry is of no later term than this one. Entries
-   * in between agree with nobody whose entry at `index` is of `term`.
+   * Finds the last entry at or before `index` whose term is at most `term`. The skipped entries
+   * can't match any log that has `term` at `index`.
    */
   agreeable(index: Index, term: Term): Place {
     let at = Math.min(index, this.last.index);

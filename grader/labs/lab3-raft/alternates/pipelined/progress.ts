@@ -1,9 +1,9 @@
 import { MAX_ENTRIES, type Index } from '../../../../../labs/lab3-raft/types.ts';
 import type { Log } from './log.ts';
 
-/** So many AppendEntries may be on their way to a peer. */
+/** The maximum number of AppendEntries in flight to one peer. */
 const WINDOW = 64;
-/** A snapshot that nobody acknowledged is sent again at every so many beats. */
+/** An unacknowledged snapshot is resent once per this many heartbeats. */
 const SNAPSHOT_BEATS = 4;
 
 export type Shipment =
@@ -11,17 +11,17 @@ export type Shipment =
   | { readonly kind: 'snapshot' };
 
 /**
- * What a leader knows of a peer, and what it sends next. It begins by asking (`probe`): one empty
- * AppendEntries at a time. Once the logs are known to agree it streams: `next` runs ahead of what
- * was acknowledged, until a refusal shows a gap.
+ * A leader's replication state for one peer. It starts in `probe` mode, sending one empty
+ * AppendEntries at a time. Once the logs match, it pipelines: `next` runs ahead of the
+ * acknowledgments until a rejection reveals a gap.
  */
 export class Progress {
   match: Index = 0;
   next: Index;
   #mode: 'probe' | 'stream' | 'snapshot' = 'probe';
-  /** Asked, or sent a snapshot, and no answer yet. */
+  /** Whether a probe or snapshot is awaiting its reply. */
   #waiting = false;
-  /** The ends of the shipments on their way. */
+  /** The last index of each batch in flight. */
   #flying: Index[] = [];
   #beats = 0;
 
@@ -29,7 +29,7 @@ export class Progress {
     this.next = next;
   }
 
-  /** What is to be sent now. */
+  /** Returns the requests to send now. */
   ship(log: Log): Shipment[] {
     if (this.next <= log.base.index) return this.#snapshot();
     if (this.#mode === 'snapshot') this.#probe(this.next);
@@ -37,7 +37,8 @@ export class Progress {
   }
 
   /**
-   * A heartbeat's time has come. Who waits for a snapshot hears of index 0, where all logs agree.
+   * Returns the requests for a heartbeat. While a snapshot is pending, the heartbeat uses
+   * `prevLogIndex` 0, which always matches.
    */
   beat(log: Log): Shipment[] {
     if (++this.#beats % SNAPSHOT_BEATS === 0 || this.#mode === 'probe') this.#waiting = false;
@@ -53,7 +54,7 @@ export class Progress {
     this.next = Math.max(this.next, this.match + 1);
   }
 
-  /** A refusal: true if it says anything new. */
+  /** Handles a rejection. Returns false if it is stale. */
   refused(prevLogIndex: Index, hint: Index): boolean {
     const old = this.#mode === 'stream' ? this.match + 1 : this.next - 1;
     if (prevLogIndex < old || prevLogIndex >= this.next) return false;

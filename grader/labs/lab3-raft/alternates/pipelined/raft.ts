@@ -11,7 +11,7 @@ import {
 import { Core, type Outgoing } from './core.ts';
 import { Keeper } from './keeper.ts';
 
-/** Gives the core its messages and its time, and does what it wants, in batches. */
+/** Feeds messages and timer events to the core, and performs its I/O in batches. */
 class Driver {
   readonly core: Core;
   readonly #env: RaftEnv;
@@ -20,7 +20,7 @@ class Driver {
   #applied: Index = 0;
   #deadline = 0;
   #batching = false;
-  /** The callers that wait for the end of the batch. */
+  /** Resolves when the current batch has been saved, which releases its replies. */
   #kept = deferred<void>();
 
   constructor(env: RaftEnv, servers: readonly NodeId[], machine: StateMachine) {
@@ -42,7 +42,7 @@ class Driver {
     this.#apply();
   }
 
-  /** Lets the core react, and sees to it that the batch in which it did so comes to an end. */
+  /** Runs a step of the core, and schedules a flush of the batch unless one is pending. */
   react<T>(reaction: () => T): T {
     const result = reaction();
     if (this.core.content) this.#wait();
@@ -60,12 +60,13 @@ class Driver {
     return reply;
   }
 
-  /** What comes in this instant, or while the node is busy with a save, belongs to one batch. */
+  /** Flushes a batch: everything that arrived in this instant or during the previous save. */
   async #batch(): Promise<void> {
     await this.#env.sleep(0);
     this.#batching = false;
     const { core } = this;
-    // Entries may leave before they are kept; what asks for a vote tells of one.
+    // Entries can be sent before they are saved, but RequestVote implies a saved vote for
+    // ourselves.
     this.#send(({ method }) => method !== 'RequestVote');
     this.#keeper.keep(core);
     core.kept();
@@ -141,7 +142,7 @@ class Driver {
   }
 }
 
-/** One core that reacts, and a driver that batches what it does. */
+/** A pipelined Raft, split into a core with no I/O and a driver that batches saves and sends. */
 export const createRaft: CreateRaft = (env, servers, machine) => {
   const driver = new Driver(env, servers, machine);
   const { core } = driver;

@@ -5,7 +5,7 @@ import { countJsonBytes } from './json-bytes.ts';
 type Waiting = { readonly request: Plain; readonly tell: (submitted: Submitted) => void };
 
 const COLLECTING_TIME: Millis = 4;
-/** A command may have 4 KB, and the replica adds a few bytes. */
+/** Commands are limited to 4 KB, including the few bytes that the replica adds. */
 const MAX_BATCH = 3_800;
 
 /** Collects requests for a moment, and submits them together, as one command. */
@@ -19,7 +19,7 @@ export class Batcher {
     this.#replica = replica;
   }
 
-  /** Resolves with what the machine has returned for this request. */
+  /** Resolves with the state machine's result for this request. */
   submit(request: Plain): Promise<Submitted> {
     const submitted = deferred<Submitted>();
     this.#collected.push({ request, tell: submitted.resolve });

@@ -15,7 +15,7 @@ type Identity = { readonly clientId: string; calls: number };
 
 const UNKNOWN: Outcome = { status: 'unknown' };
 
-/** Asks the server that has answered last, and soon all servers at the same time. */
+/** Tries the server that answered last, then falls back to sending to all servers at once. */
 class KvClerk implements Clerk {
   readonly #env: ClerkEnv;
   readonly #servers: readonly NodeId[];
@@ -43,7 +43,7 @@ class KvClerk implements Clerk {
     const args: ClientRequestArgs = { operation, session };
     const found = await question.ask(this.#servers, this.#favourite, async (server, timeout) => {
       const reply = await this.#env.rpc.call(server, 'ClientRequest', args, { timeout });
-      // Even if the call has ended by now, the next one needs another session.
+      // Drop the expired session even if this call has timed out, so the next call registers.
       if (reply?.status === 'session-expired' && this.#identity === identity)
         this.#identity = undefined;
       return reply;

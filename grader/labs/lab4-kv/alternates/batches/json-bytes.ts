@@ -1,6 +1,6 @@
 import type { Plain } from '#harness';
 
-/** The size of a value in JSON: exact for ASCII, and never too small for other text. */
+/** A value's size as JSON, in bytes: exact for ASCII, and an upper bound otherwise. */
 export function countJsonBytes(value: Plain): number {
   const text = JSON.stringify(value);
   const others = text.replace(/[ -~]/g, '').length;

@@ -4,12 +4,12 @@ import type { ClerkEnv } from '../../../../../labs/lab4-kv/types.ts';
 type Status = 'ok' | 'not-leader' | 'unknown' | 'session-expired';
 export type Replied<R> = { readonly server: NodeId; readonly reply: R };
 
-/** A reply that comes late still counts, so a request stays open for longer than a round. */
+/** Longer than a round, so that a late reply from an earlier round still counts. */
 const REQUEST_TIMEOUT: Millis = 2_000;
 const FIRST_ROUND: Millis = 100;
 const LONGEST_ROUND: Millis = 400;
 
-/** One question to all servers, which is asked in rounds until one of them knows the answer. */
+/** Broadcasts a request in rounds until a server gives a definitive answer. */
 export class Question {
   readonly #env: ClerkEnv;
   #isOver = false;
@@ -26,7 +26,7 @@ export class Question {
     this.#isOver = true;
   }
 
-  /** Asks `favourite` alone at first, if there is one. Resolves with undefined if it has ended. */
+  /** The first round goes only to `favourite`, if given. Resolves with undefined after `end()`. */
   async ask<R extends { readonly status: Status }>(
     servers: readonly NodeId[],
     favourite: NodeId | undefined,
@@ -51,5 +51,5 @@ export class Question {
   }
 }
 
-/** Another server may know more than one that refuses, or that has lost sight of the request. */
+/** `not-leader` and `unknown` aren't final, because a different server may have the answer. */
 const isAnswer = (status: Status): boolean => status === 'ok' || status === 'session-expired';

@@ -11,8 +11,8 @@ import {
 import { countJsonBytes } from './json-bytes.ts';
 
 /**
- * What stands in the log. One leader has one entry at an index in its term, so the index and the
- * term are a name for the entry: no tag is needed. An entry without a command begins a term.
+ * An index and a term identify an entry uniquely, so entries need no tag. An entry without a
+ * command is the no-op that starts a term.
  */
 type LogEntry = { readonly term: Term; readonly command?: Plain };
 
@@ -21,7 +21,7 @@ type Waiter = { readonly term: Term; readonly tell: (submitted: Submitted) => vo
 /** A server replies within this time, even if it has lost its leadership or its majority. */
 const PATIENCE: Millis = 800;
 const STATUS_INTERVAL: Millis = 30;
-/** Raft stores an entry in an object of its own, with the term beside the command. */
+/** The approximate number of bytes that Raft adds when it wraps a command with its term. */
 const ENTRY_OVERHEAD = 40;
 
 class TermReplica implements Replica {
@@ -65,7 +65,9 @@ class TermReplica implements Replica {
     return submitted;
   }
 
-  /** Entries of earlier terms are committed only with one of the new term, so propose one. */
+  /**
+   * Proposes a no-op in each new term, since older entries can't commit until a current one does.
+   */
   async #beginTerms(): Promise<void> {
     let begun: Term = 0;
     for (;;) {
@@ -87,7 +89,7 @@ class TermReplica implements Replica {
     if (this.#isSnapshotDue()) this.#takeSnapshot(index);
   }
 
-  /** A large state is saved less often: only when the log has become as large. */
+  /** Waits until the log is as large as the last snapshot, so a large state is saved less often. */
   #isSnapshotDue(): boolean {
     return this.#entries >= MAX_LOG / 2 && this.#entryBytes >= this.#snapshotBytes;
   }

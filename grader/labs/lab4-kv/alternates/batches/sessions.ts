@@ -9,10 +9,10 @@ import {
 import { execute, readKey, type Data } from './store.ts';
 
 type ClientSession = {
-  /** The number of the last call, and its answer; 0 before the first call. */
+  /** The sequence number of the last call, or 0 before the first. `answer` is its result. */
   readonly sequenceNum: number;
   readonly answer: Answer;
-  /** What the counter of uses showed when a request of this client last came out of the log. */
+  /** The value of `uses` when this client's last request was applied, for LRU eviction. */
   readonly lastUse: number;
 };
 type Sessions = { readonly [clientId: string]: ClientSession };
@@ -21,7 +21,7 @@ type ExecutedRequest = { readonly state: State; readonly reply: ClientRequestRep
 
 const EMPTY: State = { data: {}, sessions: {}, uses: 0 };
 
-/** Every request that names a session is a use of it, also a copy. */
+/** Stores a session and marks it as most recently used. Duplicate requests count as uses. */
 function withSession(
   { data, sessions, uses }: State,
   clientId: string,
@@ -53,7 +53,7 @@ function answerRequest(state: State, { operation, session }: ClientRequestArgs):
   };
 }
 
-/** Forgets nobody until there are twice as many sessions as must be kept, and then half of them. */
+/** Evicts in bulk: above twice `MAX_SESSIONS`, keeps only the `MAX_SESSIONS` most recently used. */
 function forgetOldSessions(state: State): State {
   const all = Object.entries(state.sessions);
   if (all.length <= 2 * MAX_SESSIONS) return state;

@@ -2,7 +2,7 @@ import type { Answer, Key, Operation, Store, Value } from '../../../../../labs/l
 
 export type Data = { readonly [key: Key]: string };
 
-/** What a key holds after an operation that has found `before`. */
+/** Returns a key's value after an operation, given its previous value. */
 function computeValue(before: Value, operation: Operation): Value {
   switch (operation.op) {
     case 'get':

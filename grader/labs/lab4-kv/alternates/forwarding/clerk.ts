@@ -11,12 +11,12 @@ import {
 
 const FIRST_TIMEOUT: Millis = 250;
 const LONGEST_TIMEOUT: Millis = 900;
-/** No reply can arrive in a shorter time. */
+/** With this little time left, a reply can't arrive before the deadline. */
 const TOO_LITTLE: Millis = 1;
 
 type Ask<R> = (server: NodeId, timeout: Millis) => Promise<R | undefined>;
 
-/** Begins with any server, and stays with it as long as it answers: it need not be the leader. */
+/** Starts with a random server and sticks with it while it answers, even if it isn't the leader. */
 class KvClerk implements Clerk {
   readonly #env: ClerkEnv;
   readonly #servers: readonly NodeId[];
@@ -53,7 +53,7 @@ class KvClerk implements Clerk {
     return reply.clientId;
   }
 
-  /** Asks one server after the other. Resolves with undefined at the end, and not earlier. */
+  /** Tries the servers in turn. Resolves with undefined only once the deadline `end` has passed. */
   async #askUntil<R extends { readonly status: string }>(
     end: Millis,
     ask: Ask<R>,

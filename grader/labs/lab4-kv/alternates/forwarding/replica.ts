@@ -8,20 +8,20 @@ import type {
   Submitted,
 } from '../../../../../labs/lab4-kv/types.ts';
 
-/** What stands in the log: who has proposed the command, and a tag that no other entry has. */
+/** Each entry records its proposer and a unique tag along with the command. */
 type LogEntry = readonly [proposer: NodeId, tag: string, command: Plain];
 type Waiter = { readonly term: Term; readonly tell: (submitted: Submitted) => void };
 
 const STATUS_INTERVAL: Millis = 70;
 const SNAPSHOT_EVERY = 17;
 
-/** Each waiter has the tag of its entry. At which index the entry stands does not matter. */
+/** Matches applied entries to waiting requests by tag instead of by log index. */
 export class TaggedReplica implements Replica {
   readonly #env: ServerEnv;
   readonly #machine: Machine;
   readonly #raft: Raft;
   readonly #waiting = new Map<string, Waiter>();
-  /** Different in each life of each server. */
+  /** Unique across servers and restarts. */
   readonly #life: string;
   #proposals = 0;
   #lastSnapshot: Index = 0;
@@ -44,7 +44,7 @@ export class TaggedReplica implements Replica {
     env.spawn('ends waiting in vain', () => this.#endWaitingInVain());
   }
 
-  /** The server that led when the newest entry was proposed that this one has applied. */
+  /** The proposer of the last applied entry, which is our best guess at the leader. */
   get lastProposer(): NodeId | undefined {
     return this.#lastProposer;
   }
@@ -59,7 +59,7 @@ export class TaggedReplica implements Replica {
     return submitted.promise;
   }
 
-  /** An entry of a term that this server no longer leads may never be committed. */
+  /** Fails waiting requests after we lose leadership, since their entries may never commit. */
   async #endWaitingInVain(): Promise<void> {
     for (;;) {
       await this.#env.sleep(STATUS_INTERVAL);

@@ -15,19 +15,21 @@ import type {
 import { createReplica, type TaggedReplica } from './replica.ts';
 import { kv } from './sessions.ts';
 
-/** A field of our own: this request comes from a server, which has passed it on. */
+/** An extra field that marks a forwarded request, so that it isn't forwarded again. */
 type PassedOn = { readonly isPassedOn?: true };
 type Registration = { readonly register: true };
 type Refusal = { status: 'not-leader' } | { status: 'unknown' };
 
 const LEADER_TIMEOUT: Millis = 700;
 
-/** A server that does not lead passes requests on to the one that it believes to lead. */
+/** A server that isn't the leader forwards requests to the presumed leader. */
 class KvServer implements Server, Machine {
   readonly #env: ServerEnv;
   readonly #replica: TaggedReplica;
   #state: KvState = kv.empty;
-  /** This server did not help when it was last asked, although it was believed to lead. */
+  /**
+   * A presumed leader to which forwarding failed. It is skipped until the next entry is applied.
+   */
   #disappointing: NodeId | undefined;
 
   constructor(env: ServerEnv, servers: readonly NodeId[], createRaft: CreateRaft) {

@@ -7,14 +7,14 @@ import {
 } from '../../../../../labs/lab4-kv/types.ts';
 import { execute, findValue, type Pairs } from './store.ts';
 
-/** The client, the number of its last call, and the answer to that. */
+/** A client's session: the sequence number and result of its last call. */
 type Row = readonly [clientId: string, sequenceNum: number, answer: Answer];
-/** The row of the client that has made the newest call is the last one. */
+/** Sessions in LRU order, with the most recently used last. */
 type Table = readonly Row[];
 type State = readonly [data: Pairs, sessions: Table];
 
 const EMPTY: State = [[], []];
-/** Any number from MAX_SESSIONS to twice as many would do. */
+/** The assignment allows any limit from MAX_SESSIONS to twice that. */
 const SESSIONS_KEPT = MAX_SESSIONS + 10;
 
 const withNewest = (table: Table, newest: Row): Table => [
@@ -35,7 +35,7 @@ function answerRequest(
   const row = sessions.find(([name]) => name === clientId);
   if (!row) return { state, reply: { status: 'session-expired' } };
   const [, lastNumber, lastAnswer] = row;
-  // A copy changes nothing, not even the order of the sessions.
+  // A duplicate changes nothing, not even the LRU order.
   if (sequenceNum < lastNumber) return { state, reply: { status: 'unknown' } };
   if (sequenceNum === lastNumber) return { state, reply: { status: 'ok', answer: lastAnswer } };
   const { state: newData, answer } = execute(data, operation);
@@ -43,7 +43,7 @@ function answerRequest(
   return { state: [newData, newSessions], reply: { status: 'ok', answer } };
 }
 
-/** A client that has not made a call yet has the number 0. */
+/** A new session starts at sequence number 0. */
 const openSession = ([data, sessions]: State, clientId: string): State => [
   data,
   withNewest(sessions, [clientId, 0, null]).slice(-SESSIONS_KEPT),

@@ -1,6 +1,6 @@
 import type { Answer, Key, Operation, Store, Value } from '../../../../../labs/lab4-kv/types.ts';
 
-/** Pairs of a key and its value, in the order in which the keys were first written. */
+/** Key-value pairs in insertion order. */
 export type Pairs = readonly (readonly [Key, string])[];
 
 export const findValue = (pairs: Pairs, key: Key): Value =>

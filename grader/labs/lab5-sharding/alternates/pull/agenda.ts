@@ -1,4 +1,4 @@
-/** What the newest configuration that a group has read means to it: which shards it must fetch. */
+/** Tracks a group's latest configuration and the shards that it still has to fetch. */
 import type { NodeId } from '#harness';
 import {
   FIRST_CONFIG,
@@ -7,23 +7,23 @@ import {
   type Shard,
 } from '../../../../../labs/lab5-sharding/types.ts';
 
-/** A shard that a configuration gives to this group. */
+/** A shard that configuration `num` assigns to this group. */
 export type Arrival = {
   readonly shard: Shard;
   readonly num: number;
-  /** Null if the shard is new. */
+  /** The previous owner, or null if the shard had none. */
   readonly from: {
     readonly servers: readonly NodeId[];
-    /** The configuration that had given the shard to them. */
+    /** The configuration that assigned the shard to the previous owner. */
     readonly since: number;
   } | null;
 };
 
 export type Agenda = {
   readonly config: Config;
-  /** For each shard, the configuration that has given it to its present owner. */
+  /** For each shard, the configuration that assigned it to its current owner. */
   readonly since: readonly number[];
-  /** Those that are not finished: the shard is not here yet, or the old owner still has a copy. */
+  /** Unfinished migrations: the shard hasn't arrived, or the old owner hasn't deleted it. */
   readonly arrivals: readonly Arrival[];
 };
 

@@ -8,13 +8,13 @@ import type {
 type Owners = Config['shards'];
 type Count = { readonly group: GroupId; readonly shards: number };
 
-/** The groups, and how many shards each has: the poorest first. */
+/** Sorts the groups by shard count, in ascending order. */
 const rankGroups = (owners: Owners, groups: readonly GroupId[]): readonly Count[] =>
   groups
     .map((group) => ({ group, shards: owners.filter((owner) => owner === group).length }))
     .toSorted((a, b) => a.shards - b.shards);
 
-/** Gives one shard after another to the poorest group: first those that have no owner. */
+/** Repeatedly moves a shard to the least loaded group, starting with unassigned shards. */
 export const balanced: Balanced = (shards, groups) => {
   let owners = shards;
   for (;;) {

@@ -21,7 +21,7 @@ import { Directory } from './directory.ts';
 import { REPLY_TIMEOUT, Servers } from './servers.ts';
 
 type Session = { readonly clientId: string; calls: number };
-/** One call of the clerk. When its time is over, nothing more is sent for it. */
+/** A call in progress. Once `isOver` is set, it stops retrying. */
 type Call = { readonly shard: Shard; isOver: boolean };
 
 const UNKNOWN: Outcome = { status: 'unknown' };
@@ -29,7 +29,7 @@ const UNKNOWN: Outcome = { status: 'unknown' };
 const DEADLINE: Millis = 10_000;
 const PAUSE: Millis = 60;
 
-/** Has a session in each shard that it uses, and a map that it reads again when it is refused. */
+/** Keeps one session per shard, and refreshes its shard map after `wrong-group` or a timeout. */
 class MapClerk implements Clerk {
   readonly #env: ClientEnv;
   readonly #directory: Directory;
@@ -80,7 +80,7 @@ class MapClerk implements Clerk {
     return session;
   }
 
-  /** Asks until a server that serves the shard has answered; undefined when the time is over. */
+  /** Retries until the shard's owner answers. Returns undefined if the call times out. */
   async #ask<R extends { readonly status: string }>(
     call: Call,
     send: (
@@ -92,7 +92,7 @@ class MapClerk implements Clerk {
       const servers = this.#findServers(call.shard);
       const reply = await (servers && send(servers.favourite, { timeout: REPLY_TIMEOUT }));
       if (reply?.status === 'ok' || reply?.status === 'session-expired') return reply as R;
-      // Only the group knows that it does not have the shard; of its servers, any may not lead.
+      // `wrong-group` applies to the whole group. After any other failure, try the next server.
       if (reply?.status !== 'wrong-group') servers?.skip();
       if (call.isOver) return undefined;
       const isMapOld = !reply || reply.status === 'wrong-group';
@@ -103,12 +103,12 @@ class MapClerk implements Clerk {
     return undefined;
   }
 
-  /** Reads on, as long as the directory answers. Returns whether there was something new. */
+  /** Reads newer configurations while the directory has any. Returns whether the map changed. */
   async #readMap(): Promise<boolean> {
     const { num } = this.#config;
     let next = await this.#directory.read(num + 1);
     while (next) {
-      // A call that has ended may still be reading, too.
+      // A timed-out call may still be reading concurrently, so never go backward.
       if (next.num > this.#config.num) this.#config = next;
       next = await this.#directory.read(this.#config.num + 1);
     }

@@ -11,7 +11,7 @@ import {
 import { nextConfig } from './balance.ts';
 import { Directory } from './directory.ts';
 
-/** Writes configurations, and leaves the shards to the groups. */
+/** Only writes configurations. The groups migrate the shards themselves. */
 class MapWriter implements Controller {
   readonly #directory: Directory;
   #newest: Config = FIRST_CONFIG;

@@ -8,8 +8,8 @@ const RETRY_PAUSE: Millis = 100;
 const parseConfig = (text: string): Config => JSON.parse(text) as Config;
 
 /**
- * The configurations. Requests have no session: a read may be executed twice, and so may a `cas`
- * that expects nothing, because the second one finds something.
+ * A client for the configuration store. It needs no session because its requests are idempotent:
+ * they are reads, or a `cas` that expects an empty key and so succeeds at most once.
  */
 export class Directory {
   readonly #env: ClientEnv;
@@ -20,29 +20,29 @@ export class Directory {
     this.#servers = new Servers(servers);
   }
 
-  /** Null if nobody has written it yet; undefined if no server has answered. */
+  /** Returns null if the configuration doesn't exist yet, or undefined if no server answered. */
   async read(num: number): Promise<Config | null | undefined> {
     const answer = await this.#request({ op: 'get', key: configKey(num) });
     return typeof answer === 'string' ? parseConfig(answer) : answer;
   }
 
-  /** The newest configuration, which is this one or a later one. */
+  /** Reads forward from `known` and returns the newest configuration. */
   async readNewest(known: Config): Promise<Config> {
     const answer = await this.#insist({ op: 'get', key: configKey(known.num + 1) });
     return answer === null ? known : this.readNewest(parseConfig(answer));
   }
 
-  /** Resolves when a configuration with this number stands: this one, or that of somebody else. */
+  /** Tries to write `config`. Resolves with whichever configuration won that number. */
   async decide(config: Config): Promise<{ readonly config: Config; readonly isMine: boolean }> {
     const key = configKey(config.num);
     const value = JSON.stringify(config);
     const answer = await this.#insist({ op: 'cas', key, expected: null, value });
-    // An earlier copy of this request may have written the text that this one has found.
+    // If the stored value equals ours, an earlier attempt of this request may have written it.
     const isMine = answer === null || answer === value;
     return { config: isMine ? config : parseConfig(answer), isMine };
   }
 
-  /** Silence is not an answer: it asks again until there is one. */
+  /** Retries until the directory answers. */
   async #insist(operation: Operation): Promise<Answer> {
     for (;;) {
       const answer = await this.#request(operation);

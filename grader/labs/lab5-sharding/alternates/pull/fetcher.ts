@@ -10,7 +10,7 @@ import { Directory } from './directory.ts';
 import type { Command, GroupMachine } from './machine.ts';
 import { REPLY_TIMEOUT, Servers } from './servers.ts';
 
-/** The server on which a fetcher works. */
+/** The parts of the group server that the fetcher uses. */
 type Server = {
   readonly machine: GroupMachine;
   readonly isLeader: boolean;
@@ -20,7 +20,7 @@ type Server = {
 const MAP_INTERVAL: Millis = 100;
 const STEP_INTERVAL: Millis = 20;
 
-/** While its server leads, reads the configurations, and fetches the shards that they give it. */
+/** On the leader, polls for new configurations and fetches the shards assigned to this group. */
 export class Fetcher {
   readonly #env: GroupEnv;
   readonly #directory: Directory;
@@ -47,7 +47,7 @@ export class Fetcher {
     }
   }
 
-  /** Shards do not wait for each other: the old owner of one of them may be down. */
+  /** Fetches shards concurrently, so that one unavailable owner doesn't block the rest. */
   async #fetchAll(): Promise<void> {
     for (;;) {
       const { isLeader, machine } = this.#server;
@@ -64,7 +64,7 @@ export class Fetcher {
     }
   }
 
-  /** Takes the steps from the start: an earlier leader may have stopped after any of them. */
+  /** Always starts at the first step, since a previous leader may have stopped at any point. */
   async #fetch(arrival: Arrival): Promise<void> {
     const { shard, num, from } = arrival;
     const move: MoveArgs = { shard, num };
@@ -78,7 +78,7 @@ export class Fetcher {
     const frozen = await owner.ask((to, options) => rpc.call(to, 'FreezeShard', request, options));
     if (!frozen) return;
     if (frozen.state === null) {
-      // The old owner has nothing left because this group has told it to delete the shard.
+      // The old owner has already deleted the shard at this group's request.
       if (this.#server.machine.hasArrived(arrival)) await this.#finish(move);
       return;
     }
@@ -87,7 +87,7 @@ export class Fetcher {
     if (deleted) await this.#finish(move);
   }
 
-  /** Sends the request to this server itself, as anybody else would do. */
+  /** Installs a shard by sending an ordinary RPC to this server. */
   async #install(move: MoveArgs, state: ShardState | null): Promise<boolean> {
     const { id, rpc } = this.#env;
     const args = { ...move, state };

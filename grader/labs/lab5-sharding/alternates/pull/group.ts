@@ -23,7 +23,7 @@ class GroupServer implements Group {
     createRaft: CreateRaft,
   ) {
     this.#machine = new GroupMachine(id);
-    // A replica does not say whether it leads, so keep the Raft below it.
+    // `Replica` doesn't expose leadership, so capture its Raft instance.
     const createKnownRaft: CreateRaft = (...args) => (this.#raft = createRaft(...args));
     this.#replica = kvNode.createReplica(env, servers, createKnownRaft, this.#machine);
     this.#serve(env);
@@ -41,7 +41,7 @@ class GroupServer implements Group {
     return this.#machine.peek(key);
   }
 
-  /** Resolves with what the machine has returned. */
+  /** Resolves with the state machine's result. */
   async submit<Reply>(command: Command): Promise<Reply | NotDone> {
     const submitted = await this.#replica.submit(command);
     return submitted.status === 'applied' ? (submitted.result as Reply) : submitted;
@@ -50,7 +50,7 @@ class GroupServer implements Group {
   #serve({ rpc }: GroupEnv): void {
     rpc.handle('ClientRequest', (request) => this.submit({ type: 'request', request }));
     rpc.handle('RegisterClient', ({ shard }) => this.submit({ type: 'register', shard }));
-    // Others may take the steps, too.
+    // Any node may request these migration steps, not just our fetchers.
     rpc.handle('FreezeShard', (args) => this.submit({ type: 'freeze', ...args }));
     rpc.handle('InstallShard', ({ state, ...move }) =>
       this.submit({ type: 'install', ...move, state: state as ShardStore | null }),

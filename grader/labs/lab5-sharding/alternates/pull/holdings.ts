@@ -1,15 +1,15 @@
-/** What a group holds of its shards, and what each step of a move does to that. */
+/** A group's per-shard state, and how each migration step changes it. */
 import type { Shard } from '../../../../../labs/lab5-sharding/types.ts';
 import { EMPTY_STORE, type ShardStore } from './shard-store.ts';
 
-/** `num` is the configuration that has brought the shard here, or taken it away. */
+/** `num` is the configuration that moved the shard to or from this group. */
 export type Holding =
   | { readonly phase: 'serving'; readonly num: number; readonly store: ShardStore }
   | { readonly phase: 'frozen'; readonly num: number; readonly store: ShardStore }
   | { readonly phase: 'deleted'; readonly num: number; readonly store: null };
 export type Holdings = { readonly [shard: Shard]: Holding };
 
-/** What a freeze does, and hands over; `state` is undefined if the shard is still to come. */
+/** Returns the new holding and the state to hand over (undefined if the shard hasn't arrived). */
 export function freeze(
   held: Holding | undefined,
   num: number,

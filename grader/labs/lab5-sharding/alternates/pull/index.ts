@@ -1,14 +1,17 @@
 /**
- * The groups pull. A controller only writes configurations. Each group reads them from the
- * directory, one after another, keeps the newest one in its log, and fetches the shards that it
- * gets: its leader has the old owner freeze the shard, its own group install it, and the old owner
- * delete it.
+ * A pull-based design: controllers only write configurations. Each group reads them from the
+ * directory in order, records them in its log, and fetches its new shards. Its leader freezes each
+ * shard at the old owner, installs it locally, and then deletes the old copy.
  *
- * It also decides otherwise where the contract leaves that open. A change is answered when it
- * stands in the map, so a shard may be given to a third group before the second one has it.
- * Requests to the directory have no session. The shard counts its clients, and so names them: the
- * log does not. An old owner still answers what it had executed before the freeze. The clerk, the
- * store and its sessions are not those of Lab 4. Part D is left out.
+ * It also differs from the solution wherever the contract allows:
+ * - A change returns as soon as it is in the directory, so a shard may be reassigned to a third
+ *   group before the second has received it.
+ * - Requests to the directory have no session.
+ * - Client IDs come from a per-shard counter instead of the log index.
+ * - An old owner still answers duplicates of requests that it executed before the freeze.
+ * - The clerk, the store and the sessions don't reuse Lab 4.
+ *
+ * Part D isn't implemented.
  */
 import { startWith } from '../../../../../labs/lab5-sharding/node.ts';
 import { balanced, nextConfig } from './balance.ts';

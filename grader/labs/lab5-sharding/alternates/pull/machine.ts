@@ -22,20 +22,20 @@ import {
 export type Command =
   | { readonly type: 'request'; readonly request: ClientRequestArgs }
   | { readonly type: 'register'; readonly shard: Shard }
-  /** `since` is a field of our own in `FreezeShard`: see `freeze`. */
+  /** `since` is an extra field that we add to `FreezeShard`. See `freeze`. */
   | ({ readonly type: 'freeze'; readonly since?: number } & MoveArgs)
   | ({ readonly type: 'install'; readonly state: ShardStore | null } & MoveArgs)
   | ({ readonly type: 'delete' } & MoveArgs)
-  /** The group has read this configuration. */
+  /** Advances the group to the next configuration. */
   | { readonly type: 'adopt'; readonly config: Config }
-  /** The shard is here, and its old owner has deleted it. */
+  /** Records that a shard is installed here and deleted at its old owner. */
   | ({ readonly type: 'finish' } & MoveArgs);
 
 type State = { readonly agenda: Agenda; readonly holdings: Holdings };
 
 const WRONG_GROUP: WrongGroup = { status: 'wrong-group' };
 
-/** What the servers of a group agree on: the shards they hold, and those they must fetch. */
+/** A group's replicated state machine: the shards that it holds and those it has to fetch. */
 export class GroupMachine implements Machine {
   readonly #group: GroupId;
   #state: State = { agenda: FIRST_AGENDA, holdings: {} };
@@ -105,7 +105,8 @@ export class GroupMachine implements Machine {
       this.#hold(shard, { ...held, store });
       return reply;
     }
-    // The new owner has the same first answer. A session that is unknown here may be open there.
+    // A frozen shard can answer duplicates, since the new owner has the same cached replies. It
+    // can't report `session-expired`, since the session may have been opened at the new owner.
     const known = held?.phase === 'frozen' ? findReply(held.store, request) : undefined;
     return known && known.status !== 'session-expired' ? known : WRONG_GROUP;
   }

@@ -1,9 +1,9 @@
 import type { Millis, NodeId } from '#harness';
 
-/** A server that has not replied by then has crashed, is cut off, or has no majority. */
+/** After this long, assume that the server has crashed, is unreachable, or has no majority. */
 export const REPLY_TIMEOUT: Millis = 400;
 
-/** The servers of a cluster, one of which leads. */
+/** The servers of one Raft cluster, with a guess at which is the leader. */
 export class Servers {
   readonly names: readonly NodeId[];
   #turn = 0;
@@ -12,7 +12,7 @@ export class Servers {
     this.names = names;
   }
 
-  /** The server to ask: the one that has answered last, until `skip` is called. */
+  /** The presumed leader. `skip` moves on to the next server. */
   get favourite(): NodeId {
     return this.names[this.#turn % this.names.length] ?? '';
   }

@@ -2,25 +2,25 @@
 import type { Answer, ClientRequestArgs, ClientRequestReply, Key, Operation, Value } from '#lab4';
 import type { Shard } from '../../../../../labs/lab5-sharding/types.ts';
 
-/** The last call of a client, and its answer. A client that has not called yet has number 0. */
+/** A client's last call and its result. The sequence number is 0 before the first call. */
 type LastCall = readonly [clientId: string, sequenceNum: number, answer: Answer];
 
 export type ShardStore = {
   readonly data: { readonly [key: Key]: string };
-  /** In the order of their last use. */
+  /** In LRU order, with the most recently used last. */
   readonly calls: readonly LastCall[];
-  /** How many clients have ever registered here, in whichever group the shard was. */
+  /** The number of clients that have ever registered with this shard, under any owner. */
   readonly clients: number;
 };
 
 export const EMPTY_STORE: ShardStore = { data: {}, calls: [], clients: 0 };
-/** `MAX_SESSIONS` of Lab 4. */
+/** The same as `MAX_SESSIONS` in Lab 4. */
 const SESSIONS_KEPT = 20;
 
 export const readValue = ({ data }: ShardStore, key: Key): Value =>
   Object.hasOwn(data, key) ? (data[key] ?? null) : null;
 
-/** A shard has one history, so its clients can be counted, wherever they register. */
+/** The counter moves with the shard, so client IDs stay unique across groups. */
 export function registerClient(
   store: ShardStore,
   shard: Shard,
@@ -31,7 +31,7 @@ export function registerClient(
   return { store: { ...store, calls: calls.slice(-SESSIONS_KEPT), clients }, clientId };
 }
 
-/** What the last call of this client shows about a request; undefined if the request is new. */
+/** Returns the reply for a duplicate or an expired session, or undefined for a new request. */
 export function findReply(
   { calls }: ShardStore,
   { session }: ClientRequestArgs,

@@ -1,4 +1,4 @@
-/** Which group gets which shard, and what a change makes of the map: decisions only. */
+/** Pure functions that assign shards to groups and compute the next configuration. */
 import type { NodeId } from '#harness';
 import type {
   Balanced,
@@ -9,7 +9,7 @@ import type {
   Shard,
 } from '../../../../../labs/lab5-sharding/types.ts';
 
-/** Few shards may move, and a group may have at most one shard more than another. */
+/** Evens out the groups' shard counts to within one, moving as few shards as possible. */
 export const balanced: Balanced = (shards, groups) => {
   const open = sharesOf(shards, groups);
   const take = (owner: GroupId): boolean => {
@@ -22,7 +22,7 @@ export const balanced: Balanced = (shards, groups) => {
   return kept.map((owner) => owner ?? takers.pop() ?? null);
 };
 
-/** How many shards each group should have: the larger shares are for those that have most now. */
+/** Returns each group's target count. Extra shards go to the groups that have the most now. */
 function sharesOf(shards: Config['shards'], groups: readonly GroupId[]): Map<GroupId, number> {
   const countOf = (group: GroupId): number => shards.filter((owner) => owner === group).length;
   const largestFirst = groups.toSorted((a, b) => countOf(b) - countOf(a));
@@ -31,7 +31,7 @@ function sharesOf(shards: Config['shards'], groups: readonly GroupId[]): Map<Gro
   return new Map(largestFirst.map((group, rank) => [group, rank < left ? share + 1 : share]));
 }
 
-/** Received data are frozen, so make a new configuration, or return the same one. */
+/** Received data is frozen, so this returns a new object, or `config` if nothing changes. */
 export const nextConfig: NextConfig = (config, change) => {
   const next = { ...config, num: config.num + 1 };
   if ('move' in change) {
@@ -41,7 +41,7 @@ export const nextConfig: NextConfig = (config, change) => {
   }
   const groups = groupsAfter(config.groups, change);
   const ids = Object.keys(groups);
-  // A join only adds groups, and a leave only removes some.
+  // A join only adds groups and a leave only removes them, so an equal count means no change.
   if (ids.length === 0 || ids.length === Object.keys(config.groups).length) return config;
   return { ...next, shards: balanced(config.shards, ids), groups };
 };
@@ -54,17 +54,17 @@ function groupsAfter(
   return Object.fromEntries(Object.entries(groups).filter(([id]) => !change.leave.includes(id)));
 }
 
-/** A shard that changes its owner, and where the two owners are. */
+/** A shard migration, with the servers of the old and new owners. */
 export type Move = {
   readonly shard: Shard;
-  /** The number of the configuration that moves it. */
+  /** The configuration that causes the move. */
   readonly num: number;
   /** The servers of the old owner; null for a new shard. */
   readonly from: readonly NodeId[] | null;
   readonly to: readonly NodeId[];
 };
 
-/** The shards that change their owner. An old owner may be missing in the new configuration. */
+/** Lists the shards that change owner. Old owners come from `before`, since they may have left. */
 export function movesOf(before: Config, after: Config): readonly Move[] {
   return after.shards.flatMap((owner, shard) => {
     const to = serversOf(after, shard);
@@ -73,7 +73,7 @@ export function movesOf(before: Config, after: Config): readonly Move[] {
   });
 }
 
-/** The servers of the group that has a shard by this configuration; null if nobody has it. */
+/** Returns the servers of a shard's owner, or null if the shard is unassigned. */
 export function serversOf({ shards, groups }: Config, shard: Shard): readonly NodeId[] | null {
   const owner = shards[shard] ?? null;
   return owner === null ? null : (groups[owner] ?? null);

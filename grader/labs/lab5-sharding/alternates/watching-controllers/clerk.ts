@@ -1,4 +1,4 @@
-/** What a client calls: for each shard a clerk of Lab 4, whose requests go to the present owner. */
+/** The sharded clerk: one Lab 4 clerk per shard, with requests routed to the current owner. */
 import type { Millis, NodeId } from '#harness';
 import { start as kvNode, type CallOptions, type Clerk, type Operation, type Outcome } from '#lab4';
 import { serversOf } from './balance.ts';
@@ -16,17 +16,17 @@ import {
   type RoutedReply,
 } from '../../../../../labs/lab5-sharding/with-calls.ts';
 
-/** A clerk of Lab 4 takes these for its servers. They are places in a group, whichever that is. */
+/** Placeholder server IDs for the Lab 4 clerk. Each is an index into the owner's server list. */
 const PLACES: readonly NodeId[] = ['0', '1', '2'];
 
-/** How long a shard is given to arrive before its owner is asked again. */
+/** How long to wait for a migrating shard before retrying. */
 const PAUSE: Millis = 50;
 
 class RoutedClerk implements Clerk {
   readonly #env: ClientEnv;
   readonly #configs: Configs;
   readonly #clerks = new Map<Shard, Clerk>();
-  /** Whether the directory may have a newer map than this clerk, by what the groups have said. */
+  /** Whether the last reply, or its absence, suggests that our shard map is stale. */
   #isMapOld = true;
 
   constructor(env: ClientEnv, directory: readonly NodeId[]) {
@@ -34,7 +34,7 @@ class RoutedClerk implements Clerk {
     this.#configs = new Configs(env, directory);
   }
 
-  /** The clerk of the shard numbers the call, asks again, and gives up in time. */
+  /** The shard's Lab 4 clerk handles sequence numbers, retries and the deadline. */
   call(operation: Operation, options?: CallOptions): Promise<Outcome> {
     const shard = shardOf(operation.key);
     const clerk = this.#clerks.get(shard) ?? this.#createClerkOf(shard);
@@ -50,8 +50,8 @@ class RoutedClerk implements Clerk {
   }
 
   /**
-   * Sends a request to a server of the group that has the shard now, and returns its reply, or
-   * undefined when the time is over. A clerk of Lab 4 does not know `wrong-group`.
+   * Sends a request to the shard's current owner, and returns undefined if the RPC times out.
+   * Translates `wrong-group` to `not-leader`, which a Lab 4 clerk understands.
    */
   async #route(
     shard: Shard,
@@ -70,14 +70,14 @@ class RoutedClerk implements Clerk {
     const reply = server
       ? await this.#env.rpc.call(server, method, { ...args, shard }, { timeout: left })
       : ({ status: 'wrong-group' } as const);
-    // After silence, too: the group may be dead because it has left.
+    // Refresh after a timeout too, since a group that has left may have been shut down.
     this.#isMapOld = reply === undefined || reply.status === 'wrong-group';
     return reply?.status === 'wrong-group' ? { status: 'not-leader' } : reply;
   }
 
-  /** If the directory has nothing new, the shard is on its way to its new owner: wait a little. */
+  /** Refreshes the map. If it is unchanged, the shard is probably migrating, so waits briefly. */
   async #readMap(deadline: Millis): Promise<void> {
-    // Once is enough for now: if the directory is silent, the old map may still do.
+    // Try only once: if the directory is unavailable, the old map may still be correct.
     this.#isMapOld = false;
     const { num } = this.#configs.newest;
     const { num: newest } = await this.#configs.read(deadline);

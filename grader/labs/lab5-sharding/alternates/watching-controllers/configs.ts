@@ -1,4 +1,4 @@
-/** The configurations in the directory. The first controller to write the next one decides it. */
+/** Reads and writes configurations in the directory. For each number, the first writer wins. */
 import type { Millis, NodeId } from '#harness';
 import { start as kvNode, type Answer, type Clerk, type Operation } from '#lab4';
 import {
@@ -8,18 +8,18 @@ import {
   type Config,
 } from '../../../../../labs/lab5-sharding/types.ts';
 
-/** How long the directory is given for one answer, before it is asked again. */
+/** How long to wait for the directory before retrying. */
 const PATIENCE: Millis = 10_000;
 
 export class Configs {
   readonly #env: ClientEnv;
-  /** A clerk of Lab 4. Its store holds configuration 7 under `configKey(7)`, as JSON. */
+  /** A Lab 4 clerk. The directory stores configuration n as JSON under `configKey(n)`. */
   readonly #directory: Clerk;
-  /** A second one, because the first may be in the middle of a call. */
+  /** A separate clerk for `hasMoved`, because the first may be in the middle of a call. */
   readonly #watcher: Clerk;
-  /** The newest configuration that is known here. Others may have written more. */
+  /** The newest configuration that we have seen. The directory may have later ones. */
   newest: Config = FIRST_CONFIG;
-  /** The one before: it says where the shards come from that `newest` moves. */
+  /** The configuration before `newest`, which identifies the old owners of moving shards. */
   previous: Config = FIRST_CONFIG;
 
   constructor(env: ClientEnv, directory: readonly NodeId[]) {
@@ -29,8 +29,7 @@ export class Configs {
   }
 
   /**
-   * Reads on from the newest configuration that is known, until there is none; or until
-   * `deadline`, by this node's clock.
+   * Reads forward from `newest` until there are no more, or until `deadline` on the local clock.
    */
   async read(deadline: Millis = Infinity): Promise<Config> {
     for (;;) {
@@ -44,7 +43,7 @@ export class Configs {
     }
   }
 
-  /** Whether this configuration stands now because this call has written it. */
+  /** Tries to write a configuration. Returns true only if this call is known to have written it. */
   async create(config: Config): Promise<boolean> {
     const key = configKey(config.num);
     const value = JSON.stringify(config);
@@ -54,7 +53,7 @@ export class Configs {
     return isWritten;
   }
 
-  /** Whether a controller has noted that all shards of a configuration have moved. */
+  /** Whether any controller has recorded that configuration `num` is fully migrated. */
   async hasMoved(num: number): Promise<boolean> {
     return (await this.#ask(this.#watcher, { op: 'get', key: `moved/${num}` })) !== null;
   }
@@ -63,7 +62,7 @@ export class Configs {
     await this.#ask(this.#directory, { op: 'put', key: `moved/${num}`, value: 'yes' });
   }
 
-  /** For operations that may be executed twice: asks until the directory answers. */
+  /** Retries until the directory answers. The operation must be idempotent. */
   async #ask(clerk: Clerk, operation: Operation): Promise<Answer> {
     for (;;) {
       const outcome = await clerk.call(operation);

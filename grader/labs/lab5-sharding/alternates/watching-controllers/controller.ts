@@ -1,4 +1,4 @@
-/** Changes the map, and then has the shards moved. Others may do the same at the same time. */
+/** Updates the shard map and then migrates the shards. Several controllers may run concurrently. */
 import type { Args, Millis, NodeId, Reply } from '#harness';
 import type {
   Change,
@@ -15,19 +15,19 @@ import { Configs } from './configs.ts';
 type Steps = Pick<ShardProtocol, 'FreezeShard' | 'InstallShard' | 'DeleteShard'>;
 type Done<Step extends keyof Steps> = Extract<Reply<Steps, Step>, { status: 'ok' }>;
 
-/** How long a server is given to take a step. */
+/** The RPC timeout for a migration step. */
 const TIMEOUT: Millis = 300;
-/** How long to wait when no server of a group has taken it. */
+/** How long to wait before retrying, after every server in a group has failed. */
 const PAUSE: Millis = 50;
-/** How often a controller looks whether others have finished what it is doing. */
+/** How often to check whether another controller has finished the current migration. */
 const WATCH_INTERVAL: Millis = 400;
 
 class WatchingController implements Controller {
   readonly #env: ClientEnv;
   readonly #configs: Configs;
-  /** Resolves when this controller has finished what it found in the directory at its start. */
+  /** Resolves once any migration that was in progress at startup has finished. */
   readonly #started: Promise<unknown>;
-  /** All shards have moved that configurations up to this number give to others. */
+  /** The highest configuration that is known to be fully migrated. */
   #finished = 0;
 
   constructor(env: ClientEnv, directory: readonly NodeId[]) {
@@ -48,14 +48,14 @@ class WatchingController implements Controller {
     }
   }
 
-  /** Reads the newest configuration, and takes its steps, whoever has written it. */
+  /** Reads the newest configuration and finishes its migration, regardless of who wrote it. */
   async #catchUp(): Promise<Config> {
     const config = await this.#configs.read();
     await this.#finishMoves();
     return config;
   }
 
-  /** Those of earlier configurations are finished: nobody writes the next one before that. */
+  /** Only the newest can be unfinished, since controllers finish one before writing the next. */
   async #finishMoves(): Promise<void> {
     const { previous, newest } = this.#configs;
     if (newest.num <= this.#finished) return;
@@ -64,7 +64,9 @@ class WatchingController implements Controller {
     this.#finished = newest.num;
   }
 
-  /** When one controller is done, a group that has left is switched off. So others stop, too. */
+  /**
+   * Stops our retries once another controller finishes, since departed groups are then shut down.
+   */
   async #watchOthers(): Promise<void> {
     for (;;) {
       await this.#env.sleep(WATCH_INTERVAL);
@@ -80,13 +82,13 @@ class WatchingController implements Controller {
       return;
     }
     const frozen = await this.#ask(from, 'FreezeShard', args);
-    // Somebody else has finished this move.
+    // Another controller has already finished this move.
     if (!frozen?.state) return;
     const installed = await this.#ask(to, 'InstallShard', { ...args, state: frozen.state });
     if (installed) await this.#ask(from, 'DeleteShard', args);
   }
 
-  /** Has a group take a step. Undefined if that is not needed any more. */
+  /** Retries a step until it succeeds. Returns undefined if the migration finishes first. */
   async #ask<Step extends keyof Steps>(
     servers: readonly NodeId[],
     step: Step,

@@ -1,4 +1,4 @@
-/** A server of a group: each shard that it holds is a store of Lab 4, with its sessions. */
+/** A group server. Each shard is a separate Lab 4 store, with its own sessions. */
 import type { NodeId, Plain } from '#harness';
 import type { CreateRaft, Index } from '#lab3';
 import {
@@ -24,10 +24,10 @@ import {
   type WrongGroup,
 } from '../../../../../labs/lab5-sharding/types.ts';
 
-/** The two halves of your Lab 4 server. */
+/** The state machine and the replication layer from Lab 4. */
 const { kv, createReplica } = kvNode;
 
-/** What stands in the log: a request as it came, a registration, or a step of a move. */
+/** A log entry: a client request, a registration or a migration step. */
 type Command = ClientRequestArgs | { readonly register: Shard } | Step;
 type Step =
   | ({ readonly step: 'freeze' | 'delete' } & MoveArgs)
@@ -53,19 +53,19 @@ class ShardGroup implements Group, Machine {
     rpc.handle('DeleteShard', (args) => this.#submit({ step: 'delete', ...args }));
   }
 
-  /** Has a command applied, and replies with what `apply` returned. */
+  /** Submits a command to the log, and resolves with the result of `apply`. */
   async #submit<Reply>(command: Plain): Promise<Reply | { status: 'not-leader' | 'unknown' }> {
     const submitted = await this.#replica.submit(command);
     return submitted.status === 'applied' ? (submitted.result as Reply) : submitted;
   }
 
-  /** What this server's own copy holds. */
+  /** Reads this server's local copy, without going through the log. */
   peek(key: Key): Value | undefined {
     const held = this.#holdings[shardOf(key)];
     return held?.state ? kv.read(held.state, key) : undefined;
   }
 
-  // ---- The machine: only the log changes what the group holds ----
+  // ---- The state machine: holdings change only through the log ----
 
   apply(index: Index, command: Plain): Plain {
     const entry = command as Command;
@@ -86,7 +86,7 @@ class ShardGroup implements Group, Machine {
   #register(shard: Shard, index: Index): RegisterClientReply | WrongGroup {
     const held = this.#holdings[shard];
     if (!isServing(held)) return { status: 'wrong-group' };
-    // Shards bring the clients of other groups along, so an index alone would come twice.
+    // Sessions migrate between groups, so a log index alone wouldn't be unique.
     const clientId = `${this.#id}/${index}`;
     this.#hold(shard, { ...held, state: kv.openSession(held.state, clientId) });
     return { status: 'ok', clientId };
@@ -102,7 +102,7 @@ class ShardGroup implements Group, Machine {
       case 'freeze': {
         const frozen = freeze(held, num);
         this.#hold(shard, frozen.held);
-        // It has not arrived yet.
+        // The shard hasn't arrived yet.
         if (frozen.state === undefined) return { status: 'unknown' };
         return { status: 'ok', state: frozen.state };
       }

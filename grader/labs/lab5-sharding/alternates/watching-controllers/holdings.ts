@@ -1,22 +1,22 @@
-/** What a group holds of each shard, and what a step of a move changes: decisions only. */
+/** A group's per-shard state, and a pure function for each migration step. */
 import type { KvState } from '#lab4';
 import type { Shard } from '../../../../../labs/lab5-sharding/types.ts';
 
 export type Holding = {
-  /** The configuration that has touched the shard last. */
+  /** The last configuration that moved this shard to or from the group. */
   readonly num: number;
-  /** Its data and its sessions, as one value of Lab 4; null if the group has deleted it. */
+  /** The shard's data and sessions as a Lab 4 state, or null after deletion. */
   readonly state: KvState | null;
   readonly isFrozen: boolean;
 };
 export type Holdings = { readonly [shard: Shard]: Holding };
 
-/** Whether the group answers requests for a shard that it holds like this. */
+/** Whether the group may answer requests for this shard. */
 export function isServing(held: Holding | undefined): held is Holding {
   return held !== undefined && held.state !== null && !held.isFrozen;
 }
 
-// Steps come late, twice, and from controllers that have been overtaken. What a group does:
+// Steps can be delayed, duplicated, or sent by a lagging controller. A group responds as follows:
 //
 //   here the shard is …                      | Freeze(5)       | Install(5)  | Delete(5)
 //   serving, since a number below 5          | freezes         | –           | nothing
@@ -25,8 +25,8 @@ export function isServing(held: Holding | undefined): held is Holding {
 //   never here, or frozen or deleted before  | not yet         | serves      | nothing
 
 /**
- * What the group holds after a freeze, and the state that it hands over. Null if there is
- * nothing left to hand over, and undefined if the shard has not arrived yet.
+ * Returns the new holding and the state to hand over. The state is null if the move has already
+ * finished, and undefined if the shard hasn't arrived yet.
  */
 export function freeze(
   held: Holding | undefined,
@@ -37,7 +37,7 @@ export function freeze(
   return { held: { num, state: held.state, isFrozen: true }, state: held.state };
 }
 
-/** What the group holds after an install. A new shard is `kv.empty` of Lab 4. */
+/** Installs a shard, unless the step is stale. For a new shard, pass Lab 4's `kv.empty`. */
 export function install(
   held: Holding | undefined,
   num: number,
@@ -46,7 +46,7 @@ export function install(
   return held && held.num >= num ? held : { num, state, isFrozen: false };
 }
 
-/** What the group holds after a delete: it keeps the number, to recognize late steps. */
+/** Deletes a frozen shard's data, but keeps `num` so that stale steps can be recognized. */
 export function remove(held: Holding | undefined, num: number): Holding | undefined {
   return held && isFrozenFor(held, num) ? { ...held, state: null } : held;
 }

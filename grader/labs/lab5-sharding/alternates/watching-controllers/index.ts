@@ -1,11 +1,11 @@
 /**
- * The controllers push the shards, as in the solution, and watch each other: while one of them
- * moves shards, it asks the directory again and again whether another has finished. It was written
- * from the assignment alone.
+ * Controllers push the shards, as in the solution, but they also watch each other: during a
+ * migration, each polls the directory to see whether another has finished it. This program was
+ * written from the assignment alone.
  *
- * Small things are different, too. The larger shares go to other groups, so other shards move. A
- * clerk that finds no owner waits as if it had been refused. What a group holds is decided by a
- * comparison of numbers in each step. Part D is left out.
+ * It also differs in details. Balancing gives the extra shards to different groups, so different
+ * shards move. A clerk treats an unassigned shard like a `wrong-group` reply. Each migration step
+ * is decided by comparing configuration numbers. Part D isn't implemented.
  */
 import { startWith } from '../../../../../labs/lab5-sharding/node.ts';
 import { balanced, nextConfig } from './balance.ts';

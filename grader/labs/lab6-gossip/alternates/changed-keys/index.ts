@@ -1,14 +1,14 @@
 /**
- * States instead of writes, and no tombstones. A replica shows its vector to a random peer, and
- * gets the keys that have changed since. A text that one side lacks is removed if its vector covers
- * the text's dot, and new if it does not.
+ * A state-based design without tombstones. A replica sends its version vector to a random peer and
+ * receives the keys that have changed since. If one side lacks a value but its vector covers the
+ * value's dot, the value was removed. Otherwise it is new.
  */
 import type { Env } from '#harness';
 import type { Change, Key, Start } from '../../../../../labs/lab6-gossip/types.ts';
 
 type Vector = readonly number[];
 type Dot = readonly [who: number, count: number, text: string];
-/** The last write of one replica on a key, and the sum of its increments. */
+/** One replica's latest write to a key, and the sum of its increments. */
 type Share = readonly [who: number, count: number, sum: number];
 type Entry = {
   readonly key: Key;
@@ -53,7 +53,7 @@ function change(entry: Entry, write: Change, me: number, count: number): Entry {
   return { key: entry.key, dots, shares };
 }
 
-/** Each key has a cell, under a number: a key may be any text. */
+/** Stores one disk cell per key. Cells are numbered, because keys can be arbitrary strings. */
 class Shelf {
   vector: Vector;
   readonly entries: Entry[] = [];
@@ -98,7 +98,7 @@ export const start: Start = (env: Env<Protocol, Cells>, { replicas }) => {
     const theirs = await env.rpc.call(peer, 'Pull', shelf.vector);
     if (!theirs || shelf.has(theirs.vector)) return;
     const { vector } = shelf;
-    // Another reply may have brought most of them meanwhile.
+    // Filter again, since another reply may have delivered the same changes in the meantime.
     const news = findChanged(theirs.entries, vector);
     shelf.store({
       vector: vector.map((count, who) => Math.max(count, theirs.vector[who] ?? 0)),
@@ -112,7 +112,7 @@ export const start: Start = (env: Env<Protocol, Cells>, { replicas }) => {
   }));
   env.spawn('gossip', async () => {
     for (;;) {
-      // More replicas need more rounds.
+      // Larger clusters need more rounds to converge, so they gossip more often.
       await env.sleep((replicas.length > 5 ? 1 : 2.5) * PULL_INTERVAL * (0.5 + env.random()));
       env.spawn('pull', pull);
     }

@@ -1,12 +1,13 @@
 /**
- * No vectors and no counts. A delta has a random name and names its parents; a token names the
- * newest deltas. Deltas travel along a tree. Repair reads the journal of a peer from a cursor.
+ * Tracks causality with a graph instead of version vectors. Each delta has a random ID and lists
+ * its parents, and a token lists the newest deltas. Deltas are pushed along a spanning tree, and
+ * anti-entropy repairs losses by reading a peer's journal from a cursor.
  */
 import type { Env, NodeId } from '#harness';
 import type { Change, Start } from '../../../../../labs/lab6-gossip/types.ts';
 
 type Names = readonly string[];
-/** The value of a remove is null. */
+/** `value` is null for a remove. `ends` lists the deltas that this one supersedes. */
 type Delta = readonly [
   name: string,
   parents: Names,
@@ -62,7 +63,7 @@ class Graph {
 
 const parentOf = (place: number): number => Math.floor((place - 1) / CHILDREN);
 
-/** Returns the function that takes deltas, saves them, and sends them along the tree. */
+/** Returns a function that applies deltas, saves them, and forwards them along the tree. */
 function openTree(env: GraphEnv, replicas: readonly NodeId[], graph: Graph) {
   const me = replicas.indexOf(env.id);
   const neighbours = replicas.filter((_, i) => parentOf(i) === me || parentOf(me) === i);
@@ -101,7 +102,7 @@ export const start: Start = (env: GraphEnv, { replicas }) => {
   const cursors = new Map<NodeId, number>();
 
   async function repair(peer: NodeId, heads: Names, length: number): Promise<void> {
-    // The tree may bring them meanwhile.
+    // Wait first, since the missing deltas may still arrive through the tree.
     if (!graph.knows(heads)) await env.sleep(700);
     if (!graph.knows(heads))
       take((await env.rpc.call(peer, 'Journal', cursors.get(peer) ?? 0)) ?? [], peer);

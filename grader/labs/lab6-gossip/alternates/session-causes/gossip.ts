@@ -1,9 +1,9 @@
 /**
- * One replica: its routes and its tokens.
+ * A replica's message routing and session tokens.
  *
- * The fast route leads through a relay. This duty moves on to the next replica as the store grows,
- * so no replica carries the whole load. Replicas need not agree on the relay: each one relays what
- * it is asked to. Behind that, a repair asks each replica in turn for what is missing.
+ * On the fast path, writes are broadcast through a relay. The role rotates as the journal grows,
+ * which spreads the load. Replicas need not agree on the relay, since each relays whatever it is
+ * asked to. In the background, anti-entropy asks each peer in turn for missing writes.
  */
 import type { Env, NodeId } from '#harness';
 import { isIn, Journal, type Cells } from './journal.ts';
@@ -14,7 +14,7 @@ import { covers, join, prefix, type Vector } from './vector.ts';
 const WRITES_PER_DUTY = 64;
 const RELAY_WAIT = 120;
 const REPAIR_EVERY = 240;
-/** The repair leaves a write to the fast route for so many of its rounds. */
+/** Anti-entropy skips writes from this many recent rounds, to give the fast path time. */
 const GRACE_ROUNDS = 3;
 /** A UTF-16 unit of JSON takes at most 3 bytes, so this fits into a datagram. */
 const PARCEL_LENGTH = 20_000;
@@ -60,13 +60,13 @@ function createRelay(env: Node, peers: readonly NodeId[]): (writes: readonly Wri
   };
 }
 
-/** Starts to ask the peers in turn. Returns the function that answers such a question. */
+/** Starts polling the peers round-robin. Returns the handler for their polls. */
 function startRepair(
   env: Node,
   peers: readonly NodeId[],
   journal: Journal,
 ): (peer: NodeId, have: Vector) => void {
-  // The length of the journal in each of the last rounds, the oldest first.
+  // The journal's length in each recent round, oldest first.
   const lengths: number[] = [journal.writes.length];
   env.spawn('repair', async () => {
     for (let turn = 0; ; turn++) {
@@ -82,7 +82,7 @@ function startRepair(
   };
 }
 
-/** A token has only the keys that its session has touched, not all that their replicas had. */
+/** A token covers the writes to keys that its session used, not everything that the replica had. */
 function seenBy(token: Token): Vector {
   return (token as Vector | null) ?? [];
 }

@@ -1,4 +1,4 @@
-/** The writes of a replica in the order in which it took them: one cell of the disk for each. */
+/** A replica's writes in the order it applied them, with one disk cell per write. */
 import type { Env } from '#harness';
 import { Copy, type Write } from './merge.ts';
 import type { Vector } from './vector.ts';
@@ -12,7 +12,7 @@ export function isIn(vector: Vector, write: Write): boolean {
 export class Journal {
   readonly copy = new Copy();
   readonly writes: Write[] = [];
-  /** Writes that came too early. Nothing shows them, so a crash may lose them. */
+  /** Writes waiting for their dependencies. They aren't visible yet, so they needn't be saved. */
   private readonly early = new Map<string, Write>();
   private readonly env: Env<{}, Cells>;
 
@@ -25,7 +25,7 @@ export class Journal {
     }
   }
 
-  /** Takes and saves each write as soon as the copy is ready for it. Copies change nothing. */
+  /** Applies and saves each write once its dependencies are met. Duplicates are ignored. */
   offer(writes: readonly Write[]): void {
     for (const write of writes) {
       if (!isIn(this.copy.have, write)) this.early.set(`${write.origin}:${write.number}`, write);

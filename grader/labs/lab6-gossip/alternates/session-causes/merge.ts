@@ -1,27 +1,27 @@
 /**
- * What one replica holds.
+ * A replica's data.
  *
- * A write waits only for what its *session* had seen, and for the earlier writes of its origin. It
- * does not wait for all that its replica had. So a put or remove can take effect before the writes
- * that it ends, and leaves a vector behind that ends them when they arrive.
+ * A write depends only on what its *session* had seen and on earlier writes from its origin, not on
+ * everything that its replica had. A put or remove can therefore arrive before the writes that it
+ * supersedes, so it leaves a vector behind that cancels them when they arrive.
  */
 import type { Change, Found, Key, Query, Text } from '../../../../../labs/lab6-gossip/types.ts';
 import { covers, join, prefix, type Vector } from './vector.ts';
 
 export type Write = {
-  /** The index of the replica that made it, and its number there, from 1. */
+  /** The index of the originating replica. `number` counts that replica's writes from 1. */
   readonly origin: number;
   readonly number: number;
   readonly change: Change;
-  /** The token of its session. */
+  /** The write's dependencies, from its session's token. */
   readonly needs: Vector;
-  /** Of a put or remove: the writes on this key that its replica had. Otherwise empty. */
+  /** For a put or remove, the writes to this key that its replica had seen. Otherwise empty. */
   readonly ends: Vector;
 };
 
 type Entry = { readonly origin: number; readonly number: number; readonly value: Text };
 
-/** Entries that are ended together: the puts of a register, or the adds of one item to a cart. */
+/** Entries that are superseded together: a register's puts, or the adds of one item to a cart. */
 type Slot = { live: Entry[]; ended: Vector };
 
 type Shelf = { writes: Vector; sum: number; readonly slots: Map<Text, Slot> };
@@ -30,7 +30,7 @@ export class Copy {
   private readonly shelves = new Map<Key, Shelf>();
   private taken: Vector = [];
 
-  /** The writes that reads take into account. */
+  /** The writes that have been applied, and so are visible to reads. */
   get have(): Vector {
     return this.taken;
   }
@@ -42,12 +42,12 @@ export class Copy {
     return [...new Set(entries.map((entry) => entry.value))];
   }
 
-  /** The shortest prefixes that include all writes on this key. */
+  /** Returns the smallest vector that covers all writes to this key. */
   writesOn(key: Key): Vector {
     return this.shelves.get(key)?.writes ?? [];
   }
 
-  /** Names the next write of `origin`, without taking it. */
+  /** Builds the next write from `origin`, without applying it. */
   draft(origin: number, change: Change, needs: Vector): Write {
     const isEnding = change.kind === 'put' || change.kind === 'remove';
     const ends = isEnding ? this.writesOn(change.key) : [];
@@ -58,7 +58,7 @@ export class Copy {
     return number === (this.taken[origin] ?? 0) + 1 && covers(this.taken, needs);
   }
 
-  /** The copy must be ready for the write. */
+  /** Applies a write. Call `isReadyFor` first. */
   take({ origin, number, change, ends }: Write): void {
     const shelf: Shelf = this.shelves.get(change.key) ?? { writes: [], sum: 0, slots: new Map() };
     this.shelves.set(change.key, shelf);

@@ -1,6 +1,6 @@
-/** Sets of writes, each given as a prefix of the writes of each replica. */
+/** Version vectors. */
 
-/** Entry i stands for the first so many writes of replica i. Missing entries are 0. */
+/** Entry i is the number of writes seen from replica i. Missing entries are 0. */
 export type Vector = readonly number[];
 
 export function covers(have: Vector, need: Vector): boolean {

@@ -1,21 +1,21 @@
 /**
- * The rules of Ben-Or's consensus, for any texts. In each round a server shows an estimate, and
- * then votes for the estimate that a majority has shown, or for none. So the votes of a round name
- * at most one text. If a majority votes for it, everybody who ends the round sees such a vote, and
- * no other text gets into a later round.
+ * Ben-Or's consensus algorithm, generalized to strings. In each round, a server broadcasts an
+ * estimate, and then votes for the estimate that a majority shares, or abstains. So at most one
+ * value gets votes in a round. If a majority votes for it, every server that finishes the round
+ * sees at least one of those votes, and no other value survives into the next round.
  */
 
-/** What a server has said in its latest round. */
+/** A server's estimate and vote in its latest round. */
 export type Stance = {
   readonly round: number;
   readonly estimate: string;
-  /** null: it has not voted yet. `for: null`: it has seen no majority for one estimate. */
+  /** Null before voting. `for: null` is an abstention, because no estimate had a majority. */
   readonly vote: { readonly for: string | null } | null;
 };
 
 export type Move = { readonly decide: string } | { readonly take: Stance };
 
-/** The next move of a server, if it has one. `heard`: the stances in its round, its own too. */
+/** Returns a server's next move, if any. `heard` has this round's stances, including its own. */
 export function nextMove(own: Stance, heard: readonly Stance[], majority: number): Move | null {
   if (heard.length < majority) return null;
   const estimates = heard.map((stance) => stance.estimate);
@@ -34,7 +34,7 @@ function repeated(texts: readonly string[], times: number): string | null {
   return texts.find((text) => texts.filter((other) => other === text).length >= times) ?? null;
 }
 
-/** A common coin: each round ranks the texts anew, and in the same way on every server. */
+/** A common coin: each round ranks the values differently, but identically on every server. */
 function toss(round: number, texts: readonly string[]): string {
   return texts.reduce((a, b) => (hash(`${round} ${b}`) < hash(`${round} ${a}`) ? b : a));
 }

@@ -7,12 +7,12 @@ import type { Key } from '../../../../../labs/lab7-project/types.ts';
 import { nextMove, type Stance } from './ben-or.ts';
 import type { Cluster } from './cluster.ts';
 
-/** All that a server saves about a key, and all that it tells the others. */
+/** A server's state for one key. The same value is both saved and broadcast. */
 type Position = {
   /** The number of decisions so far. */
   readonly height: number;
   readonly decided: string | null;
-  /** On the next decision. null: this server takes no part in it yet. */
+  /** Our stance on the next decision, or null if we haven't joined it yet. */
   readonly stance: Stance | null;
 };
 export type Gossip = { readonly kind: 'Gossip'; readonly key: Key; readonly position: Position };
@@ -21,7 +21,7 @@ export class Chain {
   private readonly cluster: Cluster;
   private readonly key: Key;
   private position: Position;
-  /** The stances of the others, at the height and in the round of this server. */
+  /** The other servers' stances for our current height and round. */
   private readonly heard = new Map<NodeId, Stance>();
 
   constructor(cluster: Cluster, key: Key) {
@@ -36,7 +36,7 @@ export class Chain {
     return this.position.decided;
   }
 
-  /** Does nothing if this server already takes part in the next decision. */
+  /** Does nothing if this server has already joined the next decision. */
   propose(estimate: string): void {
     if (this.position.stance) return;
     this.moveTo({ ...this.position, stance: { round: 1, estimate, vote: null } });
@@ -45,12 +45,12 @@ export class Chain {
   receive(theirs: Position, from: NodeId): void {
     const { height, stance } = theirs;
     if (height < this.position.height) {
-      // A server with a stance repeats its position anyway.
+      // Help the sender catch up. If we have a stance, we are already rebroadcasting.
       if (!this.position.stance) this.cluster.env.net.send(from, this.gossip());
       return;
     }
     if (height > this.position.height || roundOf(theirs) > roundOf(this.position)) {
-      // An estimate with which one server may enter a round is safe for every server.
+      // Skip ahead. If one server can enter a round with this estimate, it is safe for any server.
       this.moveTo({ ...theirs, stance: stance && { ...stance, vote: null } });
     }
     if (stance?.round !== roundOf(this.position) || this.heard.get(from)?.vote) return;

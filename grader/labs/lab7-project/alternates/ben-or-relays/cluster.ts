@@ -1,9 +1,9 @@
-/** What the protocols share: the servers, their majority, unique numbers, and retransmission. */
+/** Helpers for both protocols: membership, unique numbers, broadcast and retransmission. */
 import type { Millis, NodeId, Plain } from '#harness';
 import type { AnyEnv } from '../../../../../labs/lab7-project/types.ts';
 
 const FIRST_PAUSE: Millis = 160;
-/** Even by a clock at a tenth of the true speed, this ends well within ANSWER_TIME. */
+/** Well within ANSWER_TIME, even on a clock that runs ten times too slowly. */
 const LONGEST_PAUSE: Millis = 640;
 
 export class Cluster {
@@ -17,7 +17,7 @@ export class Cluster {
     this.majority = Math.floor(servers.length / 2) + 1;
   }
 
-  /** Greater than every number that this server has drawn, in any of its lives. */
+  /** Returns the next value of a persistent counter, so numbers increase across restarts. */
   drawNumber(): number {
     const number: number = (this.env.disk.load('drawn') ?? 0) + 1;
     this.env.disk.save({ drawn: number });
@@ -32,7 +32,7 @@ export class Cluster {
     for (const to of this.servers) if (to !== this.env.id) this.env.net.send(to, message);
   }
 
-  /** Calls `send` now, and again after growing pauses for as long as it is `needed`. */
+  /** Calls `send` now, and repeats it with exponential backoff while `needed` returns true. */
   repeat(send: () => void, needed: () => boolean): void {
     send();
     this.env.spawn('repeat', async () => {

@@ -1,6 +1,7 @@
 /**
- * Lab 7 without leaders or ballots: a register whose servers relay to each other, and a store that
- * is a chain of randomized decisions for each key. One decision is a `cas` on an empty key.
+ * Lab 7 without leaders or ballots. The register's servers relay messages to each other, and the
+ * store runs a chain of randomized consensus instances per key. `propose` is a `cas` on an empty
+ * key.
  */
 import { FAULTS, type Start } from '../../../../../labs/lab7-project/types.ts';
 import { Cluster } from './cluster.ts';

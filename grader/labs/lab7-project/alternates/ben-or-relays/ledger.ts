@@ -1,4 +1,4 @@
-/** What the chain of a key decides: its value, and a receipt for the last batch of each server. */
+/** The value agreed on for a key: its contents, and a receipt for each server's latest batch. */
 import type { Text, Value } from '../../../../../labs/lab7-project/types.ts';
 
 export type Operation =
@@ -6,13 +6,13 @@ export type Operation =
   | { readonly kind: 'put'; readonly value: Text }
   | { readonly kind: 'cas'; readonly expected: Value; readonly value: Text };
 
-/** Calls of one server for one key. A later batch of the server has a greater number. */
+/** One server's calls on one key. Each server's batch numbers increase. */
 export type Batch = { readonly number: number; readonly operations: readonly Operation[] };
 
-/** From the value `before` its batch, a server can work out all of its answers. */
+/** A server can compute all of a batch's results from the key's value `before` the batch. */
 type Receipt = { readonly number: number; readonly before: Value };
 
-/** Receipts are in the order of the servers. */
+/** `receipts` is indexed by server. */
 export type Ledger = { readonly value: Value; readonly receipts: readonly (Receipt | null)[] };
 
 export function parseLedger(text: string | null): Ledger {
@@ -24,7 +24,7 @@ export function apply(held: Value, operation: Operation): Value {
   return operation.kind === 'put' || operation.expected === held ? operation.value : held;
 }
 
-/** The ledger after the batches (one for each server) that are new to it, or null if none is. */
+/** Applies each server's batch unless it is already applied. Returns null if none is new. */
 export function extend(ledger: Ledger, batches: readonly (Batch | undefined)[]): Ledger | null {
   let { value } = ledger;
   let changed = false;

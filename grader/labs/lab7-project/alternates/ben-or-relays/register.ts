@@ -1,8 +1,8 @@
 /**
- * A register that reads in one and a half round trips, after Oh-RAM (Hadjistasi, Nicolaou and
+ * A register with reads in one and a half round trips, based on Oh-RAM (Hadjistasi, Nicolaou and
  * Schwarzmann). In a sweep, each server relays its entry to all, and reports to the origin once it
- * has heard a majority. The OLDEST of a majority of reports is the result: a majority holds it or a
- * newer entry, so no later sweep can get a report that is older.
+ * has heard from a majority. The result is the *oldest* entry among a majority of reports. A
+ * majority holds that entry or a newer one, so no later sweep can return an older one.
  */
 import type { NodeId } from '#harness';
 import type { Key, Text, Value } from '../../../../../labs/lab7-project/types.ts';
@@ -26,9 +26,9 @@ function isOlder(a: Entry, b: Entry): boolean {
 
 export class RelayRegister {
   private readonly cluster: Cluster;
-  /** The open sweeps of this server. */
+  /** The sweeps that this server has started and not yet finished. */
   private readonly sweeps = new Map<number, Sweep>();
-  /** For each sweep of any server: who has relayed to this one. */
+  /** For each sweep from any origin, the servers whose relays we have received. */
   private readonly relayers = new Map<string, Set<NodeId>>();
 
   constructor(cluster: Cluster) {

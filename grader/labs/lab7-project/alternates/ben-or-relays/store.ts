@@ -1,6 +1,6 @@
 /**
- * The calls of a store. For each key, a server offers one batch of calls at a time to all servers.
- * Each of them proposes a ledger with all the batches that it knows, so no server starves.
+ * Handles store calls. For each key, a server broadcasts one batch of calls at a time. Every server
+ * includes all the batches that it knows of in its proposal, so no server starves.
  */
 import type { NodeId } from '#harness';
 import type { Key, Value } from '../../../../../labs/lab7-project/types.ts';
@@ -8,13 +8,13 @@ import { Chain, type Gossip } from './chain.ts';
 import type { Cluster } from './cluster.ts';
 import { apply, type Batch, extend, type Ledger, type Operation, parseLedger } from './ledger.ts';
 
-/** Characters of JSON. At three bytes for each, an offer still fits into a datagram. */
+/** In JSON characters. Even at three bytes each, an offer fits in a datagram. */
 const MAX_BATCH = 20_000;
 
 type Offer = { readonly kind: 'Offer'; readonly key: Key; readonly batch: Batch };
 type Call = { readonly operation: Operation; readonly resolve: (before: Value) => void };
 
-/** Returns a function that executes an operation, and answers with what the key held before. */
+/** Returns a function that executes an operation and resolves with the key's previous value. */
 export function createSubmit(cluster: Cluster): (key: Key, operation: Operation) => Promise<Value> {
   const replicas = new Map<Key, Replica>();
   const replicaOf = (key: Key): Replica => {
@@ -30,7 +30,7 @@ export function createSubmit(cluster: Cluster): (key: Key, operation: Operation)
     new Promise((resolve) => replicaOf(key).submit({ operation, resolve }));
 }
 
-/** One key on one server. */
+/** This server's replica of a single key. */
 class Replica {
   private readonly cluster: Cluster;
   private readonly key: Key;

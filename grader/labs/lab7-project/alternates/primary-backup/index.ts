@@ -1,11 +1,11 @@
 /**
- * Primary-backup with a view service, for all three parts. It keeps nothing on the disk, and the
- * view service has no copy, so it claims neither restarts nor the death of a minority.
+ * Primary-backup with a view service, for all three parts. It saves nothing to disk and the view
+ * service isn't replicated, so it doesn't claim to survive restarts or the loss of any minority.
  */
 import type { Consensus, Start, Store } from '../../../../../labs/lab7-project/types.ts';
 import { createStore } from './replicated-store.ts';
 
-/** The first proposal that finds its key empty is the decision. */
+/** The first proposal to find its key empty wins. */
 const createConsensus = (store: Store): Consensus => ({
   claim: store.claim,
   propose: async (key, value) => (await store.cas(key, null, value)) ?? value,

@@ -4,7 +4,7 @@ import type { Key, Text, Value } from '../../../../../labs/lab7-project/types.ts
 export type View = {
   readonly number: number;
   readonly primary: NodeId;
-  /** Without one, the primary answers alone, and nobody can take its place. */
+  /** With no backup, the primary answers alone and failover is impossible. */
   readonly backup: NodeId | null;
 };
 
@@ -13,13 +13,13 @@ export type Operation =
   | { readonly kind: 'put'; readonly key: Key; readonly value: Text }
   | { readonly kind: 'cas'; readonly key: Key; readonly expected: Value; readonly value: Text };
 
-/** A repeated command has the same id, and enters the log only once. */
+/** Retries reuse the ID, so a command enters the log only once. */
 export type Command = Operation & { readonly id: string };
 
-/** Without `found`, the command is to be sent again. */
+/** If `found` is missing, the caller must retry. */
 export type Outcome = { readonly view: View; readonly found?: Value };
 
-/** The primary's log, from an index on. */
+/** The suffix of the primary's log that starts at index `from`. */
 export type Copy = {
   readonly view: View;
   readonly from: number;
@@ -27,7 +27,7 @@ export type Copy = {
 };
 
 export type ServerEnv = Env<{
-  /** `ready` is the last view in which the sender, as primary, has updated its backup. */
+  /** `ready` is the last view in which the sender, as primary, brought its backup up to date. */
   Ping(args: { ready: number }): View;
   Execute(command: Command): Outcome;
   Copy(copy: Copy): boolean;

@@ -1,4 +1,4 @@
-/** The calls in their one order. The primary answers a call when its backup has it too. */
+/** The replicated log of calls. The primary answers a call only once the backup has it too. */
 import type { Millis } from '#harness';
 import type { Value } from '../../../../../labs/lab7-project/types.ts';
 import type { Command, Copy, Outcome, ServerEnv, View } from './protocol.ts';
@@ -15,9 +15,9 @@ export class Replica {
   readonly #env: ServerEnv;
   #view: View;
   #log: Command[] = [];
-  /** As backup: the view whose primary the log comes from. */
+  /** On a backup, the view in which the log was received. */
   #logView = 0;
-  /** As primary: how many commands the backup of the present view has. */
+  /** On a primary, the number of commands that the current backup has acknowledged. */
   #copied = 0;
   #ready = 0;
 
@@ -43,7 +43,7 @@ export class Replica {
     this.#copied = 0;
   }
 
-  /** @returns whether this server is primary, and its backup has all that the log holds now */
+  /** @returns whether this server is primary, and any backup has the log as of this call */
   async updateBackup(): Promise<boolean> {
     const [view, from, { length }] = [this.#view, this.#copied, this.#log];
     if (view.primary !== this.#env.id) return false;
@@ -57,7 +57,9 @@ export class Replica {
     return true;
   }
 
-  /** A get asks the backup, too: only the backup can tell a primary that it has been replaced. */
+  /**
+   * Gets go through the backup too, because that is what stops a deposed primary from answering.
+   */
   async #execute(command: Command): Promise<Outcome> {
     if (this.#view.primary !== this.#env.id) return { view: this.#view };
     let index = this.#log.findIndex(({ id }) => id === command.id);
@@ -68,7 +70,7 @@ export class Replica {
     return { view: this.#view, ...(isSafe && { found }) };
   }
 
-  /** Refusing an old view is the fence that stops a replaced primary. */
+  /** Rejecting old views fences off a deposed primary. */
   #takeCopy({ view, from, commands }: Copy): boolean {
     this.learn(view);
     if (view.number < this.#view.number) return false;

@@ -1,4 +1,4 @@
-/** Each server passes its calls on to the primary. The first server is the view service. */
+/** Each server forwards its calls to the primary. The first server is the view service. */
 import type { Millis, NodeId } from '#harness';
 import type { Store, Value } from '../../../../../labs/lab7-project/types.ts';
 import type { Operation, ServerEnv } from './protocol.ts';

@@ -1,9 +1,9 @@
-/** One server says who is primary and who is backup. It holds no data. */
+/** The view service: a single server that appoints the primary and backup. It stores no data. */
 import type { Millis, NodeId } from '#harness';
 import type { ServerEnv, View } from './protocol.ts';
 
 export const PING_INTERVAL: Millis = 300;
-/** A wrong suspicion costs a change of the view, but never an answer's correctness. */
+/** A false suspicion causes an unnecessary view change, but never a wrong result. */
 const SUSPECT_AFTER: Millis = 4 * PING_INTERVAL;
 
 export const createFirstView = ([primary = '', backup]: readonly NodeId[]): View => ({

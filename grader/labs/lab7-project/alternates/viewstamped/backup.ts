@@ -1,10 +1,10 @@
-/** A backup: it offers its log during the view change, and then copies that of the primary. */
+/** A backup offers its log during a view change, and then replicates the primary's log. */
 import { type Body, type Entry, extend, pieceOf } from './messages.ts';
 import type { Replica, Role } from './replica.ts';
 
 export class Backup implements Role {
   private readonly replica: Replica;
-  /** A prefix of the primary's log. It replaces the log of an older view only when it is whole. */
+  /** A prefix of the primary's log. It replaces our log from an older view only once complete. */
   private copy: readonly Entry[];
 
   constructor(replica: Replica) {

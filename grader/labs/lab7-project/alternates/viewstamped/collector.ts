@@ -1,4 +1,4 @@
-/** A primary before its view starts: it finds the best log of a majority, and fetches it. */
+/** A new primary during a view change. It fetches the most up-to-date log among a majority. */
 import type { NodeId } from '#harness';
 import { type Body, type Entry, extend, type Summary } from './messages.ts';
 import type { Replica, Role } from './replica.ts';
@@ -7,7 +7,7 @@ export class Collector implements Role {
   private readonly replica: Replica;
   private readonly onStart: () => void;
   private readonly heard: Set<NodeId>;
-  /** Final once a majority has been heard. */
+  /** The most up-to-date log so far. It is final once a majority has reported. */
   private best: Summary & { owner: NodeId };
   private copy: readonly Entry[];
 

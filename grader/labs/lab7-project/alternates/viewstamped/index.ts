@@ -1,6 +1,6 @@
 /**
- * All three services on Viewstamped Replication, with a disk in the place of the recovery protocol.
- * Every call, also a read, goes through the log, so no answer depends on a clock.
+ * Implements all three services with Viewstamped Replication, using the disk instead of the
+ * recovery protocol. Even reads go through the log, so correctness doesn't depend on clocks.
  */
 import {
   type Consensus,

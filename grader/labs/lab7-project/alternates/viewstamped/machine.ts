@@ -6,7 +6,7 @@ export class Machine {
   private readonly values = new Map<Key, Value>();
   private readonly calls = new Map<string, { entry: Entry; answer: (before: Value) => void }>();
 
-  /** Resolves when the entry is executed, with what its key held before. */
+  /** Resolves with the key's previous value once the entry has been executed. */
   resultOf(entry: Entry): Promise<Value> {
     return new Promise((answer) => this.calls.set(entry.id, { entry, answer }));
   }

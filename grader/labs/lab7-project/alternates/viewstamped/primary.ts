@@ -1,11 +1,11 @@
-/** The primary of a started view: it orders the calls, and commits what a majority has saved. */
+/** The primary in normal operation. It orders calls and commits them once a majority saves them. */
 import type { NodeId } from '#harness';
 import { type Body, type Entry, pieceOf } from './messages.ts';
 import type { Replica, Role } from './replica.ts';
 
 export class Primary implements Role {
   private readonly replica: Replica;
-  /** For each backup: where to continue sending, and how much it has saved in this view. */
+  /** For each backup, the next index to send and the number of entries saved in this view. */
   private readonly backups = new Map<NodeId, { next: number; saved: number }>();
   /** The backups that have replied since the timeout was last reset. */
   private readonly heard = new Set<NodeId>();
@@ -24,7 +24,7 @@ export class Primary implements Role {
     if (message.kind === 'PrepareOk') this.acknowledge(message, from);
   }
 
-  /** A primary that hears no majority falls silent, so that the backups replace it. */
+  /** A primary that has lost its majority stops sending, so that the backups replace it. */
   private prepare(): void {
     const { log, commit, timedOut } = this.replica;
     if (timedOut) return;

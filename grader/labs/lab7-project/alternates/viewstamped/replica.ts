@@ -1,4 +1,4 @@
-/** What a server has in every role: its view, its log, its disk and its timeout. */
+/** The state shared by all roles: the view, the log, the disk and the timeout. */
 import type { Env, Millis, NodeId } from '#harness';
 import { Machine } from './machine.ts';
 import type { Body, Entry } from './messages.ts';
@@ -8,7 +8,7 @@ const TIMEOUT: Millis = 500;
 type Cells = { life: number; view: number; lastNormal: number; log: readonly Entry[] };
 export type ReplicaEnv = Env<{}, Cells>;
 
-/** What a server does in one view. It is given only messages of that view. */
+/** A server's behavior within one view. It receives only messages from that view. */
 export interface Role {
   tick(): void;
   receive(message: Body, from: NodeId): void;

@@ -1,4 +1,4 @@
-/** One server: it passes calls to the primary, moves from view to view, and takes its role. */
+/** Forwards calls to the primary, handles view changes, and switches between roles. */
 import type { Millis, NodeId } from '#harness';
 import type { Value } from '../../../../../labs/lab7-project/types.ts';
 import { Backup } from './backup.ts';
@@ -12,7 +12,7 @@ const HEARTBEAT: Millis = 100;
 export class Server {
   private readonly replica: Replica;
   private readonly life: number;
-  /** Who wants to leave this view. It takes a majority, so a deaf server disturbs nobody. */
+  /** View change votes. Requiring a majority stops a server that can't receive from forcing one. */
   private readonly votes = new Set<NodeId>();
   private role: Role;
   private calls = 0;
@@ -31,7 +31,7 @@ export class Server {
     });
   }
 
-  /** Resolves with what the key held before the operation. */
+  /** Resolves with the key's previous value. */
   call(operation: Operation): Promise<Value> {
     const entry = { id: `${this.replica.env.id}/${this.life}/${this.calls++}`, operation };
     const result = this.replica.machine.resultOf(entry);
