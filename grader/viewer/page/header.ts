@@ -19,7 +19,7 @@ const MAX_OUTPUT_LINES = 500;
 
 const CUT_SHORT = ' It stops where the original run failed, so some calls may still be pending.';
 
-/** What the scenario claims, and how a run contradicts it. */
+/** The page header: the scenario's title, the violation and its proof. */
 export class Header {
   readonly element = html('header');
   readonly #shown: RunDocument;
@@ -27,7 +27,7 @@ export class Header {
   readonly #onSelect: (moment: number) => void;
   #run: RunModel | undefined;
 
-  /** @param onSelect told of an event of the proof that is chosen */
+  /** @param onSelect called with an event's index when the user clicks it in the header */
   constructor(shown: RunDocument, labels: TimelineLabels, onSelect: (moment: number) => void) {
     this.#shown = shown;
     this.#labels = labels;
@@ -68,7 +68,7 @@ export class Header {
     );
   }
 
-  /** What the program has printed. Each line leads to its event. */
+  /** Lists the program's printed output. Clicking a line selects its event. */
   #listOutput({ moments }: RunModel): HTMLElement[] {
     const said = moments.flatMap(({ event }, i) => (event.type === 'say' ? { ...event, i } : []));
     if (said.length === 0) return [];
@@ -83,7 +83,7 @@ export class Header {
     return [html('details', { class: 'output', open }, title, html('div', {}, ...lines))];
   }
 
-  /** The world of a shortened failure ends with it, whatever another program still waits for. */
+  /** A comparison run may stop where the shrunk failure did, even if it has pending calls. */
   #isCutShort(runIndex: number): boolean {
     const [failed] = this.#shown.runs;
     const run = this.#shown.runs[runIndex];

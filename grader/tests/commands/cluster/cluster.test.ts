@@ -15,7 +15,7 @@ const roles = new Map(SERVERS.map((node) => [node, { servers: SERVERS }]));
 type Status = { readonly term: number; readonly isLeader: boolean };
 type Applied = { readonly index: number; readonly command: string };
 
-/** The server that leads the newest term of these. */
+/** Returns the leader of the highest term among the given servers. */
 const findLeader = async (cluster: Cluster, among = SERVERS): Promise<NodeId | undefined> => {
   const all = await Promise.all(
     among.map(async (node) => ({
@@ -27,20 +27,20 @@ const findLeader = async (cluster: Cluster, among = SERVERS): Promise<NodeId | u
   return all.find(({ status }) => status?.isLeader && status.term === newest)?.node;
 };
 
-/** What the service of a server has been given, in all its lives, by the trace on its disk. */
+/** Reads the commands that a server has applied, across restarts, from its trace on disk. */
 const readApplied = (cluster: Cluster, node: NodeId): Applied[] =>
   readTrace(cluster.folderOf(node)).flatMap((event) =>
     event.type === 'probe' && event.name === 'apply' ? [event.data as Applied] : [],
   );
 
-/** Proposes a command until some server of these has applied it. */
+/** Keeps proposing a command until a leader among the given servers has applied it. */
 async function commit(cluster: Cluster, command: string, among = SERVERS): Promise<void> {
   await until(async () => {
     const leader = await findLeader(cluster, among);
     const proposed = leader && (await cluster.invoke(leader, 'propose', command));
     if (!leader || !proposed) return undefined;
     const { index } = proposed as { index: number };
-    // A leader that is deposed meanwhile may never commit it.
+    // If the leader is deposed, the entry may never commit.
     return until(async () => {
       const is = readApplied(cluster, leader).find((one) => one.index === index)?.command;
       if (is !== undefined) return { isDone: is === command };
@@ -102,7 +102,7 @@ test('a program that throws ends its node, and its line is named', async () => {
 });
 
 test('a cut right after a start knows the group of the new node', async () => {
-  // So slow that nobody is elected: a cut would choose the leader.
+  // Slow the timers so that no leader is elected. Otherwise the partition would isolate it.
   const { cluster } = await startTestCluster({ roles, slower: 10_000 });
   const said: string[] = [];
   await until(() => SERVERS.every((node) => cluster.get(node)?.row));

@@ -7,10 +7,10 @@ import { clusterTable } from '../../../cli/commands/cluster/cluster-table.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { until } from './start-cluster.ts';
 
-/** It depends on the machine, and can stand between any two lines. */
+/** This warning depends on the machine's load, and can appear anywhere in the output. */
 const BUSY = /^This machine is busy: .*\n/gm;
 
-/** The command as its user types it, with keys that come through a pipe. */
+/** Spawns the `cluster` command. Write to its stdin to simulate key presses. */
 function startCommand(...args: string[]) {
   const start = path.join(ROOT, 'grader/start.mjs');
   const child: ChildProcessWithoutNullStreams = spawn(
@@ -21,7 +21,7 @@ function startCommand(...args: string[]) {
   let out = '';
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (data: Buffer) => void (out += data.toString()));
-  // A test that waits in vain reaches no `finally`, and its timeout does not say what it saw.
+  // A test that times out skips its `finally`, so clean up and print the output here.
   onTestFailed(() => {
     child.kill('SIGKILL');
     console.error(out);
@@ -36,10 +36,10 @@ function startCommand(...args: string[]) {
   };
 }
 
-/** Another process may get the number of one that has ended, but not the time of its start. */
+/** PIDs can be reused, so the start time is part of a process's identity. */
 type StartedProcess = { readonly pid: string; readonly startedAt: string | undefined };
 
-/** The state of a process, and when it started; nothing if there is none. */
+/** Returns a process's state and start time, or `{}` if it doesn't exist. */
 function readProcess(pid: string): { readonly state?: string; readonly startedAt?: string } {
   try {
     const text = fs.readFileSync(`/proc/${pid}/stat`, 'utf8');
@@ -50,14 +50,14 @@ function readProcess(pid: string): { readonly state?: string; readonly startedAt
   }
 }
 
-/** The processes of its nodes, and that of the bundler. */
+/** Lists the command's child processes: the nodes and esbuild. */
 function listChildren(pid = 0): StartedProcess[] {
   const text = fs.readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8');
   const pids = text.split(' ').filter(Boolean);
   return pids.map((one) => ({ pid: one, startedAt: readProcess(one).startedAt }));
 }
 
-/** A node that has ended, and of which its parent has not been told yet, is a zombie. */
+/** Zombies, which have exited but haven't been reaped, don't count as running. */
 const isRunning = ({ pid, startedAt }: StartedProcess): boolean => {
   const now = readProcess(pid);
   return now.state !== undefined && now.state !== 'Z' && now.startedAt === startedAt;
@@ -87,7 +87,7 @@ test.skipIf(!canSeeProcesses)(
     expect(await command.closed).toEqual([0, null]);
     expect(command.out).toMatch(/The partition is healed.\n(n\d: .*\n)*All nodes have stopped.\n$/);
     expect(nodes.filter(isRunning)).toEqual([]);
-    // The bundler ends by itself, when it notices that the command has ended.
+    // esbuild exits on its own once it notices that the command has exited.
     await expect.poll(() => children.filter(isRunning), { timeout: 10_000 }).toEqual([]);
   },
 );
@@ -100,7 +100,7 @@ test.skipIf(!canSeeProcesses)(
     await command.find(/: leader/);
     const nodes = listChildren(command.child.pid).filter(isRunning);
     expect(nodes.length).toBeGreaterThanOrEqual(3);
-    // One never sees that its parent has gone.
+    // The hung node's event loop can't notice that its parent has exited.
     command.child.kill('SIGKILL');
     await command.closed;
     await until(() => nodes.every((one) => !isRunning(one)) || undefined);
@@ -136,7 +136,8 @@ test('in Lab 7, one part runs, and a server that is cut off waits until the cut 
     await command.find(/^Running Part B: consensus\.[^]*claims to survive loss, /);
     command.child.stdin.write('p');
     await command.find(/n1 cannot reach/);
-    // On a busy machine it may have waited before the cut, and only changes are printed.
+    // On a busy machine, n1 may have been waiting before the partition, and only changes are
+    // printed.
     await command.find(/n1: waits(?![^]*n1: answers)/);
     command.child.stdin.write('p');
     await command.find(/is healed/);

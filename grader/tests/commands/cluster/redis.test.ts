@@ -1,4 +1,4 @@
-/** The tools of Redis know nothing of the course, and find a store that works. */
+/** Tests the Lab 4 store with the standard Redis command-line tools. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { beforeEach, expect, test } from 'vitest';
@@ -9,7 +9,7 @@ import { startTestCluster, until } from './start-cluster.ts';
 import { reportMissingTool } from '../../support/missing-tool.ts';
 
 const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
-/** Any port that is free. */
+/** Port 0 selects any free port. */
 const roles = new Map(SERVERS.map((node) => [node, { servers: SERVERS, redisPort: 0 }]));
 
 const hasTools = ['redis-cli', 'redis-benchmark'].every(
@@ -30,12 +30,12 @@ const findServers = (cluster: Cluster): Promise<{ leader: NodeId; followerPort: 
     return leader && followerPort ? { leader, followerPort } : undefined;
   });
 
-/** Runs a tool through a follower, and kills the leader as soon as it has printed this. */
+/** Runs a tool against a follower, and kills the leader once the output matches `printed`. */
 async function killLeaderMeanwhile(
   [tool, ...args]: readonly [string, ...string[]],
   printed: RegExp,
 ): Promise<{ out: string; err: string; code: unknown }> {
-  // Time enough for everything, also on a busy machine.
+  // Stretch the timeouts, so that the test also passes on a busy machine.
   const { cluster, ends } = await startTestCluster({
     lab: findLab('lab4'),
     roles,

@@ -14,7 +14,7 @@ import { openSubmission, type Program } from '../../../engine/programs/submissio
 export type TestCluster = {
   readonly cluster: Cluster;
   readonly program: Program;
-  /** Nodes that have ended by themselves. */
+  /** The nodes that exited unexpectedly. */
   readonly ends: readonly { readonly node: NodeId; readonly end: NodeExit }[];
 };
 
@@ -42,7 +42,9 @@ export async function startTestCluster(
   return { cluster, program, ends };
 }
 
-/** Waits for as long as it takes: a busy machine is no failure. */
+/**
+ * Polls until `find` returns a value. It has no timeout, so a busy machine can't cause a failure.
+ */
 export async function until<T>(find: () => T | undefined | Promise<T | undefined>): Promise<T> {
   for (;;) {
     const found = await find();

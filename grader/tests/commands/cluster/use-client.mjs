@@ -1,5 +1,6 @@
-// node use-client.mjs redis|ioredis PORT: uses a client at its defaults, and prints what it was told.
-// The clients are packages of the folder that it is started in.
+// Usage: node use-client.mjs redis|ioredis PORT
+// Runs commands with a client's default settings and prints the replies. The client packages are
+// resolved from the working directory.
 import { createRequire } from 'node:module';
 import path from 'node:path';
 
@@ -12,7 +13,7 @@ const client =
   name === 'redis'
     ? await createClient({ url: `redis://127.0.0.1:${port}` }).connect()
     : new Redis(Number(port), '127.0.0.1');
-/** One of them writes `incrBy`, the other `incrby`. */
+/** The clients differ in capitalization: `incrBy` in redis, `incrby` in ioredis. */
 const call = (method, ...args) =>
   (client[method] ?? client[method.toLowerCase()]).call(client, ...args);
 const [text, count, none, batch] = ['text', 'count', 'none', 'batch'].map(

@@ -1,4 +1,4 @@
-"""python3 use_client.py PORT: uses the client at its defaults, and prints what it was told."""
+"""python3 use_client.py PORT: runs commands with default settings and prints the replies."""
 import json
 import sys
 

@@ -4,7 +4,7 @@ import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import type { Lab } from '../../../labs/index.ts';
 import type { FigureLab } from '../../../site/figures/run/run-play.ts';
 
-/** What a page knows of a lab, with the programs from their files. */
+/** Builds the `FigureLab` that a page would have, loading the programs from source. */
 export async function loadFigureLab(lab: Lab): Promise<FigureLab> {
   const { plays, experiments = [] } = await loadPlayFile(lab);
   const programs = new Map<string, NodeProgram>();

@@ -4,7 +4,7 @@ import { readRunPage } from '../../../viewer/file/run-page-file.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 const course = new Course();
-// On a desktop, each page would open in a browser.
+// Without CI set, each page would open in a browser.
 beforeAll(() => void vi.stubEnv('CI', 'true'));
 afterAll(() => void vi.unstubAllEnvs());
 

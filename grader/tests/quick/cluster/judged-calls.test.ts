@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { cluster } from '../../../labs/lab7-project/cluster.ts';
 
-/** Runs one round on servers that each answer from a copy of their own, or from one for all. */
+/** Runs one round of the demo on fake servers, whose state is either shared or separate. */
 function runRound(part: string, isShared: boolean): Promise<string[]> {
   const said: string[] = [];
   let isOver = false;

@@ -39,7 +39,7 @@ const findLab = (id: string) => find(id) && findOpponent(find(id), programs).lab
 const listIntents = (level: Level, game: Game, position: Position) =>
   new Offers(level, game, position).list().map(({ intent }) => intent);
 
-/** Plays by the beginnings of what the buttons do; `>` is Next. */
+/** Plays a sequence of moves, each given as a prefix of a button's intent. `>` presses Next. */
 async function press(id: string, keys: string) {
   let game = NEW_GAME;
   for (const key of keys.split('; ')) {
@@ -87,7 +87,7 @@ test('each level leads to a section of a note', () => {
     expect([...parsePage(readSource(`notes/${name}.md`)).anchors]).toContain(anchor);
 });
 
-/** `GAMES=300 npm test site/game` plays more. */
+/** To play more games, run `GAMES=300 npm test site/game`. */
 const GAMES = Number(process.env['GAMES'] ?? 4);
 
 test.each(['late-copy', 'real-raft', 'broken-promise', 'back-in-time'])(
@@ -148,7 +148,7 @@ test.each(LEVELS)(
         const { key, text } = await advise(level, findOpponent(level, programs), game, position);
         const buttons = listButtons(level, game, position);
         const advised = buttons.find((one) => one.key === key);
-        // Quotation marks enclose the name of a message.
+        // Ignore quoted text, which names a message rather than a button.
         const named = text.replace(/“.*”/, '').match(BUTTON_NAMES);
         expect(named, link).toEqual(advised?.text.match(BUTTON_NAMES) ?? null);
         expect(turn, link).toBeLessThan(50);

@@ -32,7 +32,7 @@ test('a second start finds the server of the first, and a later one gets its por
 test('the server closes although a tab keeps its connection', async () => {
   const server = await serveSite(new Map(), 0, async () => undefined);
   const port = Number(new URL(server.url).port);
-  // A browser connects ahead of its next request.
+  // Browsers open connections before they have a request to send.
   const tab = net.connect(port, '127.0.0.1');
   const ended = once(tab, 'close');
   expect(await choosePort([port])).toEqual({ port, isServing: true });

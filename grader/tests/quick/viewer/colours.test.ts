@@ -5,7 +5,7 @@ import { ROOT } from '../../../engine/paths.ts';
 
 type Triple = readonly number[];
 
-/** What readers see who lack one kind of cones: Machado, Oliveira and Fernandes (2009). */
+/** Matrices that simulate color blindness, from Machado, Oliveira and Fernandes (2009). */
 const VISIONS: Readonly<Record<string, readonly Triple[]>> = {
   all: [
     [1, 0, 0],
@@ -32,7 +32,7 @@ const VISIONS: Readonly<Record<string, readonly Triple[]>> = {
 const sumProducts = (a: Triple, b: Triple): number =>
   a.reduce((sum, x, i) => sum + x * (b[i] ?? 0), 0);
 
-/** Red, green and blue as amounts of light. */
+/** Converts an sRGB hex color to linear RGB. */
 const toLight = (hex: string): Triple =>
   [1, 3, 5].map((at) => {
     const part = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
@@ -41,7 +41,7 @@ const toLight = (hex: string): Triple =>
 
 const luminance = (light: Triple): number => sumProducts([0.2126, 0.7152, 0.0722], light);
 
-/** CIELAB, in which distances are about as large as they look. */
+/** Converts to CIELAB, where distance approximates perceived difference. */
 function toLab(light: Triple): Triple {
   const root = (t: number): number => (t > 0.008856 ? Math.cbrt(t) : 7.787 * t + 16 / 116);
   const x = root(sumProducts([0.4124, 0.3576, 0.1805], light) / 0.95047);
@@ -50,7 +50,7 @@ function toLab(light: Triple): Triple {
   return [116 * y - 16, 500 * (x - y), 200 * (y - z)];
 }
 
-/** How different two colours look to those who see the least difference. */
+/** Returns the smallest perceived difference between two colors across all types of vision. */
 function leastDifference(one: string, other: string): number {
   const differences = Object.values(VISIONS).map((rows) => {
     const [a = [], b = []] = [one, other].map((hex) =>

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { findCausalPast, linkEvents } from '../../../viewer/run/event-links.ts';
 import { RecordedTrace } from '../../support/viewer/recorded-run.ts';
 
-/** The places of the events that could have led to the last one. */
+/** Returns the indexes of the events in the last event's causal past. */
 function pastOfLast({ events }: RecordedTrace): number[] {
   const past = findCausalPast(linkEvents(events), events.length - 1);
   return events.flatMap((_, i) => (past[i] === 1 ? [i] : []));

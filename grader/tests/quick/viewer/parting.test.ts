@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { findParting } from '../../../viewer/run/parting.ts';
 import { RecordedTrace } from '../../support/viewer/recorded-run.ts';
 
-/** A server that is asked for a vote, and answers. */
+/** Records a RequestVote exchange. `memory` represents implementation-specific data. */
 function recordVote(voteGranted: boolean, memory: string): RecordedTrace {
   const run = new RecordedTrace().start('n1').start('n2');
   const call = { method: 'RequestVote', call: 1 };

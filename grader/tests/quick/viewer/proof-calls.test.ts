@@ -5,7 +5,7 @@ import { findCallBars } from '../../../viewer/run/proof-calls.ts';
 import { createRunHistory } from '../../../viewer/run/run-history.ts';
 import { countingView, RecordedTrace } from '../../support/viewer/recorded-run.ts';
 
-/** All happens in one instant, and the rows have no words. */
+/** All events are simultaneous and proof rows have no text, so only citations can match them. */
 function findBars(rule: string): string[] {
   const run = new RecordedTrace().start('n1').start('n2');
   const record = (type: 'invoke' | 'return', node: string, call: number, isCited = true) => {

@@ -8,7 +8,7 @@ import { countingView, RecordedTrace } from '../../support/viewer/recorded-run.t
 const arrange = (trace: RecordedTrace, filter = FIRST_FILTER): RunModel =>
   arrangeRun(createRunHistory(trace, countingView), filter, countingView.labels);
 
-/** The rows of a run as a reader sees them. */
+/** Renders a run's rows as text. */
 function readRows(run: RunModel): string[] {
   return run.rows.map((row) => {
     if (isQuiet(row)) return `${row.quiet} ms`;

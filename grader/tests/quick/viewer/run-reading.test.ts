@@ -13,7 +13,7 @@ const recordRun = ({ events }: RecordedTrace, name = 'Whole run'): RecordedRun =
   digest: '',
 });
 
-/** A client asks a server, which saves the question, and answers. */
+/** Records a request that the server saves and then answers. */
 function recordExchange(): RecordedTrace {
   const run = new RecordedTrace().start('c').start('s').at(10);
   const asked = run.send('c', 's', { method: 'Ask' });

@@ -13,7 +13,7 @@ const loadView = async (folder: string): Promise<LabView> =>
 
 type Card = { readonly [line: string]: string };
 
-/** What the cards of a lab say when all has happened. */
+/** Returns the contents of the state cards at the end of a run. */
 function readCards({ initialState, follow, describeState }: LabView, { events }: RecordedTrace) {
   const state = events.reduce((before, event) => follow(before, event), initialState);
   const nodes = [...new Set(events.flatMap((event) => ('node' in event ? [event.node] : [])))];

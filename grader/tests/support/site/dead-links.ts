@@ -1,4 +1,4 @@
-/** Follows every link of a site. */
+/** Checks every internal link in a built site. */
 import type { SiteFiles } from '../../../site/build-site.ts';
 import { parseLink } from '../../../site/figures/run/run-link.ts';
 
@@ -7,7 +7,7 @@ const unescape = (text: string): string =>
     .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
     .replaceAll('&amp;', '&');
 
-/** Only within tags: a page may show code that has such words. */
+/** Matches only inside tags, because code samples may contain text that looks like attributes. */
 const listAttributes = (page: string, names: string): string[] =>
   [...page.matchAll(/<[a-z][^<>]*>/g)].flatMap(([tag]) =>
     [...tag.matchAll(new RegExp(`\\s(?:${names})="([^"]*)"`, 'g'))].map(([, value = '']) =>
@@ -15,13 +15,13 @@ const listAttributes = (page: string, names: string): string[] =>
     ),
   );
 
-/** The addresses that the editor's scripts turn into links. */
+/** Lists the URLs that the editor's scripts turn into links. */
 const listDataLinks = (script: string): string[] =>
   [...script.matchAll(/"([\w.-]+\.html(?:#[^"]*)?)"/g)].map(([, href = '']) => href);
 
 /**
- * @param isBuiltApart whether a file that is missing belongs to the scripts and their styles
- * @returns `page → address` for each link whose file, anchor or figure is not there
+ * @param isBuiltApart whether a missing file is a script or style sheet that is built separately
+ * @returns `page → URL` for each link whose file, anchor or figure doesn't exist
  */
 export function findDeadLinks(files: SiteFiles, isBuiltApart: (file: string) => boolean): string[] {
   const texts = [...files].filter(([name]) => /\.html$|editor-data/.test(name));

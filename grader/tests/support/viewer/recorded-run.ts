@@ -3,7 +3,7 @@ import { isEventOfRow, nameEvent, type DropReason } from '../../../../labs/harne
 import { HandWrittenRun, type SentDatagram } from '../kit/hand-written-run.ts';
 import type { LabView } from '../../../viewer/lab-view.ts';
 
-/** A hand-written run that keeps its events, as a trace does. */
+/** A hand-written run that records its events. */
 export class RecordedTrace extends HandWrittenRun {
   readonly events: TraceEvent[];
 
@@ -27,7 +27,7 @@ export class RecordedTrace extends HandWrittenRun {
     return this.emit({ type: 'drop', id, from, to, why });
   }
 
-  /** Each row cites its node's first event at its time, if there is one. */
+  /** Emits a violation. Each `[time, node]` in `proof` cites the first matching event, if any. */
   breakRule(rule: string, node: NodeId, ...proof: readonly (readonly [number, NodeId])[]): this {
     const events = proof.map(([at, by]) => {
       const row = { at, node: by, text: 'acts' };
@@ -38,7 +38,7 @@ export class RecordedTrace extends HandWrittenRun {
   }
 }
 
-/** The view of a lab that has nothing to say: it counts the events of each node. */
+/** A minimal lab view that counts each node's events. */
 export const countingView: LabView<{ readonly [node: NodeId]: number }> = {
   labels: { describeProbe: (name) => name },
   createPainter: () => () => undefined,

@@ -1,4 +1,4 @@
-/** The solution of Lab 2 as real processes, on real files. */
+/** Runs the Lab 2 solution as real processes, on real files. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => run?.stop());
 
-/** Many small pieces, so that a job takes a while. */
+/** Makes one input piece per line, so that a small file can keep a job busy. */
 function planJob(pieces: number, choice: FileJob['choice'] = { app: 'wc' }): FileJob {
   const file = path.join(folder, 'input.txt');
   const lines = Array.from({ length: pieces }, (_, i) => `word${i} every line word${i % 7}\n`);

@@ -1,4 +1,4 @@
-/** A site with the editor of Lab 1, in a folder, and a student who uses it. */
+/** Helpers that build a site with editors and use it as a student would. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -23,7 +23,7 @@ export async function writeEditorSite(folder: string, labs: readonly Lab[]): Pro
     fs.writeFileSync(path.join(folder, name), await build(packages));
 }
 
-/** A browser of one student: its tabs share a storage. */
+/** Opens a fresh browser profile, whose tabs share localStorage. */
 export async function openProfile(browser: Browser | string, options: PageOptions = {}) {
   const profile = await (browser as Browser).newContext({
     viewport: { width: 1280, height: 720 },
@@ -57,7 +57,7 @@ export async function download(tab: Tab, file: string): Promise<Buffer> {
   return fs.readFileSync(file);
 }
 
-/** Step A1, with the usual mistake or without it. */
+/** Generates a client for step A1. `findCall` is the expression that matches a reply to a call. */
 export const writeClient = (
   findCall: string,
   afterSend = '',
@@ -94,5 +94,5 @@ const DEADLINE = `
         open.delete(id);
         resolve({ status: 'unknown' });
       });`;
-/** It passes A2, whose calls do not overlap, but has the usual mistake of A1. */
+/** Mismatches concurrent replies, so it fails A1. It passes A2, whose calls don't overlap. */
 export const CLIENT_THAT_BREAKS_A1 = writeClient(`[...open.keys()][0] ?? ''`, DEADLINE);

@@ -6,13 +6,13 @@ import { loadKit } from '../../../../labs/run-scenario.ts';
 import type { RecordedRun } from '../../../../viewer/run-document.ts';
 import { createSeed } from '../../../../engine/base/seeds.ts';
 
-/** A wrong program shows itself at one of so many seeds, unless its scenario asks for more. */
+/** How many seeds to try for each mutant, unless its scenario specifies more. */
 const MAX_SEEDS = 20;
 
-/** Failing runs of a lab's mutants: so many, spread over all of them. */
+/** Collects a failing run for each of `count` mutants, sampled evenly from the lab's list. */
 export async function collectFailingRuns(lab: Lab, count: number): Promise<RecordedRun[]> {
   const suite = await readSuite(lab);
-  // Only a grade checks the rules that explain a vacuous scenario.
+  // Rules that explain a vacuous scenario are checked only during grading, so skip their mutants.
   const unchecked = (await loadKit(lab.id)).rules.rules.filter((rule) => rule.explainsVacuous);
   const mutants = (await loadMutants(lab)).filter(
     ({ declaration }) => !unchecked.some(({ id }) => id === declaration.rule),

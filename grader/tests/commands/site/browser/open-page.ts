@@ -8,7 +8,7 @@ import {
 } from '../../../../tools/browser/chromium.ts';
 import { reportMissingTool } from '../../../support/missing-tool.ts';
 
-/** In ms: where many tests run at once, a browser is slow. */
+/** A generous timeout in ms, because browsers are slow when many tests run at once. */
 export const BUSY_MACHINE = 300_000;
 
 /** Launches a browser for a test file. Without one, skips the tests and returns the reason. */

@@ -21,11 +21,11 @@ if (typeof browser !== 'string') {
   for (const some of files) writeFiles(folder, Object.fromEntries(some));
 }
 
-/** Opens a page from the disk, without any server. */
+/** Opens a page from disk, without a server. */
 const openFile = (name: string, options?: PageOptions) =>
   openPage(browser, path.join(folder, name), { ready: 'main', ...options });
 
-/** What axe finds that keeps somebody from reading: the rule, and where. */
+/** Returns the serious accessibility violations that axe finds, with the offending elements. */
 async function findBarriers(page: Page): Promise<string[]> {
   const isLoaded = await page.evaluate<boolean>('"axe" in window');
   if (!isLoaded) await page.evaluate(`${await readAxe()}; undefined`);
@@ -75,7 +75,7 @@ test('the search finds a place by the keyboard alone, from a disk', async () => 
   await page.waitForURL(`**/${href}`);
 });
 
-/** Makes all runs of a page live. @returns the files that the page has loaded by then */
+/** Scrolls to each run figure to activate it, and returns the URLs of the page's assets. */
 const showAllRuns = (page: Page): Promise<readonly string[]> =>
   page.evaluate(`(async () => {
     for (let waiting; (waiting = document.querySelector('figure.run:not(.live)')); ) {
@@ -87,7 +87,7 @@ const showAllRuns = (page: Page): Promise<readonly string[]> =>
   })()`);
 
 const HEAVY = ['07-scaling', 'index', 'lab5', '09-mapreduce', '13-raft-safety', '19-sharding'];
-/** As a server sends them, compressed. */
+/** The limit applies to the gzipped size. */
 const MAX_PAGE_BYTES = 100_000;
 
 test.each(HEAVY)('%s weighs less than 100 KB, with all of its runs', async (name) => {

@@ -13,7 +13,7 @@ const place = {
   hasRun: (scenario: string) => scenario === '1a-herd',
 };
 
-/** A line as a page shows it, with what a click does in brackets. */
+/** Renders a report line, showing each button as `[label|action]`. */
 const show = (text: string): string =>
   (splitReport([[{ text, looks: [] }]], place)[0] ?? [])
     .map(({ text: words, action }) =>

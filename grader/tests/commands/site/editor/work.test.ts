@@ -26,7 +26,8 @@ test('a text that one tab has not seen is never written over without a copy', ()
     const written: string[] = [];
     for (const [i, [tab, does, file]] of all.entries()) {
       const work = tabs[tab] as Work;
-      // Typing adds to the text that the tab shows; a zip brings a new one.
+      // `write` simulates typing, which appends to the tab's text. `replace` simulates a zip
+      // import.
       if (does === 'write') work.write(file, `${work.read(file) ?? ''}<${i}>`);
       if (does === 'replace') work.replace(file, `<${i}>`);
       if (does === 'remove') work.remove(ADDED);

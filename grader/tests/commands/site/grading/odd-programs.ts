@@ -5,13 +5,13 @@ export type Files = Readonly<Record<string, string>>;
 export const CLIENT = 'labs/lab1-rpc/client.ts';
 const SENDS = '    call.tries++;';
 
-/** What is added to the solution of Lab 1. */
+/** Code to insert into the Lab 1 solution. */
 export type Change = {
-  /** At the top of `client.ts`. */
+  /** Inserted at the top of `client.ts`. */
   readonly top?: string;
-  /** Where the client sends a request. */
+  /** Inserted where the client sends a request. */
   readonly line?: string;
-  /** The file `more.ts`. */
+  /** The contents of an extra file, `more.ts`. */
   readonly more?: string;
 };
 
@@ -25,7 +25,7 @@ export function changeClient(solution: Files, { top = '', line = '', more }: Cha
   };
 }
 
-/** The verdict that Node gives, or `unreadable`; and whether the small bundler is enough. */
+/** The verdict on Node (`unreadable` for a build error), and whether the small bundler suffices. */
 type Expected = { readonly verdict: string; readonly isSmall?: true };
 
 const passes = { verdict: 'pass', isSmall: true } as const;
@@ -33,7 +33,7 @@ const fails = { verdict: 'fail', isSmall: true } as const;
 const refused = { verdict: 'unreadable' } as const;
 const passesEsbuild = { verdict: 'pass' } as const;
 
-/** Programs on which a browser, or another bundler than esbuild, could disagree with Node. */
+/** Programs for which the browser or the small bundler might disagree with Node. */
 export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
   'an exception': { line: '(call as any).a.b = 1;', ...fails },
   'an exception in a tail call': { top: 'const now = () => Date.now();', line: 'now();', ...fails },
@@ -118,7 +118,7 @@ export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
   },
   'an empty file': { top: "import './more.ts';", more: '', ...refused },
   require: { line: "require('./types.ts');", ...refused },
-  // As in a lab's folder, such a name can mean a file that nobody imports.
+  // As on disk, a computed specifier can match a file that nothing else imports.
   'a module whose name is put together': {
     line: "void import('./' + call.tries + '.ts');",
     more: 'export {};',

@@ -13,7 +13,7 @@ await installPackages(path.join(ROOT, 'grader/site/editor'), "the editor's packa
 const { readModule } = await import('../../../../site/editor/grading/bundler/read-module.ts');
 const { stripTypes } = await import('../../../../site/editor/grading/bundler/strip-types.ts');
 
-/** The JavaScript that esbuild makes of a text, without what means nothing. */
+/** Compiles source with esbuild and removes insignificant differences. */
 async function normalize(text: string, loader: 'ts' | 'js'): Promise<string> {
   const tsconfigRaw = { compilerOptions: { verbatimModuleSyntax: true } };
   const { code } = await transform(text, {
@@ -118,7 +118,7 @@ test('marks change neither the lines of a program nor its result', () => {
   const marked = instrumentProgram(code);
   expect(marked.split('\n')).toHaveLength(code.split('\n').length);
   expect(run(marked)).toEqual(run(code));
-  // Of 300, those after the last look are missing.
+  // There are 300 growth operations, but those after the last check go unreported.
   expect(growths.reduce((a, b) => a + b)).toBeGreaterThan(300 - 65);
   expect(run(instrumentProgram(code, true))).toEqual(run(code));
   expect(instrumentProgram('() => f()', true)).toContain('=> ($$result = (f()))');

@@ -1,6 +1,6 @@
 import type { FileTree } from '../../../../tools/check/tree.ts';
 
-/** A repository in memory. */
+/** Creates an in-memory `FileTree`. */
 export function treeOf(texts: Readonly<Record<string, string>>): FileTree {
   const kept = new Map(Object.entries(texts));
   return {

@@ -1,4 +1,4 @@
-/** The labs as an editor knows them, and a storage as a browser has it. */
+/** Test fixtures: the editor's lab data, and an in-memory localStorage. */
 import { addEditor, readCourse } from '../../../../site/course.ts';
 import { readEditorData } from '../../../../site/editor/build/read-editor-data.ts';
 import type { EditorLab } from '../../../../site/editor/editor-data.ts';
@@ -13,7 +13,7 @@ export const SERVER = 'labs/lab1-rpc/server.ts';
 
 export class MemoryStorage implements BrowserStorage {
   readonly values = new Map<string, string>();
-  /** How many letters fit into it. */
+  /** The storage quota, in characters. */
   room = Infinity;
 
   get length(): number {
