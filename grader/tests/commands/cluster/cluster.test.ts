@@ -49,7 +49,7 @@ async function commit(cluster: Cluster, command: string, among = SERVERS): Promi
   });
 }
 
-test('the solution of Lab 3 keeps what is committed through a kill and a partition', async () => {
+test('the Lab 3 solution keeps committed entries through a kill and a partition', async () => {
   const { cluster, ends } = await startTestCluster({ roles });
   await commit(cluster, 'a');
   const first = await until(() => findLeader(cluster));
@@ -74,7 +74,7 @@ test('the solution of Lab 3 keeps what is committed through a kill and a partiti
   expect(ends).toEqual([]);
 });
 
-test('a message is sent before it arrives, by the traces of two processes', async () => {
+test('traces from different processes show each send before its delivery', async () => {
   const { cluster } = await startTestCluster({ roles });
   await commit(cluster, 'a');
   await cluster.stop();
@@ -90,7 +90,7 @@ test('a message is sent before it arrives, by the traces of two processes', asyn
   }
 });
 
-test('a program that throws ends its node, and its line is named', async () => {
+test('an exception stops the node and is reported with its source line', async () => {
   const entry = path.join(ROOT, 'grader/tests/support/odd-programs/throws-when-told.ts');
   const { cluster, ends, program } = await startTestCluster({ roles, entry });
   expect(await cluster.invoke('n2', 'propose', 'throw')).toBe(undefined);
@@ -101,7 +101,7 @@ test('a program that throws ends its node, and its line is named', async () => {
   expect(cluster.get('n2')).toBe(undefined);
 });
 
-test('a cut right after a start knows the group of the new node', async () => {
+test("a partition right after a restart still finds the restarted node's group", async () => {
   // Slow the timers so that no leader is elected. Otherwise the partition would isolate it.
   const { cluster } = await startTestCluster({ roles, slower: 10_000 });
   const said: string[] = [];
@@ -111,7 +111,7 @@ test('a cut right after a start knows the group of the new node', async () => {
   expect(said.at(-1)).toContain('n1 cannot reach the other nodes');
 });
 
-test('a partition cuts off the leader of the largest group, with a minority', () => {
+test('a partition isolates the leader of the largest group in a minority', () => {
   const node = (id: NodeId, group = 'a', state = 'follower') => ({ id, group, state });
   const five = ['n1', 'n2', 'n3', 'n4'].map((id) => node(id));
   expect(choosePartition([...five, node('n5', 'a', 'leader')])).toEqual([

@@ -69,7 +69,7 @@ const isNode = ({ pid }: StartedProcess): boolean =>
 const canSeeProcesses = fs.existsSync(`/proc/${process.pid}/task/${process.pid}/children`);
 
 test.skipIf(!canSeeProcesses)(
-  'keys kill, restart, cut and end; nothing is left running',
+  'keys kill, restart, partition and quit, leaving no processes behind',
   async () => {
     const command = startCommand('lab3', '--solution');
     const [, leader = ''] = await command.find(/n(\d): leader/);
@@ -93,7 +93,7 @@ test.skipIf(!canSeeProcesses)(
 );
 
 test.skipIf(!canSeeProcesses)(
-  'if the command is killed, its nodes end, also one that hangs',
+  'killing the command stops all its nodes, even a hung one',
   async () => {
     const entry = 'grader/tests/support/odd-programs/hangs-when-used.ts';
     const command = startCommand('lab3', '--entry', entry);
@@ -107,7 +107,7 @@ test.skipIf(!canSeeProcesses)(
   },
 );
 
-test('in Lab 6, both sides of a cut take writes, and merge them when it heals', async () => {
+test('in Lab 6, both sides of a partition accept writes and merge them when it heals', async () => {
   const command = startCommand('lab6', '--solution');
   const press = async (keys: string, ...lines: string[]): Promise<void> => {
     const from = command.out.length;
@@ -130,7 +130,7 @@ test('in Lab 6, both sides of a cut take writes, and merge them when it heals', 
   expect(await command.closed).toEqual([0, null]);
 });
 
-test('in Lab 7, one part runs, and a server that is cut off waits until the cut ends', async () => {
+test('Lab 7 runs one part, and an isolated server waits for the partition to heal', async () => {
   const command = startCommand('lab7b', '--solution');
   try {
     await command.find(/^Running Part B: consensus\.[^]*claims to survive loss, /);
@@ -149,7 +149,7 @@ test('in Lab 7, one part runs, and a server that is cut off waits until the cut 
   expect(command.out).not.toContain('✗');
 });
 
-test('a lab that is not written, or has no cluster, gets a sentence', async () => {
+test('prints an error if the lab is unimplemented or has no cluster mode', async () => {
   const skeleton = startCommand(
     'lab3',
     '--entry',

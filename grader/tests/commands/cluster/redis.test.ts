@@ -55,7 +55,7 @@ async function killLeaderMeanwhile(
   return { ...said, code };
 }
 
-test('forty INCR print each number from 1 to 40 once while the leader is killed', async () => {
+test('40 INCRs return 1 to 40 exactly once each, even if the leader is killed', async () => {
   const { out, err, code } = await killLeaderMeanwhile(
     ['redis-cli', '-r', '40', 'INCR', 'visits'],
     /^10$/m,
@@ -64,7 +64,7 @@ test('forty INCR print each number from 1 to 40 once while the leader is killed'
   expect({ err, code }).toEqual({ err: '', code: 0 });
 });
 
-test('redis-benchmark ends normally while the leader is killed', async () => {
+test('redis-benchmark completes even if the leader is killed', async () => {
   const { out, err, code } = await killLeaderMeanwhile(
     ['redis-benchmark', '-t', 'set,get,incr', '-n', '200', '-c', '10', '-P', '4', '-r', '50', '-q'],
     /SET: [\d.]+ requests per second/,

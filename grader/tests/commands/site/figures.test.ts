@@ -31,7 +31,7 @@ const runs = fs
     }),
   );
 
-test.each(runs)('the figure "$run" in $file asks something that can be answered', async (one) => {
+test.each(runs)('the figure "$run" in $file has a valid question', async (one) => {
   const { lab, story } = parseRunName(one.run);
   const { plays, experiments = [] } = await loadPlayFile(findLab(lab));
   const shown = [...plays, ...experiments].find(({ id }) => story === undefined || id === story);
@@ -43,7 +43,7 @@ test.each(runs)('the figure "$run" in $file asks something that can be answered'
   expect(new Set(choices).size).toBe(choices.length);
 });
 
-test('the right answer is not always at the same place', async () => {
+test('correct answers are spread across all positions', async () => {
   const files = await Promise.all(LABS.map(loadPlayFile));
   const places = files
     .flatMap(({ plays, experiments = [] }) => [...plays, ...experiments])
@@ -66,7 +66,7 @@ describe('a link', () => {
     ],
   };
 
-  test('carries all that a reader has done', () => {
+  test("preserves all of a reader's changes", () => {
     const run = { lab: 'lab1', story: 'hasty', changes };
     expect(parseLink(formatLink(run))).toEqual(run);
     const unchanged = { ...run, changes: NO_CHANGES };
@@ -74,17 +74,17 @@ describe('a link', () => {
   });
 
   test.each(['', '#', '#terms', '#run=', '#run=lab1', '#lose=c1+bank+0'])(
-    '%j leads to no run',
+    "%j doesn't identify a run",
     (fragment) => expect(parseLink(fragment)).toBeUndefined(),
   );
 
-  test('loses what nobody can have done', () => {
+  test('ignores invalid changes', () => {
     const bad = '&lose=c1&lose=c1+bank+x&delay=c1+bank+0&crash=n1+-1+5&toString=1&longer=NaN';
     expect(parseLink(`#run=lab1+hasty${bad}`)?.changes).toEqual(NO_CHANGES);
   });
 });
 
-test('of two changes of a message the later one holds, and delays add up', () => {
+test('a later change to a message replaces an earlier one, but delays add up', () => {
   const name = { from: 'c1', to: 'bank', number: 0 };
   const steps: readonly RunChange[] = [
     { do: 'lose', ...name },
@@ -95,7 +95,7 @@ test('of two changes of a message the later one holds, and delays add up', () =>
   expect(list).toEqual([{ do: 'delay', ...name, by: 100 }]);
 });
 
-describe('a reader changes a run', async () => {
+describe('a reader can modify a run', async () => {
   const lab = await loadFigureLab(findLab('lab1'));
   const findPlay = (id: string) => {
     const play = lab.plays.find((one) => one.id === id);
@@ -106,7 +106,7 @@ describe('a reader changes a run', async () => {
     (await runPlay(lab, findPlay(id), { ...NO_CHANGES, list })).events;
   const first = { from: 'c1', to: 'bank', number: 0 };
 
-  test('and a message is lost, or late', async () => {
+  test('by dropping or delaying a message', async () => {
     const arrival = async (...list: readonly RunChange[]) =>
       (await tell('first-deposit', ...list)).find(
         (event) => event.type === 'deliver' && event.node === 'bank',
@@ -116,7 +116,7 @@ describe('a reader changes a run', async () => {
     expect(await arrival({ do: 'lose', ...first })).toBeGreaterThan(usual + 100);
   });
 
-  test('and what the story wanted to lose arrives', async () => {
+  test('by delivering a message that the story would drop', async () => {
     const reply = { from: 'bank', to: 'c1', number: 0 };
     const count = async (...list: readonly RunChange[]) =>
       (await tell('lost-reply', ...list)).filter((event) => event.type === 'send').length;
@@ -124,14 +124,14 @@ describe('a reader changes a run', async () => {
     expect(await count({ do: 'pass', ...reply })).toBe(2);
   });
 
-  test('and nothing passes between two groups', async () => {
+  test('by partitioning the network', async () => {
     const cut = { do: 'cut', group: 'c1', rest: 'bank', at: 0, for: 100 } as const;
     const events = await tell('first-deposit', cut);
     expect(events).toContainEqual(expect.objectContaining({ type: 'drop', why: 'cut' }));
     expect(events.findLast((event) => event.type === 'return')?.at).toBeGreaterThan(100);
   });
 
-  test('and a node crashes, and comes back', async () => {
+  test('by crashing and restarting a node', async () => {
     const events = await tell('first-deposit', { do: 'crash', node: 'bank', at: 2, for: 100 });
     const lives = events.filter((event) => event.type === 'start' && event.node === 'bank');
     expect(lives).toHaveLength(2);
@@ -148,20 +148,20 @@ describe("a student's program", async () => {
     return runPlay({ ...lab, findProgram, completedSteps }, play, NO_CHANGES);
   };
 
-  test('tells a run as soon as it has written the step', async () => {
+  test('is used for a play once its steps are complete', async () => {
     const steps = play.scenario.steps;
     expect(await runWith(reference, [])).toMatchObject({ code: 'reference code' });
     expect(await runWith(reference, steps)).toMatchObject({ code: 'your code' });
   });
 
-  test('tells none while it does not come to what the run is about', async () => {
+  test("is replaced by the reference if it can't complete the play", async () => {
     const unwritten: NodeProgram = () => ({ start: () => todo('A1') });
     const result = await runWith(unwritten, play.scenario.steps);
     expect(result).toMatchObject({ code: 'reference code', outcome: { verdict: 'pass' } });
   });
 });
 
-test('a figure hides what its play is not about, but keeps both ends of its arrows', async () => {
+test('a figure hides irrelevant events, but keeps both ends of each arrow', async () => {
   const lab = await loadFigureLab(findLab('lab5'));
   const play = lab.plays.find(({ id }) => id === 'old-friend');
   if (!play) throw new Error('there is no old-friend');
@@ -175,7 +175,7 @@ test('a figure hides what its play is not about, but keeps both ends of its arro
   expect(listIds('deliver')).toEqual(listIds('send'));
 });
 
-test('an experiment measures in a page what its note has, or something else', async () => {
+test("an experiment reproduces its note's numbers, and responds to its parameter", async () => {
   const lab = await loadFigureLab(findLab('lab2'));
   const speedup = lab.experiments.find(({ id }) => id === 'speedup');
   if (!speedup) throw new Error('there is no speedup');

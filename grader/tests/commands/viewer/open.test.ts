@@ -10,7 +10,7 @@ afterAll(() => void vi.unstubAllEnvs());
 
 const MUTANT = 'grader/labs/lab1-rpc/mutants/rpc-02-new-id-each-try.ts';
 
-test('a grade writes its first failure as a page, with the runs to compare it with', async () => {
+test('--open writes a page with the first failure and its comparison runs', async () => {
   const { out } = await course.run(['grade', '1b-lost-reply', '--entry', MUTANT, '--open']);
   expect(out).toContain('.grades/runs/1b-lost-reply.html');
   const { runs = [], rules = [] } =
@@ -19,7 +19,7 @@ test('a grade writes its first failure as a page, with the runs to compare it wi
   expect(rules.map(({ id }) => id)).toContain('one-call-one-id');
 });
 
-test('what an earlier page has shown is what the program did before it changed', async () => {
+test("after the program changes, the previous page's run appears as Before", async () => {
   const replay = ['replay', '.grades/failures/1b-lost-reply.json', '--open', '--entry'];
   await course.run([...replay, 'grader/labs/lab1-rpc/mutants/a10-fixed-pause.ts']);
   const { runs = [] } = readRunPage(course.path('.grades/runs/1b-lost-reply.html')) ?? {};
@@ -27,7 +27,7 @@ test('what an earlier page has shown is what the program did before it changed',
   expect(runs.at(-1)?.partings).toMatchObject([{ from: 'Shrunk run' }]);
 });
 
-test('a protocol of your own is not compared with the solution, which is another one', async () => {
+test("a Lab 7 run isn't compared with the solution, whose protocol may differ", async () => {
   const mutant = 'grader/labs/lab7-project/mutants/no-write-back.ts';
   await course.run(['grade', '7a-half-done', '--entry', mutant, '--open']);
   const { runs = [] } = readRunPage(course.path('.grades/runs/7a-half-done.html')) ?? {};

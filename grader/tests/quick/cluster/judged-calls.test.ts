@@ -27,7 +27,7 @@ test.each([
   ['A', 'linearizable'],
   ['B', 'agreement'],
   ['C', 'linearizable'],
-])('the cluster of Lab 7%s reports servers that keep their own copies', async (part, rule) => {
+])("the Lab 7%s cluster reports servers that don't replicate", async (part, rule) => {
   expect(await runRound(part, false)).toEqual([expect.stringMatching(`^✗ ${rule}: .*n\\d `)]);
   expect(await runRound(part, true)).toEqual([]);
 });

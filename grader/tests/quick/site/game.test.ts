@@ -52,7 +52,7 @@ async function press(id: string, keys: string) {
 }
 
 test.each(LEVELS.filter(({ solution }) => solution))(
-  'the stored game of $id wins on the mistake, and not on the correct program',
+  'the solution to $id beats the buggy program but not the correct one',
   async (level) => {
     const game = readSolution(level);
     const stages = listStages(game);
@@ -74,13 +74,13 @@ test.each(LEVELS.filter(({ solution }) => solution))(
   },
 );
 
-test('a part that turns green names a level that there is', () => {
+test('every level that a lab part refers to exists', () => {
   const named = LABS.flatMap(({ parts }) => parts.flatMap(({ level }) => level ?? []));
   expect(named).toContain('figure-8');
   for (const id of named) expect(find(id), id).toBeDefined();
 });
 
-test('each level leads to a section of a note', () => {
+test('each level links to an existing section of a note', () => {
   for (const {
     note: [name, anchor],
   } of LEVELS)
@@ -91,7 +91,7 @@ test('each level leads to a section of a note', () => {
 const GAMES = Number(process.env['GAMES'] ?? 4);
 
 test.each(['late-copy', 'real-raft', 'broken-promise', 'back-in-time'])(
-  'random games break no rule of the correct program of %s, and their links hold',
+  'random games of %s never break the correct program, and their links round-trip',
   async (id) => {
     const level = find(id);
     const kinds = new Set<string>();
@@ -169,7 +169,7 @@ describe('in a game', () => {
     expect(cards.map(({ summary }) => summary)).toEqual(['leader', 'follower', 'follower']);
   });
 
-  test('a cut loses what is on its link, but not the copy that the player holds', async () => {
+  test('a partition drops messages in flight, but not a copy that the player holds', async () => {
     const keys = 'timeout n1; copy n1 n2; cut n1 n2,n3; heal n1 n2,n3; >';
     const { flights, gameEvents } = await press('real-raft', keys);
     expect(flights.map(({ state }) => state)).toEqual(['held']);
@@ -183,7 +183,7 @@ describe('in a game', () => {
     expect(cards[1]).toMatchObject({ summary: 'leader' });
   });
 
-  test('two requests that arrive in one round are both in the picture', async () => {
+  test('two requests that arrive in the same round are both shown', async () => {
     const { cards, harm } = await press('pays-twice', 'call; timeout; >');
     expect([cards[1]?.figure, cards[1]?.alarm, harm?.rule]).toEqual([
       '20',
@@ -192,7 +192,7 @@ describe('in a game', () => {
     ]);
   });
 
-  test('a bank shows what it remembers', async () => {
+  test('the bank shows which requests it remembers', async () => {
     const read = async (id: string, keys: string) =>
       (await press(id, keys)).cards[1]?.lines[1]?.chips.map(({ text }) => text);
     expect(await read('short-memory', 'call; >')).toEqual(['#1']);
@@ -200,7 +200,7 @@ describe('in a game', () => {
     expect(await read('late-copy', 'call; >; call; >; crash')).toEqual(['#2']);
   });
 
-  test('Back undoes a move or a round, down to the beginning', () => {
+  test('Back undoes a move or a round, and stops at the start', () => {
     const moved = addMove(NEW_GAME, { do: 'timeout', node: 'n1' });
     expect(goBack(addRound(moved))).toEqual(moved);
     expect(goBack(goBack(moved))).toEqual(NEW_GAME);
@@ -220,7 +220,7 @@ describe('a link', () => {
     }
   });
 
-  test('that has lost its end, or is huge, is refused with a sentence', () => {
+  test('that is truncated or too long is rejected with an explanation', () => {
     for (let length = link.indexOf('&') + 2; length < link.length; length++)
       expect(parseGameLink(link.slice(0, length), findLab).problem).toMatch(/damaged/);
     const many = link + '&timeout=n1+1'.repeat(MAX_MOVES);
@@ -233,7 +233,7 @@ describe('a link', () => {
     expect(parseGameLink('#text', findLab)).toEqual({ level: undefined, game: NEW_GAME });
   });
 
-  test('with any damage is refused, or else can be played', async () => {
+  test('with random corruption is either rejected or playable', async () => {
     const dice = createDice('1', 'links');
     const pieces = [
       '',

@@ -11,7 +11,7 @@ test.each([
   ['other.example', 403],
   ['localhost.other.example', 403],
   ['127.0.0.1.other.example:4000', 403],
-])('a request to the site that names the host %s gets status %i', async (host, status) => {
+])('a request with the Host header %s gets status %i', async (host, status) => {
   const server = await serveSite(new Map([['index.html', 'notes']]), 0, async () => undefined);
   const { port } = new URL(server.url);
   const request = http.get({ host: '127.0.0.1', port, headers: { host }, agent: false });
@@ -21,7 +21,7 @@ test.each([
   expect(response.statusCode).toBe(status);
 });
 
-test('a second start finds the server of the first, and a later one gets its port', async () => {
+test('a second start detects the running server, and reuses its port once it closes', async () => {
   const server = await serveSite(new Map(), 0, async () => undefined);
   const port = Number(new URL(server.url).port);
   expect(await choosePort([port])).toEqual({ port, isServing: true });
@@ -29,7 +29,7 @@ test('a second start finds the server of the first, and a later one gets its por
   expect(await choosePort([port])).toEqual({ port, isServing: false });
 });
 
-test('the server closes although a tab keeps its connection', async () => {
+test('the server closes even if a tab holds a connection open', async () => {
   const server = await serveSite(new Map(), 0, async () => undefined);
   const port = Number(new URL(server.url).port);
   // Browsers open connections before they have a request to send.

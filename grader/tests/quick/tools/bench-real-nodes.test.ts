@@ -10,7 +10,7 @@ import { createTestFolder } from '../../support/temp-folder.ts';
 const JOURNAL = fileURLToPath(new URL('../../../../labs/harness/real/journal.ts', import.meta.url));
 
 // The benchmark patches the journal's source text, so the result is never type-checked.
-test('the journal that the bench compares with is durable when its save returns', async () => {
+test("the benchmark's baseline journal is durable as soon as save returns", async () => {
   const folder = createTestFolder('journal-');
   const outfile = path.join(folder, 'journal.cjs');
   const plugins = [fsyncInEachSave];

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readCourseVersion } from '../../../engine/saved/course-release.ts';
 import { ROOT } from '../../../engine/paths.ts';
 
-test('the changelog begins with the version of the course, and says what it does to scores', () => {
+test('the changelog starts with the current version and describes its effect on scores', () => {
   const text = fs.readFileSync(path.join(ROOT, 'CHANGELOG.md'), 'utf8');
   const [, newest = ''] = text.split(/^## /m);
   expect(newest.split('\n')[0]).toBe(readCourseVersion());

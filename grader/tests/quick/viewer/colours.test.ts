@@ -78,10 +78,10 @@ const SCHEMES = ['light', 'dark'].map((scheme, i) => ({
     ),
 }));
 
-describe.each(SCHEMES)('in $scheme', ({ find }) => {
+describe.each(SCHEMES)('the $scheme theme', ({ find }) => {
   const hues = find('hue\\d');
 
-  test('readers of every colour vision tell the terms apart, and best from the next', () => {
+  test('has hues that color-blind readers can distinguish, especially adjacent ones', () => {
     expect(hues).toHaveLength(6);
     for (const [i, one] of hues.entries())
       for (const [j, other] of hues.entries()) {
@@ -91,7 +91,7 @@ describe.each(SCHEMES)('in $scheme', ({ find }) => {
       }
   });
 
-  test('every text can be read', () => {
+  test('has enough contrast for all text', () => {
     const texts = ['ink', 'dim', 'wrong', 'done'].flatMap(find);
     const backs = ['back', 'raised'].flatMap(find);
     for (const hue of hues)

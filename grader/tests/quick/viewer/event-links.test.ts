@@ -9,7 +9,7 @@ function pastOfLast({ events }: RecordedTrace): number[] {
 }
 
 describe('the causal past of an event', () => {
-  test('holds what its node did before, and what led to the messages that it received', () => {
+  test("includes its node's earlier events and the causes of received messages", () => {
     const run = new RecordedTrace().start('a').start('b').start('c');
     const known = run.send('a', 'b', 'known');
     run.send('c', 'b', 'under way');
@@ -17,13 +17,13 @@ describe('the causal past of an event', () => {
     expect(pastOfLast(run)).toEqual([0, 1, 3, 6]);
   });
 
-  test('of a new life begins with the last save of the one before', () => {
+  test('skips events between the last save and a restart', () => {
     const run = new RecordedTrace().start('a').save('a', { cell: 1 });
     run.probe('a', 'forgotten', null).crash('a').start('a');
     expect(pastOfLast(run)).toEqual([0, 1, 2, 5]);
   });
 
-  test('of a broken rule holds what was judged, if that happened elsewhere', () => {
+  test('includes the trigger of a violation, even on a different node', () => {
     const run = new RecordedTrace().start('a').start('b').start('c').probe('b', 'acts', null);
     run.breakRule('a-rule', 'a');
     expect(pastOfLast(run)).toEqual([0, 1, 3, 4]);

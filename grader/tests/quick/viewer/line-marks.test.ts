@@ -4,7 +4,7 @@ import { listLineMarks } from '../../../viewer/run/line-marks.ts';
 
 const FILES = ['labs/lab3-raft/raft.ts', 'labs/lab4-kv/replica.ts', 'labs/lab4-kv/server.ts'];
 
-test('an editor opens at the innermost line of an act that is in the graded lab', () => {
+test("the editor opens at an effect's innermost stack frame within the graded lab", () => {
   const functions = FILES.map((file) => ({ name: 'f', file, first: 1, lines: ['f();'] }));
   const stack = FILES.map((_, funcIndex) => ({ funcIndex, line: 1 }));
   const effect = { event: 'e', type: 'save', at: 0, verb: 'saved', text: '', stack };

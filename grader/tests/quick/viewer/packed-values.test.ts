@@ -7,7 +7,7 @@ const anyList = fc.array(
   fc.oneof(fc.array(fc.jsonValue()), fc.dictionary(fc.string(), fc.jsonValue())),
 ) as unknown as fc.Arbitrary<readonly Plain[][]>;
 
-test('what is unpacked is what was packed, also after it was written as JSON', () => {
+test('values round-trip through packing and JSON', () => {
   const hasProto = (value: unknown): boolean => JSON.stringify(value).includes('__proto__');
   fc.assert(
     fc.property(anyList, (values) => {
@@ -18,7 +18,7 @@ test('what is unpacked is what was packed, also after it was written as JSON', (
   );
 });
 
-test('equal values are one object afterwards', () => {
+test('equal values share one object after unpacking', () => {
   const log = () => [{ term: 1, command: 'x' }];
   const [one, other] = unpackValues(packValues([{ log: log() }, { log: log(), at: 7.125 }])) as {
     log: Plain;
@@ -31,7 +31,7 @@ test('times stay exact to the microsecond', () => {
   expect(unpackValues(packValues(times as unknown as Plain[][]))).toEqual(times);
 });
 
-test('a list that grows is packed as what is new', () => {
+test('a growing array stores only its new items', () => {
   const logs = Array.from({ length: 60 }, (_, i) => Array.from({ length: i }, (__, j) => `x${j}`));
   const packed = packValues(logs);
   expect(unpackValues(JSON.parse(JSON.stringify(packed)))).toEqual(logs);

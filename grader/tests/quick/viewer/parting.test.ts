@@ -13,18 +13,18 @@ function recordVote(voteGranted: boolean, memory: string): RecordedTrace {
   return run;
 }
 
-test('two programs part where one decides what the other does not', () => {
+test('two runs diverge where their programs make different decisions', () => {
   const [one, other] = [recordVote(true, 'a'), recordVote(false, 'a')];
   expect(findParting(one.events, other.events)).toEqual([6, 6]);
 });
 
-test('that a program has other words for the same is no parting', () => {
+test("different data and printed output don't count as divergence", () => {
   const [one, other] = [recordVote(true, 'a'), recordVote(true, 'other')];
   other.events.unshift({ type: 'say', at: 0, node: 'n1', life: 1, text: 'hello' });
   expect(findParting(one.events, other.events)).toBeUndefined();
 });
 
-test('a run that ends before the other parts from it there', () => {
+test('a shorter run diverges where it ends', () => {
   const [one, other] = [recordVote(true, 'a'), recordVote(true, 'a').crash('n1')];
   expect(findParting(one.events, other.events)).toEqual([7, 7]);
 });

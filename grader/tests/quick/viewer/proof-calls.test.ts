@@ -29,7 +29,7 @@ function findBars(rule: string): string[] {
   );
 }
 
-test('the calls that a proof cites are bars, and one without its answer has no end', () => {
+test('calls cited in a proof become bars, which are open-ended without a cited return', () => {
   expect(findBars('linearizable')).toEqual(['0 n1 m4: 4 7-9', '1 n2 m1: ? 2-', '2 n2 m2: 2 3-6']);
   expect(findBars('answers-in-time')).toEqual([]);
 });

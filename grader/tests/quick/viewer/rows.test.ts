@@ -17,32 +17,32 @@ function readRows(run: RunModel): string[] {
   });
 }
 
-test('what a node does at once stands in one row, with the message that led to it', () => {
+test('an immediate reply shares a row with the message that caused it', () => {
   const run = new RecordedTrace().start('a').start('b');
   const asked = run.at(5).send('a', 'b', { method: 'Ask' });
   run.at(7).deliver(asked).send('b', 'a', { method: 'Answer' });
   expect(readRows(arrange(run))).toEqual(['0  a, b: starts', '5 a Ask → b', '7 b Ask ← a']);
 });
 
-test('a save that nothing interrupts is one row, at the time when it is on the disk', () => {
+test('an uninterrupted save is a single row, at the time it becomes durable', () => {
   const run = new RecordedTrace().start('a').at(3).save('a', { cell: 1 });
   expect(readRows(arrange(run))).toEqual(['0 a starts', '4 a saved cell 1']);
 });
 
-test('lost messages have a row of their own, for those that are lost together', () => {
+test('messages that are lost together share a separate row', () => {
   const run = new RecordedTrace().start('a').start('b').start('c').at(5);
   run.lose(run.send('a', 'b', { method: 'Ask' }));
   run.lose(run.send('a', 'c', { method: 'Ask' }));
   expect(readRows(arrange(run)).at(-1)).toBe('5 a lost, Ask → b c');
 });
 
-test('a time in which nothing happens has a row, and a fault shares that of its crash', () => {
+test('an idle period gets its own row, and a fault shares a row with its crash', () => {
   const run = new RecordedTrace().start('a').at(300);
   run.emit({ type: 'fault', id: 'f', text: 'crash', phase: 'begin', nodes: ['a'] }).crash('a');
   expect(readRows(arrange(run))).toEqual(['0 a starts', '300 ms', '300 a crashes']);
 });
 
-test('heartbeats that repeat the one before are hidden, unless they prove something', () => {
+test('repeated heartbeats are hidden unless they are part of the proof', () => {
   const run = new RecordedTrace().start('a').start('b');
   for (const [i, at] of [10, 20, 30].entries()) {
     const beat = { kind: 'rpc', method: 'Beat', call: i, args: { term: 1 } };
@@ -57,7 +57,7 @@ test('heartbeats that repeat the one before are hidden, unless they prove someth
   expect(all.rows).toHaveLength(11);
 });
 
-test('an arrow is found wherever one of its rows is looked for', () => {
+test('an arrow is found from any row that it spans', () => {
   const run = new RecordedTrace().start('a').start('b');
   const slow = run.at(1).send('a', 'b', { method: 'Ask' });
   for (let at = 2; at < 500; at++) run.at(at).probe('a', 'acts', null);

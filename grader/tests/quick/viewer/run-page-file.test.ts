@@ -16,7 +16,7 @@ function createDocument({ events }: RecordedTrace): RunDocument {
 
 const HOSTILE = '</script><script>alert(1)</script>';
 
-test('a page keeps its runs, and nothing that a program wrote is a part of its HTML', async () => {
+test('runs round-trip through a page, and program output never appears as HTML', async () => {
   const shown = createDocument(new RecordedTrace().start('a').probe('a', HOSTILE, [HOSTILE]));
   const page = await createRunPage('lab1-rpc', shown);
   expect(page).not.toContain('alert(1)');
@@ -41,7 +41,7 @@ test('a page from 1.3.0 keeps its recording', async () => {
   expect(readRunPage(file)?.runs).toEqual([{ ...shown.runs[0], name: 'Shrunk run', recording }]);
 });
 
-test('a run that is too long for a page loses its beginning, and the page says so', async () => {
+test('an oversized run loses its earliest events but keeps its total count', async () => {
   const run = new RecordedTrace().start('a');
   const random = createRandom('long', 'noise');
   for (let i = 0; i < 6000; i++)
@@ -59,7 +59,7 @@ test('a run that is too long for a page loses its beginning, and the page says s
   expect(shown?.events.at(-1)).toEqual(run.events.at(-1));
 });
 
-test('a page that cannot be read is no page', () => {
+test('reading a missing or unrelated page returns undefined', () => {
   expect(readRunPage(path.join(folder, 'none.html'))).toBeUndefined();
   const file = path.join(folder, 'other.html');
   fs.writeFileSync(file, '<!doctype html><title>Another page</title>');

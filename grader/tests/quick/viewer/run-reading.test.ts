@@ -29,7 +29,7 @@ function wordsOf({ run, row }: RunReading): string {
     : 'quiet';
 }
 
-test('a reader goes from event to event, along a node, and along a message', () => {
+test('navigates by row, within a node, and to the other end of a message', () => {
   const reading = new RunReading([recordRun(recordExchange())], countingView);
   expect(wordsOf(reading)).toBe('knows');
   reading.moveBy(-1);
@@ -42,7 +42,7 @@ test('a reader goes from event to event, along a node, and along a message', () 
   expect(wordsOf(reading)).toBe('c, s: starts');
 });
 
-test('a node that the run does without has no column, but a card', () => {
+test('a node that never started gets a card but no column', () => {
   const run = recordExchange();
   run.lose(run.send('c', 'x', { method: 'Ask' }), 'no-such-node');
   const reading = new RunReading([recordRun(run)], countingView);
@@ -50,7 +50,7 @@ test('a node that the run does without has no column, but a card', () => {
   expect(reading.cards.at(-1)).toMatchObject({ card: { title: 'x' }, lane: 'absent' });
 });
 
-test('the selected event stays where it is when others are hidden', () => {
+test('the same event stays selected when others are filtered out', () => {
   const reading = new RunReading([recordRun(recordExchange())], countingView);
   reading.search('saved', 1);
   const { row } = reading;
@@ -61,7 +61,7 @@ test('the selected event stays where it is when others are hidden', () => {
   expect(reading.run.nodes).toEqual(['c']);
 });
 
-test('a comparison opens at the same event, or where the two runs part, if that was before', () => {
+test('a comparison opens at the same event, or at the divergence if that is earlier', () => {
   const [one, other] = [recordExchange(), recordExchange()];
   other.events.splice(7);
   const main = { ...recordRun(one), partings: [{ from: 'Reference', event: 7 }] };
@@ -75,7 +75,7 @@ test('a comparison opens at the same event, or where the two runs part, if that 
   expect([reading.runIndex, wordsOf(reading)]).toEqual([0, 'Answer ← s']);
 });
 
-test('beside an event stands the cluster when it has happened, however far back', () => {
+test('cards show the state after the selected event, anywhere in a long run', () => {
   const run = new RecordedTrace().start('a');
   for (let i = 1; i < 1000; i++) run.at(i).probe('a', 'acts', null);
   const reading = new RunReading([recordRun(run)], countingView);
@@ -87,7 +87,7 @@ test('beside an event stands the cluster when it has happened, however far back'
   expect(readCard()).toBe('1 events');
 });
 
-test('a rule held at its last check, until it is broken', () => {
+test('a rule shows its most recent check until it is broken', () => {
   const run = recordExchange().breakRule('saves', 's', [12, 's']);
   const reading = new RunReading([recordRun(run)], countingView);
   expect(reading.stateOfRule('saves')).toMatchObject({ isBroken: true });
@@ -98,7 +98,7 @@ test('a rule held at its last check, until it is broken', () => {
   expect(reading.stateOfRule('saves').checked).toBe(-1);
 });
 
-test('a run opens at the last event of the blamed node in the proof, or at the broken rule', () => {
+test("a run opens at the blamed node's last event in the proof, or else at the violation", () => {
   const open = (...proof: (readonly [number, string])[]) => {
     const run = new RecordedTrace().start('c').start('s');
     for (const [i, node] of ['c', 's', 's', 'c', 's'].entries())
@@ -115,7 +115,7 @@ test('a run opens at the last event of the blamed node in the proof, or at the b
   expect(open([1, 'c'])).toBe(9);
 });
 
-test('a proof row leads to the event that it cites, and an uncited row to none', () => {
+test('a proof row links to an event only if it cites one', () => {
   const run = new RecordedTrace().start('s').at(1).probe('s', 'acts', 1).probe('s', 'acts', 2);
   const row = { at: 1, node: 's', text: 'acts' };
   const proof = [{ ...row, event: nameEvent(run.events[2] as TraceEvent) }, row];
@@ -124,7 +124,7 @@ test('a proof row leads to the event that it cites, and an uncited row to none',
   expect(reading.run.proof.map(({ moment }) => moment)).toEqual([2, -1]);
 });
 
-test('no evidence is ever faded', () => {
+test('proof events and faults are never faded', () => {
   const run = recordExchange().start('x').at(16);
   run.lose(run.send('x', 's', { method: 'Lost' }), 'loss');
   for (let i = 20; i < 60; i++) run.at(i).probe('s', 'acts', null);

@@ -4,7 +4,7 @@ import { diagramHeight, findVisibleRows, revealRow } from '../../../viewer/diagr
 
 const HEIGHT = 20;
 
-test('a row that is selected comes into view, and the diagram never scrolls beyond its end', () => {
+test('the selected row scrolls into view, without scrolling past the end', () => {
   const numbers = fc.record({
     count: fc.integer({ min: 1, max: 100_000 }),
     part: fc.double({ min: 0, max: 1, noNaN: true }),
@@ -24,6 +24,6 @@ test('a row that is selected comes into view, and the diagram never scrolls beyo
   );
 });
 
-test('a row that can be seen well moves nothing', () => {
+test("selecting a row in the middle of the viewport doesn't scroll", () => {
   expect(revealRow({ top: 400, height: 600 }, HEIGHT, 1000, 30)).toBe(400);
 });

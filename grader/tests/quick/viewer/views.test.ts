@@ -33,7 +33,7 @@ function readCards({ initialState, follow, describeState }: LabView, { events }:
 const labsWithView = LABS.filter((lab) => fs.existsSync(path.join(gradingFolder(lab), 'view.ts')));
 
 test.each(labsWithView)(
-  'the view of $id knows only rules that its lab has',
+  'the $id view refers only to rules that exist in its lab',
   async ({ id, folder }) => {
     const { checks = {} } = await loadView(folder);
     const { rules } = (await loadKit(id)).rules;
@@ -45,7 +45,7 @@ test.each(labsWithView)(
   },
 );
 
-describe('beside a run of Lab 3', () => {
+describe('in the Lab 3 view', () => {
   const call = { kind: 'rpc', method: 'AppendEntries', call: 1 };
   const entries = ['x1', 'x2'].map((command) => ({ term: 1, command }));
   const log = { lastIncludedIndex: 0, lastIncludedTerm: 0, entries };
@@ -70,7 +70,7 @@ describe('beside a run of Lab 3', () => {
     expect(readLog()).toBe('x1: done, x2: kept');
   });
 
-  test('a leader knows of a follower what it has acknowledged in this term', async () => {
+  test("a leader's matchIndex reflects the follower's acknowledgments in this term", async () => {
     const view = await loadView('lab3-raft');
     const run = new RecordedTrace().start('n1').save('n1', { currentTerm: 1, votedFor: 'n1' });
     const name = 'matchIndex, nextIndex (inferred)';
@@ -102,14 +102,14 @@ describe('beside a run of Lab 3', () => {
   });
 });
 
-test('beside a run of a lab without a view stands what is on each disk', async () => {
+test('the default view shows the contents of each disk', async () => {
   const { view } = await import('../../../viewer/plain-view.ts');
   const run = new RecordedTrace().start('a').save('a', { memory: { tasks: 2 } });
   const card = { title: 'a', summary: '', memory: 'tasks: 2: kept' };
   expect(readCards(view as LabView, run)).toEqual([card]);
 });
 
-test('beside a run of Lab 7 a server shows the cells that it has saved last', async () => {
+test("the Lab 7 view shows each server's most recently saved cells", async () => {
   const view = await loadView('lab7-project');
   const run = new RecordedTrace().start('n1').start('n2').save('n1', { promised: 1, gone: 1 });
   for (let slot = 1; slot <= 7; slot++) run.save('n1', { [`vote ${slot}`]: 'v' });
@@ -121,7 +121,7 @@ test('beside a run of Lab 7 a server shows the cells that it has saved last', as
   expect(second).toEqual({ title: 'n2', summary: '', disk: '' });
 });
 
-test('beside a run of Lab 1 the bank shows its disk, and a client its calls', async () => {
+test("the Lab 1 view shows the bank's disk and each client's calls", async () => {
   const run = new RecordedTrace().start('bank').start('c1');
   const asked = { node: 'c1', life: 1, call: 1, method: 'call' };
   const args = [0, 'bank', 'deposit', { memo: 'm1', account: 'bob', amount: 3 }, {}];
@@ -133,7 +133,7 @@ test('beside a run of Lab 1 the bank shows its disk, and a client its calls', as
   ]);
 });
 
-test('beside a run of Lab 2 a file is complete when nobody writes into it any more', async () => {
+test('the Lab 2 view shows a file as complete once it has no writers', async () => {
   const run = new RecordedTrace().start('files').start('w1');
   run.probe('files', 'job', { app: 'wordCount', inputs: { 'file-0': 'a' }, reducers: 1 });
   run.probe('w1', 'map', { input: 'file-0' }).probe('w1', 'mapped', { input: 'file-0' });
@@ -146,7 +146,7 @@ test('beside a run of Lab 2 a file is complete when nobody writes into it any mo
   expect(readCards(view, run)[0]).toEqual({ ...job, output: 'out-0: done' });
 });
 
-test('beside a run of Lab 4 the store holds what the log says, each request once', async () => {
+test('the Lab 4 view derives the store from the log, applying each request once', async () => {
   const run = new RecordedTrace().start('n1').save('n1', { currentTerm: 1, votedFor: 'n1' });
   const operation = { op: 'append', key: 'x', value: 'v1.' };
   const command = { operation, session: { clientId: 'c1', sequenceNum: 1 } };
@@ -157,7 +157,7 @@ test('beside a run of Lab 4 the store holds what the log says, each request once
   });
 });
 
-test('beside a run of Lab 5 a shard is awaited, served, frozen, and gone', async () => {
+test('the Lab 5 view tracks a shard as it is awaited, served, frozen and deleted', async () => {
   const view = await loadView('lab5-sharding');
   const run = new RecordedTrace().start('g1');
   expect(readCards(view, run)).toEqual([{ title: 'g1', summary: '' }]);

@@ -13,7 +13,7 @@ import { countingView, RecordedTrace } from '../../support/viewer/recorded-run.t
 
 const withoutSpaces = (text: string): string => text.replaceAll(' ', '');
 
-test('a figure of any width shows every letter of its rows, and none beyond its edge', () => {
+test('a figure of any width shows its labels in full, without overflowing', () => {
   const message = fc.stringMatching(/^[a-z]{1,30}( [a-z]{1,12}){0,12}$/);
   const widths = fc.integer({ min: 200, max: 900 });
   const property = fc.property(fc.array(message, { minLength: 1 }), widths, (texts, width) => {
@@ -40,7 +40,7 @@ test('a figure of any width shows every letter of its rows, and none beyond its 
   fc.assert(property, { seed: 1, numRuns: 40 });
 });
 
-test('beside an editor the columns make room for a label, and then it gets a second line', () => {
+test("at the editor's width, columns are packed first and then labels wrap", () => {
   const countLines = (text: string): number | undefined => {
     const trace = new RecordedTrace().start('n1').start('n2').start('n3');
     trace.deliver(trace.send('n1', 'n2', text));

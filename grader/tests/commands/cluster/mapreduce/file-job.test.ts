@@ -54,7 +54,7 @@ function expectedOutput({ choice, pieces, reducers }: FileJob): ReadonlyMap<stri
   return runSequentially(createApp(choice, pieces), texts, reducers);
 }
 
-it('writes what one machine writes, byte for byte, although a worker is killed', async () => {
+it('produces the same bytes as a sequential run, even if a worker is killed', async () => {
   const job = planJob(400);
   const running = await startJob(job);
   let isDone = false;
@@ -67,13 +67,13 @@ it('writes what one machine writes, byte for byte, although a worker is killed',
   expect(readOutput(job)).toEqual(expectedOutput(job));
 }, 60_000);
 
-it('reports a match by its line in the file, not in the piece', async () => {
+it('numbers matching lines relative to the file, not the piece', async () => {
   const job = planJob(9, { app: 'grep', pattern: 'word8' });
   expect(await (await startJob(job)).ended).toBeUndefined();
   expect([...readOutput(job).values()].join('')).toBe('input.txt:9 word8 every line word1\n');
 }, 60_000);
 
-it('ends with the step that is missing, if the program is not written yet', async () => {
+it("reports the missing step if the program isn't implemented yet", async () => {
   const { folder: lab } = findLab('lab2');
   const running = await startJob(planJob(1), path.resolve('labs', lab, 'index.ts'));
   expect(await running.ended).toMatchObject({ end: { type: 'bug', error: { step: 'A1' } } });

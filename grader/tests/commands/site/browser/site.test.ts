@@ -50,7 +50,7 @@ const VIEWS = [
   { width: 1440, colorScheme: 'light' },
 ] as const;
 
-test.each(KINDS)('everybody can read %s, on a phone and on a desk', async (name) => {
+test.each(KINDS)('%s is accessible at phone and desktop sizes', async (name) => {
   const [{ width: narrow }] = VIEWS;
   const page = await openFile(`${name}.html`, { viewport: { width: narrow, height: 900 } });
   for (const { width, colorScheme } of VIEWS) {
@@ -62,7 +62,7 @@ test.each(KINDS)('everybody can read %s, on a phone and on a desk', async (name)
   }
 });
 
-test('the search finds a place by the keyboard alone, from a disk', async () => {
+test('search works with the keyboard alone, without a server', async () => {
   const page = await openFile('index.html');
   await page.keyboard.press('Control+k');
   await page.waitForSelector('#finder[open] input');
@@ -90,7 +90,7 @@ const HEAVY = ['07-scaling', 'index', 'lab5', '09-mapreduce', '13-raft-safety', 
 /** The limit applies to the gzipped size. */
 const MAX_PAGE_BYTES = 100_000;
 
-test.each(HEAVY)('%s weighs less than 100 KB, with all of its runs', async (name) => {
+test.each(HEAVY)('%s is under 100 KB, including all its runs', async (name) => {
   const page = await openFile(`${name}.html`);
   const urls = await showAllRuns(page);
   expect(urls.some((url) => url.endsWith('/assets/site.css'))).toBe(true);
@@ -102,7 +102,7 @@ test.each(HEAVY)('%s weighs less than 100 KB, with all of its runs', async (name
 
 const QUICKLY = { reducedMotion: 'reduce' } as const;
 
-test('a visitor wins on the front page with the mouse, and it is remembered', async () => {
+test('a visitor wins the front page level with the mouse, and the win is saved', async () => {
   const page = await openFile('index.html', QUICKLY);
   const measure = () => page.evaluate<number>(`document.querySelector('.game').offsetHeight`);
   const height = await measure();
@@ -125,7 +125,7 @@ test.each(readRecordedGames())('a level won in an earlier release stays won', as
   expect(await tab.getAttribute('.levels .won', 'data-level')).toBe('pays-twice');
 });
 
-test('a level is won with the keyboard alone, and its link replays or is refused', async () => {
+test('a level can be won by keyboard, and its link replays unless it is damaged', async () => {
   const file = path.join(folder, 'break-it.html');
   const fragment = '#level=forgotten-vote';
   const page = await openPage(browser, file, { ready: '[data-now]', fragment, ...QUICKLY });
@@ -208,7 +208,7 @@ test('a note can be read without JavaScript', async () => {
   await page.waitForSelector('h1:text-is("Concurrency")');
 });
 
-test('on a phone, the contents open over the page', async () => {
+test('on a phone, the table of contents opens as a popover', async () => {
   const page = await openFile('lab1.html', { viewport: { width: 390, height: 800 } });
   await page.click('button[popovertarget]');
   await page.waitForSelector('#contents:popover-open');
@@ -217,7 +217,7 @@ test('on a phone, the contents open over the page', async () => {
   expect(await page.textContent('h1')).toBe('Lab 1 rules');
 });
 
-test('the last of twenty open tabs reloads when its text has changed, and only then', async () => {
+test('with twenty tabs open, the last one reloads exactly when its page changes', async () => {
   const shown = (text: string) =>
     new Map([
       ['index.html', `<script src="assets/reload.js"></script><main><p>${text}</p></main>`],

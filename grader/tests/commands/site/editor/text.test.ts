@@ -38,7 +38,7 @@ test.each([
 });
 
 test.each(DATA.labs)(
-  'the page can do what the steps of $id ask for, but no suite or open test',
+  'the editor supports the commands in the $id steps, except suites and open tests',
   (lab) => {
     const parts = readSource(`labs/${lab.folder}/README.md`).split('\n## Part A')[1] ?? '';
     const commands = [...parts.matchAll(/`(npm\s+run\s+(?:grade|replay|play|explain)[^`]*)`/g)];
@@ -50,7 +50,7 @@ test.each(DATA.labs)(
   },
 );
 
-test('the overview leads to an editor for each lab, which has a row for each step', async () => {
+test("the front page links to each lab's editor, which has a row for each step", async () => {
   const site = await buildSite({ isServed: false, hasEditors: true });
   for (const { id, parts } of DATA.labs) {
     expect(site.get('index.html')).toContain(`<a class="editor" href="${id}-editor.html">`);

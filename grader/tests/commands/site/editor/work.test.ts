@@ -16,7 +16,7 @@ import {
 const ADDED = 'labs/lab1-rpc/timers.ts';
 const listKept = (work: Work): string[] => work.listEarlier().map(({ text }) => text);
 
-test('a text that one tab has not seen is never written over without a copy', () => {
+test("a tab never overwrites another tab's edit without saving a backup", () => {
   const path = fc.constantFrom(CLIENT, ADDED);
   const kind = fc.constantFrom('write', 'replace', 'remove', 'wake');
   const moves = fc.array(fc.tuple(fc.nat(2), kind, path), { maxLength: 25 });
@@ -41,14 +41,14 @@ test('a text that one tab has not seen is never written over without a copy', ()
   fc.assert(property, { seed: 36, numRuns: 300 });
 });
 
-test('of two writes that cross on their way into the storage, the loser is kept', () => {
+test('when two tabs write concurrently, the losing version is backed up', () => {
   const { work } = openTab();
   work.write(CLIENT, 'mine');
   work.receive(`file:${CLIENT}`, undefined, 'theirs');
   expect([work.read(CLIENT), ...listKept(work)]).toEqual(['mine', 'theirs']);
 });
 
-test('a full storage keeps the old text until its copy fits, and catches up later', () => {
+test('when storage is full, the old text stays until there is room to back it up', () => {
   const memory = new MemoryStorage();
   const { work, storage } = openTab(memory);
   work.write(CLIENT, 'a long evening of work');
@@ -73,7 +73,7 @@ test('an open tab saves its files again if the storage is cleared', () => {
   expect([later.read(CLIENT), later.listChangedSkeletons(LAB1)]).toEqual(['mine', []]);
 });
 
-test('a newer course changes only what the student has not written', () => {
+test("a course update changes only the files that the student hasn't edited", () => {
   const memory = new MemoryStorage();
   const old = openTab(memory).work;
   old.write(CLIENT, 'my client');
@@ -92,7 +92,7 @@ test('a newer course changes only what the student has not written', () => {
   expect([work.listChangedSkeletons(lab), work.read(CLIENT)]).toEqual([[], 'my client']);
 });
 
-test('a new file gets only a name that every disk and `class` accept', () => {
+test("a new file's name must be valid on every file system and for `class`", () => {
   const taken = ['client.ts', 'util/a.ts'];
   const isFine = (name: string): boolean => findNameProblem(name, taken) === undefined;
   expect(['timers.ts', 'util/b.ts', 'größe.ts', 'a-b_c.v2.js'].filter((n) => !isFine(n))).toEqual(
@@ -103,7 +103,7 @@ test('a new file gets only a name that every disk and `class` accept', () => {
   expect([...bad, ...odd, `${'x'.repeat(100)}.ts`].filter(isFine)).toEqual([]);
 });
 
-test('a large deletion keeps the text before it, and typing keeps nothing', () => {
+test("a large deletion creates a backup, but ordinary typing doesn't", () => {
   const memory = new MemoryStorage();
   const { work } = openTab(memory);
   const write = (n: number): string => `const one = ${n};\nconst two = ${n};\nconst three = ${n};`;
@@ -118,7 +118,7 @@ test('a large deletion keeps the text before it, and typing keeps nothing', () =
   expect(listKept(work)).toContain('deleted by hand');
 });
 
-test('green versions make room, but the newest of each step stays, and comes back whole', () => {
+test("old passing versions are evicted, but each step's newest can be restored", () => {
   const { work, storage } = openTab();
   const passingVersions = new PassingVersions(storage);
   const keep = (time: number, step: string, text: string): void =>
@@ -139,7 +139,7 @@ test('green versions make room, but the newest of each step stays, and comes bac
   expect(listKept(work).toSorted()).toEqual(['added later', 'broken']);
 });
 
-test('the points of a lab count each latest pass, and say which earlier code has earned', () => {
+test("a lab's points count the latest passes, and flag those earned by older code", () => {
   const [one, two] = [{ scenarios: ['a', 'b'] }, { scenarios: ['c'] }];
   const lab = { parts: [one, two, { scenarios: ['x'], challenge: true }] } as never;
   const history = {
@@ -156,7 +156,7 @@ test('the points of a lab count each latest pass, and say which earlier code has
   expect(isPartFinished({ scenarios: ['a'] } as never, history, 'now')).toBe(true);
 });
 
-test('a text to begin with is taken once, and never in the place of work', () => {
+test('starter code is imported only once, and never replaces existing work', () => {
   const memory = new MemoryStorage();
   const offer = (text: string): string | undefined => {
     memory.setItem(`${KEY_PREFIX}start:${CLIENT}`, text);

@@ -65,7 +65,7 @@ export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
     line: 'assert.equal(1, 2);',
     ...fails,
   },
-  'what a worker has, and a node has not': {
+  'web worker globals': {
     line: `for (const name of ['self', 'postMessage', 'importScripts', 'indexedDB', 'caches',
       'navigator', 'location', 'Worker', 'EventSource', 'document'])
       if (name in globalThis) throw new Error(name);
@@ -73,8 +73,8 @@ export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
     ...passes,
   },
   fetch: { line: "fetch('nothing');", ...fails },
-  'the constructor of functions': { line: "(() => {}).constructor('return this')();", ...fails },
-  'a constant that is read before its line': {
+  'the Function constructor': { line: "(() => {}).constructor('return this')();", ...fails },
+  'a constant that is read before its declaration': {
     top: 'const early = [late]; const late = 1;',
     line: 'console.log(early);',
     ...passes,
@@ -108,9 +108,9 @@ export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
   },
   'a constant that is declared twice': { line: 'const a = 1; const a = 2;', ...refused },
   'a constant that is assigned to': { line: 'const a = 1; if (!a) a = 2;', ...refused },
-  'a module of Node': { top: "import fs from 'node:fs';", ...refused },
-  'a file of another lab': { top: "import '../lab3-raft/types.ts';", ...refused },
-  'a file that is not there': { top: "import './More.ts';", more: 'export {};', ...refused },
+  'a Node module': { top: "import fs from 'node:fs';", ...refused },
+  'a file from another lab': { top: "import '../lab3-raft/types.ts';", ...refused },
+  'a missing file': { top: "import './More.ts';", more: 'export {};', ...refused },
   'a name that is not exported': {
     top: "import { less } from './more.ts'; less;",
     more: 'export {};',
@@ -119,16 +119,16 @@ export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
   'an empty file': { top: "import './more.ts';", more: '', ...refused },
   require: { line: "require('./types.ts');", ...refused },
   // As on disk, a computed specifier can match a file that nothing else imports.
-  'a module whose name is put together': {
+  'a computed import': {
     line: "void import('./' + call.tries + '.ts');",
     more: 'export {};',
     ...refused,
   },
-  'require of a name that is put together': {
+  'a computed require': {
     line: "require('./' + call.tries);",
     more: 'export {};',
     ...refused,
   },
-  'a refused text': { line: "console.log('<!--');", ...refused },
+  'a forbidden character sequence': { line: "console.log('<!--');", ...refused },
   'await outside of a function': { top: 'await 0;', ...refused },
 };

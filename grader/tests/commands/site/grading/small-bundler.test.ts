@@ -50,14 +50,14 @@ const handedOut = LABS.flatMap(({ folder, given, parts }) =>
 );
 const solutions = LABS.flatMap((lab) => Object.values(readSolution(lab)));
 
-test('every skeleton, given file and solution is read as esbuild reads it', async () => {
+test('every skeleton, given file and solution compiles the same as with esbuild', async () => {
   for (const text of new Set([...handedOut, ...solutions])) {
     expect(() => readModule(text), text.slice(0, 200)).not.toThrow();
     await expectSameAsEsbuild(text);
   }
 });
 
-test('a file with a typing mistake is left to esbuild, or means the same', async () => {
+test('a file with a typo either falls back to esbuild or compiles the same', async () => {
   const files = solutions
     .filter((text) => text.length < 4000)
     .map(
@@ -95,13 +95,13 @@ test.each([
   'f(a: b)',
   'f(a?)',
   'let a: Map<A, >',
-])('%j is left to esbuild, or means the same', async (text) => {
+])('%j either falls back to esbuild or compiles the same', async (text) => {
   expect.hasAssertions();
   if (isAccepted(text)) await expectSameAsEsbuild(text);
   else expect(() => readModule(text)).toThrow(Error);
 });
 
-test('marks change neither the lines of a program nor its result', () => {
+test("instrumentation preserves a program's line count and result", () => {
   const code = `var all = [], text = '', map = {};
     outer: for (var i = 0; i < 200; i++) for (const j of [1, 2]) {
       if (j > 1) continue outer; all.push(...[i]) }

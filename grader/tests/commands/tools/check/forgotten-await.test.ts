@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { checkLint } from '../../../../tools/check/tools.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
 
-test('the linter finds a promise that nobody waits for, also in a test', async () => {
+test('the linter finds a missing await, even in a test file', async () => {
   const folder = createTestFolder('forgotten-await-');
   const lines = [
     'const save = async () => true;',

@@ -13,19 +13,19 @@ const writeRun = (answered: number): string =>
 const check = (tree: FileTree, run: string, fix = false): string[] =>
   checkFigures(tree, parsePages(tree), { capacity: drawCapacity(run) }, fix).map(formatProblem);
 
-test('a chart is stale when a number of its run changes, until it is drawn again', () => {
+test('a chart is stale after its data changes, until it is regenerated', () => {
   const tree = treeOf({ [FILE]: '' });
   expect(check(tree, writeRun(7.2), true)).toEqual([]);
   expect(check(tree, writeRun(7.2))).toEqual([]);
   expect(check(tree, writeRun(7.4))).toEqual([expect.stringContaining(`${FILE} is not what`)]);
 });
 
-test('a chart refuses a run that it cannot show', () => {
+test('a chart rejects out-of-range or missing data', () => {
   expect(() => drawCapacity(writeRun(500))).toThrow('150, 500 is outside the chart');
   expect(() => drawCapacity('users/s   served\n20   20')).toThrow('no column "answered/s"');
 });
 
-test('a missing file, a file without a source, and a silent image are problems', () => {
+test('reports missing figures, figures without a source, and missing alt text', () => {
   const tree = treeOf({
     'notes/figures/old.svg': '',
     'notes/a.md': '![A chart.](figures/capacity.svg)\n\n![](figures/old.svg)\n',

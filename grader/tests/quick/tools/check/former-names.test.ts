@@ -12,7 +12,7 @@ import { createTestFolder } from '../../../support/temp-folder.ts';
 const named = ({ file, line, text }: { file: string; line?: number; text: string }) =>
   `${file}:${line} ${text.split(' ')[0]}`;
 
-test('a former export or method is found in our code, but not where it is kept', async () => {
+test('finds uses of deprecated exports and methods, except where they are defined', async () => {
   const root = createTestFolder('former-');
   const files = {
     'tsconfig.json': '{ "compilerOptions": { "types": [], "lib": ["es2023"] } }',
@@ -33,7 +33,7 @@ nemesis.rest();`,
   expect(found).toEqual(['ours.ts:1 "lose"', 'ours.ts:3 "lose"', 'ours.ts:4 "rest"']);
 });
 
-test('a former name is found in a page', () => {
+test('finds deprecated aliases in Markdown', () => {
   const { files, read, write } = readTree(ROOT);
   const page = "Call `nemesis.lose`, not `story.append`.\nimport { tell } from '#kit';\nWe tell.";
   const found = findFormerNamesInPages({

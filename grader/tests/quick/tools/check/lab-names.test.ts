@@ -6,7 +6,7 @@ import { treeOf } from './tree-of.ts';
 const findNames = (texts: Record<string, string>): string[] =>
   checkLabNames(treeOf(texts)).map(formatProblem);
 
-it('refuses the name of a lab in code that serves every lab', () => {
+it('rejects lab names in shared code', () => {
   const named = {
     'grader/engine/run/run.ts': "const x = 1;\nif (lab.id === 'lab3') return;\n",
     'grader/kit/story.ts': 'export class Story { addBank() {} }\n',
@@ -20,7 +20,7 @@ it('refuses the name of a lab in code that serves every lab', () => {
   ]);
 });
 
-it('allows it in comments, in examples of commands, and in what belongs to a lab', () => {
+it('allows lab names in comments, example commands and lab-specific code', () => {
   const allowed = {
     'grader/engine/run/run.ts': '/**\n * As in lab1.\n */\nconst draft = 1; // as in lab3\n',
     'grader/cli/main.ts': 'throw new UsageError(`Type: npm run ${command} lab1`);\n',

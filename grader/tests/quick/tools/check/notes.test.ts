@@ -11,7 +11,7 @@ const notesIn = (texts: Record<string, string>): string[] =>
   checkNotes(parsePages(treeOf(texts))).map(formatProblem);
 
 describe('links', () => {
-  it('are followed to files, folders, headings and marks in HTML', () => {
+  it('can point to files, folders, headings and HTML anchors', () => {
     const page = [
       '# A page, with `code` and *stress*',
       '[a](b.md) [b](sub/) [c](#a-page-with-code-and-stress) [d](b.md#again-1) [e](../labs/x.ts)',
@@ -29,7 +29,7 @@ describe('links', () => {
     expect(linksIn(tree)).toEqual([]);
   });
 
-  it('are told of, with their line, when they lead nowhere', () => {
+  it('are reported with their line number if broken', () => {
     const page = [
       '---',
       'title: x',
@@ -53,7 +53,7 @@ describe('links', () => {
     ]);
   });
 
-  it('in code are no links', () => {
+  it('are ignored inside code', () => {
     expect(linksIn({ 'a.md': '`[a](gone.md)`\n\n```text\n[a](gone.md)\n```\n' })).toEqual([]);
   });
 
@@ -61,7 +61,7 @@ describe('links', () => {
     ['Lab 1: remote calls', 'lab-1-remote-calls'],
     ['What “exactly once” means — really?', 'what-exactly-once-means--really'],
     ['snake_case & kebab-case', 'snake_case--kebab-case'],
-  ])('find the heading %s under %s', (heading, anchor) => {
+  ])('to the heading %s use the anchor %s', (heading, anchor) => {
     expect(headingAnchor(heading)).toBe(anchor);
   });
 });
@@ -117,7 +117,7 @@ describe('the sections of a note', () => {
       sections.replace('<details>', 'Which? <details>').replace('</summary>\n\n', '</summary>'),
       'blank',
     ],
-  ])('are refused: %j', (text, why) => {
+  ])('are rejected: %j', (text, why) => {
     const sentences = notesIn({ 'notes/01-coins.md': front + text });
     expect(sentences).toHaveLength(1);
     expect(sentences[0]).toContain(why);
@@ -138,7 +138,7 @@ describe('the front matter of a note', () => {
     [`---\n${front}author: me\n---\n`, 'has "author"'],
     [`---\n${front.replace('10', 'ten')}---\n`, 'a whole number'],
     [`---\n${front.replace('"Start here"', '')}---\n`, 'says nothing under "title"'],
-  ])('is refused: %j', (text, why) => {
+  ])('is rejected: %j', (text, why) => {
     const sentences = notesIn({ 'notes/00-start.md': text });
     expect(sentences).toHaveLength(1);
     expect(sentences[0]).toContain(why);

@@ -41,23 +41,23 @@ describe('scenarios', () => {
 
   it.each<[string, ScenarioHeading, string]>([
     ['an empty title', { ...two, title: ' ' }, 'has no title'],
-    ['a title that is no claim', { ...two, title: 'Two is two.' }, 'begins with a small letter'],
-    ['a title without an end', { ...two, title: 'two is two' }, 'ends with a full stop'],
+    ['a capitalized title', { ...two, title: 'Two is two.' }, 'begins with a small letter'],
+    ['a title without a period', { ...two, title: 'two is two' }, 'ends with a full stop'],
     [
-      'a title told before',
+      'a duplicate title',
       { ...two, title: one.title },
       'has the title of grader/labs/lab1-rpc/scenarios/1a-one.ts',
     ],
-    ['a note that is not there', { ...two, note: '99-none' }, 'there is no notes/99-none.md'],
-    ['a place that is not there', { ...two, note: '04-rpc#id' }, 'Did you mean "#ids"?'],
+    ['a missing note', { ...two, note: '99-none' }, 'there is no notes/99-none.md'],
+    ['a missing anchor', { ...two, note: '04-rpc#id' }, 'Did you mean "#ids"?'],
     ['a step of another part', { ...two, steps: ['B1'] }, 'its name begins with "1b-"'],
-    ['a step that nobody knows', { ...two, steps: ['A9'] }, 'shows a step A9'],
+    ['an unknown step', { ...two, steps: ['A9'] }, 'shows a step A9'],
     ['points that do not add up', { ...two, points: 4 }, 'its scenarios are worth 6'],
   ])('may not have %s', async (_, heading, why) => {
     expect((await said({ '1a-one': one, '1a-two': heading })).join('\n')).toContain(why);
   });
 
-  it('that only the folder or only the manifest knows are told of', async () => {
+  it('are reported if missing from the folder or from the manifest', async () => {
     const three = { ...one, title: 'three is three.' };
     expect(await said({ '1a-one': one, '1a-three': three })).toEqual([
       'grader/labs/lab1-rpc/lab.ts lists 1a-two, but there is no ' +
@@ -68,7 +68,7 @@ describe('scenarios', () => {
     ]);
   });
 
-  it('that cannot be loaded are told of once', async () => {
+  it('are reported only once if they fail to load', async () => {
     const broken = { 'grader/labs/lab1-rpc/scenarios/1a-one.ts': '', 'notes/04-rpc.md': '' };
     const small: Lab = { ...lab, parts: [{ ...partA, scenarios: ['1a-one'] }] };
     const load = () => Promise.reject(new Error('no kit'));
@@ -78,7 +78,7 @@ describe('scenarios', () => {
     ).toEqual(['grader/labs/lab1-rpc/scenarios/1a-one.ts:1 cannot be loaded: Error: no kit']);
   });
 
-  it('have an id of one form', async () => {
+  it('must have a well-formed ID', async () => {
     expect(
       (await said({ '1a-one': one, '1a-two': two, '1a_Three': { ...one, title: 'x.' } })).join(),
     ).toContain('is called "1a_Three"');
@@ -98,7 +98,7 @@ describe('rules', () => {
     return (await checkRules(pages, [lab], async () => book)).map(formatProblem);
   };
 
-  it('have an id of their own, a sentence, and a note that is there', async () => {
+  it('need a unique ID, a full sentence and an existing note', async () => {
     expect(await wrong([good])).toEqual([]);
     const file = 'grader/labs/lab1-rpc/rules rule own-reply';
     expect(await wrong([good, { ...good, sentence: 'no', note: '05-once' }])).toEqual([
@@ -111,13 +111,13 @@ describe('rules', () => {
     ]);
   });
 
-  it.each(['secret', 'said', 'later'])('stand in the table of their assignment: %s', async (id) => {
+  it.each(['secret', 'said', 'later'])("must be in the assignment's table: %s", async (id) => {
     expect(await wrong([{ ...good, id }], [id])).toEqual([
       expect.stringContaining(`rule ${id} is not in the table under "The rules" in labs/lab1-rpc/`),
     ]);
   });
 
-  it('are reported by code, or by the grader itself', async () => {
+  it('must be reported by a monitor or by the grader itself', async () => {
     const thrown = { ...good, id: 'no-throw' };
     expect(await wrong([good, thrown], ['another-rule'])).toEqual([
       'grader/labs/lab1-rpc/rules rule own-reply is reported by no code. ' +

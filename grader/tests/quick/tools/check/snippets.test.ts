@@ -31,7 +31,7 @@ async function checked(page: string, fix = false): Promise<{ said: string[]; pag
 }
 
 describe('snippets', () => {
-  it('are a region of a file, or all of it, without marks and indentation', async () => {
+  it('match a file or a region, without its markers and indentation', async () => {
     const inner = 'if (a) {\n  return a;\n}';
     const page = [
       fence('ts file=labs/f.ts#body', body),
@@ -41,7 +41,7 @@ describe('snippets', () => {
     expect((await checked(page)).said).toEqual([]);
   });
 
-  it('are what a run prints, and npm takes the first -- away', async () => {
+  it("match a play's output, with the first -- removed as npm does", async () => {
     const page = fence('text run="lab1 -- --story 2"', 'played lab1 --story 2');
     expect((await checked(page)).said).toEqual([]);
   });
@@ -59,13 +59,13 @@ describe('snippets', () => {
       fence('text run="lab9"', ''),
       ':1 runs "npm run play lab9", which fails: Error: there is no lab9',
     ],
-  ])('are told of when they are not: %j', async (page, why) => {
+  ])('are reported if stale or invalid: %j', async (page, why) => {
     const { said } = await checked(page);
     expect(said).toHaveLength(1);
     expect(said[0]).toContain(`notes/a.md${why}`);
   });
 
-  it('are put right by --fix, in lists too, and nothing else changes', async () => {
+  it('are updated by --fix, even in lists, and nothing else changes', async () => {
     const page = (printed: string, code: string): string =>
       [
         `# A\n\n${fence('text run="lab1"', printed)}\n- item\n`,
@@ -78,7 +78,7 @@ describe('snippets', () => {
     expect((await checked(fixed.page)).said).toEqual([]);
   });
 
-  it('without an origin are nobody’s business', async () => {
+  it('are ignored without file= or run=', async () => {
     const page = fence('ts', 'whatever');
     expect((await checked(page)).said).toEqual([]);
   });

@@ -14,7 +14,7 @@ describe('style', () => {
     );
   });
 
-  it('refuses a column more, and tests that run alone or not at all', () => {
+  it('rejects longer lines, and focused or skipped tests', () => {
     const focused = `it.${'only'}('x', f);\ndescribe.${'skip'}('y', g);\nit.skipIf(z)('w', h);\n`;
     expect(said({ 'b.ts': `\n${'x'.repeat(101)}\n`, 'c.test.ts': focused })).toEqual([
       'b.ts:2 has 101 columns. Break the line: at most 100.',
@@ -25,7 +25,7 @@ describe('style', () => {
 });
 
 describe('npm run check', () => {
-  it('prints a line for each check, then what is wrong, and fails if anything is', async () => {
+  it('prints each check with its problems, and fails if there are any', async () => {
     const lines: string[] = [];
     const wrong = { file: 'a.ts', line: 3, text: 'is wrong. Mend it.' };
     const checks = [
@@ -37,7 +37,7 @@ describe('npm run check', () => {
     expect(await runChecks(checks.slice(0, 1), () => {})).toBe(0);
   });
 
-  it('tells of a check that breaks, and goes on with the others', async () => {
+  it('reports a check that throws, and still runs the others', async () => {
     const lines: string[] = [];
     const broken = () => Promise.reject(new Error('no disk'));
     const checks = [
