@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { defineConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
+import { allowMissingHelpers } from './grader/tools/vitest/allow-missing-helpers.ts';
 
 const inCourse = (file: string): string => path.join(import.meta.dirname, file);
 
@@ -61,7 +62,7 @@ const ALL_TESTS: TestUserConfig = {
   maxWorkers: '100%',
   sequence: { sequencer: SlowFilesFirst },
   projects: [
-    { test: { name: 'labs', ...OPEN_TESTS } },
+    { plugins: [allowMissingHelpers()], test: { name: 'labs', ...OPEN_TESTS } },
     defineTier('quick', {
       include: ['grader/tests/quick/**/*.test.ts', 'grader/labs/**/*.test.ts'],
       // Mutants import the labs they depend on, and this tier must not load a student's code.
@@ -95,4 +96,8 @@ function asksForCourseTests(): boolean {
   return options.project !== undefined || !filter.every(matchesOpenTest);
 }
 
-export default defineConfig({ test: asksForCourseTests() ? ALL_TESTS : OPEN_TESTS });
+export default defineConfig(
+  asksForCourseTests()
+    ? { test: ALL_TESTS }
+    : { plugins: [allowMissingHelpers()], test: OPEN_TESTS },
+);

@@ -8,7 +8,6 @@ export function createClient(env: ClientEnv): Client {
   // TODO A4: back off, with jitter.
   // TODO A5: distinguish refused from unknown.
   // Set up the state that all of this client's calls share here.
-  void env;
   return {
     call<M extends Method>(
       to: NodeId,
@@ -16,7 +15,6 @@ export function createClient(env: ClientEnv): Client {
       args: Args<M>,
       options?: { within?: Millis },
     ): Promise<Outcome<Value<M>>> {
-      void [to, method, args, options];
       // If `promise` comes from a table of all pending calls, TypeScript doesn't know the exact
       // type of its outcome, so you need a cast:
       // return promise as Promise<Outcome<Value<M>>>;

@@ -7,6 +7,5 @@ export function createDurableClient(env: ClientEnv): DurableClient {
   // TODO D2: resume unfinished intents after a restart, with their original IDs.
   // TODO D3: save each outcome before you report it.
   // TODO D4: discard intents that the application has forgotten.
-  void env;
   return todo('D1');
 }

@@ -12,6 +12,5 @@ export function putPayment(
   payment: Payment,
   memo: string,
 ): { books: Books; reply: PutReply } {
-  void [books, payment, memo];
   return todo('C3');
 }

@@ -9,6 +9,5 @@ import type { Keys } from './types.ts';
  * known only to this node and that peer.
  */
 export function sealedNet(net: Net, self: NodeId, keys: Keys): Net {
-  void [net, self, keys];
   return todo('E1');
 }

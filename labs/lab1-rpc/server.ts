@@ -7,6 +7,5 @@ import type { ServerEnv, Service } from './types.ts';
 
 export function createServer(env: ServerEnv, service: Service): void {
   // B1: copy at-least-once-server.ts into this file, and rename its function to createServer.
-  void [env, service];
   todo('B1');
 }

@@ -7,7 +7,6 @@ export function partitionPairs(
   pairs: readonly Pair[],
   job: Pick<Job, 'reducers' | 'partition'>,
 ): readonly (readonly Pair[])[] {
-  void [pairs, job];
   return todo('A1');
 }
 

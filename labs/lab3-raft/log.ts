@@ -20,36 +20,30 @@ export const lastTerm = (log: Log): Term => log.entries.at(-1)?.term ?? log.last
 
 /** B1. The entry at `index`, or undefined if the log doesn't contain it. */
 export function entryAt(log: Log, index: Index): Entry | undefined {
-  void [log, index];
   return todo('B1');
 }
 
 /** B1. The term of the entry at `index`, or undefined if it is unknown. Index 0 has term 0. */
 export function termAt(log: Log, index: Index): Term | undefined {
-  void [log, index];
   return todo('B1');
 }
 
 /** B1. Returns a new log with `entries` appended. Don't modify `log`, which may be frozen. */
 export function append(log: Log, entries: readonly Entry[]): Log {
-  void [log, entries];
   return todo('B1');
 }
 
 /** B1. Returns a new log with only the entries before `index`. */
 export function cutFrom(log: Log, index: Index): Log {
-  void [log, index];
   return todo('B1');
 }
 
 /** B2. Returns up to `most` entries, starting at `index`. */
 export function entriesFrom(log: Log, index: Index, most: number): readonly Entry[] {
-  void [log, index, most];
   return todo('B2');
 }
 
 /** D1. Returns a new log with only the entries after `index`, which must be in the log. */
 export function compact(log: Log, index: Index): Log {
-  void [log, index];
   return todo('D1');
 }

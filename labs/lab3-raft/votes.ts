@@ -10,18 +10,15 @@ export type Ballot = { currentTerm: Term; votedFor: NodeId | null };
 
 /** A1. Whether the candidate's log is at least as up-to-date as the voter's own (§5.4.1). */
 export function isUpToDate(candidate: LogEnd, own: LogEnd): boolean {
-  void [candidate, own];
   return todo('A1');
 }
 
 /** A1. Whether the terms and any earlier vote allow this vote (Figure 2). Ignores the logs. */
 export function mayGrantVote(ballot: Ballot, args: RequestVoteArgs): boolean {
-  void [ballot, args];
   return todo('A1');
 }
 
 /** A2. Whether `count` votes are a majority in a cluster of `servers` servers (§5.2). */
 export function isMajority(count: number, servers: number): boolean {
-  void [count, servers];
   return todo('A2');
 }

@@ -22,7 +22,6 @@ class KvClerk implements Clerk {
 
   /** B1: retry until a server returns a result. B2: add a session. C3: register first. */
   async call(operation: Operation, { within = DEADLINE }: CallOptions = {}): Promise<Outcome> {
-    void [operation, within];
     return todo('B1');
   }
 }

@@ -41,20 +41,17 @@ class LogReplica implements Replica {
 
   /** A2: propose the command and wait until it is applied. */
   async submit(command: Plain): Promise<Submitted> {
-    void command;
     return todo('A2');
   }
 
   /** A2: apply a committed command. A3: check that it belongs to the waiting request. */
   apply(index: Index, command: Plain): void {
     // TODO C1: is a snapshot due?
-    void [index, command];
     todo('A2');
   }
 
   /** C1: called after a restart, or when a leader has sent its snapshot. */
   restore(snapshot: Snapshot): void {
-    void snapshot;
     todo('C1');
   }
 }

@@ -36,7 +36,6 @@ export class KvServer implements Server, Machine {
 
   /** A2: submit the request, and reply with its outcome. */
   async onClientRequest(request: ClientRequestArgs): Promise<ClientRequestReply> {
-    void request;
     return todo('A2');
   }
 
@@ -49,7 +48,6 @@ export class KvServer implements Server, Machine {
 
   /** A2: execute a request. C3: a registration is a command, too. */
   apply(index: Index, command: Plain): Plain {
-    void [index, command];
     return todo('A2');
   }
 
@@ -60,7 +58,6 @@ export class KvServer implements Server, Machine {
 
   /** C1. */
   restore(data: Plain): void {
-    void data;
     todo('C1');
   }
 }

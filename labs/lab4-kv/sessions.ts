@@ -15,7 +15,6 @@ function answerRequest(state: KvState, { operation }: ClientRequestArgs): Execut
 
 /** C3. Opens a session. If there are too many, evicts the least recently used one. */
 function openSession(state: KvState, clientId: string): KvState {
-  void [state, clientId];
   return todo('C3');
 }
 

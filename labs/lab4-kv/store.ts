@@ -7,7 +7,6 @@ type Data = { readonly [key: string]: string };
 
 /** A1. Returns the new data and the key's previous value. Must not modify `data`. */
 function execute(data: Data, operation: Operation): { state: Data; answer: Answer } {
-  void [data, operation];
   return todo('A1');
 }
 

@@ -4,7 +4,6 @@ import type { Balanced, Config, NextConfig, Shard } from './types.ts';
 
 /** A1. Keeps the groups' shard counts within one of each other, with as few moves as possible. */
 export const balanced: Balanced = (shards, groups) => {
-  void [shards, groups];
   return todo('A1');
 };
 
@@ -13,7 +12,6 @@ export const balanced: Balanced = (shards, groups) => {
  * effect, returns `config` itself.
  */
 export const nextConfig: NextConfig = (config, change) => {
-  void [config, change];
   return todo('A2');
 };
 
@@ -29,6 +27,5 @@ export type Move = {
 
 /** B3. Lists the shards that change owner. An old owner may be missing from `after`. */
 export function movesOf(before: Config, after: Config): readonly Move[] {
-  void [before, after];
   return todo('B3');
 }

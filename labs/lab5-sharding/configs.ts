@@ -23,7 +23,6 @@ export class Configs {
 
   /** A3. Tries to write `config` to the directory. Returns true if this call wrote it. */
   async create(config: Config): Promise<boolean> {
-    void config;
     return todo('A3');
   }
 }

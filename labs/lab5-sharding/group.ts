@@ -44,7 +44,6 @@ class ShardGroup implements Group, Machine {
 
   /** B1: requests, registrations and new shards. B3: freeze, install with state. B5: delete. */
   apply(index: Index, command: Plain): Plain {
-    void [index, command];
     return todo('B1');
   }
 
@@ -55,7 +54,6 @@ class ShardGroup implements Group, Machine {
 
   /** B1. Replaces the group's state with a snapshot. */
   restore(data: Plain): void {
-    void data;
     todo('B1');
   }
 }

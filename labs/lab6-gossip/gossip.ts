@@ -10,7 +10,6 @@ export function createReplica(env: Env<{}, Cells>, replicas: readonly NodeId[]):
   const copy = new Copy();
 
   function tellOthers(): void {
-    void [env, replicas];
     todo('A1');
   }
 

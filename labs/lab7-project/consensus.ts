@@ -3,12 +3,10 @@ import { todo, type NodeId } from '#harness';
 import type { AnyEnv, Consensus } from './types.ts';
 
 export function createConsensus(env: AnyEnv, servers: readonly NodeId[]): Consensus {
-  void [env, servers];
   return {
     // List the faults that you tolerate. For example, 'loss' enables step B2.
     claim: { survives: [] },
     async propose(key, value) {
-      void [key, value];
       return todo('B1');
     },
   };

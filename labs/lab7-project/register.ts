@@ -3,16 +3,13 @@ import { todo, type NodeId } from '#harness';
 import type { AnyEnv, Register } from './types.ts';
 
 export function createRegister(env: AnyEnv, servers: readonly NodeId[]): Register {
-  void [env, servers];
   return {
     // List the faults that you tolerate. For example, 'loss' enables step A2.
     claim: { survives: [] },
     async get(key) {
-      void key;
       return todo('A1');
     },
     async put(key, value) {
-      void [key, value];
       todo('A1');
     },
   };

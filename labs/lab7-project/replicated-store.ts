@@ -3,20 +3,16 @@ import { todo, type NodeId } from '#harness';
 import type { AnyEnv, Store } from './types.ts';
 
 export function createStore(env: AnyEnv, servers: readonly NodeId[]): Store {
-  void [env, servers];
   return {
     // List the faults that you tolerate. For example, 'loss' enables step C2.
     claim: { survives: [] },
     async get(key) {
-      void key;
       return todo('C1');
     },
     async put(key, value) {
-      void [key, value];
       todo('C1');
     },
     async cas(key, expected, value) {
-      void [key, expected, value];
       return todo('C1');
     },
   };

@@ -49,3 +49,7 @@ export function addFirstTodo(row: GradedScenario, lab: Lab, readFile: ReadLabFil
   const places = [first.place, ...row.failure.places];
   return { ...row, failure: { ...row.failure, places, todos } };
 }
+
+/** Lists the skeleton files that the student has deleted or emptied. */
+export const listRemovedFiles = ({ parts }: Lab, readFile: ReadLabFile): string[] =>
+  [...new Set(parts.flatMap(({ files }) => files))].filter((name) => !readFile(name).text.trim());

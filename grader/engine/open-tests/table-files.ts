@@ -5,6 +5,7 @@ import type { Plugin } from 'esbuild';
 import type { Lab } from '../../kit/manifest.ts';
 import { readPlainFile } from '../loader/plain-file.ts';
 import { labFolder, ROOT } from '../paths.ts';
+import { rewriteImports } from './rewrite-imports.ts';
 
 export const TABLE_RUNNER = 'grader/engine/open-tests/table-runner.ts';
 
@@ -29,9 +30,13 @@ export function useTestAsEntry(file: string, folder: string): Plugin {
     /^import \{([^}]*)\} from '#kit.*/gm,
     (_, names: string) => names.replaceAll(/\s*(\w+),?\s*/g, 'const $1 = () => ({});'),
   );
+  const text = rewriteImports(withoutKit, file, folder, {
+    name: 'importAndRecord',
+    from: 'vitest',
+  });
   const [entry, runner] = [path.join(folder, path.basename(file)), path.join(ROOT, TABLE_RUNNER)];
   const sources = new Map([
-    [entry, `${withoutKit}\nexport { start } from 'vitest';`],
+    [entry, `${text}\nexport { start } from 'vitest';`],
     [runner, readPlainFile(runner).text ?? ''],
   ]);
   return {

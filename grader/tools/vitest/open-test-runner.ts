@@ -74,16 +74,26 @@ async function explainComment(title: string, testFile: string): Promise<string |
   return `step ${step} is still a TODO (delete the comment when it is written): ${place}`;
 }
 
-/** Skips an open test of a step that is not written yet, and says where that step begins. */
+/** Returns why a test that threw `error` is skipped, or undefined if the test fails. */
+async function explainSkip(
+  error: unknown,
+  title: string,
+  file: string,
+): Promise<string | undefined> {
+  if (isTodo(error)) return explainTodo(error, file);
+  if (error instanceof Error && error.name === 'MissingHelperError') return error.message;
+  if (error instanceof Error && error.name === 'BundleError') return undefined;
+  return explainComment(title, file);
+}
+
+/** Skips an open test if its step isn't written yet, or if it needs a helper that doesn't exist. */
 export default class OpenTestRunner extends TestRunner {
   async runTask(test: TestContext['task']): Promise<void> {
     const file = displayPath(test.file.filepath);
     try {
       await TestRunner.getTestFn(test)();
     } catch (error) {
-      const reason = isTodo(error)
-        ? explainTodo(error, file)
-        : await explainComment(test.fullTestName, file);
+      const reason = await explainSkip(error, test.fullTestName, file);
       if (reason === undefined) throw error;
       test.context.skip(reason);
     }

@@ -1,9 +1,16 @@
 /** How vitest runs the open tests on a program that lies elsewhere. */
+import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import openTests from '../../../vitest.config.ts';
 import { findTestedProgram } from '../../labs/tested-program.ts';
+import { allowMissingHelpers } from './allow-missing-helpers.ts';
 import { useTestedProgram } from './use-tested-program.ts';
 
 const tested = findTestedProgram();
 
-export default defineConfig({ ...openTests, plugins: tested ? [useTestedProgram(tested)] : [] });
+export default defineConfig({
+  ...openTests,
+  plugins: tested
+    ? [useTestedProgram(tested), allowMissingHelpers(path.dirname(tested.entry))]
+    : [],
+});

@@ -146,10 +146,12 @@ export class Editor {
 
   /** Opens the file whose skeleton has this step's `todo`, or else the part's first file. */
   #openFileOfPart(): void {
-    const paths = [...this.#listFilesOfPart(), ...Object.keys(this.#place.lab.skeletons)];
+    const all = [...this.#listFilesOfPart(), ...Object.keys(this.#place.lab.skeletons)];
+    // A student with their own design empties the skeletons that they don't use.
+    const paths = all.filter((path) => this.#work.read(path)?.trim());
     const mark = new RegExp(`todo\\('${this.#guide.step}'|TODO ${this.#guide.step}`);
     const marked = paths.find((path) => mark.test(this.#work.findSkeleton(path) ?? ''));
-    this.#code.open(marked ?? paths[0] ?? '');
+    this.#code.open(marked ?? paths[0] ?? all[0] ?? '');
   }
 
   async #grade(selection: GradeSelection): Promise<void> {

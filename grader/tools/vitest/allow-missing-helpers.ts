@@ -1,0 +1,22 @@
+import path from 'node:path';
+import type { Plugin } from 'vitest/config';
+import { rewriteImports } from '../../engine/open-tests/rewrite-imports.ts';
+
+/** Matches the open tests of a part. vite uses forward slashes on Windows too. */
+const OPEN_TEST = /\/labs\/lab[^/]+\/[a-z]-[^/]+\.test\.ts$/;
+
+const RUNNER = path.join(import.meta.dirname, '../../engine/open-tests/table-runner.ts');
+
+/**
+ * A vitest plugin that lets an open test file load without the skeleton's helper functions.
+ * @param folder where the student's files are, if not next to the tests
+ */
+export const allowMissingHelpers = (folder?: string): Plugin => ({
+  name: 'allow-missing-helpers',
+  enforce: 'pre',
+  transform(text, id) {
+    if (!OPEN_TEST.test(id)) return undefined;
+    const loader = { name: 'importForTest', from: RUNNER.replaceAll(path.sep, '/') } as const;
+    return { code: rewriteImports(text, id, folder ?? path.dirname(id), loader), map: null };
+  },
+});
