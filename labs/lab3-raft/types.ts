@@ -19,6 +19,8 @@ export type RequestVoteArgs = {
   candidateId: NodeId;
   lastLogIndex: Index;
   lastLogTerm: Term;
+  /** E2, only with leader stickiness: TimeoutNow started this election, so don't ignore it. */
+  isTransfer?: boolean;
 };
 export type RequestVoteReply = { term: Term; voteGranted: boolean };
 
@@ -146,7 +148,7 @@ export interface StateMachine {
 
 /** Part E. */
 export type RaftOptions = {
-  /** E1. Run a pre-vote before each election. */
+  /** E1. Run a pre-vote before each election. If this isn't set, pre-vote is optional. */
   readonly preVote?: boolean;
   /** E4. Entries may be configurations. If this isn't set, don't inspect commands. */
   readonly membership?: boolean;
@@ -165,7 +167,7 @@ export type CreateRaft = (
 
 /** A leader sends a heartbeat at least this often, in ms. */
 export const HEARTBEAT_INTERVAL: Millis = 50;
-/** A follower that hears from no leader for a random time in this range starts an election. */
+/** The recommended range for the random election timeout, in ms. */
 export const ELECTION_TIMEOUT_MIN: Millis = 250;
 export const ELECTION_TIMEOUT_MAX: Millis = 500;
 /** B2. The maximum number of entries in one AppendEntries. */

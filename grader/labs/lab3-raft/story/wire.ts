@@ -21,6 +21,13 @@ export function parseReply(message: Plain): (ReplyBody & WithCallNumber) | undef
   return known ? (one as unknown as ReplyBody & WithCallNumber) : undefined;
 }
 
+/** Returns a PreVote request's call number and proposed term. */
+export function parsePreVote(message: Plain): (WithCallNumber & { term: number }) | undefined {
+  const one = message as RpcMessage | null;
+  if (one?.kind !== 'rpc' || one.method !== 'PreVote' || !isObject(one.args)) return undefined;
+  return { call: one.call, term: (one.args as ArgumentsOf<'RequestVote'>).term };
+}
+
 /** The term that a message carries, if it carries one. */
 export function messageTerm(message: Plain): number | undefined {
   const said = parseRequest(message)?.args ?? parseReply(message)?.reply;

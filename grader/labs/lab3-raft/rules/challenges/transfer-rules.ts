@@ -26,7 +26,8 @@ const STAGES = {
     'PreVote right after a heartbeat?',
   RequestVote:
     "After TimeoutNow, the successor asked for votes but didn't take over. Did it have the " +
-    "leader's last entry by then?",
+    "leader's last entry by then? If your servers ignore candidates while they have a leader, " +
+    'do they make an exception for `isTransfer`?',
 } as const;
 
 type Transfer = {

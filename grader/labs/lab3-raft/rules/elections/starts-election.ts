@@ -11,14 +11,10 @@ import type { DeliveredRequest, NodeEvent } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import type { RunWatcher } from '../facts/run-watcher.ts';
 import type { ServerState } from '../facts/server-state.ts';
-import { ELECTION_TIMEOUT_MAX } from '../wire/wire.ts';
+import { LONGEST_TIMEOUT, MAX_WAIT } from '../wire/wire.ts';
 
 const RULES = ['starts-election'] as const;
 type Context = RuleContext<typeof RULES>;
-
-const LONGEST_TIMEOUT: Millis = 2 * ELECTION_TIMEOUT_MAX;
-/** A program may look at its deadline only now and then, and its clock may be slow. */
-export const MAX_WAIT: Millis = 1.2 * LONGEST_TIMEOUT;
 
 /** The last event of a life that may have reset its timer, and the last request since then. */
 type Wait = ServerMoment & {

@@ -9,10 +9,9 @@ import type { Index } from '../../../../../labs/lab3-raft/types.ts';
 import { findNewestServers } from '../facts/configurations.ts';
 import { describeLogEnd, describeRequest } from '../texts/descriptions.ts';
 import type { DeliveredRequest } from '../facts/requests.ts';
-import type { DurableSave } from '../facts/run-watcher.ts';
+import type { DurableSave, SentReply } from '../facts/run-watcher.ts';
 import { isSameEntry, type LogView } from '../facts/server-disk.ts';
 import type { ReceivedTerm, ObservedVote, ServerState } from '../facts/server-state.ts';
-import { ELECTION_TIMEOUT_MAX } from '../wire/wire.ts';
 
 /** Names the message without judging it. */
 export function describeTermSource({ source }: ReceivedTerm): string {
@@ -134,13 +133,12 @@ export function describeRequestOrder(
   );
 }
 
-/** Reasons for which other Rafts refuse a vote, but this lab does not. Begins with a space. */
+/** Rules out reasons that a server might have had to refuse a vote. Begins with a space. */
 export function describeVoteRefusal(
-  server: ServerState,
-  { request, at, knownTerm }: DeliveredRequest,
+  { server, delivery: { request, at }, reply }: SentReply,
   firstMembers: readonly NodeId[] | undefined,
 ): string {
-  const { id, disk, lastHeartbeatAt = -Infinity, leadingTerm } = server;
+  const { id, disk, lastLeaderContact } = server;
   const members = firstMembers && findNewestServers(disk, firstMembers);
   if (members && !members.includes(request.from))
     return (
@@ -149,16 +147,11 @@ export function describeVoteRefusal(
     );
   if (members && !members.includes(id))
     return ` ${id} isn't in its own newest configuration, but it must still vote.`;
-  if (request.args.term <= knownTerm) return '';
-  const leads = leadingTerm > 0 && leadingTerm >= knownTerm;
-  if (!leads && at - lastHeartbeatAt > ELECTION_TIMEOUT_MAX) return '';
-  const state = leads
-    ? `led term ${leadingTerm}`
-    : `had received a heartbeat ${formatMs(at - lastHeartbeatAt)} earlier`;
-  return (
-    ` ${id} ${state}. In this lab, unlike in §6 of the paper, a server adopts the term and ` +
-    'votes even while it has a leader.'
-  );
+  if (reply.term >= request.args.term) return '';
+  const since = lastLeaderContact
+    ? `for ${formatMs(at - lastLeaderContact.at)}`
+    : 'since it started';
+  return ` ${id} has had no leader ${since}, so it may not ignore a candidate's term.`;
 }
 
 /** What a follower has at the index that it refused; begins with a space. */

@@ -1,0 +1,49 @@
+import type { EventOf, Millis, NodeId, TraceEvent, World } from '#harness';
+import { isFields } from '../../../kit/values.ts';
+import { messageTerm, parsePreVote, parseReply, parseRequest } from './wire.ts';
+
+/** A server that is still in its old term this long after a RequestVote has ignored it. */
+const MAX_TIME_TO_ADOPT: Millis = 40;
+
+type VoteRequest = { readonly call: number; readonly term: number; readonly at: Millis };
+
+const containsNoOp = (entries: unknown): boolean =>
+  Array.isArray(entries) && entries.some((entry) => isFields(entry) && entry['command'] === null);
+
+/** Detects a program's optional designs from its messages, so that scenarios can adapt to them. */
+export class DesignTracker {
+  /** A leader has sent an entry whose command is null. */
+  hasNoOps = false;
+  /** A server has ignored the newer term of a RequestVote. */
+  isSticky = false;
+  /** The number of PreVote requests so far. */
+  preVotes = 0;
+  /** The last RequestVote that each server has received, until the server reaches its term. */
+  readonly #voteRequests = new Map<NodeId, VoteRequest>();
+
+  constructor(world: World) {
+    world.observe((event) => this.#observe(event));
+  }
+
+  #observe(event: TraceEvent): void {
+    if (event.type === 'start' || event.type === 'resume') this.#voteRequests.delete(event.node);
+    if (event.type === 'send' && !event.forged) this.#observeSend(event);
+    if (event.type !== 'deliver') return;
+    const { node, at, message } = event;
+    const request = parseRequest(message);
+    if (request?.method === 'RequestVote')
+      this.#voteRequests.set(node, { call: request.call, term: request.args.term, at });
+  }
+
+  #observeSend({ node, at, message }: EventOf<'send'>): void {
+    const request = parseRequest(message);
+    if (request?.method === 'AppendEntries') this.hasNoOps ||= containsNoOp(request.args.entries);
+    if (parsePreVote(message)) this.preVotes++;
+    const asked = this.#voteRequests.get(node);
+    const term = asked && messageTerm(message);
+    if (!asked || term === undefined) return;
+    if (term >= asked.term) this.#voteRequests.delete(node);
+    else if (parseReply(message)?.call === asked.call || at - asked.at > MAX_TIME_TO_ADOPT)
+      this.isSticky = true;
+  }
+}
