@@ -1,4 +1,4 @@
-import { requestChange, RULES_OF_FIXED_CLUSTERS, defineScenario } from '#kit/lab3';
+import { requestChange, RULES_OF_FIXED_CLUSTERS, defineScenario, withholdNoOp } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E4'],
@@ -27,11 +27,13 @@ export default defineScenario({
     const cut = nemesis.beginFault({ kind: 'halves', groups: [[first, 'n5'], rest] });
     const added = await requestChange(story, first, all);
     await story.sleep(60);
+    const noOps = rest.map((id) => withholdNoOp(story, id));
     // The second is elected by the old configuration, and would take the first away.
     const second = await story.waitForLeader({ above: story.leaderTerm(), among: rest });
     if (second === undefined) return;
     const [third = '', fourth = ''] = dice.shuffled(rest.filter((id) => id !== second));
     const away = nemesis.isolate(fourth);
+    for (const noOp of noOps) noOp.lift();
     await story.appendTo(second, 'changeServers', rest);
     story.witness('asked', added !== undefined && story.isLeader(second));
     await story.propose(second);

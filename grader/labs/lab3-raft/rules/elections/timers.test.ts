@@ -17,14 +17,14 @@ describe('election-timeout', () => {
   };
 
   test('a leader that stands soon after it spoke as leader is told', () => {
-    expect(stands('n1', 200)).toEqual(['election-timeout']);
-    expect(stands('n1', 250)).toEqual([]);
+    expect(stands('n1', 140)).toEqual(['election-timeout']);
+    expect(stands('n1', 150)).toEqual([]);
   });
 
   test('who has just heard from its leader is told, unless it had decided before', () => {
     expect(stands('n2', 100)).toEqual(['election-timeout']);
     expect(stands('n2', 20, beats(lead().at(500), 550))).toEqual([]);
-    expect(stands('n2', 250)).toEqual([]);
+    expect(stands('n2', 150)).toEqual([]);
   });
 
   test('a server that has just started waits, too', () => {

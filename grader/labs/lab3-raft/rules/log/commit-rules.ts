@@ -7,7 +7,11 @@ import { explainIfAlike } from '../../../../kit/differences.ts';
 import { citeRequest } from '../cite-events.ts';
 import { cite, isDeepEqual, proof, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
-import { describeIndexSource, describeMissedRestore } from '../progress/explain-cause.ts';
+import {
+  describeIndexSource,
+  describeMissedRestore,
+  describeNextNull,
+} from '../progress/explain-cause.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import { mayHaveInMemory } from './log-rules.ts';
 import { formatPosition as position, describeLogEnd } from '../texts/descriptions.ts';
@@ -205,7 +209,9 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
         ? 'it has applied nothing since it started'
         : `the last entry it applied was ${lastApplied}`;
     const text =
-      `${id} applies entry ${index}, but ${before}.` + describeMissedRestore(server, index);
+      `${id} applies entry ${index}, but ${before}.` +
+      (describeMissedRestore(server, index) ||
+        (index > lastApplied ? describeNextNull(server) : ''));
     this.report('apply-order', id, text, [now]);
   }
 

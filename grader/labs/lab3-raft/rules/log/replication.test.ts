@@ -149,6 +149,16 @@ describe('log-holds-proposals', () => {
     expect([log.length, twice.brokenRules]).toEqual([1, ['log-holds-proposals']]);
   });
 
+  test('a leader may append one no-op, and must apply it', () => {
+    const noOp = createEntry(1, null);
+    const run = led().save('n1', { log: createLog([noOp]) });
+    run.replicate('n1', 'n2', 1, run.proposeAndSave('n1', 1, [noOp], null));
+    expect(run.brokenRules).toEqual([]);
+    expect(run.apply('n1', 2, null).violations[0]?.text).toContain('even if it is a no-op');
+    const twice = led().save('n1', { log: createLog([noOp, noOp]) });
+    expect(twice.brokenRules).toEqual(['log-holds-proposals']);
+  });
+
   test('what was proposed twice may be there twice, and a puppet says what it likes', () => {
     const run = led();
     run.proposeAndSave('n1', 1, run.proposeAndSave('n1', 1, [], 'x1'), 'x1');

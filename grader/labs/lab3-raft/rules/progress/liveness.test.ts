@@ -45,6 +45,22 @@ describe('elects-a-leader', () => {
       return run;
     };
 
+    test.each([
+      { spread: 40, candidates: ['n1', 'n2'], isNarrow: true },
+      { spread: 200, candidates: ['n1', 'n2'], isNarrow: false },
+      { spread: 40, candidates: ['n1'], isNarrow: false },
+    ])('the range is blamed only if it is narrow and votes split: %j', (row) => {
+      const run = new HandWrittenRaftRun().calm();
+      for (let term = 1; run.now < 3000; term++) {
+        const requests = row.candidates.map((node) => run.requestVote(node, 'n3', term));
+        run.at(run.now + 45);
+        for (const request of requests) run.deliver(request);
+        run.at(run.now + 205 + (term % 2) * row.spread);
+      }
+      const { text } = run.violations.find(({ rule }) => rule === 'elects-a-leader') ?? {};
+      expect(text?.includes('too narrow')).toBe(row.isNarrow);
+    });
+
     test('long timeouts get six elections, even if that takes more than 3 s', () => {
       expect(split(990, 6).at(6900).brokenRules).toEqual([]);
       expect(split(990, 7).at(7000).brokenRules).toEqual(['elects-a-leader']);

@@ -130,12 +130,13 @@ export const logRuleTexts = [
   },
   {
     id: 'log-holds-proposals',
-    sentence: 'A log contains only proposed commands, and no extra copies of them.',
+    sentence:
+      'A log contains only proposed commands, without extra copies, and up to one no-op per term.',
     from: 'B2',
     note: `${NOTE}#propose`,
     question:
       'Which lines of your code append entries? Does each entry come from exactly one call to ' +
-      '`propose`? (Unlike in §8 of the paper, a new leader appends no no-op in this lab.)',
+      '`propose`, apart from the no-op that a new leader may append?',
   },
   {
     id: 'few-round-trips',
