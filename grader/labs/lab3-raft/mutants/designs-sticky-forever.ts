@@ -5,7 +5,7 @@ import { startWithDesigns } from './shared/start-with-designs.ts';
 export const declaration = defineMutant({
   mistake: 'A server that has ever heard from a leader ignores all candidates.',
   killers: ['3b-shorter-history', '3a-re-election'],
-  rule: 'grants-vote',
+  rule: 'adopts-newer-term',
 });
 
 class Mutant extends FourDesignsServer {

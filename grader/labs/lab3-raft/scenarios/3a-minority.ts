@@ -1,4 +1,5 @@
-import { parseReply, defineScenario } from '#kit/lab3';
+import { defineScenario } from '#kit/lab3';
+import type { RequestVoteReply } from '../../../../labs/lab3-raft/types.ts';
 
 export default defineScenario({
   steps: ['A2'],
@@ -17,8 +18,8 @@ export default defineScenario({
     const order = dice.shuffled(ids);
     const groups = [order.slice(0, 2), order.slice(2)] as const;
     story.on('deliver', ({ node, from, message }) => {
-      const reply = parseReply(message);
-      const granted = reply?.method === 'RequestVote' && reply.reply.voteGranted;
+      // With pre-vote, a minority never gets as far as a real vote, so either kind counts.
+      const granted = (message as { reply?: RequestVoteReply }).reply?.voteGranted === true;
       story.witness('granted', granted && [node, from].every((id) => groups[0].includes(id)));
     });
     nemesis.beginFault({ kind: 'halves', groups });

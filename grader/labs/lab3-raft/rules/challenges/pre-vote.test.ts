@@ -37,7 +37,7 @@ test('a promise to a log that is as up-to-date is right', () => {
 });
 
 test('a heartbeat forbids a pre-vote only if it came before the request', () => {
-  const led = beat(createRun()).at(200);
+  const led = beat(createRun()).at(140);
   led.exchange(askFor(led, 'n3'), createGrant(2));
   expect(led.brokenRulesOnRequest).toEqual(['refuses-while-led']);
   const slow = createRun();

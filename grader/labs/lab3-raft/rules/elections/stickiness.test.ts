@@ -8,7 +8,7 @@ import {
 
 /** n1 wins term 1 at time 0. Later, n3 asks `voter` for a vote in term 2. */
 function challenge(voter: string, at: number, refusalTerm?: number): HandWrittenRaftRun {
-  const run = new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']).at(at);
+  const run = new HandWrittenRaftRun().elect('n1', 1, ['n2']).at(at);
   const request = run.deliver(run.requestVote('n3', voter, 2));
   if (refusalTerm !== undefined) run.reply(request, createVoteRefusal(refusalTerm));
   return run.at(at + 20);
@@ -25,7 +25,7 @@ test('a follower may ignore a candidate for one election timeout', () => {
 });
 
 test('a refusal that adopts the term is neither excused nor explained as stickiness', () => {
-  const run = challenge('n2', 200, 2);
+  const run = challenge('n2', 40, 2);
   expect(run.brokenRules).toEqual(['grants-vote']);
   expect(explainRefusal(run)).not.toContain('leader');
 });
@@ -33,7 +33,7 @@ test('a refusal that adopts the term is neither excused nor explained as stickin
 test.each([1, undefined])(
   'a leader that replies with term %s leads until it is rejected',
   (term) => {
-    const run = beats(challenge('n1', 200, term), 400, 1, ['n2']);
+    const run = beats(challenge('n1', 40, term), 400, 1, ['n2']);
     expect(run.brokenRules).toEqual([]);
     run.exchange(run.append('n1', 'n3', 1, [0, 0]), createAppendRefusal(2));
     expect(beats(run, 600, 1, ['n2']).brokenRules).toEqual(['step-down']);
@@ -41,5 +41,5 @@ test.each([1, undefined])(
 );
 
 test("a leader that adopts a candidate's term must step down", () => {
-  expect(beats(challenge('n1', 200, 2), 400, 1, ['n2']).brokenRules).toContain('step-down');
+  expect(beats(challenge('n1', 40, 2), 400, 1, ['n2']).brokenRules).toContain('step-down');
 });

@@ -88,7 +88,7 @@ describe('what resets the election timer', () => {
   test('an election does, but a slow save may have held its requests back', () => {
     const first = new HandWrittenRaftRun();
     standsAt(first, 0, 1);
-    expect(standsAt(first, 150, 2)).toEqual(['election-timeout']);
+    expect(standsAt(first, 100, 2)).toEqual(['election-timeout']);
     const slow = new HandWrittenRaftRun();
     const save = {
       node: 'n2',
@@ -102,7 +102,7 @@ describe('what resets the election timer', () => {
       .at(120)
       .emit({ type: 'durable', ...save });
     standsAt(slow, 120, 1);
-    expect(standsAt(slow, 270, 2)).toEqual([]);
+    expect(standsAt(slow, 220, 2)).toEqual([]);
   });
 
   test('TimeoutNow of the current term ends the wait, but one of an older term does not', () => {

@@ -154,7 +154,7 @@ describe('elects-a-leader', () => {
 
 describe('steady-leader', () => {
   test('who asks for votes soon after it heard the leader is told', () => {
-    const run = beats(lead().calm(), 1000).at(1100);
+    const run = beats(lead().calm(), 1000).at(1050);
     run.requestVote('n2', 'n1', 2);
     expect(run.brokenRules).toEqual(['steady-leader']);
     expect((run.violations[0] as Violation).node).toBe('n2');
