@@ -6,14 +6,14 @@ import type { RunDocument } from './run-document.ts';
 export type PackedDocument = RunDocument<PackedValues>;
 
 /** Zeroes message and write sizes, which the page doesn't show and which compress poorly. */
-const leaveOutSize = (event: TraceEvent): TraceEvent =>
+const clearSize = (event: TraceEvent): TraceEvent =>
   'bytes' in event ? { ...event, bytes: 0 } : event;
 
 export const packDocument = (shown: RunDocument): PackedDocument => ({
   ...shown,
   runs: shown.runs.map((run) => ({
     ...run,
-    events: packValues(run.events.map(leaveOutSize) as unknown as readonly Plain[][]),
+    events: packValues(run.events.map(clearSize) as unknown as readonly Plain[][]),
   })),
 });
 

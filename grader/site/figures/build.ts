@@ -11,7 +11,7 @@ import { describePlayEdits, readPlayTexts } from '../../engine/programs/edited-p
 import { loadPlayFile, loadPlays } from '../../engine/run/plays.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { findView } from '../../viewer/file/run-page-file.ts';
-import { leaveOutUnused } from '../../viewer/file/leave-out-unused.ts';
+import { treeShakePlugin } from '../../viewer/file/tree-shake-plugin.ts';
 import { bundleEntries, type Entries } from './bundle-entries.ts';
 import { declarePrograms, listCompletedSteps } from './programs.ts';
 import { findEngine, type FigurePlay } from './run/figure-engine.ts';
@@ -147,7 +147,7 @@ export async function buildFigures({ own = false } = {}): Promise<Figures> {
   }
   const options = { platform: 'browser' } as const;
   const [shown, { loader = '', chart = '' }] = await Promise.all([
-    bundleEntries(pages, { ...options, plugins: [useBrowserKit, leaveOutUnused] }),
+    bundleEntries(pages, { ...options, plugins: [useBrowserKit, treeShakePlugin] }),
     bundleEntries(
       { loader: `import './${PAGE}/loader.ts';`, chart: `import './${PAGE}/chart.ts';` },
       options,

@@ -11,7 +11,7 @@ import { timeGrade } from './grades/time-grade.ts';
 import { benchHistories, compareWithPlainSearch } from './linearizability.ts';
 import { benchMemory } from './memory.ts';
 import { benchGroupCommit, DISK_LATENCY } from './real-nodes.ts';
-import { benchSite, weighGame } from './site.ts';
+import { benchSite, measureGameSize } from './site.ts';
 import { benchUploads } from './uploads.ts';
 import { startKernelBench } from './start-kernel.ts';
 import { benchViewer } from './viewer.ts';
@@ -77,7 +77,7 @@ export async function* judgeKernel(): BenchLines {
 export async function* judgeSite(): BenchLines {
   const { files, ms, plainMs } = await benchSite();
   yield judgeRatio(`${files} files, against plain HTML`, ms, plainMs, MAX_SITE_RATIO);
-  const { game, note } = await weighGame();
+  const { game, note } = await measureGameSize();
   const [ours, theirs] = [game, note].map((bytes) => formatNumber(bytes / 1000));
   yield {
     text: `the game: ${ours} KB, a note on Raft ${theirs} KB (at most ${MAX_GAME_EXTRA_KB} more)`,

@@ -1,7 +1,7 @@
 import { createRandom, type StoreOperation } from '#harness';
 import { decideStore } from '../../../labs/harness/linearizability/check-store.ts';
 import type { SavedHistory } from '../../formats/histories/history-file.ts';
-import { searchPlainly } from '../linearizability/plain-search.ts';
+import { runPlainSearch } from '../linearizability/plain-search.ts';
 import { createRandomHistory } from '../linearizability/random-history.ts';
 import { median } from '../../kit/values.ts';
 import { measureTime } from './measure-time.ts';
@@ -61,7 +61,7 @@ function searchAllKeys(history: readonly StoreOperation[]): boolean {
     if (operations) operations.push(one);
     else keys.set(one.operation.key, [one]);
   }
-  return [...keys.values()].every((one) => searchPlainly(one));
+  return [...keys.values()].every((one) => runPlainSearch(one));
 }
 
 export type Comparison = { readonly name: string; readonly ours: number; readonly plain: number };

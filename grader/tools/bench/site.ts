@@ -25,7 +25,7 @@ export async function benchSite(): Promise<SiteBench> {
 const RAFT_NOTE = '13-raft-safety.html';
 
 /** Returns the gzipped download sizes of the whole game, and of a note with its default runs. */
-export async function weighGame(): Promise<{ readonly game: number; readonly note: number }> {
+export async function measureGameSize(): Promise<{ readonly game: number; readonly note: number }> {
   const site = new Map([
     ...(await buildSite({ isServed: false })),
     ...(await createFigureFiles({ own: false })),

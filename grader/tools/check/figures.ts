@@ -9,10 +9,10 @@ const FOLDER = 'notes/figures/';
 const STALE =
   'is not what grader/tools/figures/ draws. Run `npm run check -- --fix`, and look at the figure.';
 const NOT_DRAWN = 'has no source in grader/tools/figures/. Draw it there, or delete the file.';
-const NO_ALTERNATIVE = 'has an image without a text alternative. Say in the [ ] what it shows.';
+const NO_ALT_TEXT = 'has an image without a text alternative. Say in the [ ] what it shows.';
 
 /** Returns the line numbers of paragraphs that contain an image without alt text. */
-const findSilentImages = ({ tokens }: MarkdownPage): number[] =>
+const findImagesWithoutAlt = ({ tokens }: MarkdownPage): number[] =>
   tokens.flatMap(({ children, map }) =>
     children?.some(({ type, content }) => type === 'image' && content.trim() === '')
       ? [(map?.[0] ?? 0) + 1]
@@ -39,7 +39,7 @@ export function checkFigures(
       .filter((file) => file.startsWith(FOLDER) && file.endsWith('.svg') && !drawn.has(file))
       .map((file) => ({ file, text: NOT_DRAWN })),
     ...[...pages].flatMap(([file, page]) =>
-      findSilentImages(page).map((line) => ({ file, line, text: NO_ALTERNATIVE })),
+      findImagesWithoutAlt(page).map((line) => ({ file, line, text: NO_ALT_TEXT })),
     ),
   ];
 }

@@ -10,25 +10,25 @@ const RULES_FILE = 'grader/tools/check/import-rules.ts';
 export async function checkImports(tree: FileTree): Promise<Problem[]> {
   const sources = tree.files.filter((file) => /\.[cm]?ts$/.test(file) && !file.endsWith('.d.ts'));
   const { found, problems } = await scanImports(sources, tree);
-  const names = readImportNames(tree);
+  const names = readImportAliases(tree);
   const all = [
     ...problems,
-    ...checkHomes(names),
-    ...found.flatMap((one) => checkImport(one, resolveName(one.target, names)) ?? []),
+    ...checkAliasTargets(names),
+    ...found.flatMap((one) => checkImport(one, resolveAlias(one.target, names)) ?? []),
   ];
   return all.toSorted((a, b) => (formatProblem(a) < formatProblem(b) ? -1 : 1));
 }
 
 /** The `#` aliases in package.json, with their target paths. */
-type ImportNames = readonly (readonly [name: string, path: string])[];
+type ImportAliases = readonly (readonly [name: string, path: string])[];
 
-function readImportNames({ files, read }: FileTree): ImportNames {
+function readImportAliases({ files, read }: FileTree): ImportAliases {
   if (!files.includes('package.json')) return [];
   const { imports = {} } = JSON.parse(read('package.json')) as { imports?: Record<string, string> };
   return Object.entries(imports).map(([name, to]) => [name, to.replace(/^\.\//, '')]);
 }
 
-function resolveName(target: string, names: ImportNames): string {
+function resolveAlias(target: string, names: ImportAliases): string {
   for (const [name, to] of names) {
     if (name === target) return to;
     if (name.endsWith('*') && target.startsWith(name.slice(0, -1)))
@@ -37,7 +37,7 @@ function resolveName(target: string, names: ImportNames): string {
   return target;
 }
 
-const checkHomes = (names: ImportNames): Problem[] =>
+const checkAliasTargets = (names: ImportAliases): Problem[] =>
   names.flatMap(([name, to]) => {
     const [, homes = []] =
       Object.entries(HOMES_OF_NAMES).find(([one]) => patternToRegExp(one).test(name)) ?? [];
@@ -61,30 +61,30 @@ function checkImport(
 ): Problem | undefined {
   const row = findRule(file);
   if (!row) return { file, text: `stands in no row of ${RULES_FILE}. Add one: who may it import?` };
-  const { arrow, lab } = row;
+  const { rule, lab } = row;
   const fits = (pattern: string): boolean =>
     expandPattern(pattern, lab)
       .map(patternToRegExp)
       .some((one) => one.test(target) || one.test(resolved));
-  const never = arrow.forbidden?.some(fits);
-  const withType = arrow.allowed.filter((pattern) => pattern.startsWith('type '));
+  const never = rule.forbidden?.some(fits);
+  const withType = rule.allowed.filter((pattern) => pattern.startsWith('type '));
   const asType = !never && withType.some((pattern) => fits(pattern.slice('type '.length)));
-  if (!never && arrow.allowed.some(fits)) return undefined;
+  if (!never && rule.allowed.some(fits)) return undefined;
   if (asType && typeOnly) return undefined;
   if (asType) {
-    const text = `imports values from "${specifier}": ${arrow.reason}. Write \`import type\`.`;
+    const text = `imports values from "${specifier}": ${rule.reason}. Write \`import type\`.`;
     return { file, line, text };
   }
-  const allowed = arrow.allowed.flatMap((pattern) => expandPattern(pattern, lab)).join(', ');
-  const text = `imports "${specifier}": ${arrow.reason}. It may import ${allowed}.`;
+  const allowed = rule.allowed.flatMap((pattern) => expandPattern(pattern, lab)).join(', ');
+  const text = `imports "${specifier}": ${rule.reason}. It may import ${allowed}.`;
   return { file, line, text };
 }
 
-function findRule(file: string): { arrow: ImportRule; lab: string | undefined } | undefined {
-  for (const arrow of IMPORT_RULES) {
-    for (const pattern of arrow.from) {
+function findRule(file: string): { rule: ImportRule; lab: string | undefined } | undefined {
+  for (const rule of IMPORT_RULES) {
+    for (const pattern of rule.from) {
       const match = patternToRegExp(pattern).exec(file);
-      if (match) return { arrow, lab: match.groups?.['lab'] };
+      if (match) return { rule, lab: match.groups?.['lab'] };
     }
   }
   return undefined;

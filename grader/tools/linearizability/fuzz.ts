@@ -1,6 +1,6 @@
 import { checkStore, createRandom, type StoreOperation, type Verdict } from '#harness';
 import { findOrderError, hasOrder } from './brute-force.ts';
-import { createRandomHistory, damageHistory, type Draw } from './random-history.ts';
+import { createRandomHistory, corruptHistory, type Draw } from './random-history.ts';
 
 export type FuzzResult = {
   readonly compared: number;
@@ -17,7 +17,7 @@ function createFuzzHistory(draw: Draw): StoreOperation[] {
     duration: draw() * 5,
     lost: draw() * 0.4,
   });
-  return draw() < 0.7 ? damageHistory(draw, damageHistory(draw, history)) : history;
+  return draw() < 0.7 ? corruptHistory(draw, corruptHistory(draw, history)) : history;
 }
 
 /** Extracts a verdict's counterexample. Blind operations become plain puts with no result. */

@@ -50,7 +50,7 @@ function unlift(entry: Entry): void {
  * The standard linearizability search for a single key: Wing & Gong (1993), with Lowe's (2017)
  * cache and no other optimizations. It is the baseline for benchmarking our checker.
  */
-export function searchPlainly(history: readonly StoreOperation[]): boolean {
+export function runPlainSearch(history: readonly StoreOperation[]): boolean {
   const head = createList(history);
   const placed = new Uint32Array(Math.ceil(history.length / 32));
   const cache = new Set<string>();

@@ -65,7 +65,7 @@ export function createRandomHistory(draw: Draw, shape: HistoryShape): StoreOpera
 }
 
 /** Corrupts a random operation to simulate a buggy store. The result may still be linearizable. */
-export function damageHistory(draw: Draw, history: readonly StoreOperation[]): StoreOperation[] {
+export function corruptHistory(draw: Draw, history: readonly StoreOperation[]): StoreOperation[] {
   const pick = (): number => Math.floor(draw() * history.length);
   const at = pick();
   const one = history[at] as StoreOperation;

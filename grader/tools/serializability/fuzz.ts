@@ -5,7 +5,7 @@ import {
   type TransactionError,
 } from '#harness';
 import { hasSerialOrder } from './brute-force.ts';
-import { createTransactions, damageTransactions } from './random-history.ts';
+import { createTransactions, corruptTransactions } from './random-history.ts';
 
 /** Feeds a history's calls and returns to the checker in time order. */
 export function checkTransactions(history: readonly Transaction[]): TransactionError | undefined {
@@ -38,7 +38,7 @@ export function fuzzTransactionChecker(seed: string, histories: number): Transac
   let serializable = 0;
   for (let compared = 1; compared <= histories; compared++) {
     const correct = createTransactions(draw, 2 + Math.floor(draw() * 5));
-    const history = draw() < 0.7 ? damageTransactions(draw, correct) : correct;
+    const history = draw() < 0.7 ? corruptTransactions(draw, correct) : correct;
     const isSerializable = hasSerialOrder(history);
     if (isSerializable !== (checkTransactions(history) === undefined))
       return { compared, serializable, mismatch: history };

@@ -46,7 +46,7 @@ export function createTransactions(draw: Draw, count: number): Transaction[] {
 }
 
 /** Replaces one result at random, to simulate a buggy store. */
-export function damageTransactions(
+export function corruptTransactions(
   draw: Draw,
   history: readonly Transaction[],
 ): readonly Transaction[] {

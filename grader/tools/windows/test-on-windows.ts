@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '../../engine/paths.ts';
-import { Wine, type Ended } from './wine.ts';
+import { Wine, type CommandResult } from './wine.ts';
 
 const HOME = 'Zoë Müller';
 /** These targets must produce the same run digests as on Linux. */
@@ -41,11 +41,11 @@ class WindowsTest {
   }
 
   /** Runs an npm script through cmd.exe, as a student would. */
-  #type(cwd: string, ...words: readonly string[]): Ended {
+  #type(cwd: string, ...words: readonly string[]): CommandResult {
     return this.#wine.run(cwd, 'cmd', '/c', 'npm.cmd', 'run', '--silent', ...words);
   }
 
-  #expect(claim: string, { code, out }: Ended, wanted: number, text: RegExp): void {
+  #expect(claim: string, { code, out }: CommandResult, wanted: number, text: RegExp): void {
     const shown = text.exec(out)?.[0];
     const isPassed = code === wanted && shown !== undefined;
     if (!isPassed) this.failures++;

@@ -11,7 +11,7 @@ const NODE = 'nodejs=22';
 const DEBIAN_PACKAGES = ['wine', 'wine64', 'binutils-mingw-w64-x86-64'];
 const [ASSEMBLER, LINKER] = ['x86_64-w64-mingw32-as', 'x86_64-w64-mingw32-ld'];
 
-export type Ended = { readonly code: number | null; readonly out: string };
+export type CommandResult = { readonly code: number | null; readonly out: string };
 
 const isInstalled = (program: string): boolean => !spawnSync(program, ['--version']).error;
 
@@ -39,7 +39,7 @@ export class Wine {
   }
 
   /** Runs a Windows program. */
-  run(cwd: string, ...line: readonly string[]): Ended {
+  run(cwd: string, ...line: readonly string[]): CommandResult {
     return this.#start(cwd, ['wine', ...line]);
   }
 
@@ -86,7 +86,7 @@ export class Wine {
   }
 
   /** Captures output in a file, because Node for Windows can't write to a Linux pipe. */
-  #start(cwd: string, [program = '', ...args]: readonly string[]): Ended {
+  #start(cwd: string, [program = '', ...args]: readonly string[]): CommandResult {
     fs.mkdirSync(this.#prefix, { recursive: true });
     const log = path.join(this.#prefix, 'output.txt');
     fs.rmSync(log, { force: true });

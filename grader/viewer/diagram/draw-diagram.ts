@@ -5,14 +5,14 @@ import { findRowFrom } from '../run/navigation.ts';
 import { findMarks, isQuiet, type MomentRow } from '../run/rows.ts';
 import { colourClass, markMoment, type Drawing, type Highlights } from './drawing.ts';
 import { drawArrow, drawStoppedMessages } from './draw-messages.ts';
-import { describeParting, drawLandmarks, drawTime, drawWords } from './draw-texts.ts';
+import { describeParting, drawLandmarks, drawTime, drawLabel } from './draw-texts.ts';
 import { rowCentre, type DiagramLayout } from './layout.ts';
 import { chooseMark } from './marks.ts';
 import { line, mark, shape, text, type Shape } from './shapes.ts';
 
 /** Below this row height, only landmark rows are labeled. */
 const MIN_TEXT_HEIGHT = 14;
-const hasTexts = ({ layout }: Drawing): boolean => layout.rowHeight >= MIN_TEXT_HEIGHT;
+const hasLabels = ({ layout }: Drawing): boolean => layout.rowHeight >= MIN_TEXT_HEIGHT;
 
 /** Draws a node's lane: a vertical line whose style shows the node's state. */
 function drawLane(
@@ -46,32 +46,32 @@ function drawRow(drawing: Drawing, place: number): Shape[] {
   const { run, layout } = drawing;
   const row = run.rows[place];
   if (!row) return [];
-  const time = hasTexts(drawing) ? drawTime(drawing, row, place) : [];
+  const time = hasLabels(drawing) ? drawTime(drawing, row, place) : [];
   if (isQuiet(row)) return time;
   const y = rowCentre(layout, place);
   const parts = [
     ...time,
     ...drawStoppedMessages(drawing, row, y),
     ...drawMarks(drawing, row, y),
-    ...(hasTexts(drawing) ? drawWords(drawing, row, place) : []),
+    ...(hasLabels(drawing) ? drawLabel(drawing, row, place) : []),
   ];
   return [markMoment(drawing, row.main, shape('g', { class: 'row' }, ...parts))];
 }
 
 /** Keeps highlights visible at any zoom level. */
-const MIN_BACK_HEIGHT = 3;
+const MIN_HIGHLIGHT_HEIGHT = 3;
 
 /** Draws the backgrounds of the selected row and the rows that prove the violation. */
-export function drawBacks(
+export function drawHighlights(
   { width, rowHeight }: DiagramLayout,
   { proofRows, selectedRow }: Highlights,
 ): Shape[] {
-  const height = Math.max(rowHeight, MIN_BACK_HEIGHT);
-  const drawBack = (style: string, row: number): Shape =>
+  const height = Math.max(rowHeight, MIN_HIGHLIGHT_HEIGHT);
+  const drawHighlight = (style: string, row: number): Shape =>
     shape('rect', { class: `back ${style}`, x: 0, y: row * rowHeight, width, height });
   return [
-    ...[...proofRows].map((row) => drawBack('proof', row)),
-    drawBack('selected', selectedRow),
+    ...[...proofRows].map((row) => drawHighlight('proof', row)),
+    drawHighlight('selected', selectedRow),
   ];
 }
 
@@ -96,7 +96,7 @@ export function drawRows(drawing: Drawing, first: number, last: number): Shape[]
     ),
     ...run.arrows.findBetween(first, last).flatMap((arrow) => drawArrow(drawing, arrow)),
     ...places.flatMap((place) => drawRow(drawing, place)),
-    ...(hasTexts(drawing) ? [] : drawLandmarks(drawing, [first, last])),
+    ...(hasLabels(drawing) ? [] : drawLandmarks(drawing, [first, last])),
     ...drawPartings(drawing),
   ];
 }

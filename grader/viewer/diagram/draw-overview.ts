@@ -26,7 +26,7 @@ function drawMessages(drawing: Drawing): Shape[] {
 }
 
 /** Draws lanes that show only whether a node is up or down. Finer detail wouldn't be visible. */
-function drawLives({ layout, run }: Drawing): Shape[] {
+function drawLanes({ layout, run }: Drawing): Shape[] {
   const end = run.rows.length * layout.rowHeight;
   return [...run.laneChanges].flatMap(([node, changes]) => {
     const x = layout.columns.get(node) ?? 0;
@@ -44,7 +44,7 @@ function drawLives({ layout, run }: Drawing): Shape[] {
 
 /** Draws a zoomed-out view of the whole run. */
 export const drawOverview = (drawing: Drawing): Shape[] => [
-  ...drawLives(drawing),
+  ...drawLanes(drawing),
   ...drawMessages(drawing),
   ...drawLandmarks(drawing, [0, drawing.run.rows.length]),
 ];

@@ -35,7 +35,7 @@ export const LINE_HEIGHT = 14;
 const MIN_LEADING = 3;
 
 /** Wraps a row's label, prefixed with the node name, to the space right of `layout.actors`. */
-export function wrapWords(
+export function wrapLabel(
   { width, actors }: DiagramLayout,
   { actor, words }: ReturnType<typeof describeRow>,
   lines: number,
@@ -44,10 +44,10 @@ export function wrapWords(
   return wrapText(`${actor} ${words}`.trim(), room, lines, '…');
 }
 
-function drawWrappedWords({ run, layout, labels }: Drawing, row: MomentRow, y: number): Shape[] {
+function drawWrappedLabel({ run, layout, labels }: Drawing, row: MomentRow, y: number): Shape[] {
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
-  const lines = wrapWords(layout, { actor, words }, layout.lines ?? 1);
+  const lines = wrapLabel(layout, { actor, words }, layout.lines ?? 1);
   const step = Math.min(LINE_HEIGHT, (layout.rowHeight - MIN_LEADING) / lines.length);
   const top = y - ((lines.length - 1) * step) / 2;
   const indent = actor === '' ? 0 : actor.length + 1;
@@ -62,10 +62,10 @@ function drawWrappedWords({ run, layout, labels }: Drawing, row: MomentRow, y: n
 }
 
 /** Draws a row's label (the node and what it did), wrapped or truncated to fit. */
-export function drawWords(drawing: Drawing, row: MomentRow, place: number): Shape[] {
+export function drawLabel(drawing: Drawing, row: MomentRow, place: number): Shape[] {
   const { run, layout, labels } = drawing;
   const y = rowCentre(layout, place) + BASELINE;
-  if (layout.lines !== undefined) return drawWrappedWords(drawing, row, y);
+  if (layout.lines !== undefined) return drawWrappedLabel(drawing, row, y);
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
   const x = actor === '' ? layout.actors : layout.words;
@@ -91,6 +91,6 @@ export function drawLandmarks(drawing: Drawing, [first, last]: readonly [number,
     const y = rowCentre(layout, place);
     if (!row || isQuiet(row) || place < first || place > last || y > free) return [];
     free = y - TEXT_HEIGHT;
-    return [timeText(drawing, row, place), ...drawWords(drawing, row, place)];
+    return [timeText(drawing, row, place), ...drawLabel(drawing, row, place)];
   });
 }

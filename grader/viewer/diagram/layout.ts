@@ -31,12 +31,12 @@ const COLUMN_SHARE = 0.45;
 const NARROW_SHARE = 0.25;
 const NARROW = 600;
 
-/** @param minLetters reserves this many characters for labels, even if that exceeds `width` */
+/** @param minLabelChars reserves this many characters for labels, even if that exceeds `width` */
 export function createLayout(
   nodes: readonly NodeId[],
   width: number,
   rowHeight: number,
-  minLetters = 0,
+  minLabelChars = 0,
 ): DiagramLayout {
   const first = TIME_WIDTH + INDENT;
   const spaces = Math.max(1, nodes.length - 1);
@@ -48,7 +48,9 @@ export function createLayout(
   const words = actors + (longest + 2) * CHARACTER_WIDTH;
   return {
     width:
-      minLetters > 0 ? Math.max(width, Math.ceil(words + minLetters * CHARACTER_WIDTH)) : width,
+      minLabelChars > 0
+        ? Math.max(width, Math.ceil(words + minLabelChars * CHARACTER_WIDTH))
+        : width,
     rowHeight,
     columns: new Map(nodes.map((node, i) => [node, first + i * gap])),
     gap,

@@ -19,7 +19,7 @@ const BOLT = 'M2 -7L-4 1h3.5L-2 7L4 -1H0.5z';
 export const CROSS = 'M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5';
 
 /** The entries of the diagram's legend. */
-export const SIGNS: readonly (readonly [Mark, string])[] = [
+export const MARK_LEGEND: readonly (readonly [Mark, string])[] = [
   [{ path: DOT, style: 'mark' }, 'a message is sent or received'],
   [{ path: CROSS, style: 'cross' }, 'a message is lost, or a node crashes'],
   [{ path: BARS, style: 'cross' }, 'a message is held back, or a node is paused'],

@@ -3,7 +3,7 @@ import { textWidth } from '../../../labs/harness/timeline/text.ts';
 import { describeRow } from '../run/describe-row.ts';
 import { isQuiet, type Row } from '../run/rows.ts';
 import type { RunModel } from '../run/run-model.ts';
-import { LINE_HEIGHT, wrapWords } from './draw-texts.ts';
+import { LINE_HEIGHT, wrapLabel } from './draw-texts.ts';
 import { CHARACTER_WIDTH, createLayout, packLayout, type DiagramLayout } from './layout.ts';
 
 /** Every row is as tall as the tallest, so beyond this many lines we widen the diagram instead. */
@@ -11,7 +11,7 @@ const MAX_LINES = 3;
 /** The vertical gap between the labels of adjacent rows. */
 const LEADING = 8;
 /** Narrower labels would wrap in the middle of words. */
-const MIN_LETTERS = 16;
+const MIN_LABEL_CHARS = 16;
 
 /**
  * Creates a layout that never truncates labels. It measures every row, so use it for short runs.
@@ -23,9 +23,9 @@ export function createWrappedLayout(
 ): DiagramLayout {
   const texts = run.rows.flatMap((row) => (isQuiet(row) ? [] : describeRow(run, row, labels)));
   const countLines = (layout: DiagramLayout): number =>
-    layout.width - layout.actors < MIN_LETTERS * CHARACTER_WIDTH
+    layout.width - layout.actors < MIN_LABEL_CHARS * CHARACTER_WIDTH
       ? Infinity
-      : texts.reduce((most, one) => Math.max(most, wrapWords(layout, one, Infinity).length), 1);
+      : texts.reduce((most, one) => Math.max(most, wrapLabel(layout, one, Infinity).length), 1);
   const plain = createLayout(run.nodes, width, LINE_HEIGHT + LEADING);
   const room = (width - plain.words) / CHARACTER_WIDTH;
   if (texts.every(({ words }) => textWidth(words) <= room)) return plain;
@@ -40,7 +40,7 @@ export function createWrappedLayout(
 const MAX_MEASURED_ROWS = 300;
 const TWO_LINES_HEIGHT = 25;
 /** With less room for labels than this, horizontal scrolling is better than wrapping. */
-const MIN_READABLE_LETTERS = 30;
+const MIN_READABLE_CHARS = 30;
 
 const longestTexts = new WeakMap<RunModel, number>();
 
@@ -62,6 +62,6 @@ export function createReadableLayout(
   const layout = packLayout(plain, plain.words + (longest + 1) * CHARACTER_WIDTH - width);
   const room = (width - layout.words) / CHARACTER_WIDTH;
   if (longest <= room) return layout;
-  if (room < MIN_READABLE_LETTERS) return undefined;
+  if (room < MIN_READABLE_CHARS) return undefined;
   return { ...layout, lines: 2, rowHeight: TWO_LINES_HEIGHT };
 }

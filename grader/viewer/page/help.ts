@@ -1,9 +1,9 @@
-import { SIGNS } from '../diagram/marks.ts';
+import { MARK_LEGEND } from '../diagram/marks.ts';
 import { mark, shape } from '../diagram/shapes.ts';
 import { button, html, toSvg } from './dom.ts';
 import type { Command } from './keyboard.ts';
 
-const KEY_SIGNS: Readonly<Record<string, string>> = {
+const KEY_LABELS: Readonly<Record<string, string>> = {
   ArrowUp: '↑',
   ArrowDown: '↓',
   ArrowLeft: '←',
@@ -12,7 +12,7 @@ const KEY_SIGNS: Readonly<Record<string, string>> = {
   PageDown: 'Page ↓',
 };
 
-const describeKey = (key: string): string => KEY_SIGNS[key] ?? key;
+const describeKey = (key: string): string => KEY_LABELS[key] ?? key;
 
 const createKeys = (commands: readonly Command[]): HTMLElement[] =>
   commands.flatMap(({ keys, text }) => [
@@ -21,8 +21,8 @@ const createKeys = (commands: readonly Command[]): HTMLElement[] =>
   ]);
 
 /** Creates the legend entries that explain the diagram's symbols. */
-export const createSigns = (): HTMLElement[] =>
-  SIGNS.flatMap(([{ path, style }, text]) => {
+export const createMarkLegend = (): HTMLElement[] =>
+  MARK_LEGEND.flatMap(([{ path, style }, text]) => {
     const sign = shape('svg', { width: 16, height: 16 }, mark(style, [8, 8], path));
     return [html('dt', {}, toSvg(sign)), html('dd', {}, text)];
   });
@@ -36,7 +36,7 @@ export function createHelp(commands: readonly Command[]): HTMLDialogElement {
       'div',
       { class: 'help' },
       html('section', {}, html('h2', {}, 'Shortcuts'), html('dl', {}, ...createKeys(commands))),
-      html('section', {}, html('h2', {}, 'Legend'), html('dl', {}, ...createSigns())),
+      html('section', {}, html('h2', {}, 'Legend'), html('dl', {}, ...createMarkLegend())),
     ),
     button('Close', () => dialog.close()),
   );

@@ -7,7 +7,7 @@ export type Command = {
 };
 
 /** Whether the focused element, such as a text field, handles this key itself. */
-const isBusy = ({ target, key }: KeyboardEvent): boolean =>
+const isHandledByControl = ({ target, key }: KeyboardEvent): boolean =>
   target instanceof HTMLElement &&
   target.matches(`input, select, textarea${key === 'Enter' ? ', a, button, summary' : ''}`);
 
@@ -19,7 +19,7 @@ export function listenToKeys(
   (within as HTMLElement).addEventListener('keydown', (event) => {
     const isForBrowser = event.ctrlKey || event.metaKey || event.altKey;
     const isHelpOpen = document.querySelector('dialog[open]') !== null;
-    if (isForBrowser || isHelpOpen || isBusy(event)) return;
+    if (isForBrowser || isHelpOpen || isHandledByControl(event)) return;
     const command = commands.find(({ keys }) => keys.includes(event.key));
     if (!command) return;
     event.preventDefault();

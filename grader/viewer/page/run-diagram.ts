@@ -1,5 +1,5 @@
 import type { NodeId } from '#harness';
-import { drawBacks, drawRows } from '../diagram/draw-diagram.ts';
+import { drawHighlights, drawRows } from '../diagram/draw-diagram.ts';
 import { drawOverview, MIN_ROW_HEIGHT } from '../diagram/draw-overview.ts';
 import type { Drawing, Highlights } from '../diagram/drawing.ts';
 import { CHARACTER_WIDTH, createLayout, type DiagramLayout } from '../diagram/layout.ts';
@@ -24,7 +24,7 @@ const ROW_HEIGHTS = [22, 10, 5] as const;
 export const MAX_ZOOM = ROW_HEIGHTS.length;
 
 /** The label width, in characters, when the diagram scrolls horizontally. */
-const WIDE_LETTERS = 48;
+const WIDE_LABEL_CHARS = 48;
 
 /** Printing includes up to this many rows on each side of the visible ones. */
 const MAX_PRINTED_ROWS = 1000;
@@ -34,7 +34,7 @@ const PAPER_WIDTH = 700;
 /** A scrollable run diagram. It is virtualized: only rows near the viewport are in the DOM. */
 export class RunDiagram {
   /** The diagram scrolls horizontally if labels would get fewer characters than this. */
-  minLetters = 8;
+  minLabelChars = 8;
   /** An optional custom layout. If it returns undefined, the zoom level determines the layout. */
   layOut: ((run: Drawing['run'], width: number) => DiagramLayout | undefined) | undefined;
   readonly element = html('div', {
@@ -77,7 +77,7 @@ export class RunDiagram {
       this.#height = size.contentRect.height - HEAD_HEIGHT;
       onResize();
     }).observe(this.element);
-    window.addEventListener('beforeprint', () => this.#prepareForPaper());
+    window.addEventListener('beforeprint', () => this.#prepareForPrint());
     window.addEventListener('afterprint', onResize);
   }
 
@@ -106,8 +106,8 @@ export class RunDiagram {
     const whole = this.#height / rows.length;
     const rowHeight = ROW_HEIGHTS[zoom] ?? Math.min(whole, ROW_HEIGHTS.at(-1) ?? whole);
     const fitted = createLayout(nodes, this.#width, rowHeight);
-    const isTight = fitted.width - fitted.words < this.minLetters * CHARACTER_WIDTH;
-    return isTight ? createLayout(nodes, this.#width, rowHeight, WIDE_LETTERS) : fitted;
+    const isTight = fitted.width - fitted.words < this.minLabelChars * CHARACTER_WIDTH;
+    return isTight ? createLayout(nodes, this.#width, rowHeight, WIDE_LABEL_CHARS) : fitted;
   }
 
   get #viewport() {
@@ -128,7 +128,7 @@ export class RunDiagram {
     );
   }
 
-  #prepareForPaper(): void {
+  #prepareForPrint(): void {
     if (!this.#drawing) return;
     const { nodes } = this.#drawing.run;
     this.#arrange({ ...this.#drawing, layout: createLayout(nodes, PAPER_WIDTH, ROW_HEIGHTS[0]) });
@@ -175,7 +175,9 @@ export class RunDiagram {
   #highlight(): void {
     if (!this.#drawing) return;
     const { past } = this.#highlights;
-    this.#backs.replaceChildren(...drawBacks(this.#drawing.layout, this.#highlights).map(toSvg));
+    this.#backs.replaceChildren(
+      ...drawHighlights(this.#drawing.layout, this.#highlights).map(toSvg),
+    );
     for (const part of this.#rows.querySelectorAll<SVGElement>('[data-moment]'))
       part.classList.toggle('faded', past?.[Number(part.dataset['moment'])] === 0);
   }

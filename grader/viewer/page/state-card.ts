@@ -1,12 +1,12 @@
 import { hueClass } from '../diagram/drawing.ts';
 import type { LabView, Stage } from '../lab-view.ts';
-import type { PlacedCard } from '../run/run-reading.ts';
+import type { CardWithStatus } from '../run/run-reading.ts';
 import { createChip } from './create-chip.ts';
 import { html } from './dom.ts';
 
 /** Renders a state card. If the node is down or paused, that status replaces its summary. */
 export function createStateCard(
-  { card, lane, isSelected }: PlacedCard,
+  { card, lane, isSelected }: CardWithStatus,
   { stages }: LabView,
 ): HTMLElement {
   const { title, summary, badge, lines } = card;

@@ -15,7 +15,7 @@ export type RunFilter = {
   readonly to: Millis;
 };
 
-export const FIRST_FILTER: RunFilter = {
+export const DEFAULT_FILTER: RunFilter = {
   hiddenNodes: new Set(),
   hiddenKinds: new Set([REPEATED]),
   from: 0,
@@ -32,12 +32,12 @@ export type RunModel = RunHistory &
   };
 
 /** Memoizes `isShown` for probes, where the result depends only on the probe's name. */
-function createWordCheck(labels: TimelineLabels): (event: TraceEvent) => boolean {
-  const hasWords = isShown(labels);
+function memoizeIsShown(labels: TimelineLabels): (event: TraceEvent) => boolean {
+  const isDescribed = isShown(labels);
   const probes = new Map<string, boolean>();
   return (event) => {
-    if (event.type !== 'probe') return hasWords(event);
-    const known = probes.get(event.name) ?? hasWords(event);
+    if (event.type !== 'probe') return isDescribed(event);
+    const known = probes.get(event.name) ?? isDescribed(event);
     probes.set(event.name, known);
     return known;
   };
@@ -49,13 +49,13 @@ function createSelection(
   { hiddenNodes, hiddenKinds, from, to }: RunFilter,
   labels: TimelineLabels,
 ): (moment: number) => boolean {
-  const hasWords = createWordCheck(labels);
+  const isDescribed = memoizeIsShown(labels);
   const proves = new Set(proof.map(({ moment }) => moment));
   return (i) => {
     const event = moments[i]?.event;
     // Skip releases, since the delivery shows that a held message was released. Also skip drops at
     // nodes that aren't in this run.
-    if (!event || event.type === 'release' || !hasWords(event)) return false;
+    if (!event || event.type === 'release' || !isDescribed(event)) return false;
     if (event.type === 'drop' && !nodes.includes(event.to)) return false;
     if (event.type === 'violation' || proves.has(i)) return true;
     if (event.at < from || event.at > to || hiddenKinds.has(kinds[i] ?? '')) return false;

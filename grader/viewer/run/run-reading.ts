@@ -9,7 +9,7 @@ import * as navigation from './navigation.ts';
 import { findViolation } from './proof.ts';
 import { findRowCode } from './row-code.ts';
 import { createRunHistory, type RunHistory } from './run-history.ts';
-import { arrangeRun, FIRST_FILTER, type RunFilter, type RunModel } from './run-model.ts';
+import { arrangeRun, DEFAULT_FILTER, type RunFilter, type RunModel } from './run-model.ts';
 import { RuleChecks, type RuleState } from './rule-checks.ts';
 import { isStopped } from './rows.ts';
 import { RowSearch } from './search.ts';
@@ -22,14 +22,14 @@ type LoadedRun = {
 };
 
 /** A card from the lab's view, plus the node's status in the simulator. */
-export type PlacedCard = {
+export type CardWithStatus = {
   readonly card: StateCard;
   readonly lane: LaneState | 'absent';
   /** Whether the selected event is on this node. */
   readonly isSelected: boolean;
 };
 
-const createAbsentCard = (node: NodeId): PlacedCard => ({
+const createAbsentCard = (node: NodeId): CardWithStatus => ({
   card: { node, title: node, summary: 'not started in this run, so it has no state', lines: [] },
   lane: 'absent',
   isSelected: false,
@@ -43,7 +43,7 @@ export class RunReading {
   readonly #view: LabView;
   readonly #histories = new Map<number, LoadedRun>();
   #runIndex = 0;
-  #filter = FIRST_FILTER;
+  #filter = DEFAULT_FILTER;
   #run: RunModel;
   #search: RowSearch;
   #row = 0;
@@ -111,13 +111,13 @@ export class RunReading {
   /** Switches to a run, resets the filter, and selects the evidence for its violation. */
   showRun(index: number): void {
     this.#runIndex = index;
-    this.#filter = FIRST_FILTER;
+    this.#filter = DEFAULT_FILTER;
     this.#show(this.#arrange());
     this.moveToEvidence();
   }
 
   /** Switches between the shrunk run and the whole run. */
-  showOtherLength(): void {
+  toggleShrunkRun(): void {
     this.#showNext(({ isComparison }) => !isComparison);
   }
 
@@ -252,7 +252,7 @@ export class RunReading {
   }
 
   /** The cluster state after the selected row. */
-  get cards(): readonly PlacedCard[] {
+  get cards(): readonly CardWithStatus[] {
     const last = navigation.lastMoment(this.#run, this.#row);
     const lanes = this.#run.moments[last]?.lanes;
     const selected = navigation.nodeOfRow(this.#run, this.#row);

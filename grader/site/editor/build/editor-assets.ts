@@ -5,7 +5,7 @@ import path from 'node:path';
 import { transform, type Plugin } from 'esbuild';
 import { ROOT } from '../../../engine/paths.ts';
 import type { Lab } from '../../../kit/manifest.ts';
-import { leaveOutUnused } from '../../../viewer/file/leave-out-unused.ts';
+import { treeShakePlugin } from '../../../viewer/file/tree-shake-plugin.ts';
 import { findView } from '../../../viewer/file/run-page-file.ts';
 import { readSource } from '../../course.ts';
 import { bundleEntries } from '../../figures/bundle-entries.ts';
@@ -102,7 +102,7 @@ export function listEditorAssets(labs: readonly Lab[]): ReadonlyMap<string, Buil
     ['example.css', () => joinStyles(EDITOR, ['page/code', 'example/example'])],
     ['bundler.js', (packages) => buildBundler(packages)],
     ...labs.flatMap((lab): (readonly [string, BuildAsset])[] => [
-      [`editor-run-${lab.id}.js`, () => bundle(writeViewerScript(lab), leaveOutUnused)],
+      [`editor-run-${lab.id}.js`, () => bundle(writeViewerScript(lab), treeShakePlugin)],
       [`grader-${lab.id}.js`, (packages) => buildLabGrader(lab, packages)],
     ]),
   ];

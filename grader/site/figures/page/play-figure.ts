@@ -1,7 +1,7 @@
 import { createWrappedLayout } from '../../../viewer/diagram/wrapped-layout.ts';
 import type { LabView } from '../../../viewer/lab-view.ts';
 import { html } from '../../../viewer/page/dom.ts';
-import { createSigns } from '../../../viewer/page/help.ts';
+import { createMarkLegend } from '../../../viewer/page/help.ts';
 import { listenToKeys, type Command } from '../../../viewer/page/keyboard.ts';
 import { RunDiagram } from '../../../viewer/page/run-diagram.ts';
 import { NONE } from '../../../viewer/run/event-links.ts';
@@ -91,7 +91,7 @@ export class PlayFigure {
         'details',
         { class: 'signs' },
         html('summary', {}, 'Legend'),
-        html('dl', {}, ...createSigns()),
+        html('dl', {}, ...createMarkLegend()),
       ),
       this.#explorer.element,
       this.#question.element,

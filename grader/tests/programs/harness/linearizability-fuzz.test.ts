@@ -4,7 +4,7 @@ import { hasOrder, findOrderError } from '../../../tools/linearizability/brute-f
 import { fuzzChecker, readCore } from '../../../tools/linearizability/fuzz.ts';
 import {
   createRandomHistory,
-  damageHistory,
+  corruptHistory,
 } from '../../../tools/linearizability/random-history.ts';
 
 /** `npm run linearizable -- --fuzz 1000000` compares more, and other ones. */
@@ -53,7 +53,7 @@ test('no operation can be left out of a core, unless an answer depends on it', (
   const draw = createRandom('cores', 'linearizability');
   let cores = 0;
   for (let run = 0; run < 2000; run++) {
-    const history = damageHistory(draw, createRandomHistory(draw, { ...SHAPE, operations: 12 }))
+    const history = corruptHistory(draw, createRandomHistory(draw, { ...SHAPE, operations: 12 }))
       // With appends, an answer depends on more than one write.
       .filter(({ operation }) => operation.op !== 'append');
     const verdict = checkStore(history);

@@ -33,7 +33,7 @@ const sumProducts = (a: Triple, b: Triple): number =>
   a.reduce((sum, x, i) => sum + x * (b[i] ?? 0), 0);
 
 /** Converts an sRGB hex color to linear RGB. */
-const toLight = (hex: string): Triple =>
+const toLinearRgb = (hex: string): Triple =>
   [1, 3, 5].map((at) => {
     const part = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
     return part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4;
@@ -54,7 +54,7 @@ function toLab(light: Triple): Triple {
 function leastDifference(one: string, other: string): number {
   const differences = Object.values(VISIONS).map((rows) => {
     const [a = [], b = []] = [one, other].map((hex) =>
-      toLab(rows.map((row) => Math.min(1, Math.max(0, sumProducts(row, toLight(hex)))))),
+      toLab(rows.map((row) => Math.min(1, Math.max(0, sumProducts(row, toLinearRgb(hex)))))),
     );
     return Math.hypot(...a.map((x, i) => x - (b[i] ?? 0)));
   });
@@ -64,7 +64,7 @@ function leastDifference(one: string, other: string): number {
 /** WCAG 2.2, §1.4.3. */
 function contrast(one: string, other: string): number {
   const [low = 0, high = 0] = [one, other]
-    .map((hex) => luminance(toLight(hex)))
+    .map((hex) => luminance(toLinearRgb(hex)))
     .toSorted((a, b) => a - b);
   return (high + 0.05) / (low + 0.05);
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { createRunHistory } from '../../../viewer/run/run-history.ts';
-import { arrangeRun, FIRST_FILTER, type RunModel } from '../../../viewer/run/run-model.ts';
+import { arrangeRun, DEFAULT_FILTER, type RunModel } from '../../../viewer/run/run-model.ts';
 import { describeRow } from '../../../viewer/run/describe-row.ts';
 import { isQuiet } from '../../../viewer/run/rows.ts';
 import { countingView, RecordedTrace } from '../../support/viewer/recorded-run.ts';
 
-const arrange = (trace: RecordedTrace, filter = FIRST_FILTER): RunModel =>
+const arrange = (trace: RecordedTrace, filter = DEFAULT_FILTER): RunModel =>
   arrangeRun(createRunHistory(trace, countingView), filter, countingView.labels);
 
 /** Renders a run's rows as text. */
@@ -53,7 +53,7 @@ test('repeated heartbeats are hidden unless they are part of the proof', () => {
   run.breakRule('a-rule', 'b', [20, 'b']);
   const times = readRows(arrange(run)).map((row) => row.split(' ')[0]);
   expect(times).toEqual(['0', '10', '10', '10', '20', '30']);
-  const all = arrange(run, { ...FIRST_FILTER, hiddenKinds: new Set() });
+  const all = arrange(run, { ...DEFAULT_FILTER, hiddenKinds: new Set() });
   expect(all.rows).toHaveLength(11);
 });
 

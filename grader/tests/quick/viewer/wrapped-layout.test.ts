@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { drawWords } from '../../../viewer/diagram/draw-texts.ts';
+import { drawLabel } from '../../../viewer/diagram/draw-texts.ts';
 import { CHARACTER_WIDTH } from '../../../viewer/diagram/layout.ts';
 import {
   createReadableLayout,
@@ -26,7 +26,7 @@ test('a figure of any width shows its labels in full, without overflowing', () =
     const layout = createWrappedLayout(run, labels, width);
     for (const [place, row] of run.rows.entries()) {
       if (isQuiet(row)) continue;
-      const shapes = drawWords({ run, labels, layout }, row, place);
+      const shapes = drawLabel({ run, labels, layout }, row, place);
       const { actor, words } = describeRow(run, row, labels);
       const shown = shapes.flatMap(({ children }) => children).join('');
       expect(withoutSpaces(shown)).toBe(withoutSpaces(actor + words));
@@ -49,7 +49,7 @@ test("at the editor's width, columns are packed first and then labels wrap", () 
     const [labels, row] = [{ describe: String }, run.rows.at(-1)];
     const layout = createReadableLayout(run, labels, 656);
     if (!layout || !row || isQuiet(row)) return undefined;
-    const shown = drawWords({ run, labels, layout }, row, 0).flatMap(({ children }) => children);
+    const shown = drawLabel({ run, labels, layout }, row, 0).flatMap(({ children }) => children);
     expect(withoutSpaces(shown.join(''))).toBe(withoutSpaces(`n2 ${text} ← n1`));
     return layout.lines ?? 1;
   };

@@ -20,10 +20,13 @@ const listDataLinks = (script: string): string[] =>
   [...script.matchAll(/"([\w.-]+\.html(?:#[^"]*)?)"/g)].map(([, href = '']) => href);
 
 /**
- * @param isBuiltApart whether a missing file is a script or style sheet that is built separately
+ * @param isBuiltSeparately whether a missing file is a script or style sheet that is built separately
  * @returns `page → URL` for each link whose file, anchor or figure doesn't exist
  */
-export function findDeadLinks(files: SiteFiles, isBuiltApart: (file: string) => boolean): string[] {
+export function findDeadLinks(
+  files: SiteFiles,
+  isBuiltSeparately: (file: string) => boolean,
+): string[] {
   const texts = [...files].filter(([name]) => /\.html$|editor-data/.test(name));
   const pages = new Map(texts.map(([name, text]) => [name, String(text)]));
   const anchors = new Map([...pages].map(([name, text]) => [name, listAttributes(text, 'id')]));
@@ -34,7 +37,7 @@ export function findDeadLinks(files: SiteFiles, isBuiltApart: (file: string) => 
     const [name, anchor] = href.split('#');
     const file = name || from;
     if (href === '') return false;
-    if (!anchor) return files.has(file) || isBuiltApart(file);
+    if (!anchor) return files.has(file) || isBuiltSeparately(file);
     if (anchor.startsWith('level='))
       return pages.get(file)?.includes(`data-level="${anchor.slice('level='.length)}"`) ?? false;
     const run = parseLink(`#${anchor}`);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkStore, createRandom, type StoreOperation } from '#harness';
 import {
   createRandomHistory,
-  damageHistory,
+  corruptHistory,
 } from '../../../../tools/linearizability/random-history.ts';
 import { KeyHistory } from './key-history.ts';
 import type { StoreCall } from '../facts/store-calls.ts';
@@ -53,7 +53,7 @@ test('a violation shows at the same answer as if the whole history were checked 
       duration: draw() * 5,
       lost: draw() * 0.4,
     });
-    const candidate = draw() < 0.6 ? damageHistory(draw, history) : history;
+    const candidate = draw() < 0.6 ? corruptHistory(draw, history) : history;
     const [here, there] = findViolations(candidate);
     expect(here, JSON.stringify(candidate)).toBe(there);
     if (here >= 0) violations++;

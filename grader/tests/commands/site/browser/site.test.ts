@@ -26,7 +26,7 @@ const openFile = (name: string, options?: PageOptions) =>
   openPage(browser, path.join(folder, name), { ready: 'main', ...options });
 
 /** Returns the serious accessibility violations that axe finds, with the offending elements. */
-async function findBarriers(page: Page): Promise<string[]> {
+async function findAxeViolations(page: Page): Promise<string[]> {
   const isLoaded = await page.evaluate<boolean>('"axe" in window');
   if (!isLoaded) await page.evaluate(`${await readAxe()}; undefined`);
   return page.evaluate(`axe.run({ preload: false }).then(({ violations }) =>
@@ -56,7 +56,7 @@ test.each(KINDS)('%s is accessible at phone and desktop sizes', async (name) => 
   for (const { width, colorScheme } of VIEWS) {
     await page.setViewportSize({ width, height: 900 });
     await page.emulateMedia({ colorScheme });
-    expect(await findBarriers(page), `${width} ${colorScheme}`).toEqual([]);
+    expect(await findAxeViolations(page), `${width} ${colorScheme}`).toEqual([]);
     const wide = await page.evaluate('document.documentElement.scrollWidth');
     expect(wide, 'a page is not pushed sideways').toBeLessThanOrEqual(width);
   }
@@ -68,7 +68,7 @@ test('search works with the keyboard alone, without a server', async () => {
   await page.waitForSelector('#finder[open] input');
   await page.fill('#finder input', 'majority');
   expect(await page.textContent('#finder li mark')).toMatch(/majority/i);
-  expect(await findBarriers(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await page.keyboard.press('ArrowDown');
   const href = await page.getAttribute('#finder li a:focus', 'href');
   await page.keyboard.press('Enter');
@@ -141,7 +141,7 @@ test('a level can be won by keyboard, and its link replays unless it is damaged'
     await page.waitForSelector(`.game:not([data-now="${now}"])`);
   }
   expect(await page.textContent('.outcome:focus')).toContain('One term has two leaders.');
-  expect(await findBarriers(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   const link = await read('location.hash');
   await page.click('button:text-is("Same moves, correct program")');
   await page.waitForSelector('.game.correct[data-now="0"]');
