@@ -163,7 +163,7 @@ export async function* judgeEditors(): BenchLines {
   for (const [i, { lab, gzip, brotli }] of sizes.entries()) {
     const [one, other] = [gzip, brotli].map((bytes) => formatNumber(bytes / 1000));
     const both = `${one} KB with gzip, ${other} KB with Brotli`;
-    // A newcomer's first link must be small from any server.
+    // Newcomers open Lab 1 first, so it must meet the limit even on a server without Brotli.
     const [bytes, which] = i === 0 ? [gzip, 'both'] : [brotli, 'Brotli'];
     const text = `${lab}, until the first grade: ${both} (${which} under ${MAX_EDITOR_KB})`;
     yield { text, isFine: bytes < 1000 * MAX_EDITOR_KB };
@@ -195,7 +195,7 @@ export async function* judgeRealNodes(): BenchLines {
   yield { text, isFine: ratio >= MIN_GROUP_COMMIT_RATIO };
 }
 
-/** Ten times the students must not cost much more than ten times as much. */
+/** The overhead of grading a class must grow roughly linearly with its size. */
 export async function* judgeClassSize(): BenchLines {
   yield* await benchClassSize();
 }

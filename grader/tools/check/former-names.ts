@@ -6,7 +6,7 @@ import type { FileTree } from './tree.ts';
 const FORMER_NAMES = ['grader/labs/former-names/', 'labs/harness/former-names.ts'];
 const definesFormerNames = (file: string): boolean =>
   FORMER_NAMES.some((one) => file.startsWith(one));
-/** Files that students import by path define their deprecated aliases at the end, after this. */
+/** In files that students import by path, this heading precedes the deprecated aliases. */
 const HEADING = '// Former names,';
 const ADVICE =
   'is a former name, kept for code of earlier releases. ' +

@@ -49,7 +49,7 @@ export function createChecks(fix: boolean): Check[] {
     },
     { name: 'scenarios', run: () => checkScenarios(tree, pages, LABS, loadHeading) },
     { name: 'rules', run: () => checkRules(pages, LABS, loadRules) },
-    // Its parser is a devDependency, which the quick tests must not load.
+    // Imported lazily: it needs a parser from devDependencies, which the quick tests must not load.
     { name: 'mutants', run: async () => (await import('./mutants.ts')).checkMutants(tree, fix) },
     { name: 'story api', run: () => checkStoryApi(tree, fix) },
     { name: 'style', run: () => checkStyle(tree) },

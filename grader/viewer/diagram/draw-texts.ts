@@ -34,7 +34,7 @@ export const LINE_HEIGHT = 14;
 /** The minimum vertical gap between the labels of adjacent rows. */
 const MIN_LEADING = 3;
 
-/** Wraps a row's label, prefixed with the node name, to the space right of `layout.actors`. */
+/** Wraps a row's label, including the node name, to fit the label area. */
 export function wrapLabel(
   { width, actors }: DiagramLayout,
   { actor, words }: ReturnType<typeof describeRow>,

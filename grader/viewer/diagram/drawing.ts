@@ -15,7 +15,7 @@ export type Highlights = {
   readonly selectedRow: number;
   /** The rows that prove the violation. */
   readonly proofRows: ReadonlySet<number>;
-  /** One flag per event: 0 if it is faded in the causal past view. Undefined if that is off. */
+  /** One flag per event, where 0 means faded. Undefined unless the causal past is being shown. */
   readonly past: Uint8Array | undefined;
 };
 

@@ -1,4 +1,6 @@
-/** Binary search in ascending order. Returns the last index whose key is at most `limit`, or -1. */
+/**
+ * Binary-searches a sorted array for the last index whose key is at most `limit`, or returns -1.
+ */
 export function findLastUpTo<T>(
   items: readonly T[],
   limit: number,

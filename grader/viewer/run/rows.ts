@@ -91,7 +91,10 @@ class RowBuilder {
 
 const isFirstLife = (event: TraceEvent): boolean => event.type === 'start' && event.life === 1;
 
-/** Returns the events to draw symbols for: the main one, or all initial starts that share a row. */
+/**
+ * Returns the events that get a symbol: usually just the main one, but if several nodes first start
+ * together, each of their start events.
+ */
 export function findMarks(
   moments: readonly TimelineEvent[],
   { main, moments: own }: MomentRow,

@@ -26,7 +26,10 @@ function openStore(env: ClientEnv) {
   const save = (): void =>
     env.disk.save({ memory: { sessions: Object.fromEntries(sessions), intents: [...intents] } });
 
-  /** Reusing a slot discards its cached reply, so wait until that outcome is on our disk. */
+  /**
+   * Claims a free slot. A slot stays busy until its call's outcome is on our disk, because reusing
+   * it makes the server discard the cached reply.
+   */
   function take(to: NodeId): Place {
     const { session, counts } = sessions.get(to) ?? { session: newSession(env), counts: [] };
     const open = [...intents.values()].filter((one) => one.to === to && one.outcome === null);

@@ -14,7 +14,10 @@ type Client = {
 type All = { readonly [client: string]: Client };
 
 export function openMemory(env: ServerEnv) {
-  /** Only acknowledgments can be unsaved. After a crash, resent replies are acknowledged again. */
+  /**
+   * The in-memory copy, which differs from the disk only by unsaved acknowledgments. If a crash
+   * loses those, the server resends the replies and the clients acknowledge them again.
+   */
   let all = (env.disk.load('memory') ?? {}) as All;
   const clientOf = ({ client }: CallName): Client =>
     findOwn(all, client) ?? { acknowledged: [], replies: {} };

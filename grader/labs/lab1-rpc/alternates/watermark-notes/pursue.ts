@@ -51,7 +51,8 @@ export function pursuer(env: ClientEnv, name: string): Pursue {
 }
 
 /**
- * Tells a server that all calls below `floor` are done. If this is lost, the next one covers it.
+ * Tells a server that all calls below `floor` are done. Losing this message is harmless, because
+ * the next watermark supersedes it.
  */
 export const sendFloor = (env: ClientEnv, to: NodeId, name: string, floor: number): void =>
   env.net.send(to, { kind: 'note', extra: { name, floor } });

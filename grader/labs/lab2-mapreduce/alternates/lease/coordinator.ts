@@ -19,7 +19,7 @@ class Coordinator {
   readonly #leases = new Map<NodeId, Lease>();
   /** Output files are shared, so a reduce task stays completed when its worker crashes. */
   readonly #reduced = new Set<number>();
-  /** When the map phase finished. Reduce tasks only wait until then, so that time doesn't count. */
+  /** When the map phase finished. A reduce task's age excludes the time it waited before then. */
   #mappedAt: Millis = Infinity;
 
   constructor(env: LeaseEnv, plan: Plan, workers: readonly NodeId[]) {

@@ -126,7 +126,10 @@ export abstract class Server {
     return { term: journal.term, success };
   }
 
-  /** Both indexes stay valid for the whole term, so they can come from different messages. */
+  /**
+   * Advances the commit index. `leaderCommit` and a successful match both stay valid for the whole
+   * term, so they need not come from the same message.
+   */
   #learn(term: Term, leaderCommit: Index, upTo: Index): void {
     const before = this.#leaderNews.term === term ? this.#leaderNews : { commit: 0, agreed: 0 };
     const commit = Math.max(before.commit, leaderCommit);

@@ -46,7 +46,10 @@ export class Follower {
     return this.env.now() >= this.#deadline;
   }
 
-  /** §5.1. The old vote is briefly saved with the new term. That is safe, as it was never sent. */
+  /**
+   * Adopts a newer term (§5.1). Between the two saves, the disk has the old vote with the new term.
+   * That is safe, because this server hasn't granted a vote in the new term yet.
+   */
   protected hear(term: Term): void {
     if (term <= this.cells.currentTerm) return;
     if (this.role === 'leader') this.await();

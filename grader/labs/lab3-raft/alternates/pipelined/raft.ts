@@ -65,8 +65,7 @@ class Driver {
     await this.#env.sleep(0);
     this.#batching = false;
     const { core } = this;
-    // Entries can be sent before they are saved, but RequestVote implies a saved vote for
-    // ourselves.
+    // A leader may send entries before saving them, but a candidate saves its own vote first.
     this.#send(({ method }) => method !== 'RequestVote');
     this.#keeper.keep(core);
     core.kept();

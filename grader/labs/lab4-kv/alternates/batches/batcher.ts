@@ -5,7 +5,7 @@ import { countJsonBytes } from './json-bytes.ts';
 type Waiting = { readonly request: Plain; readonly tell: (submitted: Submitted) => void };
 
 const COLLECTING_TIME: Millis = 4;
-/** Commands are limited to 4 KB, including the few bytes that the replica adds. */
+/** Leaves room below the 4 KB command limit for the few bytes that the replica adds. */
 const MAX_BATCH = 3_800;
 
 /** Collects requests for a moment, and submits them together, as one command. */

@@ -75,7 +75,7 @@ class RoutedClerk implements Clerk {
     return reply?.status === 'wrong-group' ? { status: 'not-leader' } : reply;
   }
 
-  /** Refreshes the map. If it is unchanged, the shard is probably migrating, so waits briefly. */
+  /** Refreshes the shard map. If it is unchanged, waits briefly for the shard to migrate. */
   async #readMap(deadline: Millis): Promise<void> {
     // Try only once: if the directory is unavailable, the old map may still be correct.
     this.#isMapOld = false;

@@ -55,7 +55,10 @@ class WatchingController implements Controller {
     return config;
   }
 
-  /** Only the newest can be unfinished, since controllers finish one before writing the next. */
+  /**
+   * Finishes the newest configuration's migration. Earlier ones are already done, because
+   * controllers finish each migration before they write the next configuration.
+   */
   async #finishMoves(): Promise<void> {
     const { previous, newest } = this.#configs;
     if (newest.num <= this.#finished) return;

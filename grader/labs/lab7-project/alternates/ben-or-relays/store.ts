@@ -8,7 +8,7 @@ import { Chain, type Gossip } from './chain.ts';
 import type { Cluster } from './cluster.ts';
 import { apply, type Batch, extend, type Ledger, type Operation, parseLedger } from './ledger.ts';
 
-/** In JSON characters. Even at three bytes each, an offer fits in a datagram. */
+/** The batch size limit in JSON characters. Even at three bytes each, it fits in a datagram. */
 const MAX_BATCH = 20_000;
 
 type Offer = { readonly kind: 'Offer'; readonly key: Key; readonly batch: Batch };

@@ -1,6 +1,7 @@
 /**
  * Primary-backup with a view service, for all three parts. It saves nothing to disk and the view
- * service isn't replicated, so it doesn't claim to survive restarts or the loss of any minority.
+ * service isn't replicated, so it doesn't claim to survive restarts or the loss of an arbitrary
+ * minority.
  */
 import type { Consensus, Start, Store } from '../../../../../labs/lab7-project/types.ts';
 import { createStore } from './replicated-store.ts';

@@ -43,7 +43,10 @@ export class Replica {
     this.#copied = 0;
   }
 
-  /** @returns whether this server is primary, and any backup has the log as of this call */
+  /**
+   * Sends unacknowledged commands to the backup, if there is one. Returns whether this server is
+   * still the primary and the backup has received them.
+   */
   async updateBackup(): Promise<boolean> {
     const [view, from, { length }] = [this.#view, this.#copied, this.#log];
     if (view.primary !== this.#env.id) return false;

@@ -12,7 +12,10 @@ const HEARTBEAT: Millis = 100;
 export class Server {
   private readonly replica: Replica;
   private readonly life: number;
-  /** View change votes. Requiring a majority stops a server that can't receive from forcing one. */
+  /**
+   * The servers that have voted for a view change. It takes a majority, so a single server that
+   * can't receive messages doesn't disrupt the others.
+   */
   private readonly votes = new Set<NodeId>();
   private role: Role;
   private calls = 0;

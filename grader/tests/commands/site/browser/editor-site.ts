@@ -94,5 +94,5 @@ const DEADLINE = `
         open.delete(id);
         resolve({ status: 'unknown' });
       });`;
-/** Mismatches concurrent replies, so it fails A1. It passes A2, whose calls don't overlap. */
+/** Matches replies to the wrong calls, so it fails A1. It passes A2, whose calls don't overlap. */
 export const CLIENT_THAT_BREAKS_A1 = writeClient(`[...open.keys()][0] ?? ''`, DEADLINE);
