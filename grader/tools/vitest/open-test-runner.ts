@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { TestRunner, type TestContext } from 'vitest';
-// Tests also call functions of a program directly.
+// Tests also call a program's functions directly, so they need the same built-ins as a node.
 import '../../engine/language/built-ins.ts';
 import { readPlainFile } from '../../engine/loader/plain-file.ts';
 import { findStepOfTest } from '../../engine/open-tests/table-tests.ts';
@@ -13,7 +13,7 @@ import { LABS, type Lab } from '../../labs/index.ts';
 const findLabOf = (testFile: string): Lab | undefined =>
   LABS.find(({ folder }) => testFile.startsWith(`labs/${folder}/`));
 
-/** Where the files of a step's part have this text: `labs/lab3-raft/log.ts:24`. */
+/** Searches the files of a step's part for `text`. Returns the first match as `path:line`. */
 function findInPart(testFile: string, step: string, text: string): string | undefined {
   const lab = findLabOf(testFile);
   const part = lab?.parts.find(({ id }) => step.startsWith(id));
@@ -30,14 +30,14 @@ function findInPart(testFile: string, step: string, text: string): string | unde
 
 type TodoError = Error & { readonly step: string };
 
-/** Whether a student's step without code has ended a test. */
+/** Whether the error came from a `todo()` in an unimplemented step. */
 const isTodo = (error: unknown): error is TodoError =>
   error instanceof Error && error.name === 'TodoError' && 'step' in error;
 
-/** A program elsewhere need not have the functions of the skeletons: only stories test it. */
+/** A program outside `labs/` may lack the skeleton's functions, since only scenarios grade it. */
 const OTHER_DESIGN = 'it calls a function of the skeletons, which your program does not have';
 
-/** Why a test that came to a `todo` is skipped, and where this step begins. */
+/** Returns the skip reason for a test that reached a `todo()`, with its location if known. */
 function explainTodo({ step, message }: TodoError, testFile: string): string {
   const place = findInPart(testFile, step, `todo('${step}')`);
   const steps = findLabOf(testFile)?.parts.flatMap((part) => part.steps);
@@ -48,7 +48,7 @@ function explainTodo({ step, message }: TodoError, testFile: string): string {
   return `${reason}${place ? `: ${place}` : ''}`;
 }
 
-/** A grade says whether a step passes, unless an earlier one has, or its files are skeletons. */
+/** Whether a step has passed. Grades it unless a pass is on record or its files are unedited. */
 async function hasPassed(lab: Lab, step: string): Promise<boolean> {
   const { entry } = findTestedProgram() ?? {};
   if (entry === undefined && readStepRecord(lab.id).has(step)) return true;
@@ -63,7 +63,7 @@ async function hasPassed(lab: Lab, step: string): Promise<boolean> {
 
 const passes = new Map<string, Promise<boolean>>();
 
-/** A test that fails is no news while its step has the comment `TODO A3`, and has not passed. */
+/** Returns a skip reason if the test's step still has its `TODO` comment and hasn't passed. */
 async function explainComment(title: string, testFile: string): Promise<string | undefined> {
   const [lab, step] = [findLabOf(testFile), findStepOfTest(title)];
   const place = step && findInPart(testFile, step, `TODO ${step}`);

@@ -1,4 +1,4 @@
-/** How vitest runs the open tests on a program that lies elsewhere. */
+/** The vitest config for running the open tests on a program outside `labs/`. */
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import openTests from '../../../vitest.config.ts';
