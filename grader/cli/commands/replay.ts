@@ -23,7 +23,11 @@ import {
 import { finishGrade, grade, studentEntry } from '../../engine/grade.ts';
 import { readLastReport } from '../../engine/saved/grade-reports.ts';
 import { describeCourseChange } from '../../engine/saved/course-release.ts';
-import { loadSavedFailures, SUITE_FAILURES_FOLDER } from '../../engine/saved/saved-failures.ts';
+import {
+  createSavedFailure,
+  loadSavedFailures,
+  SUITE_FAILURES_FOLDER,
+} from '../../engine/saved/saved-failures.ts';
 import { resolveDisplayPath } from '../../engine/paths.ts';
 import { suiteFlag } from '../../engine/programs/program-flags.ts';
 import { requireReferences } from '../../engine/suites/references.ts';
@@ -52,6 +56,7 @@ import { failureLines } from '../../formats/text/failure-lines.ts';
 import { missingPrintLines, splitPrints } from '../../formats/text/print-lines.ts';
 import { runTimelineLines } from '../../formats/text/run-timeline.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
+import { keepOfficialFailure } from '../terminal/keep-official-failure.ts';
 import { showRunPage } from '../terminal/run-page.ts';
 import { createPrinter } from '../terminal/printer.ts';
 import { stepOfFailure } from '../../engine/grading/order-failures.ts';
@@ -84,6 +89,8 @@ type ReplayRequest = {
     | { readonly digest: string; readonly by: string; readonly release: string | undefined }
     | undefined;
   readonly savedFailure?: SavedFailure;
+  /** Whether `npm run hint` is now about this run. */
+  readonly hasHints?: boolean;
   run(): Promise<ReplayReport>;
 };
 
@@ -240,9 +247,12 @@ async function shrinkOfficialRun(
 ): Promise<ReplayRequest> {
   if (key === undefined || request.savedFailure) return request;
   const { id, seed, options } = request;
-  const savedFailure = await shrinkSeed(id, seed.number, key, options);
-  if (!savedFailure) return request;
-  return { ...request, savedFailure, run: () => replayFailure(savedFailure, options) };
+  const graded = await shrinkSeed(id, seed.number, key, options);
+  const hasHints = await keepOfficialFailure(graded, options);
+  const [row] = graded.rows;
+  const savedFailure = row && createSavedFailure(row, { ...options, base: options.base });
+  if (!savedFailure) return { ...request, hasHints };
+  return { ...request, hasHints, savedFailure, run: () => replayFailure(savedFailure, options) };
 }
 
 function describeUnknownScenario(id: string, ids: readonly string[]): string {
@@ -358,7 +368,7 @@ function conclusionLines(
   kit: LabKit,
   style: TerminalStyle,
 ): string[] {
-  const { id, lab, seed, savedFailure } = wanted;
+  const { id, lab, seed, savedFailure, hasHints = false } = wanted;
   const { replay } = replayed;
   const { suite } = wanted.options;
   const row = suite ? locateSuiteError(replayed.row, suite) : replayed.row;
@@ -381,7 +391,7 @@ function conclusionLines(
       : row.verdict === 'not-started'
         ? notStartedLines(row, lab)
         : failureLines(
-            { row, step, otherCount: 0, hasShownPrints: true },
+            { row, step, otherCount: 0, hasShownPrints: true, hasHints },
             kit,
             style,
             'explained',

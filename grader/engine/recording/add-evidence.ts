@@ -3,12 +3,12 @@ import type { GradedScenario } from '../grading/score.ts';
 import { ASSERTION } from '../grading/verdict.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 import type { Program } from '../programs/submission.ts';
-import { rankSuspects } from './rank-suspects.ts';
+import { selectReportCode } from './code-excerpts.ts';
 import { findEvidenceLines } from './evidence.ts';
 import { recordExecution, type RecordingScope } from './record-execution.ts';
 import type { Recording } from './recording.ts';
 
-/** Adds the source lines that caused the violation's events, and the most suspicious function. */
+/** Adds the source lines that caused the violation's events, and the code around them. */
 export function withEvidence(
   graded: GradedScenario,
   recording: Recording | undefined,
@@ -17,9 +17,9 @@ export function withEvidence(
   const violation = failure?.shrunkRun ? failure.shrunkRun.run.violation : failure?.violation;
   if (!failure || !violation || !recording || violation.rule === ASSERTION) return graded;
   const evidenceLines = findEvidenceLines(recording, violation.proof);
-  const suspect = rankSuspects(recording, violation).main;
+  const code = selectReportCode(recording, violation);
   const { failedCalls } = recording;
-  return { ...graded, failure: { ...failure, evidenceLines, suspect, failedCalls } };
+  return { ...graded, failure: { ...failure, evidenceLines, code, failedCalls } };
 }
 
 /**

@@ -148,7 +148,10 @@ class Packer {
         this.#addBytes(4);
         return null;
       case 'undefined':
-        return this.#reject('undefined', 'Omit the field, or use null.');
+        return this.#reject(
+          'undefined',
+          "Find out why. Leave it out only if its type says that it's optional.",
+        );
       default:
         return this.#reject(`a ${typeof value}`);
     }

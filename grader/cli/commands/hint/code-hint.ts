@@ -1,15 +1,18 @@
-/** The first hint about a violation: more of the student's code that led up to it. */
+/** The first hints about a violation: the student's code that led up to it. */
 import { BundleError } from '../../../engine/loader/bundle-submission.ts';
-import { rankSuspects } from '../../../engine/recording/rank-suspects.ts';
 import { SavedFailureError } from '../../../engine/saved/failure-format.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';
-import { suspectLines } from '../../../formats/text/suspect-lines.ts';
+import { listCodeHints } from '../../../formats/text/excerpt-lines.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
 import { replaySavedFailure } from '../../terminal/replay-saved-failure.ts';
 import type { StepTopic } from './hint-topic.ts';
 
-export async function codeHintLines(topic: StepTopic, style: TerminalStyle): Promise<string[]> {
-  const { lab, scenario, failure, isReported } = topic;
+export async function codeHintLines(
+  topic: StepTopic,
+  index: number,
+  style: TerminalStyle,
+): Promise<string[]> {
+  const { lab, scenario, failure } = topic;
   const { rule, capsule, replay: command = `npm run replay ${scenario}` } = failure ?? {};
   const say = (...texts: string[]): string[] =>
     texts.flatMap((text) => wrapText(text, style.width, '  '));
@@ -29,9 +32,9 @@ export async function codeHintLines(topic: StepTopic, style: TerminalStyle): Pro
       return say(`Your code has changed, and this run now ${change}. Grade again.`);
     }
     if (!recording) return say(describeNoCode(whyNoRecording), `See the full run: ${command}`);
-    const { all, others } = rankSuspects(recording, violation);
+    const lines = listCodeHints(recording, violation, style)[index];
     return [
-      ...suspectLines(isReported ? others : all, style), // A report shows the main function.
+      ...(lines ?? say('There is no more code to show.')),
       ...say(`More code: npm run replay ${capsule} -- --code`),
     ];
   } catch (error) {

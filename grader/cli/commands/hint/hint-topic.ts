@@ -17,8 +17,6 @@ export type StepTopic = {
   readonly scenario?: string;
   readonly verdict?: Verdict;
   readonly failure?: ReportRow['failure'];
-  /** The grade's report showed this failure in full. */
-  readonly isReported?: boolean;
   /** For a failure: all scenarios of its grading run. */
   readonly rows?: readonly ReportRow[];
 };
@@ -102,6 +100,5 @@ export function findReportTopic(
       lab,
       step,
     };
-  const isReported = first?.row.id === failures[0]?.scenario;
-  return first && { ...describeRow(lab, first.row, first.step), rows: scenarios, isReported };
+  return first && { ...describeRow(lab, first.row, first.step), rows: scenarios };
 }

@@ -47,7 +47,7 @@ function parsePiece(text: string, place: ReportContext): Piece {
 }
 
 /** Terminal-only text to remove. The editor has buttons for these lines, and can't run vitest. */
-const TERMINAL_LINE = /^ {2}(Replay|See it):/;
+const TERMINAL_LINE = /^ {2}(Replay:|See it:|Stuck\?)/;
 const TERMINAL_WORDS = /(?<=open tests? fails?|couldn't be run): npm run open \w+/;
 
 export const splitSpan = ({ text, looks }: ReportSpan, place: ReportContext): ReportPiece[] =>

@@ -41,7 +41,7 @@ function listFailureHints(scenario: string, failure: { rule?: string; text?: str
 test("the student's code comes first, and the step's hints last", async () => {
   const known = (await readKnownMistakes(lab1)).find(({ rule }) => rule === 'own-reply');
   const hints = await listFailureHints(known?.killers[0] ?? '', { rule: 'own-reply' });
-  const first = ['More of the code that ran'];
+  const first = ['The code that ran', 'More of the code that ran'];
   const titles = hints.map(({ title }) => title);
   expect(titles).toEqual([...first, 'Programs that failed like this one', ...OF_STEP]);
   for (const { paragraphs } of hints.slice(-OF_STEP.length))

@@ -1,8 +1,7 @@
-/** Builds the first hint for a rule violation, like `npm run hint`. */
+/** The first hints about a violation, as `npm run hint` gives them. */
 import type { GradedScenario } from '../../../../engine/grading/score.ts';
-import { rankSuspects } from '../../../../engine/recording/rank-suspects.ts';
 import { shownRun } from '../../../../engine/run/shown-run.ts';
-import { suspectLines } from '../../../../formats/text/suspect-lines.ts';
+import { listCodeHints } from '../../../../formats/text/excerpt-lines.ts';
 import { HINT_TEXTS } from '../../../../formats/text/hint-texts.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
 
@@ -16,8 +15,6 @@ export function listRuleHints(
   const violation = row?.failure && shownRun(row.failure)?.violation;
   if (!row?.failure || !violation) return [];
   const recording = row.failure.recordings?.[row.failure.shrunkRun ? 'shrunkRun' : 'trace'];
-  // The report already shows the most likely function, so list only the others.
-  const others = recording ? rankSuspects(recording, violation).others : [];
-  if (others.length === 0) return [];
-  return [{ title: HINT_TEXTS.decisions, lines: suspectLines(others, style) }];
+  const hints = recording ? listCodeHints(recording, violation, style) : [];
+  return hints.map((lines, i) => ({ title: HINT_TEXTS.code[i] ?? '', lines }));
 }

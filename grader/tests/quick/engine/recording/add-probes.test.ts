@@ -83,6 +83,9 @@ test.each([
   'function main(){const o={valueOf(){note("asked");return 1}};return o<2&&o==1}',
   'function main(){const fib=(n)=>n<2?n:fib(n-1)+fib(n-2);return fib(5)<fib(4)}',
   'function main(){const o={x:1,f(){return this?.x}};return[(o.f)(),(o.g||o.f)(),o.g?.()]}',
+  'function main(a,b,o){const p={q:{f(){return this.n},n:1}};delete p.q.z;p.q.n++;' +
+    'return[o?.x.y,o?.f(a).y,p.q.f(...[a]),p["q"].n]}',
+  'function main(){const f=a=>b=>({a,b});return[f(1)(2),g()];function g(){}}',
   'function main(){return Symbol()<1}',
 ])('probes change nothing in %s', expectSameRun);
 

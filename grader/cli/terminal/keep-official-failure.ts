@@ -1,0 +1,34 @@
+import path from 'node:path';
+import type { Grade } from '../../engine/grade.ts';
+import { GRADES_FOLDER } from '../../engine/paths.ts';
+import type { ReplayOptions } from '../../engine/replay.ts';
+import { createReport, saveOtherReport } from '../../engine/saved/grade-reports.ts';
+import { saveExploredFailure } from '../../engine/saved/saved-failures.ts';
+import { visibilityOf } from '../../engine/suites/hide-scenarios.ts';
+import { listFailedSteps } from '../../formats/text/failures.ts';
+import { loadKit } from '../../labs/run-scenario.ts';
+
+/** Grading at home doesn't use the official seeds, so it must not delete these failures. */
+const OFFICIAL_FOLDER = path.join(GRADES_FOLDER, 'official');
+
+/**
+ * Makes a replayed official failure the subject of `hint` and `explain`, until the next grading
+ * run. Progress isn't affected. Returns whether it saved a failure.
+ */
+export async function keepOfficialFailure(
+  grade: Grade,
+  { lab, entry, base, suite }: ReplayOptions,
+): Promise<boolean> {
+  const [row] = grade.rows;
+  // One seed is too few to judge coverage, so `vacuous` isn't a failure here.
+  if (!row || !['fail', 'hung', 'nondeterministic'].includes(row.verdict)) return false;
+  if (suite && visibilityOf(suite, row.id) !== 'everything') return false;
+  const failures = listFailedSteps(grade, suite?.kit ?? (await loadKit(lab.id)));
+  try {
+    const rows = [saveExploredFailure(row, { lab, entry, base, suite }, OFFICIAL_FOLDER)];
+    saveOtherReport({ ...createReport({ ...grade, rows }), failures });
+    return true;
+  } catch {
+    return false; // A replay also works in a read-only folder.
+  }
+}

@@ -1,0 +1,139 @@
+/** Selects the student's code for a report and its hints. It never guesses where the bug is. */
+import type { Millis, NodeId } from '#harness';
+import type { ViolationEvidence } from './evidence.ts';
+import { describeFrame, listFunctionRuns, type FunctionRun } from './function-runs.ts';
+import type { Effect, Recording, Turn } from './recording.ts';
+import { relateTurns, type Relation } from './related-turns.ts';
+
+/** The code that one node ran for one event. */
+export type CodeExcerpt = {
+  readonly node: NodeId;
+  readonly at: Millis;
+  /** The message, call or start that the node was handling. Undefined for a timer. */
+  readonly event: string | undefined;
+  readonly relation: Relation;
+  /** Whether an earlier excerpt has all of these lines, possibly with other values. */
+  readonly isRepeated?: boolean;
+  /** What this code did, if that is why it's shown: "replied", "saved", "modified this.log", … */
+  readonly action: string | undefined;
+  /** If the code threw: its stack frames, innermost first. */
+  readonly frames: readonly FunctionRun[];
+  /** The function that handled the event or performed the action, unless there are `frames`. */
+  readonly main: FunctionRun | undefined;
+  readonly helpers: readonly FunctionRun[];
+};
+
+const MAX_FRAMES = 3;
+const MAX_REPORT_EXCERPTS = 3;
+
+const findThrow = ({ effects }: Turn): Effect | undefined =>
+  effects.find(({ type }) => type === 'bug');
+
+const countValues = ({ lines }: FunctionRun): number => lines.filter(({ values }) => values).length;
+
+/** Skips thin layers, by choosing the function that has the most lines with values. */
+const findLongest = (runs: readonly FunctionRun[]): FunctionRun | undefined =>
+  runs.toSorted((a, b) => countValues(b) - countValues(a))[0];
+
+function createExcerpt(
+  recording: Recording,
+  { proof }: ViolationEvidence,
+  [turn, relation]: readonly [Turn, Relation],
+  runs: readonly FunctionRun[],
+): CodeExcerpt {
+  const stack = findThrow(turn)?.stack.slice(0, MAX_FRAMES) ?? [];
+  const frames = stack.flatMap((frame) => describeFrame(recording, turn, frame) ?? []);
+  const effect = turn.effects.findLast(({ event }) => proof.some((row) => row.event === event));
+  const onStack = runs.flatMap((run) => {
+    const frame = effect?.stack.find(({ funcIndex }) => funcIndex === run.funcIndex);
+    return frame ? [{ ...run, line: frame.line }] : [];
+  });
+  const handlers = runs
+    .filter(({ lines }) => lines.length > 1)
+    .slice(0, onStack.length > 0 ? 1 : 2);
+  // A `probe` event is a call to the course's code, such as `apply`, so show the calling line.
+  const caller = onStack.find(
+    ({ funcIndex }) => effect?.type === 'probe' && funcIndex === effect.stack[0]?.funcIndex,
+  );
+  const main =
+    frames.length > 0 ? undefined : (caller ?? findLongest([...onStack, ...handlers]) ?? runs[0]);
+  const shown = new Set([main, ...frames].map((run) => run?.funcIndex));
+  const helpers = runs.filter(({ funcIndex }) => !shown.has(funcIndex));
+  const action = onStack.length > 0 && effect?.type !== 'probe' ? effect?.verb : undefined;
+  const { node, at, cause } = turn;
+  return { node, at, event: cause?.text, relation, action, frames, main, helpers };
+}
+
+/** For an exception: an earlier turn of the node that modified a field which the frames use. */
+function findWriter(recording: Recording, thrower: Turn, { frames }: CodeExcerpt): CodeExcerpt[] {
+  const listFields = (text: string): string[] => text.match(/\bthis\.#?\w+/g) ?? [];
+  const fields = frames.flatMap(({ lines, file }) =>
+    lines.toReversed().flatMap(({ text }) => listFields(text).map((field) => ({ field, file }))),
+  );
+  const earlier = recording.turns
+    .slice(0, recording.turns.indexOf(thrower))
+    .filter(({ node }) => node === thrower.node)
+    .map((turn) => ({ ...turn, runs: listFunctionRuns(recording, turn) }))
+    .toReversed();
+  for (const { field, file } of fields)
+    for (const { node, at, cause, runs } of earlier) {
+      const isWrite = (name: string): boolean =>
+        name.startsWith(field) && listFields(name)[0] === field;
+      const main = runs.find(
+        (run) => run.file === file && run.writes.some(({ name }) => isWrite(name)),
+      );
+      if (!main || main.name === 'constructor') continue;
+      const [action, helpers] = [`wrote to ${field}`, runs.slice(runs.indexOf(main) + 1)];
+      return [
+        { node, at, event: cause?.text, relation: 'other', action, frames: [], main, helpers },
+      ];
+    }
+  return [];
+}
+
+/**
+ * Yields the code of the turns that are related to a violation, nearest first. A function appears
+ * again only if it runs a new line. Earlier labs come last, unless they threw or broke the rule.
+ * @param repeatsCited whether to include a turn of the proof that runs no new line
+ */
+export function* generateExcerpts(
+  recording: Recording,
+  violation: ViolationEvidence,
+  repeatsCited = false,
+): Generator<CodeExcerpt> {
+  const seen = new Set<string>();
+  const isNew = ({ funcIndex, lines }: FunctionRun): boolean =>
+    lines.some(({ line }) => !seen.has(`${funcIndex}:${line}`));
+  const isInLab = (run: FunctionRun): boolean =>
+    !recording.functions[run.funcIndex]?.isInDependency;
+  const related = relateTurns(recording, violation);
+  for (const isLastPass of [false, true])
+    for (const [turn, relation] of related) {
+      const all = listFunctionRuns(recording, turn).filter(
+        (run) => isLastPass || recording.blamesDependency || isInLab(run) || findThrow(turn),
+      );
+      const isRepeated = repeatsCited && !isLastPass && relation === 'cited' && !all.some(isNew);
+      const runs = isRepeated ? all : all.filter(isNew);
+      if (runs.length === 0) continue;
+      for (const { funcIndex, lines } of runs)
+        for (const { line } of lines) seen.add(`${funcIndex}:${line}`);
+      const excerpt = createExcerpt(recording, violation, [turn, relation], runs);
+      yield { ...excerpt, isRepeated };
+      if (excerpt.frames.length > 0) yield* findWriter(recording, turn, excerpt);
+    }
+}
+
+/** The code for a report, which is only code that a fact of the run points to. */
+export function selectReportCode(
+  recording: Recording,
+  violation: ViolationEvidence,
+): CodeExcerpt[] {
+  if (recording.blamesProvidedCode) return [];
+  const selected: CodeExcerpt[] = [];
+  for (const excerpt of generateExcerpts(recording, violation, true)) {
+    if (excerpt.relation === 'other' && excerpt.action === undefined) break;
+    selected.push(excerpt);
+  }
+  const newFirst = selected.toSorted((a, b) => Number(!!a.isRepeated) - Number(!!b.isRepeated));
+  return newFirst.slice(0, MAX_REPORT_EXCERPTS);
+}

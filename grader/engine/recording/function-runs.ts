@@ -1,0 +1,177 @@
+/** Summarizes what each function did in a *turn* (one node's handling of one event). */
+import { groupBy } from '../base/group-by.ts';
+import { isOpaque, PROMISE } from './preview-value.ts';
+import type {
+  CodeFunction,
+  CodeLocation,
+  ProbeSite,
+  Recording,
+  SiteVisit,
+  Turn,
+} from './recording.ts';
+import { formatValues, isFiller } from './turn-listing.ts';
+
+/** A line that ran, with the values of its conditions and assignments. */
+export type ExecutedLine = {
+  readonly line: number;
+  readonly text: string;
+  readonly values: string;
+};
+
+/** A variable, and the values that it had. */
+export type Binding = { readonly name: string; readonly values: readonly string[] };
+
+/** All calls of one function in one turn. `line` is the line to point to. */
+export type FunctionRun = Pick<CodeFunction, 'name' | 'file'> &
+  CodeLocation & {
+    /** Zero if the function only resumed after an `await`, or a callback inside it ran. */
+    readonly callCount: number;
+    readonly isResumed: boolean;
+    /** Whether it's a callback or an override that only passes the call on. */
+    readonly isWrapper: boolean;
+    readonly parameters: readonly Binding[];
+    readonly results: readonly string[];
+    /** What it modified. If no value was recorded, `name` is the whole statement. */
+    readonly writes: readonly Binding[];
+    /** In source order. */
+    readonly lines: readonly ExecutedLine[];
+  };
+
+type Visit = readonly [ProbeSite, SiteVisit];
+
+/** The end of a line whose expression continues on the next line, and the start of such a line. */
+const OPEN_END = /([(,[=?+]|&&|\|\||=>|(\breturn|[(,=:]) ?\{)$/;
+const OPEN_START = /^([.?:]|&&|\|\|)/;
+
+const readLine = ({ lines, first }: CodeFunction, line: number): string =>
+  lines[line - first]?.trim() ?? '';
+
+const listVisits = ({ sites }: Recording, { visits }: Turn): Visit[] =>
+  visits.flatMap((visit): Visit[] => {
+    const site = sites[visit.site];
+    return site ? [[site, visit]] : [];
+  });
+
+const toBinding = ([{ label = '' }, { values }]: Visit): Binding => ({
+  name: label,
+  values: values.every(isOpaque) ? [] : values,
+});
+
+/** Lists the lines that ran, including the remaining lines of a long statement. */
+function listExecutedLines(func: CodeFunction, visits: readonly Visit[]): ExecutedLine[] {
+  const inBody = visits.filter(([{ kind }]) => kind !== 'enter' && kind !== 'parameter');
+  const byLine = groupBy(inBody, ([{ line }]) => line);
+  const lines: ExecutedLine[] = [];
+  let previous: string | undefined;
+  for (let line = func.first; line < func.first + func.lines.length; line++) {
+    const text = readLine(func, line);
+    const isContinued =
+      previous !== undefined && (OPEN_END.test(previous) || OPEN_START.test(text));
+    const isShown: boolean = byLine.has(line) || isContinued;
+    previous = isShown ? text : undefined;
+    if (isShown && !isFiller(text))
+      lines.push({
+        line,
+        text: func.lines[line - func.first] ?? '',
+        values: formatValues(byLine.get(line) ?? []),
+      });
+  }
+  return lines;
+}
+
+function listWrites(func: CodeFunction, visits: readonly Visit[]): Binding[] {
+  const lines = new Set(visits.filter(([site]) => site.isWrite).map(([{ line }]) => line));
+  return [...lines].map((line) => {
+    const value = visits.findLast(
+      ([site]) => site.line === line && site.kind === 'value' && site.label,
+    );
+    const binding = value && toBinding(value);
+    return binding?.values.length
+      ? binding
+      : { name: readLine(func, line).replace(/;$/, ''), values: [] };
+  });
+}
+
+function summarize(func: CodeFunction, funcIndex: number, visits: readonly Visit[]): FunctionRun {
+  const results = visits.flatMap(([site, { values }]) => (site.isResult ? values : []));
+  const lines = listExecutedLines(func, visits);
+  const forwards =
+    func.name.includes(' ') || lines.some(({ text }) => text.includes(`.${func.name}(`));
+  return {
+    name: func.name,
+    file: func.file,
+    funcIndex,
+    line: func.first,
+    callCount: visits.find(([{ kind }]) => kind === 'enter')?.[1].count ?? 0,
+    isResumed: visits.some(([{ kind }]) => kind === 'resume'),
+    isWrapper: lines.length === 1 && forwards && !visits.some(([site]) => site.isWrite),
+    parameters: visits.filter(([{ kind }]) => kind === 'parameter').map(toBinding),
+    results: results.every((value) => isOpaque(value) || value === PROMISE)
+      ? []
+      : [...new Set(results)],
+    writes: listWrites(func, visits),
+    lines,
+  };
+}
+
+/** Lists the functions that ran in a turn, in the order in which they started. */
+export function listFunctionRuns(recording: Recording, turn: Turn): FunctionRun[] {
+  const byFunction = groupBy(listVisits(recording, turn), ([{ funcIndex }]) => funcIndex);
+  return [...byFunction].flatMap(([funcIndex, visits]) => {
+    const func = recording.functions[funcIndex];
+    return func ? [summarize(func, funcIndex, visits)] : [];
+  });
+}
+
+/** Keeps the last pass through a function, dropping what earlier calls and iterations recorded. */
+function keepLastPass(visits: readonly Visit[]): Visit[] {
+  const orderOf = ([, { latest }]: Visit): number => latest?.order ?? -1;
+  const byLine = groupBy(visits, ([{ line }]) => line);
+  let since = 0;
+  return [...byLine]
+    .toSorted(([a], [b]) => a - b)
+    .flatMap(([, onLine]) => {
+      const starts = onLine.filter(([{ kind }]) => /^(enter|statement|resume)$/.test(kind));
+      const lineStart = starts[0] ? Math.max(since, orderOf(starts[0])) : since;
+      since = Math.max(since, ...starts.map(orderOf));
+      return onLine
+        .filter(
+          (visit) => orderOf(visit) >= (/^(value|return)$/.test(visit[0].kind) ? since : lineStart),
+        )
+        .toSorted((a, b) => orderOf(a) - orderOf(b))
+        .map(([site, visit]): Visit => [
+          site,
+          { ...visit, count: 1, values: visit.latest?.values ?? [] },
+        ]);
+    });
+}
+
+/** Describes a stack frame of an exception: the lines up to the frame's, with their last values. */
+export function describeFrame(
+  recording: Recording,
+  turn: Turn,
+  { funcIndex, line }: CodeLocation,
+): FunctionRun | undefined {
+  const func = recording.functions[funcIndex];
+  if (!func) return undefined;
+  const visits = keepLastPass(
+    listVisits(recording, turn).filter(
+      ([site]) => site.funcIndex === funcIndex && site.line <= line,
+    ),
+  );
+  const run = summarize(func, funcIndex, visits);
+  const format = ({ name, values }: Binding): string[] =>
+    values.map((value) => `${name} = ${value}`);
+  const known = [
+    ...run.parameters.flatMap(format),
+    run.lines.findLast((one) => one.line < line)?.values,
+  ];
+  const operands = visits.filter(([site]) => site.kind === 'operand' && site.line === line);
+  // The last operand is the closest to the error, so it must survive truncation.
+  const values = [
+    ...new Set(operands.toReversed().map(toBinding).flatMap(format)),
+    run.lines.find((one) => one.line === line)?.values,
+  ].filter((text) => text && !known.includes(text));
+  const last = { line, text: func.lines[line - func.first] ?? '', values: values.join('; ') };
+  return { ...run, line, lines: [...run.lines.filter((one) => one.line < line), last] };
+}

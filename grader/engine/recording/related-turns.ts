@@ -1,0 +1,76 @@
+/** Finds the *turns* (one node's handling of one event) that a fact connects to a violation. */
+import { findEvidenceTurns, findTurnsAt, type ViolationEvidence } from './evidence.ts';
+import { encodeBranch, type Recording, type Turn } from './recording.ts';
+
+/**
+ * `cited`: it handled or caused the violation or an event of the proof. `latest`: it's the last
+ * message, call or start that a stalled node handled. `sender`: it sent the message that one of
+ * these handled. `resumed`: it reached the `await` that one of them continues from. `other`: it's a
+ * more distant cause, or it just ran earlier.
+ */
+export type Relation = 'cited' | 'latest' | 'resumed' | 'sender' | 'other';
+
+const MAX_CAUSES = 30;
+const MAX_CONTEXT_TURNS = 6;
+
+/** Follows messages and `await`s backwards, nearest first. */
+function listCauses({ turns }: Recording, effects: readonly Turn[]): Turn[] {
+  const found = new Set(effects);
+  for (const { sender = -1, resumes = [] } of found)
+    for (const index of [...resumes, sender])
+      if (turns[index] && found.size < MAX_CAUSES) found.add(turns[index]);
+  return [...found];
+}
+
+/** Orders all turns: those of the proof, starting with the blamed node's, then their causes. */
+export function relateTurns(
+  recording: Recording,
+  violation: ViolationEvidence,
+): Map<Turn, Relation> {
+  const related = new Map<Turn, Relation>();
+  const add = (relation: Relation, turns: readonly Turn[]): void => {
+    for (const turn of turns) if (!related.has(turn)) related.set(turn, relation);
+  };
+  const isBlamed = ({ node }: Turn): boolean => node === violation.node;
+  const findSender = ({ sender = -1 }: Turn): Turn | [] => recording.turns[sender] ?? [];
+  const all = recording.turns.toReversed();
+  // Several turns can share an instant, so prefer the event that the proof names, if there is one.
+  const isNamed = violation.proof.some(
+    ({ node, at, event }) => event && node === violation.node && at === violation.at,
+  );
+  const named = isNamed ? findEvidenceTurns(recording, { ...violation, node: '' }) : [];
+  const cited = (named.length > 0 ? named : findEvidenceTurns(recording, violation)).toReversed();
+  if (recording.isStuck && findTurnsAt(recording, violation).length === 0) {
+    const handled = all.filter(({ at, cause }) => cause && at >= recording.completeFrom);
+    add('latest', handled.filter(isBlamed).slice(0, 1));
+  }
+  for (const turn of cited.filter(isBlamed)) {
+    add('cited', [turn]);
+    // A node that returns a wrong result often just passes on what it was told.
+    if (turn.effects.some(({ type }) => type === 'return'))
+      add('sender', [turn].flatMap(findSender));
+  }
+  add('cited', cited);
+  const resumed = [...related.keys()].flatMap(({ resumes = [] }) => resumes);
+  add(
+    'resumed',
+    resumed.flatMap((index) => recording.turns[index] ?? []),
+  );
+  add('sender', [...related.keys()].flatMap(findSender));
+  const causes = listCauses(recording, [...related.keys()]);
+  add('other', [...causes.filter(isBlamed), ...all.filter(isBlamed), ...causes, ...all]);
+  return related;
+}
+
+/** A few related turns that take branches which the proof's turns don't, in run order. */
+export function findContextTurns(recording: Recording, violation: ViolationEvidence): Turn[] {
+  const listBranches = ({ visits }: Turn): number[] => visits.map(encodeBranch);
+  const seen = new Set(findEvidenceTurns(recording, violation).flatMap(listBranches));
+  const context = new Set<Turn>();
+  for (const turn of relateTurns(recording, violation).keys()) {
+    const { size } = seen;
+    for (const branch of listBranches(turn)) seen.add(branch);
+    if (seen.size > size && context.size < MAX_CONTEXT_TURNS) context.add(turn);
+  }
+  return recording.turns.filter((turn) => context.has(turn));
+}

@@ -1,0 +1,87 @@
+/** Renders a compact list of calls, such as "isMajority(2, 5) → true · stepDown() { role = 0 }". */
+import stringWidth from 'string-width';
+import type { Binding, FunctionRun } from '../../engine/recording/function-runs.ts';
+import { truncateLine } from './grade-lines.ts';
+import type { TerminalStyle } from './terminal-style.ts';
+
+/** The longest argument to print, and the longest result or assigned value. */
+type Limits = readonly [argument: number, result: number];
+const SHORTEST: Limits = [20, 36];
+const LIMITS: readonly Limits[] = [[70, 80], [36, 70], [20, 70], SHORTEST];
+const MAX_CALLS = 60;
+const INDENT = ' '.repeat(6);
+
+const hasResult = ({ results }: FunctionRun): boolean => results.some((one) => one !== 'undefined');
+
+function formatCall(run: FunctionRun, [maxArgument, maxResult]: Limits): string {
+  const join = (values: readonly string[], maxLength: number): string | undefined => {
+    const text = values.join(' | ');
+    return text !== '' && text.length <= maxLength ? text : undefined;
+  };
+  const formatWrite = ({ name, values }: Binding): string =>
+    values.length > 0
+      ? `${name} = ${join(values, maxResult) ?? '…'}`
+      : (join([name], maxResult + maxArgument) ?? '…');
+  const parameters = run.parameters.map(({ name, values }) => join(values, maxArgument) ?? name);
+  const result = join(run.results, maxResult) ?? (hasResult(run) ? '…' : undefined);
+  const uncalled = run.isResumed ? `${run.name} resumes` : `a callback in ${run.name}`;
+  return [
+    run.callCount === 0 ? uncalled : `${run.name}(${parameters.join(', ')})`,
+    ...(run.callCount > 1 ? [`×${run.callCount}`] : []),
+    ...(result === undefined ? [] : [`→ ${result}`]),
+    ...(run.writes.length > 0
+      ? [`{ ${[...new Set(run.writes.map(formatWrite))].join('; ')} }`]
+      : []),
+  ].join(' ');
+}
+
+/** Puts as many calls on each row as fit. */
+function packCalls(label: string, calls: readonly string[], width: number): string[] {
+  const rows = calls.slice(0, 1).map((call) => `    ${label}: ${call}`);
+  for (const call of calls.slice(1)) {
+    const joined = `${rows.at(-1)} · ${call}`;
+    if (stringWidth(joined) <= width) rows[rows.length - 1] = joined;
+    else rows.push(INDENT + call);
+  }
+  return rows.map((row) => truncateLine(row, width));
+}
+
+/** Getters are left out first, then calls with no outcome, then small functions that run often. */
+function getOmissionOrder(run: FunctionRun): number {
+  if (run.writes.length > 0) return 3;
+  if (run.parameters.length === 0 && run.callCount > 0) return 0;
+  if (!hasResult(run)) return 1;
+  return run.callCount > 1 && run.lines.length <= 2 ? 2 : 3;
+}
+
+/** Lists calls with their arguments, results and writes. To fit, it omits values, then calls. */
+export function callLines(
+  label: string,
+  runs: readonly FunctionRun[],
+  { width }: TerminalStyle,
+  maxRows: number,
+): string[] {
+  const all = runs.filter(({ isWrapper }) => !isWrapper);
+  let listed = all.slice(0, MAX_CALLS);
+  const render = (limits: Limits): string[] => {
+    const calls = listed.map((run, i) => {
+      const room = width - INDENT.length - (i === 0 ? label.length : 0);
+      const forms = LIMITS.slice(LIMITS.indexOf(limits)).map((one) => formatCall(run, one));
+      return forms.find((form) => form.length <= room) ?? formatCall(run, SHORTEST);
+    });
+    const more = all.length - listed.length;
+    return packCalls(label, more > 0 ? [...calls, `${more} more`] : calls, width);
+  };
+  const complete = LIMITS.map(render).find((rows) => rows.length <= maxRows);
+  if (complete) return complete;
+  const byOmission = listed.toSorted(
+    (a, b) =>
+      getOmissionOrder(a) - getOmissionOrder(b) ||
+      formatCall(b, SHORTEST).length - formatCall(a, SHORTEST).length,
+  );
+  for (const omitted of byOmission.slice(0, -1)) {
+    listed = listed.filter((run) => run !== omitted);
+    if (render(SHORTEST).length <= maxRows) break;
+  }
+  return render(SHORTEST);
+}

@@ -1,0 +1,108 @@
+/** Lays out the student's code in a failure report and in the first two hints. */
+import { generateExcerpts, type CodeExcerpt } from '../../engine/recording/code-excerpts.ts';
+import type { ViolationEvidence } from '../../engine/recording/evidence.ts';
+import type { Recording } from '../../engine/recording/recording.ts';
+import { formatMs } from '../../kit/values.ts';
+import { callLines } from './call-lines.ts';
+import { fitText, functionLines } from './function-lines.ts';
+import { HINT_TEXTS } from './hint-texts.ts';
+import { wrapText, type TerminalStyle } from './terminal-style.ts';
+
+/** Limits in rows. `later` is what a report reserves for the events after its first. */
+const REPORT_ROWS = { total: 18, main: 6, topFrame: 7, frame: 4, later: 5 } as const;
+const HINT_ROWS = { total: 100, function: 45 } as const;
+
+const ACTIONS: Readonly<Record<string, string>> = {
+  called: 'made the call',
+  sent: 'sent the message',
+  replied: 'sent the reply',
+  returned: 'returned the result',
+  saved: 'saved the state',
+};
+
+function describeSelection({ frames, action, relation }: CodeExcerpt): string {
+  if (frames.length > 0) return 'The code that threw';
+  if (action !== undefined) return `The code that ${ACTIONS[action] ?? action}`;
+  if (relation === 'latest') return 'Code that ran before the deadline';
+  if (relation === 'resumed') return 'The code before the await';
+  return relation === 'sender' ? "The sender's code" : 'Code that ran';
+}
+
+/** Says why the code is shown, and which event it was handling. */
+function headingLines(excerpt: CodeExcerpt, { width }: TerminalStyle): string[] {
+  const { node, at, event = `${node} wakes up` } = excerpt;
+  return fitText(`${describeSelection(excerpt)}, at ${formatMs(at)} (${event}):`, width, '  ');
+}
+
+const frameLines = (
+  { frames }: CodeExcerpt,
+  style: TerminalStyle,
+  topRows: number,
+  rows: number,
+): string[][] =>
+  frames.map((frame, i) =>
+    i === 0
+      ? functionLines(frame, style, topRows)
+      : functionLines(frame, style, rows, 'called from '),
+  );
+
+function excerptLines(excerpt: CodeExcerpt, style: TerminalStyle, maxRows: number): string[] {
+  const { main, helpers } = excerpt;
+  const heading = headingLines(excerpt, style);
+  const room = maxRows - heading.length;
+  const whole = main && [main, ...helpers].flatMap((run) => functionLines(run, style, Infinity));
+  if (whole && whole.length <= room) return [...heading, ...whole];
+  const helperRows = callLines('Also ran', helpers, style, room).length;
+  const mainRows = Math.max(room - helperRows, Math.min(REPORT_ROWS.main, Math.floor(room / 2)));
+  if (main && mainRows < REPORT_ROWS.main && functionLines(main, style, Infinity).length > mainRows)
+    return [...heading, ...callLines('Ran', [main, ...helpers], style, room)];
+  const code = main
+    ? functionLines(main, style, mainRows)
+    : frameLines(excerpt, style, REPORT_ROWS.topFrame, REPORT_ROWS.frame).flat();
+  return [
+    ...heading,
+    ...code,
+    ...callLines('Also ran', helpers, style, Math.max(2, room - code.length)),
+  ];
+}
+
+export function reportCodeLines(excerpts: readonly CodeExcerpt[], style: TerminalStyle): string[] {
+  const lines: string[] = [];
+  for (const [i, excerpt] of excerpts.entries()) {
+    const next = i === 0 ? excerpts[1] : undefined;
+    const isRelayed = excerpt.action === 'returned' && next?.relation === 'sender';
+    const isDirect = next?.relation === 'cited' ? !next.isRepeated : next?.action !== undefined;
+    const reserved = isRelayed ? REPORT_ROWS.total / 2 : isDirect ? REPORT_ROWS.later : 0;
+    const room = REPORT_ROWS.total - lines.length - reserved;
+    if (room >= REPORT_ROWS.frame) lines.push(...excerptLines(excerpt, style, room));
+  }
+  return lines;
+}
+
+const LEGEND = "These lines ran, with the values after «. They aren't necessarily wrong.";
+
+/** Returns the lines of each hint in `HINT_TEXTS.code`, or of fewer if there is little code. */
+export function listCodeHints(
+  recording: Recording,
+  violation: ViolationEvidence,
+  style: TerminalStyle,
+): string[][] {
+  const hints: string[][] = [];
+  for (const excerpt of generateExcerpts(recording, violation)) {
+    const heading = ['', ...headingLines(excerpt, style)];
+    const blocks = [
+      ...frameLines(excerpt, style, HINT_ROWS.function, HINT_ROWS.function),
+      ...[excerpt.main ?? [], excerpt.helpers]
+        .flat()
+        .map((run) => functionLines(run, style, HINT_ROWS.function)),
+    ];
+    for (const [i, block] of blocks.entries()) {
+      const hint = hints.at(-1);
+      if (hint && hint.length < HINT_ROWS.total) hint.push(...(i === 0 ? heading : []), ...block);
+      else if (hints.length === HINT_TEXTS.code.length) return hints;
+      else
+        hints.push([...wrapText(LEGEND, style.width, '  ').map(style.dim), ...heading, ...block]);
+    }
+  }
+  return hints;
+}

@@ -1,0 +1,71 @@
+/** Renders the lines that one of the student's functions ran, with their values. */
+import stringWidth from 'string-width';
+import type { ExecutedLine, FunctionRun } from '../../engine/recording/function-runs.ts';
+import { truncateLine } from './grade-lines.ts';
+import { wrapText, type TerminalStyle } from './terminal-style.ts';
+
+const INDENT = ' '.repeat(10);
+const MAX_NESTING = 8;
+
+/** Wraps text into at most two rows. */
+export function fitText(text: string, width: number, indent: string): string[] {
+  const [row = '', ...rest] = wrapText(text, width, indent);
+  const second = `${indent}  ${rest.map((one) => one.trim()).join(' ')}`;
+  return (rest.length > 0 ? [row, second] : [row]).map((one) => truncateLine(one, width));
+}
+
+function addValues(rows: readonly string[], values: string, style: TerminalStyle): string[] {
+  if (values === '') return [...rows];
+  const [last = '', note] = [rows.at(-1), `« ${values}`];
+  return stringWidth(`${last}  ${note}`) <= style.width
+    ? [...rows.slice(0, -1), `${last}  ${style.yellow(note)}`]
+    : [...rows, style.yellow(truncateLine(`${INDENT}  ${note}`, style.width))];
+}
+
+function sourceLines(
+  { line, text, values }: ExecutedLine,
+  margin: number,
+  style: TerminalStyle,
+): string[] {
+  const nesting = Math.max(0, Math.min(MAX_NESTING, text.search(/\S/) - margin));
+  const [first = '', ...more] = fitText(text, style.width, INDENT + ' '.repeat(nesting));
+  const number = String(line).padStart(INDENT.length - 2);
+  return addValues([number + first.slice(number.length), ...more], values, style);
+}
+
+/** The function's name, arguments and lines. If they don't fit, lines with values are preferred. */
+export function functionLines(
+  run: FunctionRun,
+  style: TerminalStyle,
+  maxRows: number,
+  prefix = '',
+): string[] {
+  const parameters = run.parameters
+    .filter(({ values }) => values.length > 0)
+    .map(({ name, values }) => `${name} = ${values.join(', then ')}`)
+    .toSorted((a, b) => a.length - b.length);
+  const title = wrapText(`${prefix}${run.name}, ${run.file}:${run.line}`, style.width, '    ');
+  const bold = title.map(style.bold);
+  const withParameters = addValues(bold, parameters.join('; '), style);
+  const heading =
+    3 * withParameters.length > maxRows && withParameters.length > bold.length
+      ? bold
+      : withParameters;
+  const margin = Math.min(...run.lines.map(({ text }) => text.search(/\S/)));
+  const all = run.lines.map((one) => ({ ...one, rows: sourceLines(one, margin, style) }));
+  const latestFirst = all.toReversed();
+  const kept = new Set(all.filter(({ line }) => line === run.line));
+  let room = maxRows - heading.length - [...kept].flatMap(({ rows }) => rows).length;
+  for (const one of [...latestFirst.filter(({ values }) => values), ...latestFirst])
+    if (!kept.has(one) && one.rows.length <= room) {
+      kept.add(one);
+      room -= one.rows.length;
+    }
+  // The mark keeps a reader from concluding that an omitted line didn't run.
+  const isOmitted = (i: number): boolean => all[i] !== undefined && !kept.has(all[i]);
+  const rows = all.flatMap((one, i) => {
+    const [first = '', ...more] = one.rows;
+    return isOmitted(i) ? [] : [isOmitted(i - 1) ? first.replace(/^ {4}/, '   ⋮') : first, ...more];
+  });
+  return [...heading, ...rows, ...(isOmitted(all.length - 1) ? ['   ⋮'] : [])];
+}

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { generateExcerpts, selectReportCode } from '../../../../engine/recording/code-excerpts.ts';
+import type { Recording, Turn } from '../../../../engine/recording/recording.ts';
+
+type Step = Partial<Turn> & { readonly node: string; readonly name: string };
+
+/** Each step runs its own function, 1 ms after the previous one. `raft` is in an earlier lab. */
+function select(steps: readonly Step[], changes: Partial<Recording> = {}, at = steps.length - 1) {
+  const recording: Recording = {
+    functions: steps.map(({ name }) => ({
+      name,
+      file: 'own.ts',
+      first: 1,
+      lines: ['work();'],
+      ...(name === 'raft' && { isInDependency: true as const }),
+    })),
+    sites: steps.map((_, funcIndex) => ({ kind: 'statement', funcIndex, line: 1 })),
+    turns: steps.map((step, i) => ({
+      at: i,
+      effects: [],
+      visits: [{ site: i, count: 1, values: [], outcomes: 0 }],
+      ...step,
+    })),
+    completeFrom: 0,
+    waits: [],
+    isStuck: false,
+    ...changes,
+  };
+  const violation = { node: 'n1', at, proof: [] };
+  return {
+    report: selectReportCode(recording, violation).map(({ main }) => main?.name),
+    hints: [...generateExcerpts(recording, violation)].map(({ main }) => main?.name),
+  };
+}
+
+const STEPS: Step[] = [
+  { node: 'n1', name: 'earlier' },
+  { node: 'n2', name: 'send' },
+  { node: 'n3', name: 'unrelated' },
+  { node: 'n1', name: 'handle', sender: 1, cause: { event: 'e', text: 'n1 ← n2: ping' } },
+];
+
+test('a report has the handler and the sender, and hints continue with the blamed node', () => {
+  expect(select(STEPS)).toEqual({
+    report: ['handle', 'send'],
+    hints: ['handle', 'send', 'earlier', 'unrelated'],
+  });
+});
+
+test('a report has no code that merely ran nearby, except for the last message in a stall', () => {
+  expect(select(STEPS, {}, 9).report).toEqual([]);
+  expect(select(STEPS, { blamesProvidedCode: true }).report).toEqual([]);
+  expect(select(STEPS, { isStuck: true }, 9).report).toEqual(['handle', 'send']);
+});
+
+test('a report follows a task back across its await', () => {
+  const steps = [...STEPS, { node: 'n1', name: 'finish', resumes: [0] }];
+  expect(select(steps).report).toEqual(['finish', 'earlier']);
+});
+
+test('an earlier lab comes last, unless it broke its own rule', () => {
+  const steps = ['apply', 'raft'].map((name) => ({ node: 'n1', name }));
+  expect(select(steps).hints).toEqual(['apply', 'raft']);
+  expect(select(steps, { blamesDependency: true }).report).toEqual(['raft']);
+});
