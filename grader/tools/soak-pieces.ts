@@ -1,15 +1,21 @@
 import { runConcurrently } from '../engine/base/run-concurrently.ts';
 import { deriveSeed } from '../engine/base/salt.ts';
 import type { TaskRunner } from '../engine/host/host-pool.ts';
+import type { ScenarioResult, Seed } from '../engine/host/protocol.ts';
 
 /** Seeds in one task: what is lost when a soak is stopped. */
 const SEEDS_PER_TASK = 100;
 
 /** One correct program in one scenario. */
-export type SoakPiece = {
+export type SoakSubject = {
   readonly name: string;
   readonly scenario: string;
   readonly submission: string;
+  /** The labs underneath it that don't use the reference solution. */
+  readonly studentLabs?: readonly string[];
+};
+
+export type SoakPiece = SoakSubject & {
   /** It must pass seeds 1 to `of`, and has passed 1 to `done`. */
   readonly of: number;
   readonly progress: { done: number };
@@ -23,25 +29,36 @@ export type SoakOptions = {
   readonly print: (line: string) => void;
 };
 
-/** Runs the next seeds of a piece. @returns what has gone wrong, if anything has */
-async function runNextSeeds(
-  { scenario, submission, of, progress }: SoakPiece,
+/** Returns the result if every seed passes, or else a description of what went wrong. */
+export async function runSoakSeeds(
+  { scenario, submission, studentLabs = [] }: SoakSubject,
+  seeds: readonly Seed[],
   runner: TaskRunner,
-  salt: string,
-): Promise<string | undefined> {
-  const seeds = Array.from({ length: Math.min(SEEDS_PER_TASK, of - progress.done) }, (_, i) => {
-    const number = progress.done + i + 1;
-    return { number, seed: deriveSeed(scenario, number, { salt }) };
-  });
+): Promise<ScenarioResult | string> {
   const settled = await runner.run(
     { code: submission },
-    { type: 'run', scenario, seeds, keepGoing: true, rerunRate: 0.05, tailSize: 1 },
+    { type: 'run', scenario, seeds, studentLabs, keepGoing: true, rerunRate: 0.05, tailSize: 1 },
   );
   if (settled.kind !== 'result') return JSON.stringify(settled);
   const failures = settled.result.failures.map(
     ({ number, run }) => `seed ${number} ${run.violation?.rule ?? run.error ?? run.verdict}`,
   );
-  if (failures.length > 0) return failures.join(', ');
+  return failures.length > 0 ? failures.join(', ') : settled.result;
+}
+
+/** Runs the next seeds of a piece. @returns what has gone wrong, if anything has */
+async function runNextSeeds(
+  piece: SoakPiece,
+  runner: TaskRunner,
+  salt: string,
+): Promise<string | undefined> {
+  const { scenario, of, progress } = piece;
+  const seeds = Array.from({ length: Math.min(SEEDS_PER_TASK, of - progress.done) }, (_, i) => {
+    const number = progress.done + i + 1;
+    return { number, seed: deriveSeed(scenario, number, { salt }) };
+  });
+  const result = await runSoakSeeds(piece, seeds, runner);
+  if (typeof result === 'string') return result;
   progress.done += seeds.length;
   return undefined;
 }

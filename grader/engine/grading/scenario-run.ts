@@ -78,9 +78,10 @@ export class ScenarioRun {
     return [...this.#starts.keys()];
   }
 
-  /** A lower bound on the finished seeds, given the count that a running batch has reported. */
+  /** A lower bound on the finished seeds, without spares, given a running batch's count. */
   countProgress(doneInBatch: number): number {
-    return (this.#progress = Math.max(this.#progress, (this.#merged?.ran ?? 0) + doneInBatch));
+    this.#progress = Math.max(this.#progress, (this.#merged?.ran ?? 0) + doneInBatch);
+    return Math.min(this.#progress, this.#task.minSeeds ?? Infinity);
   }
 
   /** Runs one batch. Exactly one call returns the scenario's outcome; the rest return undefined. */

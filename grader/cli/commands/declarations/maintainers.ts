@@ -1,6 +1,6 @@
 import { declareCommand } from '../../args/declare-command.ts';
 import { declareCount } from '../../args/flag-values.ts';
-import { jobs, only, salt } from './shared-flags.ts';
+import { base, jobs, only, salt } from './shared-flags.ts';
 
 /** A read that returns nothing, after a write has ended. */
 export const HISTORY_EXAMPLE = [
@@ -82,9 +82,15 @@ export const MAINTAINER_COMMANDS = {
   soak: declareCommand({
     purpose: 'Run a resumable soak test of the correct programs on many seeds.',
     needs: 'clone',
-    examples: [['lab1 -- --minutes 30', 'a lab, for at most half an hour']],
+    examples: [
+      ['lab1 -- --minutes 30', 'a lab, for at most half an hour'],
+      ['lab1 -- --witnesses', 'check that no salt is likely to cost points'],
+    ],
     flags: {
       seeds: declareCount('seeds per swarm (default: 2000); stories get a tenth'),
+      witnesses: { description: 'only estimate the chance of missing a witness' },
+      base,
+      jobs,
       salt,
       only,
       minutes,

@@ -1,4 +1,5 @@
 import { parseRequest, isFromLeader, defineScenario } from '#kit/lab3';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['A3'],
@@ -8,7 +9,7 @@ export default defineScenario({
   cites: 'Raft §5.1',
   shape: 'story',
   witnesses: {
-    wakes: 'a leader that was paused during an election resumed and kept acting as leader',
+    wakes: 'a leader that was paused during an election resumed and sent a message',
     returns: 'a leader that was partitioned during an election was reconnected and sent a message',
   },
   async run(story) {
@@ -21,16 +22,24 @@ export default defineScenario({
       const above = story.leaderTerm();
       story.note(`${old} leads, and ${way === 'pause' ? 'is paused' : 'is partitioned away'}.`);
       const gone = way === 'pause' ? nemesis.pause(old) : nemesis.isolate(old);
+      // Otherwise, a leader that counts ticks would hear of the new term before its next heartbeat.
+      const isUnaware = way === 'pause' && seedNumber(story) % 2 === 1;
+      const news = isUnaware ? nemesis.hold({ to: old }) : undefined;
       await story.waitForLeader({ above, among: story.otherServers(old), within: 3000 });
       let stale = false;
       story.on('deliver', ({ from, message }) => {
         const term = parseRequest(message)?.args.term ?? 0;
-        // A leader that was cut off may have given up: then it is heard as something else.
+        // A leader that hears from nobody may step down by itself, so any message counts.
         const leads = isFromLeader(message) && term < story.highestTerm();
-        stale ||= from === old && (leads || way === 'isolate');
+        stale ||= from === old && (leads || way === 'isolate' || isUnaware);
       });
       await story.sleep(dice.between(0, 200));
       gone.end();
+      if (news) {
+        await story.until(() => stale, 200);
+        news.lift();
+        news.release();
+      }
       await story.sleep(200);
       story.witness(way === 'pause' ? 'wakes' : 'returns', stale);
     }

@@ -5,6 +5,7 @@ import {
   defineScenario,
   type RaftStory,
 } from '#kit/lab3';
+import { seedNumber } from '#kit/wide';
 
 /** Entries that are on one side only. */
 const MANY = 60;
@@ -35,7 +36,7 @@ export default defineScenario({
     await reachAgreement(story);
     const old = (await story.waitForLeader()) ?? '';
     const [friend = '', ...others] = dice.shuffled(story.otherServers(old));
-    const own = dice.chance(0.5) ? MANY : 0;
+    const own = seedNumber(story) % 2 === 1 ? MANY : 0;
     story.note(
       `${old} and ${friend} are cut off, and ${old}, the leader, accepts ${own} commands.`,
     );

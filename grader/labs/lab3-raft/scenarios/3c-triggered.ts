@@ -4,9 +4,25 @@ import {
   defineScenario,
   startTraffic,
   planTriggeredFaults,
+  replaceLeader,
+  waitsForWitnesses,
+  type RaftStory,
 } from '#kit/lab3';
 
 const BUSY = 1500;
+
+/** Causes an election, and crashes the first server that grants its vote. */
+async function crashVoter(story: RaftStory): Promise<void> {
+  let isArmed = true;
+  story.on('send', ({ node, message }) => {
+    const reply = parseReply(message);
+    if (!isArmed || reply?.method !== 'RequestVote' || !reply.reply.voteGranted) return;
+    isArmed = false;
+    void story.sleep(0.5).then(() => story.nemesis.crash(node, { for: 30 }));
+  });
+  await replaceLeader(story);
+  isArmed = false;
+}
 
 export default defineScenario({
   steps: ['C2'],
@@ -40,6 +56,7 @@ export default defineScenario({
       await story.sleep(BUSY / 4);
     }
     clients.stop();
+    if (waitsForWitnesses(story) && !story.witnessed.has('voter')) await crashVoter(story);
     await agreeAfterCalm(story);
   },
 });

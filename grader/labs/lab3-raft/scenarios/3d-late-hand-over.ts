@@ -32,8 +32,10 @@ export default defineScenario({
     await story.sleep(after + 100);
     for (const id of [...ids, ...ids]) await story.takeSnapshot(id);
     await story.sleep(20);
-    const taken = ids.every((id) => snapshotIndexOnDisk(story, id) === story.lastApplied(id));
-    story.witness('twice', taken && story.lastApplied('n1') > 0);
+    const isTaken = (): boolean =>
+      ids.every((id) => snapshotIndexOnDisk(story, id) === story.lastApplied(id));
+    if (!isTaken()) await story.until(isTaken, 1000);
+    story.witness('twice', isTaken() && story.lastApplied('n1') > 0);
     await agreeAfterCalm(story);
   },
 });

@@ -32,7 +32,8 @@ export default defineScenario({
     }
     for (let n = 0; n < 8; n++) await reachAgreement(story);
     await story.sleep(100);
-    story.witness('trimmed', Math.min(...ids.map((id) => snapshotIndexOnDisk(story, id))) >= 30);
+    const isTrimmed = (): boolean => ids.every((id) => snapshotIndexOnDisk(story, id) >= 30);
+    story.witness('trimmed', isTrimmed() || (await story.until(isTrimmed, 1000)));
     await agreeAfterCalm(story);
   },
 });

@@ -19,6 +19,9 @@ export default defineScenario({
     const start = groups.indexOf(story.map.newest.shards[0] ?? '');
     const moves = [1, 2, 3].map(async (i) => {
       await story.sleep(25 * (i - 1));
+      // Out of order, the third move would find the shard at its first owner and change nothing.
+      const isNext = (): boolean => story.map.newest.num >= first + i - 1;
+      if (!isNext()) await story.until(isNext, 12_000);
       await story.move(0, groups[(start + i) % 3] ?? '', `k${i}`);
     });
     const writes = [story.append('c1'), story.append('c2')];

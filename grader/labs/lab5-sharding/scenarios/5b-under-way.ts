@@ -12,6 +12,23 @@ function createWriter(story: ShardStory) {
   };
 }
 
+/** Delivers a write right after FreezeShard, however long the controller takes to send that. */
+async function writeDuringFreeze(story: ShardStory, from: string, to: string): Promise<void> {
+  await story.waitForProgress(() => story.map.hasArrived());
+  await story.append('c1');
+  const requests = story.nemesis.hold({ from: 'c1', to: from });
+  const write = story.append('c1');
+  await story.waitForProgress(() => requests.count > 0);
+  const freezes = story.nemesis.hold(matchSteps('FreezeShard', { to: from }));
+  const move = story.move(0, to);
+  await story.waitForProgress(() => freezes.count > 0);
+  for (const held of [freezes, requests]) {
+    held.lift();
+    held.release();
+  }
+  await Promise.all([write, move]);
+}
+
 export default defineScenario({
   steps: ['B3'],
   points: 4,
@@ -52,6 +69,10 @@ export default defineScenario({
       await story.move(0, group);
     }
     await Promise.all([...writes, reading]);
+    if (!story.witnessed.has('met')) {
+      await writeDuringFreeze(story, 'g2', 'g1');
+      await writeDuringFreeze(story, 'g1', 'g2');
+    }
     // However slow the program is, one read comes between an install and its delete.
     await story.get('c3', { clerk: 2 });
     late.lift();

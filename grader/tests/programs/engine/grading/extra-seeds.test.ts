@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { solutionEntry } from '../../../../engine/grade.ts';
+import { chooseSeeds } from '../../../../engine/grading/run-scenarios.ts';
+import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
+import { judgeScenario } from '../../../../engine/grading/score.ts';
+import { performTask } from '../../../../engine/host/host-tasks.ts';
+import type { RunTask, ScenarioResult } from '../../../../engine/host/protocol.ts';
+import type { SuiteEntry } from '../../../../engine/suites/suite.ts';
+import type { NodeProgram } from '../../../../kit/lab-kit.ts';
+import { seedNumber } from '../../../../kit/wide/index.ts';
+import scenario from '../../../../labs/lab3-raft/scenarios/3b-late-commit.ts';
+import { findLab, loadKit, loadProgram } from '../../../../labs/run-scenario.ts';
+
+const lab = findLab('lab3');
+const kit = await loadKit('lab3');
+const entry = { id: '3b-late-commit', part: lab.parts[1], scenario } as SuiteEntry;
+const solution = await loadProgram(solutionEntry(lab), lab);
+const startAfter =
+  (prepare: (env: { work(ms: number): void }) => void): NodeProgram =>
+  (life) => ({
+    start(env, config) {
+      prepare(env);
+      return solution(life).start(env, config);
+    },
+  });
+const stalling = startAfter((env) => env.work(600_000));
+const throwing = startAfter(() => {
+  throw new Error('a bug');
+});
+/** These would catch the stall on the first seed. Without them, only the witnesses can. */
+const ignoredRules = kit.rules.rules.filter((rule) => rule.judgesSpeed).map(({ id }) => id);
+
+/** Grades a story with 8 default seeds. The program stalls, except on the seeds in `awake`. */
+async function gradeStalling(awake: Record<number, NodeProgram>, seeds?: number, events?: number) {
+  let number = 0;
+  const run: typeof scenario.run = (story) => {
+    number = seedNumber(story);
+    return scenario.run(story);
+  };
+  const program: NodeProgram = (...args) => (awake[number] ?? stalling)(...args);
+  const watchdog = { runBegins() {}, nameNode() {}, enterNode() {}, leaveNode() {} };
+  const scenarios = { [entry.id]: { ...scenario, run, ignoredRules } };
+  const context = { kit, program, scenarios, watchdog, reportProgress() {} };
+  const choice = chooseSeeds(entry, { target: { lab }, seeds });
+  const budget = events && { eventBudget: { ...choice.eventBudget, events } };
+  const task = { type: 'run', scenario: entry.id, rerunRate: 0, tailSize: 1, ...choice, ...budget };
+  const batched = new ScenarioRun(task as RunTask, async (batch) => ({
+    kind: 'result',
+    result: (await performTask(batch, context)) as ScenarioResult,
+  }));
+  const outcomes = await Promise.all(batched.batches.map((batch) => batched.runBatch(batch)));
+  const outcome = outcomes.find(Boolean) ?? expect.unreachable();
+  const row = judgeScenario(entry, choice.seeds, true, outcome, () => [], choice.minSeeds);
+  expect(batched.countProgress(row.seeds.ran)).toBe(choice.minSeeds);
+  return [row.verdict, row.score, row.seeds.ran];
+}
+
+test.each([undefined, 1, 30])('the 80th seed may reach a witness (--seeds %s)', async (seeds) => {
+  expect(await gradeStalling({ 80: solution }, seeds)).toEqual(['pass', scenario.points, 80]);
+});
+
+test('a program that always stalls gets no points', async () => {
+  expect(await gradeStalling({})).toEqual(['vacuous', 0, 80]);
+});
+
+test('a bug on an extra seed counts, even if a later seed would pass', async () => {
+  expect(await gradeStalling({ 40: throwing, 41: solution })).toEqual(['fail', 0, 40]);
+});
+
+test('the event budget ends the search, but never before twice the requested seeds', async () => {
+  expect(await gradeStalling({}, undefined, 1)).toEqual(['vacuous', 0, 21]);
+  expect(await gradeStalling({}, 30, 1)).toEqual(['vacuous', 0, 61]);
+});

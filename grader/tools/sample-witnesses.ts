@@ -1,0 +1,61 @@
+import { createDice } from '#harness';
+import { runConcurrently } from '../engine/base/run-concurrently.ts';
+import { deriveSeedKey } from '../engine/base/salt.ts';
+import { createSeed } from '../engine/base/seeds.ts';
+import type { SeedLimits } from '../engine/grading/seed-limits.ts';
+import type { TaskRunner } from '../engine/host/host-pool.ts';
+import { runSoakSeeds, type SoakOptions, type SoakSubject } from './soak-pieces.ts';
+import { listWitnessOdds, sumChances, type WitnessSample } from './witness-odds.ts';
+
+/** A witness that needs a larger sample than this is too rare, and its scenario should be fixed. */
+const MAX_RUNS = 200;
+
+export type SampledPiece = SoakSubject & {
+  readonly limits: SeedLimits;
+  readonly sample: WitnessSample;
+  /** This scenario's share of the acceptable chance of missing a witness. */
+  readonly maxChance: number;
+};
+
+export const needsMoreRuns = ({ sample, limits, maxChance }: SampledPiece): boolean =>
+  sample.runs < MAX_RUNS && sumChances(listWitnessOdds(sample, limits)) > maxChance;
+
+/** Adds one run to the sample. @returns what went wrong, if anything */
+async function addRun(
+  piece: SampledPiece,
+  runner: TaskRunner,
+  salt: string,
+): Promise<string | undefined> {
+  const { name, scenario, limits, sample } = piece;
+  const key = deriveSeedKey(salt, `${name} ${scenario}`, sample.runs);
+  // Scenarios choose branches by seed number, so consecutive numbers wouldn't be independent draws.
+  const number = createDice(key, 'seed number').integer(1, limits.maxSeeds);
+  const seed = createSeed(scenario, number, key);
+  const result = await runSoakSeeds(piece, [{ number, seed }], runner);
+  if (typeof result === 'string') return `${result} (--seed ${number} --seed-key ${key})`;
+  sample.runs++;
+  sample.events += result.events;
+  for (const witness of result.witnessed) sample.hits[witness] = (sample.hits[witness] ?? 0) + 1;
+  return undefined;
+}
+
+/**
+ * Runs each piece until its chance of missing a witness is known to be small enough.
+ * @returns a line for each piece that has failed
+ */
+export async function sampleWitnesses(
+  pieces: readonly SampledPiece[],
+  runner: TaskRunner,
+  { salt, isOver, keep }: Omit<SoakOptions, 'print'>,
+): Promise<string[]> {
+  const failed: string[] = [];
+  await runConcurrently(pieces.filter(needsMoreRuns), runner.jobs, async (piece) => {
+    if (isOver()) return;
+    let problem: string | undefined;
+    while (problem === undefined && needsMoreRuns(piece) && !isOver())
+      problem = await addRun(piece, runner, salt);
+    if (problem !== undefined) failed.push(`✗ ${piece.name} ${piece.scenario}: ${problem}`);
+    keep();
+  });
+  return failed;
+}

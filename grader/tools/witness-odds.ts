@@ -1,0 +1,45 @@
+/** Estimates the chance that no seed reaches a witness. docs/measurements.md has the method. */
+import type { SeedLimits } from '../engine/grading/seed-limits.ts';
+
+/** The highest acceptable chance that a salt costs a correct program points in one lab. */
+export const MAX_MISS_CHANCE = 1e-4;
+
+/** Independent runs of one program in one scenario, and how many of them reached each witness. */
+export type WitnessSample = { runs: number; events: number; hits: Record<string, number> };
+
+export type WitnessOdds = {
+  readonly witness: string;
+  readonly hits: number;
+  readonly runs: number;
+  /** How many seeds grading would try. */
+  readonly seeds: number;
+  readonly chance: number;
+};
+
+/**
+ * Returns the chance that `seeds` more runs all miss, by Laplace's rule of succession. It averages
+ * over all hit rates that could have produced the sample, so 3 hits in 3 runs isn't a certainty.
+ */
+export function estimateMissChance(hits: number, runs: number, seeds: number): number {
+  let chance = 1;
+  for (let i = 0; i < seeds; i++) chance *= (runs - hits + i + 1) / (runs + i + 2);
+  return chance;
+}
+
+export function listWitnessOdds(
+  { runs, events, hits: counts }: WitnessSample,
+  { maxSeeds, eventBudget }: SeedLimits,
+): WitnessOdds[] {
+  const affordable = Math.floor((eventBudget.events * runs) / Math.max(1, events));
+  const seeds = Math.min(maxSeeds, eventBudget.afterSeed + affordable);
+  return Object.entries(counts).map(([witness, hits]) => {
+    const chance = estimateMissChance(hits, runs, seeds);
+    return { witness, hits, runs, seeds, chance };
+  });
+}
+
+/** Returns an upper bound on the chance of missing any of the witnesses. */
+export function sumChances(odds: readonly WitnessOdds[]): number {
+  const sum = odds.reduce((total, { chance }) => total + chance, 0);
+  return Math.min(1, sum);
+}
