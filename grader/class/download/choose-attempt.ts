@@ -4,13 +4,13 @@ import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
 import { digestProgram, isOnlyInLedger } from '../term/merge-attempts.ts';
 import { toInstant, type Moment } from './parse-time.ts';
-import type { Attempt } from './read-hand-ins.ts';
+import type { Attempt } from './read-download.ts';
 import { quote } from '../submission/items.ts';
 
 export type AttemptChoice = {
   /** Undefined if no attempt contains the lab, or if the instructor has to decide. */
   readonly counting?: Attempt;
-  readonly doubt?: string;
+  readonly reviewReason?: string;
   readonly superseded: readonly Attempt[];
   /** Warnings that the student may have meant a different attempt to count. */
   readonly warnings: readonly string[];
@@ -50,7 +50,7 @@ function compareNames(a: Attempt, b: Attempt): number {
 }
 
 /** Returns the sign that all nonzero comparison results share, or 0 if they disagree. */
-function agree(...signs: readonly number[]): number {
+function findCommonSign(...signs: readonly number[]): number {
   const [first = 0, other] = new Set(signs.filter((one) => one !== 0).map(Math.sign));
   return other === undefined ? first || 0 : 0;
 }
@@ -75,12 +75,13 @@ function compareAttempts(
   const decided = Number(isChosen(a)) - Number(isChosen(b));
   if (!one || !other || one.lastRun === other.lastRun) {
     const byFile = a.modified - b.modified;
-    return (isPlain && byFile ? agree(byFile, compareNames(a, b)) : 0) || decided;
+    return (isPlain && byFile ? findCommonSign(byFile, compareNames(a, b)) : 0) || decided;
   }
   // An attempt that first appeared in a later run is newer, unless file times or names disagree.
   const byRun = one.firstRun - other.firstRun;
   if (one.lastRun === 0 || other.lastRun === 0) return byRun;
-  if (isPlain) return agree(byRun, one.modified - other.modified, compareNames(a, b)) || decided;
+  if (isPlain)
+    return findCommonSign(byRun, one.modified - other.modified, compareNames(a, b)) || decided;
   // An emailed submission may be newer than a platform download that was graded after it.
   const isOrdered = isSamePlatform || !(byRun > 0 ? a : b).sender.platform;
   return (isOrdered ? byRun : 0) || decided;
@@ -122,28 +123,28 @@ export function chooseAttempt(
   evidence: OrderEvidence,
 ): AttemptChoice {
   const { lab } = evidence;
-  const holding = attempts.filter(({ parsed }) => parsed.labs[lab.id]);
-  if (holding.length === 0) return { superseded: [], warnings: [] };
-  const latest = holding.reduce((best, one) =>
+  const withLab = attempts.filter(({ parsed }) => parsed.labs[lab.id]);
+  if (withLab.length === 0) return { superseded: [], warnings: [] };
+  const latest = withLab.reduce((best, one) =>
     compareAttempts(one, best, evidence) > 0 ? one : best,
   );
   const digest = digestProgram(latest, lab);
-  const rival = holding.find(
+  const rival = withLab.find(
     (one) =>
       one !== latest &&
       compareAttempts(latest, one, evidence) <= 0 &&
       digestProgram(one, lab) !== digest,
   );
   if (!rival) {
-    const superseded = holding
+    const superseded = withLab
       .filter((one) => one !== latest)
       .toSorted((a, b) => compareAttempts(b, a, evidence));
     return { counting: latest, superseded, warnings: listWarnings(latest, superseded, lab) };
   }
   const show = (one: Attempt): string =>
     isOnlyInLedger(latest) || isOnlyInLedger(rival) ? showSource(one, lab) : showAttempt(one);
-  const doubt =
+  const reviewReason =
     `${show(latest)} and ${show(rival)} contain different code, and it's unclear ` +
     'which was submitted last.';
-  return { doubt, superseded: [], warnings: [] };
+  return { reviewReason, superseded: [], warnings: [] };
 }

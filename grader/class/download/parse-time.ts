@@ -71,7 +71,8 @@ function findDay(text: string): Day | undefined {
 }
 
 /** Matches `10:12`, `1012`, `10h12` and `10-12-33`. Windows doesn't allow colons in file names. */
-const CLOCK = /^(\D*)(\d\d?)([-:._]| ?h ?| |)(\d\d)(?:(?=\W|_)\3(\d\d)(?:[.,]\d+)?)?(?!\d)(.*)$/is;
+const TIME_OF_DAY =
+  /^(\D*)(\d\d?)([-:._]| ?h ?| |)(\d\d)(?:(?=\W|_)\3(\d\d)(?:[.,]\d+)?)?(?!\d)(.*)$/is;
 const ZONE = /(?:z|utc|gmt|(?:utc|gmt|(?= ?[+-]\d\d)) ?([+-])(\d\d?)(?::?(\d\d))?)$/;
 
 /** Words to ignore around a time of day, such as "at" and "o'clock" in several languages. */
@@ -81,7 +82,7 @@ const FILLERS = new Set(
   ),
 );
 const WEEKDAY = /\((?:.曜日|星期.|.요일|.)\)|星期./gu;
-const HALVES: Readonly<Record<string, number>> = {
+const MERIDIEM_OFFSETS: Readonly<Record<string, number>> = {
   am: 0,
   上午: 0,
   午前: 0,
@@ -97,7 +98,10 @@ function readHour(hour: number, beside: string): number | undefined {
   const text = beside.replaceAll(WEEKDAY, ' ').replaceAll(/(?<!\p{L})([ap])\.? ?m\b/gu, '$1m');
   const [half, other] = text.split(/[\s.,_-]+/).filter((one) => one !== '' && !FILLERS.has(one));
   if (half === undefined) return hour < 24 ? hour : undefined;
-  const added = other === undefined && Object.hasOwn(HALVES, half) ? HALVES[half] : undefined;
+  const added =
+    other === undefined && Object.hasOwn(MERIDIEM_OFFSETS, half)
+      ? MERIDIEM_OFFSETS[half]
+      : undefined;
   if (added === undefined || hour > 23 || (added === 0 && hour > 12)) return undefined;
   return (hour % 12) + added;
 }
@@ -119,7 +123,7 @@ export function parseMoment(text: string): Moment | undefined {
     .replaceAll('−', '-');
   const [year = 0, month = 0, day = 0, rest = ''] = findDay(plain) ?? [];
   const [, before = '', hour, , minute, second = 0, after = ''] =
-    CLOCK.exec(rest.trim().toLowerCase()) ?? [];
+    TIME_OF_DAY.exec(rest.trim().toLowerCase()) ?? [];
   const [zone = '', sign, ahead = 0, minutes = 0] = ZONE.exec(after) ?? [];
   const hours = readHour(Number(hour), `${before} ${after.slice(0, after.length - zone.length)}`);
   const isValid = Math.max(Number(minute), Number(second), Number(minutes)) < 60;

@@ -7,9 +7,9 @@ import {
   type JobResult,
 } from './grade-job.ts';
 import type { Journal } from './journal.ts';
-import type { HandIn } from '../download/read-hand-ins.ts';
+import type { ClassSubmission } from '../download/read-download.ts';
 import { explainFailedWrite } from '../tables/class-files.ts';
-import { PacedWriter } from '../tables/paced-writer.ts';
+import { ThrottledWriter } from '../tables/throttled-writer.ts';
 
 /** A grading job, with the submission and the column that it's for. */
 export type ClassTask = {
@@ -50,7 +50,7 @@ export type ClassPlan = {
   readonly isForced?: boolean;
   readonly settings: GradeSettings;
   readonly course: string;
-  readonly handIns: readonly HandIn[];
+  readonly submissions: readonly ClassSubmission[];
   readonly journal: Journal;
   readonly writeTable: (known: KnownGrades) => void;
   /** Whether each grade needs a student report, which includes a minimized failing run. */
@@ -64,11 +64,11 @@ function planTasks({
   targets,
   settings,
   course,
-  handIns,
+  submissions,
   journal,
   hasReports,
 }: Omit<ClassPlan, 'runTasks' | 'writeTable'>): (ClassTask & { readonly isDone: boolean })[] {
-  const tasks = handIns.flatMap(({ student, labs, at, counts = Object.keys(labs) }) =>
+  const tasks = submissions.flatMap(({ student, labs, at, counts = Object.keys(labs) }) =>
     targets
       .filter(({ lab }) => counts.includes(lab.id))
       .flatMap((target) => {
@@ -105,7 +105,7 @@ export async function gradeClass(plan: ClassPlan): Promise<ClassOutcome> {
     findJob: (student, column) => keys.get(name(student, column)),
     findError: (student, column) => errors.get(name(student, column)),
   };
-  const table = new PacedWriter(() => writeTable(known));
+  const table = new ThrottledWriter(() => writeTable(known));
   await table.flush();
   let done = 0;
   await runTasks(tasks, ({ student, column, key }, result) => {

@@ -15,14 +15,14 @@ const GROUP = /\d|team|group|grup|groep|equip/;
  * A threshold for each position next to the ID. We assume that a position holds student names,
  * unless most submissions, and more than the threshold, have no roster name there.
  */
-const PLACES = { Canvas: 1, before: 2, after: 0 };
-type Places = Partial<Record<keyof typeof PLACES, string[]>>;
+const THRESHOLDS = { Canvas: 1, before: 2, after: 0 };
+type WordsByPosition = Partial<Record<keyof typeof THRESHOLDS, string[]>>;
 
 /**
  * Splits a file name into the words before and after the ID. On platforms other than Canvas, those
  * words are always a person's name, so this returns nothing for them.
  */
-function splitAtId(people: People, { platform, text }: Sender): Places {
+function splitAtId(people: People, { platform, text }: Sender): WordsByPosition {
   if (platform) return platform === 'Canvas' ? { Canvas: splitPlainWords(text) } : {};
   const words = text.normalize('NFKC').match(WORD) ?? [];
   const at = words.findIndex(
@@ -39,7 +39,7 @@ export function acceptTitles(people: People, senders: readonly Sender[], matches
   const named = (['Canvas', 'before', 'after'] as const).filter((place) => {
     const all = [...places.values()].flatMap((one) => one[place]?.join(' ') ?? []);
     const names = all.filter((text) => splitPlainWords(text).some(isKnown)).length;
-    return all.length - names <= Math.max(names, PLACES[place]);
+    return all.length - names <= Math.max(names, THRESHOLDS[place]);
   });
   return matches.map((match, i): Match => {
     const own = places.get(senders[i]?.key ?? '') ?? {};

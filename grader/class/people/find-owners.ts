@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { matchStudents } from './match-students.ts';
-import type { Attempt } from '../download/read-hand-ins.ts';
+import type { Attempt } from '../download/read-download.ts';
 import { warnAboutRoundedIds, type Roster } from './roster.ts';
 import { quote } from '../submission/items.ts';
 import { isOnlyInLedger, listEntries } from '../term/merge-attempts.ts';
@@ -88,7 +88,7 @@ export const listNames = (attempt: Attempt): string[] => [
 ];
 
 /** An attempt and its owners. If matching failed, `question` has the candidates. */
-type Placed = {
+type AssignedAttempt = {
   readonly attempt: Attempt;
   readonly keys: readonly StudentKey[];
   readonly question?: Match;
@@ -100,7 +100,11 @@ type Placed = {
 const onRoster = (keys: readonly StudentKey[]): number[] =>
   keys.filter((one) => typeof one === 'number');
 
-const doubt = (attempt: Attempt, keys: readonly StudentKey[], why: string): Placed => ({
+const markAmbiguous = (
+  attempt: Attempt,
+  keys: readonly StudentKey[],
+  why: string,
+): AssignedAttempt => ({
   attempt,
   keys: [],
   question: { kind: 'ambiguous', rows: [...new Set(onRoster(keys))], why },
@@ -120,14 +124,18 @@ function describeQuestion(people: People | undefined, match: Match): string {
 }
 
 /** Rejects a roster that has no header row or matches no submission. @throws UsageError */
-function assertRosterFits(roster: Roster, attempts: readonly Attempt[], placed: readonly Placed[]) {
+function assertRosterFits(
+  roster: Roster,
+  attempts: readonly Attempt[],
+  assigned: readonly AssignedAttempt[],
+) {
   const { file, header } = roster;
   const columns = header.map(quote).join(', ');
   const senders = new Set(attempts.map(({ sender }) => normalizeId(sender.text)));
   const isStudent = (cell: string): boolean => senders.has(normalizeId(cell)) || /\w@\w/.test(cell);
   if (countKnownHeaders(header) === 0 && header.some(isStudent))
     throw new UsageError(`${file} needs a header row. Its first line is ${columns}.`);
-  if (placed.some(({ keys, question }) => onRoster(question?.rows ?? keys).length > 0)) return;
+  if (assigned.some(({ keys, question }) => onRoster(question?.rows ?? keys).length > 0)) return;
   const [
     why = `Its columns are ${columns}. They must include the login, ID or full name used in ` +
       `submission names such as ${quote(attempts[0]?.name ?? '')}.`,
@@ -142,7 +150,11 @@ type Sources = {
 };
 
 /** Applies a roster match. A new roster must never move an attempt to a different student. */
-function placeByRoster(attempt: Attempt, match: Match | undefined, history: MatchHistory): Placed {
+function assignByRoster(
+  attempt: Attempt,
+  match: Match | undefined,
+  history: MatchHistory,
+): AssignedAttempt {
   const earlier = history.findPreviousOwners(attempt);
   const keys = earlier.map(({ studentKey }) => studentKey);
   if (keys.length > 0 && (isOnlyInLedger(attempt) || !match || match.kind === 'unknown'))
@@ -160,18 +172,25 @@ function placeByRoster(attempt: Attempt, match: Match | undefined, history: Matc
   if (keys.length === 0 || match.rows.some((row) => keys.includes(row)))
     return { attempt, keys: match.rows, warning: match.warning };
   const names = earlier.map(({ label }) => label).join(' + ');
-  return doubt(attempt, [...match.rows, ...keys], `An earlier roster matched it to ${names}.`);
+  return markAmbiguous(
+    attempt,
+    [...match.rows, ...keys],
+    `An earlier roster matched it to ${names}.`,
+  );
 }
 
 /** Applies any decision that names this submission, or the student who uploaded it for a team. */
-function applyDecision(placed: Placed, { people, decisions, history }: Sources): Placed {
-  const { attempt, keys, question } = placed;
+function applyDecision(
+  assigned: AssignedAttempt,
+  { people, decisions, history }: Sources,
+): AssignedAttempt {
+  const { attempt, keys, question } = assigned;
   const ids = keys.flatMap((one) => (typeof one === 'string' ? one : (people?.listIds(one) ?? [])));
   const decision = decisions.find([...listNames(attempt), ...ids]);
-  if (!decision) return placed;
+  if (!decision) return assigned;
   if (!people) return { attempt, keys: listDecidedNames(decision), isDecided: true };
   const moved = history.checkRosterLine(decision);
-  if (moved) return doubt(attempt, question?.rows ?? keys, moved);
+  if (moved) return markAmbiguous(attempt, question?.rows ?? keys, moved);
   return {
     attempt,
     keys: findDecidedStudents(people, decision, history.findDropped),
@@ -201,7 +220,7 @@ function listDeclaredTeams({ people, decisions, history }: Sources): Map<Decisio
 }
 
 /** Credits each member's uploads to the whole team. */
-function shareInTeams(all: readonly Placed[], sources: Sources): Placed[] {
+function shareInTeams(all: readonly AssignedAttempt[], sources: Sources): AssignedAttempt[] {
   const { people, decisions } = sources;
   const known = all.filter(({ question }) => !question);
   const groups = new Map<string, StudentKey[]>();
@@ -224,24 +243,24 @@ function shareInTeams(all: readonly Placed[], sources: Sources): Placed[] {
     createTeamFinder(named),
     createTeamFinder([...named, ...groups.values()]),
   ];
-  return all.map((placed) => {
-    const { attempt, keys } = placed;
-    if (placed.question || placed.isDecided) return placed;
+  return all.map((assigned) => {
+    const { attempt, keys } = assigned;
+    if (assigned.question || assigned.isDecided) return assigned;
     const [team = keys, other] = findTeams(keys);
-    if (other) return doubt(attempt, [...team, ...other], 'The submitter is on two teams.');
+    if (other) return markAmbiguous(attempt, [...team, ...other], 'The submitter is on two teams.');
     const label = findGroupLabel(attempt);
     const isOpen =
       label !== undefined && !people?.findExactGroup(label).length && findNamed(team).length === 0;
     const open =
       `${quote(label ?? '')} is a group, but only the members who uploaded are ` +
       'known. List all its members in the decisions file.';
-    return { ...placed, keys: team, ...(isOpen && { warning: open }) };
+    return { ...assigned, keys: team, ...(isOpen && { warning: open }) };
   });
 }
 
 function createOwner(
   studentKey: StudentKey,
-  own: readonly Placed[],
+  own: readonly AssignedAttempt[],
   asked: readonly MatchProblem[],
   people?: People,
 ): Owner {
@@ -295,15 +314,18 @@ export function findOwners(
       ? { kind: 'found', rows: match.rows }
       : match;
   const accepted = attempts.map((attempt, i) => accept(attempt, matches[i]));
-  const shown = attempts.map((attempt, i) => placeByRoster(attempt, accepted[i], history));
-  const placed = shareInTeams(
+  const shown = attempts.map((attempt, i) => assignByRoster(attempt, accepted[i], history));
+  const assigned = shareInTeams(
     shown.map((one) => applyDecision(one, sources)),
     sources,
   );
-  if (roster) assertRosterFits(roster, attempts, [...shown, ...placed]);
-  const [owned, asked] = [new Map<StudentKey, Placed[]>(), new Map<StudentKey, MatchProblem[]>()];
+  if (roster) assertRosterFits(roster, attempts, [...shown, ...assigned]);
+  const [owned, asked] = [
+    new Map<StudentKey, AssignedAttempt[]>(),
+    new Map<StudentKey, MatchProblem[]>(),
+  ];
   const matchProblems: MatchProblem[] = [];
-  for (const one of placed) {
+  for (const one of assigned) {
     const { attempt, keys, question: match } = one;
     for (const studentKey of keys) addTo(owned, studentKey, one);
     if (!match || match.kind === 'found') continue;
@@ -313,15 +335,15 @@ export function findOwners(
   }
   const create = (studentKey: StudentKey): Owner =>
     createOwner(studentKey, owned.get(studentKey) ?? [], asked.get(studentKey) ?? [], people);
-  const strangers = [...owned.keys()].filter((key) => typeof key === 'string').map(create);
+  const offRoster = [...owned.keys()].filter((key) => typeof key === 'string').map(create);
   const owners = [
     ...[...(roster?.rows.keys() ?? [])].map(create),
-    ...strangers.toSorted((a, b) => (a.id < b.id ? -1 : 1)),
+    ...offRoster.toSorted((a, b) => (a.id < b.id ? -1 : 1)),
   ];
-  const certain = shown.filter((_, i) => !placed[i]?.isDecided);
+  const certain = shown.filter((_, i) => !assigned[i]?.isDecided);
   const matched = new Map(certain.map(({ attempt, keys }) => [attempt, onRoster(keys)]));
   const chosen = new Set(attempts.filter((one) => decisions.find(listOwnNames(one))));
-  const unchecked = placed.flatMap(({ attempt, question, isDecided }, i) =>
+  const unchecked = assigned.flatMap(({ attempt, question, isDecided }, i) =>
     accepted[i]?.foreign && !question && !isDecided && !isOnlyInLedger(attempt) ? attempt : [],
   );
   return { owners, matchProblems, people, matched, chosen, unchecked };

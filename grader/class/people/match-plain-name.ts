@@ -31,10 +31,14 @@ export function judgeRows(people: People, rows: readonly number[], isByName = fa
 export const DISAGREEMENT = 'The ID and the name belong to different students.';
 
 /** Matches a group name to its members. Returns undefined if the roster has no such group. */
-export function matchGroup(people: People, name: string, hasLostSigns = false): Match | undefined {
+export function matchGroup(
+  people: People,
+  name: string,
+  ignoresSymbols = false,
+): Match | undefined {
   const alike = people.findGroup(name);
   if (alike.length === 0) return undefined;
-  const rows = hasLostSigns ? alike : people.findExactGroup(name);
+  const rows = ignoresSymbols ? alike : people.findExactGroup(name);
   const spell = (some: readonly number[]) => [...new Set(some.map((row) => people.readGroup(row)))];
   if (spell(rows).length === 1) return { kind: 'found', rows };
   const groups = spell(alike).map(quote).join(' and ');
@@ -94,7 +98,7 @@ function findSpans(people: People, text: string, words: readonly RegExpExecArray
 }
 
 /** Returns the words that could be part of a longer login, stopping at a word such as `lab1`. */
-function takeNear(words: readonly string[]): readonly string[] {
+function takeAdjacentWords(words: readonly string[]): readonly string[] {
   const end = words.findIndex((word) => FILLER.test(word) && !/^\d+$/.test(word));
   return end < 0 ? words : words.slice(0, end);
 }
@@ -103,17 +107,17 @@ function takeNear(words: readonly string[]): readonly string[] {
 export const LONG_NUMBER = /^(?!20[2-4]\d$)(\d{4,}|\p{L}+\d{3,}\p{L}*)$/u;
 
 /** Whether an ID match is conclusive, rather than possibly part of someone else's longer login. */
-function isProof(people: People, span: Span, words: readonly string[], context: NameContext) {
+function isConclusive(people: People, span: Span, words: readonly string[], context: NameContext) {
   const { from, to, hits } = span;
-  const [before, after] = [takeNear(words.slice(0, from).toReversed()), words.slice(to)];
-  const isTelling = (word: string): boolean => !FILLER.test(word) && !context.shared.has(word);
+  const [before, after] = [takeAdjacentWords(words.slice(0, from).toReversed()), words.slice(to)];
+  const isSignificant = (word: string): boolean => !FILLER.test(word) && !context.shared.has(word);
   const { github } = people.roster.columns;
   if (span.address === 'part') return false;
-  if (span.address === 'whole' && !before.some(isTelling)) return true;
+  if (span.address === 'whole' && !before.some(isSignificant)) return true;
   if (context.isLoginLast) {
     const isAccount = github.length === 0 || hits.some(({ column }) => github.includes(column));
     const isBranch = after.every((word) => /^(main|master)$/.test(word));
-    return isAccount && isBranch && !before.some(isTelling);
+    return isAccount && isBranch && !before.some(isSignificant);
   }
   if (to === from + 1 && LONG_NUMBER.test(words[from] ?? '')) return true;
   const rows = listRows(hits);
@@ -121,13 +125,13 @@ function isProof(people: People, span: Span, words: readonly string[], context: 
     ...people.listNameWords(row),
     ...people.listIds(row).flatMap(splitPlainWords),
   ]);
-  const rest = [...before.toReversed(), ...takeNear(after)].filter(isTelling);
+  const rest = [...before.toReversed(), ...takeAdjacentWords(after)].filter(isSignificant);
   const isOwnName = people.findName(rest).some(({ row }) => rows.includes(row));
   return isOwnName || rest.every((word) => own.includes(word));
 }
 
 /** Finds other students whose names match `words`, contradicting the ID match in `rows`. */
-export function findOthers(
+export function findConflictingRows(
   people: People,
   words: readonly string[],
   rows: readonly number[],
@@ -141,7 +145,7 @@ export function findOthers(
 }
 
 /** Generic words that students use in file names. */
-const WORK =
+const GENERIC_WORD =
   /^(my)?(work|code|src|source|files?|upload|handin|submit|archive|zip|client|server|and|of|for)$/;
 
 const dropVowels = (word: string): string => word.replaceAll(/[aeiouyø]/g, '');
@@ -151,7 +155,7 @@ const dropVowels = (word: string): string => word.replaceAll(/[aeiouyø]/g, '');
  * match nobody else. Half of a name may differ, because it may have changed or be spelled
  * differently.
  */
-export function checkBeside(people: People, words: readonly string[], match: Match): Match {
+export function checkAdjacentWords(people: People, words: readonly string[], match: Match): Match {
   if (match.kind !== 'found' || people.findName(words).some(({ row }) => match.rows.includes(row)))
     return match;
   const names = match.rows.flatMap((row) => people.listNameWords(row));
@@ -171,10 +175,12 @@ export function checkBeside(people: People, words: readonly string[], match: Mat
     /\d/.test(word)
       ? logins.length > 0
       : names.some((one) => /[a-z]/.test(one) === /[a-z]/.test(word));
-  const telling = words.filter((one) => one.length > 1 && !FILLER.test(one) && !WORK.test(one));
+  const significant = words.filter(
+    (one) => one.length > 1 && !FILLER.test(one) && !GENERIC_WORD.test(one),
+  );
   const [agreeing, others] = [
-    telling.filter(isOwn),
-    telling.filter((word) => !isOwn(word) && canCompare(word)),
+    significant.filter(isOwn),
+    significant.filter((word) => !isOwn(word) && canCompare(word)),
   ];
   if (agreeing.length > 1 || others.length <= agreeing.length) return match;
   const why = `The roster doesn't list ${quote(others.join(' '))} for this ID.`;
@@ -188,19 +194,21 @@ export function matchPlainName(people: People, name: string, context: NameContex
   const found = [...text.matchAll(/[\p{L}\p{M}\p{N}]+/gu)].slice(0, MAX_WORDS);
   const words = found.map(([word]) => dropAccents(word));
   const isFiller = (word: string): boolean => FILLER.test(word) || context.shared.has(word);
-  const telling = words.filter((word) => !isFiller(word));
+  const significant = words.filter((word) => !isFiller(word));
   const isGithub = people.roster.columns.github.length > 0;
   const canBeName = !context.isLoginLast || (isGithub && /\s/.test(name));
-  const byName = [words, telling].map((some) => listRows(canBeName ? people.findName(some) : []));
+  const byName = [words, significant].map((some) =>
+    listRows(canBeName ? people.findName(some) : []),
+  );
   const named = byName.find((rows) => rows.length > 0) ?? [];
   const wordsOf = ({ from, to }: Span): string[] => words.slice(from, to);
   // If a full name matched, ignore any part of it that happens to be someone's login.
   const isPartOfName = (span: Span): boolean =>
     named.length > 0 &&
-    wordsOf(span).length < telling.length &&
-    wordsOf(span).every((word) => telling.includes(word));
+    wordsOf(span).length < significant.length &&
+    wordsOf(span).every((word) => significant.includes(word));
   const spans = findSpans(people, text, found).filter((span) => !isPartOfName(span));
-  const proofs = spans.filter((span) => isProof(people, span, words, context));
+  const proofs = spans.filter((span) => isConclusive(people, span, words, context));
   const proven = listRows(proofs.flatMap(({ hits }) => hits));
   const own = new Set(proven.flatMap((row) => people.listNameWords(row)));
   const rivals = spans.filter(
@@ -212,7 +220,7 @@ export function matchPlainName(people: People, name: string, context: NameContex
   if (isContradicted) return { kind: 'ambiguous', rows: [...rows, ...named] };
   const isInProof = (i: number): boolean => proofs.some(({ from, to }) => from <= i && i < to);
   const rest = words.filter((word, i) => !isInProof(i) && !isFiller(word));
-  const others = proven.length > 0 && canBeName ? findOthers(people, rest, proven) : [];
+  const others = proven.length > 0 && canBeName ? findConflictingRows(people, rest, proven) : [];
   if (others.length > 0)
     return { kind: 'ambiguous', rows: [...new Set([...rows, ...others])], why: DISAGREEMENT };
   // Ignore a course code before the lab's name, as in `cs425_lab1`. One may also precede a login,
@@ -223,6 +231,6 @@ export function matchPlainName(people: People, name: string, context: NameContex
     (span) => span.address ?? wordsOf(span).some((one) => LONG_NUMBER.test(one)),
   );
   const beside = canBeName && hasNumber ? rest.filter((word) => !isTitle(word)) : [];
-  if (proven.length > 0) return checkBeside(people, beside, judgeRows(people, rows));
+  if (proven.length > 0) return checkAdjacentWords(people, beside, judgeRows(people, rows));
   return { kind: rivals.length > 1 && rows.length > 1 ? 'ambiguous' : 'unknown', rows };
 }

@@ -2,9 +2,9 @@
 import type { Sender, Submitter } from '../download/platform-names.ts';
 import { quote } from '../submission/items.ts';
 import {
-  checkBeside,
+  checkAdjacentWords,
   DISAGREEMENT,
-  findOthers,
+  findConflictingRows,
   judgeRows,
   matchGroup,
   type Match,
@@ -13,7 +13,7 @@ import { listRows, type NameHit, type People } from './people.ts';
 import { dropAccents, splitName, splitPlainWords } from './spelling.ts';
 
 /** The rows that match a full name, split by whether its words are in the same order. */
-export type NamedRows = { readonly inOrder: number[]; readonly turned: number[] };
+export type NamedRows = { readonly inOrder: number[]; readonly reordered: number[] };
 
 export function findNamedRows(people: People, name: string): NamedRows {
   const words = splitName(name);
@@ -28,21 +28,21 @@ export function findNamedRows(people: People, name: string): NamedRows {
   // Accents break ties only if the name has some, because the platform may have stripped them.
   const hasAccents = plain(words).join(' ') !== words.join(' ');
   const inOrder = listRows(hasAccents && withAccents.length > 0 ? withAccents : all);
-  return { inOrder, turned: listRows(hits.filter((hit) => !isInOrder(hit))) };
+  return { inOrder, reordered: listRows(hits.filter((hit) => !isInOrder(hit))) };
 }
 
 /** How many of the download's names match the roster only as written, or only when reordered. */
-export type NameOrder = { readonly inOrder: number; readonly turned: number };
+export type NameOrder = { readonly inOrder: number; readonly reordered: number };
 
 /** A platform uses one name order, so "Li Wei" matches Wei Li only if most names are reversed. */
 function matchWholeName(people: People, name: string, order: NameOrder): Match {
-  const { inOrder, turned } = findNamedRows(people, name);
+  const { inOrder, reordered } = findNamedRows(people, name);
   const hasFixedOrder = /\p{Script=Latin}/u.test(name);
-  if (turned.length === 0 || (order.turned === 0 && inOrder.length > 0))
+  if (reordered.length === 0 || (order.reordered === 0 && inOrder.length > 0))
     return judgeRows(people, inOrder, true);
-  if (inOrder.length === 0 && (order.turned > order.inOrder || !hasFixedOrder))
-    return judgeRows(people, turned, true);
-  return { kind: 'ambiguous', rows: [...new Set([...inOrder, ...turned])] };
+  if (inOrder.length === 0 && (order.reordered > order.inOrder || !hasFixedOrder))
+    return judgeRows(people, reordered, true);
+  return { kind: 'ambiguous', rows: [...new Set([...inOrder, ...reordered])] };
 }
 
 /** Matches a display name, which may start with a login or group: `ada1 Ada Lovelace`. */
@@ -59,16 +59,21 @@ function matchLabel(people: People, { platform, text }: Sender, order: NameOrder
     return listRows(people.findId(part)).filter((row) => isNoName || named.includes(row));
   });
   const rest = parts.filter((part) => people.findId(part).length === 0).join(' ');
-  const others = byLogin.length > 0 ? findOthers(people, splitPlainWords(rest), byLogin) : [];
+  const others =
+    byLogin.length > 0 ? findConflictingRows(people, splitPlainWords(rest), byLogin) : [];
   if (others.length > 0)
     return { kind: 'ambiguous', rows: [...byLogin, ...others], why: DISAGREEMENT };
   if (byLogin.length > 0)
-    return checkBeside(people, splitPlainWords(rest), judgeRows(people, [...new Set(byLogin)]));
+    return checkAdjacentWords(
+      people,
+      splitPlainWords(rest),
+      judgeRows(people, [...new Set(byLogin)]),
+    );
   return matchWholeName(people, text.split(' - ').at(-1) ?? '', order);
 }
 
 /** Matches by the platform's user ID, for a roster that lists it. The name must not conflict. */
-function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
+function matchPlatformId(people: People, sender: Sender, label: Match): Match {
   const { platform, number = '' } = sender;
   const { Canvas } = people.roster.columns;
   const rows =
@@ -80,11 +85,12 @@ function matchOwnNumber(people: People, sender: Sender, label: Match): Match {
     const why = `This name is on the roster, but not with the ID ${number}.`;
     return { kind: 'ambiguous', rows: label.rows, why };
   }
-  const isOfOther = label.kind !== 'unknown' && !label.rows.some((row) => rows.includes(row));
+  const isConflicting = label.kind !== 'unknown' && !label.rows.some((row) => rows.includes(row));
   const words = splitPlainWords(sender.text);
   // In an anonymous Moodle submission, the name is just the word for "participant".
   const isNamed = label.kind === 'unknown' && (platform === 'Canvas' || words.length > 1);
-  if (!isOfOther) return checkBeside(people, isNamed ? words : [], judgeRows(people, rows));
+  if (!isConflicting)
+    return checkAdjacentWords(people, isNamed ? words : [], judgeRows(people, rows));
   // Moodle renumbers participants for each assignment, so this may be the wrong worksheet.
   const ask = platform === 'Moodle' ? ' Is the worksheet from a different assignment?' : '';
   const why = `${DISAGREEMENT}${ask}`;
@@ -108,17 +114,17 @@ function matchSubmitter(people: People, { name, sid, email }: Submitter): Match 
   const isNameAlone = named.length > 0 && !(hasAddress && email !== '');
   const hasNames = people.roster.columns.names.length > 0;
   if (isProven || isNameAlone || !hasNames || all.length === 0)
-    return checkBeside(people, splitPlainWords(name), judgeRows(people, agreed));
+    return checkAdjacentWords(people, splitPlainWords(name), judgeRows(people, agreed));
   return { kind: 'ambiguous', rows: agreed, why: `${quote(email)} isn't on the roster.` };
 }
 
 function matchSubmitters(people: People, submitters: readonly Submitter[]): Match {
   const matches = submitters.map((one) => matchSubmitter(people, one));
   const rows = [...new Set(matches.flatMap((one) => one.rows))];
-  const doubt = matches.find(({ kind }) => kind === 'ambiguous');
-  if (doubt ?? rows.length === 0) return { ...(doubt ?? { kind: 'unknown' }), rows };
-  const strangers = submitters.filter((_, i) => matches[i]?.kind === 'unknown');
-  const names = strangers.map(({ name, email }) => quote(email || name)).join(', ');
+  const ambiguous = matches.find(({ kind }) => kind === 'ambiguous');
+  if (ambiguous ?? rows.length === 0) return { ...(ambiguous ?? { kind: 'unknown' }), rows };
+  const offRoster = submitters.filter((_, i) => matches[i]?.kind === 'unknown');
+  const names = offRoster.map(({ name, email }) => quote(email || name)).join(', ');
   return {
     kind: 'found',
     rows,
@@ -134,7 +140,7 @@ export function matchPlatformName(people: People, sender: Sender, order: NameOrd
   if (team) return team;
   const label = matchLabel(people, sender, order);
   if ((platform === 'Canvas' || platform === 'Moodle') && columns[platform] !== undefined)
-    return matchOwnNumber(people, sender, label);
+    return matchPlatformId(people, sender, label);
   // The roster may use different IDs, such as the university's, which could match by coincidence.
   const numbered = number.length > 2 ? listRows(people.findId(number)) : [];
   const hasNames = columns.names.length > 0;

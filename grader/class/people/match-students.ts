@@ -2,7 +2,7 @@
 import type { Sender } from '../download/platform-names.ts';
 import { acceptTitles } from './accept-titles.ts';
 import {
-  checkBeside,
+  checkAdjacentWords,
   DISAGREEMENT,
   judgeRows,
   matchGroup,
@@ -12,17 +12,17 @@ import {
 import { findNamedRows, matchPlatformName } from './match-platform-name.ts';
 import { addTo, listRows, People } from './people.ts';
 import { splitName, splitPlainWords } from './spelling.ts';
-import type { Attempt } from '../download/read-hand-ins.ts';
+import type { Attempt } from '../download/read-download.ts';
 import type { Roster } from './roster.ts';
 
 /** The fields of an attempt that can identify its author. */
-export type Claim = Pick<Attempt, 'sender' | 'uploads' | 'folder' | 'name'>;
+export type AuthorDetails = Pick<Attempt, 'sender' | 'uploads' | 'folder' | 'name'>;
 
 const hasChosenName = ({ platform }: Sender): boolean => !platform || platform === 'Blackboard';
 
 /** Finds words that start every file name or appear in nearly all, and that match no student. */
-function findSharedWords(people: People, claims: readonly Claim[]): Set<string> {
-  const chosen = claims.filter(({ sender }) => hasChosenName(sender));
+function findSharedWords(people: People, attempts: readonly AuthorDetails[]): Set<string> {
+  const chosen = attempts.filter(({ sender }) => hasChosenName(sender));
   const names = [...new Set(chosen.map(({ sender }) => sender.text))].map(splitPlainWords);
   const counts = new Map<string, number>();
   for (const word of names.flatMap((words) => [...new Set(words)]))
@@ -40,7 +40,7 @@ function findSharedWords(people: People, claims: readonly Claim[]): Set<string> 
 }
 
 /** Matches a team's repository, which is named after the team instead of a login. */
-function matchRepositoryOfTeam(
+function matchTeamRepository(
   people: People,
   name: string,
   shared: ReadonlySet<string>,
@@ -66,7 +66,7 @@ function matchTeamName(people: People, name: string): Match | undefined {
 /** A name that is shared by more students than this is too common to suggest candidates. */
 const MAX_HINTS = 3;
 
-function findHints(people: People, { sender }: Claim): number[] {
+function findHints(people: People, { sender }: AuthorDetails): number[] {
   const lists = splitPlainWords(sender.text).map((word) => people.findWord(word));
   const [rarest = []] = lists
     .filter((rows) => rows.length > 0)
@@ -77,62 +77,63 @@ function findHints(people: People, { sender }: Claim): number[] {
 function compareReceipt(people: People, { fullName }: Sender, match: Match): Match {
   if (!fullName || match.kind !== 'found') return match;
   const named = listRows(people.findName(splitName(fullName)));
-  if (named.length === 0) return checkBeside(people, splitPlainWords(fullName), match);
+  if (named.length === 0) return checkAdjacentWords(people, splitPlainWords(fullName), match);
   if (named.some((row) => match.rows.includes(row))) return match;
   return { kind: 'ambiguous', rows: [...match.rows, ...named], why: DISAGREEMENT };
 }
 
-function matchAll(people: People, claims: readonly Claim[]): Match[] {
+function matchAll(people: People, attempts: readonly AuthorDetails[]): Match[] {
   const { github, names, Canvas, Moodle } = people.roster.columns;
-  const shared = findSharedWords(people, claims);
+  const shared = findSharedWords(people, attempts);
   const labels = new Set(
-    claims.flatMap(({ sender }) => (hasChosenName(sender) ? [] : sender.text)),
+    attempts.flatMap(({ sender }) => (hasChosenName(sender) ? [] : sender.text)),
   );
   const named = [...labels].map((label) => findNamedRows(people, label));
   const order = {
-    inOrder: named.filter((one) => one.inOrder.length > 0 && one.turned.length === 0).length,
-    turned: named.filter((one) => one.inOrder.length === 0 && one.turned.length > 0).length,
+    inOrder: named.filter((one) => one.inOrder.length > 0 && one.reordered.length === 0).length,
+    reordered: named.filter((one) => one.inOrder.length === 0 && one.reordered.length > 0).length,
   };
   const matchChosen = ({ text, platform }: Sender): Match => {
     const isLoginLast = github.length > 0 || platform !== undefined;
     const match = matchPlainName(people, text, { shared, isLoginLast });
     const team =
-      github.length > 0 ? matchRepositoryOfTeam(people, text, shared) : matchTeamName(people, text);
+      github.length > 0 ? matchTeamRepository(people, text, shared) : matchTeamName(people, text);
     if (!team) return match;
-    const isOfOther = match.kind === 'found' && !match.rows.every((row) => team.rows.includes(row));
-    if (isOfOther) return { kind: 'ambiguous', rows: [...match.rows, ...team.rows] };
+    const isConflicting =
+      match.kind === 'found' && !match.rows.every((row) => team.rows.includes(row));
+    if (isConflicting) return { kind: 'ambiguous', rows: [...match.rows, ...team.rows] };
     return match.kind === 'found' && github.length === 0 ? match : team;
   };
-  const matches = claims.map((claim): Match => {
-    const { sender, uploads } = claim;
+  const matches = attempts.map((attempt): Match => {
+    const { sender, uploads } = attempt;
     const match = hasChosenName(sender)
       ? compareReceipt(people, sender, matchChosen(sender))
       : matchPlatformName(people, sender, order);
     if (match.kind !== 'unknown') return match;
     // A roster exported from Gradescope lists each submission's folder number.
-    const numbered = sender.submitters && matchChosen({ key: claim.name, text: claim.name });
+    const numbered = sender.submitters && matchChosen({ key: attempt.name, text: attempt.name });
     if (numbered?.kind === 'found') return numbered;
     const own = uploads.map((one) => matchPlainName(people, one, { shared, isLoginLast: false }));
     const rows = [...new Set(own.flatMap((one) => (one.kind === 'found' ? one.rows : [])))];
     // Students choose their own file names, so trust them only if the roster has nothing better.
-    const isAllThereIs =
+    const isOnlyEvidence =
       !hasChosenName(sender) && names.length === 0 && (Canvas ?? Moodle) === undefined;
-    if (isAllThereIs && rows.length > 0) return judgeRows(people, rows, true);
-    const hints = [match.rows, rows, findHints(people, claim)].find((some) => some.length > 0);
+    if (isOnlyEvidence && rows.length > 0) return judgeRows(people, rows, true);
+    const hints = [match.rows, rows, findHints(people, attempt)].find((some) => some.length > 0);
     return { kind: 'unknown', rows: hints ?? [] };
   });
-  const senders = claims.map(({ sender }) => sender);
+  const senders = attempts.map(({ sender }) => sender);
   return acceptTitles(people, senders, matches);
 }
 
 /** Marks a match by name as ambiguous if a different platform user matched the same roster row. */
-function separateUsers(claims: readonly Claim[], matches: readonly Match[]): Match[] {
+function separateUsers(attempts: readonly AuthorDetails[], matches: readonly Match[]): Match[] {
   const senders = new Map<number, Sender[]>();
-  for (const [i, { sender }] of claims.entries())
+  for (const [i, { sender }] of attempts.entries())
     if (matches[i]?.kind === 'found' && sender.number !== undefined)
       for (const row of matches[i].rows) addTo(senders, row, sender);
   return matches.map((match, i) => {
-    const { platform, number } = claims[i]?.sender ?? {};
+    const { platform, number } = attempts[i]?.sender ?? {};
     if (number === undefined) return match;
     const findRival = (row: number): Sender | undefined =>
       senders.get(row)?.find((one) => one.platform === platform && one.number !== number);
@@ -153,12 +154,12 @@ const countFound = (matches: readonly Match[]): number =>
  * Indexes the roster. An unrecognized column is used for IDs only if that matches more submissions,
  * or if there is no known ID column.
  */
-function choosePeople(roster: Roster, claims: readonly Claim[]): People {
+function choosePeople(roster: Roster, attempts: readonly AuthorDetails[]): People {
   const { ids, possibleIds } = roster.columns;
   const known = new People(roster, ids);
   const all = new People(roster, possibleIds);
   const votes = new Map<number, number>();
-  for (const { sender, uploads } of claims) {
+  for (const { sender, uploads } of attempts) {
     const texts = [
       sender.text,
       sender.number ?? '',
@@ -172,18 +173,18 @@ function choosePeople(roster: Roster, claims: readonly Claim[]): People {
   const [best = possibleIds[0]] = [...votes].toSorted((a, b) => b[1] - a[1]).map(([one]) => one);
   if (best === undefined) return known;
   const rival = new People(roster, [...ids, best]);
-  const found = countFound(matchAll(known, claims));
-  const isBetter = (votes.get(best) ?? 0) > found && countFound(matchAll(rival, claims)) > found;
+  const found = countFound(matchAll(known, attempts));
+  const isBetter = (votes.get(best) ?? 0) > found && countFound(matchAll(rival, attempts)) > found;
   return ids.length === 0 || isBetter ? rival : known;
 }
 
 /** Returns the roster index and one match per attempt, in the same order. */
 export function matchStudents(
   roster: Roster,
-  claims: readonly Claim[],
+  attempts: readonly AuthorDetails[],
 ): { people: People; matches: Match[] } {
-  const people = choosePeople(roster, claims);
-  return { people, matches: separateUsers(claims, matchAll(people, claims)) };
+  const people = choosePeople(roster, attempts);
+  return { people, matches: separateUsers(attempts, matchAll(people, attempts)) };
 }
 
 /** Returns an approximate name-to-row lookup, for use before the whole download has been read. */

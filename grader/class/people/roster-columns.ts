@@ -35,12 +35,12 @@ const LOGIN = new RegExp(
 const NUMBER = /\b(number|no|nr|\w*nummer|numero|matri[ck]\w+)\b/;
 const GROUP = anyOf('group, group name, team, team name, gruppe, groupe, grupo, gruppo, groep');
 /** Matches the headers of columns that don't identify the student, such as "Partner ID". */
-const FOREIGN = new RegExp(
+const UNRELATED = new RegExp(
   String.raw`\b(partner|tutor|ta|teacher|instructor|advis[eo]r|marker|grader|parent|group|team|` +
     String.raw`section|course|assignment|points|pts|score|grade|phone|url|room|seat)\b`,
 );
 /** Matches the suffixes that platforms add to grade columns, whose titles can contain any word. */
-const OF_GRADES = /(\(\d+\)|\(Real\)|\|\d+|>)\s*$/;
+const GRADE_SUFFIX = /(\(\d+\)|\(Real\)|\|\d+|>)\s*$/;
 /** Matches Moodle's "Participant" prefix in several languages. */
 const PARTICIPANT = /^(parti[cz]ip|partecip|teilnehm|deelnem|delta[gk]|uczestn|участн)/i;
 
@@ -56,7 +56,7 @@ export const countKnownHeaders = (cells: readonly string[]): number =>
         (name.split(' ').length <= 3 && !/\d/.test(name) && LOGIN.test(name)),
     ).length;
 
-type Column = { readonly place: number; readonly name: string; readonly cells: readonly string[] };
+type Column = { readonly index: number; readonly name: string; readonly cells: readonly string[] };
 
 const mostly = ({ cells }: Column, pattern: RegExp): boolean =>
   cells.filter((cell) => pattern.test(cell)).length > cells.length / 2;
@@ -83,20 +83,20 @@ function findNames(columns: readonly Column[]): Column[][] {
   if (other) return whole.map((one) => [one]);
   const [one, next] = columns.filter((it) => isWords(it) && !LOGIN.test(it.name));
   if (!one) return [];
-  const isPair = next?.place === one.place + 1 && !hasSeveralWords(one);
+  const isPair = next?.index === one.index + 1 && !hasSeveralWords(one);
   if (isPair) return [[one, next]];
   return one === last || !isDistinct(one) ? [] : [[one]];
 }
 
 /** Detects Moodle's ID column, with cells like `Participant 5201` or `Teilnehmer/in5201`. */
-function isParticipants({ place, cells }: Column, width: number): boolean {
+function isParticipants({ index, cells }: Column, width: number): boolean {
   // A majority is enough, because the instructor may have added a row, such as totals.
   const known = cells.filter((cell) => PARTICIPANT.test(cell) && /^\D+\d+$/.test(cell));
   if (known.length > cells.length / 2) return true;
   const words = new Set(cells.map((cell) => /^(\D+)\d+$/.exec(cell)?.[1]));
   const [word, other] = words;
   if (word === undefined || words.size > 1 || other) return false;
-  return place === 0 && width > 6 && /^(\p{Lu}\p{Ll}{4}|\p{Lo})/u.test(word);
+  return index === 0 && width > 6 && /^(\p{Lu}\p{Ll}{4}|\p{Lo})/u.test(word);
 }
 
 /** Classroom 50 lists GitHub accounts under `username`, so detect it by its `github_id` column. */
@@ -110,13 +110,13 @@ export function findColumns(
   header: readonly string[],
   rows: readonly (readonly string[])[],
 ): RosterColumns {
-  const all = header.map((name, place) => {
-    const cells = rows.map((row) => row[place]?.trim() ?? '').filter(isFilled);
-    return { place, name: simplify(name), cells };
+  const all = header.map((name, index) => {
+    const cells = rows.map((row) => row[index]?.trim() ?? '').filter(isFilled);
+    return { index, name: simplify(name), cells };
   });
   const own = all.filter(
-    ({ name, place }) =>
-      !FOREIGN.test(name) && !GROUP.test(name) && !OF_GRADES.test(header[place] ?? ''),
+    ({ name, index }) =>
+      !UNRELATED.test(name) && !GROUP.test(name) && !GRADE_SUFFIX.test(header[index] ?? ''),
   );
   const isId = (one: Column): boolean =>
     LOGIN.test(one.name) ||
@@ -131,15 +131,15 @@ export function findColumns(
     (one) => !ids.includes(one) && !isNamePart(one) && isDistinct(one) && !isSmallNumbers(one),
   );
   const isCanvas = all.some(({ name }) => /^(section|sis \w+ id)$/.test(name));
-  const places = (some: readonly Column[]): number[] => some.map(({ place }) => place);
+  const toIndexes = (some: readonly Column[]): number[] => some.map(({ index }) => index);
   return {
-    ids: places(ids),
-    possibleIds: places(possible),
+    ids: toIndexes(ids),
+    possibleIds: toIndexes(possible),
     // In GitHub Classroom, the instructor may have put full names in the "identifier" column.
-    names: [...names, ...ids.filter(hasSeveralWords).map((one) => [one])].map(places),
-    Canvas: isCanvas ? all.slice(1, 3).find(({ name }) => name === 'id')?.place : undefined,
-    Moodle: all.find((one) => isParticipants(one, all.length))?.place,
-    github: places(findGithubColumns(ids)),
-    group: all.find(({ name }) => GROUP.test(name))?.place,
+    names: [...names, ...ids.filter(hasSeveralWords).map((one) => [one])].map(toIndexes),
+    Canvas: isCanvas ? all.slice(1, 3).find(({ name }) => name === 'id')?.index : undefined,
+    Moodle: all.find((one) => isParticipants(one, all.length))?.index,
+    github: toIndexes(findGithubColumns(ids)),
+    group: all.find(({ name }) => GROUP.test(name))?.index,
   };
 }

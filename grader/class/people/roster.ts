@@ -16,7 +16,7 @@ export type Roster = {
 };
 
 /** How many lines at the top of the file are searched for the header. */
-const MAX_TITLES = 30;
+const HEADER_SEARCH_LINES = 30;
 
 const countFilled = ({ cells }: CsvLine): number => cells.filter(isFilled).length;
 
@@ -26,7 +26,7 @@ function findHeader(lines: readonly CsvLine[]): CsvLine | undefined {
   const usual = counts[(counts.length - 1) >> 1] ?? 0;
   const known = (line: CsvLine): number => countKnownHeaders(line.cells);
   return lines
-    .slice(0, Math.min(MAX_TITLES, Math.max(1, lines.length - 1)))
+    .slice(0, Math.min(HEADER_SEARCH_LINES, Math.max(1, lines.length - 1)))
     .filter((line) => countFilled(line) > usual / 2 && !line.cells[0]?.startsWith('sep='))
     .toSorted((a, b) => known(b) - known(a))[0];
 }

@@ -1,5 +1,5 @@
 /** Finds students' teams. The latest upload from any member counts for the whole team. */
-import type { Attempt } from '../download/read-hand-ins.ts';
+import type { Attempt } from '../download/read-download.ts';
 import { addTo } from './people.ts';
 
 /** A roster row index, or a unique string for someone who isn't on the roster. */

@@ -154,7 +154,7 @@ export const describeQueueError = (error: unknown): string => {
 };
 
 /** Whether the error is due to a bad URL or credentials, so that retrying won't help. */
-export const isRefusal = (error: unknown): boolean => {
+export const isConfigurationError = (error: unknown): boolean => {
   const { message = '', code = '' } = error as NodeJS.ErrnoException;
   return (
     /^(28...|3D000|42501|ERR_INVALID_URL)$/.test(code) || /^(WRONGPASS|NOAUTH|SASL)/.test(message)
@@ -171,7 +171,7 @@ const MAX_STALLED_COUNT = 10;
  * A job is reassigned once its 30 s lock has expired and two checks have found it stalled. With
  * BullMQ's default interval of 30 s, that could take longer than our target of one minute.
  */
-const LOOK_FOR_STALLED_MS = 10_000;
+const STALLED_CHECK_MS = 10_000;
 
 export type WorkerSettings = Omit<WorkerOptions, 'maxStalledCount'> & {
   /** Called when a job is rejected or fails. */
@@ -191,7 +191,7 @@ export function openWorker(
   const options = {
     connection,
     maxStalledCount: MAX_STALLED_COUNT,
-    stalledInterval: LOOK_FOR_STALLED_MS,
+    stalledInterval: STALLED_CHECK_MS,
     runRetryDelay: RETRY_MS,
     ...settings,
   };

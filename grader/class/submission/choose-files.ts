@@ -18,7 +18,7 @@ import type { UploadBudget } from './upload-budget.ts';
 /** The contents of a student's files for one lab, by path within the lab's folder. */
 export type LabFiles = Readonly<Record<string, string>>;
 /** The files of each submitted lab, by lab ID. */
-export type HandedInLabs = Readonly<Record<string, LabFiles>>;
+export type FilesByLab = Readonly<Record<string, LabFiles>>;
 
 export type ChosenFiles = {
   readonly files: LabFiles;
@@ -28,7 +28,7 @@ export type ChosenFiles = {
 };
 
 /** Control characters, which terminals interpret, and characters that Windows bans in paths. */
-const ODD_NAME = /[\p{Cc}<>:"|?*\\]/u;
+const FORBIDDEN_CHARACTER = /[\p{Cc}<>:"|?*\\]/u;
 
 /** Matches any quoted relative path, since it may be an import. False positives are harmless. */
 const RELATIVE_PATH = /(?=(['"])(\.\.?(?:\/.{0,300}?)?)\1)/g;
@@ -93,7 +93,7 @@ class FileFinder {
   }
 
   /** Returns the index of the file's parent folder, if it exists. @throws RefusedError */
-  #findBeside(file: string): FolderIndex | undefined {
+  #findParent(file: string): FolderIndex | undefined {
     let index = this.#top;
     for (const [i, name] of file.split('/').slice(0, -1).entries()) {
       const [folder] = index.folders.get(name) ?? [];
@@ -110,11 +110,11 @@ class FileFinder {
 
   /** Finds the first name that exists, falling back to renamed copies such as `client (1).ts`. */
   find(names: readonly string[]): FoundFile | undefined {
-    const places = names.map((name) => ({ name, beside: this.#findBeside(name) }));
+    const places = names.map((name) => ({ name, parent: this.#findParent(name) }));
     for (const isExact of [true, false])
-      for (const { name, beside } of places) {
+      for (const { name, parent } of places) {
         const base = path.posix.basename(name);
-        const items = isExact ? beside?.exact.get(base) : beside?.renamed.get(base.toLowerCase());
+        const items = isExact ? parent?.exact.get(base) : parent?.renamed.get(base.toLowerCase());
         if (items) return { name, items };
       }
     return undefined;
@@ -149,7 +149,7 @@ async function readFound({ name, items }: FoundFile, budget: UploadBudget): Prom
         `There are two files for ${name}: ${quote(items[0]?.path ?? '')} and ${quote(item.path)}.`,
       );
   }
-  if (ODD_NAME.test(name))
+  if (FORBIDDEN_CHARACTER.test(name))
     throw new RefusedError(`The name ${quote(name)} has characters that are not allowed.`);
   return [...texts].join('');
 }

@@ -41,17 +41,20 @@ type Place = Pick<LabFolder, 'path' | 'archive' | 'depth'> & {
   readonly within?: Lab | undefined;
 };
 
-const WRITTEN = new Map(LABS.map((lab) => [lab, listLabFiles(lab).written]));
+const STUDENT_FILES = new Map(LABS.map((lab) => [lab, listLabFiles(lab).written]));
 
-const ALL_WRITTEN = new Set([...WRITTEN.values()].flat());
+const ALL_STUDENT_FILES = new Set([...STUDENT_FILES.values()].flat());
 
 /** Filters for files that belong to any lab, so that most folders can skip the per-lab checks. */
 const listLabsFiles = (items: readonly Item[]): Item[] =>
-  items.filter(({ name, kind }) => kind !== 'folder' && ALL_WRITTEN.has(findOriginalName(name)));
+  items.filter(
+    ({ name, kind }) => kind !== 'folder' && ALL_STUDENT_FILES.has(findOriginalName(name)),
+  );
 
 const listOwnFiles = (lab: Lab, items: readonly Item[]): Item[] =>
   items.filter(
-    ({ name, kind }) => kind !== 'folder' && WRITTEN.get(lab)?.includes(findOriginalName(name)),
+    ({ name, kind }) =>
+      kind !== 'folder' && STUDENT_FILES.get(lab)?.includes(findOriginalName(name)),
   );
 
 const NAMED = new Map(LABS.map((lab) => [lab.folder, lab]));
@@ -94,18 +97,18 @@ async function identifyLab(
   items: readonly Item[],
   { labsToGrade, budget }: SearchOptions,
 ): Promise<Lab | undefined> {
-  const strangers = new Set<Item>();
+  const unrelated = new Set<Item>();
   for (const lab of LABS)
     for (const item of listOwnFiles(lab, items)) {
       const name = lab.identifyingFunctions[findOriginalName(item.name)];
       if (name === undefined) continue;
       const isWanted = labsToGrade.some(({ id }) => id === lab.id);
       if (isWanted && labsToGrade.length === 1) return lab;
-      if (!(await hasFunction(item, name, budget))) strangers.add(item);
+      if (!(await hasFunction(item, name, budget))) unrelated.add(item);
       else if (isWanted) return lab;
     }
-  const telling = items.filter((item) => !strangers.has(item));
-  return guessLab(telling, labsToGrade);
+  const relevant = items.filter((item) => !unrelated.has(item));
+  return guessLab(relevant, labsToGrade);
 }
 
 /** Detects `DEBRIEF.md`, which every reference solution has and the starter code doesn't. */
@@ -119,13 +122,13 @@ const isOurSolutions = ({ name, list }: Item): boolean =>
   );
 
 /** Whether a folder in a clone or workspace holds course code rather than the student's work. */
-function isOfCourse({ name, kind, list }: Item, beside: readonly Item[]): boolean {
+function isCourseFolder({ name, kind, list }: Item, siblings: readonly Item[]): boolean {
   if (kind !== 'folder') return false;
   if (name === 'harness') return true;
   // A play (interactive demo) can have the same file name as an assignment file.
-  if (name === 'plays') return looksLikeWork(beside);
+  if (name === 'plays') return looksLikeWork(siblings);
   if (name === 'grader') return list().some((one) => one.name === 'labs');
-  const isInClone = (): boolean => beside.some((one) => ['labs', 'grader'].includes(one.name));
+  const isInClone = (): boolean => siblings.some((one) => ['labs', 'grader'].includes(one.name));
   return (name === 'solutions' || name === 'notes') && isInClone();
 }
 
@@ -160,7 +163,7 @@ class Search implements SearchResult {
       if (item.kind !== 'file' || isArchive(item))
         await this.#try(item, async () => {
           if (item.kind === 'folder' && isOurSolutions(item)) this.solutions ??= item.path;
-          else if (!isOfCourse(item, items))
+          else if (!isCourseFolder(item, items))
             await this.#enter(item, { ...place, within }, level + 1);
         });
   }

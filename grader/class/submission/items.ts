@@ -41,7 +41,7 @@ export const isClutter = (name: string): boolean =>
   /^(\..*|node_modules|__MACOSX|thumbs\.db|desktop\.ini)$/is.test(name);
 
 /** Matches archive extensions, even with a copy number inserted, as in `ada.tar-1.gz`. */
-export const ARCHIVE_END = /\.(zip|tgz|tar|tar[-_ ()\d]*\.gz|7z|rar|tar\.(bz2|xz|zst))$/i;
+export const ARCHIVE_EXTENSION = /\.(zip|tgz|tar|tar[-_ ()\d]*\.gz|7z|rar|tar\.(bz2|xz|zst))$/i;
 
 const joinPath = (folder: string, name: string): string => (folder ? `${folder}/${name}` : name);
 
@@ -133,7 +133,7 @@ function arrangeLevel(entries: readonly EntryWithin[], outer: string): Item[] {
 }
 
 /** Matches absolute paths and `..` segments. Some Windows programs use backslashes in archives. */
-const LEADS_OUT = /^([a-z]:)?[/\\]|(^|[/\\])\.\.([/\\]|$)/i;
+const ESCAPES_ROOT = /^([a-z]:)?[/\\]|(^|[/\\])\.\.([/\\]|$)/i;
 const NEEDS_CLEANING = /\\|\/\/|\/$|(^|\/)\.(\/|$)/;
 
 const cleanPath = (written: string): string =>
@@ -149,7 +149,7 @@ export function arrangeEntries(entries: readonly ArchiveEntry[], archive: string
     const written = entry.path.normalize();
     const rest = NEEDS_CLEANING.test(written) ? cleanPath(written) : written;
     if (rest === '') continue;
-    if (LEADS_OUT.test(written))
+    if (ESCAPES_ROOT.test(written))
       throw new RefusedError(`The path ${quote(entry.path)} leads out of the submission.`);
     within.push({ entry, rest });
   }

@@ -17,7 +17,7 @@ import { MAX_LAB_FOLDERS } from './limits.ts';
 import { OverBudgetError, type UploadBudget } from './upload-budget.ts';
 
 /** One lab of a submission: either its files, or the reason why it was rejected. */
-export type HandedInLab = {
+export type SubmittedLab = {
   readonly files?: LabFiles;
   readonly refused?: string;
   /** Where the lab's files were found in the download. */
@@ -28,7 +28,7 @@ export type HandedInLab = {
 };
 
 export type SubmittedLabs = {
-  readonly labs: Readonly<Record<string, HandedInLab>>;
+  readonly labs: Readonly<Record<string, SubmittedLab>>;
   readonly problems: SearchResult['problems'];
 };
 
@@ -84,15 +84,15 @@ const keepBest = <T>(all: readonly T[], rate: (one: T) => number): T[] => {
 };
 
 /** Ranks the folders in one upload: the lab's standard folder name wins, then the shallowest. */
-const ratePlace = ({ isNamed, depth }: Program): number => (isNamed ? 0 : -100) - depth;
+const rankLocation = ({ isNamed, depth }: Program): number => (isNamed ? 0 : -100) - depth;
 
 /** Returns the best candidates, preferring edited code to starter code, then the newest upload. */
-function findCounting(programs: readonly Program[]): Program[] {
+function findBestCandidates(programs: readonly Program[]): Program[] {
   const written = keepBest(programs, (one) => Number(!isUntouched(one)));
   const uploads = [...new Set(written.map(({ archive }) => archive))].flatMap((archive) =>
     keepBest(
       written.filter((one) => one.archive === archive),
-      ratePlace,
+      rankLocation,
     ),
   );
   if (new Set(uploads.map(({ archive }) => archive)).size === 1) return uploads;
@@ -107,8 +107,8 @@ const isSame = (a: Program, b: Program): boolean =>
 /** Identifies a program by one of its files, because its folder may be the unnamed root. */
 const showProgram = ({ items, path }: Program): string => quote(items[0]?.path ?? path);
 
-function chooseProgram(programs: readonly Program[]): HandedInLab[] {
-  const [chosen, ...tied] = findCounting(programs);
+function chooseProgram(programs: readonly Program[]): SubmittedLab[] {
+  const [chosen, ...tied] = findBestCandidates(programs);
   if (!chosen) return [];
   const rival = tied.find((one) => !isSame(one, chosen));
   const refused = rival
@@ -130,7 +130,7 @@ function chooseProgram(programs: readonly Program[]): HandedInLab[] {
 }
 
 /** Rejects labs that depend on a rejected lab, rather than substituting the reference solution. */
-function refuseAbove(labs: Record<string, HandedInLab>): void {
+function rejectDependents(labs: Record<string, SubmittedLab>): void {
   for (const lab of LABS) {
     const own = labs[lab.id];
     const lower = listDependencyLabs(lab).find(({ id }) => labs[id]?.refused !== undefined);
@@ -152,11 +152,11 @@ export const asSubmission = (
 /** Reads the requested labs and their dependencies from a submission. @throws OverBudgetError */
 export async function readLabs(
   top: Parameters<typeof findLabFolders>[0],
-  options: SearchOptions & { readonly isOnReference?: boolean },
+  options: SearchOptions & { readonly usesReferenceBase?: boolean },
 ): Promise<SubmittedLabs> {
   const { folders, problems } = await findLabFolders(top, options);
   const needed = new Set(options.labsToGrade.flatMap((lab) => [lab, ...listDependencyLabs(lab)]));
-  const labs: Record<string, HandedInLab> = {};
+  const labs: Record<string, SubmittedLab> = {};
   for (const lab of needed) {
     const programs: Program[] = [];
     // Compare IDs, because a suite has its own copy of the lab object.
@@ -170,7 +170,7 @@ export async function readLabs(
       programs.push(await readProgram(folder, options.budget));
     for (const chosen of chooseProgram(programs)) labs[lab.id] = chosen;
   }
-  if (!options.isOnReference) refuseAbove(labs);
+  if (!options.usesReferenceBase) rejectDependents(labs);
   return { labs, problems };
 }
 

@@ -1,5 +1,5 @@
 import { gunzip, isGzip } from './gunzip.ts';
-import { ARCHIVE_END, isClutter, quote, RefusedError, type ArchiveEntry } from './items.ts';
+import { ARCHIVE_EXTENSION, isClutter, quote, RefusedError, type ArchiveEntry } from './items.ts';
 import { MAX_ARCHIVE_BYTES, MAX_FILE_BYTES } from './limits.ts';
 import { TarParser, type TarHeader } from './tar-parser.ts';
 import type { UploadBudget } from './upload-budget.ts';
@@ -15,7 +15,7 @@ const KINDS: Readonly<Record<string, ArchiveEntry['kind']>> = {
 /** Whether to keep a file in memory. Skips oversized files, `node_modules`, `.git` and the like. */
 function isNeeded({ name, size }: TarHeader): boolean {
   // Gradescope's metadata file is YAML, and can be large.
-  const mayBeLarge = ARCHIVE_END.test(name) || name.endsWith('.yml');
+  const mayBeLarge = ARCHIVE_EXTENSION.test(name) || name.endsWith('.yml');
   if (size > (mayBeLarge ? MAX_ARCHIVE_BYTES : MAX_FILE_BYTES)) return false;
   return !name.split('/', 100).some((one) => one !== '.' && isClutter(one));
 }

@@ -10,7 +10,7 @@ import { UploadBudget } from './upload-budget.ts';
 const FILE_TYPE = 0o170000;
 const LINK = 0o120000;
 
-const END_OF_LIST = 'PK\u0005\u0006';
+const END_SIGNATURE = 'PK\u0005\u0006';
 /** The size of the end-of-central-directory record. Its last two bytes are the comment's length. */
 const END_BYTES = 22;
 
@@ -21,8 +21,8 @@ const refuse = (shown: string, problem: string): RefusedError =>
   new RefusedError(`The zip ${quote(shown)} ${problem}.`);
 
 /** Removes the trailing bytes that some mail and upload programs add, which yauzl rejects. */
-function cutAtEnd(zip: Buffer): Buffer {
-  const end = zip.lastIndexOf(END_OF_LIST, -END_BYTES, 'latin1');
+function trimTrailingBytes(zip: Buffer): Buffer {
+  const end = zip.lastIndexOf(END_SIGNATURE, -END_BYTES, 'latin1');
   if (end < 0 || end + END_BYTES > zip.length) return zip;
   return zip.subarray(0, end + END_BYTES + zip.readUInt16LE(end + END_BYTES - 2));
 }
@@ -76,15 +76,15 @@ async function unpack(zip: yauzl.ZipFile, entry: yauzl.Entry, shown: string): Pr
 }
 
 /** Copies only the fields needed to unpack an entry. Its buffers would take far more memory. */
-function keepPlace(entry: yauzl.Entry): yauzl.Entry {
-  const place = new yauzl.Entry();
-  place.generalPurposeBitFlag = entry.generalPurposeBitFlag;
-  place.compressionMethod = entry.compressionMethod;
-  place.compressedSize = entry.compressedSize;
-  place.uncompressedSize = entry.uncompressedSize;
-  place.relativeOffsetOfLocalHeader = entry.relativeOffsetOfLocalHeader;
-  place.crc32 = entry.crc32;
-  return place;
+function copyMetadata(entry: yauzl.Entry): yauzl.Entry {
+  const metadata = new yauzl.Entry();
+  metadata.generalPurposeBitFlag = entry.generalPurposeBitFlag;
+  metadata.compressionMethod = entry.compressionMethod;
+  metadata.compressedSize = entry.compressedSize;
+  metadata.uncompressedSize = entry.uncompressedSize;
+  metadata.relativeOffsetOfLocalHeader = entry.relativeOffsetOfLocalHeader;
+  metadata.crc32 = entry.crc32;
+  return metadata;
 }
 
 function describeEntry(zip: yauzl.ZipFile, entry: yauzl.Entry, shown: string): ArchiveEntry {
@@ -94,14 +94,14 @@ function describeEntry(zip: yauzl.ZipFile, entry: yauzl.Entry, shown: string): A
     ? raw.toString()
     : yauzl.getFileNameLowLevel(flags, raw, extraFields, false);
   const isLink = ((entry.externalFileAttributes >>> 16) & FILE_TYPE) === LINK;
-  const place = keepPlace(entry);
+  const metadata = copyMetadata(entry);
   return {
     path,
     kind: isLink ? 'link' : /[/\\]$/.test(path) ? 'folder' : 'file',
     size: entry.uncompressedSize,
     packedSize: entry.compressedSize,
     modified: entry.getLastModDate().getTime(),
-    read: () => unpack(zip, place, shown),
+    read: () => unpack(zip, metadata, shown),
   };
 }
 
@@ -117,7 +117,7 @@ export async function listZip(
   try {
     const zip = await (typeof source === 'number'
       ? yauzl.fromFdPromise(source, OPTIONS)
-      : openBuffer(cutAtEnd(source)));
+      : openBuffer(trimTrailingBytes(source)));
     budget.spend('listed', zip.entryCount);
     const entries: ArchiveEntry[] = [];
     for await (const entry of zip.eachEntry()) {

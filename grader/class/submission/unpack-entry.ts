@@ -5,8 +5,8 @@ import path from 'node:path';
 import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
 import { GRADES_FOLDER } from '../../engine/paths.ts';
 import type { Lab } from '../../labs/index.ts';
-import { readOneHandIn } from '../download/read-one-hand-in.ts';
-import type { HandedInLabs } from './choose-files.ts';
+import { readOneSubmission } from '../download/read-one-submission.ts';
+import type { FilesByLab } from './choose-files.ts';
 import { unpackLabs, writeLabs } from './unpack-labs.ts';
 import { openOnDisk, RefusedError } from './items.ts';
 import {
@@ -25,7 +25,7 @@ export type UnpackedEntry = {
 };
 
 /** Saves a permanent copy, because reports cite its lines and saved failures are replayed on it. */
-function keepCopy(labs: HandedInLabs): string {
+function keepCopy(labs: FilesByLab): string {
   const name = createHash('sha256').update(JSON.stringify(labs)).digest('hex').slice(0, 8);
   const top = path.join(GRADES_FOLDER, 'submissions', name);
   try {
@@ -72,7 +72,9 @@ export async function unpackEntry(
   file: string,
   inner = '',
 ): Promise<UnpackedEntry | RefusedError> {
-  const read = await (inner === '' ? readSubmission(lab, file) : readOneHandIn(lab, file, inner));
+  const read = await (inner === ''
+    ? readSubmission(lab, file)
+    : readOneSubmission(lab, file, inner));
   if (read instanceof RefusedError) return read;
   const own = read.labs[lab.id];
   if (!own?.files) return new RefusedError(own?.refused ?? explainNoLab(read, [lab]));

@@ -4,13 +4,13 @@ import path from 'node:path';
 import { isInside } from '../../engine/loader/find-file.ts';
 import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
 import { LABS } from '../../labs/index.ts';
-import type { HandedInLabs } from './choose-files.ts';
+import type { FilesByLab } from './choose-files.ts';
 
 /**
  * Returns each submitted file's text by its path below `top`, which is laid out like a clone.
  * @throws if a file would be outside its lab's folder
  */
-export function placeLabs(top: string, labs: HandedInLabs): Map<string, string> {
+export function placeLabs(top: string, labs: FilesByLab): Map<string, string> {
   const files = new Map<string, string>();
   for (const lab of LABS) {
     const folder = path.resolve(top, 'labs', lab.folder);
@@ -23,12 +23,12 @@ export function placeLabs(top: string, labs: HandedInLabs): Map<string, string> 
   return files;
 }
 
-export function writeLabs(top: string, labs: HandedInLabs): void {
+export function writeLabs(top: string, labs: FilesByLab): void {
   for (const [file, text] of placeLabs(top, labs)) writeFileAtomic(file, text);
 }
 
 /** Writes the submitted labs to a new temporary folder, which the caller must remove. */
-export function unpackLabs(labs: HandedInLabs): string {
+export function unpackLabs(labs: FilesByLab): string {
   // Reports show real paths, and on macOS the temporary folder's path contains a symlink.
   const top = fs.mkdtempSync(path.join(fs.realpathSync(os.tmpdir()), 'partial-failure-'));
   try {

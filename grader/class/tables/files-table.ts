@@ -2,7 +2,7 @@
 import type { ClassList, Student } from '../people/class-list.ts';
 import { showAttempt } from '../download/choose-attempt.ts';
 import { addTo } from '../people/people.ts';
-import type { Attempt } from '../download/read-hand-ins.ts';
+import type { Attempt } from '../download/read-download.ts';
 import { explainNoLab } from '../submission/read-labs.ts';
 
 export const FILES_HEADER = ['file', 'student', 'outcome', 'why'];
@@ -29,8 +29,8 @@ function judgeFile(
   if (refused !== undefined) return ['refused', refused];
   if (counted.length > 0) return ['not used', 'Contains none of the graded files.'];
   const [id = ''] = labsToGrade.map((lab) => lab.id).filter((one) => labs[one]);
-  const doubt = owners.map(({ doubts }) => doubts.get(id)).find(Boolean);
-  if (doubt) return ['in doubt', doubt];
+  const reviewReason = owners.map(({ reviewReasons }) => reviewReasons.get(id)).find(Boolean);
+  if (reviewReason) return ['in doubt', reviewReason];
   if (owners.some(({ tooLate }) => tooLate.get(id)?.includes(attempt)))
     return ['not used', 'Submitted late; an on-time attempt counts instead.'];
   const later = owners.map(({ counting }) => counting.get(id)).find(Boolean);

@@ -15,9 +15,10 @@ const MAX_NAMED_COLUMNS = 30;
 const CONTINUES = /^[.,_/+-]?[\p{L}\p{M}\p{N}]/u;
 
 /** Matches the suffixes that platforms append to an assignment's title. */
-const ADDED = /( \((\d+|real)\)|( points grade)? <[^<>]*>| \[[^[\]]*\] ?(\|\d+)?| ?\|\d+)$/;
+const PLATFORM_SUFFIX =
+  /( \((\d+|real)\)|( points grade)? <[^<>]*>| \[[^[\]]*\] ?(\|\d+)?| ?\|\d+)$/;
 
-export const findTitle = (name: string): string => simplify(name).replace(ADDED, '');
+export const findTitle = (name: string): string => simplify(name).replace(PLATFORM_SUFFIX, '');
 
 const beginsWith = (name: string, words: string): boolean =>
   name.startsWith(words) &&
@@ -61,8 +62,11 @@ export function findGradebookColumn(roster: Roster, typed: string): number {
       `Several columns in ${file} begin with ${quote(typed)}: ${list(found)}. ` +
         (exact.length > 0 ? 'Rename one of them.' : 'Pass more of the name to --column.'),
     );
-  const isOfPerson = [...columns.ids, ...columns.names.flat()].includes(column);
-  if (isOfPerson && rows.every((row) => isPointsPossible(row) || row[column]?.trim() || !row[0]))
+  const identifiesStudents = [...columns.ids, ...columns.names.flat()].includes(column);
+  if (
+    identifiesStudents &&
+    rows.every((row) => isPointsPossible(row) || row[column]?.trim() || !row[0])
+  )
     throw new UsageError(`${list(found)} identifies students. Choose a grade column.`);
   if (/read only/.test(rows.find(isPointsPossible)?.[column] ?? ''))
     throw new UsageError(`Canvas computes ${list(found)} itself. Choose an assignment's column.`);

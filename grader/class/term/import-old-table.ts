@@ -6,7 +6,7 @@
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { parsePlainName, parsePlatformName, type ParsedName } from '../download/platform-names.ts';
-import type { Attempt } from '../download/read-hand-ins.ts';
+import type { Attempt } from '../download/read-download.ts';
 import { isSuspectZero } from '../grading/grade-job.ts';
 import type { Journal, JournalLine } from '../grading/journal.ts';
 import type { Owner } from '../people/find-owners.ts';

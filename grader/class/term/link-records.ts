@@ -2,7 +2,7 @@
  * Links each `Owner` (a student and their attempts) to their record in the ledger (saved state),
  * even if the roster has changed. The ledger also has an *entry* per attempt (upload) and lab.
  */
-import type { Attempt } from '../download/read-hand-ins.ts';
+import type { Attempt } from '../download/read-download.ts';
 import type { MatchHistory, Owner, Owners } from '../people/find-owners.ts';
 import { pairPeople, type Person } from '../people/same-person.ts';
 import { normalizeId, splitName } from '../people/spelling.ts';

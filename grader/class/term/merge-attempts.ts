@@ -6,7 +6,7 @@
 import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
 import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
-import type { Attempt } from '../download/read-hand-ins.ts';
+import type { Attempt } from '../download/read-download.ts';
 import { addTo } from '../people/people.ts';
 import { explainNoLab } from '../submission/read-labs.ts';
 import { digestOf, type LedgerEntry, type Ledger } from './ledger.ts';

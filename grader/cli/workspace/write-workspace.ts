@@ -5,18 +5,18 @@ import { renameWithRetry } from '../../engine/install/rename-with-retry.mjs';
 import type { Files } from './course-files.ts';
 
 /** Files are staged inside the target folder, because it may be a mount point or a repository. */
-const PART = '.init-part-';
+const STAGING_PREFIX = '.init-part-';
 /** The staging folder is renamed to this once all the files are written. */
-const WHOLE = '.init-whole';
+const STAGED_FOLDER = '.init-whole';
 
 /** Whether this is an incomplete staging folder, left by an `init` that was killed. */
-export const isUnfinished = (name: string): boolean => name.startsWith(PART);
+export const isUnfinished = (name: string): boolean => name.startsWith(STAGING_PREFIX);
 
 const remove = (folder: string): void => fs.rmSync(folder, { recursive: true, force: true });
 
 /** Moves the staged files into place. Returns false if there is no complete staging folder. */
 export function finishWorkspace(folder: string): boolean {
-  const whole = path.join(folder, WHOLE);
+  const whole = path.join(folder, STAGED_FOLDER);
   if (!fs.existsSync(whole)) return false;
   // `.course` makes the folder a workspace, so it comes last.
   const rank = (name: string): number => Number(name === '.course');
@@ -31,7 +31,7 @@ export function finishWorkspace(folder: string): boolean {
 
 /** @throws if a file can't be written or moved into place */
 export function writeWorkspace(folder: string, files: Files): void {
-  const part = path.join(folder, `${PART}${process.pid}`);
+  const part = path.join(folder, `${STAGING_PREFIX}${process.pid}`);
   const created = fs.mkdirSync(folder, { recursive: true });
   try {
     remove(part);
@@ -39,7 +39,7 @@ export function writeWorkspace(folder: string, files: Files): void {
       fs.mkdirSync(path.dirname(path.join(part, name)), { recursive: true });
       fs.writeFileSync(path.join(part, name), content);
     }
-    renameWithRetry(part, path.join(folder, WHOLE));
+    renameWithRetry(part, path.join(folder, STAGED_FOLDER));
   } catch (error) {
     remove(created ?? part);
     throw error;

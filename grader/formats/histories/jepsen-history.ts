@@ -11,7 +11,7 @@ import {
   type RecordedOperation,
   type Value,
 } from './recorded-history.ts';
-import { findUnreadKey, OTHER_OUTCOME } from './unread-fields.ts';
+import { findPossibleKeyField, OTHER_OUTCOME } from './unsupported-fields.ts';
 
 const OPS: Readonly<Record<string, RecordedOperation['op']>> = {
   read: 'get',
@@ -124,8 +124,8 @@ function hasKeyInValue({ invoke: { f, fields } }: Call): boolean {
 type KeyPlace = 'field' | 'value' | 'none';
 
 function readKeyAndValue(event: HistoryEvent, keys: KeyPlace): readonly [Edn, Edn] {
-  const isQuestion = event.type === 'invoke' && OPS[event.f] === 'get' && keys !== 'value';
-  const value = isQuestion ? null : readField(event, 'value');
+  const isReadInvocation = event.type === 'invoke' && OPS[event.f] === 'get' && keys !== 'value';
+  const value = isReadInvocation ? null : readField(event, 'value');
   if (keys !== 'value') return [keys === 'field' ? readField(event, 'key') : null, value];
   if (!isPair(value)) throw refuse(event, 'needs [key value] as its :value, as other lines have');
   return value;
@@ -177,7 +177,7 @@ function assertFields(calls: readonly Call[], keys: KeyPlace): void {
   const asked = calls.map(
     ({ invoke }) => new Map(listUnread(invoke).map(([name, one]) => [name, formatEdn(one)])),
   );
-  const unread = findUnreadKey(asked, keys !== 'none');
+  const unread = findPossibleKeyField(asked, keys !== 'none');
   const first = unread && calls[unread.index];
   if (first)
     throw refuse(
@@ -205,7 +205,7 @@ function assertFields(calls: readonly Call[], keys: KeyPlace): void {
 }
 
 /** Finds the first event at which the given numeric field decreases. */
-const findStepBack = (events: readonly EdnMap[], name: string): EdnMap | undefined =>
+const findDecrease = (events: readonly EdnMap[], name: string): EdnMap | undefined =>
   events.find((event, i) => {
     const [before, now] = [findNumber(events[i - 1] ?? event, name), findNumber(event, name)];
     return before !== undefined && now !== undefined && compareNumber(now, before) < 0;
@@ -250,7 +250,7 @@ export function readJepsenHistory(text: string): RecordedHistory {
     throw new HistoryError(
       "no operations found. Expected the course's JSON format, Jepsen EDN or a Jepsen log",
     );
-  const early = findStepBack(events, 'index');
+  const early = findDecrease(events, 'index');
   if (early) throw refuse(early, 'is out of :index order');
   const calls = pairEvents(events);
   const hasKeyField = events.some(({ fields }) => fields.has('key'));
@@ -267,6 +267,6 @@ export function readJepsenHistory(text: string): RecordedHistory {
     model: isKv ? 'kv' : 'register',
     operations,
     hasOtherTimeOrder:
-      operations.every(({ times }) => times) && findStepBack(events, 'time') !== undefined,
+      operations.every(({ times }) => times) && findDecrease(events, 'time') !== undefined,
   };
 }

@@ -9,7 +9,7 @@ import {
   type RecordedOperation,
   type Value,
 } from './recorded-history.ts';
-import { findUnreadKey, isNamedLikeKey, OTHER_OUTCOME } from './unread-fields.ts';
+import { findPossibleKeyField, isNamedLikeKey, OTHER_OUTCOME } from './unsupported-fields.ts';
 
 /** Builds a zod error message that distinguishes a missing value from one of the wrong type. */
 const expecting = (what: string) => ({
@@ -128,7 +128,7 @@ export function readJsonHistory(text: string): RecordedHistory {
     const problem = findProblem(one, hasKeys);
     if (problem) throw new HistoryError(`operation ${index} ${problem}`);
   }
-  const unread = findUnreadKey(data.ops.map(listUnread), hasKeys);
+  const unread = findPossibleKeyField(data.ops.map(listUnread), hasKeys);
   if (unread)
     throw new HistoryError(
       `operation ${unread.index} has the unsupported field "${unread.field}". If it ` +

@@ -15,7 +15,7 @@ export type ReadingOptions = {
 };
 
 /** An alternative interpretation, and the question to ask the user if it changes the verdict. */
-type Doubt = Partial<Reading> & { readonly question: string };
+type Ambiguity = Partial<Reading> & { readonly question: string };
 
 const listValues = ({ operations }: RecordedHistory): NonNullable<Value>[] =>
   operations
@@ -24,11 +24,11 @@ const listValues = ({ operations }: RecordedHistory): NonNullable<Value>[] =>
     )
     .filter((value) => value !== null);
 
-function* listDoubts(
+function* listAmbiguities(
   history: RecordedHistory,
   { model, initial }: ReadingOptions,
   { status }: Verdict,
-): Generator<Doubt> {
+): Generator<Ambiguity> {
   const values = listValues(history);
   const texts = new Set(values.flatMap(({ kind, text }) => (kind === 'text' ? text : [])));
   if ((model ?? history.model) === undefined && texts.has(''))
@@ -67,7 +67,7 @@ export function judgeHistory(history: RecordedHistory, options: ReadingOptions):
   const reading = chooseReading(history, options);
   const verdict = checkStore(applyReading(history, reading));
   if (verdict.status === 'unknown') return verdict;
-  for (const { question, ...other } of listDoubts(history, options, verdict))
+  for (const { question, ...other } of listAmbiguities(history, options, verdict))
     if (checkStore(applyReading(history, { ...reading, ...other })).status !== verdict.status)
       return question;
   return verdict;

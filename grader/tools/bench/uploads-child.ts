@@ -1,5 +1,5 @@
 /** Reads a download that contains one submission, and prints the CPU time and memory used. */
-import { readDownload } from '../../class/download/read-hand-ins.ts';
+import { readDownload } from '../../class/download/read-download.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 
 /** Excludes starting Node and loading the course. */

@@ -9,7 +9,7 @@ import { isBefore } from '../../../class/term/lateness.ts';
 import type { LatePolicy } from '../../../class/term/ledger.ts';
 import type { GradingSession } from '../../../class/term/open-session.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
-import { isPresent } from './summary.ts';
+import { isInDownload } from './summary.ts';
 
 const DAY_MS = 86_400_000;
 /** A deadline that is further than this from every submission is probably a mistake. */
@@ -38,7 +38,7 @@ function checkForgottenPenalty(
     const { due: typed = '', late = '0' } = ledger.flags?.[name] ?? {};
     const classDue = parseMoment(typed);
     if (penalty !== undefined || late === '0' || !classDue) return [];
-    const { length: count } = list.students.filter(isPresent).filter(({ times }) => {
+    const { length: count } = list.students.filter(isInDownload).filter(({ times }) => {
       const time = times.get(lab);
       if (!time?.submittedAt) return time && time.isLate !== false;
       return time.isLate ?? isBefore(classDue, time.submittedAt);

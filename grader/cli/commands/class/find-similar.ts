@@ -1,16 +1,12 @@
 import { readSingleName } from '../../args/args.ts';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
-import {
-  comparePair,
-  type Behaviours,
-  type SimilarPair,
-} from '../../../class/similar/behaviour.ts';
+import { comparePair, type Behaviors, type SimilarPair } from '../../../class/similar/behavior.ts';
 import { listClass } from '../../../class/people/class-list.ts';
 import { Decisions } from '../../../class/people/decisions.ts';
 import { findOwners } from '../../../class/people/find-owners.ts';
 import { findDownload, readClass, readSettings, readTargets } from './read-class-args.ts';
-import { createObserver } from '../../../class/similar/observe-behaviour.ts';
+import { createObserver } from '../../../class/similar/observe-behavior.ts';
 import { createProgressBar } from './progress-bar.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import type { Flags } from '../declarations/index.ts';
@@ -24,7 +20,7 @@ const MIN_SHARE = 0.5;
 const shareOf = ({ same, compared }: SimilarPair): number => same.length / Math.max(1, compared);
 
 /** Returns the pairs that behave identically in at least half the scenarios, most similar first. */
-export function findSimilarPairs(all: readonly (readonly [string, Behaviours])[]): SimilarPair[] {
+export function findSimilarPairs(all: readonly (readonly [string, Behaviors])[]): SimilarPair[] {
   const pairs = all.flatMap((one, i) => all.slice(i + 1).map((other) => comparePair(one, other)));
   return pairs
     .filter((pair) => pair.same.length > 0 && shareOf(pair) >= MIN_SHARE)
@@ -78,7 +74,7 @@ export async function similarCommand(
   const { lab } = target;
   if (target.pieces) throw new UsageError('Specify a lab or a single part, such as lab3a.');
   const { found } = await readClass(download, [target]);
-  const { handIns } = listClass(
+  const { submissions } = listClass(
     found,
     [lab],
     findOwners(undefined, found.attempts, new Decisions('')),
@@ -89,15 +85,15 @@ export async function similarCommand(
   const jobs = flags.jobs;
   const observer = await createObserver(target, { ...readSettings(flags), jobs });
   try {
-    const all: [string, Behaviours][] = [[SOLUTION, await observer.observeSolution()]];
-    const chosen = handIns
+    const all: [string, Behaviors][] = [[SOLUTION, await observer.observeSolution()]];
+    const chosen = submissions
       .filter(({ labs }) => labs[lab.id])
       .toSorted((a, b) => (a.student < b.student ? -1 : 1));
-    for (const [i, handIn] of chosen.entries()) {
-      all.push([handIn.student, await observer.observeHandIn(handIn)]);
-      showProgress(i + 1, chosen.length, handIn.student);
+    for (const [i, submission] of chosen.entries()) {
+      all.push([submission.student, await observer.observeSubmission(submission)]);
+      showProgress(i + 1, chosen.length, submission.student);
     }
-    const unread = all.filter(([, behaviours]) => behaviours.size === 0).map(([name]) => name);
+    const unread = all.filter(([, behaviors]) => behaviors.size === 0).map(([name]) => name);
     if (unread.length > 0) print(`Skipped these unreadable submissions: ${unread.join(', ')}`);
     const pairs = findSimilarPairs(all);
     print(...groupPairs(pairs).flatMap(describeGroup));

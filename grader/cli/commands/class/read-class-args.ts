@@ -19,7 +19,7 @@ import {
 import { Journal } from '../../../class/grading/journal.ts';
 import { createRowFinder } from '../../../class/people/match-students.ts';
 import { Decisions } from '../../../class/people/decisions.ts';
-import { readDownload, type Download } from '../../../class/download/read-hand-ins.ts';
+import { readDownload, type Download } from '../../../class/download/read-download.ts';
 import type { Roster } from '../../../class/people/roster.ts';
 import { stripArchiveExtension } from '../../../class/submission/archives.ts';
 import { quote } from '../../../class/submission/items.ts';
@@ -50,13 +50,13 @@ export function findDownload(typed: string | undefined): string {
 export async function readClass(
   download: string,
   targets: readonly GradeTarget[],
-  sources: ClassSources & { readonly isOnReference?: boolean } = {},
+  sources: ClassSources & { readonly usesReferenceBase?: boolean } = {},
 ): Promise<{ found: Download; labsToGrade: Lab[] }> {
   const { roster, decisions = new Decisions(''), ownFiles = [], skipsElectives } = sources;
   const labsToGrade = [...new Set(targets.map(({ lab }) => lab))];
   const found = await readDownload(download, {
     labsToGrade,
-    isOnReference: sources.isOnReference ?? false,
+    usesReferenceBase: sources.usesReferenceBase ?? false,
     findRow: roster && createRowFinder(roster),
     isIgnored: (name) => decisions.isIgnored(name),
     ownFiles: ownFiles.filter((file) => fs.existsSync(file)).map((file) => fs.realpathSync(file)),

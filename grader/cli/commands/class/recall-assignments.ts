@@ -198,7 +198,11 @@ function keepLegacySeeds(settings: GradeSettings, item: GradeItem | undefined): 
   return salt === legacySalt ? { ...others, seedKey: salt } : settings;
 }
 
-const listDoubts = (matches: readonly ItemMatch[], typed: Flags<'class'>, table: KnownTable) => ({
+const listReviewItems = (
+  matches: readonly ItemMatch[],
+  typed: Flags<'class'>,
+  table: KnownTable,
+) => ({
   questions: matches.flatMap((match) => askAboutLookalikes(match, table)),
   omittedFlags: [...new Set(matches.flatMap(({ previous }) => listOmittedFlags(typed, previous)))],
 });
@@ -246,7 +250,7 @@ export async function recallAssignments(
     ...describeFlagChanges(typed, savedFlags, previous),
     ...new Set(matches.flatMap((match) => describeSiblings(match, savedSuite, table))),
   ];
-  const notices = { remarks, ...listDoubts(matches, typed, table) };
+  const notices = { remarks, ...listReviewItems(matches, typed, table) };
   return { targets, suite, settings, course, version, column, notices, savedSuite, savedFlags };
 }
 

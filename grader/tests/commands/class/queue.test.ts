@@ -16,7 +16,7 @@ import { createTestFolder } from '../../support/temp-folder.ts';
 import { makeClass, unchanged } from './make-class.ts';
 import { QUEUE_TEST_COURSE } from './queue-worker.ts';
 import type { PrivateDatabase } from '../../../class/queue/start-postgres.ts';
-import type { QueuePatience } from '../../../class/queue/patient-queue.ts';
+import type { RetryOptions } from '../../../class/queue/retrying-queue.ts';
 import { canSeeProcesses, pause } from '../engine/faults/processes.ts';
 import { reportMissingTool } from '../../support/missing-tool.ts';
 import { writeTestSuite } from '../../support/write-test-suite.ts';
@@ -49,7 +49,7 @@ const createTask = (index: number): ClassTask => {
 };
 
 /** Runs tasks on the queue, and returns each one's score or error message. */
-async function runTasks(tasks: ClassTask[], patience: QueuePatience = {}): Promise<unknown[]> {
+async function runTasks(tasks: ClassTask[], patience: RetryOptions = {}): Promise<unknown[]> {
   const ends: unknown[] = [];
   await runOnQueue(database.url, { say: () => {}, ...patience })(tasks, (_, result) => {
     ends.push(result instanceof Error ? result.message : result.score);
@@ -196,7 +196,7 @@ describe.for(DATABASES)('on $name', (one) => {
     'jobs fail with an error if the database stays frozen or down',
     async () => {
       const say = vi.fn<(sentence: string) => void>();
-      const patience = { maxAnswerMs: 500, maxLostMs: 500, say };
+      const patience = { requestTimeoutMs: 500, maxOutageMs: 500, say };
       const paused = pause(database.pid(), 6000);
       expect(await runTasks([createTask(503)], patience)).toEqual([
         'the queue cannot be reached: the request timed out',

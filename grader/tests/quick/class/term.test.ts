@@ -1,7 +1,7 @@
 /** Updating a grade table: late work, manual grades, roster changes and decisions. */
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
-import { readOneHandIn } from '../../../class/download/read-one-hand-in.ts';
+import { readOneSubmission } from '../../../class/download/read-one-submission.ts';
 import { formatCsv } from '../../../class/tables/csv.ts';
 import { classCommand } from '../../../cli/commands/class/class.ts';
 import { readTargets } from '../../../cli/commands/class/read-class-args.ts';
@@ -321,7 +321,7 @@ test('parts and steps can be combined into one column', () => {
 
 test('one submission is read straight from the download', async () => {
   const top = makeFolder({ 'all.zip': zip({ 'Lab 1/ada.zip': work(7), 'Lab 1/bo.zip': work(8) }) });
-  const read = (inner: string) => readOneHandIn(findLab('lab1'), `${top}/all.zip`, inner);
+  const read = (inner: string) => readOneSubmission(findLab('lab1'), `${top}/all.zip`, inner);
   expect(await read('Lab 1/bo.zip')).toMatchObject({
     labs: { lab1: { files: { 'client.ts': '8' } } },
   });

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { createJob, gradeJob } from '../../../../class/grading/grade-job.ts';
 import { loadGradingInputs } from '../../../../class/grading/grading-inputs.ts';
-import { runHere } from '../../../../class/grading/run-here.ts';
+import { runLocally } from '../../../../class/grading/run-locally.ts';
 import { encodeSuite, useQueuedSuite } from '../../../../class/queue/queued-suite.ts';
 import { ProcessPool } from '../../../../engine/host/process-pool.ts';
 import { OverloadBundleError } from '../../../../engine/loader/bundle-submission.ts';
@@ -48,7 +48,7 @@ async function openClass() {
   const edit = (): void => editFile(manifest, '77', '11');
   const run = (): Promise<unknown> =>
     new Promise((resolve) => {
-      void runHere(1, suite)([task], (_, end) =>
+      void runLocally(1, suite)([task], (_, end) =>
         resolve(end instanceof Error ? end.message : end.score),
       );
     });

@@ -7,8 +7,8 @@ import { runConcurrently } from '../../engine/base/run-concurrently.ts';
 import { readSubmission } from '../../engine/programs/submission.ts';
 import { chooseScenarios } from '../../engine/suites/choose-scenarios.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
-import { readBehaviour, type Behaviours } from './behaviour.ts';
-import type { HandIn } from '../download/read-hand-ins.ts';
+import { readBehavior, type Behaviors } from './behavior.ts';
+import type { ClassSubmission } from '../download/read-download.ts';
 import { unpackLabs } from '../submission/unpack-labs.ts';
 import { createSeed } from '../../engine/base/seeds.ts';
 
@@ -26,10 +26,10 @@ export async function createObserver(target: GradeTarget, { only, jobs }: Observ
   const { workers, suite } = await openLabPool(lab, jobs);
   const chosen = chooseScenarios(suite, target, only);
 
-  async function observe(entry: string): Promise<Behaviours> {
+  async function observe(entry: string): Promise<Behaviors> {
     const submission = await readSubmission(lab, entry, 'solution');
     if (submission instanceof BundleError) return new Map();
-    const behaviours = new Map<string, readonly string[]>();
+    const behaviors = new Map<string, readonly string[]>();
     let hangs = 0;
     await runConcurrently(chosen, workers.jobs, async ({ id }) => {
       if (hangs >= MAX_HANGS) return;
@@ -47,14 +47,14 @@ export async function createObserver(target: GradeTarget, { only, jobs }: Observ
         settled.kind === 'result'
           ? (settled.result.failures[0] ?? settled.result.passing)
           : undefined;
-      behaviours.set(id, readBehaviour(run?.tail ?? []));
+      behaviors.set(id, readBehavior(run?.tail ?? []));
     });
-    return behaviours;
+    return behaviors;
   }
 
   return {
     /** Records the messages that a student's program sends. */
-    async observeHandIn({ labs }: HandIn): Promise<Behaviours> {
+    async observeSubmission({ labs }: ClassSubmission): Promise<Behaviors> {
       const top = unpackLabs({ [lab.id]: labs[lab.id] ?? {} });
       try {
         return await observe(path.join(top, 'labs', lab.folder, 'index.ts'));
@@ -62,7 +62,7 @@ export async function createObserver(target: GradeTarget, { only, jobs }: Observ
         fs.rmSync(top, { recursive: true, force: true });
       }
     },
-    observeSolution: (): Promise<Behaviours> => observe(solutionEntry(lab)),
+    observeSolution: (): Promise<Behaviors> => observe(solutionEntry(lab)),
     end: (): void => workers.end(),
   };
 }

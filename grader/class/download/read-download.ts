@@ -4,8 +4,8 @@ import path from 'node:path';
 import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
-import type { HandedInLabs } from '../submission/choose-files.ts';
-import { findHandInFolders, type HandInFolder } from './find-hand-ins.ts';
+import type { FilesByLab } from '../submission/choose-files.ts';
+import { findSubmissionFolders, type SubmissionFolder } from './find-submission-folders.ts';
 import { isGradescopeList, readGradescopeList } from './gradescope-export.ts';
 import {
   parsePlainName,
@@ -37,12 +37,12 @@ import { UploadBudget } from '../submission/upload-budget.ts';
 import type { AttemptHistory } from '../term/ledger.ts';
 
 /** A submission that has been selected for grading. */
-export type HandIn = {
+export type ClassSubmission = {
   /** The submission's name in the download. Its results are saved under this name. */
   readonly student: string;
   /** When the work was submitted, in ms since the epoch. Falls back to the modification time. */
   readonly at: number;
-  readonly labs: HandedInLabs;
+  readonly labs: FilesByLab;
   /** The IDs of the labs to grade. Defaults to all the labs in the submission. */
   readonly counts?: readonly string[];
 };
@@ -69,7 +69,7 @@ export type Download = { readonly attempts: Attempt[]; readonly others: OtherFil
 export type DownloadOptions = {
   readonly labsToGrade: readonly Lab[];
   /** Whether the reference solution replaces the student's earlier labs (`--base solution`). */
-  readonly isOnReference?: boolean;
+  readonly usesReferenceBase?: boolean;
   readonly findRow?: ((name: string) => number | undefined) | undefined;
   /** Whether the instructor has excluded this name or path. */
   readonly isIgnored?: (name: string) => boolean;
@@ -79,7 +79,7 @@ export type DownloadOptions = {
 
 type NamedItem = ParsedName & { readonly item: Item };
 
-const WRITTEN = new Set(LABS.flatMap((lab) => listLabFiles(lab).written));
+const STUDENT_FILES = new Set(LABS.flatMap((lab) => listLabFiles(lab).written));
 
 /** Restores an attempt's original file names, keeping only the newest upload of each lab file. */
 function restoreNames(parts: readonly NamedItem[]): Item[] {
@@ -91,7 +91,8 @@ function restoreNames(parts: readonly NamedItem[]): Item[] {
   for (const { name, modified } of items.toSorted((a, b) => a.modified - b.modified))
     latest.set(findOriginalName(name), modified);
   const isReplaced = ({ name, modified }: Item): boolean =>
-    WRITTEN.has(findOriginalName(name)) && modified < (latest.get(findOriginalName(name)) ?? 0);
+    STUDENT_FILES.has(findOriginalName(name)) &&
+    modified < (latest.get(findOriginalName(name)) ?? 0);
   return items.filter((item) => !isReplaced(item));
 }
 
@@ -112,11 +113,11 @@ async function readReceipt({ sender, item }: NamedItem): Promise<Sender> {
 
 async function readParts(
   parts: readonly NamedItem[],
-  folder: HandInFolder,
+  folder: SubmissionFolder,
   options: DownloadOptions,
 ) {
   const [first] = parts;
-  const { labsToGrade, isIgnored, isOnReference = false } = options;
+  const { labsToGrade, isIgnored, usesReferenceBase = false } = options;
   const problem = (text: string): SubmittedLabs => ({ labs: {}, problems: [{ path: '', text }] });
   if (first?.item.kind === 'link') return problem('It is a link. Only plain files are graded.');
   const budget =
@@ -130,7 +131,7 @@ async function readParts(
     return await readLabs(top, {
       labsToGrade,
       budget,
-      isOnReference,
+      usesReferenceBase,
       isIgnored: (item) => isIgnored?.(item.path) ?? false,
     });
   } catch (error) {
@@ -143,7 +144,7 @@ const findMax = (all: readonly number[]): number => all.reduce((a, b) => Math.ma
 
 async function readAttempt(
   [first, ...more]: readonly [NamedItem, ...NamedItem[]],
-  folder: HandInFolder,
+  folder: SubmissionFolder,
   options: DownloadOptions,
 ): Promise<Attempt> {
   const parts = [first, ...more];
@@ -190,7 +191,7 @@ function explainOther(named: NamedItem, options: DownloadOptions): OtherFile | u
  * Reads Gradescope's metadata. In a nested archive, a student may have supplied that file, so an
  * error there must not stop the command.
  */
-async function readList({ items, shared }: HandInFolder, download: Download) {
+async function readList({ items, shared }: SubmissionFolder, download: Download) {
   const file = items.find(isGradescopeList);
   try {
     if (file) shared?.spend('bytes', file.size);
@@ -202,7 +203,7 @@ async function readList({ items, shared }: HandInFolder, download: Download) {
   }
 }
 
-async function readFolder(folder: HandInFolder, download: Download, options: DownloadOptions) {
+async function readFolder(folder: SubmissionFolder, download: Download, options: DownloadOptions) {
   const attempts = new Map<string, [NamedItem, ...NamedItem[]]>();
   const listed = await readList(folder, download);
   for (const item of folder.items) {
@@ -239,7 +240,7 @@ function makeNamesDistinct(attempts: readonly Attempt[]): Attempt[] {
 }
 
 /** Numbers duplicate names, because grades are saved by name. The newest attempt keeps its name. */
-function numberNamesakes(attempts: readonly Attempt[]): Attempt[] {
+function numberDuplicates(attempts: readonly Attempt[]): Attempt[] {
   const counts = new Map<string, number>();
   return attempts
     .toSorted((a, b) => b.modified - a.modified)
@@ -276,7 +277,7 @@ export async function readDownload(file: string, options: DownloadOptions): Prom
     const items = await openLarge(top, opened, whole).catch((error: unknown) => {
       throw new UsageError(describeProblem(error, { path: top.name }));
     });
-    const folders = await findHandInFolders(
+    const folders = await findSubmissionFolders(
       { name: top.name, items },
       {
         findRow: options.findRow,
@@ -288,7 +289,7 @@ export async function readDownload(file: string, options: DownloadOptions): Prom
     );
     const download: Download = { attempts: [], others: [] };
     for (const folder of folders) await readFolder(folder, download, options);
-    return { ...download, attempts: numberNamesakes(makeNamesDistinct(download.attempts)) };
+    return { ...download, attempts: numberDuplicates(makeNamesDistinct(download.attempts)) };
   } finally {
     for (const descriptor of opened) fs.closeSync(descriptor);
   }

@@ -17,7 +17,7 @@ export type DownloadSearch = {
 };
 
 /** A folder of submissions, with its direct children. */
-export type HandInFolder = {
+export type SubmissionFolder = {
   readonly name: string;
   readonly items: readonly Item[];
   /** A combined budget for everything in one archive, which could be a single student's upload. */
@@ -44,7 +44,7 @@ const createSharedBudget = ({ path, size }: Item): UploadBudget =>
   });
 
 /** The state of the recursive search, including the budgets that its work is charged to. */
-type Descent = {
+type SearchState = {
   readonly level: number;
   readonly enough: number;
   readonly budget: UploadBudget;
@@ -67,12 +67,12 @@ class Finder {
     return canHoldFiles(item) ? this.#search.findRow?.(text) : undefined;
   }
 
-  #isOfStudent(item: Item): boolean {
+  #isStudentSubmission(item: Item): boolean {
     return parsePlatformName(item.name) !== undefined || this.#findRow(item) !== undefined;
   }
 
   /** Whether the items are submissions: a platform named them, or `enough` match the roster. */
-  #areHandIns(all: readonly Item[], enough: number): boolean {
+  #areSubmissions(all: readonly Item[], enough: number): boolean {
     const items = this.#listRelevant(all);
     const rows = new Set(items.flatMap((item) => this.#findRow(item) ?? []));
     const isExport =
@@ -81,25 +81,25 @@ class Finder {
   }
 
   /** Searches an item for folders of submissions, unless the item is itself a submission. */
-  async #searchWithin(item: Item, descent: Descent): Promise<HandInFolder[]> {
-    const { level, enough, budget } = descent;
-    if (level > MAX_WRAPPERS || !canHoldFiles(item) || this.#isOfStudent(item)) return [];
+  async #searchWithin(item: Item, state: SearchState): Promise<SubmissionFolder[]> {
+    const { level, enough, budget } = state;
+    if (level > MAX_WRAPPERS || !canHoldFiles(item) || this.#isStudentSubmission(item)) return [];
     const items = await this.#search.open(item, budget);
     if (items.length > MAX_SUBMISSIONS || looksLikeWork(items)) return [];
-    const shared = descent.shared ?? (isArchive(item) ? createSharedBudget(item) : undefined);
-    const areHandIns = this.#areHandIns(items, enough);
+    const shared = state.shared ?? (isArchive(item) ? createSharedBudget(item) : undefined);
+    const areSubmissions = this.#areSubmissions(items, enough);
     const folder = { name: item.name, items, shared };
-    const inner = await this.#split(folder, level + 1, enough, areHandIns ? undefined : budget);
-    return inner.length > 1 || areHandIns ? inner : [];
+    const inner = await this.#split(folder, level + 1, enough, areSubmissions ? undefined : budget);
+    return inner.length > 1 || areSubmissions ? inner : [];
   }
 
   /**
    * Opens a lone folder or archive that wraps the submissions. With no roster, only its location or
    * name distinguishes it from a student's folder.
    */
-  async #openWrapper(items: readonly Item[], level: number): Promise<HandInFolder | undefined> {
+  async #openWrapper(items: readonly Item[], level: number): Promise<SubmissionFolder | undefined> {
     const [only, other] = items.filter(canHoldFiles);
-    if (!only || other || level > MAX_WRAPPERS || this.#isOfStudent(only)) return undefined;
+    if (!only || other || level > MAX_WRAPPERS || this.#isStudentSubmission(only)) return undefined;
     if (only.file !== undefined && !/submissions|^assignment_\d+_export/i.test(only.name))
       return undefined;
     const inside = await this.#search.open(only, new UploadBudget());
@@ -108,7 +108,7 @@ class Finder {
   }
 
   /** Returns the download's root folder, followed by each folder of submissions inside it. */
-  async splitTop(top: HandInFolder, level = 0): Promise<HandInFolder[]> {
+  async splitTop(top: SubmissionFolder, level = 0): Promise<SubmissionFolder[]> {
     const items = this.#listRelevant(top.items);
     const wrapper = this.#search.findRow ? undefined : await this.#openWrapper(items, level);
     if (!wrapper) return this.#split(top, level, 1);
@@ -123,16 +123,16 @@ class Finder {
    * @param whole a single budget for all items, used while the folder might be one submission
    */
   async #split(
-    folder: HandInFolder,
+    folder: SubmissionFolder,
     level: number,
     least: number,
     whole?: UploadBudget,
-  ): Promise<HandInFolder[]> {
+  ): Promise<SubmissionFolder[]> {
     const items = this.#listRelevant(folder.items);
     // Next to known submissions, a folder needs two roster matches to count as a wrapper. With only
     // one, it could be the submission of someone who isn't on the roster.
-    const enough = items.some((item) => this.#isOfStudent(item)) ? 2 : least;
-    const [inner, opened] = [[] as HandInFolder[], new Set<Item>()];
+    const enough = items.some((item) => this.#isStudentSubmission(item)) ? 2 : least;
+    const [inner, opened] = [[] as SubmissionFolder[], new Set<Item>()];
     const spent = new Map<Item, UploadBudget>();
     const { shared } = folder;
     for (const item of items) {
@@ -149,5 +149,5 @@ class Finder {
 }
 
 /** Splits a download into folders of submissions. Each file belongs to exactly one of them. */
-export const findHandInFolders = (top: HandInFolder, search: DownloadSearch) =>
+export const findSubmissionFolders = (top: SubmissionFolder, search: DownloadSearch) =>
   new Finder(search).splitTop(top);

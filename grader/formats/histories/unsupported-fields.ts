@@ -7,7 +7,7 @@ export const OTHER_OUTCOME =
   /^(ok\??|type|status|err.*|succe.*|fail.*|outcome|timed?[-_]?out\??)$/i;
 
 /** Metadata fields, such as who ran an operation, where and when. These are never keys. */
-const COMMENT = new RegExp(
+const METADATA = new RegExp(
   'time|index|node|host|server|replica|leader|client|process|thread|worker|session|seq|' +
     'request|msg|trace|comment|note|latency|duration|elapsed|^(op[-_]?id|ts|term|line)$',
   'i',
@@ -20,7 +20,7 @@ const MIN_NUMBERED = 10;
  * Finds an unsupported field that might distinguish keys.
  * @param operations each operation's unsupported fields, with their values as strings
  */
-export function findUnreadKey(
+export function findPossibleKeyField(
   operations: readonly ReadonlyMap<string, string>[],
   hasKeys: boolean,
 ): { readonly field: string; readonly index: number } | undefined {
@@ -36,7 +36,7 @@ export function findUnreadKey(
     if (all.size === 1 && count === operations.length) continue;
     const isNumbering =
       all.size === count && (count >= MIN_NUMBERED || /^(id|n|no|i)$/i.test(field));
-    const mayBeKey = count === operations.length && !isNumbering && !COMMENT.test(field);
+    const mayBeKey = count === operations.length && !isNumbering && !METADATA.test(field);
     if (KEY_SPACE.test(field) || (!hasKeys && (mayBeKey || OTHER_KEY.test(field))))
       return { field, index };
   }

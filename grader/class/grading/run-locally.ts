@@ -9,7 +9,7 @@ import { JobScheduler, type HostShare } from './job-scheduler.ts';
 const toError = (error: unknown): Error => new Error(describeWriteError(error));
 
 /** Grades on this machine, one submission per core. */
-export const runHere =
+export const runLocally =
   (jobs?: number, suite?: CustomSuite): RunTasks =>
   async (tasks, onEnd) => {
     if (tasks.length === 0) return;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Plain, TraceEvent } from '#harness';
-import { comparePair, readBehaviour, type SimilarPair } from '../../../class/similar/behaviour.ts';
+import { comparePair, readBehavior, type SimilarPair } from '../../../class/similar/behavior.ts';
 import { describeGroup, groupPairs } from '../../../cli/commands/class/find-similar.ts';
-import { createObserver } from '../../../class/similar/observe-behaviour.ts';
+import { createObserver } from '../../../class/similar/observe-behavior.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';
 import { runCommand } from '../../../cli/main.ts';
 
@@ -20,7 +20,7 @@ const send = (node: string, to: string, message: Plain): TraceEvent => ({
 
 /** Returns the behavior of a repeated request and reply with the given message kinds. */
 const talk = (ask: string, tell: string, times: number): string[] =>
-  readBehaviour(
+  readBehavior(
     Array.from({ length: times }, (_, id) => [
       send('c1', 's1', { kind: ask, id }),
       send('s1', 'c1', { kind: tell, id }),
@@ -70,8 +70,8 @@ test('class similar rejects flags that would have no effect', async () => {
 
 test("comparing one part runs only that part's scenarios", async () => {
   const observer = await createObserver(parseTarget('lab1b'), {});
-  const behaviours = await observer.observeSolution();
+  const behaviors = await observer.observeSolution();
   observer.end();
-  expect(behaviours.size).toBeGreaterThan(0);
-  expect([...behaviours.keys()].filter((id) => !id.startsWith('1b-'))).toEqual([]);
+  expect(behaviors.size).toBeGreaterThan(0);
+  expect([...behaviors.keys()].filter((id) => !id.startsWith('1b-'))).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import type { Plain, TraceEvent } from '#harness';
 
 /** Describes a message's type by its `kind` and `method`, or else its keys. Ignores the payload. */
-function describeForm(message: Plain): string {
+function describeShape(message: Plain): string {
   if (typeof message !== 'object' || message === null) return typeof message;
   if (Array.isArray(message)) return 'list';
   const { kind, method } = message as { readonly kind?: Plain; readonly method?: Plain };
@@ -14,13 +14,13 @@ function describeForm(message: Plain): string {
  * Lists the sender, receiver and type of each message, in order. Types are numbered by first
  * appearance, so renaming them has no effect.
  */
-export function readBehaviour(events: readonly TraceEvent[]): string[] {
+export function readBehavior(events: readonly TraceEvent[]): string[] {
   const kinds = new Map<string, number>();
   return events.flatMap((event) => {
     if (event.type !== 'send' || event.forged) return [];
-    const form = describeForm(event.message);
-    if (!kinds.has(form)) kinds.set(form, kinds.size);
-    return [`${event.node}>${event.to} ${kinds.get(form)}`];
+    const shape = describeShape(event.message);
+    if (!kinds.has(shape)) kinds.set(shape, kinds.size);
+    return [`${event.node}>${event.to} ${kinds.get(shape)}`];
   });
 }
 
@@ -28,7 +28,7 @@ export function readBehaviour(events: readonly TraceEvent[]): string[] {
 const MIN_MESSAGES = 12;
 
 /** The messages that a submission sent, by scenario ID. */
-export type Behaviours = ReadonlyMap<string, readonly string[]>;
+export type Behaviors = ReadonlyMap<string, readonly string[]>;
 
 export type SimilarPair = {
   readonly one: string;
@@ -41,8 +41,8 @@ export type SimilarPair = {
 
 /** Compares two submissions on the scenarios in which both sent enough messages. */
 export function comparePair(
-  [one, ones]: readonly [string, Behaviours],
-  [other, others]: readonly [string, Behaviours],
+  [one, ones]: readonly [string, Behaviors],
+  [other, others]: readonly [string, Behaviors],
 ): SimilarPair {
   const both = [...ones].filter(
     ([id, sent]) => Math.min(sent.length, others.get(id)?.length ?? 0) >= MIN_MESSAGES,

@@ -4,10 +4,10 @@ import type { Lab } from '../../labs/index.ts';
 import { quote, RefusedError } from '../submission/items.ts';
 import type { SubmittedLabs } from '../submission/read-labs.ts';
 import { parsePlainName } from './platform-names.ts';
-import { readDownload } from './read-hand-ins.ts';
+import { readDownload } from './read-download.ts';
 
 /** @param inner a submission's name, or its path in the download as shown in `.files.csv` */
-export async function readOneHandIn(
+export async function readOneSubmission(
   lab: Lab,
   download: string,
   inner: string,

@@ -20,7 +20,7 @@ export function isOffered(name: CommandName): boolean {
 }
 
 /** @throws UsageError */
-export function assertPlace(name: CommandName, flags: object): void {
+export function assertCommandAvailable(name: CommandName, flags: object): void {
   const { needs } = COMMANDS[name];
   if (needs === 'clone' && !isOffered(name))
     throw new UsageError(`${name} is for course maintainers, and needs a clone of the course.`);

@@ -3,7 +3,7 @@ import { startAwakeTimer, type AwakeTimer } from '../../engine/faults/awake-time
 import { UsageError } from '../../engine/base/usage-error.ts';
 import {
   describeQueueError,
-  isRefusal,
+  isConfigurationError,
   openQueue,
   RETRY_MS,
   type Queue,
@@ -11,48 +11,48 @@ import {
 } from './connect.ts';
 
 /** Thrown when the queue has been unreachable for so long that we give up. */
-export class QueueLost extends Error {}
+export class QueueUnreachableError extends Error {}
 
-export type QueuePatience = {
+export type RetryOptions = {
   /** The timeout for a single request. */
-  readonly maxAnswerMs?: number;
+  readonly requestTimeoutMs?: number;
   /** How long to keep retrying while the queue is unreachable. */
-  readonly maxLostMs?: number;
+  readonly maxOutageMs?: number;
   readonly say?: (sentence: string) => void;
 };
 
 /** A queue client that reconnects and retries after an error or a timeout. */
-export class PatientQueue {
+export class RetryingQueue {
   readonly #open: () => QueueConnection;
-  readonly #maxAnswerMs: number;
-  readonly #maxLostMs: number;
+  readonly #requestTimeoutMs: number;
+  readonly #maxOutageMs: number;
   readonly say: (sentence: string) => void;
   #connection: QueueConnection | undefined;
 
-  constructor(url: string, course: string, patience: QueuePatience) {
+  constructor(url: string, course: string, options: RetryOptions) {
     this.#open = () => openQueue(url, course);
-    this.#maxAnswerMs = patience.maxAnswerMs ?? 15_000;
-    this.#maxLostMs = patience.maxLostMs ?? 45_000;
-    this.say = patience.say ?? ((sentence) => console.error(sentence));
+    this.#requestTimeoutMs = options.requestTimeoutMs ?? 15_000;
+    this.#maxOutageMs = options.maxOutageMs ?? 45_000;
+    this.say = options.say ?? ((sentence) => console.error(sentence));
   }
 
   /**
-   * @param question the request to run. It may be retried, so it must be idempotent.
-   * @throws QueueLost, or UsageError if the URL or the password is wrong
+   * @param request may be retried, so it must be idempotent.
+   * @throws QueueUnreachableError, or UsageError if the URL or the password is wrong
    */
-  async ask<T>(question: (queue: Queue) => Promise<T>): Promise<T> {
+  async ask<T>(request: (queue: Queue) => Promise<T>): Promise<T> {
     let isTooLate = false;
     let lost: AwakeTimer | undefined;
     try {
       for (;;) {
-        const { answer, why } = await this.#askOnce(question);
+        const { answer, why } = await this.#askOnce(request);
         if (why === undefined) {
           if (lost) this.say('Reconnected to the queue.');
           return answer;
         }
-        if (isTooLate) throw new QueueLost(`the queue cannot be reached: ${why}`);
+        if (isTooLate) throw new QueueUnreachableError(`the queue cannot be reached: ${why}`);
         if (!lost) this.say(`Can't reach the queue: ${why}. Retrying …`);
-        lost ??= startAwakeTimer(this.#maxLostMs, () => (isTooLate = true));
+        lost ??= startAwakeTimer(this.#maxOutageMs, () => (isTooLate = true));
         await sleep(RETRY_MS);
       }
     } finally {
@@ -61,26 +61,26 @@ export class PatientQueue {
   }
 
   async #askOnce<T>(
-    question: (queue: Queue) => Promise<T>,
+    request: (queue: Queue) => Promise<T>,
   ): Promise<{ answer: T; why?: never } | { answer?: never; why: string }> {
     let timer: AwakeTimer | undefined;
     // Keep the process alive. The timeout alone doesn't, and the driver may have no open socket.
-    const alive = setInterval(() => {}, this.#maxAnswerMs);
+    const alive = setInterval(() => {}, this.#requestTimeoutMs);
     try {
       const { queue } = (this.#connection ??= this.#open());
       const late = new Promise<never>((_, reject) => {
-        timer = startAwakeTimer(this.#maxAnswerMs, () =>
+        timer = startAwakeTimer(this.#requestTimeoutMs, () =>
           reject(new Error('the request timed out')),
         );
       });
-      const asked = queue.waitUntilReady().then(() => question(queue));
+      const asked = queue.waitUntilReady().then(() => request(queue));
       return { answer: await Promise.race([asked, late]) };
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const cause = this.#connection?.lastError ?? error;
       this.close();
       const why = describeQueueError(cause);
-      if (isRefusal(cause)) throw new UsageError(`--queue cannot be used: ${why}.`);
+      if (isConfigurationError(cause)) throw new UsageError(`--queue cannot be used: ${why}.`);
       return { why };
     } finally {
       timer?.cancel();

@@ -7,7 +7,7 @@ const PAUSE_FACTOR = 20;
 const RETRY_PAUSES_MS = [100, 400, 1500];
 
 /** Throttles writes to a file, so that frequent updates take only a fixed share of the time. */
-export class PacedWriter {
+export class ThrottledWriter {
   readonly #write: () => void;
   #nextAt = 0;
   #timer: NodeJS.Timeout | undefined;
