@@ -48,6 +48,14 @@ export class SignOfLife {
     this.#failureTimer = setTimeout(() => this.#say(text), FAILURE_DELAY).unref();
   }
 
+  /** Each line is marked, so that a log that also has the report shows which is which. */
+  showExplanation(lines: readonly string[]): void {
+    const marked = lines.map((line) => escapeLine(`… | ${line}`));
+    const text = ['… still grading. The first failure so far:', ...marked].join('\n');
+    clearTimeout(this.#failureTimer);
+    this.#failureTimer = setTimeout(() => this.#say(text), FAILURE_DELAY).unref();
+  }
+
   end(): void {
     clearInterval(this.#timer);
     clearTimeout(this.#failureTimer);

@@ -1,11 +1,15 @@
 import { escapeLine } from '../../../engine/base/escape-control-chars.ts';
 import type { GradeEvent } from '../../../engine/grading/grade-events.ts';
 import { LiveReport } from '../../terminal/live-report.ts';
+import { countRows, fitToScreen, readScreenHeight } from '../../terminal/screen-rows.ts';
+import type { LabKit } from '../../../kit/lab-kit.ts';
 import { rowLines, truncateLine } from '../../../formats/text/grade-lines.ts';
 import { toAscii, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
 import { hasFailed } from '../../../engine/grading/part-state.ts';
 
 const KEYS = 'r run again   f failing only   a all   h hint   o open the run   q quit';
+/** Below a report come a blank line, the keys and the status line. */
+const ROWS_BELOW = 3;
 const CLEAR_SCREEN = '\u001B[2J\u001B[3J\u001B[H';
 const CLEAR_LINE = '\r\u001B[2K';
 
@@ -42,10 +46,10 @@ export class WatchScreen {
   }
 
   /** The last result goes when there is news, and not before. */
-  showEvent(event: GradeEvent): void {
+  showEvent(event: GradeEvent, kit: LabKit): void {
     if (this.#style.canRewriteLine) {
       this.#live ??= this.#startLiveReport();
-      this.#live.show(event);
+      this.#live.show(event, kit);
     } else if (event.type === 'verdict' && hasFailed(event.row)) {
       for (const line of rowLines(event.row, this.#style)) this.#write(line);
     }
@@ -62,8 +66,20 @@ export class WatchScreen {
     this.#live = undefined;
   }
 
-  showResult(lines: readonly string[]): void {
+  /** @param failure the part of the report that explains its first failure */
+  showResult(lines: readonly string[], failure: readonly string[] = []): void {
     this.forgetEvents();
-    this.print([...lines, '']);
+    this.print([...lines, ...this.#repeatFailure(lines, failure), '']);
+  }
+
+  /** If the failure would scroll away, repeats as much as fits, and the report's last line. */
+  #repeatFailure(lines: readonly string[], failure: readonly string[]): string[] {
+    const { canRewriteLine, dim } = this.#style;
+    const headline = failure.find((line) => line !== '');
+    if (!canRewriteLine || headline === undefined) return [];
+    const rows = countRows(lines.slice(Math.max(0, lines.indexOf(headline))));
+    if (rows + ROWS_BELOW <= readScreenHeight()) return [];
+    const end = ['', dim('Scroll up for the full report.'), ...lines.slice(-1)];
+    return [...fitToScreen(failure, countRows(end) + ROWS_BELOW), ...end];
   }
 }

@@ -167,3 +167,17 @@ export function showReport(
   report.scrollTop = 0;
   find('status').textContent = sumUp(result, lines.at(-1)?.textContent ?? '');
 }
+
+/** Shows the first failure while grading continues. The final report replaces it. */
+export function showExplanation(
+  lines: PageResult['lines'],
+  { place, act }: Parameters<typeof showReport>[1],
+): void {
+  const linkWords = createWordLinker();
+  const rows = splitReport(lines, place).map((pieces) => createLine(pieces, act, linkWords));
+  const report = find('report');
+  report.replaceChildren(html('div', { class: 'lines early' }, ...rows));
+  report.classList.remove('old');
+  find('stale').hidden = true;
+  showHeadline('bad', 'Still grading. The first failure so far:');
+}

@@ -16,7 +16,7 @@ const writeClient = (body: string): void =>
 
 const grep = (out: string): string[] => out.split('\n').filter((line) => /DEBUG \d+ /.test(line));
 
-test('a report has the last prints before a throw, and a piped replay has each line once', async () => {
+test('a report has the last prints, and a piped replay has each line once', async () => {
   writeClient(`for (let i = 0; i < 60; i++) {
       await env.sleep(2);
       env.disk.save({ memory: i });

@@ -1,8 +1,11 @@
+import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import type { GradeEvent } from '../../../engine/grading/grade-events.ts';
 import { finishGrade, grade, solutionEntry } from '../../../engine/grade.ts';
 import { orderTasks } from '../../../engine/grading/run-scenarios.ts';
-import { findLab } from '../../../labs/run-scenario.ts';
+import { mutantFolder } from '../../../engine/paths.ts';
+import { createReport } from '../../../engine/saved/grade-reports.ts';
+import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import type { GradedScenario } from '../../../engine/grading/score.ts';
 import { sortRows } from '../../../engine/grading/sort-rows.ts';
 import { streamEvents } from '../../../engine/base/stream-events.ts';
@@ -71,4 +74,31 @@ test('a consumer that stops early, or throws, ends the hosts', async () => {
   await expect(failing).rejects.toThrow('not today');
   expect(end).toHaveBeenCalledTimes(2);
   end.mockRestore();
+});
+
+test('an early explanation comes before the last verdict, and changes no report', async () => {
+  const lab = findLab('lab1');
+  const options = {
+    target: { lab },
+    only: ['1a-first-call', '1a-nobody-there', '1a-crossed-replies'],
+    entry: path.join(mutantFolder(lab), 'a2-any-reply.ts'),
+    seeds: 4,
+    shrinkWith: await loadKit(lab.id),
+    shrinksFirstOnly: true,
+  };
+  const run = async (explainsEarly: boolean, jobs: number) => {
+    const events: GradeEvent[] = [];
+    const result = await finishGrade(grade({ ...options, explainsEarly, jobs }), (event) =>
+      events.push(event),
+    );
+    const rows = result.rows.map((one) => ({ ...one, wall: 0 }));
+    return { events, rows, report: createReport({ ...result, rows }) };
+  };
+  const [late, early, parallel] = [await run(false, 1), await run(true, 1), await run(true, 2)];
+  for (const { rows, report } of [early, parallel])
+    expect([rows, report]).toEqual([late.rows, late.report]);
+  const types = early.events.map(({ type }) => type);
+  expect(types.indexOf('explained')).toBeLessThan(types.lastIndexOf('verdict'));
+  const explained = early.events.flatMap((one) => (one.type === 'explained' ? one.grade.rows : []));
+  expect(explained.filter(({ failure }) => failure?.shrunkRun)).toHaveLength(1);
 });

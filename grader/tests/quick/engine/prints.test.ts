@@ -79,7 +79,7 @@ test('console has every standard method, fills in placeholders and calls no gett
   ]);
 });
 
-test("a flood of prints displaces neither events nor another node's last prints, and is counted", () => {
+test("a flood of prints displaces neither events nor another node's last prints", () => {
   const tail = new TraceTail(2);
   const first: TraceEvent[] = [
     { type: 'calm', at: 0 },

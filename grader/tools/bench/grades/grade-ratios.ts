@@ -37,6 +37,19 @@ const HANG = 'grader/tests/support/odd-programs/hangs-when-used.ts';
 /** A renamed copy of the reference Raft, so that the grader monitors it as it would a student's. */
 const OWN_RAFT = 'solutions/lab3-raft/own.ts';
 
+const LATE_VOTE = 'grader/labs/lab3-raft/mutants/re-10-vote-of-an-old-election.ts';
+const FROZEN_READ = 'grader/labs/lab5-sharding/mutants/b3-frozen-shard-is-read.ts';
+
+/** Compares the time until a failure is explained with the time to grade the same program. */
+function timeExplanation(lab: string, entry: string): Omit<GradeCase, 'title'> {
+  const args = [lab, '--entry', entry];
+  return {
+    grade: { args, prints: /^… \| +Replay:/m, isInterrupted: true },
+    against: { args, prints: /^ +Replay: /m },
+    limit: 0.4,
+  };
+}
+
 export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
   failing: {
     title: 'a failing grade (Lab 3, rl-01)',
@@ -79,6 +92,14 @@ export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
     grade: { args: ['lab3', '--entry', RL_01], prints: /grading: \S+ breaks/, isInterrupted: true },
     against: LAB3,
     limit: 0.25,
+  },
+  'explained-3': {
+    title: 'until a failure is explained, against its whole grade (Lab 3, re-10)',
+    ...timeExplanation('lab3', LATE_VOTE),
+  },
+  'explained-5': {
+    title: 'the same for Lab 5 (b3-frozen-shard-is-read)',
+    ...timeExplanation('lab5', FROZEN_READ),
   },
   again: {
     title: 'an unchanged program again (Lab 3)',

@@ -109,7 +109,7 @@ export const readSolution = (file: string): string =>
     .replaceAll('../../labs/lab1-rpc/', './');
 
 /** Says that a grade goes on, if it takes long: so it comes on a busy machine only. */
-const SIGN_OF_LIFE = /^… still grading.*\n/gm;
+const SIGN_OF_LIFE = /^… (still grading|\|).*\n/gm;
 
 /** Whether a grade uses kept results depends on the tests before it, and on the variable `CI`. */
 const CACHED_RESULTS = /^Some results came from the cache.*\n/gm;
