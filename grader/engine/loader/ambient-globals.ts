@@ -5,21 +5,23 @@
 import { throwUnavailable } from '../language/refusal.ts';
 import { WEB_GLOBALS } from '../language/web-globals.ts';
 
-const CLOCK = 'Use env.now() to read this node’s clock';
-const TIMER = 'Use `await env.sleep(ms)`, which waits in simulated time';
+const CLOCK = 'Use env.now() for durations, but not for IDs: it restarts from 0 after a crash';
+const TIMER = 'Use `await env.sleep(ms)`, in a task from env.spawn if the caller must not wait';
+const INTERVAL = 'Use env.spawn to start a loop that calls `await env.sleep(ms)`';
+const CANCEL = 'A sleep can’t be canceled. After it, check whether the work is still needed';
 const RANDOM = 'Use env.random()';
-const NET = 'Use env.net, or env.rpc if the lab provides it';
+const NET = 'Use env.rpc or env.net, whichever the assignment specifies';
 const HOST = 'A node can only access its environment through Env';
 const DATA = 'Use strings and numbers, because messages must be plain data';
 const ORDER = 'Use `await`. All pending promise callbacks run after each event';
 
 const ADVICE: Readonly<Record<string, string>> = {
   setTimeout: TIMER,
-  setInterval: TIMER,
+  setInterval: INTERVAL,
   setImmediate: TIMER,
-  clearTimeout: TIMER,
-  clearInterval: TIMER,
-  clearImmediate: TIMER,
+  clearTimeout: CANCEL,
+  clearInterval: CANCEL,
+  clearImmediate: CANCEL,
   queueMicrotask: ORDER,
   fetch: NET,
   WebSocket: NET,
@@ -28,13 +30,13 @@ const ADVICE: Readonly<Record<string, string>> = {
   BroadcastChannel: NET,
   process: HOST,
   performance: CLOCK,
-  crypto: RANDOM,
+  crypto: 'Use env.random() for IDs, and `mac` from #harness to authenticate a message',
   Buffer: DATA,
   TextEncoder: DATA,
   TextDecoder: DATA,
   URL: DATA,
   WebAssembly: HOST,
-  localStorage: 'Use env.disk',
+  localStorage: 'Use env.disk, but only for what the assignment lets a node save',
 };
 
 export const NODE_GLOBALS: readonly string[] = /* @__PURE__ */ Object.keys(ADVICE);

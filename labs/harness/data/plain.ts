@@ -92,7 +92,7 @@ class Packer {
     if (this.bytes > this.#limit)
       this.#reject(
         `over the message size limit of ${this.#limit} bytes`,
-        'The limit applies to the whole message, so split the data into several messages.',
+        'All fields count. Does one keep growing? Split a message only if the protocol allows it.',
       );
   }
 
@@ -118,7 +118,8 @@ class Packer {
       this.#addBytes(countDigits(value));
       return;
     }
-    if (!Number.isFinite(value)) this.#reject(String(value));
+    if (!Number.isFinite(value))
+      this.#reject(String(value), 'Numbers must be finite. Which calculation produced this one?');
     this.#addToHash(FRACTION);
     this.#addString(String(value));
     this.bytes -= 2; // `#addString` counted quotes, which a number doesn't have.
@@ -183,7 +184,11 @@ class Packer {
   /** Throws at the depth limit. If the cause is a cycle, the error says where it is. */
   #rejectTooDeep(): never {
     const cycle = this.#ancestors.findIndex((obj, depth) => this.#ancestors.indexOf(obj) < depth);
-    if (cycle < 0) this.#reject(`nested more than ${MAX_DEPTH} levels deep`, 'Use a flat array.');
+    if (cycle < 0)
+      this.#reject(
+        `nested more than ${MAX_DEPTH} levels deep`,
+        'Does each new value wrap the previous one? Store a long sequence as an array.',
+      );
     const targetDepth = this.#ancestors.indexOf(this.#ancestors[cycle] as object);
     const what = `a circular reference to ${this.#path(targetDepth)}`;
     throw new NotPlainError(this.#path(cycle), what, 'Refer to the object by an ID instead.');

@@ -102,7 +102,7 @@ function checkForgedRequest(
   const causes = server.findCauses(entry, forged);
   const from = (causes[0] ?? forged[0])?.from;
   const text =
-    `${node} executed ${entry.method} ${entry.memo} because of a forged ` +
+    `${node} executed ${entry.method} ${entry.memo} after receiving a forged ` +
     `request: ${from} never sent it to ${node}.${balanceError ? ` ${balanceError}` : ''}`;
   report('ignores-forgeries', node, text, [...citeForgeries(causes, entry.memo), citeEntry(entry)]);
 }

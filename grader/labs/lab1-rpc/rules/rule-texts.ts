@@ -260,7 +260,7 @@ const table = [
       'the intent after the restart?',
     withoutCrash: {
       question:
-        'Does your client save the intent, and wait for the save, before the first request?',
+        'Does your client call env.disk.save for the intent before it sends the first request?',
     },
   },
   {

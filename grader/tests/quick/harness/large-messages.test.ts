@@ -79,6 +79,6 @@ test('a message over 16 MB is rejected with the path of the large field', async 
   expect(end.end).toBe('stopped');
   expect(run.of('bug')[0]?.error.message).toBe(
     `fetch.reply.data is over the message size limit of ${MAX_RPC} bytes. ` +
-      'The limit applies to the whole message, so split the data into several messages.',
+      'All fields count. Does one keep growing? Split a message only if the protocol allows it.',
   );
 });

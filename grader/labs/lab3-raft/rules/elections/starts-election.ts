@@ -82,7 +82,9 @@ class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
     const { refused, event } = since;
     const events = [event ? cite(event, since.text) : server.citeStart(since.text)];
     const isAsked = (challenges.lastAskedAt ?? 0) > since.at;
-    let cause = isAsked ? " Meanwhile it received a PreVote, which doesn't reset the timer." : '';
+    let cause = isAsked
+      ? ' Meanwhile it received a PreVote, and refusing one must not reset the timer.'
+      : '';
     if (refused) {
       const { method } = refused.request;
       events.push(citeArrival(refused));

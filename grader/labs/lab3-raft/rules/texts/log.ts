@@ -49,8 +49,7 @@ export const logRuleTexts = [
     question:
       'Suppose your follower acknowledges entries and then crashes. Are these entries on its disk?',
     withoutCrash: {
-      question:
-        'Does your follower always save new entries, and wait for the save, before it replies?',
+      question: 'Does your follower always call env.disk.save for new entries before it replies?',
     },
   },
   {

@@ -73,8 +73,8 @@ function findSecondExecution(call: StoreCall, history: History): Explanation | u
       rule: 'exactly-once',
       text:
         `${other.client} found ${formatValue(other.answer ?? null)}, but ${client} was told that ` +
-        `it had appended ${formatValue(own ?? null)} to ${formatValue(answer)}. Both can be true ` +
-        'only if the append took effect twice.',
+        `it had appended ${formatValue(own ?? null)} to ${formatValue(answer)}. The append may ` +
+        'have taken effect twice, or one of these results is wrong.',
       calls: [other, call],
     };
   const twice = history.find((one) => {

@@ -52,7 +52,7 @@ describe('exactly-once', () => {
     run.tell(['c2', put('v2.'), 'v1.'], ['c2', put('v3.'), 'v2.']);
     run.end(asked, ok('v3.'));
     expect(run.brokenRules).toEqual(['exactly-once']);
-    expect(run.explanation).toContain('only if the append took effect twice.');
+    expect(run.explanation).toContain('may have taken effect twice');
   });
 
   test('a clerk that repeats a call after session-expired sees this reply in the proof', () => {
