@@ -1,4 +1,4 @@
-import type { EventOf, Millis, NodeId, TraceEvent, World } from '#harness';
+import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { isFields } from '../../../kit/values.ts';
 import { messageTerm, parsePreVote, parseReply, parseRequest } from './wire.ts';
 
@@ -21,11 +21,7 @@ export class DesignTracker {
   /** The last RequestVote that each server has received, until the server reaches its term. */
   readonly #voteRequests = new Map<NodeId, VoteRequest>();
 
-  constructor(world: World) {
-    world.observe((event) => this.#observe(event));
-  }
-
-  #observe(event: TraceEvent): void {
+  observe(event: TraceEvent): void {
     if (event.type === 'start' || event.type === 'resume') this.#voteRequests.delete(event.node);
     if (event.type === 'send' && !event.forged) this.#observeSend(event);
     if (event.type !== 'deliver') return;
@@ -46,4 +42,10 @@ export class DesignTracker {
     else if (parseReply(message)?.call === asked.call || at - asked.at > MAX_TIME_TO_ADOPT)
       this.isSticky = true;
   }
+}
+
+export function usesOptionalDesign(events: readonly TraceEvent[]): boolean {
+  const design = new DesignTracker();
+  for (const event of events) design.observe(event);
+  return design.hasNoOps || design.isSticky || design.preVotes > 0;
 }

@@ -20,7 +20,7 @@ const explainRefusal = ({ violations }: HandWrittenRaftRun): string | undefined 
 test('a follower may ignore a candidate for one election timeout', () => {
   expect(challenge('n2', 1000, 1).brokenRules).toEqual([]);
   const late = challenge('n2', 1300, 1);
-  expect(late.brokenRules).toEqual(['grants-vote', 'adopts-newer-term']);
+  expect(late.brokenRules).toEqual(['adopts-newer-term', 'grants-vote']);
   expect(explainRefusal(late)).toContain('has had no leader for');
 });
 

@@ -128,6 +128,25 @@ test('rules of a suite are checked, and one that refuses correct programs is fou
   expect(scenarios[0]?.rejected[0]).toEqual({ program: 'solution', reason: 'sends-nothing' });
 });
 
+test('a scenario that rejects only a newly allowed design gets a warning', async () => {
+  const folder = path.join(createTestFolder('suite-'), 'add-on');
+  writeAddOnSuite(lab3, folder);
+  const scenario = `
+    import { expect } from 'vitest';
+    import { defineScenario } from '#kit/lab3';
+    export default defineScenario({
+      title: 'the first command has index 1.', steps: ['B3'], points: 1, seeds: 1,
+      async run(story) {
+        story.startServers(3);
+        expect((await story.proposeToLeader())?.index).toBe(1);
+      },
+    });`;
+  writeFiles(folder, { 'scenarios/first-test.ts': scenario });
+  const { scenarios, warnings } = await checkSuite(await loadSuite(folder, LABS), []);
+  expect(scenarios).toMatchObject([{ id: 'first-test', rejected: [] }]);
+  expect(warnings.join()).toContain('first-test rejects all-parts/four-designs');
+});
+
 test('students see of a scenario what the suite shows, and its points count', async () => {
   const suite = await loadSuite(createSuite(lab3), LABS);
   const [mutant] = await loadSuiteMutants(suite);

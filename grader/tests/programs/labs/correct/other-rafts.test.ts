@@ -5,13 +5,14 @@ import { gradingFolder, solutionEntry } from '../../../../engine/paths.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { openOneHost } from '../../../support/open-one-host.ts';
 
-const RAFTS = path.join(gradingFolder(findLab('lab3')), 'variants/parts-a-to-d');
+const RAFTS = path.join(gradingFolder(findLab('lab3')), 'variants');
 
 test.each([
-  ['lab4', 'slowest'],
-  ['lab4', 'chattiest'],
-  ['lab5', 'slowest'],
-  ['lab5', 'chattiest'],
+  ['lab4', 'parts-a-to-d/slowest'],
+  ['lab4', 'parts-a-to-d/chattiest'],
+  ['lab4', 'all-parts/four-designs'],
+  ['lab5', 'parts-a-to-d/slowest'],
+  ['lab5', 'parts-a-to-d/chattiest'],
 ])('the solution of %s passes on the %s Raft', async (labId, raft) => {
   const lab = findLab(labId);
   const pool = await openOneHost(lab);
@@ -33,7 +34,7 @@ test.each([
   ['3b-chase', 'soak13'], // No fault outlasts an election timeout.
   ['3a-partitions', 'soak18'],
 ])('the slowest Raft passes %s with the unlucky seed key %s', async (only, seedKey) => {
-  const [target, entry] = [{ lab: findLab('lab3') }, path.join(RAFTS, 'slowest.ts')];
+  const [target, entry] = [{ lab: findLab('lab3') }, path.join(RAFTS, 'parts-a-to-d/slowest.ts')];
   const { rows } = await finishGrade(grade({ target, entry, only, seedKey, jobs: 1 }));
   expect(rows.map(({ verdict }) => verdict)).toEqual(['pass']);
 });

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import type { Plain } from '#harness';
+import type { CreateRaft, RaftEnv, StateMachine } from '../../../../../labs/lab3-raft/types.ts';
+import { start } from '../../../../../solutions/lab4-kv/index.ts';
+
+/** Runs Lab 4's given code on a log that commits at once, but applies only on request. */
+function openLog() {
+  const [log, seen]: [Plain[], Plain[]] = [[], []];
+  let machine: StateMachine;
+  const createRaft: CreateRaft = (_env, _servers, above) => {
+    machine = above;
+    return {
+      propose: (command) => ({ index: log.push(command), term: 1 }),
+      status: () => ({ term: 1, isLeader: true }),
+      snapshot() {},
+      readIndex: async () => log.length,
+    };
+  };
+  const service: StateMachine = { apply: (...entry) => void seen.push(entry), restore() {} };
+  const raft = start.watchRaft(createRaft, {})({} as RaftEnv, [], service, {});
+  const applyAll = (): void => log.forEach((command, i) => machine.apply(i + 1, command));
+  return { raft, log, seen, applyAll };
+}
+
+test("a service sees its own null command, but not Raft's no-op", () => {
+  const { raft, log, seen, applyAll } = openLog();
+  log.push(null);
+  raft.propose(null);
+  applyAll();
+  expect(seen).toEqual([[2, null]]);
+});
+
+test('a read index covers all commands but no final no-op, even if applied late', async () => {
+  const { raft, log, applyAll } = openLog();
+  log.push('a', 'b', null, null);
+  setTimeout(applyAll);
+  expect(await raft.readIndex?.()).toBe(2);
+});
