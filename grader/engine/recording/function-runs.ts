@@ -154,6 +154,10 @@ export function describeFrame(
 ): FunctionRun | undefined {
   const func = recording.functions[funcIndex];
   if (!func) return undefined;
+  // A line that starts a callback maps to that callback, even if the enclosing function threw.
+  const hasRun = listVisits(recording, turn).some(([site]) => site.funcIndex === funcIndex);
+  if (!hasRun && line === func.first && func.outer !== undefined && func.outer < funcIndex)
+    return describeFrame(recording, turn, { funcIndex: func.outer, line });
   const visits = keepLastPass(
     listVisits(recording, turn).filter(
       ([site]) => site.funcIndex === funcIndex && site.line <= line,

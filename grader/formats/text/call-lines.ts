@@ -74,12 +74,14 @@ export function callLines(
   };
   const complete = LIMITS.map(render).find((rows) => rows.length <= maxRows);
   if (complete) return complete;
-  const byOmission = listed.toSorted(
-    (a, b) =>
-      getOmissionOrder(a) - getOmissionOrder(b) ||
-      formatCall(b, SHORTEST).length - formatCall(a, SHORTEST).length,
-  );
-  for (const omitted of byOmission.slice(0, -1)) {
+  const byOmission = listed
+    .slice(1)
+    .toSorted(
+      (a, b) =>
+        getOmissionOrder(a) - getOmissionOrder(b) ||
+        formatCall(b, SHORTEST).length - formatCall(a, SHORTEST).length,
+    );
+  for (const omitted of byOmission) {
     listed = listed.filter((run) => run !== omitted);
     if (render(SHORTEST).length <= maxRows) break;
   }

@@ -40,11 +40,13 @@ const frameLines = (
   topRows: number,
   rows: number,
 ): string[][] =>
-  frames.map((frame, i) =>
-    i === 0
-      ? functionLines(frame, style, topRows)
-      : functionLines(frame, style, rows, 'called from '),
-  );
+  frames.map((frame, i) => {
+    const callee = frames[i - 1];
+    if (!callee) return functionLines(frame, style, topRows);
+    // There may be given code or a callback between two frames.
+    const isDirect = frame.lines.at(-1)?.text.includes(`${callee.name}(`);
+    return functionLines(frame, style, rows, isDirect ? 'called from ' : 'reached from ');
+  });
 
 function excerptLines(excerpt: CodeExcerpt, style: TerminalStyle, maxRows: number): string[] {
   const { main, helpers } = excerpt;
