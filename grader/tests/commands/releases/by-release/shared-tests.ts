@@ -267,7 +267,7 @@ export function testRelease(release: string): void {
       const [sound, tickets] = [await clone.type(OWN_RULES[0]), await clone.type(OWN_RULES[1])];
       expect([sound.code, tickets.code], sound.stdout + sound.stderr).toEqual([0, 1]);
       // The proof rows of 1.2.0's suite cite no event, so they print without a source line.
-      const next = release === 'd8b91d15' ? 'propose ran' : 'returned at .*consensus.ts:12';
+      const next = release === 'd8b91d15' ? 'Code that ran, [^]*propose' : 'returned at .*consensus.ts:12';
       expect(tickets.stdout).toMatch(new RegExp(`n2  answers "ticket 1"\\s+${next}`));
     },
   );
