@@ -2,7 +2,7 @@ import type { TraceEvent } from '#harness';
 import type { Recording } from '../engine/recording/recording.ts';
 
 /** The parts of a rule's description that the viewer shows. */
-export type JudgingRule = {
+export type RuleSummary = {
   readonly id: string;
   readonly sentence: string;
   readonly question?: string;
@@ -39,7 +39,7 @@ export type RunDocument<Events = readonly TraceEvent[]> = {
   /** The scenario's title, which states the property that it tests. */
   readonly title: string;
   /** In the lab's order, which lists root causes before their symptoms. */
-  readonly rules: readonly JudgingRule[];
+  readonly rules: readonly RuleSummary[];
   readonly runs: readonly RecordedRun<Events>[];
 };
 
@@ -66,12 +66,12 @@ export const toRecordedRun = (
 });
 
 /** Copies only the fields that the viewer needs. */
-export const toJudgingRule = ({
+export const toRuleSummary = ({
   id,
   sentence,
   question,
   withoutCrash,
-}: JudgingRule): JudgingRule => ({
+}: RuleSummary): RuleSummary => ({
   id,
   sentence,
   ...(withoutCrash && { withoutCrash: { question: withoutCrash.question } }),

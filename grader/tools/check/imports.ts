@@ -1,4 +1,4 @@
-import { HOMES_OF_NAMES, IMPORT_RULES, type ImportRule } from './import-rules.ts';
+import { ALIAS_TARGETS, IMPORT_RULES, type ImportRule } from './import-rules.ts';
 import { PROVIDED_FILES } from './provided-files.ts';
 import { formatProblem, type Problem } from './problem.ts';
 import { scanImports, type Import } from './scan-imports.ts';
@@ -40,7 +40,7 @@ function resolveAlias(target: string, names: ImportAliases): string {
 const checkAliasTargets = (names: ImportAliases): Problem[] =>
   names.flatMap(([name, to]) => {
     const [, homes = []] =
-      Object.entries(HOMES_OF_NAMES).find(([one]) => patternToRegExp(one).test(name)) ?? [];
+      Object.entries(ALIAS_TARGETS).find(([one]) => patternToRegExp(one).test(name)) ?? [];
     if (homes.some((home) => patternToRegExp(home).test(to))) return [];
     const allowed = homes.join(', ') || 'nowhere';
     return [

@@ -2,7 +2,7 @@ import { formatTime } from '../diagram/draw-texts.ts';
 import { NONE } from '../run/event-links.ts';
 import type { RuleState } from '../run/rule-checks.ts';
 import type { RunReading } from '../run/run-reading.ts';
-import type { JudgingRule } from '../run-document.ts';
+import type { RuleSummary } from '../run-document.ts';
 import { button, html } from './dom.ts';
 
 type Checked = { readonly state: RuleState };
@@ -14,7 +14,7 @@ const compareChecks = ({ state: a }: Checked, { state: b }: Checked): number =>
 /** Shows the status of each rule as a strip of indicators, with an expandable list of details. */
 export class RulesPanel {
   readonly element: HTMLElement;
-  readonly #rules: readonly JudgingRule[];
+  readonly #rules: readonly RuleSummary[];
   readonly #reading: RunReading;
   readonly #onSelect: () => void;
   readonly #marks: readonly HTMLElement[];
@@ -22,7 +22,7 @@ export class RulesPanel {
   readonly #list = html('ul');
   readonly #details = html('details', {}, this.#sum, this.#list);
 
-  constructor(rules: readonly JudgingRule[], reading: RunReading, onSelect: () => void) {
+  constructor(rules: readonly RuleSummary[], reading: RunReading, onSelect: () => void) {
     this.#rules = rules;
     this.#reading = reading;
     this.#onSelect = onSelect;

@@ -20,7 +20,7 @@ const listDataLinks = (script: string): string[] =>
   [...script.matchAll(/"([\w.-]+\.html(?:#[^"]*)?)"/g)].map(([, href = '']) => href);
 
 /**
- * @param isBuiltSeparately whether a missing file is a script or style sheet that is built separately
+ * @param isBuiltSeparately whether a missing file is a separately built script or style sheet
  * @returns `page → URL` for each link whose file, anchor or figure doesn't exist
  */
 export function findDeadLinks(
