@@ -68,6 +68,7 @@ export class EarlyExplanation {
 
   readonly explainOnce = async (
     finished: readonly GradedScenario[],
+    untried: readonly SuiteEntry[],
   ): Promise<GradeEvent | undefined> => {
     const { chosen, kit, explain } = this.#context;
     if (this.#hasStarted || finished.length === chosen.length || !finished.some(hasFailed))
@@ -77,6 +78,8 @@ export class EarlyExplanation {
     );
     const first = findFirstFailure(this.#toGrade(rows), kit);
     if (!first || this.#mayBeUnwritten(first, rows)) return undefined;
+    // Wait for the first seeds of this part and earlier ones, which may show the bug more clearly.
+    if (untried.some(({ part }) => part.id <= first.part)) return undefined;
     this.#hasStarted = true;
     [this.#explained] = (await explain(this.#toGrade([first]))).rows;
     return { type: 'explained', grade: this.#toGrade(this.addTo(rows)) };
