@@ -20,8 +20,8 @@ export class CanvasLine {
   readonly #styles: TextStyle[];
 
   constructor(width: number) {
-    this.#cells = Array.from({ length: width }, () => ' ');
-    this.#styles = Array.from({ length: width }, (): TextStyle => 'plain');
+    this.#cells = Array<string>(Math.floor(width)).fill(' ');
+    this.#styles = Array<TextStyle>(Math.floor(width)).fill('plain');
   }
 
   /** Draws text starting at column `x`, overwriting existing cells and clipping at the edges. */

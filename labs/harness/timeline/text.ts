@@ -2,19 +2,20 @@
 import stringWidth from 'string-width';
 
 const CONTROL_CHARS = /\p{C}/gu;
-const PLAIN_ASCII = /^[ -~]*$/;
+/** ASCII, quotation marks and box-drawing characters each take one column. */
+const NARROW_TEXT = /^[ -~“”─-╿]*$/;
 
 let segmenter: Intl.Segmenter | undefined;
 
 /** Splits text into *cells*, one per column. A wide character takes two, the second being ''. */
 export function splitColumns(text: string): string[] {
-  if (PLAIN_ASCII.test(text)) return text.split('');
+  if (NARROW_TEXT.test(text)) return text.split('');
   segmenter ??= new Intl.Segmenter();
   const cells: string[] = [];
   // Segmenting is quadratic in the length of the text, so split it at spaces first.
   // The pattern matches between a space and a printable ASCII character.
   for (const word of text.split(/(?<= )(?=[!-~])/)) {
-    if (PLAIN_ASCII.test(word)) for (const char of word) cells.push(char);
+    if (NARROW_TEXT.test(word)) for (const char of word) cells.push(char);
     else for (const { segment } of segmenter.segment(word)) addCells(cells, segment);
   }
   return cells;
