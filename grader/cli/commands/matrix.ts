@@ -118,12 +118,13 @@ async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string):
   const until = Date.now() + minutes * 60_000;
   const pool = await openLabPool(lab, flags.jobs);
   const grader = new WaitingGrader(pool, lab, salt);
-  let [ran, escaped] = [0, 0];
+  let [ran, killed, escaped] = [0, 0, 0];
   try {
     for (const one of all) {
       if (Date.now() > until) break;
-      const escapes = await grader.findEscapes(one);
+      const { isKilled, escapes } = await grader.runKillers(one);
       ran++;
+      if (isKilled) killed++;
       if (escapes.length === 0) continue;
       escaped++;
       console.log(`✗ ${one.mutant.name} with ${describeWait(one.wait)}: ${escapes.join(', ')}`);
@@ -134,7 +135,8 @@ async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string):
     pool.workers.end();
   }
   console.log(
-    `${ran} of ${all.length} waiting mutants ran with --salt ${salt}; ${escaped} escaped`,
+    `${ran} of ${all.length} waiting mutants ran with --salt ${salt}; ${escaped} escaped, ` +
+      `${killed} killed, ${ran - killed - escaped} lost points without violating a rule`,
   );
   return escaped === 0 ? 0 : 1;
 }

@@ -3,13 +3,16 @@ import { finishGrade, grade, type SuitePool } from '../grade.ts';
 import type { Implementation } from '../programs/implementations.ts';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
 import { UsageError } from '../base/usage-error.ts';
-import type { GradedScenario } from '../grading/score.ts';
+import type { GradedScenario, Verdict } from '../grading/score.ts';
 import type { Lab } from '../../kit/manifest.ts';
+
+/** A scenario that a mutant doesn't pass, but in which it violates no rule. This isn't a kill. */
+export type InconclusiveResult = { readonly id: string; readonly verdict: Verdict };
 
 export type MutantResult = {
   readonly name: string;
   readonly declaration: MutantDeclaration;
-  /** The scenarios that the mutant failed, in manifest order, each with the violated rule. */
+  /** The scenarios that killed the mutant, in manifest order, each with the violated rule. */
   readonly killers: readonly {
     readonly id: string;
     readonly rule: string;
@@ -17,10 +20,25 @@ export type MutantResult = {
     readonly texts: readonly string[];
     readonly seed: number;
   }[];
+  readonly inconclusive: readonly InconclusiveResult[];
 };
 
-export const brokenRule = ({ failure, verdict }: GradedScenario): string =>
-  failure?.violation?.rule ?? verdict;
+/** Takes the place of a rule ID when a mutant exceeds the time or memory limit. */
+export const RESOURCE_LIMIT = 'hung';
+
+/**
+ * Decides whether a scenario *kills* a mutant, and if so, returns the violated rule. Losing points
+ * isn't enough: a correct program can miss a witness (coverage condition) too.
+ */
+export function findKillingRule({ verdict, failure }: GradedScenario): string | undefined {
+  if (verdict === 'hung') return RESOURCE_LIMIT;
+  return verdict === 'fail' ? failure?.violation?.rule : undefined;
+}
+
+export const listInconclusive = (rows: readonly GradedScenario[]): InconclusiveResult[] =>
+  rows
+    .filter((row) => row.verdict !== 'pass' && findKillingRule(row) === undefined)
+    .map(({ id, verdict }) => ({ id, verdict }));
 
 function listViolationTexts({ failure }: GradedScenario): string[] {
   const { text = '', proof = [] } = failure?.violation ?? {};
@@ -41,21 +59,20 @@ export async function runMutant(
   );
   if (buildErrors)
     throw new UsageError(`The mutant ${mutant.name} cannot be read: ${buildErrors.join(' ')}`);
-  const failed = rows.filter(({ verdict }) => verdict !== 'pass');
-  const killers = failed.map((row) => ({
-    id: row.id,
-    rule: brokenRule(row),
-    texts: listViolationTexts(row),
-    seed: row.failure?.seed?.number ?? 0,
-  }));
-  const broken = failed.filter(({ verdict }) => verdict === 'broken');
-  return { name: mutant.name, declaration: mutant.declaration, killers, broken };
+  const killers = rows.flatMap((row) => {
+    const rule = findKillingRule(row);
+    const seed = row.failure?.seed?.number ?? 0;
+    return rule === undefined ? [] : [{ id: row.id, rule, texts: listViolationTexts(row), seed }];
+  });
+  const broken = rows.filter(({ verdict }) => verdict === 'broken');
+  const { name, declaration } = mutant;
+  return { name, declaration, killers, inconclusive: listInconclusive(rows), broken };
 }
 
 export function compareWithDeclaration({ declaration, killers }: MutantResult): {
-  /** The mutant failed every scenario that its declaration lists. */
+  /** Every scenario that the declaration lists killed the mutant. */
   killed: boolean;
-  /** It failed the first of them by violating the declared rule. */
+  /** The first of them reported the declared rule. */
   matchesRule: boolean;
 } {
   const first = killers.find(({ id }) => id === declaration.killers[0]);

@@ -1,15 +1,14 @@
-/** Tries one mutant in the runs that reach it, until one of them fails. */
+/** Tries one mutant in the runs that reach it, until it violates a rule. */
 import type { RunTask } from '../../engine/host/protocol.ts';
 import type { ProcessPool } from '../../engine/host/process-pool.ts';
-import { judgeScenario } from '../../engine/grading/score.ts';
-import { brokenRule } from '../../engine/run/run-mutant.ts';
-import { countDefaultSeeds } from '../../engine/suites/choose-scenarios.ts';
+import { judgeScenario, type GradedScenario } from '../../engine/grading/score.ts';
+import { findKillingRule, listInconclusive } from '../../engine/run/run-mutant.ts';
+import { chooseSeeds } from '../../engine/grading/run-scenarios.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Mutation } from './find-mutations.ts';
 import type { ProbedRun } from './find-reach.ts';
-import type { Kill } from './records.ts';
-import { createSeed } from '../../engine/base/seeds.ts';
+import type { Kill, Survival } from './records.ts';
 
 /** A mutant counts as hung if a run takes so much more processor time than that of the solution. */
 const MAX_SLOWDOWN = 10;
@@ -49,9 +48,9 @@ export type Trial = {
 async function runSeeds(
   { workers }: Trial,
   code: string,
-  { entry, seed, ms }: ProbedRun,
-  seeds: RunTask['seeds'],
-): Promise<{ readonly kill?: Kill; readonly witnessed: readonly string[] }> {
+  { entry, ms }: ProbedRun,
+  choice: Pick<RunTask, 'seeds'>,
+): Promise<{ readonly row: GradedScenario; readonly witnessed: readonly string[] }> {
   const maxCpuMs = MIN_PATIENCE_MS + MAX_SLOWDOWN * ms;
   const cheap = {
     minSeeds: 1,
@@ -61,33 +60,49 @@ async function runSeeds(
     studentLabs: [],
     maxCpuMs,
   };
-  const outcome = await workers.run({ code }, { type: 'run', scenario: entry.id, seeds, ...cheap });
+  const outcome = await workers.run(
+    { code },
+    { type: 'run', scenario: entry.id, ...choice, ...cheap },
+  );
   if (outcome.kind === 'broken' || outcome.kind === 'refused')
     throw new UsageError(`A mutant cannot be run in ${entry.id}: ${outcome.error}`);
-  const row = judgeScenario(entry, seeds, seeds.length > 1, outcome, () => [], 1);
-  if (row.verdict === 'pass')
-    return { witnessed: outcome.kind === 'result' ? outcome.result.witnessed : [] };
-  const number = row.failure?.seed?.number ?? seed.number;
-  return { kill: { by: entry.id, seed: number, rule: brokenRule(row) }, witnessed: [] };
+  const row = judgeScenario(entry, choice.seeds, choice.seeds.length > 1, outcome, () => [], 1);
+  return { row, witnessed: outcome.kind === 'result' ? outcome.result.witnessed : [] };
 }
 
+function toKill(row: GradedScenario, { seed }: ProbedRun): Kill | undefined {
+  const rule = findKillingRule(row);
+  if (rule === undefined) return undefined;
+  return { by: row.id, seed: row.failure?.seed?.number ?? seed.number, rule };
+}
+
+/**
+ * Returns the first kill. If there is none, looks for a scenario that the mutant fails without
+ * violating a rule, unless one is already `known`.
+ */
 export async function findKiller(
   trial: Trial,
   code: string,
   runs: readonly ProbedRun[],
-): Promise<Kill | undefined> {
+  known?: Survival['inconclusive'],
+): Promise<{ readonly kill?: Kill } & Pick<Survival, 'inconclusive'>> {
+  let inconclusive = known;
+  const missingWitness: ProbedRun[] = [];
   for (const run of runs) {
-    const { kill, witnessed } = await runSeeds(trial, code, run, [run.seed]);
-    if (kill) return kill;
-    if (run.witnessed.every((name) => witnessed.includes(name))) continue;
-    // A grade also fails a program that shows a witness at none of twice the usual seeds.
-    const length = 2 * countDefaultSeeds(trial.lab, run.entry.scenario);
-    const seeds = Array.from({ length }, (_, i) => ({
-      number: i + 1,
-      seed: createSeed(run.entry.id, i + 1, trial.salt),
-    }));
-    const whole = await runSeeds(trial, code, run, seeds);
-    if (whole.kill) return whole.kill;
+    const { row, witnessed } = await runSeeds(trial, code, run, { seeds: [run.seed] });
+    const kill = toKill(row, run);
+    if (kill) return { kill };
+    inconclusive ??= listInconclusive([row])[0];
+    if (run.witnessed.some((name) => !witnessed.includes(name))) missingWitness.push(run);
   }
-  return undefined;
+  // These go last, because they may need all of the spare seeds.
+  for (const run of missingWitness) {
+    if (inconclusive) break;
+    const choice = chooseSeeds(run.entry, { target: { lab: trial.lab }, seedKey: trial.salt });
+    const { row } = await runSeeds(trial, code, run, choice);
+    const kill = toKill(row, run);
+    if (kill) return { kill };
+    [inconclusive] = listInconclusive([row]);
+  }
+  return { inconclusive };
 }

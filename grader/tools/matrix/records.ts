@@ -5,14 +5,24 @@ import * as z from 'zod';
 import { displayPath, mutantFolder } from '../../engine/paths.ts';
 import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
+import { TERMINATION_RULE } from '../../engine/grading/verdict.ts';
+import { RESOURCE_LIMIT } from '../../engine/run/run-mutant.ts';
+import { NO_THROW } from '../../kit/monitor.ts';
+import { loadKit } from '../../labs/run-scenario.ts';
 import { scenarioIds, type Lab } from '../../labs/index.ts';
 
-/** `by` is a scenario. `rule` is the broken rule, or the verdict if no rule was broken. */
+/** `by` is a scenario. `rule` is the violated rule: see `findKillingRule`. */
 const Kill = z.object({ by: z.string(), seed: z.int().positive(), rule: z.string() });
 export type Kill = z.infer<typeof Kill>;
 
-/** It has passed seeds 1 to `seeds`, of which `runs` reach it, on the code with the hash `on`. */
-const Survival = z.object({ seeds: z.int(), runs: z.int(), on: z.string() });
+/** It survived seeds 1 to `seeds`, where `runs` runs reached it, on the code with hash `on`. */
+const Survival = z.object({
+  seeds: z.int(),
+  runs: z.int(),
+  on: z.string(),
+  /** A scenario that it fails without violating a rule. */
+  inconclusive: z.object({ id: z.string(), verdict: z.string() }).optional(),
+});
 export type Survival = z.infer<typeof Survival>;
 
 const Results = z.record(z.string(), z.union([Kill, Survival]));
@@ -48,12 +58,18 @@ export const isKill = (result: Kill | Survival | undefined): result is Kill =>
 export const isHarmless = (explanation: string | undefined): boolean =>
   explanation?.startsWith('harmless') ?? false;
 
-/** Leaves out the kills of scenarios that no longer exist. */
-export function readResults(lab: Lab): Results {
+/** Drops kills that don't name one of the lab's scenarios and rules, so that they are rerun. */
+export async function dropInvalidKills(lab: Lab, results: Results): Promise<Results> {
   const scenarios = new Set(scenarioIds(lab));
-  const all = Object.entries(readRecord(resultsFile(lab), Results));
-  return Object.fromEntries(all.filter(([, one]) => !isKill(one) || scenarios.has(one.by)));
+  const labRules = (await loadKit(lab.id)).rules.rules.map(({ id }) => id);
+  const rules = new Set([...labRules, NO_THROW, TERMINATION_RULE, RESOURCE_LIMIT]);
+  const isValid = ({ by, rule }: Kill): boolean => scenarios.has(by) && rules.has(rule);
+  const all = Object.entries(results);
+  return Object.fromEntries(all.filter(([, result]) => !isKill(result) || isValid(result)));
 }
+
+export const readResults = (lab: Lab): Promise<Results> =>
+  dropInvalidKills(lab, readRecord(resultsFile(lab), Results));
 
 export const readExplanations = (lab: Lab): Explanations =>
   readRecord(explanationsFile(lab), Explanations);

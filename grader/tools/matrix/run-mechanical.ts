@@ -54,18 +54,19 @@ const mutate = (sources: Sources, { file, edit }: Mutation): Sources =>
 
 /**
  * Continues where the last call ended. A killed mutant is not run again. A survivor begins at seed
- * 1 again if the course has changed, unless a line says that it is harmless.
+ * 1 again if the course has changed, unless it is marked harmless and loses no points.
  */
 export async function runMechanical(lab: Lab, options: MechanicalOptions): Promise<void> {
   const { salt, until = Infinity } = options;
   const sources = readSolution(lab);
   const mutations = chooseMutations(sources);
   const ids = mutations.map(({ id }) => id);
-  const [results, explanations] = [readResults(lab), readExplanations(lab)];
+  const [results, explanations] = [await readResults(lab), readExplanations(lab)];
   const on = await hashCourse(lab, sources, salt);
   const findProgress = ({ id }: Mutation): Survival | undefined => {
     const result = results[id];
-    if (isKill(result) || (result && isHarmless(explanations[id]))) return undefined;
+    if (isKill(result)) return undefined;
+    if (result && !result.inconclusive && isHarmless(explanations[id])) return undefined;
     return result?.on === on ? result : { seeds: 0, runs: 0, on };
   };
   const probe = await createProber(lab, sources, mutations);
@@ -87,9 +88,14 @@ export async function runMechanical(lab: Lab, options: MechanicalOptions): Promi
           programs.get(mutation) ?? (await bundleSolution(lab, mutate(sources, mutation)));
         programs.set(mutation, code);
         const reaching = orderRuns(mutation, runs, listKills(mutations, results));
-        const passed = (findProgress(mutation)?.runs ?? 0) + reaching.length;
-        const kill = await findKiller({ lab, workers, salt }, code, reaching);
-        const result = kill ?? { seeds: number, runs: passed, on };
+        const { runs: earlier = 0, inconclusive } = findProgress(mutation) ?? {};
+        const found = await findKiller({ lab, workers, salt }, code, reaching, inconclusive);
+        const result = found.kill ?? {
+          seeds: number,
+          runs: earlier + reaching.length,
+          on,
+          ...found,
+        };
         results[mutation.id] = result;
         writeResults(lab, results, ids);
         options.onResult(mutation, result);

@@ -31,7 +31,7 @@ export const readLabMutants = async (lab: Lab): Promise<LabMutants> => ({
   lab,
   declared: (await loadMutants(lab)).length,
   mutations: chooseMutations(readSolution(lab)),
-  results: readResults(lab),
+  results: await readResults(lab),
   explanations: readExplanations(lab),
 });
 
@@ -52,7 +52,16 @@ export function listIds({ mutations, results, explanations }: LabMutants, state:
 export const formatCounts = (one: LabMutants): string =>
   STATES.map((state) => `${listIds(one, state).length} ${state}`).join(', ');
 
-/** Mutants without a result, survivors without a line, and lines without a survivor. */
+/** A harmless mutant is a correct program, so it must not lose points. */
+const listFalseAlarms = (mutants: LabMutants): string[] =>
+  listIds(mutants, 'harmless').flatMap((id) => {
+    const result = mutants.results[id];
+    if (isKill(result) || !result?.inconclusive) return [];
+    const { id: scenario, verdict } = result.inconclusive;
+    return `calls "${id}" harmless, but it fails ${scenario} (${verdict}). Fix the scenario.`;
+  });
+
+/** Finds missing results, missing or obsolete explanations, and false alarms. */
 export function findRecordProblems(one: LabMutants): Problem[] {
   const file = displayPath(explanationsFile(one.lab));
   const [ids, killed] = [one.mutations.map(({ id }) => id), listIds(one, 'killed')];
@@ -61,12 +70,13 @@ export function findRecordProblems(one: LabMutants): Problem[] {
   return [
     ...listIds(one, 'not run').map((id) => ({
       file: displayPath(resultsFile(one.lab)),
-      text: `has no result for "${id}". Type: ${command}`,
+      text: `has no valid result for "${id}". Type: ${command}`,
     })),
     ...listIds(one, 'unexplained').map((id) => ({
       file,
       text: `has no line for the survivor "${id}". Kill it, or say why it is harmless.`,
     })),
+    ...listFalseAlarms(one).map((text) => ({ file, text })),
     ...Object.keys(one.explanations)
       .filter((id) => !ids.includes(id) || killed.includes(id))
       .map((id) => ({
@@ -90,9 +100,10 @@ function formatHarmful(all: readonly LabMutants[]): string[] {
   const rows = all.flatMap((one) =>
     listIds(one, 'harmful').map((id) => {
       const result = one.results[id];
-      const { seeds = 0, runs = 0 } = result && !isKill(result) ? result : {};
+      const { seeds = 0, runs = 0, inconclusive } = result && !isKill(result) ? result : {};
       const why = one.explanations[id]?.replace(/^\w+: /, '') ?? '';
-      return [one.lab.id, `\`\` ${id} \`\``, seeds, runs, why];
+      const loss = inconclusive ? ` It does fail ${inconclusive.id}, but violates no rule.` : '';
+      return [one.lab.id, `\`\` ${id} \`\``, seeds, runs, why + loss];
     }),
   );
   const head = ['lab', 'mutant', 'seeds', 'runs', 'why'];
@@ -109,9 +120,12 @@ A *declared* mutant is a file in \`mutants/\`, and \`npm test programs\` checks 
 negated condition, a moved boundary, a dropped field or a dropped \`await\`. The last five columns
 count the mechanical ones. The scenarios of challenges count as killers.
 
-When a survivor was last run, it passed seed 1 to *seeds* of every scenario, and *runs* of these
-runs reached the change. The reasons are model-labelled: they come from reading the code, and are
-not proofs.
+A mutant is *killed* if it violates a rule or exceeds a time or memory limit. Losing points for a
+missed witness (coverage condition) isn't a kill.
+
+When a survivor was last run, it violated no rule on seeds 1 to *seeds* of any scenario, and *runs*
+of these runs reached the change. The reasons are model-labelled: they come from reading the code,
+and are not proofs.
 `;
 
 export function formatSummary(all: readonly LabMutants[]): string {

@@ -8,6 +8,7 @@ import { bundleSubmission } from '../../engine/loader/bundle-submission.ts';
 import { EXPORTS_VARIABLE } from '../../engine/loader/evaluate.ts';
 import type { Mutant } from '../../engine/programs/implementations.ts';
 import { openSubmission, type Submission } from '../../engine/programs/submission.ts';
+import { findKillingRule } from '../../engine/run/run-mutant.ts';
 import { chooseScenarios } from '../../engine/suites/choose-scenarios.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Wait } from './add-wait.ts';
@@ -112,11 +113,18 @@ export class WaitingGrader {
     return [part, await score(), await score(wait)];
   }
 
-  /** The killers that no longer kill: they pass, or break down. */
-  async findEscapes({ mutant, wait }: WaitingMutant): Promise<string[]> {
+  /**
+   * Runs a mutant's declared killers. It *escapes* those that it passes or that give no grade. A
+   * mutant that stalls may get no points without violating a rule, which isn't a kill either.
+   */
+  async runKillers({
+    mutant,
+    wait,
+  }: WaitingMutant): Promise<{ readonly isKilled: boolean; readonly escapes: readonly string[] }> {
     const rows = await this.grade(mutant.entry, mutant.declaration.killers, wait);
-    return rows
+    const escapes = rows
       .filter(({ verdict }) => verdict === 'pass' || verdict === 'broken')
       .map(({ id, verdict }) => (verdict === 'pass' ? id : `${id} (not graded)`));
+    return { isKilled: rows.every((row) => findKillingRule(row) !== undefined), escapes };
   }
 }

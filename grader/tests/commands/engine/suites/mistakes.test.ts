@@ -24,7 +24,7 @@ const HELPER = `import { ok as verify } from 'node:assert';
   export async function check(story) { await read(story); }`;
 const MUTANT = `import { RpcClient } from '#course/solutions/lab1-rpc/client.ts';
   import { startWithClient } from '#course/grader/labs/lab1-rpc/mutants/shared/start-with.ts';
-  export const declaration = { killers: [] };
+  export const declaration = { killers: ['unmet'] };
   export const start = startWithClient(class extends RpcClient {
     mayAskAgain(call) { return call.tries < 1; } });`;
 /** Only the mutant gets no value. */
@@ -183,6 +183,7 @@ test('a check warns about each test that cannot fail or cannot grade', async () 
     explored: ["}, explores: ['again'], unused() {", 'skip assertions'],
     hasty: [`${LOSE} assert(r.value.balance >= 0);`, 'TypeError.*one-try'],
     guard: [`${LOSE} if (!r.value) expect(r.status).toBe('ok');`],
+    unmet: [`${LOSE} story.witness('ok', !!r.value); }, witnesses: { ok: 'a reply' }, unused() {`],
     tripwire: ["story.on('crash', () => assert.fail()); if (story.now() < 0) assert(false);"],
     later: ["const p = expect(story.balance('c1')).resolves.toBeDefined(); await p;"],
     background: [
@@ -193,8 +194,13 @@ test('a check warns about each test that cannot fail or cannot grade', async () 
   const all = Object.entries(cases);
   const bodies = Object.fromEntries(all.map(([id, [body]]) => [id, body]));
   const suite = await load(bodies, { parts: { A: [...Object.keys(cases), 'later'] } });
-  const { warnings, scenarios } = await checkSuite(suite, await loadSuiteMutants(suite));
+  const { warnings, scenarios, mismatches } = await checkSuite(
+    suite,
+    await loadSuiteMutants(suite),
+  );
   expect(scenarios.filter(({ problem, rejected }) => problem ?? rejected[0])).toEqual([]);
+  expect(scenarios.filter(({ kills }) => kills.length > 0).map(({ id }) => id)).toEqual(['guard']);
+  expect(mismatches).toEqual(['one-try fails unmet (vacuous), but violates no rule or assertion.']);
   const expected = all.flatMap(([id, [, text]]) =>
     text ? `^scenarios/${id}.ts:5: .*${text}` : [],
   );

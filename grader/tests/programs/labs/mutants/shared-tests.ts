@@ -95,6 +95,7 @@ export async function testMutants(labId: string): Promise<void> {
 
   test.each(all)('$name is killed by its declared killers, which name its rule', async (mutant) => {
     const killed = await runMutant(pool, lab, mutant, mutant.declaration.killers, '');
+    expect(killed.inconclusive).toEqual([]);
     expect(killed.killers.map(({ id }) => id)).toEqual(
       expect.arrayContaining([...mutant.declaration.killers]),
     );
@@ -110,10 +111,10 @@ export async function testMutants(labId: string): Promise<void> {
       ({ mutant, wait }, i) =>
         i < WAITING_SAMPLE || ALWAYS_WAITING.includes(`${mutant.name}, ${describeWait(wait)}`),
     );
-    for (const one of sample)
-      expect
-        .soft(await grader.findEscapes(one), `${one.mutant.name}, ${describeWait(one.wait)}`)
-        .toEqual([]);
+    for (const one of sample) {
+      const { escapes } = await grader.runKillers(one);
+      expect.soft(escapes, `${one.mutant.name}, ${describeWait(one.wait)}`).toEqual([]);
+    }
   });
 
   test.each([lab.id].filter((id) => id === 'lab1'))(
