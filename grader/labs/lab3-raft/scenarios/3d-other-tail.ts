@@ -26,12 +26,15 @@ export default defineScenario({
     story.note(`${old} is cut off, and accepts commands that reach no other server.`);
     const term = story.leaderTerm();
     const cut = nemesis.isolate(old);
-    for (let n = dice.integer(1, 4); n > 0; n--) await story.propose(old);
+    // A leader needn't save an entry until it counts its own copy, so its disk may lack these.
+    let oldTail = 0;
+    for (let n = dice.integer(1, 4); n > 0; n--)
+      oldTail = (await story.propose(old))?.index ?? oldTail;
     const among = story.otherServers(old);
     const leader = (await story.waitForLeader({ above: term, among })) ?? '';
     for (let n = dice.integer(1, 4); n > 0; n--) await reachAgreement(story, 2);
     const [next = ''] = story.otherServers(old, leader);
-    const tails = [old, next].map((id) => lastIndexOnDisk(story, id));
+    const tails = [Math.max(oldTail, lastIndexOnDisk(story, old)), lastIndexOnDisk(story, next)];
     story.witness('parted', story.isLeader(leader) && tails.every((last) => last > covered));
 
     story.note(`${old} is back, and ${leader} is cut off: only ${next} can lead.`);
