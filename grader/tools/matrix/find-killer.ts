@@ -10,9 +10,6 @@ import type { Mutation } from './find-mutations.ts';
 import type { ProbedRun } from './find-reach.ts';
 import type { Kill, Survival } from './records.ts';
 
-/** A mutant counts as hung if a run takes so much more processor time than that of the solution. */
-const MAX_SLOWDOWN = 10;
-const MIN_PATIENCE_MS = 1500;
 /** The first scenarios that reach a line were probably written for it. */
 const FIRST_SCENARIOS = 3;
 
@@ -48,18 +45,10 @@ export type Trial = {
 async function runSeeds(
   { workers }: Trial,
   code: string,
-  { entry, ms }: ProbedRun,
+  { entry }: ProbedRun,
   choice: Pick<RunTask, 'seeds'>,
 ): Promise<{ readonly row: GradedScenario; readonly witnessed: readonly string[] }> {
-  const maxCpuMs = MIN_PATIENCE_MS + MAX_SLOWDOWN * ms;
-  const cheap = {
-    minSeeds: 1,
-    keepGoing: false,
-    rerunRate: 0,
-    tailSize: 1,
-    studentLabs: [],
-    maxCpuMs,
-  };
+  const cheap = { minSeeds: 1, keepGoing: false, rerunRate: 0, tailSize: 1, studentLabs: [] };
   const outcome = await workers.run(
     { code },
     { type: 'run', scenario: entry.id, ...choice, ...cheap },
