@@ -16,6 +16,7 @@ export type OutsideInput = {
 const MODULE = '(?:node:)?(?:fs(?:/promises)?|child_process|crypto|os|perf_hooks|process)';
 const INPUT = new RegExp(
   [
+    String.raw`\bprocess\.env\.\w+`,
     String.raw`\b(?:Math\.random|new Date|Date\.now|(?:performance|crypto|process)\.\w+)\b`,
     String.raw`(?<==\s?)(?:Math|Date|performance|crypto|process)(?![\w.(])`,
     String.raw`(?<=\b(?:from|import|require)[\s(]*['"])${MODULE}(?=['"])`,
@@ -25,19 +26,28 @@ const INPUT = new RegExp(
 const UNTRACKED = /^(node:)?(fs|child_process|process$|process\.(env|argv)$)/;
 const STRING_OR_COMMENT = /(['"`])(?:\\.|(?!\1)[^\\\n])*\1|\/\/.*|\/\*[^]*?\*\//g;
 
-const removeComments = (source: string): string =>
-  source.replace(STRING_OR_COMMENT, (text, quote) => (quote ? text : text.replace(/.+/g, '')));
+/** Keeps the line breaks, the names of modules, and templates, which can contain code. */
+const removeProse = (source: string): string =>
+  source.replace(STRING_OR_COMMENT, (text) =>
+    /^(`|['"][\w:/]+['"]$)/.test(text) ? text : text.replace(/.+/g, ''),
+  );
+
+/** Hosts have no environment variables, so one that isn't set here has no effect anywhere. */
+function isUntracked(name: string): boolean {
+  const variable = /^process\.env\.(\w+)/.exec(name)?.[1];
+  return variable === undefined ? UNTRACKED.test(name) : variable in process.env;
+}
 
 export function scanForInputs(file: string, source: string): OutsideInput[] {
   if (!/\.[cm]?[jt]sx?$/.test(file)) return [];
   const isOwn = !file.split('/').includes('node_modules');
-  const lines = removeComments(source).split('\n');
+  const lines = removeProse(source).split('\n');
   return lines.flatMap((line, i) =>
     [...line.matchAll(INPUT)].map(([name]) => ({
       name,
       place: `${file}:${i + 1}`,
       // The manifest runs once per command, and it selects the scenarios and their points.
-      isUntracked: isOwn && (file === 'lab.ts' || UNTRACKED.test(name)),
+      isUntracked: isOwn && (file === 'lab.ts' || isUntracked(name)),
     })),
   );
 }

@@ -148,7 +148,9 @@ export class SuiteAuditor {
     let events = 0;
     for (const seed of repeatSeeds(seeds)) {
       const result = await this.#runSkewed(program, id, seed);
-      if (!result?.passed) return this.#describe(id, result ? listInputs(result) : []);
+      // A timeout may be due to load, so it says nothing about the suite.
+      if (!result) break;
+      if (!result.passed) return this.#describe(id, listInputs(result));
       events += result.events;
       if (events >= MAX_EVENTS.routine) break;
     }

@@ -159,13 +159,14 @@ test('if a suite has an unseeded input, only results that repeat count', async (
 });
 
 test.each([
-  ['a.ts', 'const n = process.env.POINTS;', 'process.env', true],
+  ['a.ts', 'const n = process.env.PATH;', 'process.env.PATH', true],
+  ['a.ts', "if (process.env.NOT_SET) log('no Math.random');", 'process.env.NOT_SET', false],
   ['a.ts', 'const { env } = process;', 'process', true],
   ['a.ts', "const fs = await import('fs/promises');", 'fs/promises', true],
   ['lab.ts', 'const isLate = new Date() > due;', 'new Date', true],
   ['a.ts', "f('http://a', globalThis.crypto.randomUUID());", 'crypto.randomUUID', false],
   ['a.ts', 'import { randomInt } from "node:crypto";', 'node:crypto', false],
-  ['node_modules/a/a.js', 'process.env.NODE_ENV', 'process.env', false],
+  ['node_modules/a/a.js', 'process.env.PATH', 'process.env.PATH', false],
 ])('%s has an outside input in: %s', (file, code, name, isUntracked) => {
   const source = `/* Don't use\r\nprocess.env. */ n = Math.min(1); // Math.random()\r\n${code}`;
   expect(scanForInputs(file, source)).toEqual([{ name, place: `${file}:3`, isUntracked }]);
