@@ -10,7 +10,7 @@ const toNotice = (name: string, passed: boolean, message: string): object => ({
   message,
 });
 
-/** The `result.json` of Classroom 50. Its runner says in the environment who handed in what. */
+/** Formats Classroom 50's `result.json`. Submission details come from environment variables. */
 export const writeClassroom50: ReportWriter = (report, { env, ended }) => {
   const { CLASSROOM = '', ASSIGNMENT = report.lab, COMMIT_URL = '' } = env;
   const tests = listTests(report);
@@ -30,7 +30,7 @@ export const writeClassroom50: ReportWriter = (report, { env, ended }) => {
     score: report.score,
     'max-score': report.of,
     tests: [
-      // Its format has no other place for what concerns the whole report.
+      // The format has no field for report-level messages, so they become zero-point tests.
       ...(report.notGraded === undefined ? [] : [toNotice('not graded', false, report.notGraded)]),
       ...(report.seedsCut ? [toNotice('fewer seeds than usual', true, SEEDS_CUT)] : []),
       ...tests.map((one) => ({
@@ -40,7 +40,7 @@ export const writeClassroom50: ReportWriter = (report, { env, ended }) => {
         'max-score': one.maxScore,
         ...(one.message && { message: one.message }),
       })),
-      // Its scores must add up.
+      // The test scores must add up to the total.
       ...(hidden.maxScore > 0
         ? [
             {

@@ -1,14 +1,14 @@
 import type { GradeReport } from '../engine/saved/grade-reports.ts';
 import { listProblems, listTests, SEEDS_CUT, type ReportWriter } from './results.ts';
 
-/** A number with a sign, as any language writes it; or the dash that stands for no number. */
+/** Matches a signed number with dots or commas as separators, or a lone placeholder dash. */
 const HARMLESS = /^[+-](\d+([.,]\d+)*|[.,]\d+)(e[+-]?\d+)? ?%? *$|^- *$/i;
 
-/** Whether a spreadsheet would compute this text. */
+/** Whether a spreadsheet would evaluate this string as a formula. */
 export const isFormula = (text: string): boolean =>
   /^[=+\-@\t\r]/.test(text) && !HARMLESS.test(text);
 
-/** A cell of a table. A formula gets an apostrophe, so that it stays a text. */
+/** Escapes a CSV cell. Formulas get a leading apostrophe, so spreadsheets treat them as text. */
 export function formatCell(value: string | number, separator = ','): string {
   if (typeof value === 'number') return String(value);
   const text = isFormula(value) ? `'${value}` : value;
@@ -18,14 +18,14 @@ export function formatCell(value: string | number, separator = ','): string {
 
 const NOT_GRADED = 'not graded';
 
-/** An empty cell is no grade: a spreadsheet would count any number. */
+/** Leaves an ungraded report's score empty, because a spreadsheet would count any number. */
 function totalCells(report: GradeReport): (string | number)[] {
   const { score, of, notGraded, seedsCut } = report;
   const message = [...listProblems(report), ...(seedsCut ? [SEEDS_CUT] : [])].join('\n');
   return notGraded === undefined ? [score, of, '', message] : ['', of, NOT_GRADED, message];
 }
 
-/** A row for each scenario, and one for the whole at the end. */
+/** Formats one row per scenario, followed by a row for the total. */
 export const writeCsv: ReportWriter = (report) =>
   [
     ['lab', 'part', 'scenario', 'score', 'of', 'passed', 'message'],

@@ -1,6 +1,6 @@
 import { listProblemTests, listTests, toJson, type ReportWriter } from './results.ts';
 
-/** The version of the Common Test Report Format that is written. */
+/** The version of the Common Test Report Format (CTRF) that we output. */
 const SPEC_VERSION = '0.0.0';
 
 export const writeCtrf: ReportWriter = (report, { started, ended }) => {

@@ -9,16 +9,16 @@ import {
   type TestResult,
 } from './results.ts';
 
-/** A clone of a student may lie anywhere in the workspace: GitHub wants the path in the clone. */
+/** Makes a path relative to the student's repository, wherever that is checked out. */
 const placeInClone = (place: string): string => place.replace(/^.*?(?=labs\/lab\d-)/, '');
 
-/** What would end a command of a workflow, or a property of it, is written as a number. */
+/** Percent-encodes the characters that would end a workflow command. */
 const escapeData = (text: string): string =>
   text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 const escapeProperty = (text: string): string =>
   escapeData(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
 
-/** GitHub shows no more errors of one step. */
+/** GitHub shows at most this many error annotations per step. */
 const MAX_ANNOTATIONS = 10;
 
 type Annotation = {
@@ -38,11 +38,11 @@ function writeAnnotation({ title, message, place }: Annotation): string {
   return `::error ${properties.join(',')}::${escapeData(message)}`;
 }
 
-/** One rule that breaks at one line is one failure, on whichever node and at whatever time. */
+/** The deduplication key: violations of the same rule at the same line count as one failure. */
 const identifyFailure = ({ rule, place, summary }: TestResult): string =>
   rule !== undefined && place !== undefined ? `${rule} ${place}` : summary;
 
-/** What is wrong, each failure once. A program that cannot be read fails no scenario of its own. */
+/** Lists each distinct failure. If the program can't be loaded, lists only the load errors. */
 function listAnnotations(report: GradeReport): Annotation[] {
   const problems = listProblems(report).map((message) => ({
     title: report.lab,
@@ -58,7 +58,7 @@ function listAnnotations(report: GradeReport): Annotation[] {
   return [...problems, ...failures];
 }
 
-/** Commands of GitHub Actions: an annotation for each failure, beside its line if it has one. */
+/** Formats a GitHub Actions annotation for each failure, attached to its source line if known. */
 export const writeAnnotations: ReportWriter = (report) => {
   const all = listAnnotations(report);
   const left = all.length - MAX_ANNOTATIONS;
@@ -74,8 +74,8 @@ export const writeAnnotations: ReportWriter = (report) => {
 };
 
 /**
- * In a table of Markdown a bar would begin the next cell, and a tag would be obeyed. GitHub also
- * makes links, formulas, mentions and emoji of plain text.
+ * Escapes Markdown table separators and HTML, as well as any text that GitHub would turn into
+ * links, formulas, mentions or emoji.
  */
 const escapeCell = (text: string): string =>
   text
@@ -84,7 +84,7 @@ const escapeCell = (text: string): string =>
     .replaceAll(/[\\`*_[\]|~$#@]|(?<=www)\.|:(?=\/\/|[\w+-]+:)|^[>+=-]/gi, String.raw`\$&`)
     .replaceAll('\n', '<br>');
 
-/** A page for `GITHUB_STEP_SUMMARY`. */
+/** Formats the Markdown job summary for `GITHUB_STEP_SUMMARY`. */
 export const writeSummary: ReportWriter = (report) =>
   [
     `## ${report.lab}: ${formatTotal(report)}`,

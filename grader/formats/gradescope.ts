@@ -2,7 +2,7 @@ import { describeReport, listTests, toJson, type ReportWriter } from './results.
 import { formatCostTitle } from '../kit/costs.ts';
 import type { GradeReport } from '../engine/saved/grade-reports.ts';
 
-/** The costs of the scenarios that have passed: a program that does nothing is the cheapest. */
+/** Ranks only the costs of passing scenarios. Otherwise a program that does nothing would win. */
 function createLeaderboard({ scenarios }: GradeReport): { leaderboard?: readonly object[] } {
   const leaderboard = scenarios.flatMap(({ id, verdict, costs = [] }) =>
     (verdict === 'pass' ? costs : []).map((cost) => ({
@@ -14,7 +14,7 @@ function createLeaderboard({ scenarios }: GradeReport): { leaderboard?: readonly
   return leaderboard.length > 0 ? { leaderboard } : {};
 }
 
-/** Gradescope's `results.json`. The score stands at the top, so hidden points count too. */
+/** Formats Gradescope's `results.json`. The top-level score includes hidden scenarios. */
 export const writeGradescope: ReportWriter = (report, { started, ended }) =>
   toJson({
     score: report.score,

@@ -1,4 +1,4 @@
-/** The forms in which a report can be written: a function from report to text for each. */
+/** The report formats, each with the function that renders it. */
 import { writeClassroom50 } from './classroom50.ts';
 import { writeCsv } from './csv.ts';
 import { writeCtrf } from './ctrf.ts';

@@ -14,7 +14,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '\n': '&#10;',
 };
 
-/** Text for an attribute. A character that XML does not know is shown as a question mark. */
+/** Escapes an attribute value. Control characters and invalid code points become `?`. */
 export const escapeXml = (text: string): string =>
   text
     .replaceAll(/[^\n\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu, '?')
@@ -39,7 +39,7 @@ function writeTest(
   return `${tag}>${formatTag(kind, { message, type: id })}/></testcase>`;
 }
 
-/** JUnit's XML, which most build servers read. */
+/** Formats a report as JUnit XML, which most CI servers can read. */
 export const writeJunit: ReportWriter = (report) => {
   const all = [...listProblemTests(report), ...listTests(report)];
   const counts = {

@@ -1,6 +1,6 @@
 import { describeReport, listProblems, listTests, toJson, type ReportWriter } from './results.ts';
 
-/** PrairieLearn's `results.json`. What is not gradable costs no attempt there. */
+/** Formats PrairieLearn's `results.json`. An ungradable submission doesn't use up an attempt. */
 export const writePrairieLearn: ReportWriter = (report) =>
   toJson({
     gradable: listProblems(report).length === 0,

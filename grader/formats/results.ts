@@ -3,37 +3,37 @@ import { formatClaimAdvice } from '../kit/claims.ts';
 import { escapeLine } from '../engine/base/escape-control-chars.ts';
 import { cutText } from '#harness';
 
-/** What a writer may know beside the report. */
+/** Information that a writer needs in addition to the report. */
 export type ReportContext = {
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** When the grade began and ended, in ms since 1970. */
+  /** When grading started and ended, in milliseconds since the Unix epoch. */
   readonly started: number;
   readonly ended: number;
 };
 
-/** Makes the text of a report for one platform. */
+/** Renders a report in one platform's format. */
 export type ReportWriter = (report: GradeReport, context: ReportContext) => string;
 
-/** A scenario as platforms know it: a test with points. */
+/** A scenario's result in the form that grading platforms expect: a test with points. */
 export type TestResult = {
   readonly id: string;
   readonly name: string;
   readonly part: string;
   readonly passed: boolean;
-  /** It could not be judged, and that is no fault of the submission. */
+  /** The scenario or the grader failed, through no fault of the submission. */
   readonly isBroken: boolean;
-  /** It has no score: the report says that it is not graded, and this is one reason. */
+  /** The scenario is broken and the report is marked as not graded, so it has no score. */
   readonly isNotGraded: boolean;
   readonly score: number;
-  /** Challenges have none: what they give is extra. */
+  /** Zero for challenges, which are extra credit. */
   readonly maxScore: number;
   /** What went wrong, in a few lines. */
   readonly summary: string;
   /** The summary, followed by the evidence and the replay command. */
   readonly message: string;
-  /** The id of the rule that was broken. */
+  /** The ID of the violated rule. */
   readonly rule: string | undefined;
-  /** `labs/lab3-raft/votes.ts:12`. */
+  /** The source location, such as `labs/lab3-raft/votes.ts:12`. */
   readonly place: string | undefined;
   readonly ms: number;
 };
@@ -106,16 +106,16 @@ export function listTests({ parts, scenarios, notGraded }: GradeReport): TestRes
   });
 }
 
-/** For formats that have no place for the remarks of a report. */
+/** A notice for formats that don't include the report's remarks. */
 export const SEEDS_CUT = 'Some scenarios ran with fewer seeds to fit the time budget.';
 
-/** What is wrong with a report as a whole, each once: first, that it is no grade. */
+/** Lists report-level errors without duplicates, starting with the reason it wasn't graded. */
 export const listProblems = ({ notGraded, errors = [] }: GradeReport): string[] =>
   notGraded === undefined
     ? [...errors]
     : [notGraded, ...errors.filter((error) => !notGraded.includes(error))];
 
-/** The same as tests that fail, for formats in which a report without any would pass. */
+/** Turns report-level errors into failing tests, for formats that would otherwise show a pass. */
 export const listProblemTests = (report: GradeReport): TestResult[] =>
   listProblems(report).map((message) => ({
     id: 'submission',
@@ -133,11 +133,11 @@ export const listProblemTests = (report: GradeReport): TestResult[] =>
     ms: 0,
   }));
 
-/** "67/100", unless that is no grade. */
+/** Returns "67/100" or "not graded (67/100 so far)". */
 export const formatTotal = ({ score, of, notGraded }: GradeReport): string =>
   notGraded === undefined ? `${score}/${of}` : `not graded (${score}/${of} so far)`;
 
-/** "lab3: 67/100", and what must be known of the whole. */
+/** Summarizes a report: the score and version, followed by any errors and remarks. */
 export const describeReport = (report: GradeReport): string =>
   [
     `${report.lab}: ${formatTotal(report)}, ` +

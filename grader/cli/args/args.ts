@@ -12,7 +12,7 @@ import type { CommandDeclaration } from './declare-command.ts';
 import { didYouMean, findNearest } from './did-you-mean.ts';
 import { describeLostFlags } from './lost-flags.ts';
 
-/** Reads a command line as its command is declared. @throws UsageError */
+/** Parses arguments according to the command's declaration. @throws UsageError */
 export function readArgs<Name extends CommandName>(
   name: Name,
   args: readonly string[],
@@ -29,11 +29,11 @@ export function readArgs<Name extends CommandName>(
       [flag, { type: value === undefined ? 'boolean' : 'string', multiple: many }] as const,
   );
   const { values, positionals, tokens } = parseArgs({
-    // npm takes the `--` away; pnpm hands it on. A pasted dash may be a longer one.
+    // npm strips `--`, but pnpm passes it on. Pasted flags may start with an en or em dash.
     args: args.filter((arg) => arg !== '--').map((arg) => arg.replace(/^[-–—]+(?=[a-z]{2})/, '--')),
     options: Object.fromEntries(options),
     allowPositionals: true,
-    // What is wrong is said below, in our words.
+    // We validate the flags below, to give our own error messages.
     strict: false,
     tokens: true,
   });
@@ -58,7 +58,10 @@ type OptionToken = {
   readonly inlineValue?: boolean | undefined;
 };
 
-/** Scripts may rely on the last value winning, but a lost suite would mean a wrong grade. */
+/**
+ * Repeated flags only warn, since scripts may rely on that. Dropping a suite would change the
+ * grade.
+ */
 function reportOverride({ name, value }: OptionToken, last: unknown): void {
   if (typeof last !== 'string' || last === value) return;
   if (name === 'suites')
@@ -66,7 +69,7 @@ function reportOverride({ name, value }: OptionToken, last: unknown): void {
   console.error(`--${name} is given more than once. Only the last value is used.`);
 }
 
-/** What is wrong with a flag as it was typed, if anything is. */
+/** Returns an error message if a flag is unknown, or its value is missing or unexpected. */
 function describeFlagError(command: CommandName, typed: OptionToken): string | undefined {
   const { name: flag, rawName, value, inlineValue } = typed;
   if (!listFlags(command).includes(flag) || !rawName.startsWith('--'))
@@ -74,7 +77,7 @@ function describeFlagError(command: CommandName, typed: OptionToken): string | u
   const { flags }: CommandDeclaration = COMMANDS[command];
   const wanted = flags?.[flag]?.value;
   if (wanted === undefined) return inlineValue ? `--${flag} takes no value.` : undefined;
-  // A report writes `--salt …`, for the reader to fill in.
+  // Reports print `--salt …` as a placeholder, which users may paste unchanged.
   const isMissing = !value || /^(…|\.{3})$/.test(value) || (!inlineValue && value.startsWith('--'));
   return isMissing ? `--${flag} needs a value: --${flag} ${wanted}` : undefined;
 }
@@ -90,7 +93,7 @@ function describeUnknownFlag(command: string, typed: string): string {
   return none + (didYouMean(typed, names) || ` npm run ${command} ${has}`);
 }
 
-/** The one name that a command takes, if there is any. @throws UsageError for more than one */
+/** Returns the positional argument, if any. @throws UsageError if there is more than one */
 export function readSingleName(
   command: string,
   words: readonly string[],

@@ -9,11 +9,11 @@ function describeConflict(conflict: Conflict, typed: readonly string[]): string 
   return other && conflict.describe(other);
 }
 
-/** "takes --only and --jobs". */
+/** Returns a phrase such as "takes --only and --jobs". */
 const describeTakenFlags = (flags: readonly string[]): string =>
   `takes ${flags.map((flag) => `--${flag}`).join(' and ') || 'no flags'}`;
 
-/** Why these words and flags cannot be typed together, if they cannot. */
+/** Returns an error message if these arguments and flags can't be combined. */
 export function findConflict(
   name: string,
   { conflicts = [], tasks = {}, refusesNames }: CommandDeclaration,

@@ -1,45 +1,46 @@
-/** What is declared of a command. Its parser, its types, its help and its page follow from that. */
+/** Command declarations, from which we derive argument parsing, types, help and documentation. */
 
 export type FlagDeclaration = {
   readonly description: string;
-  /** What to write after it. A flag without this is a switch. */
+  /** The value's placeholder in the help. A flag without one is boolean. */
   readonly value?: string;
-  /** Turns the typed value into what the command receives. @throws UsageError */
+  /** Parses and validates the flag's value. @throws UsageError */
   readonly parse?: (typed: string, flag: string) => unknown;
-  /** It may be given more than once. */
+  /** Whether the flag can be repeated. */
   readonly many?: true;
 };
 
-/** Flags that must, or must not, be typed together; and the sentence that says so. */
+/** A constraint on which flags can be combined, with its error message. */
 export type Conflict<Flag extends string = string> = { readonly flag: Flag } & (
   | { readonly excludes: Flag; readonly sentence: string }
   | { readonly needs: Flag; readonly sentence: string }
-  /** It refuses all other flags, also those that are added later. */
+  /** An allowlist, so that any flag we add later is rejected by default. */
   | { readonly allowsOnly: readonly Flag[]; readonly describe: (other: string) => string }
 );
 
 export type CommandDeclaration<Flag extends string = string> = {
   readonly purpose: string;
   /**
-   * Where it can work. `clone`: it needs the tests or tools of the course. `sources`: those of
-   * scenarios and solutions. `labs`: a student's labs. `program`: the same, or a named one.
+   * What the command requires. `clone`: the course's tests or tools. `sources`: the source code of
+   * scenarios and solutions. `labs`: a student's labs. `program`: a student's labs, or a program
+   * named on the command line.
    */
   readonly needs?: 'clone' | 'sources' | 'labs' | 'program';
-  /** What is typed after `npm run COMMAND`, and what that does. */
+  /** Example arguments for `npm run COMMAND`, each with a description. */
   readonly examples: readonly (readonly [typed: string, effect: string])[];
-  /** What else must be known, such as the format of a file. */
+  /** Additional help text, such as the description of a file format. */
   readonly details?: readonly string[];
   readonly flags?: Readonly<Record<string, FlagDeclaration>>;
   readonly conflicts?: readonly Conflict<Flag>[];
-  /** First words that make it do something else, each with the only flags that it takes then. */
+  /** Subcommands, each with the flags that it accepts. */
   readonly tasks?: Readonly<Record<string, readonly Flag[]>>;
-  /** It takes flags alone: this sentence refuses a word. */
+  /** If set, positional arguments are rejected with this message. */
   readonly refusesNames?: string;
-  /** It receives all that was typed as words, flags too. */
+  /** Skips parsing, and passes all arguments in `words`, including flags. */
   readonly isUnparsed?: true;
 };
 
-/** Keeps the types of the flags, and lets conflicts name only these. */
+/** Infers the flags' types, and checks at compile time that conflicts name declared flags. */
 export const declareCommand = <
   const Flags extends Readonly<Record<string, FlagDeclaration>> = Record<never, never>,
 >(
@@ -59,5 +60,5 @@ type FlagValue<Flag> = Flag extends { readonly many: true }
       ? string
       : boolean;
 
-/** What a command receives of these flags. */
+/** The parsed values of the declared flags. */
 export type FlagValues<Flags> = { readonly [Name in keyof Flags]?: FlagValue<Flags[Name]> };

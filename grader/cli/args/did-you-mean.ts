@@ -1,7 +1,4 @@
-/**
- * How many letters must be put in, taken out, replaced, or swapped with their neighbour, to make
- * one word of another.
- */
+/** Counts the insertions, deletions, substitutions and adjacent swaps that turn `a` into `b`. */
 export function editDistance(a: string, b: string): number {
   let [beforeLast, last] = [[] as number[], Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i++) {
@@ -21,7 +18,9 @@ export function editDistance(a: string, b: string): number {
   return last[b.length] ?? 0;
 }
 
-/** The known word that was probably meant: one that begins so, or differs by a third at most. */
+/**
+ * Finds a known word that contains `word`, or differs in at most about a third of its characters.
+ */
 export function findNearest(word: string, known: readonly string[]): string | undefined {
   const ranked = known
     .map((one) => ({
@@ -33,7 +32,7 @@ export function findNearest(word: string, known: readonly string[]): string | un
   return first && first.far <= Math.max(1, word.length / 3) ? first.one : undefined;
 }
 
-/** " Did you mean x?", or nothing. */
+/** Returns " Did you mean x?", or an empty string if there is no close match. */
 export function didYouMean(word: string, known: readonly string[]): string {
   const near = findNearest(word, known);
   return near === undefined ? '' : ` Did you mean ${near}?`;

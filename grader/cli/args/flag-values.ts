@@ -1,9 +1,9 @@
-/** Parsers for the values of flags. Each throws a UsageError that says what it needs. */
+/** Parsers for flag values. On invalid input, each throws a UsageError with the expected format. */
 import { UsageError } from '../../engine/base/usage-error.ts';
 
 const MS_OF_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
-/** A time such as `60s` or `5m`. @returns ms */
+/** Parses a duration such as `60s` or `5m` into milliseconds. */
 export function parseDuration(typed: string, flag: string): number {
   const [, number, unit = 's'] = /^(\d+(?:\.\d+)?)\s*(ms|s|m|h)?$/.exec(typed) ?? [];
   const ms = Number(number) * (MS_OF_UNIT[unit] ?? 0);
@@ -16,7 +16,7 @@ export function parseVirtualTime(typed: string, flag: string): number {
   throw new UsageError(`--${flag} needs a virtual time in milliseconds, not "${typed}".`);
 }
 
-/** A flag that takes a whole number from 1. */
+/** Declares a flag that takes a positive integer. */
 export const declareCount = (description: string, max = 999_999_999) => ({
   description,
   value: 'N',

@@ -6,7 +6,7 @@ import { listFolder } from '../../engine/install/list-folder.mjs';
 
 export type TypedFile = { readonly name: string; readonly file: string };
 
-/** The files of a folder whose names fit a pattern with `*`. Some shells leave that to programs. */
+/** Expands `*` in a file name, for shells that don't expand globs themselves. */
 function expandPattern(typed: string): TypedFile[] {
   const folder = resolveTypedPath(path.dirname(typed));
   const escaped = path.basename(typed).replaceAll(/[.+?^${}()|[\]\\]/g, String.raw`\$&`);
@@ -21,7 +21,7 @@ function expandPattern(typed: string): TypedFile[] {
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** The files that typed words name, each once. @throws UsageError */
+/** Resolves file arguments and globs, removing duplicates. @throws UsageError */
 export function findTypedFiles(words: readonly string[]): TypedFile[] {
   const files = words.flatMap((word) => {
     const file = resolveTypedPath(word);

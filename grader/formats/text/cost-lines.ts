@@ -11,7 +11,7 @@ import { tableLines } from './table-lines.ts';
 import type { TerminalStyle } from './terminal-style.ts';
 import { hasFailed, isUnimplementedPart } from '../../engine/grading/part-state.ts';
 
-/** The costs that scenarios measured. Pure. */
+/** Formats the costs that the scenarios measured. */
 
 const TITLE = 'Costs (worst seed)';
 const HEADINGS = ['now', 'limit', 'your best', 'reference'];
@@ -33,7 +33,7 @@ function comparisonLines(measured: readonly GradedScenario[], style: TerminalSty
   );
 }
 
-/** A table, without the columns that would be empty. */
+/** Compares each cost with its limit, the student's best and the reference. Omits empty columns. */
 function referenceLines(
   rows: readonly GradedScenario[],
   record: CostRecord | undefined,

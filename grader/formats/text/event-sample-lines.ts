@@ -7,7 +7,9 @@ import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 const MAX_CALLERS = 4;
 
-/** At this message rate, a question about the rate replaces the rule's. */
+/**
+ * Whether messages are so frequent that the report should ask why, instead of the rule's question.
+ */
 export const asksForPause = ({ sample, violation }: FailureDetails): boolean =>
   sample !== undefined && sample.period < 3 && violation?.text.endsWith('?') === false;
 

@@ -8,7 +8,7 @@ import { fitText, functionLines } from './function-lines.ts';
 import { HINT_TEXTS } from './hint-texts.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
-/** Limits in rows. `later` is what a report reserves for the events after its first. */
+/** Row limits. `later` is the space reserved for the excerpts after the first. */
 const REPORT_ROWS = { total: 18, main: 6, topFrame: 7, frame: 4, later: 5 } as const;
 const HINT_ROWS = { total: 100, function: 45 } as const;
 

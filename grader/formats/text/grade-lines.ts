@@ -37,7 +37,7 @@ function verdictColor({ verdict }: GradedScenario, style: TerminalStyle): (text:
   return verdict === 'not-started' ? style.dim : style.red;
 }
 
-/** "seed 5 of 8"; if the grade went on after that seed, how many failed. */
+/** Returns "seed 5 of 8", or the number of failed seeds if grading continued after the first. */
 function describeSeeds({ seeds, failure }: GradedScenario): string {
   const number = failure?.seed?.number ?? 1;
   if (failure?.failedSeeds !== undefined && seeds.ran > 1)
@@ -45,12 +45,12 @@ function describeSeeds({ seeds, failure }: GradedScenario): string {
   return number > 1 ? `seed ${number} of ${Math.max(number, seeds.asked)}` : '';
 }
 
-/** With less room than this, a title says nothing. */
+/** A title is useless if it's truncated to fewer columns than this. */
 const MIN_TITLE_WIDTH = 20;
 
 /**
- * The row of a scenario: mark, points, id, its claim, and how far it came. If that leaves no room
- * for the claim, it goes below.
+ * Formats a scenario's row: status mark, points, ID, title and failure summary. The summary moves
+ * to the next line if it would leave too little room for the title.
  */
 export function rowLines(row: GradedScenario, style: TerminalStyle): string[] {
   const { verdict, score, points, id, failure } = row;

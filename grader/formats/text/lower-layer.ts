@@ -8,7 +8,7 @@ import type { LowerLayer } from '../../kit/state-changes.ts';
 const findMessageId = (event: TraceEvent): number | undefined =>
   'id' in event && event.type !== 'fault' ? event.id : undefined;
 
-/** The events of the layer that the student writes, and those of a proof or of a named fault. */
+/** Hides the lower layer's events, except for faults and events that the proof needs. */
 export function withoutLowerLayer(
   { tail, violation, faultyMessages }: Pick<ShownRun, 'tail' | 'violation' | 'faultyMessages'>,
   { contains }: LowerLayer,
@@ -18,7 +18,7 @@ export function withoutLowerLayer(
       .filter(contains)
       .map(({ event }) => event),
   );
-  // What becomes of a message goes with it.
+  // Hiding a message also hides its other events, such as its delivery or loss.
   const messages = new Set([...lower].flatMap((event) => findMessageId(event) ?? []));
   const isOwn = (event: TraceEvent): boolean =>
     !lower.has(event) && !messages.has(findMessageId(event) ?? -1);

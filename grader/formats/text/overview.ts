@@ -7,7 +7,7 @@ import { fewSeedsLines, nextStepLines } from './next-step.ts';
 import { formatScore } from './score-lines.ts';
 import { isComplete, isUnimplementedPart, isNotStarted } from '../../engine/grading/part-state.ts';
 
-/** What is said of all labs together. Pure: the same grades give the same lines. */
+/** Formats the overview of all labs. */
 
 const NAME_WIDTH = 'Lab 7  Your own protocol'.length;
 const SCORE_WIDTH = '  100/100'.length;
@@ -17,14 +17,14 @@ const formatSum = (parts: readonly PartScore[]): string => {
   return `${score}/${of}`.padStart(SCORE_WIDTH);
 };
 
-/** "A ✓", "B 12/30", "C ·". */
+/** Formats a part's status, such as "A ✓", "B 12/30" or "C ·". */
 const formatPart = (one: PartScore, parts: readonly PartScore[]): string => {
   if (isComplete(one)) return `${one.part.id} ✓`;
   const isToCome = one.rows.every(isNotStarted) || isUnimplementedPart(one, parts);
   return `${one.part.id} ${isToCome ? '·' : formatScore(one)}`;
 };
 
-/** "Lab 1  RPC    67/100   A ✓  B ✓  C 12/25  D ·  E ·". */
+/** Formats a lab's row, such as "Lab 1  RPC    67/100   A ✓  B ✓  C 12/25  D ·  E ·". */
 export function labLine({ result, isSkeleton }: FinishedGrade, style: TerminalStyle): string {
   const { lab, rows, parts, buildErrors } = result;
   const name = `Lab ${lab.id.slice(3)}  ${lab.title}`.padEnd(NAME_WIDTH);
@@ -37,8 +37,8 @@ export function labLine({ result, isSkeleton }: FinishedGrade, style: TerminalSt
 }
 
 /**
- * The lab to continue: of those that are begun and not complete, the one that was graded last, or
- * the first; or else the first to begin.
+ * Chooses an unfinished lab to work on next. Started labs come first, and among those, the one that
+ * was graded most recently.
  */
 export function findNextLab(
   grades: readonly FinishedGrade[],
@@ -54,7 +54,7 @@ export function findNextLab(
   )?.grade;
 }
 
-/** The one thing to do next. */
+/** Suggests what to do next. */
 function nextLines(
   grades: readonly FinishedGrade[],
   here: FinishedGrade | undefined,
@@ -71,7 +71,7 @@ function nextLines(
   return [`Next: npm run grade ${target} shows what fails in part ${id} of ${lab.title}.`];
 }
 
-/** What stands below the lines of the labs: the total, and what to do next. */
+/** Formats the overview's footer: the total score, and what to do next. */
 export function totalLines(
   grades: readonly FinishedGrade[],
   next: FinishedGrade | undefined,

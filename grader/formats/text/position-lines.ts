@@ -1,11 +1,11 @@
 import { hasPassed, type LabStatus, type StepStatus } from '../../engine/grading/lab-status.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
-/** "A1 old  A2 ✓  A3 retry ← you are here", or what a later change has broken. */
+/** Shows progress as "A1 old  A2 ✓  A3 retry ← you are here", or lists the steps that regressed. */
 export function positionLines({ steps, next }: LabStatus, style: TerminalStyle): string[] {
   if (!next) return [];
   const near = steps.filter(({ part }) => !part.independent || part === next.part);
-  // Where nothing works any more, the way begins again.
+  // If no step passes anymore, show the position instead of listing every step as a regression.
   if (next.state === 'broken' && near.some(hasPassed))
     return wrapText(describeBroken(near.filter(({ state }) => state === 'broken')), style.width);
   const last = `${next.id} ${next.title} ← you are here`;
@@ -19,7 +19,7 @@ export function positionLines({ steps, next }: LabStatus, style: TerminalStyle):
   return [[...passed, style.bold(last)].join('  ')];
 }
 
-/** Nobody knows whether a step is still broken that this grade has not found so. */
+/** Calls a step "broken now" only if it failed in this run. Others may have been fixed since. */
 function describeBroken(broken: readonly StepStatus[]): string {
   const graded = broken.filter(({ lastResult }) => lastResult === 'failure');
   const shown = graded.length > 0 ? graded : broken;

@@ -8,7 +8,7 @@ import { shownRun } from '../../engine/run/shown-run.ts';
 import { formatInteger } from '../../kit/values.ts';
 import { commandLines, wrapText, type TerminalStyle } from './terminal-style.ts';
 
-/** A report gives each print this many rows, or in a pipe one line of this many columns. */
+/** Limits for each print: rows in a terminal, or columns of a single line in piped output. */
 const MAX_ROWS = 2;
 const MAX_PIPED_WIDTH = 300;
 

@@ -3,14 +3,14 @@ import type { SuiteEntry } from '../../engine/suites/suite.ts';
 import { formatCount } from './format-count.ts';
 import { tableLines } from './table-lines.ts';
 
-/** What `npm run suite check` prints. Pure: the same findings give the same lines. */
+/** Formats the output of `npm run suite check`. */
 
 const formatVerdict = ({ problem, rejected }: ScenarioCheck): string => {
   if (problem !== undefined) return 'not judged';
   return rejected.length === 0 ? 'all pass' : `rejects ${rejected.length}`;
 };
 
-/** Sentences that say what to change, the worst first. */
+/** Lists the problems to fix, most serious first. */
 function findingsOf({ scenarios, survivors, mismatches, warnings }: SuiteCheck): string[] {
   const refusals = scenarios.flatMap(({ id, rejected: [first, ...others], details }) => {
     if (!first) return [];

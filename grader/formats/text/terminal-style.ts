@@ -1,10 +1,10 @@
 import stringWidth from 'string-width';
 
-/** How text looks on this terminal: colours and marks only where they can be shown. */
+/** The terminal's capabilities. The styling functions are no-ops if color is disabled. */
 export type TerminalStyle = {
   readonly unicode: boolean;
   readonly width: number;
-  /** One line may be rewritten while work goes on. */
+  /** Whether a progress line can be updated in place. */
   readonly canRewriteLine: boolean;
   /** Commands are printed so that they can be pasted into PowerShell. */
   readonly quotesDashes?: boolean;
@@ -24,25 +24,24 @@ type TerminalEnvironment = {
   readonly platform: string;
 };
 
-/** PowerShell sets this variable on other systems, too. */
+/** PowerShell also sets `PSModulePath` on Linux and macOS. */
 export const mayBePowerShell = ({
   env,
   platform,
 }: Pick<TerminalEnvironment, 'env' | 'platform'>): boolean =>
   platform === 'win32' || env['PSModulePath'] !== undefined;
 
-/** PowerShell takes a plain `--` away. Double quotes do no harm in any other shell. */
+/** Quotes `--`, which PowerShell would otherwise strip. Double quotes work in other shells too. */
 export const quoteDashes = (line: string): string =>
   line.replaceAll(/(npm run [^`]*?) -- /g, '$1 "--" ');
 
-/** Pure, for tests: what an environment says of its terminal. NO_COLOR: no-color.org. */
+/** Derives the style from a given environment, so it's testable. For NO_COLOR, see no-color.org. */
 export function createStyle({ env, tty, columns, platform }: TerminalEnvironment): TerminalStyle {
   const colour = env['FORCE_COLOR']
     ? env['FORCE_COLOR'] !== '0'
     : tty && !env['NO_COLOR'] && env['TERM'] !== 'dumb';
   const locale = env['LC_ALL'] || env['LC_CTYPE'] || env['LANG'] || '';
-  // Where nothing is said, as in many containers, UTF-8 is the rule by now. Another locale that is
-  // named is believed.
+  // Assume UTF-8 unless the locale rules it out. Many containers don't set a locale at all.
   const unicode =
     platform === 'win32'
       ? Boolean(env['WT_SESSION'] || env['TERM_PROGRAM'] || env['CI'])
@@ -72,12 +71,12 @@ export const detectStyle = (): TerminalStyle => ({
   isPiped: !process.stdout.isTTY,
 });
 
-/** The name of a folder in a path of Windows, or else a character outside ASCII. */
+/** Matches a folder name in a Windows path, which must stay intact, or a non-ASCII character. */
 const FOLDER_OR_MARK = /\\[^\\/:"]+(?=\\)|\P{ASCII}/gu;
 /** Arrows, boxes and shapes. */
 const DRAWING = /^[\u2190-\u25FF]$/;
 
-/** Replaces the marks of the course, which not every terminal has. Names keep their letters. */
+/** Replaces our Unicode symbols with ASCII equivalents. Non-ASCII letters are preserved. */
 export function toAscii(text: string): string {
   const marks: Readonly<Record<string, string>> = {
     '✓': 'ok',
@@ -102,10 +101,10 @@ export function toAscii(text: string): string {
   return text.replace(FOLDER_OR_MARK, (one) => marks[one] ?? (DRAWING.test(one) ? '?' : one));
 }
 
-/** A command, as far as a text can tell: a flag and a name with a digit belong to it. */
+/** Matches a word or an `npm run` command, taking flags and words with digits as its arguments. */
 const COMMAND_OR_WORD = /npm run [a-z-]+(?: (?:-\S*|"…"|\S*\d\S*))*|\S+/g;
 
-/** Breaks prose at words, and never within a command, so that no line is longer than `width`. */
+/** Word-wraps text to `width`. Words and commands are never split, even if they are too long. */
 export function wrapText(text: string, width: number, indent = ''): string[] {
   const lines: string[] = [];
   let line = indent;
@@ -119,7 +118,7 @@ export function wrapText(text: string, width: number, indent = ''): string[] {
   return line.length > indent.length ? [...lines, line] : lines;
 }
 
-/** A command beside its label; below it, if a terminal would break the line within the command. */
+/** Puts a command after its label, or on the next line if it wouldn't fit. */
 export const commandLines = (
   label: string,
   command: string,

@@ -1,4 +1,4 @@
-/** Holds what others read of the commands against their declarations. */
+/** Checks that package.json, the startup scripts and the docs match the command declarations. */
 import path from 'node:path';
 import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
 import type { Problem } from '../../../tools/check/problem.ts';
@@ -11,7 +11,7 @@ const START_FILE = 'grader/start.mjs';
 const BUNDLER_FILE = 'grader/bundled-cli.mjs';
 const START = `node ${START_FILE}`;
 
-/** npm reads its scripts before any of our code runs, so they cannot be derived. */
+/** npm reads its scripts before our code runs, so they have to duplicate the list of commands. */
 function checkScripts({ read }: FileTree): Problem[] {
   const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
   const missing = Object.keys(COMMANDS)
@@ -23,7 +23,7 @@ function checkScripts({ read }: FileTree): Problem[] {
   return [...missing, ...undeclared].map((text) => ({ file: 'package.json', text }));
 }
 
-/** The start names commands before it can load their declarations. One that it lacks still runs. */
+/** Checks that the command names hard-coded in a startup script exist. Omissions are harmless. */
 function checkStart({ read }: FileTree, file: string): Problem[] {
   const lists = read(file).match(/(?<!importFromCourse\(root, )\[\s*('[a-z-]+',?\s*)+\]/g) ?? [];
   return (lists.join().match(/[a-z-]+/g) ?? [])
@@ -31,7 +31,7 @@ function checkStart({ read }: FileTree, file: string): Problem[] {
     .map((name) => ({ file, text: `names "${name}", but no such command is declared.` }));
 }
 
-/** @param fixIn the folder of the tree, if a page that differs is to be written again */
+/** @param fixIn if set, an outdated docs/commands.md is regenerated under this root */
 export function checkCommands(tree: FileTree, fixIn?: string): Problem[] {
   const named = [START_FILE, BUNDLER_FILE].flatMap((file) => checkStart(tree, file));
   const problems = [...checkScripts(tree), ...named];

@@ -9,7 +9,7 @@ import { checkCommands } from './check-commands.ts';
 
 const toWord = ({ name }: Check): string => name.replaceAll(' ', '-');
 
-/** `npm run check [NAME…] [-- --fix]`: whether the repository is as CONTRIBUTING.md says. */
+/** `npm run check [NAME…] [-- --fix]` runs the repository checks described in CONTRIBUTING.md. */
 export function checkCommand({ words, flags }: CommandLine<'check'>): Promise<number> {
   const { fix = false } = flags;
   const all = [

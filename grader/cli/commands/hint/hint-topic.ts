@@ -17,11 +17,11 @@ export type StepTopic = {
   readonly scenario?: string;
   readonly verdict?: Verdict;
   readonly failure?: ReportRow['failure'];
-  /** For a failure: all scenarios of its grading run. */
+  /** For a failure, the results of all scenarios in the same grading run. */
   readonly rows?: readonly ReportRow[];
 };
 
-/** Without a step, the opening is all that there is to say. */
+/** A topic without a step has no hints, so only its opening is printed. */
 export type HintTopic = StepTopic | Pick<StepTopic, 'opening'>;
 
 /** The first error often causes the others. */
@@ -61,10 +61,9 @@ function describeRow(lab: Lab, row: ReportRow, shownStep?: string): HintTopic {
 }
 
 /**
- * What a report leaves to do: the failure that it has shown first, or else the step that comes
- * next.
- * @param isAsked chooses the scenarios that the student has asked about
- * @returns undefined if all of those have passed, are optional, or were not graded
+ * Picks a topic from a report: the first failure that it showed, or else the next step.
+ * @param isAsked selects the scenarios that the student asked about
+ * @returns undefined if all of those passed, are optional, or weren't graded
  */
 export function findReportTopic(
   lab: Lab,
@@ -82,7 +81,7 @@ export function findReportTopic(
   const shown = failures.flatMap(({ scenario, step }) =>
     open.filter(({ id }) => id === scenario).map((row) => ({ row, step })),
   );
-  // A report does not show the failures of parts that are still to come.
+  // A report omits failures in parts that the student hasn't implemented yet.
   const { next, requiredParts } = computeLabStatus({ lab, rows });
   const left = [
     ...open.filter((row) => next?.lastResult === 'todo' && row.failure?.step === next.id),

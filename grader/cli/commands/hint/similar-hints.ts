@@ -5,7 +5,7 @@ import { readStepRecord } from '../../../engine/saved/step-record.ts';
 import type { StepTopic } from './hint-topic.ts';
 import type { Hint } from './step-hints.ts';
 
-/** The hint about programs that failed like this one, if there are any that may be named. */
+/** Returns a hint that lists known bugs with similar failures, if any can be revealed. */
 export async function findSimilarHints({ lab, step, scenario, rows }: StepTopic): Promise<Hint[]> {
   if (scenario === undefined || rows === undefined) return [];
   const mistakes = findSimilarMistakes(await readKnownMistakes(lab), {

@@ -1,4 +1,4 @@
-/** The hints that a lab's assignment folds away, for a terminal. */
+/** Extracts the collapsed hints from a lab's README as plain text. */
 const withoutMarks = (text: string): string =>
   text
     .replaceAll(/<\/?(?:b|em|summary|details)>/g, '')
@@ -15,7 +15,7 @@ const toParagraphs = (text: string): string[] =>
     .split(/\n{2,}|\n(?=(?:-|\d\.) )/)
     .map((paragraph) => withoutMarks(paragraph.replaceAll('\n', ' ')));
 
-/** The hints of a step, each deeper than the one before: a question, a run, where in the code. */
+/** Reads a step's hints, from vague to specific: a question, a run, and where to look. */
 export function readStepHints(readme: string, step: string): Hint[] {
   const start = readme.indexOf(`<details><summary><b>${step}</b>`);
   if (start < 0) return [];
