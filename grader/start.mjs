@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Plain JavaScript, so that it runs before anything is installed: installs what is missing, then
-// starts the CLI.
+// Installs missing packages, then starts the CLI. This file is plain JavaScript so that it can run
+// before anything is installed.
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -16,7 +16,7 @@ if (major < 20 || (major === 20 && minor < 19)) {
   );
 }
 const root = path.resolve(fileURLToPath(import.meta.url), '../..');
-// The loader of TypeScript takes a path for a URL, and the test runner does so with more of it.
+// Paths get parsed as URLs: `?` breaks the TypeScript loader, and `#` and `%` also break vitest.
 const [misread] = (['open', 'test'].includes(process.argv[2]) ? /[?#%]/ : /[?]/).exec(root) ?? [];
 if (misread) {
   fail(
@@ -31,15 +31,15 @@ const places = await import('./engine/install/places.mjs');
 /** Runs the command in a new process, and exits with its code. */
 async function handOver(script, env = process.env) {
   const { spawnSync } = await import('node:child_process');
-  // Ctrl-C reaches both processes, and the other one decides what it means.
+  // Ctrl-C reaches both processes. Let the child handle it.
   process.on('SIGINT', () => {});
   const args = [script, ...process.argv.slice(2)];
   process.exit(spawnSync(process.execPath, args, { stdio: 'inherit', env }).status ?? 130);
 }
 
 /**
- * These run the tests and plays of a workspace, which import its own course. No other command
- * starts anything of a workspace: it may be one that a student has handed in.
+ * These commands run a workspace's tests and plays, so they need its own copy of the course. Other
+ * commands never use that copy, because the workspace may be an untrusted submission.
  */
 const OF_WORKSPACE = ['open', 'test', 'play', 'notes'];
 const launcher = OF_WORKSPACE.includes(process.argv[2]) && places.findOtherLauncher(root);
@@ -61,12 +61,12 @@ if (places.isInstalledCourse(root)) {
   );
 }
 
-// Who reads only the first lines, as `head` does, closes the pipe: no reason to complain.
+// Exit quietly if a reader such as `head` closes the pipe early.
 process.stdout.on('error', (error) => process.exit(error.code === 'EPIPE' ? 0 : 2));
 
-// What nobody foresaw is no grade, not even a bad one.
+// Exit with 2 after an unexpected error, so that it isn't mistaken for a failing grade.
 process.on('uncaughtException', (error) => {
-  // Names of a submission may be in it, and in them what a terminal obeys.
+  // The stack may include names from a submission, so replace terminal control characters.
   console.error(String(error?.stack ?? error).replace(/[^\P{Cc}\n]/gu, '·'));
   process.exit(2);
 });

@@ -3,7 +3,7 @@ import { deriveSeed } from '../engine/base/salt.ts';
 import type { TaskRunner } from '../engine/host/host-pool.ts';
 import type { ScenarioResult, Seed } from '../engine/host/protocol.ts';
 
-/** Seeds in one task: what is lost when a soak is stopped. */
+/** The batch size. An interrupted soak loses only the batches in progress. */
 const SEEDS_PER_TASK = 100;
 
 /** One correct program in one scenario. */
@@ -11,12 +11,12 @@ export type SoakSubject = {
   readonly name: string;
   readonly scenario: string;
   readonly submission: string;
-  /** The labs underneath it that don't use the reference solution. */
+  /** The labs it depends on that don't use the reference solution. */
   readonly studentLabs?: readonly string[];
 };
 
 export type SoakPiece = SoakSubject & {
-  /** It must pass seeds 1 to `of`, and has passed 1 to `done`. */
+  /** The number of seeds to run. Seeds 1 to `progress.done` have passed so far. */
   readonly of: number;
   readonly progress: { done: number };
 };
@@ -46,7 +46,7 @@ export async function runSoakSeeds(
   return failures.length > 0 ? failures.join(', ') : settled.result;
 }
 
-/** Runs the next seeds of a piece. @returns what has gone wrong, if anything has */
+/** Runs a piece's next batch of seeds. Returns a description of any failure. */
 async function runNextSeeds(
   piece: SoakPiece,
   runner: TaskRunner,
@@ -64,9 +64,9 @@ async function runNextSeeds(
 }
 
 /**
- * Runs the pieces in rounds, so that a short soak tries all of them. No task waits for a host: it
- * would still run after the time is over.
- * @returns a line for each piece that has failed
+ * Runs the pieces round-robin, so that even a short soak tries all of them. Tasks are submitted
+ * only when a host is free, because queued tasks would still run after the deadline.
+ * @returns one line for each piece that failed
  */
 export async function runSoakPieces(
   pieces: readonly SoakPiece[],

@@ -13,7 +13,7 @@ import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/te
 import { createPrinter } from '../terminal/printer.ts';
 import type { CommandLine } from './declarations/index.ts';
 
-/** What a rule says, where it is argued, and what to read. */
+/** Formats a rule's description, its source, and further reading. */
 function ruleLines(rule: Rule, lab: Lab, style: TerminalStyle): string[] {
   const prose = (text: string): string[] => wrapText(text, style.width, '  ');
   return [
@@ -42,9 +42,9 @@ function listLines(rules: readonly LabRule[], style: TerminalStyle): string[] {
 }
 
 /**
- * `npm run explain RULE`: its sentence, where it is argued, the note. Of a rule that several labs
- * have, that of the lab which is named before it, or was graded last. Without a rule: the one that
- * was broken last, or all of the lab.
+ * `npm run explain [LAB] [RULE]` describes a rule. If several labs have it, uses the given lab or
+ * the one graded last. With no arguments, explains the latest violation. If there is none, or only
+ * a lab is given, lists the rules.
  */
 export async function explainCommand({ words }: CommandLine<'explain'>): Promise<number> {
   const style = detectStyle();
@@ -75,7 +75,7 @@ async function loadRules(lab: Lab): Promise<LabRule[]> {
   return (suite?.kit ?? (await loadKit(lab.id))).rules.rules.map((rule) => ({ lab, rule }));
 }
 
-/** @throws UsageError naming the rule that was probably meant */
+/** Explains a rule or a verdict. @throws UsageError if the name is unknown */
 function explanationLines(
   word: string,
   known: readonly LabRule[],

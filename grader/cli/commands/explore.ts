@@ -19,13 +19,10 @@ import type { CommandLine } from './declarations/index.ts';
 
 const formatCount = (count: number): string => count.toLocaleString('en');
 
-/** The most stories that are named where one is too long. */
+/** How many shorter scenarios to suggest when one is too long to explore. */
 const MAX_SHORTER = 5;
 
-/**
- * What came of it, in a sentence or two. Pure.
- * @param flags those that name the program
- */
+/** Summarizes an exploration. @param flags the flags that select the program */
 export function describeExploration(
   id: string,
   found: Exploration,
@@ -49,7 +46,7 @@ export function describeExploration(
   return `At least one of ${runs} failed. This is the smallest failing run with seed 1:`;
 }
 
-/** A crash, say, may need what a later step asks for: then it is no mistake so far. Pure. */
+/** Warns that an injected fault, such as a crash, may need a step that isn't implemented yet. */
 export function describeOpenSteps({ parts }: Lab, record: StepRecord): string[] {
   const steps = parts.filter(({ challenge }) => !challenge).flatMap((part) => part.steps);
   const [next] = steps.filter(({ id }) => !record.has(id));
@@ -67,7 +64,7 @@ function failureSection(found: Exploration, kit: LabKit, style: TerminalStyle): 
   return ['', ...failureLines({ row, step, otherCount: 0 }, kit, style, 'short')];
 }
 
-/** `npm run explore 3a-one-vote`: a short story, and all that can go wrong once or twice. */
+/** `npm run explore 3a-one-vote` reruns a short scenario with every fault and pair of faults. */
 export async function exploreCommand({ words, flags }: CommandLine<'explore'>): Promise<number> {
   const ids = LABS.flatMap(scenarioIds);
   const id = readSingleName('explore', words, ids);

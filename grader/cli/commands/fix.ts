@@ -22,15 +22,15 @@ import { createPrinter } from '../terminal/printer.ts';
 import { isPassed } from '../../engine/grading/part-state.ts';
 import type { CommandLine } from './declarations/index.ts';
 
-/** So many programs there are for each part of Lab 3. */
+/** The most puzzles to offer for a lab or part. Each part of Lab 3 has this many. */
 export const MAX_PUZZLES = 10;
 
 const findPassedParts = ({ lab }: GradeTarget, record: StepRecord): Part[] =>
   lab.parts.filter(({ steps }) => steps.every(({ id }) => record.has(id)));
 
 /**
- * The parts that a student has passed: others would be given away. Behind a part that was asked for
- * come those before it, which fill up what it lacks.
+ * Chooses the parts to take puzzles from. Puzzles reveal the solution, so only passed parts
+ * qualify. A requested part comes first, followed by earlier parts in case it has too few puzzles.
  */
 export function choosePuzzleParts(target: GradeTarget, record: StepRecord): readonly Part[] {
   const { lab, part } = target;
@@ -41,7 +41,7 @@ export function choosePuzzleParts(target: GradeTarget, record: StepRecord): read
   return part.independent ? [part] : shown.slice(0, shown.indexOf(part) + 1).toReversed();
 }
 
-/** Says which parts come first. */
+/** Explains which parts the student must pass to unlock the puzzles. */
 function describePartsToPass(target: GradeTarget, record: StepRecord): string {
   const { lab, part = lab.parts[0] } = target;
   if (!target.part && part?.independent)
@@ -66,9 +66,9 @@ type ChosenPuzzle = {
 };
 
 /**
- * Independent parts are passed in any order, so each has its own numbers: otherwise a number, and
- * the student's copy under it, would come to mean another program.
- * @returns the first of them that has an unsolved program
+ * Returns the first independent part with an unsolved puzzle, or else the first independent part.
+ * These parts can be passed in any order, so each numbers its puzzles separately. Otherwise,
+ * passing a part could renumber a puzzle that the student is working on.
  */
 async function chooseIndependentPart(lab: Lab, parts: readonly Part[]): Promise<Part | undefined> {
   const solved = readSolvedPuzzles(lab);
@@ -78,7 +78,7 @@ async function chooseIndependentPart(lab: Lab, parts: readonly Part[]): Promise<
   return independent[0];
 }
 
-/** That of a number, or the first that is not solved. @throws UsageError */
+/** Selects a puzzle by number, defaulting to the first unsolved one. @throws UsageError */
 async function choosePuzzle(target: GradeTarget, typed?: string): Promise<ChosenPuzzle> {
   const { lab } = target;
   if (readCourseSources(solutionFolder(lab)).size === 0)
@@ -98,7 +98,7 @@ async function choosePuzzle(target: GradeTarget, typed?: string): Promise<Chosen
   return { target, puzzle, number, of: puzzles.length };
 }
 
-/** Whether a line, `server.ts:160`, is one of the wrong decision. @throws UsageError */
+/** Whether a guess such as `server.ts:160` is one of the buggy lines. @throws UsageError */
 export function isWrongLine(typed: string, { place }: Pick<NamedPuzzle, 'place'>): boolean {
   const [, file = '', line = ''] = /^(.*):(\d+)$/.exec(typed) ?? [];
   if (file === '')
@@ -124,7 +124,7 @@ function celebrate(chosen: ChosenPuzzle, style: TerminalStyle): 0 {
   return 0;
 }
 
-/** `npm run fix lab3 [3]`: programs with one wrong decision each, to be found from the report. */
+/** `npm run fix lab3 [3]` gives the student a program with one bug to find from its report. */
 export async function fixCommand({ words, flags }: CommandLine<'fix'>): Promise<number> {
   const target = readTarget('fix', words.slice(0, 1));
   const { lab } = target;

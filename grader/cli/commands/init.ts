@@ -50,7 +50,7 @@ async function loadSuites(typed: readonly string[], labs: readonly Lab[]): Promi
   return suites;
 }
 
-/** A new repository is as good as empty. */
+/** A folder that has only `.git` or leftovers from an interrupted `init` counts as empty. */
 const isHarmless = (name: string): boolean => name === '.git' || isUnfinished(name);
 
 /** @throws UsageError */
@@ -98,7 +98,7 @@ function describeProtection({ suites, hasSolutions }: WorkspaceChoices): string[
   ];
 }
 
-/** `npm run init DIR`: a student's workspace, or an instructor's handout. */
+/** `npm run init DIR` creates a student's workspace or an instructor's handout. */
 export async function initCommand({ words, flags }: CommandLine<'init'>): Promise<number> {
   const [typed, ...others] = words;
   if (!typed || others.length > 0)

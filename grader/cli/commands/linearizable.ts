@@ -22,7 +22,7 @@ const VERDICTS: Readonly<Record<Verdict['status'], string>> = {
   unknown: 'unknown',
 };
 
-/** The most operations of a proof that are named. */
+/** How many of a counterexample's operations to list. */
 const MAX_PLACES = 10;
 const [EXIT_GOOD, EXIT_BAD, EXIT_NO_VERDICT] = [0, 1, 2];
 
@@ -39,7 +39,7 @@ function readOptions(flags: Flags<'linearizable'>): ReadingOptions {
   return { model, initial: flags.initial === undefined ? undefined : readInitial(flags.initial) };
 }
 
-/** Why a history is not linearizable, and where its file has the operations that prove it. */
+/** Explains why a history isn't linearizable, pointing to the relevant operations in its file. */
 function explainVerdict(verdict: Verdict, { operations, format }: RecordedHistory): string {
   if (verdict.status === 'yes') return '';
   if (verdict.status === 'unknown') return '  The search gave up: too many operations overlap.';
@@ -83,7 +83,7 @@ function checkFile(file: string, options: ReadingOptions): FileResult {
   return { code: isRight ? EXIT_GOOD : EXIT_BAD, hasExpectation };
 }
 
-/** A file that cannot be read does not keep the others from their verdicts. @returns exit codes */
+/** Checks each file, continuing past unreadable ones. Returns an exit code for each. */
 function checkFiles(files: readonly string[], options: ReadingOptions): number[] {
   const results = files.map((file): FileResult => {
     try {
@@ -107,7 +107,7 @@ const formatOperation = ({ client, operation, ...rest }: StoreOperation): string
   `  ${client} ${JSON.stringify(operation)} ${JSON.stringify(rest)}`;
 
 function runFuzz(histories: number): boolean {
-  // Each run draws other histories, and the seed brings them back.
+  // Use new histories on every run. The printed seed makes them reproducible.
   const seed = String(Date.now());
   const { compared, linearizable, mismatch } = fuzzChecker(seed, histories);
   const count = `${compared.toLocaleString('en')} random histories (seed ${seed})`;
@@ -120,7 +120,7 @@ function runFuzz(histories: number): boolean {
   return false;
 }
 
-/** The same for transactions of several keys. */
+/** Like `runFuzz`, but tests the checker for multi-key transactions. */
 function runTransactionFuzz(histories: number): boolean {
   const seed = String(Date.now());
   const { compared, serializable, mismatch } = fuzzTransactionChecker(seed, histories);
@@ -134,7 +134,7 @@ function runTransactionFuzz(histories: number): boolean {
   return false;
 }
 
-/** `npm run linearizable FILE`, or a folder, and `-- --fuzz N`. */
+/** `npm run linearizable PATH` checks histories. With `--fuzz N`, it tests the checkers. */
 export function linearizableCommand({
   words,
   flags,

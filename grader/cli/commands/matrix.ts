@@ -28,7 +28,7 @@ import {
 } from '../../engine/run/run-mutant.ts';
 import type { CommandLine, Flags } from './declarations/index.ts';
 
-/** For each scenario the mutants that it kills and no scenario before it does. */
+/** Maps each scenario to the mutants that it's the first to kill. */
 export function firstKills(lab: Lab, all: readonly MutantResult[]): Map<string, string[]> {
   const dead = new Set<string>();
   const order = scenarioIds(lab);
@@ -46,7 +46,7 @@ export function firstKills(lab: Lab, all: readonly MutantResult[]): Map<string, 
 const listKillers = ({ killers }: MutantResult): string =>
   killers.map(({ id, rule }) => `${id} (${rule})`).join(', ');
 
-/** The page that says which scenarios kill each declared mutant. */
+/** Formats a Markdown page that shows which scenarios kill each declared mutant. */
 export function formatMatrix(lab: Lab, all: readonly MutantResult[], salt: string): string {
   const survivors = all.filter(({ killers }) => killers.length === 0);
   const alive = survivors.map(({ name }) => name).join(', ');
@@ -82,9 +82,9 @@ export function formatMatrix(lab: Lab, all: readonly MutantResult[], salt: strin
   ].join('\n');
 }
 
-/** `npm run matrix lab1 -- --mechanical`: stop it at any time; the next call continues. */
+/** `npm run matrix lab1 -- --mechanical` runs the generated mutants. It resumes if interrupted. */
 async function runMechanicalMatrix(lab: Lab, flags: Flags<'matrix'>): Promise<number> {
-  // It uses one process, which is never more than `--jobs` allows.
+  // This uses a single process, so it can ignore `--jobs`.
   const { minutes } = flags;
   await runMechanical(lab, {
     salt: flags.salt,
@@ -108,7 +108,9 @@ async function runMechanicalMatrix(lab: Lab, flags: Flags<'matrix'>): Promise<nu
   return problems.length === 0 ? 0 : 1;
 }
 
-/** `npm run matrix lab1 -- --waits`: each mutant with each wait, against its killers. */
+/**
+ * `npm run matrix lab1 -- --waits` checks that added delays don't let a mutant evade its killers.
+ */
 async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string): Promise<number> {
   const { mutant: word = '', minutes = Infinity } = flags;
   const mutants = (await loadMutants(lab)).filter(({ name }) => name.includes(word));
@@ -141,7 +143,7 @@ async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string):
   return escaped === 0 ? 0 : 1;
 }
 
-/** `npm run matrix lab1`: all against all, with fresh seeds. */
+/** `npm run matrix lab1` runs every mutant against every scenario, by default on fresh seeds. */
 export async function matrixCommand({ words, flags }: CommandLine<'matrix'>): Promise<number> {
   const { lab } = readTarget('matrix', words);
   if (flags.mechanical) return runMechanicalMatrix(lab, flags);

@@ -3,7 +3,7 @@ import { progressLines } from '../../formats/text/progress-lines.ts';
 import { detectStyle } from '../../formats/text/terminal-style.ts';
 import { createPrinter } from '../terminal/printer.ts';
 
-/** `npm run progress`: reads what earlier grades have kept, and runs nothing. */
+/** `npm run progress` summarizes the saved results without running any scenarios. */
 export function progressCommand(): Promise<number> {
   const { labs, current } = readProgress();
   const taken = labs.filter(({ isTaken }) => isTaken);

@@ -78,7 +78,7 @@ function findLastFailedRun(lab: Lab, id: string): FailedRun {
   return { number, release, ...(digest !== undefined && { digest }), ...(base && { base }) };
 }
 
-/** What the command line asks for. */
+/** The run to replay, resolved from the command line. */
 type ReplayRequest = {
   readonly id: string;
   readonly lab: Lab;
@@ -140,7 +140,10 @@ function findSuiteFolder(word: string, suite: string, typed: string | undefined)
   );
 }
 
-/** Without its rule, a run would look fixed. @throws UsageError */
+/**
+ * Loads a saved failure's suite.
+ * @throws UsageError if its scenario or rule is gone, since the replay would wrongly look fixed
+ */
 async function loadSuiteOfFailure(
   word: string,
   { suite: place, lab, scenario, rule }: SavedFailure,
@@ -271,7 +274,7 @@ function assertNodesExist(known: readonly string[], asked: readonly string[]): v
   throw new UsageError(none + each);
 }
 
-/** The part of a run that a replay is asked to show. */
+/** The time range and the nodes to show. */
 type TimelineView = Pick<TimelineOptions, 'from' | 'to' | 'nodes'>;
 
 /** @throws UsageError */
@@ -285,7 +288,7 @@ function readView({ node, from, to }: Flags<'replay'>): TimelineView {
   };
 }
 
-/** The timeline: what was asked for, or what led to the violation, or all. */
+/** Renders the requested time range. Defaults to the events around the violation, if any. */
 function timelineLines(
   trace: Pick<RunWithTrace, 'tail'> & Partial<RunWithTrace>,
   { savedFailure }: ReplayRequest,
@@ -311,7 +314,7 @@ function timelineLines(
   return [...notice, ...runTimelineLines(run, options, form), ''];
 }
 
-/** The code behind the proof, or that of the part of the run that was asked for. */
+/** Renders the code that ran in the requested range, or by default in the violation's proof. */
 function codeLines(
   { recording, whyNoRecording, trace }: ReplayReport,
   view: TimelineView,
@@ -382,7 +385,7 @@ function conclusionLines(
         'that point. To get a verdict, leave out --to.',
       style.width,
     );
-  // Another release may put other probes into the trace of the same run.
+  // Trust the digest over a divergence: releases may add different probe events to the same run.
   const isSameFailure =
     row.verdict === 'fail' && replayed.trace?.run.digest === savedFailure?.digest;
   return [
@@ -402,10 +405,12 @@ function conclusionLines(
   ];
 }
 
-/** A run that breaks no rule is no failure, even if another seed is needed to judge it. */
+/**
+ * `vacuous` counts as success: no rule was violated, and one seed may not reach the tested case.
+ */
 const EXIT_CODES: Partial<Record<Verdict, number>> = { pass: 0, vacuous: 0, broken: 2 };
 
-/** `npm run replay ID | FILE`: the same run again, with its timeline. */
+/** `npm run replay ID | FILE` reproduces a run and prints its timeline. */
 export async function replayCommand({ words, flags }: CommandLine<'replay'>): Promise<number> {
   const word = readSingleName('replay', words, LABS.flatMap(scenarioIds)) ?? '';
   const view = readView(flags);
@@ -422,13 +427,13 @@ export async function replayCommand({ words, flags }: CommandLine<'replay'>): Pr
     const replayed = await wanted.run();
     const kit = wanted.options.suite?.kit ?? (await loadKit(wanted.lab.id));
     const { row } = replayed;
-    // A step that is not claimed is not tried, so there is no run to show.
+    // Unclaimed and unstarted steps have no run to show.
     const trace = row.unclaimed || row.isEdited === false ? undefined : replayed.trace;
     const tail = row.failure?.eventsBeforeKill;
     const drawn = trace ?? (tail && { tail });
     if (trace && !trace.run.stretch) assertNodesExist(nodesInTrace(trace.tail), view.nodes ?? []);
     if (drawn) {
-      // There can be more lines than a call can have arguments.
+      // Print one line at a time, because spreading a long timeline could overflow the stack.
       for (const line of timelineLines(
         drawn,
         wanted,

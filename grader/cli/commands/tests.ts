@@ -16,8 +16,8 @@ const VITEST = path.join(packageFolder('vitest'), 'vitest.mjs');
 const TESTED_PROGRAM_CONFIG = path.join(ROOT, 'grader/tools/vitest/tested-program.config.ts');
 
 /**
- * `npm run open lab1 [-- --ui]`: the open tests of a lab, and those that a student added; of a part
- * (`lab1b`) those that the course has.
+ * `npm run open lab1 [-- --ui]` runs a lab's open tests and any that the student added. For a part
+ * (`lab1b`), it runs only the course's tests.
  */
 export async function openCommand({ words, flags }: CommandLine<'open'>): Promise<number> {
   const { lab, part } = readTarget('open', words);
@@ -25,7 +25,7 @@ export async function openCommand({ words, flags }: CommandLine<'open'>): Promis
   const entry = typed && path.join(spellPath(path.dirname(typed)), path.basename(typed));
   const options = [
     ...(entry ? [`--config=${spellPath(TESTED_PROGRAM_CONFIG)}`] : []),
-    // Without `--watch`, the page ends with the tests wherever the input is not a terminal.
+    // Without `--watch`, the UI exits after the tests if stdin isn't a terminal.
     ...(flags.ui ? ['--ui', '--watch', '--open=false'] : ['run', '--reporter=verbose']),
     `labs/${lab.folder}/${part ? `${part.id.toLowerCase()}-` : ''}`,
   ];
@@ -57,9 +57,8 @@ async function updateSnapshots(): Promise<number> {
 }
 
 /**
- * `npm test`: the quick tier of the course's tests. Words choose the files of any tier whose path
- * has them, and the word `all` means every file. A workspace has only the open tests, and the
- * student's own.
+ * `npm test` runs the quick tier of the course's tests. Arguments select files from any tier by
+ * path, and `all` selects every file. In a workspace, it runs the open tests and the student's own.
  */
 export async function testCommand({ words: args }: CommandLine<'test'>): Promise<number> {
   const options = args.filter((arg) => arg !== 'all');

@@ -1,13 +1,13 @@
 import net from 'node:net';
 import { UsageError } from '../../engine/base/usage-error.ts';
 
-/** Where a debugger attaches, and looks by itself. */
+/** Node's default inspector port, which debuggers check automatically. */
 export const DEBUG_PORT = 9229;
 
 const HOST = '127.0.0.1';
 const DEBUG_ADDRESS = `${HOST}:${DEBUG_PORT}`;
 
-/** How to attach, said once the port is known to be free. */
+/** Instructions for attaching a debugger. */
 export const ATTACH_HELP = [
   `Waiting for a debugger at ${DEBUG_ADDRESS}. In VS Code, start "Attach to a replay"; in Chrome,`,
   'open chrome://inspect. The run is paused on its first line: set breakpoints, then continue.',
@@ -16,7 +16,7 @@ export const ATTACH_HELP = [
   '',
 ];
 
-/** Node itself would only warn of a port that is taken, and run on. @throws UsageError */
+/** Fails if the port is in use, where Node would only warn and continue. @throws UsageError */
 export function assertPortFree(port: number): Promise<void> {
   return new Promise((resolve, reject) => {
     const server = net.createServer();

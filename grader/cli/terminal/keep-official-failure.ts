@@ -8,7 +8,7 @@ import { visibilityOf } from '../../engine/suites/hide-scenarios.ts';
 import { listFailedSteps } from '../../formats/text/failures.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 
-/** Grading at home doesn't use the official seeds, so it must not delete these failures. */
+/** Local grading doesn't use the official seeds, so it must not delete these failures. */
 const OFFICIAL_FOLDER = path.join(GRADES_FOLDER, 'official');
 
 /**

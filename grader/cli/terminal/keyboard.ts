@@ -3,16 +3,16 @@ const ENDS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 const ESCAPE = '\u001B';
 const BACKSPACES = ['\b', '\u007F'];
-/** What arrows and their like send begins with Escape, and means none of our keys. */
-// oxlint-disable-next-line no-control-regex -- that is the key
+/** Matches the escape sequences of arrow and function keys, which we ignore. */
+// oxlint-disable-next-line no-control-regex -- these sequences start with ESC
 const SPECIAL_KEYS = /\u001B(?:\[[\d;]*[A-Za-z~]|O[A-Z])/g;
 
-/** A line that is being typed, and who waits for it. */
+/** A pending `readLine` call: the text typed so far, and its callbacks. */
 type OpenLine = { text: string; show(text: string): void; end(text: string | undefined): void };
 
-/** Keys that act immediately. Without a terminal, the letters of a pipe do the same. */
+/** Handles keypresses without waiting for Enter. Piped characters count as keypresses too. */
 export class Keyboard {
-  /** Resolves when the user, or the system, wants an end. */
+  /** Resolves on `q`, Ctrl-C or a termination signal. */
   readonly end: Promise<void>;
   #line: OpenLine | undefined;
 
@@ -30,7 +30,7 @@ export class Keyboard {
     });
   }
 
-  /** Until the next Enter, keys are letters. Resolves with undefined after Escape. */
+  /** Reads a line of text with shortcuts disabled. Resolves to undefined on Escape. */
   readLine(show: (text: string) => void): Promise<string | undefined> {
     show('');
     return new Promise((end) => (this.#line = { text: '', show, end }));
@@ -49,7 +49,7 @@ export class Keyboard {
     const { stdin } = process;
     stdin.removeAllListeners('data');
     if (stdin.isTTY) stdin.setRawMode(false);
-    // A pipe that is still open would keep this process.
+    // An open pipe would keep the process alive.
     stdin.destroy();
   }
 }

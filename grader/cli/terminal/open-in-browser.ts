@@ -5,7 +5,7 @@ type Desktop = {
   readonly env: Readonly<Record<string, string | undefined>>;
 };
 
-/** The command that opens a file as a double click would; undefined where there is no desktop. */
+/** Returns the command that opens a file in its default app, or undefined if there's no desktop. */
 export function findOpener({ platform, env }: Desktop): string | undefined {
   if (env['CI']) return undefined;
   if (platform === 'darwin') return 'open';
@@ -13,7 +13,7 @@ export function findOpener({ platform, env }: Desktop): string | undefined {
   return env['DISPLAY'] || env['WAYLAND_DISPLAY'] ? 'xdg-open' : undefined;
 }
 
-/** Opens a file in a browser. @returns whether there was one to ask */
+/** Opens a file or URL in a browser. Returns whether the launcher started. */
 export async function openInBrowser(file: string, desktop: Desktop = process): Promise<boolean> {
   const command = findOpener(desktop);
   if (command === undefined) return false;
@@ -21,7 +21,7 @@ export async function openInBrowser(file: string, desktop: Desktop = process): P
   return new Promise((resolve) => {
     child.once('error', () => resolve(false));
     child.once('spawn', () => {
-      // The browser stays when this command has ended.
+      // Let this process exit without waiting for the browser.
       child.unref();
       resolve(true);
     });

@@ -3,12 +3,12 @@ import fs from 'node:fs';
 import { WORKSPACE } from '../../engine/paths.ts';
 
 /**
- * A path as the disk spells it. Windows takes `c:` for `C:`, but vitest does not: it would load
- * itself twice, and find no test.
+ * Returns a path with its on-disk capitalization. Windows treats `c:` and `C:` as the same drive,
+ * but vitest doesn't: it would load itself twice and find no tests.
  */
 export const spellPath = (file: string): string => fs.realpathSync.native(file);
 
-/** Runs a script of a package in this terminal; resolves with its exit code. */
+/** Runs a Node script in this terminal, and resolves to its exit code. */
 export function runNodeScript(
   script: string,
   args: readonly string[],
@@ -18,7 +18,7 @@ export function runNodeScript(
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [spellPath(script), ...args], {
       cwd: spellPath(WORKSPACE),
-      // vitest would write colours into a pipe, too.
+      // vitest uses colors even when its output is piped.
       env: { ...(isPiped && { NO_COLOR: '1' }), ...process.env, ...variables },
       stdio: 'inherit',
     });

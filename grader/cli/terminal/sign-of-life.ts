@@ -2,22 +2,22 @@ import { escapeLine } from '../../engine/base/escape-control-chars.ts';
 import type { GradeEvent } from '../../engine/grading/grade-events.ts';
 import type { GradedScenario } from '../../engine/grading/score.ts';
 
-/** After so many ms without a word, people ask themselves whether a command still runs. */
+/** Milliseconds between progress messages. After a longer silence, users suspect a hang. */
 const MAX_SILENCE = 20_000;
 
-/** If the report follows within so many ms, it can tell of a failure itself. */
+/** Milliseconds to hold back a failure notice, in case the final report is about to show it. */
 const FAILURE_DELAY = 200;
 
-/** Says now and then how far a grade is, where no line can be written twice. */
+/** Prints periodic progress messages when the output can't be updated in place, as in a CI log. */
 export class SignOfLife {
   readonly #timer: NodeJS.Timeout;
   readonly #say: (text: string) => void;
   #failureTimer: NodeJS.Timeout | undefined;
   #judged = 0;
-  /** What goes on now. */
+  /** A description of the work in progress. */
   #detail = '';
 
-  /** It goes to stderr, since a pipe or a file has the report. */
+  /** Prints to stderr by default, to keep progress messages out of a redirected report. */
   constructor(say = (text: string): void => console.error(text)) {
     this.#say = say;
     this.#timer = setInterval(() => say(this.#describe()), MAX_SILENCE);
@@ -40,7 +40,7 @@ export class SignOfLife {
       this.#detail = `, ${event.done} of ${event.of} failing runs shrunk`;
   }
 
-  /** The report comes only at the end, but this much is known now. */
+  /** Announces a failure ahead of the final report. */
   showFailure({ id, verdict, failure }: GradedScenario): void {
     const rule = failure?.violation?.rule;
     const what = rule === undefined ? `does not pass (${verdict})` : `breaks ${rule}`;
@@ -48,7 +48,7 @@ export class SignOfLife {
     this.#failureTimer = setTimeout(() => this.#say(text), FAILURE_DELAY).unref();
   }
 
-  /** Each line is marked, so that a log that also has the report shows which is which. */
+  /** Prefixes each line, to distinguish it from the final report in a combined log. */
   showExplanation(lines: readonly string[]): void {
     const marked = lines.map((line) => escapeLine(`… | ${line}`));
     const text = ['… still grading. The first failure so far:', ...marked].join('\n');

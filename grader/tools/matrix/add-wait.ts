@@ -1,10 +1,12 @@
-/** Runs on the nodes, around a program of any lab: it is bundled, and imports only types. */
+/**
+ * Wraps a program to add delays. This file is bundled to run on nodes, so it imports only types.
+ */
 import type { Env, Millis } from '#harness';
 
 export type Wait = {
-  /** At the start of each life, in each call of the application, or before each request. */
+  /** When to wait: at each node start, in each application call, or before handling a request. */
   readonly place: 'start' | 'call' | 'message';
-  /** `work` stalls the whole node. `sleep` delays only what waits for it. */
+  /** `work` stalls the whole node, while `sleep` delays only the code that awaits it. */
   readonly kind: 'work' | 'sleep';
   readonly ms: Millis;
 };
@@ -12,7 +14,7 @@ export type Wait = {
 type AnyFunction = (...args: unknown[]) => unknown;
 type AnyEnv = Env<Record<string, (args: unknown) => unknown>>;
 type Start = (env: AnyEnv, config: unknown) => object;
-/** Is given a function, and returns one that waits first. */
+/** Wraps a function so that it waits before running. */
 type Delay = <F extends (...args: never[]) => unknown>(act: F) => F;
 
 const delayBy = (wait: () => Promise<void> | undefined): Delay =>
@@ -20,7 +22,7 @@ const delayBy = (wait: () => Promise<void> | undefined): Delay =>
     (...args: unknown[]) =>
       wait()?.then(() => act(...args)) ?? act(...args)) as Delay;
 
-/** What waits before calls, and before messages that arrive and leave. */
+/** Creates the wrappers for application calls, incoming messages and outgoing messages. */
 function createDelays(env: AnyEnv, { place, kind, ms }: Wait): Record<string, Delay | undefined> {
   if (place !== 'start')
     return { [place]: delayBy(() => (kind === 'work' ? void env.work(ms) : env.sleep(ms))) };
@@ -35,7 +37,7 @@ function createDelays(env: AnyEnv, { place, kind, ms }: Wait): Record<string, De
 
 const isReply = (message: unknown): boolean => (message as { kind?: unknown })?.kind === 'reply';
 
-/** In Labs 4 and 5. It runs no code of the program, so no program can wait in it. */
+/** This call in Labs 4 and 5 runs only provided code, so a student's program can't delay it. */
 const GIVEN_CALL = 'ask';
 
 const noDelay: Delay = (act) => act;
@@ -46,7 +48,7 @@ export function addWait(start: Start, wait: Wait, asyncCalls: readonly string[])
     const { call = noDelay, message = noDelay, send = noDelay } = createDelays(env, wait);
     const net: AnyEnv['net'] = {
       send: send(env.net.send),
-      // As with `env.rpc`, a reply does not wait: a client that ignores one breaks a rule for that.
+      // As with `env.rpc`, don't delay replies: ignoring one would violate an unrelated rule.
       receive: (receiver) =>
         env.net.receive((one, from) => (isReply(one) ? receiver : message(receiver))(one, from)),
     };
@@ -64,11 +66,11 @@ export function addWait(start: Start, wait: Wait, asyncCalls: readonly string[])
     });
     return Object.fromEntries(entries);
   };
-  // `start` also carries the parts of the program.
+  // Preserve the program's parts, which are stored as properties of `start`.
   return Object.assign(waiting, start);
 }
 
-/** The functions of an instance are members of its classes. */
+/** Lists an object's property names, including the methods that it inherits from its classes. */
 const listNames = (object: object | null): string[] =>
   object === null || object === Object.prototype
     ? []

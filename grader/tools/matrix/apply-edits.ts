@@ -1,11 +1,11 @@
 import { applyEdits as applyInOrder } from '../../engine/base/apply-edits.ts';
 
-/** Puts a text in the place of a part of another. An empty part makes it an insertion. */
+/** Replaces the range from `start` to `end` with `text`. An empty range is an insertion. */
 export type Edit = {
   readonly start: number;
   readonly end: number;
   readonly text: string;
-  /** Of several insertions at one place, the one with the lowest number comes first. */
+  /** Orders insertions at the same position, lowest first. */
   readonly order?: number;
 };
 

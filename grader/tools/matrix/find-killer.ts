@@ -1,4 +1,4 @@
-/** Tries one mutant in the runs that reach it, until it violates a rule. */
+/** Tests a mutant on the runs that reach its mutation, until it violates a rule. */
 import type { RunTask } from '../../engine/host/protocol.ts';
 import type { ProcessPool } from '../../engine/host/process-pool.ts';
 import { judgeScenario, type GradedScenario } from '../../engine/grading/score.ts';
@@ -13,10 +13,10 @@ import type { Kill, Survival } from './records.ts';
 /** The first scenarios that reach a line were probably written for it. */
 const FIRST_SCENARIOS = 3;
 
-/** A mutant, and the scenario that has killed it. */
+/** A killed mutant's location, and the scenario that killed it. */
 export type EarlierKill = Pick<Mutation, 'file' | 'scope'> & Pick<Kill, 'by'>;
 
-/** The runs that reach a mutant: first those with the best chance for the time that they take. */
+/** Lists the runs that reach a mutation, ordered by estimated chance of a kill per CPU time. */
 export function orderRuns(
   mutation: Mutation,
   runs: readonly ProbedRun[],

@@ -19,7 +19,7 @@ export type ProbedRun = {
   readonly seed: Seed;
   readonly reached: ReadonlySet<Mutation>;
   readonly witnessed: readonly string[];
-  /** Processor time. */
+  /** CPU time in milliseconds. */
   readonly ms: number;
 };
 
@@ -33,14 +33,14 @@ export const createProbes = (reach: (number: number) => void): Probes => ({
   compare(number, left, operator, right) {
     const isLess = left < right;
     const isGreater = left > right;
-    // A moved boundary matters only on the boundary.
+    // Swapping `<` and `<=` only matters when the operands are equal.
     if (isLess || isGreater) return operator.startsWith('<') === isLess;
     reach(number);
     return operator.endsWith('=') && left <= right;
   },
 });
 
-/** The probe of a mutation has its index for a number. */
+/** Adds a probe for each mutation, numbered by its index in `mutations`. */
 export function addProbes(sources: Sources, mutations: readonly Mutation[]): Sources {
   const probesOf = (file: string) =>
     mutations.flatMap((one, number) => (one.file === file ? one.probe(number) : []));

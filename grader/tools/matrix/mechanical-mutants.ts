@@ -1,4 +1,4 @@
-/** The mechanical mutants of a lab: which there are, and the program of each. */
+/** Selects and bundles a lab's mechanical (automatically generated) mutants. */
 import assert from 'node:assert';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -9,10 +9,10 @@ import { ROOT, solutionEntry, solutionFolder } from '../../engine/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { findMutations, type Mutation } from './find-mutations.ts';
 
-/** Of the mutations that do not delete a statement, so many are run for each lab. */
+/** How many mutations to sample per lab, in addition to all statement deletions. */
 export const SAMPLE_SIZE = 40;
 
-/** The texts of a solution's files, by name. */
+/** The contents of a solution's files, keyed by file name. */
 export type Sources = ReadonlyMap<string, string>;
 
 export function readSolution(lab: Lab): Sources {
@@ -23,8 +23,8 @@ export function readSolution(lab: Lab): Sources {
 }
 
 /**
- * All deleted statements, and a sample of the others, with equally many of each kind where there
- * are enough. The hash of its id draws a mutation, so an edit changes little of the sample.
+ * Selects all statement deletions, plus a sample spread evenly over the other kinds of mutation.
+ * Sampling by the hash of the ID keeps the selection mostly stable when the solution is edited.
  */
 export function chooseMutations(sources: Sources): Mutation[] {
   const all = [...sources].flatMap(([file, text]) => findMutations(file, text));
@@ -39,12 +39,12 @@ export function chooseMutations(sources: Sources): Mutation[] {
   return all.filter((one) => one.kind === 'delete' || sample.has(one));
 }
 
-/** Students may make the same mistake without our assertions, so these must not be the killers. */
+/** Stubs out `node:assert`. Students' code lacks our assertions, so they must not kill mutants. */
 const NO_ASSERTIONS = `const pass = () => {};
 for (const name of ${JSON.stringify(Object.keys(assert))}) pass[name] = pass;
 export default pass;`;
 
-/** The solution as one script for a host, with these texts in the place of its files. */
+/** Bundles the solution into one script for a host, reading its files from `sources`. */
 export async function bundleSolution(lab: Lab, sources: Sources): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [solutionEntry(lab)],

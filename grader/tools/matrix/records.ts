@@ -1,4 +1,4 @@
-/** What is kept about the mechanical mutants of a lab, in `mutants/mechanical/`. */
+/** Reads and writes the records of a lab's mechanical mutants, in `mutants/mechanical/`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
@@ -15,7 +15,9 @@ import { scenarioIds, type Lab } from '../../labs/index.ts';
 const Kill = z.object({ by: z.string(), seed: z.int().positive(), rule: z.string() });
 export type Kill = z.infer<typeof Kill>;
 
-/** It survived seeds 1 to `seeds`, where `runs` runs reached it, on the code with hash `on`. */
+/**
+ * A mutant that survived seeds 1 to `seeds`. `runs` runs reached it, and `on` is the code's hash.
+ */
 const Survival = z.object({
   seeds: z.int(),
   runs: z.int(),
@@ -26,14 +28,14 @@ const Survival = z.object({
 export type Survival = z.infer<typeof Survival>;
 
 const Results = z.record(z.string(), z.union([Kill, Survival]));
-/** By the id of the mutant. `npm run matrix` writes them. */
+/** Results by mutant ID, written by `npm run matrix`. */
 export type Results = z.infer<typeof Results>;
 
 const Explanations = z.record(
   z.string(),
   z.string().regex(/^harm(less|ful): \S[^\n]*$/, 'must begin with "harmless: " or "harmful: "'),
 );
-/** One line for each survivor, by its id. Maintainers write them. */
+/** A one-line explanation for each surviving mutant, by ID. Maintainers write these. */
 export type Explanations = z.infer<typeof Explanations>;
 
 export const resultsFile = (lab: Lab): string =>
@@ -74,7 +76,7 @@ export const readResults = (lab: Lab): Promise<Results> =>
 export const readExplanations = (lab: Lab): Explanations =>
   readRecord(explanationsFile(lab), Explanations);
 
-/** One line for each of these ids that has a result, so that a diff shows what has changed. */
+/** Saves the results for `ids`, one per line to keep diffs readable. */
 export function writeResults(lab: Lab, results: Results, ids: readonly string[]): void {
   const lines = ids
     .filter((id) => results[id])

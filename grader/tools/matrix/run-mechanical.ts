@@ -29,14 +29,14 @@ import { createSeed } from '../../engine/base/seeds.ts';
 
 export type MechanicalOptions = {
   readonly salt?: string | undefined;
-  /** The last seed to try; all seeds of a grade unless said. */
+  /** The last seed to try. Defaults to all of the seeds that grading uses. */
   readonly seeds?: number | undefined;
-  /** No mutant begins a seed after this time, in the ms of `Date.now`. */
+  /** A `Date.now()` deadline, after which no mutant starts another seed. */
   readonly until?: number | undefined;
   readonly onResult: (mutation: Mutation, result: Kill | Survival) => void;
 };
 
-/** Changes with the solution, the scenarios, the rules, the harness and the salt. */
+/** Hashes the solution, the scenarios, the rules, the harness and the salt. */
 async function hashCourse(lab: Lab, sources: Sources, salt = ''): Promise<string> {
   const host = await bundleProgram(hostProcessSource(lab.folder, scenarioFiles(lab)));
   const texts = [host.text, await bundleSolution(lab, sources), salt];
@@ -53,8 +53,8 @@ const mutate = (sources: Sources, { file, edit }: Mutation): Sources =>
   new Map(sources).set(file, applyEdits(sources.get(file) ?? '', [edit]));
 
 /**
- * Continues where the last call ended. A killed mutant is not run again. A survivor begins at seed
- * 1 again if the course has changed, unless it is marked harmless and loses no points.
+ * Runs the mutants, resuming from the saved results. Killed mutants aren't rerun. If the course has
+ * changed, a survivor restarts at seed 1, unless it's marked harmless and loses no points.
  */
 export async function runMechanical(lab: Lab, options: MechanicalOptions): Promise<void> {
   const { salt, until = Infinity } = options;

@@ -1,4 +1,4 @@
-/** The page that says what has become of all mutants, and what is wrong with its records. */
+/** Generates MUTANTS.md, and checks the mutant records that it's based on. */
 import type { Problem } from '../check/problem.ts';
 import { displayPath } from '../../engine/paths.ts';
 import { loadMutants } from '../../engine/programs/implementations.ts';
@@ -20,7 +20,7 @@ export const SUMMARY_FILE = 'grader/labs/MUTANTS.md';
 
 export type LabMutants = {
   readonly lab: Lab;
-  /** How many files `mutants/` has. */
+  /** The number of declared mutants in `mutants/`. */
   readonly declared: number;
   readonly mutations: readonly Pick<Mutation, 'id' | 'kind'>[];
   readonly results: Results;
@@ -38,7 +38,7 @@ export const readLabMutants = async (lab: Lab): Promise<LabMutants> => ({
 const STATES = ['killed', 'harmless', 'harmful', 'unexplained', 'not run'] as const;
 type State = (typeof STATES)[number];
 
-/** The ids of the mechanical mutants in one state. */
+/** Lists the IDs of the mechanical mutants in the given state. */
 export function listIds({ mutations, results, explanations }: LabMutants, state: State): string[] {
   const stateOf = (id: string): State => {
     if (!results[id]) return 'not run';

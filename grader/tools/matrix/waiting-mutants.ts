@@ -1,4 +1,4 @@
-/** Grades mutants with a wait: a program that is too slow to meet a situation must not pass. */
+/** Grades mutants with added delays, to check that a bug can't evade a scenario by being slow. */
 import { fileURLToPath } from 'node:url';
 import { drawUniform, type Millis } from '#harness';
 import type { SuitePool } from '../../engine/grade.ts';
@@ -14,9 +14,9 @@ import type { Lab } from '../../labs/index.ts';
 import type { Wait } from './add-wait.ts';
 
 type Contract = {
-  /** The times that the assignment allows, for an answer for example. */
+  /** The assignment's time limits, such as the deadline for a reply. */
   readonly limits: readonly Millis[];
-  /** The functions of its application that return a promise. */
+  /** The application functions that return a promise. */
   readonly asyncCalls: readonly string[];
 };
 
@@ -32,7 +32,9 @@ const CONTRACTS: Readonly<Record<string, Contract>> = {
 
 const findContract = (lab: Lab): Contract => CONTRACTS[lab.id] ?? { limits: [], asyncCalls: [] };
 
-/** Longer than most messages take, just under each limit, and far beyond all of them. */
+/**
+ * Lists the delays to try: above typical latency, just under each limit, and far above them all.
+ */
 export function listWaits(lab: Lab): Wait[] {
   const { limits, asyncCalls } = findContract(lab);
   const lengths = [30, 250, ...limits.map((ms) => 0.9 * ms), 600_000];
@@ -51,8 +53,8 @@ export const describeWait = ({ place, kind, ms }: Wait): string =>
 export type WaitingMutant = { readonly mutant: Mutant; readonly wait: Wait };
 
 /**
- * Each mutant with each wait, shuffled: any prefix of the list is a fair sample. A new mutant does
- * not change the order of the others.
+ * Pairs each mutant with each delay, shuffled so that any prefix of the list is a fair sample.
+ * Adding a mutant doesn't change the order of the others.
  */
 export function listWaitingMutants(
   lab: Lab,
@@ -70,7 +72,7 @@ export function listWaitingMutants(
   return all.toSorted((a, b) => a.rank - b.rank);
 }
 
-/** Grades any program of one lab with a wait. Each program is bundled only once. */
+/** Grades a lab's programs with an added delay. Each program is bundled only once. */
 export class WaitingGrader {
   readonly #pool: SuitePool;
   readonly #lab: Lab;
@@ -103,7 +105,7 @@ export class WaitingGrader {
     return (await finishGrade(gradeSubmission(chosen, setup, options))).rows;
   }
 
-  /** The part of the first killer, and its points without and with the wait. */
+  /** Returns the part that contains the first killer, and its scores without and with the delay. */
   async scorePart({ mutant, wait }: WaitingMutant): Promise<[string, number, number]> {
     const { suite } = this.#pool;
     const part = suite.find(({ id }) => id === mutant.declaration.killers[0])?.part.id ?? '';

@@ -2,17 +2,17 @@ import type { SessionRow } from '../../../cluster/session.ts';
 import { clusterTable } from './cluster-table.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
 
-/** The last sentences that stay under the table. */
+/** How many recent messages to show below the table. */
 const MAX_SENTENCES = 4;
 const MAX_WIDTH = 80;
 
 export type Screen = {
-  /** Shows how things are now. */
+  /** Shows the cluster's current state. */
   update(rows: readonly SessionRow[], use: string): void;
   say(sentence: string): void;
 };
 
-/** A table that is drawn again and again at the same place. */
+/** Redraws the status table in place, for interactive terminals. */
 export class LiveScreen implements Screen {
   readonly #style: TerminalStyle;
   readonly #keys: string;
@@ -32,7 +32,7 @@ export class LiveScreen implements Screen {
 
   update(rows: readonly SessionRow[], use: string): void {
     const { bold, dim, green, red } = this.#style;
-    // A line that the terminal breaks would count as two when the next table is drawn over it.
+    // Truncate long lines, because wrapping would throw off the cursor position on the next redraw.
     const width = Math.min(MAX_WIDTH, this.#style.width);
     const [head = '', ...body] = clusterTable(rows).map((line) => line.slice(0, width));
     const paint = { leader: green, down: red } as Readonly<Record<string, (_: string) => string>>;
@@ -50,7 +50,7 @@ export class LiveScreen implements Screen {
   }
 }
 
-/** A line for each thing that has changed, for files and pipes. */
+/** Prints one line per state change, for files and pipes. */
 export class PlainScreen implements Screen {
   readonly #write: (text: string) => void;
   readonly #last = new Map<string, string>();

@@ -3,13 +3,13 @@ import type { SessionRow } from '../../../cluster/session.ts';
 const formatMemory = (bytes: number): string =>
   bytes > 0 ? `${Math.round(bytes / 1_000_000)} MB` : '';
 
-/** The columns of a row, in their order. Numbers have their ends below each other. */
+/** Returns a row's right-aligned cells, keyed by column name. */
 const columnsOf = ({ facts, memory }: SessionRow): Readonly<Record<string, string>> => ({
   ...facts,
   memory: formatMemory(memory),
 });
 
-/** The table of a running cluster: one line a node, at most 80 columns wide. */
+/** Formats the status table of a running cluster, with one line per node. */
 export function clusterTable(rows: readonly SessionRow[]): string[] {
   const names = [...new Set(rows.flatMap((row) => Object.keys(row.facts))), 'memory'];
   const widths = names.map((name) =>

@@ -1,4 +1,4 @@
-/** Every command, with its flags, conflicts and help. This loads none of what the commands run. */
+/** Declares every command's flags, conflicts and help, without importing its implementation. */
 import type { CommandDeclaration, FlagValues } from '../../args/declare-command.ts';
 import { INSTRUCTOR_COMMANDS } from './instructors.ts';
 import { MAINTAINER_COMMANDS } from './maintainers.ts';
@@ -11,7 +11,7 @@ export type CommandName = keyof typeof COMMANDS;
 /** The flags of one command, with their parsed values. */
 export type Flags<Name extends CommandName> = FlagValues<(typeof COMMANDS)[Name]['flags']>;
 
-/** What a command receives. */
+/** A command's parsed arguments. `words` holds the positional ones. */
 export type CommandLine<Name extends CommandName> = {
   readonly words: readonly string[];
   readonly flags: Flags<Name>;
@@ -30,6 +30,6 @@ export const COMMAND_GROUPS: readonly CommandGroup[] = [
   { title: 'For maintainers', commands: MAINTAINER_COMMANDS },
 ];
 
-/** The names of the flags that a command takes; none, if there is no such command. */
+/** Lists a command's flag names. Returns an empty list for an unknown command. */
 export const listFlags = (name: string): string[] =>
   isCommandName(name) ? Object.keys(COMMANDS[name].flags) : [];

@@ -4,7 +4,6 @@ import { jobs, noSuites, ONE_SUITE, only, salt, seeds, suites } from './shared-f
 
 const queue = { value: 'URL', description: 'distribute the work via PostgreSQL or Redis' };
 
-/** For those who teach the course. */
 export const INSTRUCTOR_COMMANDS = {
   class: declareCommand({
     purpose: "Grade a whole class's submissions and write a table of grades.",
@@ -42,7 +41,7 @@ export const INSTRUCTOR_COMMANDS = {
       base: { value: 'WHICH', description: 'solution: use reference code for earlier labs' },
       queue,
     },
-    // In `similar`, each scenario is run once, in the same world for all.
+    // `similar` takes no seed flags: it runs each scenario once, with the same seed for everyone.
     tasks: { diff: [], similar: ['only', 'jobs'], 'kill-test': ['kills'] },
     conflicts: [
       ONE_SUITE,
@@ -82,7 +81,7 @@ export const INSTRUCTOR_COMMANDS = {
       budget: {
         value: '60s',
         description: 'time limit for each grading run (default: 6m)',
-        // The autograder gets the text, as one word.
+        // Validate the duration, but pass it to the autograder script as a single shell word.
         parse(typed: string, flag: string): string {
           parseDuration(typed, flag);
           return typed.replaceAll(/\s/g, '');

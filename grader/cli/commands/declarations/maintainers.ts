@@ -2,7 +2,7 @@ import { declareCommand } from '../../args/declare-command.ts';
 import { declareCount } from '../../args/flag-values.ts';
 import { base, jobs, only, salt } from './shared-flags.ts';
 
-/** A read that returns nothing, after a write has ended. */
+/** A history that isn't linearizable: a read misses a write that has already completed. */
 export const HISTORY_EXAMPLE = [
   '  {"name": "a lost write", "model": "register", "expected": false, "ops": [',
   '    {"client": "a", "call": 0, "return": 2,',
@@ -11,11 +11,10 @@ export const HISTORY_EXAMPLE = [
   '     "op": "get", "key": "x", "output": null}]}',
 ];
 
-/** These commands run their seeds piece by piece, so memory does not limit them. */
+/** These commands run seeds in batches, so they don't need the usual `MAX_SEEDS` memory limit. */
 const seeds = declareCount('run seeds 1 to N');
 const minutes = declareCount('stop after N minutes');
 
-/** For those who change the course. */
 export const MAINTAINER_COMMANDS = {
   test: declareCommand({
     purpose: "Test the course's own scenarios, rules and safeguards.",

@@ -1,4 +1,4 @@
-/** Flags that mean the same in several commands. */
+/** Flags that several commands share. */
 import { declareCount } from '../../args/flag-values.ts';
 
 /** More seeds than this would not fit into the memory of one process. */

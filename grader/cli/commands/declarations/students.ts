@@ -12,7 +12,7 @@ import {
   solution,
 } from './shared-flags.ts';
 
-/** For students, in the order in which they need them. */
+/** Listed in the order in which students need them. */
 export const STUDENT_COMMANDS = {
   ...GRADING_COMMANDS,
   progress: declareCommand({

@@ -1,4 +1,4 @@
-/** What a grade leaves in `.grades`. If that cannot be written, the grade counts all the same. */
+/** Saves grading results in `.grades/`. A failure to save never affects the grade. */
 import {
   listPassingParts,
   listHashUpdates,
@@ -30,20 +30,20 @@ import { readCostRecord, recordCosts } from '../../../engine/saved/cost-record.t
 import { isComplete, isPassed } from '../../../engine/grading/part-state.ts';
 import type { GradeRequest } from './grade-request.ts';
 
-/** The rows, with the files that keep their failures, if there is room for them. */
+/** Saves the failures and adds their paths to the rows. On error, returns the rows unchanged. */
 export function trySavingFailures(
   { rows, lab, base }: Grade,
   entry: string,
   suite: CustomSuite | undefined,
 ): readonly GradedScenario[] {
-  // What is kept can be read.
+  // Don't save hidden failures, because students could read the files.
   const isHidden = ({ id }: GradedScenario): boolean =>
     suite !== undefined && visibilityOf(suite, id) !== 'everything';
   const program = { lab, entry, base, suite };
   try {
     return rows.flatMap((row) => (isHidden(row) ? [row] : saveFailures([row], program)));
   } catch {
-    // That nothing can be kept is said of the report.
+    // `trySavingReport` warns if `.grades/` isn't writable.
     return rows;
   }
 }
@@ -64,21 +64,21 @@ type KeptScores = Pick<
 >;
 export const NOTHING_KEPT: KeptScores = { completed: [], fileErrors: [] };
 
-/** For `npm run hint` and `explain`, which can do without it. */
+/** Saves a report for `npm run hint` and `explain`, on a best-effort basis. */
 export function trySavingOtherReport(report: GradeReport): void {
   try {
     saveOtherReport(report);
   } catch {
-    // That nothing can be kept is said of the student's own reports.
+    // Only a failure to save the student's own report is worth a warning.
   }
 }
 
-/** After a grade of all labs: `npm run hint`, `explain` and `progress` speak of this one. */
+/** After grading all labs, sets the default lab for `hint`, `explain` and `progress`. */
 export function trySettingCurrentLab({ isOwnCode, result }: FinishedGrade): void {
   try {
     if (isOwnCode) setCurrentLab(result.lab);
   } catch {
-    // They speak of the lab that was graded last.
+    // Those commands fall back to the lab that was graded last.
   }
 }
 
@@ -96,7 +96,7 @@ export async function trySavingReport(
   try {
     const { lab, part, step } = target;
     const isUsual = hasUsualRuns && !only;
-    // A best score is one of all that counts, at the manifest's seeds.
+    // Only grading the whole lab with the default seeds can set a best score.
     const isWhole = isUsual && !part && !step && result.rows.length === scenarioIds(lab).length;
     const entries = suite?.entries ?? (await readSuite(lab));
     const best = saveReport(report, isWhole, recordLatestResults(result, entries, hasDefaultSeeds));
@@ -111,7 +111,7 @@ export async function trySavingReport(
     };
     const recheck = only === undefined ? planRecheck(result, target, passes) : undefined;
     if (hasUsualRuns) recordCosts(lab.id, result.rows);
-    // One scenario that passes does not show where the student is.
+    // A single passing scenario isn't enough to tell which step the student is on.
     const isTooLittle = typeof only === 'string' && result.rows.every(isPassed);
     const record = isTooLittle ? undefined : passes.stepRecord;
     const isUnearned = (row: GradedScenario): boolean =>
@@ -135,7 +135,7 @@ export async function trySavingReport(
   }
 }
 
-/** Keeps the best score of each part. @returns those that are complete for the first time */
+/** Saves each part's best score, and returns the parts that are complete for the first time. */
 const savePartScores = ({ lab, parts }: Grade): Part[] =>
   parts
     .filter((one) => {

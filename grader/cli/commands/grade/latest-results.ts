@@ -5,7 +5,7 @@ import { recordClaims } from '../../../engine/saved/claim-record.ts';
 import { readScenarioRecord, recordScenarios } from '../../../engine/saved/scenario-record.ts';
 import type { SuiteEntry } from '../../../engine/suites/suite.ts';
 
-/** Keeps the result of each scenario. @returns what the grade shows of the steps */
+/** Saves each scenario's latest result, and returns the step progress to record. */
 export function recordLatestResults(
   result: Grade,
   suite: readonly SuiteEntry[],

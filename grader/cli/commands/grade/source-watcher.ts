@@ -2,15 +2,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { listFolder } from '../../../engine/install/list-folder.mjs';
 
-/** Some file systems tell nobody of a change: their files are looked at so often. */
+/** We poll because some file systems don't send change notifications. */
 const LOOK_EVERY_MS = 300;
-/** An editor may write a file in several steps. */
+/** The debounce delay, because an editor may write a file in several steps. */
 const SETTLE_MS = 10;
 
-/** What tells that a file is as it was, for each file. */
+/** Maps each file to its modification time and size. */
 export type SourceState = ReadonlyMap<string, string>;
 
-/** Files of code in these folders, and in folders within them. */
+/** Recursively lists the JavaScript and TypeScript files in a folder. */
 function listSources(folder: string): string[] {
   const entries = listFolder(folder);
   return entries.flatMap((entry) => {
@@ -31,16 +31,13 @@ export function readSourceState(folders: readonly string[]): SourceState {
   );
 }
 
-/** The files that were added, written or deleted between two looks. */
+/** Lists the files that were added, modified or deleted between two snapshots. */
 export function findChanges(before: SourceState, now: SourceState): string[] {
   const files = new Set([...before.keys(), ...now.keys()]);
   return [...files].filter((file) => before.get(file) !== now.get(file));
 }
 
-/**
- * Tells which sources have changed. What the system says of changes only makes it look sooner: it
- * finds them by itself too.
- */
+/** Polls source files for changes. File system notifications only trigger an earlier poll. */
 export class SourceWatcher {
   readonly #folders: readonly string[];
   readonly #onChange: (files: readonly string[]) => void;
@@ -68,11 +65,11 @@ export class SourceWatcher {
     };
     try {
       const notifier = fs.watch(folder, lookSoon);
-      // The system may have no more room for watchers, or the folder may go.
+      // The system may run out of watchers, or the folder may be deleted.
       notifier.on('error', () => notifier.close());
       this.#notifiers.push(notifier);
     } catch {
-      // The timer finds all changes.
+      // Polling still detects every change.
     }
   }
 
@@ -81,7 +78,7 @@ export class SourceWatcher {
     try {
       now = readSourceState(this.#folders);
     } catch {
-      // A folder went while it was read: the next look sees what is left.
+      // A folder was deleted during the scan. Try again on the next poll.
       return;
     }
     const changes = findChanges(this.#state, now);

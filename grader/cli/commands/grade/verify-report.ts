@@ -20,11 +20,11 @@ export function readEarlierReport(typed: string): StoredReport {
   }
 }
 
-/** Each scenario at as many seeds as it had. */
+/** Returns the number of seeds that the report requested for each scenario. */
 export const seedsOfReport = ({ scenarios }: StoredReport): Record<string, number> =>
   Object.fromEntries(scenarios.map(({ id, seeds }) => [id, Math.max(1, seeds.asked)]));
 
-/** Before 1.5.0, the salt itself was the key of every seed. */
+/** Before 1.5.0, seeds were derived directly from the salt, as `--seed-key` does now. */
 export const hasLegacySeeds = ({ course = '1.0.0' }: StoredReport): boolean =>
   /^1\.[0-4]\./.test(course);
 
@@ -63,12 +63,12 @@ export function findDifference(before: StoredReport, now: GradeReport): string |
     : `The score was ${before.score}/${before.of}, and is now ${now.score}/${now.of}.`;
 }
 
-/** What `--verify` says. */
+/** Formats the result of `--verify`. */
 export function verifyLines(before: StoredReport, now: GradeReport): string[] {
   const difference = findDifference(before, now);
   const count = before.scenarios.length;
   const scenarios = count === 1 ? 'one scenario' : `${count} scenarios`;
-  // The first release kept no digests.
+  // Reports from the first release have no digests.
   const what = before.scenarios.some(({ digests }) => digests) ? 'every run' : 'the verdicts';
   if (difference === undefined)
     return [`Matches the report: ${now.score}/${now.of}, and ${what} of ${scenarios}.`];

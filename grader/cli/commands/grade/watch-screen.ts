@@ -13,7 +13,7 @@ const ROWS_BELOW = 3;
 const CLEAR_SCREEN = '\u001B[2J\u001B[3J\u001B[H';
 const CLEAR_LINE = '\r\u001B[2K';
 
-/** Between two saves: the last result, the keys, and below them one line that changes. */
+/** The watch mode display: the latest report, the keyboard shortcuts and a status line. */
 export class WatchScreen {
   readonly #style: TerminalStyle;
   readonly #title: string;
@@ -29,7 +29,7 @@ export class WatchScreen {
     process.stdout.write(before + shown + after);
   }
 
-  /** Prints below what is there, and the keys again. */
+  /** Appends lines to the output, then reprints the keyboard shortcuts. */
   print(lines: readonly string[]): void {
     const { canRewriteLine, dim } = this.#style;
     if (canRewriteLine) process.stdout.write(CLEAR_LINE);
@@ -37,7 +37,7 @@ export class WatchScreen {
     if (canRewriteLine) this.#write(dim(truncateLine(KEYS, this.#style.width - 1)));
   }
 
-  /** One calm line: what is above it stays. */
+  /** Replaces the status line, leaving the output above it intact. */
   showStatus(text: string): void {
     const { canRewriteLine, dim, width } = this.#style;
     const line = dim(truncateLine(text, width - 1));
@@ -45,7 +45,7 @@ export class WatchScreen {
     else this.#write(line);
   }
 
-  /** The last result goes when there is news, and not before. */
+  /** Shows live progress. The previous report stays visible until the first event arrives. */
   showEvent(event: GradeEvent, kit: LabKit): void {
     if (this.#style.canRewriteLine) {
       this.#live ??= this.#startLiveReport();
@@ -60,7 +60,7 @@ export class WatchScreen {
     return new LiveReport(this.#style, true);
   }
 
-  /** The next grade begins: rows of the last one do not belong to it. */
+  /** Clears the live progress of the previous grading run. */
   forgetEvents(): void {
     this.#live?.clear();
     this.#live = undefined;

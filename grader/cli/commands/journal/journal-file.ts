@@ -1,4 +1,4 @@
-/** `.grades/journal.md`: what was wrong, in the student's own words. */
+/** Reads and writes `.grades/journal.md`, the student's notes on the bugs they have fixed. */
 import { addToRecord, readRecord } from '../../../engine/saved/record-file.ts';
 
 const JOURNAL = 'journal.md';

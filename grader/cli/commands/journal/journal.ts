@@ -3,7 +3,7 @@ import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import type { CommandLine } from '../declarations/index.ts';
 
-/** `npm run journal ["It did not save its vote."]`: keeps a sentence, or shows all of them. */
+/** `npm run journal ["It did not save its vote."]` adds a note, or prints all notes. */
 export function journalCommand({ words }: CommandLine<'journal'>): Promise<number> {
   const sentence = words.join(' ').trim();
   const print = createPrinter(detectStyle());

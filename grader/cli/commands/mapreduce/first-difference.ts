@@ -1,6 +1,6 @@
-/** What `--compare` says of an output file that is not as it should be. */
+/** Describes how an output file differs from the expected output, for `--compare`. */
 
-/** Of a long line, so many characters are shown before and after the first that differs. */
+/** How many characters to show on each side of the first difference. */
 const CONTEXT = 35;
 
 function findFirstDifference(a: ArrayLike<string>, b: ArrayLike<string>): number {
@@ -9,7 +9,7 @@ function findFirstDifference(a: ArrayLike<string>, b: ArrayLike<string>): number
   return at;
 }
 
-/** In quotes, so that spaces and the end of the line can be seen. */
+/** Quotes a line, to make whitespace and the line ending visible. */
 function formatLine(line: string | undefined, column: number): string {
   if (line === undefined) return 'the end of the file';
   const [from, to] = [Math.max(0, column - CONTEXT), column + CONTEXT];

@@ -1,4 +1,4 @@
-/** What is said of a MapReduce job on real files. */
+/** Formats the progress and the result of a MapReduce job on real files. */
 import type { FileJob, JobState, WorkerState } from '../../../cluster/file-jobs/index.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import type { TerminalStyle } from '../../../formats/text/terminal-style.ts';
@@ -14,10 +14,10 @@ const formatBar = (done: number, of: number, { unicode }: TerminalStyle): string
 const describeWorker = ({ worker, isRunning, mapped }: WorkerState): string =>
   `${worker} ${isRunning ? mapped : 'down'}`;
 
-/** One line: how far the job is, and how many map tasks each worker has done. */
+/** Shows the job's progress, and how many map tasks each worker has completed. */
 export function progressLine(state: JobState, job: FileJob, style: TerminalStyle): string {
   const { pieces, reducers } = job;
-  // A backup may complete a task a second time.
+  // Cap the count, because a backup attempt may complete the same task again.
   const mapped = Math.min(
     pieces.length,
     state.workers.reduce((sum, one) => sum + one.mapped, 0),
@@ -30,7 +30,7 @@ export function progressLine(state: JobState, job: FileJob, style: TerminalStyle
 
 export type FinishedFile = { readonly file: string; readonly lines: number };
 
-/** What was done, and where it is. */
+/** Summarizes a finished job and lists its output files. */
 export function finishedLines(
   { pieces, reducers }: FileJob,
   { workers }: JobState,

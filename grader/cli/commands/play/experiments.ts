@@ -11,7 +11,7 @@ import type { Lab } from '../../../labs/index.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
 import { tableLines } from '../../../formats/text/table-lines.ts';
 
-/** Runs the stories of an experiment on the reference: its figures are the same for everybody. */
+/** Runs an experiment on the reference solution, so that everyone gets the same numbers. */
 const createRunner =
   (lab: Lab, experiment: Experiment): RunStory<Story> =>
   async (run) => {
@@ -20,7 +20,7 @@ const createRunner =
     assertExperimentPassed(experiment, (await runScenario(scenario, options)).run);
   };
 
-/** What stands before the question, and after it. */
+/** Formats an experiment's question (`before`) and its results (`after`). */
 export async function experimentLines(
   lab: Lab,
   experiment: Experiment,

@@ -2,15 +2,15 @@ import { spawnSync } from 'node:child_process';
 import { ROOT } from '../../../engine/paths.ts';
 import { isProvided } from '../../../engine/programs/provided-files.ts';
 
-/** Nobody has changed a file of the harness more often than this. */
+/** How many commits to search. No harness file should have a longer history than this. */
 const MAX_COMMITS = 200;
 
 const askGit = (...args: readonly string[]): string =>
   spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' }).stdout ?? '';
 
 /**
- * The text that the course gives to a file of the harness, if a commit has it. No remote or branch
- * is trusted: `origin` is often the student's own repository, and has their change too.
+ * Searches the git history for the original contents of a harness file. Every candidate is
+ * verified, because `origin` is often the student's own repository and may contain their edit too.
  */
 export function findCommittedText(file: string): string | undefined {
   const options = ['--all', '--full-history', `--max-count=${MAX_COMMITS}`];

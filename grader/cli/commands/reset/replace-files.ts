@@ -6,9 +6,9 @@ import { describeWriteError } from '../../../engine/saved/write-errors.ts';
 import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
 
 /**
- * Gives files of the student other texts; a file without a text is removed. What was in their
- * places is kept beside the grades first.
- * @returns the folder that keeps it; undefined if all of the files were missing
+ * Replaces workspace files after backing them up in `.grades/before-reset/`. A file that maps to
+ * undefined is deleted.
+ * @returns the backup folder, or undefined if none of the files existed
  * @throws UsageError
  */
 export function replaceFiles(texts: ReadonlyMap<string, string | undefined>): string | undefined {
@@ -18,7 +18,7 @@ export function replaceFiles(texts: ReadonlyMap<string, string | undefined>): st
     const here = path.join(WORKSPACE, file);
     try {
       const found = fs.lstatSync(here, { throwIfNoEntry: false });
-      // Without a filter, some versions of Node for Windows skip a folder with accents.
+      // Without a filter, some versions of Node on Windows skip folders with accented names.
       const options = { recursive: true, filter: () => true };
       if (found) fs.cpSync(here, path.join(kept, file), options);
       if (text === undefined || found?.isDirectory()) fs.rmSync(here, { recursive: true });

@@ -31,9 +31,9 @@ function sayDone(kept: string | undefined): void {
   console.log(kept === undefined ? 'Done.' : `Done. Your previous files are in ${kept}.`);
 }
 
-/** `npm run reset [lab1] -- --given`. No work belongs in these files, so it does not ask. */
+/** `npm run reset [lab1] -- --given` needs no confirmation, since students shouldn't edit these. */
 function restoreGivenFiles(words: readonly string[]): number {
-  // To delete a whole lab is not to change its given files.
+  // Don't restore a lab whose whole folder was deleted.
   const present = LABS.filter((lab) => fs.existsSync(labFolder(lab)));
   const given = listModifiedGivenFiles(
     words.length > 0 ? [readTarget('reset', words).lab] : present,
@@ -56,7 +56,7 @@ function restoreGivenFiles(words: readonly string[]): number {
   return 0;
 }
 
-/** `npm run reset lab1 [-- --yes]`: starts over. What was there is kept beside the grades. */
+/** `npm run reset lab1 [-- --yes]` backs up the student's files and restores the skeletons. */
 export async function resetCommand({ words, flags }: CommandLine<'reset'>): Promise<number> {
   if (flags.given) return restoreGivenFiles(words);
   const target = readTarget('reset', words);
