@@ -1,5 +1,4 @@
-import { defineScenario } from '#kit/lab3';
-import type { RequestVoteReply } from '../../../../labs/lab3-raft/types.ts';
+import { matchRequests, parseReply, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['A2'],
@@ -18,12 +17,21 @@ export default defineScenario({
     const order = dice.shuffled(ids);
     const groups = [order.slice(0, 2), order.slice(2)] as const;
     story.on('deliver', ({ node, from, message }) => {
-      // With pre-vote, a minority never gets as far as a real vote, so either kind counts.
-      const granted = (message as { reply?: RequestVoteReply }).reply?.voteGranted === true;
+      const reply = parseReply(message);
+      const granted = reply?.method === 'RequestVote' && reply.reply.voteGranted;
       story.witness('granted', granted && [node, from].every((id) => groups[0].includes(id)));
     });
-    nemesis.beginFault({ kind: 'halves', groups });
-    await story.sleep(dice.between(1200, 2000));
+    const partition = nemesis.beginFault({ kind: 'halves', groups });
+    const duration = dice.between(1200, 2000);
+    // A minority would never get past a pre-vote, and so would never count real votes.
+    if (await story.until(() => story.design.preVotes > 0, duration)) {
+      story.note('Pre-votes now cross the partition, but only the two servers can exchange votes.');
+      partition.end();
+      nemesis.drop(matchRequests('RequestVote', { from: groups[1] }));
+      nemesis.drop(matchRequests('RequestVote', { to: groups[1] }));
+      nemesis.drop({ from: groups[1], kind: 'rpc', method: 'PreVote' });
+      await story.sleep(duration);
+    }
     story.witness('healed', await story.healCluster());
   },
 });

@@ -79,7 +79,11 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       if (facts.members) return;
       if (request.method !== 'RequestVote') rules.recordSentRequest(request, server);
       else if (!server.campaigns.has(request.args.term))
-        rules.checkNeedlessCampaign(request, server);
+        rules.checkNeedlessCampaign(server, request.args.term, citeRequest(request), 'an election');
+    },
+    onPreVote: (server, term, event) => {
+      const now = cite(event, `requests pre-votes for term ${term}`);
+      if (!facts.members) rules.checkNeedlessCampaign(server, term, now, 'a pre-vote');
     },
     onReplyDelivered: (delivered) => {
       if (!facts.members) rules.recordReply(delivered);
@@ -176,11 +180,11 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- While it leads ----
 
-  /** A server starts an election. Has the leader sent it no heartbeats? */
-  checkNeedlessCampaign(request: SentRequest, by: ServerState): void {
-    const { at, args } = request;
+  /** A server starts an election or a pre-vote. Has the leader sent it no heartbeats? */
+  checkNeedlessCampaign(by: ServerState, newTerm: Term, now: Evidence, what: string): void {
+    const { at } = now;
     const reign = this.#leadership;
-    if (!reign?.hasContinued || args.term <= reign.term) return;
+    if (!reign?.hasContinued || newTerm <= reign.term) return;
     const { server, term } = reign;
     const last = by === server ? this.#lastSent(reign) : reign.lastSentTo.get(by.id);
     if (!last?.hadMajority || reign.ownTimeSince(last, at) <= MAX_SILENCE) return;
@@ -192,13 +196,9 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     const to = by === server ? 'any follower' : by.id;
     const text =
       `${server.id} leads term ${term} and has seen no newer term, but it has sent nothing to ` +
-      `${to} for ${formatMs(at - last.at)}. Now ${by.id} starts an election.${why}` +
+      `${to} for ${formatMs(at - last.at)}. Now ${by.id} starts ${what}.${why}` +
       this.#describeSilence(reign, last.at);
-    this.report('sends-heartbeats', server.id, text, [
-      citeRequest(last.request),
-      ...refused,
-      citeRequest(request),
-    ]);
+    this.report('sends-heartbeats', server.id, text, [citeRequest(last.request), ...refused, now]);
   }
 
   /** What the leader did instead, and which reply is missing. Begins with a space. */

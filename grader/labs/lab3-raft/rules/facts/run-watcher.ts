@@ -49,6 +49,8 @@ export type RunWatcher = {
   readonly onReply?: (reply: SentReply) => void;
   /** A request has reached a server. */
   readonly onRequestDelivered?: (delivery: DeliveredRequest, server: ServerState) => void;
+  /** A server asks for a pre-vote in `term`. */
+  readonly onPreVote?: (server: ServerState, term: number, event: EventOf<'send'>) => void;
   /** A PreVote or a TimeoutNow, or the reply to one, has reached a server. */
   readonly onChallengeDelivered?: (server: ServerState, at: Millis) => void;
   readonly onReplyDelivered?: (delivered: DeliveredReply) => void;
