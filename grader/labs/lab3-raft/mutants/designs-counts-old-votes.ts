@@ -1,7 +1,7 @@
 import { defineMutant } from '#kit/mutant';
 import type { NodeId } from '#harness';
 import type { RequestVoteArgs } from '../../../../labs/lab3-raft/types.ts';
-import { FourDesignsServer } from '../variants/all-parts/four-designs.ts';
+import { FourDesignsServer } from './shared/four-designs-server.ts';
 import { startWithDesigns } from './shared/start-with-designs.ts';
 
 export const declaration = defineMutant({

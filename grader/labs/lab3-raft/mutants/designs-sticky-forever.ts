@@ -1,5 +1,5 @@
 import { defineMutant } from '#kit/mutant';
-import { FourDesignsServer } from '../variants/all-parts/four-designs.ts';
+import { FourDesignsServer } from './shared/four-designs-server.ts';
 import { startWithDesigns } from './shared/start-with-designs.ts';
 
 export const declaration = defineMutant({

@@ -3,7 +3,7 @@ import {
   raftDecisions,
   type Decisions,
 } from '../../../../../solutions/lab3-raft/raft-decisions.ts';
-import { FourDesignsServer } from '../../variants/all-parts/four-designs.ts';
+import { FourDesignsServer } from './four-designs-server.ts';
 
 /** Starts the `four-designs` variant, or a subclass of it, with some decisions replaced. */
 export function startWithDesigns(changes: Partial<Decisions>, Base = FourDesignsServer): Start {

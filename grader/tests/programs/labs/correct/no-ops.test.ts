@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Plain } from '#harness';
 import type { CreateRaft, RaftEnv, StateMachine } from '../../../../../labs/lab3-raft/types.ts';
-import { start } from '../../../../../solutions/lab4-kv/index.ts';
+import { startWith, type Parts } from '../../../../../labs/lab4-kv/node.ts';
+
+// These tests call none of the student's functions.
+const start = startWith(new Proxy({} as Parts, { get: () => () => {} }));
 
 /** Runs Lab 4's given code on a log that commits at once, but applies only on request. */
 function openLog() {
