@@ -41,8 +41,8 @@ async function handOver(script, env = process.env) {
  * These commands run a workspace's tests and plays, so they need its own copy of the course. Other
  * commands never use that copy, because the workspace may be an untrusted submission.
  */
-const OF_WORKSPACE = ['open', 'test', 'play', 'notes'];
-const launcher = OF_WORKSPACE.includes(process.argv[2]) && places.findOtherLauncher(root);
+const WORKSPACE_COMMANDS = ['open', 'test', 'play', 'notes'];
+const launcher = WORKSPACE_COMMANDS.includes(process.argv[2]) && places.findOtherLauncher(root);
 if (launcher) await handOver(launcher);
 
 if (places.isInstalledCourse(root)) {

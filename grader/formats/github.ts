@@ -10,7 +10,7 @@ import {
 } from './results.ts';
 
 /** Makes a path relative to the student's repository, wherever that is checked out. */
-const placeInClone = (place: string): string => place.replace(/^.*?(?=labs\/lab\d-)/, '');
+const toRepositoryPath = (place: string): string => place.replace(/^.*?(?=labs\/lab\d-)/, '');
 
 /** Percent-encodes the characters that would end a workflow command. */
 const escapeData = (text: string): string =>
@@ -28,7 +28,7 @@ type Annotation = {
 };
 
 function writeAnnotation({ title, message, place }: Annotation): string {
-  const [, file, line] = /^(.*):(\d+)$/.exec(placeInClone(place ?? '')) ?? [];
+  const [, file, line] = /^(.*):(\d+)$/.exec(toRepositoryPath(place ?? '')) ?? [];
   const properties = [
     ...(file !== undefined && line !== undefined
       ? [`file=${escapeProperty(file)}`, `line=${line}`]

@@ -16,11 +16,11 @@ const describeTakenFlags = (flags: readonly string[]): string =>
 /** Returns an error message if these arguments and flags can't be combined. */
 export function findConflict(
   name: string,
-  { conflicts = [], tasks = {}, refusesNames }: CommandDeclaration,
+  { conflicts = [], tasks = {}, positionalError }: CommandDeclaration,
   [first]: readonly string[],
   flags: readonly string[],
 ): string | undefined {
-  if (first !== undefined && refusesNames !== undefined) return refusesNames;
+  if (first !== undefined && positionalError !== undefined) return positionalError;
   const taken = Object.entries(tasks).find(([task]) => task === first)?.[1];
   const wrong = taken && flags.find((flag) => !taken.includes(flag));
   if (taken && wrong)

@@ -35,7 +35,7 @@ export type CommandDeclaration<Flag extends string = string> = {
   /** Subcommands, each with the flags that it accepts. */
   readonly tasks?: Readonly<Record<string, readonly Flag[]>>;
   /** If set, positional arguments are rejected with this message. */
-  readonly refusesNames?: string;
+  readonly positionalError?: string;
   /** Skips parsing, and passes all arguments in `words`, including flags. */
   readonly isUnparsed?: true;
 };

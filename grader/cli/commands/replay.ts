@@ -56,7 +56,7 @@ import { failureLines } from '../../formats/text/failure-lines.ts';
 import { missingPrintLines, splitPrints } from '../../formats/text/print-lines.ts';
 import { runTimelineLines } from '../../formats/text/run-timeline.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
-import { keepOfficialFailure } from '../terminal/keep-official-failure.ts';
+import { saveOfficialFailure } from '../terminal/save-official-failure.ts';
 import { showRunPage } from '../terminal/run-page.ts';
 import { createPrinter } from '../terminal/printer.ts';
 import { stepOfFailure } from '../../engine/grading/order-failures.ts';
@@ -94,7 +94,7 @@ type ReplayRequest = {
   run(): Promise<ReplayReport>;
 };
 
-const isKeptForSuite = (word: string): boolean =>
+const isSavedSuiteFailure = (word: string): boolean =>
   resolveTypedPath(word).startsWith(SUITE_FAILURES_FOLDER + path.sep);
 
 /** @throws UsageError */
@@ -103,7 +103,8 @@ function loadSavedFailure(word: string): { readonly saved: SavedFailure; readonl
   const file = places.find((place) => fs.existsSync(place));
   if (file === undefined) {
     const id = path.basename(word, '.json');
-    const isScenario = !isKeptForSuite(word) && LABS.some((lab) => scenarioIds(lab).includes(id));
+    const isScenario =
+      !isSavedSuiteFailure(word) && LABS.some((lab) => scenarioIds(lab).includes(id));
     const again = isScenario ? ` To run its scenario: npm run replay ${id}` : '';
     throw new UsageError(
       `There is no file ${word}. A saved failure is deleted once its scenario passes.${again}`,
@@ -134,7 +135,7 @@ function findSuiteFolder(word: string, suite: string, typed: string | undefined)
   if (typed !== undefined) return resolveTypedPath(typed);
   const folder = resolveDisplayPath(suite);
   const isDefault = LABS.some((lab) => readHandoutDefaults(lab).suiteFolder === folder);
-  if ((isDefault || isKeptForSuite(word)) && fs.existsSync(folder)) return folder;
+  if ((isDefault || isSavedSuiteFailure(word)) && fs.existsSync(folder)) return folder;
   throw new UsageError(
     `This failure comes from a suite. Pass its folder: npm run replay ${word} -- --suites DIR`,
   );
@@ -251,7 +252,7 @@ async function shrinkOfficialRun(
   if (key === undefined || request.savedFailure) return request;
   const { id, seed, options } = request;
   const graded = await shrinkSeed(id, seed.number, key, options);
-  const hasHints = await keepOfficialFailure(graded, options);
+  const hasHints = await saveOfficialFailure(graded, options);
   const [row] = graded.rows;
   const savedFailure = row && createSavedFailure(row, { ...options, base: options.base });
   if (!savedFailure) return { ...request, hasHints };

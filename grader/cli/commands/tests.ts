@@ -9,7 +9,7 @@ import {
 import { LABS } from '../../labs/index.ts';
 import { nameTestedProgram } from '../../labs/tested-program.ts';
 import { findTypedEntry } from '../args/typed-entry.ts';
-import { runNodeScript, spellPath } from '../terminal/run-node-script.ts';
+import { runNodeScript, canonicalizePath } from '../terminal/run-node-script.ts';
 import type { CommandLine } from './declarations/index.ts';
 
 const VITEST = path.join(packageFolder('vitest'), 'vitest.mjs');
@@ -22,9 +22,9 @@ const TESTED_PROGRAM_CONFIG = path.join(ROOT, 'grader/tools/vitest/tested-progra
 export async function openCommand({ words, flags }: CommandLine<'open'>): Promise<number> {
   const { lab, part } = readTarget('open', words);
   const typed = await findTypedEntry(lab, flags);
-  const entry = typed && path.join(spellPath(path.dirname(typed)), path.basename(typed));
+  const entry = typed && path.join(canonicalizePath(path.dirname(typed)), path.basename(typed));
   const options = [
-    ...(entry ? [`--config=${spellPath(TESTED_PROGRAM_CONFIG)}`] : []),
+    ...(entry ? [`--config=${canonicalizePath(TESTED_PROGRAM_CONFIG)}`] : []),
     // Without `--watch`, the UI exits after the tests if stdin isn't a terminal.
     ...(flags.ui ? ['--ui', '--watch', '--open=false'] : ['run', '--reporter=verbose']),
     `labs/${lab.folder}/${part ? `${part.id.toLowerCase()}-` : ''}`,

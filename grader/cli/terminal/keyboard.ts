@@ -8,13 +8,13 @@ const BACKSPACES = ['\b', '\u007F'];
 const SPECIAL_KEYS = /\u001B(?:\[[\d;]*[A-Za-z~]|O[A-Z])/g;
 
 /** A pending `readLine` call: the text typed so far, and its callbacks. */
-type OpenLine = { text: string; show(text: string): void; end(text: string | undefined): void };
+type PendingLine = { text: string; show(text: string): void; end(text: string | undefined): void };
 
 /** Handles keypresses without waiting for Enter. Piped characters count as keypresses too. */
 export class Keyboard {
   /** Resolves on `q`, Ctrl-C or a termination signal. */
   readonly end: Promise<void>;
-  #line: OpenLine | undefined;
+  #line: PendingLine | undefined;
 
   constructor(press: (key: string) => void) {
     const { stdin } = process;
@@ -36,7 +36,7 @@ export class Keyboard {
     return new Promise((end) => (this.#line = { text: '', show, end }));
   }
 
-  #type(key: string, line: OpenLine): void {
+  #type(key: string, line: PendingLine): void {
     if (key === '\r' || key === '\n' || key === ESCAPE) {
       this.#line = undefined;
       return line.end(key === ESCAPE ? undefined : line.text);

@@ -6,7 +6,7 @@ import { WORKSPACE } from '../../engine/paths.ts';
  * Returns a path with its on-disk capitalization. Windows treats `c:` and `C:` as the same drive,
  * but vitest doesn't: it would load itself twice and find no tests.
  */
-export const spellPath = (file: string): string => fs.realpathSync.native(file);
+export const canonicalizePath = (file: string): string => fs.realpathSync.native(file);
 
 /** Runs a Node script in this terminal, and resolves to its exit code. */
 export function runNodeScript(
@@ -16,8 +16,8 @@ export function runNodeScript(
 ): Promise<number> {
   const isPiped = !process.stdout.isTTY && process.env['FORCE_COLOR'] === undefined;
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [spellPath(script), ...args], {
-      cwd: spellPath(WORKSPACE),
+    const child = spawn(process.execPath, [canonicalizePath(script), ...args], {
+      cwd: canonicalizePath(WORKSPACE),
       // vitest uses colors even when its output is piped.
       env: { ...(isPiped && { NO_COLOR: '1' }), ...process.env, ...variables },
       stdio: 'inherit',

@@ -10,7 +10,7 @@ const MAX_CALLERS = 4;
 /**
  * Whether messages are so frequent that the report should ask why, instead of the rule's question.
  */
-export const asksForPause = ({ sample, violation }: FailureDetails): boolean =>
+export const asksAboutRate = ({ sample, violation }: FailureDetails): boolean =>
   sample !== undefined && sample.period < 3 && violation?.text.endsWith('?') === false;
 
 /** Counts each kind of message, and names the line that sends it. */
@@ -33,6 +33,6 @@ export function eventSampleLines(failure: FailureDetails, { width, dim }: Termin
         ...where.flatMap((text) => wrapText(text, width, '      ').map(dim)),
       ];
     }),
-    ...(asksForPause(failure) ? ['  Ask yourself: Why are these messages sent so often?'] : []),
+    ...(asksAboutRate(failure) ? ['  Ask yourself: Why are these messages sent so often?'] : []),
   ];
 }

@@ -20,8 +20,8 @@ const formatSum = (parts: readonly PartScore[]): string => {
 /** Formats a part's status, such as "A ✓", "B 12/30" or "C ·". */
 const formatPart = (one: PartScore, parts: readonly PartScore[]): string => {
   if (isComplete(one)) return `${one.part.id} ✓`;
-  const isToCome = one.rows.every(isNotStarted) || isUnimplementedPart(one, parts);
-  return `${one.part.id} ${isToCome ? '·' : formatScore(one)}`;
+  const isUnimplemented = one.rows.every(isNotStarted) || isUnimplementedPart(one, parts);
+  return `${one.part.id} ${isUnimplemented ? '·' : formatScore(one)}`;
 };
 
 /** Formats a lab's row, such as "Lab 1  RPC    67/100   A ✓  B ✓  C 12/25  D ·  E ·". */

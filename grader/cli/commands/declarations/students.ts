@@ -19,7 +19,7 @@ export const STUDENT_COMMANDS = {
     purpose: 'Show your progress, your next step and a time estimate.',
     needs: 'labs',
     examples: [['', 'all labs']],
-    refusesNames: 'npm run progress takes no arguments: it shows all labs.',
+    positionalError: 'npm run progress takes no arguments: it shows all labs.',
   }),
   journal: declareCommand({
     purpose: 'Record a note about a bug you fixed.',
@@ -72,7 +72,7 @@ export const STUDENT_COMMANDS = {
         sentence: '--url needs --out: npm run notes -- --out site --url URL',
       },
     ],
-    refusesNames: 'npm run notes takes no arguments: the site has all notes and labs.',
+    positionalError: 'npm run notes takes no arguments: the site has all notes and labs.',
   }),
   play: declareCommand({
     purpose: 'Watch a short run and predict what happens next.',

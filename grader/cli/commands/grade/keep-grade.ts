@@ -48,7 +48,7 @@ export function trySavingFailures(
   }
 }
 
-type KeptScores = Pick<
+type SavedScores = Pick<
   FinishedGrade,
   | 'best'
   | 'completed'
@@ -62,7 +62,7 @@ type KeptScores = Pick<
   | 'hasTooFewSeeds'
   | 'recheck'
 >;
-export const NOTHING_KEPT: KeptScores = { completed: [], fileErrors: [] };
+export const NOTHING_SAVED: SavedScores = { completed: [], fileErrors: [] };
 
 /** Saves a report for `npm run hint` and `explain`, on a best-effort basis. */
 export function trySavingOtherReport(report: GradeReport): void {
@@ -91,8 +91,8 @@ export async function trySavingReport(
   result: Grade,
   { options: { target, only }, suite, hasUsualRuns, hasDefaultSeeds }: GradeRequest,
   codeHash: string,
-): Promise<KeptScores> {
-  if (result.stopped && result.rows.length === 0) return NOTHING_KEPT;
+): Promise<SavedScores> {
+  if (result.stopped && result.rows.length === 0) return NOTHING_SAVED;
   try {
     const { lab, part, step } = target;
     const isUsual = hasUsualRuns && !only;

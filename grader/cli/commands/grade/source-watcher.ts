@@ -3,7 +3,7 @@ import path from 'node:path';
 import { listFolder } from '../../../engine/install/list-folder.mjs';
 
 /** We poll because some file systems don't send change notifications. */
-const LOOK_EVERY_MS = 300;
+const POLL_INTERVAL_MS = 300;
 /** The debounce delay, because an editor may write a file in several steps. */
 const SETTLE_MS = 10;
 
@@ -54,17 +54,17 @@ export class SourceWatcher {
     this.#folders = folders;
     this.#onChange = onChange;
     this.#state = readSourceState(folders);
-    this.#timer = setInterval(() => this.#look(), LOOK_EVERY_MS);
+    this.#timer = setInterval(() => this.#poll(), POLL_INTERVAL_MS);
     if (isNotified) for (const folder of folders) this.#listen(folder);
   }
 
   #listen(folder: string): void {
-    const lookSoon = (): void => {
+    const pollSoon = (): void => {
       clearTimeout(this.#soon);
-      this.#soon = setTimeout(() => this.#look(), SETTLE_MS);
+      this.#soon = setTimeout(() => this.#poll(), SETTLE_MS);
     };
     try {
-      const notifier = fs.watch(folder, lookSoon);
+      const notifier = fs.watch(folder, pollSoon);
       // The system may run out of watchers, or the folder may be deleted.
       notifier.on('error', () => notifier.close());
       this.#notifiers.push(notifier);
@@ -73,7 +73,7 @@ export class SourceWatcher {
     }
   }
 
-  #look(): void {
+  #poll(): void {
     let now: SourceState;
     try {
       now = readSourceState(this.#folders);

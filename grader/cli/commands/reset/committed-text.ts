@@ -5,7 +5,7 @@ import { isProvided } from '../../../engine/programs/provided-files.ts';
 /** How many commits to search. No harness file should have a longer history than this. */
 const MAX_COMMITS = 200;
 
-const askGit = (...args: readonly string[]): string =>
+const runGit = (...args: readonly string[]): string =>
   spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' }).stdout ?? '';
 
 /**
@@ -14,8 +14,8 @@ const askGit = (...args: readonly string[]): string =>
  */
 export function findCommittedText(file: string): string | undefined {
   const options = ['--all', '--full-history', `--max-count=${MAX_COMMITS}`];
-  for (const commit of askGit('rev-list', ...options, '--', file).match(/\w+/g) ?? []) {
-    const text = askGit('cat-file', 'blob', `${commit}:./${file}`);
+  for (const commit of runGit('rev-list', ...options, '--', file).match(/\w+/g) ?? []) {
+    const text = runGit('cat-file', 'blob', `${commit}:./${file}`);
     if (isProvided(file, text)) return text;
   }
   return undefined;

@@ -15,7 +15,7 @@ const OFFICIAL_FOLDER = path.join(GRADES_FOLDER, 'official');
  * Makes a replayed official failure the subject of `hint` and `explain`, until the next grading
  * run. Progress isn't affected. Returns whether it saved a failure.
  */
-export async function keepOfficialFailure(
+export async function saveOfficialFailure(
   grade: Grade,
   { lab, entry, base, suite }: ReplayOptions,
 ): Promise<boolean> {
