@@ -59,8 +59,8 @@ type OptionToken = {
 };
 
 /**
- * Repeated flags only warn, since scripts may rely on that. Dropping a suite would change the
- * grade.
+ * Warns about a repeated flag, since scripts may rely on the last value winning. A repeated
+ * `--suites` is an error, because ignoring a suite would give a wrong grade.
  */
 function reportOverride({ name, value }: OptionToken, last: unknown): void {
   if (typeof last !== 'string' || last === value) return;

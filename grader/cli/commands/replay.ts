@@ -386,7 +386,7 @@ function conclusionLines(
         'that point. To get a verdict, leave out --to.',
       style.width,
     );
-  // Trust the digest over a divergence: releases may add different probe events to the same run.
+  // Ignore a divergence if the digest matches: a different release may trace different probes.
   const isSameFailure =
     row.verdict === 'fail' && replayed.trace?.run.digest === savedFailure?.digest;
   return [

@@ -7,9 +7,7 @@ import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 const MAX_CALLERS = 4;
 
-/**
- * Whether messages are so frequent that the report should ask why, instead of the rule's question.
- */
+/** Whether to replace the rule's question with one about the high message rate. */
 export const asksAboutRate = ({ sample, violation }: FailureDetails): boolean =>
   sample !== undefined && sample.period < 3 && violation?.text.endsWith('?') === false;
 
