@@ -19,7 +19,10 @@ export type ExecutedLine = {
 };
 
 /** A variable, and the values that it had. */
-export type Binding = { readonly name: string; readonly values: readonly string[] };
+export type Binding = { readonly name: string; readonly values: readonly string[] } & Pick<
+  ProbeSite,
+  'isField'
+>;
 
 /** All calls of one function in one turn. `line` is the line to point to. */
 export type FunctionRun = Pick<CodeFunction, 'name' | 'file'> &
@@ -52,9 +55,10 @@ const listVisits = ({ sites }: Recording, { visits }: Turn): Visit[] =>
     return site ? [[site, visit]] : [];
   });
 
-const toBinding = ([{ label = '' }, { values }]: Visit): Binding => ({
+const toBinding = ([{ label = '', isField }, { values }]: Visit): Binding => ({
   name: label,
   values: values.every(isOpaque) ? [] : values,
+  ...(isField && { isField }),
 });
 
 /** Lists the lines that ran, including the remaining lines of a long statement. */
@@ -88,7 +92,7 @@ function listWrites(func: CodeFunction, visits: readonly Visit[]): Binding[] {
     const binding = value && toBinding(value);
     return binding?.values.length
       ? binding
-      : { name: readLine(func, line).replace(/;$/, ''), values: [] };
+      : { name: readLine(func, line).replace(/;$/, '').replace(OPEN_END, '$&…'), values: [] };
   });
 }
 
@@ -97,18 +101,25 @@ function summarize(func: CodeFunction, funcIndex: number, visits: readonly Visit
   const lines = listExecutedLines(func, visits);
   const forwards =
     func.name.includes(' ') || lines.some(({ text }) => text.includes(`.${func.name}(`));
+  const callCount = visits.find(([{ kind }]) => kind === 'enter')?.[1].count ?? 0;
+  const returnCount = visits.reduce(
+    (sum, [site, { count }]) => sum + (site.isResult ? count : 0),
+    0,
+  );
+  // The other calls are still waiting, or ended without returning a value.
+  const otherResults = returnCount < callCount ? ['…'] : [];
   return {
     name: func.name,
     file: func.file,
     funcIndex,
     line: func.first,
-    callCount: visits.find(([{ kind }]) => kind === 'enter')?.[1].count ?? 0,
+    callCount,
     isResumed: visits.some(([{ kind }]) => kind === 'resume'),
     isWrapper: lines.length === 1 && forwards && !visits.some(([site]) => site.isWrite),
     parameters: visits.filter(([{ kind }]) => kind === 'parameter').map(toBinding),
     results: results.every((value) => isOpaque(value) || value === PROMISE)
       ? []
-      : [...new Set(results)],
+      : [...new Set(results), ...otherResults],
     writes: listWrites(func, visits),
     lines,
   };

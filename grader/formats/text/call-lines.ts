@@ -22,7 +22,10 @@ function formatCall(run: FunctionRun, [maxArgument, maxResult]: Limits): string 
     values.length > 0
       ? `${name} = ${join(values, maxResult) ?? '…'}`
       : (join([name], maxResult + maxArgument) ?? '…');
-  const parameters = run.parameters.map(({ name, values }) => join(values, maxArgument) ?? name);
+  const parameters = run.parameters.map(({ name, values, isField }) => {
+    const value = join(values, maxArgument);
+    return isField && value ? `${name}: ${value}` : (value ?? name);
+  });
   const result = join(run.results, maxResult) ?? (hasResult(run) ? '…' : undefined);
   const uncalled = run.isResumed ? `${run.name} resumes` : `a callback in ${run.name}`;
   return [

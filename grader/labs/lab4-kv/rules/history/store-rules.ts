@@ -49,8 +49,8 @@ function checkAnswer(
   last.set(key, { event, operation });
   if (value === before) return;
   const text =
-    `${formatOperation(operation)} returned ${formatAnswer(value)}, but key ${key} held ` +
-    `${formatValue(before)} before the operation.`;
+    `${formatOperation(operation)} returned ${formatAnswer(value)}, but key ${key} should ` +
+    `have held ${formatValue(before)} before the operation.`;
   report('tells-what-was-there', node, text, [
     ...(earlier ? [cite(earlier.event, `executes ${formatOperation(earlier.operation)}`)] : []),
     cite(event, `executes ${formatOperation(operation)} and returns ${formatAnswer(value)}`),

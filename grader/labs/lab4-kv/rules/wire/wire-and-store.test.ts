@@ -71,7 +71,7 @@ describe('tells-what-was-there', () => {
     expect(run.brokenRules).toEqual(['tells-what-was-there']);
     expect(run.violations[0]).toMatchObject({ node: 's1' });
     expect(run.violations[0]?.text).toBe(
-      "get x returned nothing, but key x held '' before the operation.",
+      "get x returned nothing, but key x should have held '' before the operation.",
     );
   });
 
