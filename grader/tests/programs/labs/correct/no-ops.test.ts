@@ -20,7 +20,9 @@ function openLog() {
     };
   };
   const service: StateMachine = { apply: (...entry) => void seen.push(entry), restore() {} };
-  const raft = start.watchRaft(createRaft, {})({} as RaftEnv, [], service, {});
+  const load = () => ({ lastIncludedIndex: 0, entries: log.map((command) => ({ command })) });
+  const env = { disk: { load } } as unknown as RaftEnv;
+  const raft = start.watchRaft(createRaft, {})(env, [], service, {});
   const applyAll = (): void => log.forEach((command, i) => machine.apply(i + 1, command));
   return { raft, log, seen, applyAll };
 }
@@ -37,5 +39,11 @@ test('a read index covers all commands but no final no-op, even if applied late'
   const { raft, log, applyAll } = openLog();
   log.push('a', 'b', null, null);
   setTimeout(applyAll);
+  expect(await raft.readIndex?.()).toBe(2);
+});
+
+test('waiting for a command to be applied is left to the service', async () => {
+  const { raft, log } = openLog();
+  log.push(null, 'a');
   expect(await raft.readIndex?.()).toBe(2);
 });
