@@ -22,7 +22,7 @@ function listCauses({ turns }: Recording, effects: readonly Turn[]): Turn[] {
   return [...found];
 }
 
-/** Orders all turns: those of the proof, starting with the blamed node's, then their causes. */
+/** Orders all turns: the proof's (its focus first, then the blamed node's), then their causes. */
 export function relateTurns(
   recording: Recording,
   violation: ViolationEvidence,
@@ -40,6 +40,8 @@ export function relateTurns(
   );
   const named = isNamed ? findEvidenceTurns(recording, { ...violation, node: '' }) : [];
   const cited = (named.length > 0 ? named : findEvidenceTurns(recording, violation)).toReversed();
+  const focus = violation.proof.filter(({ isFocus }) => isFocus);
+  add('cited', findEvidenceTurns(recording, { ...violation, node: '', proof: focus }));
   if (recording.isStuck && findTurnsAt(recording, violation).length === 0) {
     const handled = all.filter(({ at, cause }) => cause && at >= recording.completeFrom);
     add('latest', handled.filter(isBlamed).slice(0, 1));

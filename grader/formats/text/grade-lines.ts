@@ -20,7 +20,7 @@ const VERDICT_TEXTS = {
   pass: '',
   fail: '',
   'not-started': 'reached a todo',
-  vacuous: 'not reached yet',
+  vacuous: 'tested case never arose',
   nondeterministic: 'nondeterministic',
   hung: 'hung',
   broken: 'grader error',

@@ -7,15 +7,13 @@ import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-sty
 import { replaySavedFailure } from '../../terminal/replay-saved-failure.ts';
 import type { StepTopic } from './hint-topic.ts';
 
-export async function codeHintLines(
-  topic: StepTopic,
-  index: number,
-  style: TerminalStyle,
-): Promise<string[]> {
+/** Returns the lines of each hint. If the run can't be replayed, a single hint says why. */
+export async function findCodeHints(topic: StepTopic, style: TerminalStyle): Promise<string[][]> {
   const { lab, scenario, failure } = topic;
   const { rule, capsule, replay: command = `npm run replay ${scenario}` } = failure ?? {};
-  const say = (...texts: string[]): string[] =>
-    texts.flatMap((text) => wrapText(text, style.width, '  '));
+  const say = (...texts: string[]): string[][] => [
+    texts.flatMap((text) => wrapText(text, style.width, '  ')),
+  ];
   const noRun = say(
     "This failure wasn't saved. To see your code in the full run:",
     `${command}${command.includes(' -- ') ? '' : ' --'} --code`,
@@ -32,11 +30,8 @@ export async function codeHintLines(
       return say(`Your code has changed, and this run now ${change}. Grade again.`);
     }
     if (!recording) return say(describeNoCode(whyNoRecording), `See the full run: ${command}`);
-    const lines = listCodeHints(recording, violation, style)[index];
-    return [
-      ...(lines ?? say('There is no more code to show.')),
-      ...say(`More code: npm run replay ${capsule} -- --code`),
-    ];
+    const more = say(`More code: npm run replay ${capsule} -- --code`);
+    return listCodeHints(recording, violation, style).map((lines) => lines.concat(...more));
   } catch (error) {
     if (error instanceof SavedFailureError) return noRun;
     if (!(error instanceof BundleError)) throw error;

@@ -1,6 +1,9 @@
 /** Extracts the collapsed hints from a lab's README as plain text. */
+const NOTE_LINK = /\[([^\]]*)\]\(\.\.\/\.\.\/(notes\/[^)]*)\)/g;
+
 const withoutMarks = (text: string): string =>
   text
+    .replaceAll(NOTE_LINK, text.startsWith('Read [') ? '$2' : '$1 ($2)')
     .replaceAll(/<\/?(?:b|em|summary|details)>/g, '')
     .replaceAll(/<\/?code>/g, '`')
     .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1')

@@ -5,6 +5,7 @@ import type { StepTopic } from '../../../cli/commands/hint/hint-topic.ts';
 import { readKnownMistakes } from '../../../engine/puzzles/known-mistakes.ts';
 import { listHints } from '../../../cli/commands/hint/hints.ts';
 import { listFailedSteps } from '../../../formats/text/failures.ts';
+import { createStyle } from '../../../formats/text/terminal-style.ts';
 import { readStepHints } from '../../../cli/commands/hint/step-hints.ts';
 import type { Grade } from '../../../engine/grade.ts';
 import { createReport } from '../../../engine/saved/grade-reports.ts';
@@ -27,6 +28,7 @@ test.each(LABS)('the assignment of $id has hints for each step', (lab) => {
   }
 });
 
+const style = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
 const lab1 = findLab('lab1');
 const step = { opening: [], lab: lab1, step: 'A1' };
 const OF_STEP = ['A question', 'See it in a run', 'Where in the code'];
@@ -35,13 +37,14 @@ const OF_STEP = ['A question', 'See it in a run', 'Where in the code'];
 function listFailureHints(scenario: string, failure: { rule?: string; text?: string }) {
   const verdict = failure.rule === undefined ? 'vacuous' : 'fail';
   const rows = [{ id: scenario, steps: ['A1'], verdict, failure }];
-  return listHints({ ...step, scenario, verdict, failure, rows } as unknown as StepTopic);
+  return listHints({ ...step, scenario, verdict, failure, rows } as unknown as StepTopic, style);
 }
 
 test("the student's code comes first, and the step's hints last", async () => {
   const known = (await readKnownMistakes(lab1)).find(({ rule }) => rule === 'own-reply');
   const hints = await listFailureHints(known?.killers[0] ?? '', { rule: 'own-reply' });
-  const first = ['The code that ran', 'More of the code that ran'];
+  // The failure wasn't saved, so a second hint about its code would have nothing to show.
+  const first = ['The code that ran'];
   const titles = hints.map(({ title }) => title);
   expect(titles).toEqual([...first, 'Programs that failed like this one', ...OF_STEP]);
   for (const { paragraphs } of hints.slice(-OF_STEP.length))
@@ -53,7 +56,7 @@ test("the student's code comes first, and the step's hints last", async () => {
 test('without a broken rule, there is no hint about the code', async () => {
   const vacuous = await listFailureHints('1a-unknown', { text: 'Nothing happened.' });
   expect(vacuous.map(({ title }) => title)).toEqual(['What happened', ...OF_STEP]);
-  const unwritten = await listHints(step);
+  const unwritten = await listHints(step, style);
   expect(unwritten.map(({ title }) => title)).toEqual(OF_STEP);
   expect(unwritten[0]?.paragraphs[0]).toMatch(/^This hint describes the reference solution\. /);
 });
@@ -78,4 +81,42 @@ test('hints are about the rule and the step that the report shows first', async 
   const first = { scenario: '4a-first', rule: 'refusal-is-final', step: 'A3' };
   expect(findFirstViolation(report)).toEqual(first);
   expect(findFirstViolation(report, '4a-later')?.step).toBe('B1');
+});
+
+test("the violated rule's step comes first, unless it has just passed", async () => {
+  const listQuestions = async (rule: string, rows: readonly object[] = []) => {
+    const topic = { opening: [], lab: findLab('lab3'), step: 'B3', failure: { rule }, rows };
+    const hints = await listHints(topic as unknown as StepTopic, style);
+    return hints.filter(({ title }) => title === 'A question').map((hint) => hint.step);
+  };
+  expect(await listQuestions('next-index-backs-off')).toEqual(['B2', 'B3']);
+  const passed = [{ steps: ['B2'], verdict: 'pass' }];
+  expect(await listQuestions('next-index-backs-off', passed)).toEqual(['B3', 'B2']);
+  expect(await listQuestions('no-throw')).toEqual(['B3']);
+});
+
+test("a hint gives a note's path", async () => {
+  const [question] = await listHints({ ...step, lab: findLab('lab3'), step: 'B1' }, style);
+  expect(question?.paragraphs.at(-1)).toContain('Read notes/12-raft-log.md#consistency-check');
+});
+
+test("a failure after a todo waits, unless it's an exception or its step is written", async () => {
+  const kit = await loadKit('lab3');
+  const createRow = (id: string, verdict: string, failure?: object) => ({
+    id,
+    part: 'A',
+    steps: [id],
+    verdict,
+    seeds: { asked: 1 },
+    failure,
+  });
+  const listSteps = (rule: string, ...others: object[]): string[] => {
+    const todo = createRow('A1', 'not-started', { step: 'A1' });
+    const rows = [todo, createRow('A2', 'fail', { violation: { rule } }), ...others];
+    const grade = { lab: findLab('lab3'), rows, parts: [] } as unknown as Grade;
+    return listFailedSteps(grade, kit).map(({ scenario }) => scenario);
+  };
+  expect(listSteps('elects-a-leader')).toEqual([]);
+  expect(listSteps('no-throw')).toEqual(['A2']);
+  expect(listSteps('elects-a-leader', createRow('A2', 'pass'))).toEqual(['A2']);
 });

@@ -1,6 +1,7 @@
 /** That a leader does not ask the same for ever, and a follower does not refuse what it has. */
 import type { Millis, NodeId } from '#harness';
 import type { AppendEntriesArgs, Index } from '../../../../../labs/lab3-raft/types.ts';
+import type { Evidence } from '../../../../kit/monitor.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { citeRequest } from '../cite-events.ts';
 import { cite, formatMs } from '../../../../kit/values.ts';
@@ -34,6 +35,10 @@ function describeHint(conflictIndex: Index | undefined, prevLogIndex: Index): st
     'follower compute that hint?'
   );
 }
+
+const describeLastSuccess = (follower: NodeId, success: { at: Millis; index: Index }): string =>
+  ` ${follower}'s last acknowledgment, at ${formatMs(success.at)}, proves only entries up to ` +
+  `${success.index}. Which lines can raise matchIndex or nextIndex beyond that?`;
 
 export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   readonly #refused = new Map<string, { count: number; at: Millis; first: NodeEvent }>();
@@ -110,24 +115,36 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
       const refusal = sent ? [cite(sent.event, 'refuses an index that its snapshot covers')] : [];
       return this.report('accepts-matching-entries', from, text, [first, ...refusal, last]);
     }
-    const text =
-      `${server.id} kept sending prevLogIndex ${prev} to ${from} for ${formatMs(at - first.at)}, ` +
-      `although ${from} refused it ${before.count} times.` +
-      describeRefusedEntry(this.facts.server(from), prevLogIndex) +
-      (describeInstalled(from, this.#installed.get(line), prevLogIndex) ||
-        describeNeededSnapshot(server, from, prevLogIndex) ||
-        describeHint(reply.conflictIndex, prevLogIndex) ||
-        this.#describeLastSuccess(server, from, request.args));
-    this.report('next-index-backs-off', server.id, text, [first, citeRequest(request), last]);
+    this.#reportLeader(received, request.args, before.count, [first, last]);
   }
 
-  /** A follower that has accepted an entry can always be asked about that entry again. */
-  #describeLastSuccess({ id }: ServerState, follower: NodeId, args: AppendEntriesArgs): string {
-    const success = this.#successes.find(id, follower, args.term);
-    if (!success || success.index >= args.prevLogIndex) return '';
-    return (
-      ` ${follower}'s last acknowledgment, at ${formatMs(success.at)}, proves only entries up to ` +
-      `${success.index}. Which lines can raise matchIndex or nextIndex beyond that?`
-    );
+  #reportLeader(
+    { server, from, request, reply, at }: DeliveredReply,
+    { term, prevLogIndex, prevLogTerm }: AppendEntriesArgs,
+    count: number,
+    [first, last]: readonly [Evidence, Evidence],
+  ): void {
+    const prev = position({ index: prevLogIndex, term: prevLogTerm });
+    const installed = this.#installed.get(followerKey(server, term, from));
+    const cause =
+      describeInstalled(from, installed, prevLogIndex) ||
+      describeNeededSnapshot(server, from, prevLogIndex) ||
+      describeHint('conflictIndex' in reply ? reply.conflictIndex : undefined, prevLogIndex);
+    const success = this.#successes.find(server.id, from, term);
+    // A follower that has accepted an entry can always be asked about that entry again.
+    const isAhead = !cause && success !== undefined && success.index < prevLogIndex;
+    const text =
+      `${server.id} kept sending prevLogIndex ${prev} to ${from} for ${formatMs(at - first.at)}, ` +
+      `although ${from} refused it ${count} times.` +
+      describeRefusedEntry(this.facts.server(from), prevLogIndex) +
+      (isAhead ? describeLastSuccess(from, success) : cause);
+    const acknowledgment = isAhead ? this.#successes.prove(server.id, from, success.index) : [];
+    // A deposed leader is right to ignore the last refusal. Its mistake was to repeat the request.
+    const isDeposed = server.newestHeardTerm > term;
+    const focus = acknowledgment[0] ?? (isDeposed ? first : undefined);
+    const proof = [...acknowledgment, first, citeRequest(request), last]
+      .map((row): Evidence => (row === focus ? { ...row, isFocus: true } : row))
+      .toSorted((a, b) => a.at - b.at);
+    this.report('next-index-backs-off', server.id, text, proof);
   }
 }

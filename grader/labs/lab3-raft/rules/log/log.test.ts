@@ -69,6 +69,7 @@ describe('ack-durable', () => {
     const { run, log } = three();
     run.exchange(run.append('n1', 'n3', 1, [0, 0], log), createAppendSuccess(1));
     expect(run.brokenRules).toEqual(['ack-durable']);
+    expect(run.violations[0]?.text).toContain(`didn't include "log"`);
   });
 
   test('a part of them is not enough, and neither is a prefix in memory', () => {
@@ -76,6 +77,7 @@ describe('ack-durable', () => {
     const came = run.deliver(run.append('n1', 'n3', 1, [0, 0], log));
     run.save('n3', { log: createLog(log.slice(0, 2)) }).reply(came, createAppendSuccess(1));
     expect(run.brokenRules).toEqual(['ack-durable']);
+    expect(run.violations[0]?.text).not.toContain("didn't include");
     const pipelined = three();
     pipelined.run.deliver(pipelined.run.append('n1', 'n3', 1, [0, 0], log));
     pipelined.run.exchange(pipelined.run.append('n1', 'n3', 1, [3, 1]), createAppendSuccess(1));

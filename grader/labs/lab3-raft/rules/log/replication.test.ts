@@ -80,6 +80,22 @@ describe('next-index-backs-off', () => {
     expect(asks(7, 10)).toEqual(['next-index-backs-off']);
   });
 
+  test.each([
+    [true, /^receives n2's acknowledgment/],
+    [false, /^receives the first refusal/],
+  ])("a deposed leader's proof focuses on an earlier reply (acknowledged: %s)", (acks, focus) => {
+    const run = new HandWrittenRaftRun().elect('n1', 1, ['n3']);
+    if (acks) run.exchange(run.append('n1', 'n2', 1, [0, 0]), createAppendSuccess(1));
+    run.proposeAndSave('n1', 1, [], 'x1');
+    for (let i = 1; i <= 7; i++) {
+      const sent = run.append('n1', 'n2', 1, [1, 1]);
+      if (i === 7) run.save('n1', { currentTerm: 2, votedFor: null });
+      run.at(run.now + 10).exchange(sent, createAppendRefusal(1));
+    }
+    const { proof = [] } = run.violations.find(({ rule }) => rule === 'next-index-backs-off') ?? {};
+    expect(proof.find(({ isFocus }) => isFocus)?.text).toMatch(focus);
+  });
+
   test('six times may be, and many that were under way together', () => {
     expect(asks(6, 10)).toEqual([]);
     expect(asks(20, 0)).toEqual([]);

@@ -30,12 +30,14 @@ function describeFormerRole(server: ServerState): string | undefined {
   return asked > 0 && asked < latest.term ? `was a candidate in term ${asked}` : undefined;
 }
 
-/** Says whether a save in progress could still hold the missing data. */
-export function describeOpenSave({ openSaves, lastSavedAt }: ServerState, now: Millis): string {
+/** Says whether a save in progress could still hold the data that is missing from `cell`. */
+export function describeOpenSave(server: ServerState, now: Millis, cell: string): string {
+  const { openSaves, lastSavedAt, lastSavedCells } = server;
   if (openSaves > 0) return 'A save has started but not finished.';
   if (lastSavedAt === undefined) return 'It has saved nothing since it started.';
   const when = lastSavedAt === now ? 'just now' : `${formatMs(now - lastSavedAt)} ago`;
-  return `No save is in progress; the last one finished ${when}.`;
+  const omission = cell in lastSavedCells ? '' : `, but didn't include "${cell}"`;
+  return `No save is in progress; the last one finished ${when}${omission}.`;
 }
 
 /**
