@@ -5,6 +5,8 @@ import {
   RULES_OF_MEMBERSHIP,
   RULES_OF_PRE_VOTES,
   defineScenario,
+  requestChange,
+  waitsForWitnesses,
   type RaftStory,
 } from '#kit/lab3';
 
@@ -15,6 +17,15 @@ async function stopOne(story: RaftStory): Promise<void> {
   await story.waitForLeader();
   await story.sleep(story.dice.between(50, 200));
   story.crash(story.leader() ?? '');
+}
+
+/** Keeps asking the leader to remove itself, because it may refuse a change at first. */
+async function removeLeader(story: RaftStory): Promise<void> {
+  const leader = (await story.proposeToLeader())?.leader;
+  if (leader === undefined) return;
+  const rest = story.members().filter((id) => id !== leader);
+  story.witness('left', (await requestChange(story, leader, rest)) !== undefined);
+  await story.sleep(800);
 }
 
 export default defineScenario({
@@ -62,5 +73,6 @@ export default defineScenario({
     await story.until(() => last !== undefined && story.isApplied(last.index, [last.leader]), 1000);
     story.witness('settled', await changeServersTo(story, dice.shuffled(ids).slice(0, 4)));
     await story.sleep(800);
+    if (waitsForWitnesses(story) && !story.witnessed.has('left')) await removeLeader(story);
   },
 });

@@ -25,11 +25,13 @@ export default defineScenario({
     const rest = story.otherServers(first, 'n5');
     // The first leader adds n5, and nobody but n5 hears of it.
     const cut = nemesis.beginFault({ kind: 'halves', groups: [[first, 'n5'], rest] });
+    // The others may elect a leader before the first one accepts the change.
+    const above = story.leaderTerm();
+    const noOps = rest.map((id) => withholdNoOp(story, id));
     const added = await requestChange(story, first, all);
     await story.sleep(60);
-    const noOps = rest.map((id) => withholdNoOp(story, id));
     // The second is elected by the old configuration, and would take the first away.
-    const second = await story.waitForLeader({ above: story.leaderTerm(), among: rest });
+    const second = await story.waitForLeader({ above, among: rest });
     if (second === undefined) return;
     const [third = '', fourth = ''] = dice.shuffled(rest.filter((id) => id !== second));
     const away = nemesis.isolate(fourth);
