@@ -5,8 +5,8 @@ import { ROOT } from '../../engine/paths.ts';
 const FORMATTER = 'grader/engine/install/formatter/node_modules';
 
 /**
- * Lends the packages of this course to a copy of it. What the copy keeps beside them, such as its
- * bundles, goes when the copy goes.
+ * Links the course's packages into a copy of it. The copy has its own node_modules folder, so files
+ * cached there, such as bundles, are deleted with it.
  */
 export function linkPackages(copy: string): void {
   const packages = path.join(copy, 'node_modules');

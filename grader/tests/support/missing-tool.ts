@@ -1,5 +1,5 @@
 /**
- * Says that tests are skipped for lack of a tool: a short report tells only how many are.
+ * Warns that tests are skipped for lack of a tool, since the test summary shows only a count.
  * @throws in CI on Linux, where `.ci/install-tools` has installed every tool
  */
 export function reportMissingTool(tests: string, why: string): void {

@@ -1,4 +1,4 @@
-/** A log whose first member always leads, written as packages were in 2014. */
+/** A replicated log whose first member always leads, in the style of a 2014 npm package. */
 export const MY_RAFT = `var EventEmitter = require('events'), util = require('util');
 var fs = require('fs');
 /** @type {import('./types').Raft} <!-- is refused unread --> */

@@ -4,8 +4,8 @@ import { expect } from 'vitest';
 import { ROOT } from '../../engine/paths.ts';
 
 /**
- * A text that is recorded in a file. Unlike a snapshot, `--update` writes it immediately, because
- * later tests read the file.
+ * Reads expected text from a file. Unlike with a snapshot, `--update` writes it immediately,
+ * because later tests read the file.
  */
 export function readRecorded(file: string, current: string): string | undefined {
   const place = path.join(ROOT, file);

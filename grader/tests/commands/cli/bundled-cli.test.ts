@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 
-/** In plain Node, as `start.mjs` runs it. */
+/** Runs in plain Node, like `start.mjs`. */
 const SCRIPT = `
   const { BUNDLED, importBundledCli } = await import('./grader/bundled-cli.mjs');
   const missing = [];
@@ -12,7 +12,7 @@ const SCRIPT = `
   console.log(missing.join());
 `;
 
-// A command whose bundle is broken still works, from its sources: only its speed would tell.
+// A command with a broken bundle falls back to its sources, so the only symptom is a slow start.
 test('each command that should start from a bundle has one', async () => {
   const args = ['--input-type=module', '--eval', SCRIPT];
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: ROOT });

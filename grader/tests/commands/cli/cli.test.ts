@@ -6,7 +6,7 @@ import { COURSE_TESTS } from '../../../cli/commands/tests.ts';
 import { displayPath, ROOT } from '../../../engine/paths.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
 
-/** Runs the command line as its user does; a run that does not end is ended, and has no status. */
+/** Runs the CLI in a child process. The status is null if it times out. */
 function run(...args: string[]): { status: number | null; out: string } {
   const start = path.join(ROOT, 'grader/start.mjs');
   const env = { ...process.env, NO_COLOR: '1' };
@@ -19,7 +19,7 @@ function run(...args: string[]): { status: number | null; out: string } {
   return { status, out: stdout + stderr };
 }
 
-test('a wrong command leaves no report: a typo must not become a zero', () => {
+test("an invalid command prints no report, so a typo can't become a zero", () => {
   const { status, out } = run('grade', 'lab1', '--json', '--entry', 'submissions/nobody/index.ts');
   expect(out).toBe('There is no file submissions/nobody/index.ts.\n');
   expect(status).toBe(2);
@@ -31,7 +31,7 @@ test.each(['grade', 'replay'])('%s takes a folder as its entry', (command) => {
   expect(status).toBe(0);
 });
 
-/** Copies an alternate of Lab 3, without its entry; it imports given files from `given`. */
+/** Copies a Lab 3 alternate without its entry file. The copy imports given files from `given`. */
 function copyRaft(folder: string, given: string): void {
   const from = path.join(ROOT, 'grader/labs/lab3-raft/alternates/minimal');
   for (const file of fs.readdirSync(from)) {
@@ -41,7 +41,7 @@ function copyRaft(folder: string, given: string): void {
   }
 }
 
-test('what the course supplies need not be handed in, and is imported from beside it', () => {
+test("given files can be omitted, and are imported from the submission's folder", () => {
   const folder = createTestFolder('own-raft-');
   const graded = (): string => run('grade', '3a-one-vote', '--entry', `${folder}/index.ts`).out;
   copyRaft(folder, '.');
@@ -52,13 +52,13 @@ test('what the course supplies need not be handed in, and is imported from besid
   );
 });
 
-test('one scenario is graded by its id', () => {
+test('a single scenario can be graded by its ID', () => {
   const { status, out } = run('grade', '1a-first-call', '--solution');
   expect(out).toMatch(/✓ +3\/3 +1a-first-call/);
   expect(status).toBe(0);
 });
 
-test('what cannot be done is said before anything else, and nothing is graded', () => {
+test('an invalid flag is reported before anything is graded', () => {
   const { status, out } = run('grade', 'lab1', '--seeds', '0');
   expect(out).toBe('--seeds needs a whole number from 1 to 100000, not "0".\n');
   expect(status).toBe(2);

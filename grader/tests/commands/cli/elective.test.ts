@@ -13,21 +13,21 @@ fs.cpSync(path.join(ROOT, 'labs/lab1-rpc'), course.path('labs/lab1-rpc'), { recu
 
 const run = async (line: string): Promise<string> => (await course.run(line.split(' '))).out;
 
-test('an elective is left out until a grade finds code in it', async () => {
+test('an elective is hidden until grading finds code in it', async () => {
   const before = await run('grade --jobs 1');
   expect(before).toMatch(new RegExp(`^Total +0/${TOTAL}$`, 'm'));
   expect(before).not.toContain('Lab 6');
   course.change(`${LAB}/gossip.ts`, /$/, '// A comment is no code.\n');
-  // The edit of an independent part does not count either, while its runs end at a todo.
+  // Editing an independent part doesn't count either, as long as its runs end at a todo.
   course.change('labs/lab7-project/register.ts', 'survives: []', "survives: ['loss']");
   expect(await run('grade --jobs 1')).toBe(before);
   expect(await run('progress')).not.toContain('Lab 6');
 }, 120_000);
 
-test('once it is begun, it is listed and continued, but the total stays the same', async () => {
+test("a started elective is listed and suggested, but doesn't change the total", async () => {
   for (const file of ['gossip.ts', 'merge.ts'])
     course.write(`${LAB}/${file}`, course.read(`solutions/lab6-gossip/${file}`));
-  // Only these run in the grade of all labs, which saves time.
+  // Drop most scenarios, to speed up grading all labs.
   const manifest = 'grader/labs/lab6-gossip/lab.ts';
   course.change(manifest, /scenarios: \[\s*('6[a-c]-[\w-]+'),[^\]]*\]/g, 'scenarios: [$1]');
   course.change(manifest, /scenarios: \['6d-few-bytes'[^\]]*\]/, "scenarios: ['6d-few-bytes']");
@@ -40,7 +40,7 @@ test('once it is begun, it is listed and continued, but the total stays the same
   expect(await run('progress')).toMatch(/^Lab 6 [^]*^Next: step \w+ .* of Lab 6/m);
 }, 120_000);
 
-test('the best cost stays when a later program spends more', async () => {
+test('the best cost is kept when a later program costs more', async () => {
   const readCosts = async (flags = ''): Promise<number[]> => {
     const out = await run(`grade 6d-few-bytes --jobs 1${flags}`);
     const cells = /^ +bytes per write +(.*)$/m.exec(out)?.[1]?.split(/ +/) ?? [];
@@ -54,7 +54,7 @@ test('the best cost stays when a later program spends more', async () => {
   expect(kept).toEqual(others);
   const record = course.read('.grades/costs.txt');
   expect(record).toBe([first, second].map((n) => `lab6 6d-few-bytes bytes=${n}\n`).join(''));
-  // Fewer seeds may look cheaper.
+  // A run with fewer seeds may look cheaper, so its costs must not be recorded.
   await readCosts(' --seed 7');
   expect(course.read('.grades/costs.txt')).toBe(record);
 }, 120_000);

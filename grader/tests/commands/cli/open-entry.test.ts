@@ -8,22 +8,22 @@ import { handIn } from '../../programs/engine/cheats/hand-in.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
 import { editSource } from '../../../tools/edit-source.ts';
 
-/** What `npm run open lab4a` prints about the program in this file. */
+/** Returns the output of `npm run open TARGET` for the program at `entry`. */
 function openTests(target: string, entry: string): string {
   const args = [path.join(ROOT, 'grader/start.mjs'), 'open', target, '--entry', entry];
   const env = { ...process.env, NO_COLOR: '1' };
   return spawnSync(process.execPath, args, { encoding: 'utf8', env }).stdout;
 }
 
-test('npm run open tests the files of a program that lies elsewhere', () => {
+test('npm run open can test a program in another folder', () => {
   const folder = createTestFolder('my-program-');
   const entry = handIn(findLab('lab4'), folder);
-  // Part A does not need it, and the course's skeleton takes its place.
+  // Part A doesn't need this file, so the skeleton can stand in for it.
   fs.rmSync(path.join(folder, 'clerk.ts'));
   expect(openTests('lab4a', entry)).toMatch(/Tests +10 passed \(10\)/);
 });
 
-test('a test that fails is skipped as long as its step is a TODO', () => {
+test('a failing test is skipped while its step still has a TODO', () => {
   const folder = createTestFolder('my-program-');
   const askOnce = (comment: string): string =>
     handIn(findLab('lab1'), folder, {

@@ -14,7 +14,7 @@ test('the report in the README is what its command prints', async () => {
   const [, command = '', flags = '', printed = ''] =
     /<!-- Printed by: npm run (.*) -- (.*) -->\s+```text\n([\s\S]*?)```/.exec(README) ?? [];
   const { out } = await course.run([...command.split(' '), ...flags.split(' ')]);
-  // The README's first line names a version of Node, which is not this machine's business.
+  // Keep the README's Node version, so that the result doesn't depend on the local one.
   const [node = ''] = /  Node [\d.]+$/m.exec(printed) ?? [];
   const report = `${out.trim().replace(/$/m, node)}\n`;
   const current = README.replace(printed, () => report);

@@ -3,13 +3,13 @@ import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
-// It has no history of the course, as a download has none.
+// Like a download, this copy has no git history.
 const course = new Course().skipTypeCheck();
 
 const readKept = (out: string, file: string): string =>
   course.read(`${/\.grades\/before-reset\/\S+Z/.exec(out)?.[0]}/${file}`);
 
-test('a file is reset to its skeleton, and the former one is kept', async () => {
+test('reset restores the skeleton and backs up the old file', async () => {
   const file = 'labs/lab2-mapreduce/worker.ts';
   const skeleton = course.read(file);
   course.write(file, 'mine');
@@ -17,7 +17,7 @@ test('a file is reset to its skeleton, and the former one is kept', async () => 
   expect([code, course.read(file), readKept(out, file)]).toEqual([0, skeleton, 'mine']);
 });
 
-test('the advice of a grade restores changed, broken and deleted given files', async () => {
+test('the suggested command restores edited, broken and deleted given files', async () => {
   const [changed, broken, deleted] = ['node.ts', 'types.ts', 'bank.ts'].map(
     (name) => `labs/lab1-rpc/${name}`,
   ) as [string, string, string];
@@ -33,7 +33,7 @@ test('the advice of a grade restores changed, broken and deleted given files', a
   expect(readKept(out, changed)).toBe(`${texts[0]}// mine\n`);
 });
 
-test('the harness is restored from any commit that has it, also after a push', async () => {
+test('the harness is restored from any commit that has it, even after a push', async () => {
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=x', '-c', 'user.email=x@example.org', ...args], {
       cwd: course.folder,

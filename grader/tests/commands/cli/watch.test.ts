@@ -10,7 +10,7 @@ const CLIENT = 'labs/lab1-rpc/client.ts';
 
 const course = new Course().shorten().skipTypeCheck();
 
-/** Resolves with what was printed, as soon as that has these words in it. */
+/** Resolves with the output as soon as it contains `words`. */
 function waitFor({ stdout }: ChildProcess, words: string): Promise<string> {
   return new Promise((resolve) => {
     let out = '';
@@ -24,10 +24,10 @@ function waitFor({ stdout }: ChildProcess, words: string): Promise<string> {
   });
 }
 
-/** Resolves when a group has no process: what was ended needs a moment to go. */
+/** Resolves when the process group is empty. Killed processes take a moment to exit. */
 async function waitForEnd(group: number): Promise<void> {
   try {
-    // Signal 0 only asks whether there is any.
+    // Signal 0 only checks that the group exists.
     for (;;) {
       process.kill(-group, 0);
       await setTimeout(50);
@@ -37,7 +37,7 @@ async function waitForEnd(group: number): Promise<void> {
   }
 }
 
-// Windows has no groups of processes to look for.
+// Windows has no process groups.
 const isWindows = process.platform === 'win32';
 
 test.skipIf(isWindows)(
@@ -60,7 +60,7 @@ test.skipIf(isWindows)(
     watching.stdin?.write('r');
     await again;
 
-    // While a sentence is typed, its letters are not keys.
+    // Keyboard shortcuts are disabled while a journal entry is being typed.
     const written = waitFor(watching, 'Saved to .grades/journal.md.');
     watching.stdin?.write('wquite forgot\u001B[D a copp\by\n');
     await written;
@@ -95,7 +95,7 @@ test('when the watched step passes, an earlier one is checked again', async () =
   expect(await readProgress()).not.toContain('since your last edit');
 }, 120_000);
 
-test('a suite is watched with its own scenarios, and keeps what it hides', async () => {
+test("watch mode runs a suite's scenarios without revealing hidden ones", async () => {
   writeStandaloneSuite(findLab('lab1'), course.path('suite'));
   course.change('suite/lab.ts', /shows: '\w+'/, "shows: 'nothing'");
   const watching = course.start(['grade', 'lab1', '--suites', 'suite', '--watch']);
@@ -107,7 +107,7 @@ test('a suite is watched with its own scenarios, and keeps what it hides', async
 }, 120_000);
 
 test.skipIf(isWindows)(
-  'a second look follows the score, and Ctrl-C there keeps the exit code',
+  'Ctrl-C during the second look preserves the exit code',
   async () => {
     course.change(
       'grader/engine/grading/second-look.ts',

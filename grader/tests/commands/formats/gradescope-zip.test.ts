@@ -13,7 +13,7 @@ import { createSharedFolder, writeFiles } from '../../support/temp-folder.ts';
 const box = createSharedFolder('autograder-');
 const inBox = (name: string): string => path.join(box, name);
 
-/** Unpacks the zip as Gradescope does, beside packages that are installed already. */
+/** Unpacks the zip as Gradescope does, but reuses the installed packages. */
 beforeAll(() => {
   const lab1 = LABS.find(({ id }) => id === 'lab1') as Lab;
   const zip = createAutograder(lab1.id, ['--only 1a-first-call', '--salt x']);
@@ -24,7 +24,7 @@ beforeAll(() => {
 /** Gradescope runs its autograders on Linux. */
 const isWindows = process.platform === 'win32';
 
-/** The results of a submission with these files. */
+/** Runs the autograder on these files, and returns its results. */
 function runAutograder(files: Readonly<Record<string, string>>) {
   fs.rmSync(inBox('submission'), { recursive: true, force: true });
   fs.rmSync(inBox('results'), { recursive: true, force: true });
@@ -46,7 +46,7 @@ const readSolution = (): Record<string, string> => {
 };
 
 test.skipIf(isWindows)(
-  'files that are handed in alone, in a clone, or in a folder of any name, are graded',
+  'files are graded whether submitted alone, in a clone or in any folder',
   () => {
     const files = readSolution();
     const alone = runAutograder(files);
@@ -58,12 +58,12 @@ test.skipIf(isWindows)(
   },
 );
 
-test.skipIf(isWindows)('a missing file costs only what belongs in it', () => {
+test.skipIf(isWindows)('a missing file costs only the points that need it', () => {
   const { 'client.ts': client = '' } = readSolution();
   expect(runAutograder({ 'labs/lab1-rpc/client.ts': client }).score).toBe(3);
 });
 
-test.skipIf(isWindows)('what is no submission has results too, which say why', () => {
+test.skipIf(isWindows)('an invalid submission gets an explanation', () => {
   const { score, output, status } = runAutograder({ 'essay.txt': 'It was late.' });
   expect([score, status]).toEqual([0, 0]);
   expect(output).toContain('is not a submission for lab1');
@@ -78,7 +78,7 @@ test.skipIf(isWindows)('an autograder that cannot start says that nothing was gr
   expect([extra, status]).toEqual([{ not_graded: true }, 2]);
 });
 
-test('the salt of a new autograder is printed, so that the next one can have it too', () => {
+test("a new autograder's salt is printed, so that it can be reused", () => {
   const file = inBox('new.zip');
   const start = [path.join(ROOT, 'grader/start.mjs'), 'gradescope', 'lab1', file];
   const { stdout } = spawnSync(process.execPath, start, { cwd: ROOT, encoding: 'utf8' });

@@ -15,7 +15,7 @@ const grade = (...args: string[]) =>
 const read = (file: string): GradeReport =>
   JSON.parse(fs.readFileSync(file, 'utf8')) as GradeReport;
 
-test('a grader that is killed leaves a report, which says so', async () => {
+test("a killed grader leaves a report that says it didn't finish", async () => {
   const file = path.join(folder, 'killed.json');
   const args = [START, 'grade', 'lab3', '--solution', '--output', file];
   const child = spawn(process.execPath, args, { cwd: ROOT, stdio: 'ignore' });
@@ -27,7 +27,7 @@ test('a grader that is killed leaves a report, which says so', async () => {
   expect(read(file).notGraded).toContain('Not graded');
 });
 
-test('a loop without end costs its host, and the report says where it is', () => {
+test('an infinite loop stops its host, and the report locates the loop', () => {
   const file = path.join(folder, 'hangs.xml');
   const entry = path.join(ROOT, 'grader/tests/support/odd-programs/hangs-when-used.ts');
   const flags = ['--seeds', '8', '--format', 'junit', '--output', file];
@@ -37,7 +37,7 @@ test('a loop without end costs its host, and the report says where it is', () =>
   expect(report).toContain('hangs-when-used.ts:12');
 });
 
-test('--verify says that the same code does the same, or names the first difference', () => {
+test('--verify confirms a matching report, or shows the first difference', () => {
   const file = path.join(folder, 'verified.json');
   const flags = ['1a-first-call', '--solution'];
   expect(grade(...flags, '--output', file).status).toBe(0);
@@ -51,7 +51,7 @@ test('--verify says that the same code does the same, or names the first differe
   expect(other.status).toBe(1);
 });
 
-test('what a budget cuts off is not graded, in the exit code and for the platform', () => {
+test('an exhausted budget gives "not graded" in the exit code and the report', () => {
   const flags = ['--solution', '--budget', '1ms', '--format', 'prairielearn'];
   const { status, stdout } = grade('lab1a', ...flags);
   expect(JSON.parse(stdout)).toMatchObject({
@@ -66,13 +66,13 @@ test.each([
   ['--output', 'x'],
   ['--verify', 'x'],
   ['--budget', '9s'],
-])('--watch refuses %s', (flag, value) => {
+])('--watch rejects %s', (flag, value) => {
   const { status, stderr } = grade('lab1', '--watch', flag, value);
   expect(stderr).toContain(`can't be combined with ${flag},`);
   expect(status).toBe(2);
 });
 
-test('a wrong format is a mistake of whoever typed it, and leaves no report', () => {
+test('an unknown format is a usage error, and writes no report', () => {
   const file = path.join(folder, 'none.json');
   const { status, stderr } = grade('lab1', '--format', 'gradescop', '--output', file);
   expect(stderr).toBe('There is no format "gradescop". Did you mean gradescope?\n');

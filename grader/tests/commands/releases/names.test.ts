@@ -11,7 +11,7 @@ const INVENTED = [
   'solutions/lab1-rpc/moved.ts: createClient',
 ];
 
-/** The compiler reads the course once, for all lists. */
+/** Computed once for all lists, so that the compiler loads the course only once. */
 let missing: string[][];
 beforeAll(() => {
   missing = findMissingNames(ROOT, [
@@ -24,7 +24,7 @@ test.each(RELEASES)('no export, member or argument of %s has disappeared', (rele
   expect(missing[RELEASES.indexOf(release)]).toEqual([]);
 });
 
-test('a name that is not there is reported, however deep it lies', () => {
+test('a missing name is reported, however deeply it is nested', () => {
   expect(missing.at(-1)).toEqual([
     '#kit: gone',
     '#kit runScenario: (2)',

@@ -19,7 +19,7 @@ test.each([
     (text: string) => text.replace('"lab": "lab3"', '"lab": 3'),
     'damaged at lab',
   ],
-])('a report or a failure that is %s gets a sentence, and is kept', async (_, damage, said) => {
+])('a report or failure that is %s gets a warning, and is preserved', async (_, damage, said) => {
   for (const file of STORED) rewrite(file, damage);
   fs.writeFileSync(clone.path(`${STORED[0]}.damaged`), 'from before');
   const damaged = STORED.map((file) => clone.read(file));
@@ -35,7 +35,7 @@ test.each([
   expect((await clone.type('progress')).stderr).toBe('');
 });
 
-test('files of a newer format get a sentence, and stay where they are', async () => {
+test('files in a newer format are reported and left untouched', async () => {
   for (const file of STORED) rewrite(file, (text) => text.replace('"version": 1', '"version": 2'));
   const newer = STORED.map((file) => clone.read(file));
   clone.makeMistake();
@@ -51,7 +51,7 @@ test('files of a newer format get a sentence, and stay where they are', async ()
   expect(STORED.map((file) => clone.read(file))).toEqual(newer);
 });
 
-test('files that an editor or PowerShell has saved again are read as before', async () => {
+test('files resaved by an editor or PowerShell still load', async () => {
   // The lab whose report was written last is the current one.
   for (const file of STORED) rewrite(file, (text) => text);
   const before = await clone.type('progress');
@@ -62,7 +62,7 @@ test('files that an editor or PowerShell has saved again are read as before', as
   expect((await clone.type(`replay ${STORED[1]}`)).stderr).toBe('');
 });
 
-test('half a line in a record gets a sentence, and spoils no other line', async () => {
+test('a truncated line in a record is reported, and affects no other line', async () => {
   rewrite('.grades/scores.txt', (text) => `${text}lab1`);
   await clone.type('grade lab1b --jobs 1');
   const { stdout, stderr } = await clone.type('progress');

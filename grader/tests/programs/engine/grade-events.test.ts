@@ -20,7 +20,7 @@ async function readAll<T>(events: AsyncIterable<T>): Promise<T[]> {
   return all;
 }
 
-test('rows wait for those before them, and other events do not', async () => {
+test('rows are emitted in order, and other events immediately', async () => {
   const progress: GradeEvent = { type: 'progress', id: 'a', done: 1, of: 2 };
   const events = streamEvents<GradeEvent, void>(async (emit) => {
     for (const event of [row('b'), progress, row('a'), row('b'), row('d')]) emit(event);
@@ -45,7 +45,7 @@ test('the first part is run first, then swarms, then the stories of later parts'
   expect(ordered).toEqual(['b1', 'b2', 'd2', 'd1', 'c1']);
 });
 
-test('a stream ends with the error of its work, after the events before it', async () => {
+test('a stream delivers its earlier events before it throws', async () => {
   const received: number[] = [];
   const events = streamEvents<number, void>(async (emit) => {
     emit(1);
@@ -59,7 +59,7 @@ test('a stream ends with the error of its work, after the events before it', asy
   expect(received).toEqual([1, 2]);
 });
 
-test('a consumer that stops early, or throws, ends the hosts', async () => {
+test('hosts shut down if the consumer stops early or throws', async () => {
   const end = vi.spyOn(ProcessPool.prototype, 'end');
   const lab = findLab('lab1');
   const options = { target: { lab }, entry: solutionEntry(lab), only: '1a-first-call', jobs: 1 };

@@ -19,7 +19,7 @@ import { editFile } from '../../../tools/edit-source.ts';
 
 const raft = findLab('lab3');
 
-/** A lab that stands on Lab 3 and adds nothing: Lab 3's own stories are told on it. */
+/** A lab that depends on Lab 3 and adds nothing, so Lab 3's scenarios can run on it. */
 const upper: Lab = {
   ...raft,
   id: 'lab4',
@@ -39,7 +39,7 @@ const lowerFile = (file: string): string => path.join(inbox, 'lab3-raft', file);
 const changeBelow = (file: string, from: string, to: string): void =>
   editFile(lowerFile(file), from, to);
 
-/** A student has a whole Raft, but for its challenges, and a program that stands on it. */
+/** Sets up a student's Raft, complete except for the challenges, and a program that uses it. */
 beforeEach(() => {
   writeFiles(inbox, { 'upper/index.ts': `export { start } from '#lab3';\n` });
   fs.rmSync(lowerFile(''), { recursive: true, force: true });
@@ -57,7 +57,7 @@ const gradeOne = async (only: string, options: Partial<GradeOptions> = {}) => {
   return finishGrade(grade({ target, entry, only, seeds: 3, shrinkWith, ...options }));
 };
 
-/** Its own mistake: it promises a place in the log without asking the Raft below. */
+/** Plants a bug in the upper lab: it returns a log index without calling Raft. */
 function writeLyingProgram(): void {
   const lie = 'propose: () => ({ index: 9, term: 1 })';
   const start = `(env, world) => ({ ...raft(env, world), ${lie} })`;
@@ -67,19 +67,19 @@ function writeLyingProgram(): void {
   );
 }
 
-/** What is said of a submission that cannot be read. */
+/** Returns the submission's build error, or "read" if it builds. */
 async function readErrors(): Promise<string> {
   const read = await readSubmission(upper, entry);
   return read instanceof BundleError ? read.message : 'read';
 }
 
-test('a submission runs on the lab beside it', async () => {
+test('a submission uses the dependency in the sibling folder', async () => {
   const { rows, substitutions } = await gradeOne('3b-agreement');
   expect(rows.map(({ verdict, failure }) => failure?.text ?? verdict)).toEqual(['pass']);
   expect(substitutions).toEqual([]);
 });
 
-test('a broken rule of the lab below is said to be a mistake of that lab', async () => {
+test("breaking a dependency's rule is blamed on that lab", async () => {
   changeBelow('follower.ts', 'free && upToDate', 'upToDate');
   const { rows } = await gradeOne('3a-one-vote');
   const [row] = rows as [GradedScenario];
@@ -94,7 +94,7 @@ test('a broken rule of the lab below is said to be a mistake of that lab', async
   );
 });
 
-test('what fails on the reference too is not blamed on the lab below', async () => {
+test("a failure that also occurs on the reference isn't blamed on the dependency", async () => {
   writeLyingProgram();
   const { rows } = await gradeOne('3b-agreement');
   const [row] = rows as [GradedScenario];
@@ -103,7 +103,7 @@ test('what fails on the reference too is not blamed on the lab below', async () 
   expect(describeBlame(row, rule)).toBeUndefined();
 });
 
-test('a part that does not stand on a lower lab is not compared with its reference', async () => {
+test("a part without dependencies isn't rerun on the reference", async () => {
   writeLyingProgram();
   const parts = upper.parts.map((part) => (part.id === 'B' ? { ...part, needs: {} } : part));
   const target = { lab: { ...upper, parts } };
@@ -112,7 +112,7 @@ test('a part that does not stand on a lower lab is not compared with its referen
   expect(rows[0]?.failure?.dependencies).toBeUndefined();
 });
 
-test('where a step is missing below, the parts that need it run on the reference', async () => {
+test('parts that need an unwritten step of a dependency run on the reference', async () => {
   changeBelow(
     'follower.ts',
     'import { Cells }',
@@ -127,18 +127,18 @@ test('where a step is missing below, the parts that need it run on the reference
     `Step B1 of your Lab 3 is not written yet (…/follower.ts:${line}), ` +
       'so part B ran on the reference Lab 3.',
   ]);
-  // Part A does without it.
+  // Part A doesn't need that step.
   expect((await gradeOne('3a-one-vote')).substitutions).toEqual([]);
 });
 
-test('a function that only a challenge adds is missed without a todo', async () => {
+test('a missing challenge function is detected without a todo', async () => {
   const { substitutions } = await gradeOne('3e-new-reader');
   expect(substitutions).toEqual([
     'Step E3 of your Lab 3 is not written yet, so part E ran on the reference Lab 3.',
   ]);
 });
 
-test('a course program stands on the reference, unless another is asked for', async () => {
+test('a course program uses the reference dependency by default', async () => {
   const solution = path.join(ROOT, 'grader/tests/support/odd-programs/stands-on-raft.ts');
   const mutant = 'grader/labs/lab3-raft/mutants/re-02-half-is-enough.ts';
   expect((await gradeOne('3a-first-leader', { entry: solution })).rows[0]?.verdict).toBe('pass');
@@ -147,7 +147,7 @@ test('a course program stands on the reference, unless another is asked for', as
   expect(rows[0]?.failure?.replay).toContain(`--base ${mutant}`);
 });
 
-test('the rules of a lab below are checked, unless its reference is there', async () => {
+test("a dependency's rules are checked unless it is the reference", async () => {
   const lab = findLab('lab4');
   const kit = await loadKit(lab.id);
   const scenario = (await readSuite(lab)).find(({ id }) => id === '4a-first-writes')?.scenario;
@@ -163,7 +163,7 @@ test('the rules of a lab below are checked, unless its reference is there', asyn
   expect(rows[0]?.failure?.shrunkRun?.run.violation?.rule).toBe('raft/leader-votes');
 });
 
-test('a lab on two labs, one of which stands on the other, has each of them once', async () => {
+test('a lab that is both a direct and an indirect dependency is bundled once', async () => {
   const given = { folder: raft.folder, files: [] };
   const middle = path.join(inbox, 'middle/index.ts');
   fs.mkdirSync(path.dirname(middle));
@@ -177,7 +177,7 @@ test('a lab on two labs, one of which stands on the other, has each of them once
   expect(code.match(/only: 1/g)).toHaveLength(1);
 });
 
-test('what protects the grader protects it from the lab below', async () => {
+test('the sandbox also applies to dependencies', async () => {
   changeBelow('logs.ts', 'export', `import '../upper/index.ts';\nexport`);
   expect(await readErrors()).toContain('A lab can only import from its own folder and #lab3.');
   changeBelow('logs.ts', `import '../upper/index.ts'`, `console.log('import(')`);
@@ -194,15 +194,15 @@ test.each([
   ['upper', 'labs/lab1-rpc/index.ts', '--base takes solution, mine, or the index.ts'],
   ['upper', 'labs/lab3-raft/rfat.ts', "--base needs a submission's index.ts. Use: --base"],
   ['upper', 'solutions/lab3-raft/x.ts', 'There is no file solutions/lab3-raft/x.ts.'],
-])('on %s, --base %s says what is wrong', (id, base, said) => {
+])('on %s, --base %s is rejected with a reason', (id, base, said) => {
   expect(() => requestedBase(id === 'upper' ? upper : findLab(id), { base })).toThrow(said);
 });
 
-test.each(['solution', 'mine', `${ALTERNATE}/index.ts`])('--base %s is taken as it is', (base) => {
+test.each(['solution', 'mine', `${ALTERNATE}/index.ts`])('--base %s is accepted', (base) => {
   expect(requestedBase(upper, { base })).toBe(base);
 });
 
-test('of many seeds those are compared that end with the one that failed', () => {
+test('the window of compared seeds includes the failing seed', () => {
   const seeds = Array.from({ length: 100 }, (_, i) => ({ number: i + 1, seed: '' }));
   const numbers = (failed: number) => chooseComparedSeeds(seeds, failed).map((one) => one.number);
   expect([numbers(3)[0], numbers(3).length]).toEqual([1, 40]);

@@ -15,8 +15,8 @@ import { createSeed } from '../../../engine/base/seeds.ts';
 const [lab1, lab3] = [findLab('lab1'), findLab('lab3')];
 
 /**
- * A run, and the same told again from its script, which has been written down and read. A story
- * that waited in vain has no script.
+ * Runs a scenario, then replays its script after a serialization round trip. Returns undefined if
+ * the story never finished, because such a run has no script.
  */
 async function twice(
   kit: LabKit,
@@ -48,26 +48,23 @@ const programs = [
   ]),
 ] as [string, Lab, string][];
 
-test.each(programs)(
-  'a run of %s is the same run when its script is told',
-  async (_, lab, entry) => {
-    const [kit, program] = [await loadKit(lab.id), await loadProgram(entry, lab)];
-    for (const { id, scenario } of await readSuite(lab)) {
-      for (const n of scenario.shape === 'swarm' ? [1, 2, 3] : [1]) {
-        const runs = await twice(kit, scenario, program, createSeed(id, n));
-        if (!runs) continue;
-        const [run, again] = runs;
-        // A script has no story: nothing is witnessed, or said of what happened instead.
-        const { witnessed, missedWitnessReasons, warnings } = run;
-        expect({ ...again, witnessed, missedWitnessReasons, warnings }, `${id}, seed ${n}`).toEqual(
-          run,
-        );
-      }
+test.each(programs)('replaying the script of %s reproduces the run', async (_, lab, entry) => {
+  const [kit, program] = [await loadKit(lab.id), await loadProgram(entry, lab)];
+  for (const { id, scenario } of await readSuite(lab)) {
+    for (const n of scenario.shape === 'swarm' ? [1, 2, 3] : [1]) {
+      const runs = await twice(kit, scenario, program, createSeed(id, n));
+      if (!runs) continue;
+      const [run, again] = runs;
+      // A replay doesn't run the story, so it has no witnesses or warnings.
+      const { witnessed, missedWitnessReasons, warnings } = run;
+      expect({ ...again, witnessed, missedWitnessReasons, warnings }, `${id}, seed ${n}`).toEqual(
+        run,
+      );
     }
-  },
-);
+  }
+});
 
-test('recording changes nothing', async () => {
+test("recording doesn't change the run", async () => {
   const [kit, program] = [await loadKit('lab1'), await loadProgram(solutionEntry(lab1), lab1)];
   const suite = await readSuite(lab1);
   const { scenario, id } = suite.find((one) => one.id === '1d-storm') ?? { id: '' };

@@ -34,10 +34,10 @@ const broken = (mutant: string, only: string) =>
     grade({ target: { lab }, entry: path.join(mutantFolder(lab), `${mutant}.ts`), only }, pool),
   );
 
-/** A command is never broken, however long it is. */
+/** Commands are never wrapped, however long they are. */
 const isCommand = (line: string): boolean => /^ {2}(Replay:|npm run )/.test(line);
 
-test('what explains a failure stands in its first 20 lines, above the timeline', async () => {
+test('a failure is explained in its first 20 lines, above the timeline', async () => {
   const result = await broken('rpc-02-new-id-each-try', '1b-lost-reply');
   const lines = failureSections(result, await loadKit('lab1'), plain(80), false)
     .slice(1, 21)
@@ -64,12 +64,12 @@ test.each([80, 100])('no line of a report is wider than %d columns', async (colu
   const nothingElse = { asked: 1, typeErrors: [], fileErrors: [], fixed: [], completed: [] };
   const finished = { result, isOwnCode: true, ...nothingElse };
   lines.push(...gradeReportLines(finished, kit, plain(columns), true));
-  // A command is one line, to be copied.
+  // Commands stay on one line so that they can be copied.
   const prose = lines.filter((line) => !isCommand(line));
   expect(prose.filter((line) => line.length > columns)).toEqual([]);
 });
 
-test('of the scenarios that break one rule one is told, and the others are counted', async () => {
+test('one scenario is shown for a broken rule, and the others are counted', async () => {
   const entry = path.join(mutantFolder(lab), 'c1-tells-then-saves.ts');
   const result = await finishGrade(grade({ target: { lab }, entry, seeds: 1 }, pool));
   const kit = await loadKit('lab1');
@@ -88,7 +88,7 @@ test('of the scenarios that break one rule one is told, and the others are count
   expect(headlines(reported(true))).toHaveLength(failed.length);
 });
 
-test('the first failure is of the step where the student is', async () => {
+test("the first failure shown belongs to the student's current step", async () => {
   const entry = path.join(ROOT, 'grader/labs/lab1-rpc/starting-points/b2-given-server.ts');
   const result = await finishGrade(grade({ target: { lab }, entry, seeds: 1 }, pool));
   const [, first = ''] = failureSections(result, await loadKit('lab1'), plain(100), false);
@@ -98,7 +98,7 @@ test('the first failure is of the step where the student is', async () => {
   expect(first).toContain(`(${here}): `);
 });
 
-test('a rule that is judged long after its proof shows the moment of the proof', async () => {
+test("a violation detected long after its proof shows the proof's events", async () => {
   const result = await broken('a11-no-jitter', '1a-herd');
   const kit = await loadKit('lab1');
   const short = failureSections(result, kit, plain(100), false).join('\n');
@@ -108,7 +108,7 @@ test('a rule that is judged long after its proof shows the moment of the proof',
   expect(text.match(/^ .* request deposit/gm)?.length).toBeGreaterThan(10);
 });
 
-test('what was not reached is explained only if no rule is broken', async () => {
+test('missed coverage is explained only if no rule is broken', async () => {
   const result = await broken('a2-any-reply', '1a-crossed-replies');
   const kit = await loadKit('lab1');
   const failure = { text: 'That never happened.', places: [] };
@@ -119,7 +119,7 @@ test('what was not reached is explained only if no rule is broken', async () => 
   expect(report([...vacuous, ...result.rows])).not.toContain('That never happened.');
 });
 
-test('each other rule that the part breaks is named once, and none of another part', async () => {
+test("the part's other broken rules are listed once, but not other parts'", async () => {
   const result = await broken('a2-any-reply', '1a-crossed-replies');
   const [row] = result.rows as [GradedScenario];
   const breaking = (id: string, step: string, rule: string): GradedScenario => {
@@ -150,7 +150,7 @@ test('each other rule that the part breaks is named once, and none of another pa
   expect(listOthers()).toEqual(others.slice(0, 2));
 });
 
-test('a grade of one part lists what passed, and one of the whole lab does not', () => {
+test('passing scenarios are listed for a single part, but not for a whole lab', () => {
   const rows = [{ id: '1a-first-call', title: 'a call returns.', verdict: 'pass', seeds: {} }];
   const both = [...rows, { ...rows[0], id: '1a-no-reply' }] as unknown as GradedScenario[];
   const parts = lab.parts.map((part) => ({ part, rows: both, score: 0, of: 0 }));
@@ -159,7 +159,7 @@ test('a grade of one part lists what passed, and one of the whole lab does not',
   expect(list(parts)).not.toContain('1a-first-call');
 });
 
-test('a grade of one step judges no other step, though its scenarios may show two', async () => {
+test('grading one step judges no other, even if a scenario covers both', async () => {
   const part = lab.parts.find(({ id }) => id === 'D');
   const target = { lab, ...(part && { part }), step: 'D3' };
   const { rows } = await finishGrade(grade({ target, entry: solutionEntry(lab), seeds: 1 }, pool));
@@ -181,7 +181,7 @@ test('a terminal and JSON show the same run of a failure', async () => {
   expect(words).toContain(`at ${at} ms in 1b-swarm`);
 });
 
-test('colours only where they are wanted', () => {
+test('color is used only when enabled', () => {
   expect(style(100).red('x')).not.toBe('x');
   expect(plain(100).red('x')).toBe('x');
   expect(createStyle({ env: {}, tty: false, columns: undefined, platform: 'linux' }).red('x')).toBe(
@@ -197,7 +197,7 @@ test('colours only where they are wanted', () => {
   ).not.toBe('x');
 });
 
-test('one line is rewritten only on a terminal that is nobody’s log', () => {
+test('lines are rewritten only on a terminal outside CI', () => {
   expect(style(100).canRewriteLine).toBe(true);
   expect(style(100, { CI: 'true' }).canRewriteLine).toBe(false);
   expect(createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' }).canRewriteLine).toBe(
@@ -209,11 +209,11 @@ test('a terminal without UTF-8 gets ASCII', () => {
   expect(
     createStyle({ env: { LC_ALL: 'C' }, tty: true, columns: 80, platform: 'linux' }).unicode,
   ).toBe(false);
-  // oxlint-disable-next-line no-control-regex -- what is asked is that nothing else is there
+  // oxlint-disable-next-line no-control-regex -- the range is all of ASCII
   expect(toAscii('✓ 3/3 … → ■ “said”')).toMatch(/^[\u0000-\u007F]+$/);
 });
 
-test('prose is broken at words', () => {
+test('prose wraps at word boundaries', () => {
   expect(wrapText('one two three', 9, '  ')).toEqual(['  one two', '  three']);
   const reset = wrapText('Type npm run reset lab5 -- --yes to begin again.', 30);
   expect(reset).toEqual(['Type', 'npm run reset lab5 -- --yes to', 'begin again.']);

@@ -10,7 +10,7 @@ const groups = fc.constantFrom(
 );
 const ms = (most: number): fc.Arbitrary<Millis> => fc.integer({ min: 0, max: most });
 
-/** Any fault but a turn of the network's dials, which changes what a draw means. */
+/** Any fault except a change of network settings, which alters what a random number means. */
 const aFaultKind: fc.Arbitrary<FaultKind> = fc.oneof(
   fc.record({
     kind: fc.constantFrom('crash' as const, 'pause' as const, 'isolate' as const),
@@ -67,7 +67,7 @@ const aMoment: fc.Arbitrary<Pick<Fault, 'at'> | Pick<Fault, 'when'>> = fc.oneof(
   },
 );
 
-/** A fault of the sample world, without a name. */
+/** A fault for the sample world, with an empty ID. */
 export const aFault: fc.Arbitrary<Fault> = fc
   .tuple(aFaultKind, aMoment, ms(150))
   .map(([kind, moment, length]) => ({ ...kind, ...moment, id: '', for: length }) as Fault);

@@ -9,7 +9,7 @@ const aPlan = (length: number): fc.Arbitrary<FaultPlan> =>
     .array(aFault, { minLength: length, maxLength: length })
     .map((plan) => plan.map((fault, i) => ({ ...fault, id: `f${i}` })));
 
-test('the same seed and plan give the same digest, events and all', async () => {
+test('the same seed and plan give the same digest and events', async () => {
   await fc.assert(
     fc.asyncProperty(fc.string(), aPlan(5), async (seed, plan) => {
       const runs = [];
@@ -28,14 +28,14 @@ test('the same seed and plan give the same digest, events and all', async () => 
   );
 });
 
-test('another seed gives another digest', async () => {
+test('different seeds give different digests', async () => {
   const digests = new Set<string>();
   for (let i = 0; i < 200; i++)
     digests.add((await runSample({ seed: `seed ${i}`, until: 200 })).digest);
   expect(digests.size).toBe(200);
 });
 
-test('a message to another node, or another moment, is another digest', async () => {
+test("the digest depends on a message's recipient and time", async () => {
   const digestOf = async (to: string, at: number): Promise<string> => {
     const world = sampleWorld({ seed: 'one' });
     const end = await world.run(async () => {
@@ -55,10 +55,10 @@ test('a message to another node, or another moment, is another digest', async ()
   expect(new Set(digests).size).toBe(3);
 });
 
-/** What was drawn in a run, by what the draw belongs to. */
+/** A run's random decisions, keyed by what each one decides. */
 type Draws = Map<string, string>;
 
-/** Runs the sample world and notes each decision of the network, the disks and the nodes' dice. */
+/** Runs the sample world, and records the random decisions of the network, disks and nodes. */
 async function decisions(
   seed: string,
   plan: FaultPlan,
@@ -82,8 +82,8 @@ async function decisions(
   const schedule = kernel.schedule.bind(kernel);
   const emit = world.emit.bind(world);
   let sending = false;
-  // Everything about a datagram is decided when it is sent: what the network schedules
-  // meanwhile is its fate, and what a trigger schedules when it hears of the send is not.
+  // A datagram's fate is decided when it is sent. Record what the network schedules during the
+  // send, but not what a trigger schedules in response to the send event.
   world.emit = (event) => {
     const before = sending;
     sending = false;
@@ -105,10 +105,10 @@ async function decisions(
   return { events, draws };
 }
 
-/** Whether a fault, or nothing, took the datagram before the dice did. */
+/** Whether a fault dropped the datagram before any random decision was made. */
 const undrawn = (fate: string): boolean => fate === 'cut' || fate === 'blocked';
 
-/** @param pushed datagrams that a fault of the plan delays, if they are sent while it lasts */
+/** @param pushed datagrams that the plan delays if they are sent while the fault is active */
 function expectSameDraws(whole: Draws, less: Draws, pushed: ReadonlySet<string>): number {
   let compared = 0;
   for (const [key, fate] of less) {
@@ -120,7 +120,7 @@ function expectSameDraws(whole: Draws, less: Draws, pushed: ReadonlySet<string>)
   return compared;
 }
 
-test('taking one fault of twenty away moves no other random decision', async () => {
+test('removing one of twenty faults changes no other random decision', async () => {
   let compared = 0;
   await fc.assert(
     fc.asyncProperty(fc.integer(), aPlan(20), async (n, plan) => {

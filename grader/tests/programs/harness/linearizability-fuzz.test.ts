@@ -7,7 +7,7 @@ import {
   corruptHistory,
 } from '../../../tools/linearizability/random-history.ts';
 
-/** `npm run linearizable -- --fuzz 1000000` compares more, and other ones. */
+/** For a larger, different sample, run `npm run linearizable -- --fuzz 1000000`. */
 test('the checker and brute force agree on 200,000 small histories', { timeout: 600_000 }, () => {
   const { mismatch, linearizable } = fuzzChecker('agree', 200_000);
   expect(mismatch).toBeUndefined();
@@ -23,7 +23,7 @@ const SHAPE = {
   lost: 0.1,
 } as const;
 
-test('an order of several keys obeys real time across them', () => {
+test('a multi-key order respects real time across keys', () => {
   const draw = createRandom('keys', 'linearizability');
   for (let run = 0; run < 500; run++) {
     const history = ['x', 'y', 'z'].flatMap((key) =>
@@ -35,7 +35,7 @@ test('an order of several keys obeys real time across them', () => {
   }
 });
 
-/** What the core says without one operation, or undefined if an answer depends on that one. */
+/** Removes one operation from the core. Returns undefined if a result depends on it. */
 function leaveOut(core: readonly StoreOperation[], at: number): StoreOperation[] | undefined {
   const { operation } = core[at] as StoreOperation;
   const rest = core.toSpliced(at, 1);
@@ -43,7 +43,7 @@ function leaveOut(core: readonly StoreOperation[], at: number): StoreOperation[]
   const isNeeded = rest.some(
     (one) =>
       one.answer === operation.value ||
-      // Somebody may have read what this one wrote, if it found what it expected.
+      // A cas that expects this value may depend on the write too.
       (one.operation.op === 'cas' && one.operation.expected === operation.value),
   );
   return isNeeded ? undefined : rest;

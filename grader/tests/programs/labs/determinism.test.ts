@@ -27,9 +27,9 @@ const digest = async (scenario: string, seed: string): Promise<string> => {
   return settled.result.passing.run.digest;
 };
 
-test('200 runs of one seed are one run', async () => {
+test('200 runs of one seed are identical', async () => {
   const seeds = Array.from({ length: 200 }, () => ({ number: 1, seed: createSeed('1d-storm', 1) }));
-  // Each is run twice and compared by the host; a difference would be a failure.
+  // The host runs each seed twice, and reports any difference as a failure.
   const settled = await pool.workers.run(solution, {
     type: 'run',
     scenario: '1d-storm',

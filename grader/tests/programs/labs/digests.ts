@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { hashText } from '#harness';
 
-/** It has the digests of the solution of a lab in this clone; the tests in `correct/` check it. */
+/** The file with a lab solution's expected digests, which the tests in `correct/` check. */
 export const findDigestFile = (lab: string): string =>
   path.join(import.meta.dirname, 'digests', `${lab}.txt`);
 

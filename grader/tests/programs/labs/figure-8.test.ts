@@ -5,7 +5,7 @@ const PLAY = 'labs/lab3-raft/plays/figure-8.ts';
 
 const course = new Course();
 
-/** What a student sees who changes the scenes: what is said of each. */
+/** Runs the play with one edit, and returns the outcome that it prints for each scene. */
 async function scenes(from: string, to: string): Promise<readonly string[]> {
   const given = course.read(PLAY);
   if (from !== '') course.change(PLAY, from, to);

@@ -5,7 +5,7 @@ const PLAY = 'labs/lab1-rpc/plays/generals.ts';
 
 const course = new Course();
 
-/** What a student sees who writes other numbers: for each night, what the generals do. */
+/** Runs the play with different thresholds, and returns what the generals do each night. */
 async function nights(g1: number, g2: number): Promise<readonly string[]> {
   const given = course.read(PLAY);
   course.change(PLAY, '{ g1: 2, g2: 3 }', `{ g1: ${g1}, g2: ${g2} }`);
@@ -16,7 +16,7 @@ async function nights(g1: number, g2: number): Promise<readonly string[]> {
   );
 }
 
-/** g1 hears the even messages, and g2 the odd ones: what they do when the first so many arrive. */
+/** The expected actions as more messages arrive. g1 receives the even ones, and g2 the odd. */
 function expected(g1: number, g2: number): readonly string[] {
   const rows: string[] = [];
   for (let arrive = 0; !rows.at(-1)?.endsWith('attack attack'); arrive++) {
@@ -35,9 +35,6 @@ test.each([
   [18, 19],
   [31, 30],
   [100, 4],
-])(
-  'generals who need the messages %i and %i do at each dawn what they have heard',
-  async (...n) => {
-    expect(await nights(...n)).toEqual(expected(...n));
-  },
-);
+])('generals who need messages %i and %i act on what they have received by dawn', async (...n) => {
+  expect(await nights(...n)).toEqual(expected(...n));
+});

@@ -9,10 +9,10 @@ import { openOneHost } from '../../support/open-one-host.ts';
 import { createSeed } from '../../../engine/base/seeds.ts';
 
 const lab = findLab('lab3');
-/** Only one run in four shows what this one is about. */
+/** Only one run in four reaches this scenario's witness. */
 const entry = (await readSuite(lab)).find(({ id }) => id === '3b-any-history');
 
-test('a scenario is run at more seeds until a rare witness has been seen', async () => {
+test('a scenario runs extra seeds until it reaches a rare witness', async () => {
   if (!entry) throw new Error('the scenario has gone');
   const seeds = Array.from({ length: 60 }, (_, i) => ({
     number: i + 1,
@@ -39,7 +39,7 @@ test('a scenario is run at more seeds until a rare witness has been seen', async
   expect((await run(ran + 3)).ran).toBe(ran + 3);
 });
 
-test('with the numbers of its report, a grade runs the same seeds again', async () => {
+test("grading with a report's seed counts reruns the same seeds", async () => {
   const { workers, suite } = await openOneHost(lab);
   onTestFinished(() => workers.end());
   const few = suite.map((one) => ({ ...one, scenario: { ...one.scenario, seeds: 1 } }));

@@ -10,7 +10,7 @@ beforeAll(() => {
   fs.writeFileSync(path.join(inbox, 'secret.ts'), 'export const secret = "a peer wrote this";\n');
 });
 
-/** What is said of a submission whose index.ts is this, or the text that it becomes. */
+/** Bundles a submission with this index.ts, and returns the error or the bundled code. */
 async function read(index: string): Promise<string> {
   const folder = fs.mkdtempSync(path.join(inbox, 'one-'));
   fs.writeFileSync(path.join(folder, 'client.ts'), readSolution('payments.ts'));
@@ -26,29 +26,26 @@ async function read(index: string): Promise<string> {
 test.each([
   ['require', "declare const require: (name: string) => unknown;\nrequire('../sec' + x + '.ts');"],
   ['import', "\nvoid import('../sec' + x + '.ts');"],
-])(
-  '%s of a name that is put together reads no file, and is told with its line',
-  async (_, line) => {
-    const said = await read(`export const x = 'ret';\n${line}\n`);
-    expect(said).not.toContain('a peer wrote this');
-    expect(said).not.toContain('secret');
-    expect(said).toMatch(/^index\.ts:3: require\(…\) or import\(…\) of a computed path/);
-  },
-);
+])('%s of a computed path reads no file, and is reported with its line', async (_, line) => {
+  const said = await read(`export const x = 'ret';\n${line}\n`);
+  expect(said).not.toContain('a peer wrote this');
+  expect(said).not.toContain('secret');
+  expect(said).toMatch(/^index\.ts:3: require\(…\) or import\(…\) of a computed path/);
+});
 
-test('a comment that names a source map has no file read', async () => {
+test("a sourceMappingURL comment doesn't cause a file to be read", async () => {
   const code = await read(`export const x = 1;\n//# sourceMappingURL=../secret.ts\n`);
   expect(code).toContain('x = 1');
 });
 
-test('a text that is nested without end is told, and the bundler lives', async () => {
+test('extremely deep nesting is reported without crashing the bundler', async () => {
   const deep = 400_000;
   const said = await read(`export const z = ${'['.repeat(deep)}${']'.repeat(deep)};\n`);
   expect(said).toBe('index.ts is nested more than 1000 levels deep. Use a loop instead');
   expect(await read('export const x = 1;\n')).toContain('x = 1');
 });
 
-test('brackets in a long program are no nesting', async () => {
+test("many brackets in a long program aren't mistaken for deep nesting", async () => {
   const line = 'export const f = (a: number[]) => ({ a: [a[0], (a[1])] });';
   const lines = Array.from({ length: 3000 }, (_, i) => line.replace('f', `f${i}`));
   expect(await read(lines.join('\n'))).toContain('f2999');

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { labFolder, ROOT } from '../../../engine/paths.ts';
 import type { Lab } from '../../../labs/index.ts';
 
-/** What a student has before a step: all that comes before it, and nothing that comes after. */
+/** Lists a lab's starting points: programs that are complete up to, but not including, a step. */
 export function startingPoints(lab: Lab): { name: string; step: string; entry: string }[] {
   const folder = `grader/labs/${lab.folder}/starting-points`;
   return fs
@@ -17,8 +17,8 @@ export function startingPoints(lab: Lab): { name: string; step: string; entry: s
 }
 
 /**
- * The lab as it lies in this tree; in a clone whose student has begun to fill it in, what stands
- * for the untouched lab among the starting points.
+ * The entry file of the lab's skeleton. If a student has started the lab in this clone, falls back
+ * to the equivalent starting point.
  */
 export function skeletonOf(lab: Lab): string {
   const files = lab.parts.flatMap((part) =>

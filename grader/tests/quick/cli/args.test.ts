@@ -4,7 +4,7 @@ import { parseTarget } from '../../../cli/args/targets.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import { LABS } from '../../../labs/index.ts';
 
-/** On Windows, the advice has quotes for PowerShell. */
+/** Pins the platform, because the advice on Windows is quoted for PowerShell. */
 const readArgs: typeof readArgsOn = (name, args, env = {}) => readArgsOn(name, args, env, 'linux');
 
 const said = (body: () => unknown): string => {
@@ -17,13 +17,13 @@ const said = (body: () => unknown): string => {
   throw new Error('nothing was refused');
 };
 
-test('a lab, a part and a step are found, in either case', () => {
+test('labs, parts and steps are parsed case-insensitively', () => {
   expect(parseTarget('lab1').part).toBeUndefined();
   expect(parseTarget('lab1b').part?.id).toBe('B');
   expect(parseTarget('LAB1B2').step).toBe('B2');
 });
 
-test('what there is not is answered with what there is', () => {
+test('the error for an unknown name lists the valid ones', () => {
   const labs = LABS.map(({ id, title }) => `${id} (${title})`).join(', ');
   expect(said(() => parseTarget('lab0'))).toBe(
     `There is no lab "lab0". Did you mean lab1? Available: ${labs}.`,
@@ -43,7 +43,7 @@ test('what there is not is answered with what there is', () => {
   );
 });
 
-test('flags that npm kept for itself are noticed, and the right line is said', () => {
+test('flags that npm swallowed are detected, and the right command is suggested', () => {
   const env = { npm_config_seed: '7', npm_config_solution: 'true' };
   expect(said(() => readArgs('grade', ['lab1', '7'], env))).toMatchInlineSnapshot(`
     "npm didn't pass on --seed, --solution, because there was no -- before it. Run this instead:
@@ -53,7 +53,7 @@ test('flags that npm kept for itself are noticed, and the right line is said', (
   `);
 });
 
-test('npm takes `--verbose` for its own, and the user is told what to type', () => {
+test('a `--verbose` that npm swallowed is detected too', () => {
   const env = { npm_config_loglevel: 'verbose' };
   expect(said(() => readArgs('grade', ['lab1a'], env))).toContain(
     'npm run grade lab1a -- --verbose',
@@ -61,14 +61,14 @@ test('npm takes `--verbose` for its own, and the user is told what to type', () 
   expect(readArgs('grade', ['lab1a', '--verbose'], env).flags.verbose).toBe(true);
 });
 
-test('a value that npm handed on as a word goes back to its flag', () => {
+test('a value that npm passed as a positional is matched with its flag', () => {
   const env = { npm_config_seed: 'true', npm_config_solution: 'true' };
   expect(said(() => readArgs('grade', ['lab1', '3'], env))).toContain(
     'npm run grade lab1 -- --seed 3 --solution',
   );
 });
 
-test('of several flags without their values, no pairs are guessed', () => {
+test("values aren't guessed when npm swallowed several flags", () => {
   const env = { npm_config_out: 'true', npm_config_roster: 'true' };
   const words = ['submissions/', 'lab1', 'roster.csv', 'lab1.csv'];
   expect(said(() => readArgs('class', words, env))).toContain(
@@ -79,7 +79,7 @@ test('of several flags without their values, no pairs are guessed', () => {
   );
 });
 
-test('the points of each lab, without challenges, make 100', () => {
+test('each lab has 100 points, excluding challenges', () => {
   for (const { parts } of LABS) {
     expect(
       parts.filter(({ challenge }) => !challenge).reduce((sum, { points }) => sum + points, 0),

@@ -9,7 +9,7 @@ import { readTree } from '../../../tools/check/tree.ts';
 
 const declared = Object.entries(COMMANDS) as [CommandName, CommandDeclaration][];
 
-test.each(declared)('%s takes its examples, and refuses what it declares', (name, command) => {
+test.each(declared)('%s accepts its examples, but no conflicts', (name, command) => {
   const { examples, flags = {}, conflicts = [] } = command;
   const read = (...typed: string[]) => {
     const args = typed.flatMap((flag) => [`--${flag}`, ...(flags[flag]?.value ? ['1'] : [])]);
@@ -43,14 +43,14 @@ test('the commands page says which commands require a clone', () => {
   expect(listCommands('Requires a clone or the package.')).toEqual(['init', 'gradescope']);
 });
 
-test('a command receives the values of its flags parsed', () => {
+test('a command receives parsed flag values', () => {
   const { words, flags } = readArgs('grade', ['lab1', '--seeds', '7', '--budget=2m', '--json'], {});
   expect([words, flags]).toEqual([['lab1'], { seeds: 7, budget: 120_000, json: true }]);
   const shown = readArgs('replay', ['--from', '0', '--node', 'a', '--node', 'b'], {});
   expect(shown.flags).toEqual({ from: 0, node: ['a', 'b'] });
 });
 
-test('the check finds a script, a name in the start and a page that differ', () => {
+test('the check finds mismatches in the scripts, launcher and commands page', () => {
   const tree = readTree(ROOT);
   const read = (file: string): string => tree.read(file).replaceAll('journal', 'diary');
   expect(checkCommands({ ...tree, read }).map(({ file, text }) => `${file} ${text}`)).toEqual([

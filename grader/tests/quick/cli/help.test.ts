@@ -18,14 +18,14 @@ async function printed(...args: string[]): Promise<string[]> {
   return lines;
 }
 
-test.each(commands)('%s has a help with examples, which fits into 80 columns', async (name) => {
+test.each(commands)('the help for %s has examples and fits 80 columns', async (name) => {
   const lines = await printed(name, '--help');
   expect(lines.join('\n')).toContain(`  npm run ${name}`);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   expect(await printed('help', name)).toEqual(lines);
 });
 
-test('a bare help names every command', async () => {
+test('help without arguments lists every command', async () => {
   const lines = await printed('help');
   for (const name of commands) expect(lines).toContainEqual(expect.stringMatching(`^  ${name} `));
   expect(lines.filter((line) => line.length > 80)).toEqual([]);

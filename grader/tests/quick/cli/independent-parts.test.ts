@@ -54,7 +54,7 @@ const findTopic = ({ result }: FinishedGrade) => findReportTopic(lab, createRepo
 
 const PRIMARY_BACKUP = { C4: 'unclaimed', C6: 'unclaimed' } as const;
 
-test.each(['', 'C', 'C4'])('a grade of "%s" says how to claim a step', (target) => {
+test.each(['', 'C', 'C4'])('grading "%s" explains how to claim a step', (target) => {
   const grade = gradeWith(PRIMARY_BACKUP, target);
   expect(report(grade)).toContain(`C4 (a minority dies) is not claimed.\nTo try it, ${ADVICE}.`);
   expect(report(grade)).not.toMatch(/fill in|todo|A1/);
@@ -75,7 +75,7 @@ test.each([
   expect(explained?.unclaimed).toEqual({ ...unclaimed, file });
 });
 
-test('the steps after one that is not claimed have their points', () => {
+test('steps after an unclaimed one still earn points', () => {
   expect(report(gradeWith(PRIMARY_BACKUP))).toMatch(
     /✓ C5 partitions +(\d+)\/\1\n {2}· C6 restarts +0\/\d+ {2}not claimed: add 'restart'\n {2}✓ C7/,
   );
@@ -113,7 +113,7 @@ test('part C alone is complete, unless the whole lab is asked for', () => {
   expect(findTopic(gradeWith({}))).toBeUndefined();
 });
 
-test('progress goes on with what is claimed, and then says how to claim more', () => {
+test('progress suggests claimed steps first, then how to claim more', () => {
   const claims = listClaims(lab, gradeWith(PRIMARY_BACKUP).result.rows);
   const describeProgress = (...done: string[]): string => {
     const record = new Map(done.map((step) => [step, 'complete'] as const));
@@ -126,7 +126,7 @@ test('progress goes on with what is claimed, and then says how to claim more', (
   );
 });
 
-test('old passes of one part are not called the whole lab', () => {
+test("outdated passes of one part aren't described as the whole lab", () => {
   const record = new Map(lab.parts[2].steps.map(({ id }) => [id, 'complete'] as const));
   const text = report({ ...gradeWith({}, 'C7'), record, outdatedSteps: ['C1'] });
   expect(text).toContain('Every step of part C has passed, but some haven');

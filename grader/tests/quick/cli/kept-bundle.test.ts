@@ -5,7 +5,7 @@ import { bundlePrograms } from '../../../engine/loader/host-bundle.ts';
 import { findKeptBundle, keepBundle } from '../../../engine/loader/kept-bundle.mjs';
 import { createTestFolder } from '../../support/temp-folder.ts';
 
-/** A course of one source, with a bundle that was made of it. */
+/** A course with one source file and its bundle. */
 let root: string;
 const bundle = (): string => path.join(root, 'bundle');
 const index = (): string => path.join(root, 'index.json');
@@ -19,7 +19,7 @@ beforeEach(() => {
   fs.writeFileSync(path.join(root, 'source.ts'), 'one');
 });
 
-test('a bundle is found again until a source has changed, or is gone', () => {
+test('a bundle is reused until a source is changed or deleted', () => {
   expect(find()).toBeUndefined();
   keepBundle(root, index(), bundle(), ['source.ts'], Date.now() + LATER);
   expect(find()).toBe(bundle());
@@ -29,7 +29,7 @@ test('a bundle is found again until a source has changed, or is gone', () => {
   expect(find()).toBeUndefined();
 });
 
-test('a bundle is not kept if a source has changed while it was made', () => {
+test("a bundle isn't cached if a source changed during the build", () => {
   keepBundle(root, index(), bundle(), ['source.ts'], Date.now() - LATER);
   expect(find()).toBeUndefined();
 });
@@ -48,7 +48,7 @@ test('an edit is noticed even if it keeps the size and the modification time', a
   }, 5000);
 });
 
-test.each(['', 'co', 'c0de', '{}', 'null'])('a module or an index of %j is not used', (text) => {
+test.each(['', 'co', 'c0de', '{}', 'null'])('a cache file with %j is ignored', (text) => {
   for (const file of [index(), path.join(bundle(), 'main.mjs')]) {
     keepBundle(root, index(), bundle(), ['source.ts'], Date.now() + LATER);
     expect(find()).toBe(bundle());
@@ -57,7 +57,7 @@ test.each(['', 'co', 'c0de', '{}', 'null'])('a module or an index of %j is not u
   }
 });
 
-test('a damaged or deleted program is written again', async () => {
+test('a damaged or deleted bundle is rebuilt', async () => {
   const build = () => bundlePrograms({ repaired: 'console.log(42)' });
   const file = path.join(await build(), 'repaired.mjs');
   for (const damage of [fs.truncateSync, fs.rmSync]) {

@@ -22,7 +22,7 @@ const write = { client: 0, op: 'put', input: 1, output: null, call: 0, return: 1
 const read = { client: 1, op: 'get', input: null, output: null, call: 2, return: 3 };
 const staleRead = { name: 'stale', model: 'register', expected: false, ops: [write, read] };
 
-test('each saved history has a line, with its verdict and what was expected', async () => {
+test('each history gets a line with its actual and expected verdicts', async () => {
   save('stale', staleRead);
   save('lost', {
     ...staleRead,
@@ -40,13 +40,13 @@ test('each saved history has a line, with its verdict and what was expected', as
   ]);
 });
 
-test('a verdict that differs from the expected one is exit code 1', async () => {
+test('an unexpected verdict exits with 1', async () => {
   save('stale', { ...staleRead, expected: true });
   expect(await main(['linearizable', folder])).toBe(1);
   expect(lines[0]).toMatch(/^✗ stale {2}not linearizable +expected: linearizable/);
 });
 
-test('what is not a history is exit code 2, and a sentence says where it is wrong', async () => {
+test('an invalid history exits with 2, and the error locates the problem', async () => {
   expect(await main(['linearizable', path.join(folder, 'none')])).toBe(2);
   expect(await main(['linearizable', folder])).toBe(2);
   save('early', { ...staleRead, ops: [write, { ...read, return: 1 }] });
@@ -71,7 +71,7 @@ test('the checker is compared with brute force', async () => {
   ]);
 });
 
-test('the history that the help shows is one', async () => {
+test('the example history in the help is valid', async () => {
   save('example', JSON.parse(HISTORY_EXAMPLE.join('')));
   expect(await main(['linearizable', folder])).toBe(0);
   expect(lines[0]).toMatch(/^✓ a lost write {2}not linearizable/);

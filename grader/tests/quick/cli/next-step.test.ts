@@ -14,7 +14,7 @@ import { LABS, type Part } from '../../../labs/index.ts';
 
 const style = createStyle({ env: {}, tty: false, columns: 80, platform: 'linux' });
 
-/** A grade of Lab 1, of which each part has one verdict; a part is worth a point a scenario. */
+/** A Lab 1 result with one verdict per part. Each scenario is worth one point. */
 function gradeWith(verdicts: readonly Verdict[], completed = ''): FinishedGrade {
   const lab = findLab('lab1');
   const parts = lab.parts.map((part, i) => {
@@ -44,7 +44,7 @@ function gradeWith(verdicts: readonly Verdict[], completed = ''): FinishedGrade 
   };
 }
 
-test('a lab that is not started is one paragraph', async () => {
+test('the report for an unstarted lab is one paragraph', async () => {
   const lines = gradeReportLines(
     { ...gradeWith([]), isSkeleton: true },
     await loadKit('lab1'),
@@ -59,7 +59,7 @@ test('a lab that is not started is one paragraph', async () => {
   ]);
 });
 
-test('a student who has begun is never told "not started", but where each todo is', async () => {
+test('a started lab lists its todos instead of saying "not started"', async () => {
   const grade = gradeWith([]);
   const todos = ['first', 'second'].map((name, i) => ({ file: 'a.ts', line: 9 - i, name }));
   const failure = { step: 'A1', places: todos.toReversed(), todos };
@@ -77,7 +77,7 @@ test('a student who has begun is never told "not started", but where each todo i
 });
 
 test.each([undefined, { step: 'nonsense', places: [] }])(
-  'a scenario whose failure is hidden, or names no step, leads to its own step',
+  "a failure that is hidden or has no step points to the scenario's step",
   (failure) => {
     const grade = gradeWith([]);
     const rows = grade.result.rows.map((row) => ({ ...row, failure })) as GradedScenario[];
@@ -105,7 +105,7 @@ test('no part is called complete while an earlier one fails', () => {
   expect(say(['fail', 'pass'], 'B')).toEqual(['A1 match ← you are here']);
 });
 
-test('of a part that is still to come, no scenario is listed unless all are asked for', () => {
+test('scenarios of later parts are listed only in verbose mode', () => {
   const { parts } = gradeWith(['pass', 'fail', 'fail']).result;
   const [, partB] = parts;
   const countLines = (isVerbose: boolean): number =>
@@ -121,7 +121,7 @@ test('of a part that is still to come, no scenario is listed unless all are aske
   expect(countLines(true)).toBe(parts.length + parts.flatMap(({ rows }) => rows).length);
 });
 
-test('a score says what it is the score of, and whether results were kept', async () => {
+test('a score says what it covers, and whether results were cached', async () => {
   const kit = await loadKit('lab1');
   const whole = gradeWith(['pass']);
   const { lab } = whole.result;
@@ -141,7 +141,7 @@ test('a score says what it is the score of, and whether results were kept', asyn
   expect(show({ result: { ...result, hasCachedResults: true } })).toMatch(/--fresh.*\nRPC: /);
 });
 
-test('a part that has only one scenario has its line, too', () => {
+test('a part with a single scenario still gets a summary line', () => {
   const [{ part, rows }] = gradeWith(['pass']).result.parts as [PartScore];
   const one = { part, rows: rows.slice(0, 1), score: 1, of: 1 };
   expect(partLines([one], style, false)).toHaveLength(1);
@@ -149,14 +149,14 @@ test('a part that has only one scenario has its line, too', () => {
   expect(partLines([small], style, false)[0]).toMatch(/^✓ Part A .* 1 of 1 scenario /);
 });
 
-test('a challenge is never still to do', () => {
+test("a failing challenge isn't shown as required work", () => {
   const { parts } = gradeWith(['pass', 'pass', 'pass', 'pass', 'fail']).result;
   expect(partLines(parts, style, false)).toContainEqual(
     expect.stringMatching(`^· Part E .* 0 of ${parts[4]?.rows.length} scenarios`),
   );
 });
 
-test('a student who has broken an earlier step is sent back, and no further', () => {
+test('a regression sends the student back to the broken step only', () => {
   const steps = findLab('lab1').parts.flatMap((part) => part.steps.map(({ id }) => id));
   const record = new Map(steps.filter((id) => id < 'C').map((id) => [id, 'complete'] as const));
   const [line, ...others] = nextStepLines(
@@ -167,7 +167,7 @@ test('a student who has broken an earlier step is sent back, and no further', ()
   expect(others).toEqual([]);
 });
 
-test('a step that broke earlier, and was not graded now, is not called broken', () => {
+test("a previously broken step isn't called broken unless it was regraded", () => {
   const grade = gradeWith(['pass', 'pass']);
   const { lab, rows } = grade.result;
   const result = { ...grade.result, rows: rows.filter(({ part }) => part === 'B') };
@@ -178,7 +178,7 @@ test('a step that broke earlier, and was not graded now, is not called broken', 
   ]);
 });
 
-test('a challenge that fails before its time does not hide the next step', () => {
+test("a failing challenge doesn't hide the next required step", () => {
   const grade = gradeWith(['pass', 'pass', 'pass', 'not-started', 'fail']);
   expect(nextStepLines(grade, style)[0]).toBe('Next: step D1 (intents before requests).');
 });
@@ -192,7 +192,7 @@ test('a lab that is complete says what comes next', () => {
   ]);
 });
 
-/** A grade of one part that passes for the first time, after these steps were complete. */
+/** A result in which one part passes for the first time, given the steps already complete. */
 function gradePartAfter(id: string, isComplete: (step: string) => boolean): FinishedGrade {
   const grade = gradeWith(['pass', 'pass', 'pass', 'pass'], id);
   const parts = grade.result.parts.filter(({ part }) => part.id === id);
@@ -202,7 +202,7 @@ function gradePartAfter(id: string, isComplete: (step: string) => boolean): Fini
   return { ...grade, record, result: { ...grade.result, parts, rows } };
 }
 
-test('what comes next is not a step that is complete, nor a challenge', () => {
+test('the next step is never a completed step or a challenge', () => {
   const nextAfter = (part: string, before: string): string | undefined =>
     nextStepLines(
       gradePartAfter(part, (step) => step < before),
@@ -220,7 +220,7 @@ test('a lab is not complete while a step has passed only with earlier code', () 
   ]);
 });
 
-test('no lab is complete after a grade with fewer seeds than usual', () => {
+test("a run with fewer than the default seeds can't complete a lab", () => {
   const grade = { ...gradeWith(['pass', 'pass', 'pass', 'pass']), hasTooFewSeeds: true };
   const lines = [
     'These scenarios have passed, but with fewer than the default seeds.',
@@ -230,7 +230,7 @@ test('no lab is complete after a grade with fewer seeds than usual', () => {
   expect(totalLines([grade], undefined, style).slice(-2)).toEqual(lines);
 });
 
-test('the sections of an assignment that reports name are there', () => {
+test('the assignment sections that reports refer to exist', () => {
   for (const lab of LABS) {
     const text = fs.readFileSync(path.join(labFolder(lab), 'README.md'), 'utf8');
     for (const { id } of lab.parts) expect(text).toContain(`\n## Part ${id}: `);
@@ -238,7 +238,7 @@ test('the sections of an assignment that reports name are there', () => {
   }
 });
 
-test('of all labs together, the one that has been started comes first', () => {
+test('when grading all labs, a started lab is suggested first', () => {
   const grades = [{ ...gradeWith([]), isSkeleton: true }, gradeWith(['pass', 'fail'])];
   expect(grades.map((one) => labLine(one, style))).toEqual([
     'Lab 1  RPC                   0/29   not started',
@@ -253,7 +253,7 @@ test('of all labs together, the one that has been started comes first', () => {
   ]);
 });
 
-test('of several labs that have been started, the one that was graded last comes next', () => {
+test('among started labs, the most recently graded one is suggested', () => {
   const [lab1, lab2] = ['lab1', 'lab2'].map((id) => {
     const { result, ...grade } = gradeWith(['fail']);
     return { ...grade, result: { ...result, lab: findLab(id) } };
@@ -263,7 +263,7 @@ test('of several labs that have been started, the one that was graded last comes
   expect(findNextLab([lab1, lab2], undefined)).toBe(lab1);
 });
 
-test('the line of steps ticks no pass of earlier code', () => {
+test("the step list doesn't check off outdated passes", () => {
   const whole = gradeWith(['pass', 'fail']);
   const rows = whole.result.rows.map((row) => ({ ...row, steps: row.steps.slice(0, 1) }));
   const grade = { ...whole, result: { ...whole.result, rows } };

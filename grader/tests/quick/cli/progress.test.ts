@@ -10,7 +10,7 @@ import { LABS, type Lab } from '../../../labs/index.ts';
 
 const style = createStyle({ env: {}, tty: false, columns: 80, platform: 'linux' });
 
-/** Lab 1 with steps in these states; part A of Lab 4 has been begun, and a lab below it changed. */
+/** A course with these Lab 1 step states. Lab 4 part A is started, and a dependency has changed. */
 const courseWith = (steps: Readonly<Record<string, 'complete' | 'broken'>>): CourseState[] =>
   LABS.filter(({ elective }) => !elective).map((lab) => ({
     lab,
@@ -31,7 +31,7 @@ function passAll(lab: Lab, ...outdatedSteps: string[]): CourseState {
 const BEGUN = { A1: 'complete' } as const;
 const HALF = { A1: 'complete', A2: 'complete', A3: 'complete', A4: 'broken' } as const;
 
-test('the lines say what is done, what comes next, and what to check again', () => {
+test('progress shows what is done, what comes next, and what to recheck', () => {
   const lines = progressLines(courseWith(HALF), LABS[0], style);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   expect(lines.join('\n')).toMatchInlineSnapshot(`
@@ -52,7 +52,7 @@ test('the lines say what is done, what comes next, and what to check again', () 
   `);
 });
 
-test('a step that was complete once takes no more hours', () => {
+test("a step that was once complete doesn't count toward the hours left", () => {
   const [all, half] = [courseWith({}), courseWith(HALF)].map((labs) =>
     hoursLeft(labs.slice(0, 1).map(({ status }) => status)),
   );
@@ -74,7 +74,7 @@ test('after a complete lab, the next one follows, even if an earlier one is open
   expect(findAfter(lab1, undefined)).toBe(lab2);
 });
 
-test('a lab whose passes are old is not called done', () => {
+test("a lab with outdated passes isn't shown as done", () => {
   const labs = courseWith({}).map(({ lab }) => passAll(lab));
   expect(progressLines(labs, undefined, style).at(-1)).toBe('All labs are complete.');
   const old = labs.map(({ lab }) => passAll(lab, 'A1'));

@@ -4,7 +4,7 @@ import { SignOfLife } from '../../../cli/terminal/sign-of-life.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('a long grade says now and then how far it is, and a short one says nothing', () => {
+test("a long grading run prints periodic progress, and a short one doesn't", () => {
   const said: string[] = [];
   const life = new SignOfLife((text) => said.push(text));
   vi.advanceTimersByTime(19_000);
@@ -20,7 +20,7 @@ test('a long grade says now and then how far it is, and a short one says nothing
   ]);
 });
 
-test('a scenario with many seeds says at which one it is', () => {
+test('a scenario with many seeds shows its current seed', () => {
   const said: string[] = [];
   const life = new SignOfLife((text) => said.push(text));
   life.show({ type: 'progress', id: '6c-swarm', done: 57, of: 200 });

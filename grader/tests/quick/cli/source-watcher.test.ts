@@ -19,7 +19,7 @@ beforeEach(() => {
 
 const write = (file: string, text: string): void => fs.writeFileSync(path.join(folder, file), text);
 
-test('sources that are added, written or deleted are changes, and other files are none', () => {
+test('adding, editing or deleting a source is a change, but other files are ignored', () => {
   const before = readSourceState([folder]);
   write('notes.txt', 'x');
   write('node_modules/other.ts', 'x');
@@ -31,7 +31,7 @@ test('sources that are added, written or deleted are changes, and other files ar
 });
 
 test.each([true, false])(
-  'a change is noticed, whether the system tells of it or not (%s)',
+  'a change is detected with or without file system events (%s)',
   async (isNotified) => {
     const changed = deferred<readonly string[]>();
     const watcher = new SourceWatcher([folder], (files) => changed.resolve(files), isNotified);

@@ -1,4 +1,4 @@
-/** One table of a student's states, and the five places that say what comes next. */
+/** Checks that the five places that suggest a next step agree, for a table of student states. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { trySavingReport } from '../../../cli/commands/grade/keep-grade.ts';
 import { readGradeRequest } from '../../../cli/commands/grade/grade-request.ts';
@@ -28,7 +28,7 @@ import { readProgress } from '../../../site/progress.ts';
 const style = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
 afterEach(() => vi.restoreAllMocks());
 
-/** By step or part; what is not named passes. A `skeleton` is a part without an edit. */
+/** Results by step or part. Anything unlisted passes, and `skeleton` means an unedited part. */
 type Findings = Readonly<Record<string, Verdict | 'unclaimed' | 'skeleton'>>;
 type Graded = readonly [target: string, findings?: Findings, code?: 'earlier code'];
 
@@ -55,7 +55,7 @@ function createGrade(target: GradeTarget, suite: readonly SuiteEntry[], findings
   return { lab: target.lab, rows, parts: scoreParts(target.lab, rows, suite) };
 }
 
-/** Takes the place of `.grades`. */
+/** Replaces `.grades` with in-memory storage. */
 function keepInMemory(): void {
   const files: Record<string, string[]> = {};
   let last: reports.GradeReport | undefined;
@@ -149,7 +149,7 @@ test.each<[state: string, next: string, ...grades: Graded[]]>([
   ['only claims are left', 'C4', ['lab7c', { C4: 'unclaimed', C6: 'unclaimed' }]],
   ['another part fails', 'A1', ['lab7a1', { A1: 'fail' }], ['lab7c']],
   ['two parts are begun', 'C2', ['lab7a1'], ['lab7c1']],
-])('if %s, every place goes on with %s', async (_, next, ...grades) => {
+])('if %s, the next step is %s everywhere', async (_, next, ...grades) => {
   const answers = await askAllPlaces(grades);
   expect(answers).toEqual(Object.fromEntries(Object.keys(answers).map((place) => [place, next])));
 });

@@ -33,7 +33,7 @@ const lab1 = findLab('lab1');
 const step = { opening: [], lab: lab1, step: 'A1' };
 const OF_STEP = ['A question', 'See it in a run', 'Where in the code'];
 
-/** The hints about a grade in which one scenario has failed. */
+/** Lists the hints for a report with one failed scenario. */
 function listFailureHints(scenario: string, failure: { rule?: string; text?: string }) {
   const verdict = failure.rule === undefined ? 'vacuous' : 'fail';
   const rows = [{ id: scenario, steps: ['A1'], verdict, failure }];

@@ -21,7 +21,7 @@ test.each([
   [{ held: 'copy' }, 1, 'arrives twice'],
   [{ lost: 'blocked' }, 9, 'is lost'],
   [{ lost: 'loss' }, 9, 'is lost'],
-])('a report tells %j, released at %i ms, as a timeline shows it', (fate, at, words) => {
+])('a report and timeline agree on %j, released at %i ms', (fate, at, words) => {
   const steps = [{ at, action: { do: 'release', datagram, copy: 0 } }];
   const script = { steps, fates: [[datagram, fate]] } as unknown as Script;
   const way = { id: 1, from: 'c1', to: 'bank' };
@@ -77,7 +77,7 @@ test("a run that wasn't shrunk lists the faults in its trace, and says if it's p
   expect(list(900)[0]).toBe('  Injected faults include:');
 });
 
-test('a folded timeline has one row for a broadcast, but none of its faults in that row', () => {
+test('a folded timeline merges a broadcast into one row, except for its faults', () => {
   const send = { type: 'send', at: 1, node: 'n1', life: 1, number: 0, bytes: 1 } as const;
   const way = { id: 4, from: 'n1', to: 'n4' };
   const tail: TraceEvent[] = [
@@ -91,7 +91,7 @@ test('a folded timeline has one row for a broadcast, but none of its faults in t
   expect(text.match(/n\d[^\n│]*ask|released/g)).toEqual(['n2, n3: ask', 'n4: held, ask']);
 });
 
-test('a step whose event comes before its time stays in the script that is cut', async () => {
+test('a truncated script keeps a later step that was triggered early', async () => {
   const crash = { at: 50, on: 'durable n2 #3', action: { do: 'start', node: 'n2' } } as const;
   const steps = [crash, { ...crash, on: 'durable n2 #9' }];
   const script = { steps, fates: [], limits: { events: 100 } } as unknown as Script;
@@ -102,7 +102,7 @@ test('a step whose event comes before its time stays in the script that is cut',
   expect((await trials.tryCandidate(script))?.steps).toEqual([{ ...crash, at: 10 }]);
 });
 
-test('a timeline shows the faults that its report names, however long before its window', () => {
+test('a timeline shows the reported faults, even from before its window', () => {
   const send = { type: 'send', node: 'c1', life: 1, to: 'bank', number: 0, bytes: 1 } as const;
   const tail = new TraceTail(30, [], (event) => isFaultEvent(event, [2]));
   for (let id = 0; id < 100; id++) {

@@ -11,7 +11,7 @@ const costs = fc.uniqueArray(
   { selector: ({ id }) => id, minLength: 1, maxLength: 20 },
 );
 
-test('each scenario gets a seed at least, none more than it has, and the time is kept', () => {
+test('each scenario gets between one and all of its seeds, within the budget', () => {
   fc.assert(
     fc.property(costs, fc.integer({ min: 0, max: 100_000 }), (all, budget) => {
       const plan = planSeeds(all, budget);
@@ -27,7 +27,7 @@ test('each scenario gets a seed at least, none more than it has, and the time is
   );
 });
 
-test('time that is enough for all seeds runs all of them', () => {
+test('a large enough budget runs all seeds', () => {
   expect(planSeeds([{ id: 'a', ms: 10, most: 20 }], 200)).toEqual({ a: 20 });
   expect(planSeeds([{ id: 'a', ms: 10, most: 20 }], 100)).toEqual({ a: 10 });
 });

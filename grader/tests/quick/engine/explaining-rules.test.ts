@@ -10,7 +10,7 @@ const lab = findLab('lab3');
 const suite = await readSuite({ ...lab, parts: lab.parts.slice(0, 1) });
 const scenarios = Object.fromEntries(suite.map(({ id, scenario }) => [id, scenario]));
 
-/** A rule of the last step of part A, which every run breaks that checks it. */
+/** Adds a rule for the last step of part A that fails whenever it is checked. */
 const kit = addRules(await loadKit(lab.id), {
   rules: [{ id: 'later', from: 'A4', sentence: '', note: '' }],
   monitors: [

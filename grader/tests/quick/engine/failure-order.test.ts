@@ -22,7 +22,7 @@ type Failure = {
   readonly events?: number;
 };
 
-/** The scenario to fix first, of failures that are of step B3 unless they say. */
+/** Returns the scenario to fix first. Failures default to step B3. */
 function firstOf(...failures: readonly Failure[]): string | undefined {
   const lab = findLab('lab3');
   const rows = failures.map(({ id, rule, note = '', step = 'B3', seeds = 10, events = 100 }) => ({
@@ -41,7 +41,7 @@ function firstOf(...failures: readonly Failure[]): string | undefined {
   return findFirstFailure({ lab, rows, parts: [] } as unknown as Grade, kit)?.id;
 }
 
-test('damage is told before data of a wrong form, and that before a lack of progress', () => {
+test('safety failures come first, then format errors, then liveness failures', () => {
   const [form, damage, slow] = [
     { id: '3b-form', rule: 'wire-format' },
     { id: '3b-damage', rule: 'commit-majority' },
@@ -51,7 +51,7 @@ test('damage is told before data of a wrong form, and that before a lack of prog
   expect(firstOf(slow, form)).toBe('3b-form');
 });
 
-test('of two that break one rule, the scenario that is about it is told', () => {
+test('for the same rule, the scenario that targets it comes first', () => {
   const [other, own] = [
     { id: '3b-other', rule: 'commit-majority', note: 'something else' },
     { id: '3b-own', rule: 'commit-majority', note: 'commit' },
@@ -59,20 +59,20 @@ test('of two that break one rule, the scenario that is about it is told', () => 
   expect(firstOf(other, own)).toBe('3b-own');
 });
 
-test('of two that break one rule, the shorter run is told, though it is of a swarm', () => {
+test('for the same rule, the shorter run comes first, even from a swarm', () => {
   const story = { id: '3b-story', rule: 'commit-majority', seeds: 8, events: 90_000 };
   const swarm = { id: '3b-swarm', rule: 'commit-majority', seeds: 20, events: 3000 };
   expect(firstOf(story, swarm)).toBe('3b-swarm');
 });
 
-test('a cause that a swarm has found is told before its effect in a story', () => {
+test('a cause found by a swarm comes before its effect in a story', () => {
   const story = { id: '3b-story', rule: 'makes-progress', seeds: 8 };
   const swarm = { id: '3b-swarm', rule: 'commit-majority', seeds: 20 };
   expect(firstOf(story, swarm)).toBe('3b-swarm');
   expect(firstOf(swarm, { ...story, rule: 'commit-majority' })).toBe('3b-story');
 });
 
-test('a cause in a later step is told before a lack of progress, if that step is written', () => {
+test('a cause in a later step comes before a stall, if that step is written', () => {
   const slow = { id: '3b-slow', rule: 'makes-progress' };
   const cause = { id: '3c-cause', rule: 'commit-majority', step: 'C1' };
   const passing = { id: '3c-passes', step: 'C1' };
@@ -81,7 +81,7 @@ test('a cause in a later step is told before a lack of progress, if that step is
   expect(firstOf({ ...slow, rule: 'commit-majority' }, cause, passing)).toBe('3b-slow');
 });
 
-test('a root cause is told first, whichever step shows it', () => {
+test('a root cause comes first, whichever step shows it', () => {
   const effect = { id: '3b-effect', rule: 'commit-majority' };
   expect(firstOf(effect, { id: '3c-root', rule: 'same-logs', step: 'C1' })).toBe('3c-root');
 });

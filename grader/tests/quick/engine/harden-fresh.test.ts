@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { World } from '#harness';
 import { createFreshHardener } from '../../../engine/loader/harden-fresh.ts';
 
-/** What the real `harden` would be asked for, after the two prototypes. */
+/** Returns the values that fall back to the real `harden`, apart from the two prototypes. */
 function hardenFresh(value: unknown): unknown[] {
   const left: unknown[] = [];
   createFreshHardener((one) => (left.push(one), one))(value);
@@ -12,7 +12,7 @@ function hardenFresh(value: unknown): unknown[] {
 const listReachable = (value: unknown): unknown[] =>
   value === Object(value) ? [value, ...Object.values(value as object).flatMap(listReachable)] : [];
 
-test('all of an env is frozen, and none of it the slow way', async () => {
+test('an env is deeply frozen without using the slow path', async () => {
   const world = new World({ seed: '1' });
   const envs: unknown[] = [];
   world.addNode('n1', (env) => (envs.push(env), {}));
@@ -28,11 +28,11 @@ test.each<[string, object]>([
   ['a function with a field', Object.assign(() => {}, { field: {} })],
   ['a function with an object for a name', Object.defineProperty(() => {}, 'name', { value: {} })],
   ['a getter', Object.defineProperty({}, 'field', { get: () => 1 })],
-])('%s is left to harden, also behind a symbol', (_, odd) => {
+])('%s falls back to harden, even under a symbol key', (_, odd) => {
   expect(hardenFresh({ [Symbol('key')]: odd })[0]).toBe(odd);
 });
 
-test('a cycle is left to harden', () => {
+test('a cycle falls back to harden', () => {
   const cycle: { self?: object } = {};
   cycle.self = cycle;
   expect(hardenFresh(cycle)).toEqual([cycle]);

@@ -12,7 +12,7 @@ import { loadKit } from '../../../labs/run-scenario.ts';
 const event = (at: number, node: string, type: string, rest: object = {}): TraceEvent =>
   ({ at, node, type, life: 1, ...rest }) as TraceEvent;
 
-/** A message that leaves at a time, which is also its id, and arrives 1 ms later. */
+/** A message that is sent at `at`, which is also its ID, and arrives 1 ms later. */
 const carry = (at: number, from: string, to: string, message: Plain): TraceEvent[] => [
   event(at, from, 'send', { to, id: at, message, bytes: 1 }),
   event(at + 1, to, 'deliver', { from, id: at, message }),
@@ -74,7 +74,7 @@ test('Lab 1 shows the save that dropped a client, and the request that led to it
   ]);
 });
 
-test('the events of a cause are kept, however long ago they were', async () => {
+test('the events that caused a violation are kept, however old', async () => {
   const history = new RecentHistory();
   EVICTION.forEach(history.observe);
   const run = { violation: TWICE } as RunOutcome;
@@ -103,7 +103,7 @@ test('Lab 2 shows the earlier report of the same task, and no other', async () =
   );
 });
 
-test('Lab 3 shows the last change of the vote or of the log, as the rule asks', async () => {
+test('Lab 3 shows the last change to the vote or log, depending on the rule', async () => {
   const log = { lastIncludedIndex: 0, entries: [{ term: 1, command: 'x1' }] };
   const events = [
     event(0, 'n1', 'start'),
@@ -170,7 +170,7 @@ test('Labs 4 and 5 show the last changes on the server that answered the client'
   ]);
 });
 
-test('an entry that a server applies again after a restart is no other command', async () => {
+test("an entry reapplied after a restart isn't treated as a new command", async () => {
   const get = (at: number, index: number, key: string) => {
     const session = { clientId: '2', sequenceNum: index };
     const command = { operation: { op: 'get', key }, session };
@@ -196,7 +196,7 @@ test('a timeline of Lab 5 leaves out Raft and the directory, except in the proof
   expect(listTimes(violate('asks-seldom', 'c1', 40, ''))).toEqual([40, 50, 51, 52, 53]);
 });
 
-test('Lab 6 shows the message that first brought a text, and not its repetitions', async () => {
+test('Lab 6 shows the first message that carried a value, but no repeats', async () => {
   const add = { kind: 'add', key: 'cart', value: 'tea' };
   const events = [
     event(1, 'n1', 'invoke', { method: 'write', args: [add, null] }),
@@ -225,13 +225,13 @@ test('an error without a line shows the call that its node was handling', async 
   ]);
 });
 
-test('a violation that ends with a question is not given that of its rule', async () => {
+test("a violation's own question replaces its rule's question", async () => {
   const [rule] = (await loadKit('lab2')).rules.rules;
   const text = 'At 1.5 ms, w1 wrote. Why? And where?';
   expect(rule && chooseAdvice(rule, { text }).question).toBe('Why? And where?');
 });
 
-test('a question speaks of the disk only if a node of the proof crashes', async () => {
+test('a question mentions the disk only if a node in the proof crashes', async () => {
   const { rules, labels } = await loadKit('lab6');
   const [rule] = rules.rules.filter(({ id }) => id === 'keeps-writes');
   const monitor: MonitorFactory = {

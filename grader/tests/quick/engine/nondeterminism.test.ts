@@ -16,7 +16,7 @@ const entry = (await readSuite(lab)).find(({ id }) => id === '1a-first-call');
 if (!entry) throw new Error('no such scenario');
 const honest = await loadProgram(solutionEntry(lab), lab);
 
-/** What the isolation keeps out: a variable that outlives lives and runs. */
+/** State that survives restarts and runs, which the sandbox normally prevents. */
 let started = 0;
 type Net = { send(to: string, message: unknown): void };
 const remembers: NodeProgram = (life) => {
@@ -49,7 +49,7 @@ const task = {
   tailSize: 10,
 } as const;
 
-test('where the runs of a nondeterministic program part is named', async () => {
+test("the report shows where a nondeterministic program's runs diverge", async () => {
   const result = (await performTask(task, bench(remembers))) as ScenarioResult;
   const row = judgeScenario(entry, seeds, true, { kind: 'result', result }, () => []);
   expect(row.verdict).toBe('nondeterministic');
@@ -64,7 +64,7 @@ test('where the runs of a nondeterministic program part is named', async () => {
   `);
 });
 
-test('a program that runs the same each time is not accused', async () => {
+test("a deterministic program isn't flagged", async () => {
   const result = (await performTask(task, bench(honest))) as ScenarioResult;
   expect(result).toMatchObject({ passed: 3, failures: [] });
 });

@@ -26,7 +26,7 @@ test('a proof begins with the restart and the message that led to it', () => {
   ]);
 });
 
-test('a first life, and a message of long ago, explain nothing', () => {
+test("a first boot and an old message aren't added to a proof", () => {
   expect(addContext({ type: 'start', at: 0, node: 'n1', life: 1 }, delivered(1))).toHaveLength(1);
 });
 
@@ -34,7 +34,7 @@ test.each([
   ['before the first row', 'n1', 5, false],
   ['between two rows', 'n1', 30, true],
   ['of a node without a row', 'n2', 30, false],
-])('a restart %s: is it in the proof, and in the question?', (_, node, at, isInvolved) => {
+])('a restart %s is in the proof and question only if relevant', (_, node, at, isInvolved) => {
   const context = new ProofContext();
   context.observe({ type: 'start', at, node, life: 2 });
   const twoRows = { ...violation, proof: [{ at: 20, node: 'n1', text: 'begins' }, ...proof] };

@@ -19,11 +19,11 @@ const read = (file: string): string => fs.readFileSync(path.join(ROOT, file), 'u
 
 const lines = (sentences: readonly string[]): string[] => wrapText(sentences.join(' '), 90);
 
-/** The list as it is now, but that this file was another when it was given. */
+/** The current checksums, altered so that `file` appears to have been edited. */
 const before = (file: string): string =>
   currentChecksums(LABS).replace(new RegExp(`^\\S+ (?=${file}$)`, 'm'), 'other ');
 
-test('a lab on changed given files is not graded, and each of them is named', () => {
+test('edited given files prevent grading, and are listed', () => {
   expect(describeModifiedGivenFiles(lab, currentChecksums(LABS))).toEqual([]);
   expect(describeModifiedGivenFiles(lab, before('labs/harness/world/network.ts'))).toEqual([]);
   const [sums, { openSync }] = [currentChecksums(LABS), fs];
@@ -41,7 +41,7 @@ test('a lab on changed given files is not graded, and each of them is named', ()
   `);
 });
 
-test('a grade on a changed harness says so, and names the files: changed, added or gone', () => {
+test('changed, added or deleted harness files are listed in a warning', () => {
   expect(describeModifiedHarnessFiles(currentChecksums(LABS))).toEqual([]);
   expect(lines(describeModifiedHarnessFiles(before('labs/harness/world/network.ts'))))
     .toMatchInlineSnapshot(`
@@ -58,7 +58,7 @@ test('a grade on a changed harness says so, and names the files: changed, added 
   expect(sentence).toContain(`the course's: ${added}, ${gone}. On another`);
 });
 
-test('each copy is found by the name of its file, letter for letter', () => {
+test('each original is found by its file name, with its exact contents', () => {
   for (const copy of readTree(ROOT).files) {
     const { file, kind } = parseOriginalName(copy) ?? {};
     if (file === undefined) continue;

@@ -17,7 +17,7 @@ const [kit, suite] = [await loadKit(lab.id), await readSuite(lab)];
 const scenarios = Object.fromEntries(suite.map(({ id, scenario }) => [id, scenario]));
 const folder = createSharedFolder('reworded-');
 
-/** Its monitors see these words for each fault, and write them into each row of a proof. */
+/** A kit that replaces the text of every fault and proof row with `text`. */
 function reword(text: string): LabKit {
   const monitors = kit.rules.monitors.map(({ rules, create }) => ({
     rules,
@@ -39,7 +39,7 @@ function reword(text: string): LabKit {
   return { ...kit, rules: { ...kit.rules, monitors } };
 }
 
-/** A register that keeps each value to itself, or with `get` never answers. */
+/** Writes an unreplicated register. The `get` argument can make its reads hang. */
 async function writeRegister(get: string) {
   const own = fs.mkdtempSync(path.join(folder, 'register-'));
   fs.writeFileSync(
@@ -81,7 +81,7 @@ test.each([
   ['7a-all', undefined, solutionEntry(lab)],
   ['7a-quiet', 'linearizable', await writeRegister('')],
   ['7a-quiet', 'majority-answers', await writeRegister('await new Promise(() => {});')],
-])('no words of a fault or a proof change verdict or lines: %s, %s', async (id, rule, entry) => {
+])("rewording faults and proofs doesn't change results: %s, %s", async (id, rule, entry) => {
   const plain = await judge(entry, id, kit);
   expect([plain.rule, plain.lines.length > 0]).toEqual([rule, rule !== undefined]);
   for (const words of ['crash n1', 'gets, saves and sends it'])

@@ -10,7 +10,7 @@ import { loadKit, findLab, loadProgram } from '../../../labs/run-scenario.ts';
 
 const lab = findLab('lab3');
 
-test('the script of a run that never ended has an end, and accuses no right program', async () => {
+test("an endless run's script has an end time, so a correct program passes it", async () => {
   const kit = await loadKit(lab.id);
   const spinning = await loadProgram(
     path.join(ROOT, 'grader/tests/support/odd-programs/spins.ts'),
@@ -24,7 +24,7 @@ test('the script of a run that never ended has an end, and accuses no right prog
   const options = { kit, scenario, program: spinning, onScript };
   const { violation, stack } = await runOnce({ ...options, seed: 's' });
   expect(violation?.rule).toBe('run-ends');
-  // It names a node that spins, what it does, and the line that does it.
+  // The violation names the spinning node, what it does, and the source line.
   expect(violation?.node).toMatch(/^n[123]$/);
   expect(violation?.text).toMatch(/n[123] slept [\d,]+ times in the last 1,000 events.* than 0 ms/);
   expect(stack).toContain(SUBMISSION_FILE);
@@ -34,7 +34,7 @@ test('the script of a run that never ended has an end, and accuses no right prog
   expect(still.violation?.rule).toBe('run-ends');
   const program = await loadProgram(solutionEntry(lab), lab);
   expect((await runScript({ ...telling, program, script })).verdict).toBe('pass');
-  // A server sends heartbeats for ever: without an end it is told on, and accused.
+  // Servers send heartbeats forever, so without the end time even a correct one fails.
   const { until: _, ...endless } = script;
   expect((await runScript({ ...telling, program, script: endless })).verdict).toBe('fail');
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { copyPlain, type Plain, type TraceEvent } from '#harness';
 import { TraceTail } from '../../../engine/run/trace-tail.ts';
 
-/** What is kept of a run in which this message arrives many times. */
+/** The events that a trace keeps when this message is delivered 20 times. */
 function keptEvents(message: Plain): TraceEvent[] {
   const tail = new TraceTail(20);
   const frozen = copyPlain(message, 'message');
@@ -19,14 +19,14 @@ test.each([
   ['one text', { kind: 'rpc-reply', reply: { data: 'x'.repeat(10_000_000) } }],
   ['many items', { kind: 'rpc-reply', reply: { pairs } }],
   ['many fields', { kind: 'rpc-reply', reply: { words: Object.fromEntries(pairs) as Plain } }],
-])('a trace keeps little of a large message: %s', (_name, message) => {
+])('a trace truncates a large message: %s', (_name, message) => {
   const kept = keptEvents(message);
   expect(kept).toHaveLength(20);
   expect(kept[0]).toMatchObject({ type: 'deliver', message: { kind: 'rpc-reply' } });
   expect(JSON.stringify(kept).length).toBeLessThan(100_000);
 });
 
-test('a trace keeps a message that fits into a datagram as it is', () => {
+test('a trace keeps a datagram-sized message intact', () => {
   const message = { kind: 'rpc', args: { data: 'x'.repeat(60_000) } };
   expect(keptEvents(message)[0]).toMatchObject({ message });
 });
@@ -37,7 +37,7 @@ test('a trace keeps its last events, and those that prove a violation', () => {
   expect(tail.events.map((event) => event.at)).toEqual([1, 7, 8]);
 });
 
-test('a trace keeps the beginning of a fault that lasts into its last events', () => {
+test('a trace keeps the start of a fault that overlaps its last events', () => {
   const tail = new TraceTail(2);
   const observeFault = (at: number, id: string, phase: 'begin' | 'end'): void =>
     tail.observe({ type: 'fault', at, id, phase, text: id, nodes: [] });

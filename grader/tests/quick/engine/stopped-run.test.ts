@@ -14,7 +14,7 @@ const kit = await loadKit('lab7');
 const [entry] = await readSuite({ ...findLab('lab7'), parts: findLab('lab7').parts.slice(0, 1) });
 if (!entry) throw new Error('Lab 7 has scenarios');
 
-/** Its messages wait for a save, so they leave when none of its code runs. */
+/** Its messages wait for a save, so none of its code is on the stack when they are sent. */
 const program: NodeProgram = () => ({
   start(env: AnyEnv) {
     env.rpc.handle('Ping', () => true);
@@ -51,7 +51,7 @@ const run = await runOnce({ kit, scenario, program, seed: 's', watchdog }).final
   () => (Error.stackTraceLimit = 10),
 );
 
-test('a run that reaches the limit of events counts its messages, and names their line', () => {
+test('a run that hits the event limit reports message counts and source lines', () => {
   expect(run.violation?.text).toMatch(/n1 sent \d+ messages in the last 1,000 events/);
   const [requests, replies] =
     run.stretch?.kinds.toSorted((a, b) => (a.name < b.name ? -1 : 1)) ?? [];
@@ -86,7 +86,7 @@ test.each([
   expect(text.match(/^ *[\d.]+ .*Ping/gm)?.length).toBeGreaterThan(4);
 });
 
-test('a cut ends a long run at its time, and lets a short one come to its verdict', async () => {
+test('an early stop cuts off a long run, but lets a short one finish', async () => {
   const short = { kit, scenario: { ...scenario, limits: { events: 500 } }, program, seed: 's' };
   const cut = await runOnce({ ...short, earlyStop: { at: 50, graceEvents: 0 } });
   expect(cut).toMatchObject({ verdict: 'pass', isCut: true });

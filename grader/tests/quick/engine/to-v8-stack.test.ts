@@ -6,6 +6,6 @@ test.each([
   ['send@blob:null/id:17:9', '    at send (blob:null/id:17:9)'],
   ['async*call/<@submission.js:17:9', '    at  (submission.js:17:9)'],
   ['    at f (/node_modules/@a/b.js:1:2)', '    at f (/node_modules/@a/b.js:1:2)'],
-])('the frame %s is read as V8 would write it', (frame, expected) => {
+])("the frame %s is converted to V8's format", (frame, expected) => {
   expect(toV8Stack(frame)).toBe(expected);
 });

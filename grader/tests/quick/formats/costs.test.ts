@@ -24,7 +24,7 @@ function createRow(id: string, verdict: 'pass' | 'fail', measured: Measurements)
 const cheap = createRow('6d-cheap', 'pass', { median: 640, messages: 9.23 });
 const dear = createRow('6d-dear', 'fail', { messages: 15.001, undeclared: 1 });
 
-test('a cost is that of the worst seed, and is never rounded down to its limit', () => {
+test('a cost comes from the worst seed, and is never rounded down to its limit', () => {
   expect(keepWorst({ a: 1, b: 5 }, undefined, { a: 3 })).toEqual({ a: 3, b: 5 });
   expect([15, 15.001, 0.1 + 0.2, 99.91, 600.2, 0].map(roundCost)).toEqual([
     15, 15.1, 0.3, 100, 601, 0,
@@ -52,7 +52,7 @@ describe('the table of costs', () => {
     ]);
   });
 
-  test("has no column for the best of somebody else's program", () => {
+  test('omits the "your best" column for someone else’s program', () => {
     expect(costLines(parts, undefined, style)[0]).toMatch(/now +limit +reference$/);
   });
 });
@@ -92,7 +92,7 @@ test("Gradescope's leaderboard has the costs of passes, smallest first", () => {
   expect(readLeaderboard([dear])).toBeUndefined();
 });
 
-test('in the plot, a program at both limits stands at the corner of what is allowed', () => {
+test('a program at both limits is plotted at the corner of the allowed region', () => {
   const own = [[3, 100] as const, [15, 1200] as const];
   const { text } = renderCostPlot({
     scenario: '6d-cheap',

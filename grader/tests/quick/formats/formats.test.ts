@@ -28,7 +28,7 @@ const SCHEMAS: readonly (readonly [Format, z.ZodType])[] = [
 ];
 
 describe.each(SCHEMAS)('%s', (format, schema) => {
-  test('has the fields that the platform publishes', () => {
+  test("matches the platform's published schema", () => {
     expect(schema.safeParse(JSON.parse(write(format))).error).toBeUndefined();
   });
 
@@ -38,7 +38,7 @@ describe.each(SCHEMAS)('%s', (format, schema) => {
     expect(text).toContain('Unexpected');
   });
 
-  test('refuses a report without its score: the schema can fail', () => {
+  test('has a schema that rejects a report without a score', () => {
     const written = JSON.parse(write(format)) as Record<string, unknown>;
     const { score: _, results: __, tests: ___, ...rest } = written;
     expect(schema.safeParse(rest).success).toBe(false);
@@ -52,9 +52,9 @@ test('a challenge gives no points on any platform', () => {
   expect(tests.find(({ name }) => name.startsWith('3e'))).toMatchObject({ score: 0, max_score: 0 });
 });
 
-test('JUnit is well-formed XML, whatever a program says', async () => {
+test('JUnit output is well-formed XML, whatever a program prints', async () => {
   const xml = write('junit');
-  // The parser of JSX knows the same tags, attributes and entities.
+  // Use the JSX parser, which has the same syntax for tags, attributes and entities.
   const jsx = xml.replace(/^<\?xml.*\?>/, 'export default ');
   const read = await build({
     stdin: { contents: jsx, loader: 'jsx' },
@@ -67,14 +67,14 @@ test('JUnit is well-formed XML, whatever a program says', async () => {
   expect(xml).toContain('100% of &lt;b&gt;n1&lt;/b&gt;?]]&gt;&#10;|second line');
 });
 
-test('an annotation stands beside its line, and its text ends no command', () => {
+test('an annotation has its source line, and its text is escaped', () => {
   const lines = write('github').split('\n');
   expect(lines).toHaveLength(3);
   expect(lines[0]).toMatch(/^::error file=labs\/lab3-raft\/votes\.ts,line=12,title=3a-fails%3A /);
   expect(lines[0]).toContain('100%25 of <b>n1</b>\u0007]]>%0A|second line');
 });
 
-test('a summary has one row for each scenario, whatever is in its texts', () => {
+test('a summary has one row per scenario, whatever its messages contain', () => {
   const rows = writeSummary(sampleReport, context)
     .split('\n')
     .filter((line) => /^\| [✓✗]/.test(line));
@@ -83,7 +83,7 @@ test('a summary has one row for each scenario, whatever is in its texts', () => 
   expect(rows[1]).toContain(String.raw`&lt;b>n1&lt;/b>`);
 });
 
-test('a syntax error is one annotation, beside its line', () => {
+test('a syntax error gives one annotation on its line', () => {
   const { scenarios } = sampleReport;
   const lines = write('github', { ...unreadableReport, scenarios }).split('\n');
   expect(lines.filter((line) => line.startsWith('::error'))).toEqual([
@@ -98,14 +98,14 @@ const failingWith = (texts: readonly string[]): typeof sampleReport => ({
     .flatMap((one) => texts.map((text) => ({ ...one, failure: { text } }))),
 });
 
-test('equal failures are one annotation, and those that GitHub would drop are counted', () => {
+test("identical failures are merged, and those over GitHub's limit are counted", () => {
   const texts = Array.from({ length: 24 }, (_, i) => `text ${i % 12}`);
   const lines = write('github', failingWith(texts)).split('\n');
   expect(lines.filter((line) => line.includes('(and 1 more)::text'))).toHaveLength(10);
   expect(lines.at(-1)).toContain('2 more not shown');
 });
 
-test('one rule that breaks at one line is one annotation', () => {
+test('violations of one rule on one line share an annotation', () => {
   const { scenarios } = failingWith(['n1 threw', 'n2 threw', 'n3 threw']);
   const placed = scenarios.map((one, i) => ({
     ...one,
@@ -118,7 +118,7 @@ test('one rule that breaks at one line is one annotation', () => {
   ]);
 });
 
-test('a summary makes no link, formula or emoji of what a program says', () => {
+test('a summary escapes links, formulas and emoji in program output', () => {
   const report = failingWith(['~~a~~ $b$ www.c.org https://d.org @e #1 :tada:']);
   expect(writeSummary(report, context)).toContain(
     String.raw`\~\~a\~\~ \$b\$ www\.c.org https\://d.org \@e \#1 \:tada:`,
@@ -129,7 +129,7 @@ test('a report without scenarios has a test that fails', () => {
   expect(Ctrf.parse(JSON.parse(write('ctrf', unreadableReport))).results.summary.failed).toBe(1);
 });
 
-test('a spreadsheet computes nothing that a program says', () => {
+test('CSV output escapes spreadsheet formulas', () => {
   expect(formatCell('=1+1')).toBe("'=1+1");
   expect(formatCell('say "a, b"')).toBe('"say ""a, b"""');
   expect(formatCell(-3)).toBe('-3');

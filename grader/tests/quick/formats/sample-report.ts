@@ -18,7 +18,7 @@ const scenario = (id: string, part: string, more: Partial<Scenario>): Scenario =
   ...more,
 });
 
-/** A report with one of each kind of result, and texts that each format must escape. */
+/** A report with every kind of result, and strings that each format must escape. */
 export const sampleReport: GradeReport = {
   version: 1,
   course: '1.2.3',
@@ -45,7 +45,7 @@ export const sampleReport: GradeReport = {
   ],
 };
 
-/** A program that could not be read: there are no rows. */
+/** The report for a program that failed to build, which has no scenarios. */
 export const unreadableReport: GradeReport = {
   ...sampleReport,
   score: 0,

@@ -6,7 +6,7 @@ const oops = (): never => {
   throw new TypeError('oops');
 };
 
-/** Each way in which a program can go wrong, and where the blame says it did. */
+/** Each place where a program can throw, and the location that should be reported. */
 const wrongs: readonly (readonly [
   string,
   string,
@@ -150,7 +150,7 @@ test('any thrown value is converted to data without running its code', async () 
     ],
     [new RangeError('far'), { name: 'RangeError', message: 'far' }],
   ];
-  // Putting a getter in the place of the stack makes the engine write it, and read the message.
+  // Reset, because replacing `stack` with a getter makes V8 format it, which reads the message.
   ran = 0;
   for (const [error, expected] of thrown) {
     const boot = bootNode(() => ({

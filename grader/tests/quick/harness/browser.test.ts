@@ -11,7 +11,7 @@ const plans: readonly (readonly [string, FaultPlan])[] = Array.from({ length: 10
   generateSwarm(`browser ${i}`, { nodes: ['n1', 'n2', 'n3'], until: 1000 }),
 ]);
 
-/** Which ports were made: one that goes on listening would keep the process alive. */
+/** Tracks the created ports, because one that keeps listening would keep the process alive. */
 const ports: object[] = [];
 
 class WatchedChannel extends MessageChannel {
@@ -21,7 +21,7 @@ class WatchedChannel extends MessageChannel {
   }
 }
 
-/** What a page has of what the harness could ask for, and no more: no process, no setImmediate. */
+/** Loads the bundle with only browser globals: no `process` and no `setImmediate`. */
 function page(code: string): typeof runSample {
   const context = createContext({ MessageChannel: WatchedChannel, performance, console });
   runInContext(code, context);

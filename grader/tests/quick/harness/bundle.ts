@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url';
 import { build, type BuildResult, type Metafile } from 'esbuild';
 
-/** The folder of the course. */
+/** The course's root folder. */
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 
-/** A file of the course and all that it imports, as one script for a browser page. */
+/** Bundles a course file and its imports into one browser script. */
 export async function bundleForBrowser(
   file: string,
 ): Promise<{ readonly code: string; readonly metafile: Metafile }> {

@@ -1,6 +1,6 @@
 /**
- * What a program may rely on, wherever it runs: in the simulator or on a real machine. No case
- * looks at a time, so none depends on how busy a machine is.
+ * The guarantees that hold both in the simulator and on real machines. No case depends on how fast
+ * the machine is.
  */
 import { expect } from 'vitest';
 import { MAX_DATAGRAM, MAX_RPC, type Plain } from '#harness';

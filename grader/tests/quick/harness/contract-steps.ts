@@ -42,7 +42,7 @@ function throwingCase(where: 'receiver' | 'handler' | 'task'): ContractCase {
   };
 }
 
-/** What a program does step by step, and what ends it. */
+/** Cases for the order of execution, and for errors that stop a node. */
 export const STEPS: readonly ContractCase[] = [
   {
     title: 'sleeps end in the order of their lengths, none too early, and others run meanwhile',

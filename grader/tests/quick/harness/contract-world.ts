@@ -1,14 +1,14 @@
 import type { NodeApi, NodeId, Plain, TraceEvent } from '#harness';
 import type { TestEnv } from '../../support/harness/worlds.ts';
 
-/** A world of either kind, as far as the contract goes. */
+/** The interface that the contract tests need from a simulated or real world. */
 export type ContractWorld = {
   readonly events: readonly TraceEvent[];
-  /** Starts a life of a node. */
+  /** Starts or restarts a node. */
   start(node: NodeId): Promise<void>;
   crash(node: NodeId): Promise<void>;
   invoke(node: NodeId, method: string, ...args: Plain[]): Promise<Plain>;
-  /** Waits for as long as it takes. */
+  /** Waits for the condition, without a timeout. */
   until(condition: () => boolean): Promise<void>;
 };
 
@@ -19,14 +19,14 @@ export type ContractCase = {
   readonly check: (events: readonly TraceEvent[]) => void;
 };
 
-/** What the programs said, in order. */
+/** The programs' `env.trace` messages, in order. */
 export const said = (events: readonly TraceEvent[]): string[] =>
   events.flatMap((event) => (event.type === 'say' ? [event.text] : []));
 
 export const hasSaid = ({ events }: ContractWorld, text: string): boolean =>
   said(events).includes(text);
 
-/** Says what a call throws. */
+/** Traces the message of the error that `act` throws. */
 export function sayError(env: TestEnv, act: () => unknown): void {
   try {
     act();
@@ -36,7 +36,7 @@ export function sayError(env: TestEnv, act: () => unknown): void {
   }
 }
 
-/** Says what comes to it. */
+/** Traces every message that it receives. */
 export const listener = (env: TestEnv): void =>
   env.net.receive((message, from) => env.trace(`${from}: ${JSON.stringify(message)}`));
 

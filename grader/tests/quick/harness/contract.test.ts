@@ -45,7 +45,7 @@ async function runReal({ nodes, tell, check }: ContractCase): Promise<void> {
           addresses,
           boot: bootNode(nodes[id] ?? (() => {})),
           onEvent: (event) => events.push(event),
-          // The trace has what happened.
+          // Failures are checked through the trace instead.
           onFailure: () => {},
         });
         running.set(id, node);

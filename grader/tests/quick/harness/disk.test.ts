@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { BootNode, Plain } from '#harness';
 import { listener, bootNode, TestRun, sender, type TestEnv } from '../../support/harness/worlds.ts';
 
-/** Saves two cells of one number, between a send before and all kinds of acts after. */
+/** Saves a number in two cells, with a send before the save and various effects after it. */
 const saver = bootNode((env: TestEnv) => {
   env.net.receive((message) => env.trace(`got ${String(message)}`));
   return {
@@ -233,7 +233,7 @@ test('a save takes 1 ms plus its size at 200 MB/s, times any slowdown', async ()
     expect(await timed(2_000_000)).toBeCloseTo(11, 3);
     const end = world.beginFault({ kind: 'slow-disk', node: 'n1', factor: 10 });
     const more = world.beginFault({ kind: 'slow-disk', node: 'n1', factor: 3 });
-    // The stronger of the two counts.
+    // The larger slowdown applies.
     expect(await timed(198)).toBeCloseTo(10.01, 6);
     end();
     expect(await timed(198)).toBeCloseTo(3.003, 6);

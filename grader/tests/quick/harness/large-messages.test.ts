@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { MAX_RPC, type Plain, type World } from '#harness';
 import { exactLink, bootNode, TestRun, type TestEnv } from '../../support/harness/worlds.ts';
 
-/** One node asks another for texts of a length, in calls and in datagrams. */
+/** A node that requests a string of a given length, and traces small datagrams. */
 const asker = bootNode((env: TestEnv) => {
   env.net.receive((message) => {
     if (message === 'small') env.trace('small');

@@ -5,7 +5,7 @@ type OperationEnd = { readonly answer?: string | null; readonly succeeded?: bool
 type Times = readonly [call: number, end: number];
 const NEVER = Infinity;
 
-/** Builds histories of one key. What a client was told stands last, and may be missing. */
+/** Builds operations on a single key. The result is the last argument, and may be missing. */
 const client = (name: string) => ({
   get: ([call, end]: Times, answer: string | null): StoreOperation => ({
     client: name,

@@ -9,18 +9,18 @@ const collect = runInNewContext('gc') as (options?: { type: 'minor' }) => void;
 const WORLDS = 40;
 const MEGABYTE = 2 ** 20;
 
-/** How many of many worlds, each with a megabyte, are still there after two brief collections. */
+/** Creates many 1 MB worlds, and counts those that survive two minor garbage collections. */
 function countKeptWorlds(create: (seed: string) => World): number {
   collect();
   const before = process.memoryUsage().arrayBuffers;
   for (let i = 0; i < WORLDS; i++)
     Object.assign(create(String(i)), { load: new ArrayBuffer(MEGABYTE) });
-  // What outlives the first is only moved by it.
+  // The first collection only moves its survivors, so run two.
   for (let i = 0; i < 2; i++) collect({ type: 'minor' });
   return (process.memoryUsage().arrayBuffers - before) / MEGABYTE;
 }
 
-// A grade makes thousands of worlds. Copying those that have ended took a twelfth of its time.
+// Grading creates thousands of worlds. Copying dead ones during GC took a twelfth of its time.
 test('an unreferenced world is garbage collected quickly', () => {
   expect(countKeptWorlds((seed) => new World({ seed }))).toBeLessThan(WORLDS / 4);
 });

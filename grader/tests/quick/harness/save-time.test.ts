@@ -26,7 +26,7 @@ test('the duration of a save depends on the change, not on the size of the cell'
   const short = await time(100, 'append');
   for (const method of ['append', 'trim', 'copy'])
     expect(await time(20_000, method)).toBeLessThan(short * 1.5);
-  // All of it is new: 200 MB a second.
+  // The whole log is new, so all of it is written, at 200 MB/s.
   const run = new TestRun().start({ n1: grows });
   await run.story((world) => world.invoke('n1', 'fill', 20_000));
   expect(run.of('durable')[0]?.at).toBeCloseTo(1 + (run.of('save')[0]?.bytes ?? 0) / 200e3, 2);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { TransactionChecker } from '#harness';
 import { fuzzTransactionChecker } from '../../../tools/serializability/fuzz.ts';
 
-/** `npm run linearizable -- --fuzz 200000` compares more, and other ones. */
+/** For a larger, different sample, run `npm run linearizable -- --fuzz 200000`. */
 test(
   'the checker and brute force agree on 5,000 histories of transactions',
   { timeout: 120_000 },

@@ -5,7 +5,7 @@ import { listener, bootNode, received, TestRun, sender } from '../../support/har
 const pair = () => ({ n1: sender, n2: listener });
 
 test('sleep advances virtual time exactly, without waiting in real time', async () => {
-  // A real hour would be more than the time that a test has.
+  // A real one-hour wait would time out the test.
   const end = await new TestRun().story(async (world) => {
     await world.sleep(0.001);
     expect(world.now()).toBe(0.001);

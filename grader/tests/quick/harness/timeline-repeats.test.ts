@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { renderList, type Plain, type TimelineOptions } from '#harness';
 import { RecordedTrace } from '../../support/viewer/recorded-run.ts';
 
-/** The times at which a list shows that a message is sent. */
+/** The send times that the rendered list shows. */
 function listSendings(run: RecordedTrace, options: Partial<TimelineOptions> = {}): number[] {
   const text = renderList(run.events, { width: 100, foldsRepeats: true, ...options });
   const times = text.split('\n').map((line) => Number.parseFloat(line));

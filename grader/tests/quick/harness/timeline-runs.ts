@@ -12,7 +12,7 @@ import { shorten } from '../../../../labs/harness/timeline/timeline.ts';
 import { startWith, type Parts } from '../../../../labs/lab1-rpc/node.ts';
 import type { Client, ClientEnv, Message, Result } from '../../../../labs/lab1-rpc/types.ts';
 
-/** Asks again every 20 ms, for ever. */
+/** A client that retries every 20 ms, forever. */
 function naiveClient(env: ClientEnv): Client {
   const open = new Map<string, (result: Result) => void>();
   let calls = 0;
@@ -49,7 +49,7 @@ const parts: Parts = {
   sealedNet: unused,
 };
 
-/** A message as the lab would say it, shorter than the default. */
+/** A lab-style message label, shorter than the default. */
 export function label(message: Plain): string {
   const one = message as Message;
   if (one.kind === 'request') return `${one.method} ${one.id}`;
@@ -80,7 +80,7 @@ async function record(
   return events;
 }
 
-/** Two ms from node to node, whatever is drawn. */
+/** A fixed latency of 2 ms, whatever the seed. */
 const steady: LinkDials = { latency: { kind: 'uniform', min: 2, max: 2 }, loss: 0, duplication: 0 };
 
 export const lostReply = () =>

@@ -7,7 +7,7 @@ import { shrinkScript } from '../../../engine/shrink/shrink.ts';
 import { lab7 } from '../../../labs/lab7-project/lab.ts';
 import { defineWorld, kit } from '../../../labs/lab7-project/story/index.ts';
 
-/** A server that answers every get with nothing: all that matters here happens when it starts. */
+/** Runs a stub server whose gets return null. These tests only depend on its startup. */
 function runWith(fields, world = 'death') {
   const start = () => ({ claim: { survives: [] }, get: () => null, put: () => null, ...fields });
   const scenario = defineWorld('register', world, { points: 1 });
@@ -29,7 +29,7 @@ test.each(part.scenarios)('%s needs exactly the claims that the manifest lists',
     });
 });
 
-test('the missing faults are named, also if a server saves when it starts', async () => {
+test('unclaimed faults are listed, even if a server saves at startup', async () => {
   const start = (env) => {
     env.disk.save({ life: 1 });
     return { claim: { survives: [] }, get: () => null, put: () => null };
@@ -39,7 +39,7 @@ test('the missing faults are named, also if a server saves when it starts', asyn
   expect(run).toMatchObject({ verdict: 'not-started', unclaimed: ['loss', 'death'] });
 });
 
-test('a program cannot name missing faults by itself', async () => {
+test("a program can't forge the list of unclaimed faults", async () => {
   const forge = () => {
     throw Object.assign(new TodoError('A4'), { message: 'claim.survives omits death' });
   };
@@ -56,12 +56,12 @@ test.each([
   [{ claim: { survives: ['loss', 'deaths'] } }, 'lists "deaths", but the faults are loss,'],
   [{ claim: { survives: [['loss']] } }, 'lists something that is not a string'],
   [{ put: undefined }, 'createRegister must return an object with the function put'],
-])('a server with %j is told what is wrong', async (fields, sentence) => {
+])('a server with %j gets a clear error', async (fields, sentence) => {
   const { violation } = await runWith(fields);
   expect(violation).toMatchObject({ rule: 'no-throw', text: expect.stringContaining(sentence) });
 });
 
-test('the shortest run of a failover shows the death, and leaves out no server', async () => {
+test('a shrunk failover run shows the crash, and keeps every server', async () => {
   const start = (env) => {
     const values = new Map();
     env.rpc.handle('Get', (key) => values.get(key) ?? null);

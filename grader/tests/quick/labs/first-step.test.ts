@@ -1,4 +1,4 @@
-/** The whole way of a grade, once for each lab. `npm test programs` grades all programs. */
+/** One end-to-end grading test per lab. `npm test programs` grades all programs. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -5,7 +5,7 @@ import { kit } from '../../../labs/lab1-rpc/story/index.ts';
 const asked = (method: string, ...args: Plain[]) => kit.labels.describeCall?.(method, args);
 const answered = (method: string, value: Plain) => kit.labels.describeAnswer?.(method, value);
 
-test('calls are told by what they are about', () => {
+test('calls are labeled with their operation and arguments', () => {
   const deposit = { memo: 'm1', account: 'alice', amount: 10 };
   const transfer = { memo: 'm2', from: 'alice', to: 'bob', amount: 5 };
   expect(asked('call', 0, 'bank', 'deposit', deposit, {})).toBe('deposit m1 alice 10');
@@ -17,12 +17,12 @@ test('calls are told by what they are about', () => {
   expect(asked('forget', 'i1')).toBe('forget i1');
 });
 
-test('what a program of a play is asked is told as it was written', () => {
+test("calls to a play's program are labeled in function call syntax", () => {
   expect(asked('now')).toBe('now()');
   expect(asked('split', 400, { over: 4 })).toBe('split(400, {over: 4})');
 });
 
-test('what is cut ends with one ellipsis, and a time has three decimals at most', () => {
+test('truncated text has one ellipsis, and times have at most three decimals', () => {
   const value = { receipt: 123456, list: [{ a: { b: 1 } }], rest: 'of the value' };
   const said = kit.labels.describe?.({ kind: 'reply', id: 'x', result: { status: 'ok', value } });
   expect(said).toBe('reply {receipt: 123456, list: [1 item], …} [x]');
@@ -32,7 +32,7 @@ test('what is cut ends with one ellipsis, and a time has three decimals at most'
   );
 });
 
-test('answers are told by their status, and whatever else comes as it is', () => {
+test('results are labeled by status, and other values are shown as is', () => {
   const value = { receipt: 1, balance: 10 };
   expect(answered('call', { status: 'ok', value })).toBe('ok {receipt: 1, balance: 10}');
   expect(answered('call', { status: 'unknown' })).toBe('unknown');

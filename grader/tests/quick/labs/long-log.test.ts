@@ -7,11 +7,11 @@ import type { LogCell, RaftCells, RaftEnv } from '../../../../labs/lab3-raft/typ
 
 const { start } = (await import(solutionEntry(findLab('lab3')))) as { start: Start };
 
-/** The entries of a save that the disk does not know yet: it copies them, and freezes the copy. */
+/** Counts the entries that the disk must copy. Those that it already has are frozen. */
 const unknownIn = (log: LogCell | undefined): number =>
   log?.entries.filter((entry) => !Object.isFrozen(entry)).length ?? 0;
 
-/** Saves of a leader to which so many commands are proposed: how many entries each had to copy. */
+/** Proposes commands to a leader, and returns how many entries each save had to copy. */
 async function copiedBy(proposals: number): Promise<number[]> {
   const copied: number[] = [];
   const save = (disk: RaftEnv['disk']) => (cells: Partial<RaftCells>) => {

@@ -6,6 +6,6 @@ import { lab7 } from '../../../labs/lab7-project/lab.ts';
 const isElectiveIn = (...handout: string[]): boolean | undefined =>
   createLabs([lab1, lab7], ({ id }) => handout.includes(id)).at(-1)?.elective;
 
-test('a lab is an elective only beside a lab that is required', () => {
+test('a lab is an elective only if the course also has a required lab', () => {
   expect([isElectiveIn('lab1', 'lab7'), isElectiveIn('lab7')]).toEqual([true, false]);
 });

@@ -9,7 +9,7 @@ import { defineScenario, defineWorld, kit } from '../../../labs/lab7-project/sto
 import { findLab, loadProgram } from '../../../labs/run-scenario.ts';
 
 const lab = findLab('lab7');
-/** These programs keep nothing in their modules, so all lives can share one. */
+/** These programs have no module-level state, so all nodes can share one instance. */
 const load = async (entry: string, part: string) =>
   (await loadProgram(entry, lab, part))(undefined as never).start as Start;
 const solution = await load(solutionEntry(lab), 'C');
@@ -31,7 +31,7 @@ async function run(scenario: Scenario, start: Start, seed = 1) {
   return { ...outcome, events, replay };
 }
 
-test.each([1, 2, 3, 4, 5, 6])('the script of turns is the same run, at seed %i', async (seed) => {
+test.each([1, 2, 3, 4, 5, 6])('the turns-all script replays exactly, seed %i', async (seed) => {
   const scenario = defineWorld('store', 'turns-all', { points: 1 });
   const { verdict, digest, replay } = await run(scenario, solution, seed);
   expect({ verdict, digest }).toEqual({ verdict: 'pass', digest: (await replay()).digest });
@@ -50,7 +50,7 @@ const sleepingInCalls =
     };
   };
 
-test('a register that sleeps 9 s in each call passes only if it is right', async () => {
+test('a register that sleeps 9 s in each call passes only if it is correct', async () => {
   expect((await run(HALF_DONE, sleepingInCalls(solution))).verdict).toBe('pass');
   expect((await run(HALF_DONE, sleepingInCalls(noWriteBack))).violation?.rule).toBe('linearizable');
 });
@@ -59,7 +59,7 @@ test.each([
   [9000, undefined],
   [11_000, 'majority-answers'],
   [600_000, 'majority-answers'],
-])('a call waits while its server works %i ms at its start', async (ms, rule) => {
+])('a call waits while its server is busy for %i ms at startup', async (ms, rule) => {
   const start = (env: AnyEnv, config: Config) => (void env.work(ms), solution(env, config));
   expect((await run(HALF_DONE, start)).violation?.rule).toBe(rule);
 });

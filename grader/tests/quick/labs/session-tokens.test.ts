@@ -10,9 +10,9 @@ const [kit, suite] = [await loadKit(lab.id), await readSuite(lab)];
 const program = await loadProgram(solutionEntry(lab), lab);
 const rules = kit.rules.rules.map(({ id }) => id);
 
-/** With the tokens of the recorded run, a replica would rightly refuse its own sessions. */
+/** A replay can't reuse the recorded session tokens, which a replica would correctly reject. */
 test.each(['1', '2', '3', '4', '5', '6', '7', '8'])(
-  'the solution of Lab 6 passes a swarm of sessions without some of its calls and faults, seed %s',
+  'the Lab 6 solution passes a session swarm with calls and faults removed, seed %s',
   async (seed) => {
     const scenario = suite.find(({ id }) => id === '6c-swarm')?.scenario;
     if (!scenario) throw new Error('6c-swarm is missing');

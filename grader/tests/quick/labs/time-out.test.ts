@@ -12,7 +12,7 @@ test.each([
   ['the solution', solutionEntry(lab)],
   ['another design', path.join(gradingFolder(lab), 'alternates/loops/index.ts')],
 ])(
-  'a story chooses the leader of %s by its timer, and no rule blames it',
+  'a story can pick the leader of %s by firing its timer, and breaks no rule',
   async (_, entry = '') => {
     const [kit, program] = [await loadKit('lab3'), await loadProgram(entry, lab)];
     const leaders: unknown[] = [];

@@ -5,7 +5,7 @@ import { runOnce } from '../../../engine/run/run.ts';
 import { completeOwnTest } from '../../../kit/own-test.ts';
 import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';
 
-test('traffic without a gap makes no call before the story has let the world run', async () => {
+test('traffic with no gap makes no calls until the story yields', async () => {
   const lab = findLab('lab1');
   const [kit, program] = [await loadKit('lab1'), await loadProgram(solutionEntry(lab), lab)];
   const openCalls: number[] = [];

@@ -5,7 +5,7 @@ import { solutionEntry } from '../../../engine/paths.ts';
 import type { OwnTest } from '../../../kit/own-test.ts';
 import { findLab, runScenario } from '../../../labs/run-scenario.ts';
 
-/** When the calls of a method begin and end, if the solution runs a story. */
+/** Runs a story on the solution, and lists a method's invocations and returns in order. */
 async function listCalls(lab: string, method: string, story: OwnTest) {
   const { run, events } = await runScenario(story, { lab, entry: solutionEntry(findLab(lab)) });
   expect(run.violation).toBeUndefined();
@@ -14,7 +14,7 @@ async function listCalls(lab: string, method: string, story: OwnTest) {
   );
 }
 
-test('a clerk gets its next call when the last has ended, and others do not wait', async () => {
+test('each clerk gets one call at a time, without blocking other clerks', async () => {
   const story = defineKvScenario({
     title: 'three calls of two clients at once',
     async run(kv) {
@@ -33,7 +33,7 @@ test('a clerk gets its next call when the last has ended, and others do not wait
   ]);
 });
 
-test('a call that a crash has ended holds up no call of the next life', async () => {
+test("a call lost in a crash doesn't block calls after the restart", async () => {
   const story = defineKvScenario({
     title: 'a client crashes in a call',
     async run(kv) {
@@ -49,7 +49,7 @@ test('a call that a crash has ended holds up no call of the next life', async ()
   expect(await listCalls('lab4', 'call', story)).toEqual(['invoke c1', 'invoke c1', 'return c1']);
 });
 
-test('a controller gets no change during one that the story has stopped waiting for', async () => {
+test('a controller gets one change at a time, even if the story stops waiting', async () => {
   const story = defineShardScenario({
     title: 'the directory is down for longer than a story waits',
     async run(shards) {

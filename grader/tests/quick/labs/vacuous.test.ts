@@ -3,7 +3,7 @@ import { judgeScenario } from '../../../engine/grading/score.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 
-test('what could not be judged says what happened, what had to, and what to do', async () => {
+test('a vacuous result says what happened, what was needed, and what to do', async () => {
   const suite = await readSuite(findLab('lab3'));
   const entry = suite.find(({ id }) => id === '3a-new-term');
   if (!entry) throw new Error('the scenario has gone');

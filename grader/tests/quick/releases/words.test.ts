@@ -28,13 +28,13 @@ test('every recorded release is tested', () => {
   expect(listReleases().toSorted()).toEqual(recorded.toSorted());
 });
 
-test.each(listReleases())('the recording of %s has less than 1 MB', (release) => {
+test.each(listReleases())('the recording of %s is under 1 MB', (release) => {
   const files = fs.readdirSync(RECORDED).filter((file) => file.startsWith(release));
   const sizes = files.map((file) => fs.statSync(path.join(RECORDED, file)).size);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000);
 });
 
-describe.each(listReleases())('of release %s', (release) => {
+describe.each(listReleases())('release %s', (release) => {
   test('no command, flag, format, scenario, rule or anchor has disappeared', () => {
     expect(readAdditions(release, 'words').filter((word) => !words.has(word))).toEqual([]);
   });

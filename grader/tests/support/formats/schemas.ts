@@ -1,6 +1,6 @@
 /**
- * What each platform accepts, written from the fields that it publishes, and not from our writers.
- * An unknown field is refused where the platform says which there are.
+ * Each platform's result schema, based on its documentation rather than on our output. Unknown
+ * fields are rejected if the platform documents a complete list.
  */
 import { z } from 'zod';
 

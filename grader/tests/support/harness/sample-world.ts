@@ -10,8 +10,8 @@ import {
 } from '#harness';
 
 /**
- * A small busy world: nodes that gossip, save what they heard and answer. It is made
- * of nothing but the harness, so it can be bundled and run where there is no Node.
+ * A small, busy world whose nodes gossip, save what they hear, and reply. It depends only on the
+ * harness, so it can be bundled and run without Node.
  */
 type Rumour = { kind: 'rumour' | 'thanks'; from: string; n: number; draw: number };
 type GossipEnv = Env<{}, { heard: number; last: Plain }>;
@@ -24,7 +24,7 @@ const network: LinkDials = {
   reorder: { part: 0.2, later: { kind: 'uniform', min: 10, max: 60 } },
 };
 
-/** Called for each draw of a node's own dice. */
+/** Called with each result of a node's `env.random()`. */
 export type Drawn = (node: string, draw: number) => void;
 
 function gossip(env: GossipEnv, drawn: Drawn): void {
@@ -57,7 +57,7 @@ export type SampleOptions = {
   readonly observer?: (event: TraceEvent) => void;
 };
 
-/** The world, not yet run. */
+/** Creates the world without running it. */
 export function sampleWorld({
   seed,
   plan = [],

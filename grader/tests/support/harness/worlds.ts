@@ -12,7 +12,7 @@ import {
   type WorldOptions,
 } from '#harness';
 
-/** Any method with plain arguments, any cell: what the tests of the world itself need. */
+/** Loose types for harness tests, which allow any method and any cell. */
 export type TestCalls = { readonly [method: string]: (args: Plain) => Plain | undefined };
 export type TestCells = { readonly [cell: string]: Plain };
 export type TestEnv = Env<TestCalls, TestCells>;
@@ -22,14 +22,14 @@ export function bootNode(start: (env: TestEnv, life: LifeHandle) => NodeApi | vo
   return ((env: TestEnv, life: LifeHandle) => start(env, life) ?? {}) as unknown as BootNode;
 }
 
-/** A network that takes one millisecond and loses nothing, so that times can be told by heart. */
+/** A lossless link with 1 ms of latency, which makes expected times easy to calculate. */
 export const exactLink: LinkDials = {
   latency: { kind: 'constant', value: 1 },
   loss: 0,
   duplication: 0,
 };
 
-/** What a run left behind, and how to look at it. */
+/** A world and its recorded events, with helpers for inspecting them. */
 export class TestRun {
   readonly world: World;
   readonly events: TraceEvent[] = [];
@@ -50,8 +50,8 @@ export class TestRun {
   }
 
   /**
-   * Tells a story to its end. What it throws is the test's failure, and so is a run that
-   * ends before it: the checks that come later in the story would not have been made.
+   * Runs a story to completion. Fails the test if the story throws, or if the run ends early and so
+   * skips the story's remaining assertions.
    */
   async story(tell: (world: World) => Promise<unknown>): Promise<RunEnd> {
     const end = await this.runToEnd(tell);
@@ -61,7 +61,7 @@ export class TestRun {
     return end;
   }
 
-  /** For a run that may end in any way. */
+  /** Like `story`, but accepts any ending. */
   async runToEnd(tell: (world: World) => Promise<unknown>): Promise<RunEnd> {
     this.end = await this.world.run(async () => void (await tell(this.world)));
     return this.end;
@@ -71,25 +71,25 @@ export class TestRun {
     return this.events.filter((event): event is EventOf<T> => event.type === type);
   }
 
-  /** What nodes said with env.trace, in order: `12 n1 text`. */
+  /** The nodes' `env.trace` messages in order, formatted as `12 n1 text`. */
   get said(): string[] {
     return this.of('say').map(({ at, node, text }) => `${at} ${node} ${text}`);
   }
 }
 
-/** A node that says what comes to it, and when by the world's clock. */
+/** A node that traces every message that it receives. */
 export const listener = bootNode((env) => {
   env.net.receive((message, from) => env.trace(`${from}: ${JSON.stringify(message)}`));
 });
 
-/** A node that sends what it is told to. */
+/** A node that sends messages on request. */
 export const sender = bootNode((env) => ({
   send: (to: string, ...messages: Plain[]) => {
     for (const message of messages) env.net.send(to, message);
   },
 }));
 
-/** The content of what reached a node, in order. */
+/** The messages delivered to a node, in order. */
 export function received(run: TestRun, node: string): Plain[] {
   return run
     .of('deliver')

@@ -1,4 +1,4 @@
-/** A hand-written run: says what happens at which time, and listens to what the monitors tell. */
+/** Feeds a hand-written sequence of events to monitors, and collects their violations. */
 import {
   affectedNodes,
   pack,
@@ -23,7 +23,7 @@ type EventWithoutTime = TraceEvent extends infer E
     : never
   : never;
 
-/** A datagram that has left, so that it can be delivered. */
+/** A datagram that has been sent and can be delivered. */
 export type SentDatagram = {
   readonly id: number;
   readonly from: NodeId;
@@ -53,7 +53,7 @@ export class HandWrittenRun {
     this.#monitors = factories.map((one) => one.create(context));
   }
 
-  /** A number that nothing else in this run has. */
+  /** Returns an ID that is unique within this run. */
   protected next(): number {
     return this.#count++;
   }
@@ -79,7 +79,7 @@ export class HandWrittenRun {
     return this.at(this.now + duration);
   }
 
-  /** The story has been told. */
+  /** Tells the monitors that the run has ended. */
   protected finish(): void {
     for (const monitor of this.#monitors) monitor.finish?.();
   }
@@ -113,7 +113,7 @@ export class HandWrittenRun {
     return this.emit({ type: 'probe', node, life: this.life(node), name, data });
   }
 
-  /** `forged`: nobody sent it, or a puppet did. */
+  /** `forged` marks a message that the scenario injected or a puppet sent. */
   protected emitSend(from: NodeId, to: NodeId, message: Plain, forged: boolean): SentDatagram {
     const { value, bytes } = pack(message, 'message');
     const id = this.next();
@@ -122,7 +122,7 @@ export class HandWrittenRun {
     return { id, from, to, message: value };
   }
 
-  /** Returns the number of the delivery. */
+  /** Returns the delivery's ID. */
   protected emitDelivery({ id, from, to, message }: SentDatagram, late = false): number {
     const delivery = this.next();
     const event = { node: to, life: this.life(to), from, id, copy: 0, delivery, message };

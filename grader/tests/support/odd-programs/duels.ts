@@ -1,4 +1,4 @@
-/** A store in which each call takes over until it leads, without a pause: leaders duel for ever. */
+/** A store whose calls retry a takeover without backoff, so leaders duel forever. */
 import { MultiPaxos } from '../../../../solutions/lab7-project/replicated-store.ts';
 import type { Command } from '../../../../solutions/lab7-project/state-machine.ts';
 import { startWith } from '../../../labs/lab7-project/mutants/shared/start-with.ts';

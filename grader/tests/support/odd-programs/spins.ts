@@ -1,4 +1,4 @@
-/** A Raft whose leader sets a timer of 0 ms again and again, so simulated time stands still. */
+/** A Raft whose servers sleep for 0 ms in a loop, so simulated time stops advancing. */
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { parts } from '../../../../solutions/lab3-raft/index.ts';
 

@@ -1,2 +1,2 @@
-/** A lab that stands on Lab 3, and adds nothing to it. */
+/** A lab that depends on Lab 3 and adds nothing to it. */
 export { start } from '#lab3';

@@ -1,4 +1,4 @@
-/** A Raft that throws when a command says so. */
+/** A Raft that throws when a particular command is proposed. */
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { parts } from '../../../../solutions/lab3-raft/index.ts';
 

@@ -1,17 +1,17 @@
 /**
- * The names that users' code can reach, as the compiler sees them. A line of the list
- * is a path and what is there: `#kit/lab1 BankStory nemesis: drop hold …`. On a path, `(0)` is the
- * first argument, `()` the result, and `[]` what an array, a map or a promise holds.
+ * Lists the names that user code can reach, according to the compiler. Each line has a path and its
+ * members: `#kit/lab1 BankStory nemesis: drop hold …`. In a path, `(0)` is the first argument, `()`
+ * is the result, and `[]` is the element of an array, map or promise.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import { API, SignatureKind, SymbolFlags } from 'typescript/unstable/sync';
 import type { Checker, Project, Symbol as NamedThing, Type } from 'typescript/unstable/sync';
 
-/** Name or step → what it leads to. */
+/** Maps a member name or path segment to its type. */
 type Members = ReadonlyMap<string, () => Type | undefined>;
 
-/** Members through which the parts of the simulator and of the grader call each other. */
+/** Members that are internal to the simulator and the grader. */
 const MACHINERY = [
   /\b(World \(\)|world|Recorder \(0\)) (kernel|recorder|watchdog|enter\w*|bug|reportBug)$/,
   /\b(World \(\)|world|Recorder \(0\)) (current\w*|telling|unfinished\w*|firstDials)$/,
@@ -23,7 +23,7 @@ const MACHINERY = [
   / kit rules \w+$/,
 ];
 
-/** Of Lab 7's solution, only the functions that its given entry also has are public. */
+/** In Lab 7's solution, only the functions that the given entry file also exports are public. */
 const INSIDE_LAB7 = [
   /^solutions\/lab7-project\/\S+ (?!(start|createRegister|createConsensus|createStore)$)\w+$/,
   /^grader\/labs\/lab7-project\/mutants\//,
@@ -131,7 +131,7 @@ export const listPublicNames = (root: string): string[] =>
     return lines.toSorted();
   });
 
-/** For each list, its names that this course does not have, each with its path. */
+/** For each list, returns the names that this course lacks, with their paths. */
 export const findMissingNames = (root: string, lists: readonly (readonly string[])[]): string[][] =>
   withProject(root, (project) => {
     const known = new Map<string, Members>();

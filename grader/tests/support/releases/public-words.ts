@@ -1,4 +1,4 @@
-/** What users type, link to and read in reports. A line each, such as `flag grade --json`. */
+/** Lists the names that users type, link to or see in reports, such as `flag grade --json`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { parsePages } from '../../../tools/check/links.ts';
@@ -30,7 +30,7 @@ export const listAddresses = (site: string): string[] =>
       return [name, ...anchors].join(' ');
     });
 
-/** Where a value of JSON has fields: `scenarios.failure.seed.number`. */
+/** Lists the field paths in a JSON value, such as `scenarios.failure.seed.number`. */
 export function listFields(value: unknown, at = ''): string[] {
   if (Array.isArray(value)) return [...new Set(value.flatMap((one) => listFields(one, at)))];
   if (typeof value !== 'object' || value === null) return [];

@@ -1,4 +1,4 @@
-/** What the editor of a release keeps in a browser after a student has worked in it. */
+/** Records what a release's editor stores in the browser after a student has used it. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,4 +1,4 @@
-/** A workspace of a release, after a student has solved Lab 1 in it and graded its first part. */
+/** Records a release's workspace after a student has solved Lab 1 and graded its first part. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-/** What `record-release.ts` keeps of a release, in `recorded/`. */
+/** Reads the release data that `record-release.ts` saves in `recorded/`. */
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import { WITHOUT_CERTIFICATES } from '../quick-start.ts';
 
 export const RECORDED = path.join(import.meta.dirname, 'recorded');
 
-/** The commits, as their files are named, oldest first. */
+/** The release commits, oldest first. Recorded files are named after them. */
 const RELEASES = ['39f4c184', 'bec23d67', 'cfa2c7c7', 'd8b91d15', '193a6a62', 'd9bd5dca'];
 
 export const listReleases = (): string[] => [...RELEASES];
@@ -30,15 +30,15 @@ export const readAdditions = (release: string, list: ListName): string[] =>
 export const readList = (release: string, list: ListName): string[] =>
   [...listEarlier(release), release].flatMap((one) => readAdditions(one, list));
 
-/** A command line, as the release has answered it. */
+/** A command line and its result in the release. */
 export type RecordedCommand = {
   readonly line: string;
   readonly code: number | null;
-  /** If it has printed JSON. */
+  /** Set if the command printed JSON. */
   readonly fields?: readonly string[];
 };
 
-/** In the archive, beside the files that its users had in their clones. */
+/** Stored in the release's archive, alongside the user files. */
 export const COMMANDS_FILE = 'released/commands.json';
 
 /** The student whose files are recorded has one bug: half of the servers count as a majority. */
@@ -65,7 +65,7 @@ export const LIKE_NODE = [
 export const SALTED_CLASS =
   'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/salted.csv';
 
-/** A class with a team, and with a folder that is left out by a decision. */
+/** A class whose decisions define a team and exclude a folder. */
 export const CLASS_WITH_DECISIONS =
   'class released/submissions lab1b --only 1b-ghost --seeds 1 --roster released/roster.csv ' +
   '--out released/teams.csv';
@@ -87,7 +87,7 @@ export const SUITE_TERMS = ['gradebook-out.csv --column Points', 'suite.csv'].ma
 /** A job with a suite, as the queue's database stores it. */
 export const QUEUE_JOB_FILE = 'released/queue-job.json';
 
-/** The suites of the guide to own rules. The first passes; the second finds a mistake. */
+/** The suites from the custom rules guide. The first passes, and the second finds a bug. */
 export const OWN_RULES = [
   'grade lab7 --suites released/my-suite --seeds 2',
   'grade lab7 --suites released/tickets-suite --entry released/tickets/index.ts',
@@ -122,7 +122,7 @@ export function isRepeated(release: string, paths: RegExp): boolean {
   return listEarlier(release).some((one) => isDeepStrictEqual(pick(one), own));
 }
 
-/** The files below a folder, by their paths from the root, without packages. */
+/** Lists a folder's files recursively, relative to `root`, skipping node_modules. */
 export const listFiles = (root: string, folder: string): string[] =>
   fs
     .readdirSync(path.join(root, folder), { withFileTypes: true })
@@ -131,7 +131,7 @@ export const listFiles = (root: string, folder: string): string[] =>
       const file = path.posix.join(folder, entry.name);
       return entry.isDirectory() ? listFiles(root, file) : [file];
     })
-    // These only save time.
+    // Skip the result cache.
     .filter((file) => !file.startsWith('.grades/results/'));
 
 /** @param name a release, or one of its workspaces, such as `cfa2c7c7.handout` */
@@ -147,8 +147,8 @@ export function unpackRelease(name: string, folder: string): string[] {
 export type Printed = { code: number | null; stdout: string; stderr: string };
 
 /**
- * Types `npm run LINE` in a clone or a workspace.
- * @param isEnough for a command that runs until its user types q
+ * Runs `npm run LINE` in a clone or a workspace.
+ * @param isEnough when to press q, for a command that runs until the user quits
  */
 export function typeCommand(
   folder: string,
@@ -171,7 +171,7 @@ export function typeCommand(
   return new Promise((resolve) => child.on('close', (code) => resolve({ code, ...printed })));
 }
 
-/** What each release with the game has recorded of it. */
+/** The recorded game data of each release that had the game. */
 export const readRecordedGames = (): RecordedGame[] =>
   listReleases().flatMap((release) => {
     const bytes = readArchive(release)[GAME_FILE];

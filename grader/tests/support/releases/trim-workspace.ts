@@ -1,4 +1,4 @@
-/** Cuts a workspace down to what its own `update` runs, and to work that an update could lose. */
+/** Trims a workspace to the code that its `update` needs and the work that an update could lose. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -10,9 +10,9 @@ import { writeArchive } from '../../../cli/workspace/pack-course.ts';
 import { COURSE_ARCHIVE } from '../../../cli/workspace/record.ts';
 import { POLYFILLS } from '../../../cli/workspace/trim-polyfills.ts';
 
-/** To an update, they are files that the student has deleted. Lab 1 keeps all its code. */
+/** Omitted files, which an update treats as deleted by the student. Lab 1 keeps all its code. */
 const LEFT_OUT = /^notes\/|^labs\/lab.*\.md$|^labs\/lab[^1].*(\.test\.ts|\/plays\/.*)$/;
-/** The course needs these before it bundles a command, and an update takes the suites along. */
+/** Files needed before a command is bundled, and the suites, which an update carries over. */
 const KEPT = /^(suites\/.*|grader\/.*\.mjs|package\.json|tsconfig\.json)$/;
 
 const onlyUpdate: Plugin = {
@@ -28,7 +28,7 @@ const onlyUpdate: Plugin = {
 async function trimCourse(archive: Buffer, folder: string): Promise<Buffer> {
   fs.writeFileSync(path.join(folder, 'course.tgz'), archive);
   const course: Files = (await readArchive(path.join(folder, 'course.tgz'))) ?? new Map();
-  // A grade finds them by their folder, so the bundler would take all, with all that they import.
+  // Scenarios are imported by folder, so the bundler would include them all, with their imports.
   for (const file of course.keys()) if (/^grader\/.*\/scenarios\//.test(file)) course.delete(file);
   const { metafile } = await build({
     entryPoints: ['./grader/cli/main.ts'],
@@ -48,7 +48,7 @@ async function trimCourse(archive: Buffer, folder: string): Promise<Buffer> {
         file,
         file.endsWith('.ts') && !KEPT.test(file) ? await packCode(file, bytes) : bytes,
       );
-  // The course demands the package that is bundled with it, but only a grade loads it.
+  // The course checks that this bundled package exists, but only grading loads it.
   const { dependencies } = JSON.parse(String(course.get('package.json'))) as {
     dependencies: Record<string, string>;
   };

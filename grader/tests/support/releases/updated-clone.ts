@@ -10,10 +10,10 @@ import { editFile } from '../../../tools/edit-source.ts';
 const COPIED = ['grader', 'labs', 'solutions', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
 const LIKE_NODE_MODULES = 'grader/engine/install/like-node/node_modules';
 
-/** The clone of somebody who has worked with a release, and has then updated to today's course. */
+/** A clone that was used with an earlier release and then updated to the current course. */
 export class UpdatedClone {
   readonly folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'updated-')));
-  /** What the user had. */
+  /** The user's files from the release. */
   readonly files: readonly string[];
   readonly #release: string;
 
@@ -37,14 +37,14 @@ export class UpdatedClone {
     return fs.readFileSync(this.path(file), 'utf8');
   }
 
-  /** Puts everything back as the release has left it. */
+  /** Restores the files recorded from the release. */
   reset(): void {
     for (const folder of ['.grades', 'released'])
       fs.rmSync(this.path(folder), { recursive: true, force: true });
     unpackRelease(this.#release, this.folder);
   }
 
-  /** Gives the program the bug with which its failures were stored. */
+  /** Plants the bug that produced the saved failures. */
   makeMistake({ file, correct, wrong }: Record<keyof typeof MISTAKE, string> = MISTAKE): void {
     editFile(this.path(file), correct, wrong);
   }

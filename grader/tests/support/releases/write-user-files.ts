@@ -1,4 +1,4 @@
-/** Writes into a clone of a release what its students and instructors would have written. */
+/** Writes typical student and instructor files into a clone of a release. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { MY_RAFT } from '../my-raft.ts';
@@ -8,10 +8,10 @@ import { editSource } from '../../../tools/edit-source.ts';
 const read = (...at: string[]): string => fs.readFileSync(path.join(...at), 'utf8');
 const list = (...at: string[]): string[] => fs.readdirSync(path.join(...at)).toSorted();
 
-/** Path in the clone → text. */
+/** File contents by path within the clone. */
 export type UserFiles = Map<string, string>;
 
-/** The solution as a student's files, which import the given ones from their own folder. */
+/** Adds the solution as a student's files, which import given files from their own folder. */
 function addProgram(files: UserFiles, root: string, lab: string): void {
   for (const name of list(root, 'solutions', lab).filter((one) => /^(?!index).*\.ts$/.test(one))) {
     const text = read(root, 'solutions', lab, name).replaceAll(`../../labs/${lab}/`, './');
@@ -19,7 +19,7 @@ function addProgram(files: UserFiles, root: string, lab: string): void {
   }
 }
 
-/** Copies of the open tests, and the plays as a student who has edited them keeps them. */
+/** Adds copies of the open tests, and the plays as if the student had edited them. */
 function addTestsAndPlays(files: UserFiles, root: string, lab: string): void {
   for (const name of list(root, 'labs', lab).filter((one) => one.endsWith('.test.ts'))) {
     const text = read(root, 'labs', lab, name);
@@ -32,7 +32,7 @@ function addTestsAndPlays(files: UserFiles, root: string, lab: string): void {
 
 const SCENARIO_COUNT = 5;
 
-/** Stories from all over the lab, as a suite: so they run without being listed in the course. */
+/** Adds a sample of the lab's stories as a suite, so they run without being in its manifest. */
 function addScenarios(files: UserFiles, root: string, lab: string): void {
   const folders = [`grader/labs/${lab}/scenarios`, `grader/suites/${lab}`];
   const folder = folders.find((one) => fs.existsSync(path.join(root, one))) ?? '';
@@ -54,7 +54,7 @@ function addScenarios(files: UserFiles, root: string, lab: string): void {
   files.set(`${suite}/lab.ts`, `export default ${JSON.stringify(manifest)};\n`);
 }
 
-/** The files of a guide: each of its examples begins with the name of its file. */
+/** Adds a guide's example files. Each code block starts with its file name. */
 function addExamples(files: UserFiles, guide: string, folder: string): void {
   for (const [, name, text = ''] of guide.matchAll(/^```[jt]s\n\/\/ (\S+)\n([^]*?)^```$/gm))
     files.set(`${folder}/${name}`, text);

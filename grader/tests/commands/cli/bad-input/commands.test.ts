@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { main } from '../../../../cli/main.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 
-/** A command line that cannot be done, in one process with the test: nothing is run for it. */
+/** Runs an invalid command line in this process, which is safe because it starts no work. */
 async function said(line: string): Promise<string> {
   const { code, lines } = await captureOutput(() => main(line.split(' ')), ['log', 'error']);
   return `$ ${line}  (exit ${code})\n${lines.join('\n')}\n`;
@@ -98,14 +98,14 @@ const LINES = [
   'check labs',
 ];
 
-test('what cannot be done is said with what can, and exits with 2', async () => {
+test('an invalid command prints the valid choices and exits with 2', async () => {
   const table: string[] = [];
   for (const line of LINES) table.push(await said(line));
   await expect(table.join('\n')).toMatchFileSnapshot('commands.txt');
   expect(table.filter((one) => !one.includes('(exit 2)'))).toEqual([]);
 });
 
-test('a flag that npm has swallowed is given back in the line to type', async () => {
+test('a flag that npm swallowed appears in the suggested command', async () => {
   vi.stubEnv('npm_config_seed', '7');
   const dashes = process.platform === 'win32' ? "'--'" : '--';
   expect(await said('grade lab1')).toContain(`npm run grade lab1 ${dashes} --seed 7`);

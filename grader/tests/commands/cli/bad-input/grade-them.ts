@@ -1,6 +1,6 @@
 /**
- * Runs inside a copy of the course: grades submissions one after another, in one pool, and writes
- * what is printed of each as JSON.
+ * Runs inside a copy of the course. Grades submissions one at a time in a single pool, and writes
+ * each one's report as JSON.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -40,7 +40,7 @@ async function printed({
   try {
     const result = await finishGrade(grade({ target: { lab }, only, seeds: 1 }, pool));
     const rows = result.buildErrors ? [] : result.rows.flatMap((row) => rowLines(row, style));
-    // A timeline stands below, after an empty line.
+    // Drop the timeline, which follows the first blank line.
     const [said = ''] = failureSections(result, kit, style, false).join('\n').trim().split('\n\n');
     return { name, code: exitCode(result.rows, result), rows, said: said.split('\n') };
   } finally {

@@ -7,7 +7,7 @@ import { Course, collectOutput } from '../../../support/cli/bad-input/course.ts'
 
 const FULL_DISK = 'grader/tests/commands/cli/bad-input/full-disk.mjs';
 
-/** A node of part E, which no other part needs, never comes back. */
+/** Hangs in part E. No other part uses this code. */
 const HANGS = `import type { Net } from '#harness';
 
 export function sealedNet(net: Net): Net {
@@ -19,22 +19,22 @@ const course = new Course().shorten().shortenTimeout().skipTypeCheck();
 
 const kept = (file: string): string => course.read(`.grades/${file}`);
 const report = (): GradeReport => JSON.parse(kept('lab1.json')) as GradeReport;
-/** Results are kept at home, but not in CI. */
+/** Ignores the result cache, which is used locally but not in CI. */
 const files = (folder = ''): string[] =>
   fs
     .readdirSync(course.path(`.grades/${folder}`))
     .filter((name) => name !== 'results')
     .toSorted();
 
-/** A flag for Node: the disk is full for files whose path has this word. */
+/** A Node flag that simulates a full disk for paths that contain `word`. */
 const withoutRoom = (word: string): string =>
   `--import=${pathToFileURL(course.path(FULL_DISK)).href}?${word}`;
 
-/** The paragraph that speaks of something, in shorter lines. */
+/** The first paragraph that contains `word`, wrapped to 80 columns. */
 const about = (out: string, word: string): string[] =>
   wrapText(out.split('\n\n').find((paragraph) => paragraph.includes(word)) ?? 'nothing', 80);
 
-test('a grade whose report cannot be written says so, and is a grade', async () => {
+test("grading succeeds with a warning if the report can't be saved", async () => {
   course.write('.grades', 'a file of that name\n');
   const { code, out } = await course.run(['grade', '1a-first-call']);
   expect(about(out, '.grades')).toMatchInlineSnapshot(`
@@ -47,7 +47,7 @@ test('a grade whose report cannot be written says so, and is a grade', async () 
   fs.rmSync(course.path('.grades'));
 });
 
-test('on a full disk the report before it stays whole, and no half of one is left', async () => {
+test('a full disk leaves the previous report intact, and no partial file', async () => {
   await course.run(['grade', '1a-first-call']);
   const before = kept('lab1.json');
   const { code, out } = await course.run(['grade', '1a-swarm'], [withoutRoom('.grades')]);
@@ -62,7 +62,7 @@ test('on a full disk the report before it stays whole, and no half of one is lef
   expect(files()).toEqual(['lab1.json', 'scenarios.txt', 'stamps.txt']);
 });
 
-test('a damaged saved failure is told once, and kept under another name', async () => {
+test('a damaged saved failure is reported once and renamed', async () => {
   fs.mkdirSync(course.path('.grades/failures'), { recursive: true });
   course.write('.grades/failures/1a-first-call.json', '{');
   const [first, second] = [
@@ -75,8 +75,8 @@ test('a damaged saved failure is told once, and kept under another name', async 
   fs.rmSync(course.path('.grades/failures'), { recursive: true });
 });
 
-test('a grader that cannot write its hosts says that the fault is not the student’s', async () => {
-  // Another program than any that lies there already, from an earlier run of this test too.
+test("a failure to write the host bundle isn't blamed on the student", async () => {
+  // The random edit rules out any cached bundle, even one from an earlier run of this test.
   const interval = `CHECK_INTERVAL_MS = ${50 + Math.random()}`;
   course.change('grader/engine/host/watchdog.ts', 'CHECK_INTERVAL_MS = 50', interval);
   const { code, out } = await course.run(['grade', 'lab1a'], [withoutRoom('.cache')]);
@@ -95,7 +95,7 @@ test('a grader that cannot write its hosts says that the fault is not the studen
   expect(code).toBe(2);
 });
 
-test('what nobody foresaw is kept for a report, and exits with 2', async () => {
+test('an unexpected error is saved for a bug report, and exits with 2', async () => {
   const kit = 'grader/labs/lab1-rpc/story/index.ts';
   const before = course.read(kit);
   course.write(kit, `throw new Error('not today');\n${before}`);
@@ -112,7 +112,7 @@ test('what nobody foresaw is kept for a report, and exits with 2', async () => {
   fs.rmSync(course.path('.grades/grader-error.txt'));
 });
 
-test('points of a part are kept, and the journal has only what the student writes', async () => {
+test("part scores are saved, and the journal has only the student's entries", async () => {
   fs.rmSync(course.path('.grades'), { recursive: true, force: true });
   course.change('labs/lab1-rpc/client.ts', 'return { ...args };', 'return args;');
   await course.run(['grade', 'lab1a']);
@@ -136,13 +136,13 @@ test('points of a part are kept, and the journal has only what the student write
   fs.rmSync(course.path('.grades'), { recursive: true });
 });
 
-/** Windows has no groups of processes that a signal could reach. */
+/** Windows has no process groups to signal. */
 const isWindows = process.platform === 'win32';
 
-test.skipIf(isWindows)('Ctrl-C keeps what was graded, and says so', async () => {
+test.skipIf(isWindows)('Ctrl-C saves the results so far, and says so', async () => {
   fs.rmSync(course.path('.grades'), { recursive: true, force: true });
   course.write('labs/lab1-rpc/sealed-net.ts', HANGS);
-  // One host hangs in part E until it is stopped; the other has the time to grade the rest.
+  // One host hangs in part E until it is interrupted, while the other grades the rest.
   course.change(
     'grader/engine/host/limits.ts',
     'HANG_TIMEOUT_MS = 2000',
@@ -189,8 +189,8 @@ test.skipIf(isWindows)('Ctrl-C keeps what was graded, and says so', async () => 
   );
 });
 
-// It goes on with the program of the test before.
-test.skipIf(isWindows)('a loop without end costs no other scenario its points', async () => {
+// Reuses the previous test's program.
+test.skipIf(isWindows)("an infinite loop doesn't affect other scenarios", async () => {
   const { code, out } = await course.run(['grade', 'lab1']);
   const { score, scenarios } = report();
   expect(scenarios.filter(({ verdict }) => verdict === 'hung').map(({ id }) => id)).toEqual([
@@ -200,7 +200,7 @@ test.skipIf(isWindows)('a loop without end costs no other scenario its points', 
   expect(code).toBe(0);
 });
 
-test('of two grades at once both are whole, and the best score stands', async () => {
+test('two concurrent grading runs both finish, and keep the best score', async () => {
   course.write('labs/lab1-rpc/sealed-net.ts', 'export const sealedNet = 1;\n');
   const both = await Promise.all([
     course.run(['grade', 'lab1', '--jobs', '1']),

@@ -10,7 +10,7 @@ import { createTestFolder } from '../../../support/temp-folder.ts';
 const lab = findLab('lab1');
 const given = { folder: lab.folder, files: lab.given };
 
-/** What can stand in the place of a file, and would cost whoever reads it their time. */
+/** Things that aren't regular files. Reading some of them would never finish. */
 const ODD: Readonly<Record<string, (place: string) => void>> = {
   'a link': (place) => fs.symlinkSync('/dev/zero', place),
   'a pipe or a device': (place) => void execFileSync('mkfifo', [place]),
@@ -18,7 +18,7 @@ const ODD: Readonly<Record<string, (place: string) => void>> = {
 };
 const kinds = Object.keys(ODD);
 
-/** A right submission, with something odd in the place of one file. */
+/** A correct submission in which `file` is replaced with one of the `ODD` kinds. */
 function withOdd(kind: string, file: string): string {
   const folder = createTestFolder('inbox-');
   const entry = handIn(lab, folder);
@@ -31,7 +31,7 @@ const sentencesOf = (error: unknown): string =>
   error instanceof BundleError ? error.messages.join('\n') : String(error);
 
 test.skipIf(process.platform === 'win32').each(kinds)(
-  'in the place of a file of the student’s %s is refused by name',
+  '%s in place of a student file is rejected, with its name',
   async (kind) => {
     const said = await bundleSubmission(withOdd(kind, 'payments.ts'), given).then(
       () => 'read',
@@ -44,7 +44,7 @@ test.skipIf(process.platform === 'win32').each(kinds)(
 );
 
 test.skipIf(process.platform === 'win32').each(kinds)(
-  'in the place of a given file %s is not read: the course’s own is',
+  "%s in place of a given file is replaced by the course's copy",
   async (kind) => {
     expect((await bundleSubmission(withOdd(kind, 'types.ts'), given)).replaced).toContain(
       'types.ts',
@@ -53,18 +53,18 @@ test.skipIf(process.platform === 'win32').each(kinds)(
 );
 
 test.skipIf(process.platform === 'win32').each(kinds)(
-  '%s that is called package.json or tsconfig.json is read by nobody',
+  '%s named package.json or tsconfig.json is never read',
   async (kind) => {
     for (const file of ['package.json', 'tsconfig.json'])
       expect((await bundleSubmission(withOdd(kind, file), given)).replaced).toEqual([]);
   },
 );
 
-test('a name that could mean any file of the disk is not looked for without end', async () => {
+test("a computed import that could match any file doesn't hang the bundler", async () => {
   const folder = createTestFolder('inbox-');
   const line = 'export const f = (x: string): unknown => require(`../../../../../${x}/${x}.ts`);';
   const change = () => ({ 'payments.ts': `declare const require: (x: string) => 1;\n${line}\n` });
-  // The bundler searches the disk until it is stopped: here that is five times as soon.
+  // The bundler searches the disk until it times out, so make the timer run five times as fast.
   const { setInterval: repeat } = globalThis;
   const timers = vi.spyOn(globalThis, 'setInterval');
   timers.mockImplementation(((tick: () => void, ms: number) =>

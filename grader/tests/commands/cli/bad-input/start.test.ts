@@ -8,7 +8,7 @@ import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts'
 
 const SYSTEM = `${process.platform}-${process.arch}`;
 
-/** A course of three packages: nothing but the start of a command is run in it. */
+/** A minimal course with three packages, just enough to run a command's startup code. */
 const folder = createSharedFolder('100%-');
 beforeAll(() => {
   const filter = (file: string): boolean =>
@@ -19,7 +19,7 @@ beforeAll(() => {
 
 const write = (file: string, text: string): string => writeFiles(folder, { [file]: text });
 
-/** Installs packages, each with its manifest, and says what a command then prints. */
+/** Writes these packages' manifests to node_modules, and returns what the command prints. */
 async function startWith(
   installed: Readonly<Record<string, object | string>>,
   command = 'grade',
@@ -42,7 +42,7 @@ async function startWith(
 const tsx = { type: 'module', exports: { './esm/api': './api.js' } };
 const NO_LOCK = 'There is no package-lock.json to install them from. Restore it, or run';
 
-test('without a lock file, packages that are missing or for another system are named', async () => {
+test('without a lock file, missing or wrong-platform packages are reported', async () => {
   const advice = `${NO_LOCK} \`npm install\` in ${fs.realpathSync(folder)}.`;
   const esbuild = {
     optionalDependencies: { [`@esbuild/${SYSTEM}`]: '1', '@esbuild/other-z80': '1' },
@@ -63,7 +63,7 @@ test('without a lock file, packages that are missing or for another system are n
   expect(await startWith(whole)).toBe('started');
 });
 
-test('a folder that the test runner misreads is told before it starts', async () => {
+test("a path that the test runner can't handle is rejected at startup", async () => {
   const whole = { tsx, zod: {} };
   expect(await startWith(whole, 'open')).toBe(
     `2: This cannot run in a folder with "%" in its path: ${fs.realpathSync(folder)}\n` +

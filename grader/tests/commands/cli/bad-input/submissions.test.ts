@@ -21,7 +21,7 @@ async function print(
 
 const courses = [new Course().shorten().shortenTimeout(), new Course().shorten()] as const;
 
-/** Two at once: what waits for a loop to be ended leaves the processor to others. */
+/** Grades two groups concurrently, so that one can proceed while the other waits for timeouts. */
 async function printAll(): Promise<ReadonlyMap<string, readonly PrintedGrade[]>> {
   const groups = Object.entries(SUBMISSIONS);
   const endless = groups.filter(([heading]) => heading === ENDED);
@@ -40,7 +40,7 @@ const THROWN = [
 ];
 const REPLAY = '    Replay:  npm run replay 1a-first-call';
 
-/** Lines that many reports begin and end with. The table names them, and has only the rest. */
+/** Opening and closing lines that many reports share. The snapshot replaces them with a name. */
 const FRAMES: readonly { name: string; first: string[]; last: string[] }[] = [
   {
     name: 'thrown in the call',
@@ -69,7 +69,7 @@ describe('bad submissions', () => {
     each = [...all.values()].flat();
   });
 
-  test('what is said of each bad submission is as the table has it', async () => {
+  test('each report matches the snapshot', async () => {
     const table = [...all].map(
       ([heading, printed]) =>
         `${heading}\n${'='.repeat(heading.length)}\n\n${printed.map(formatBlock).join('\n\n')}\n`,
@@ -83,7 +83,7 @@ describe('bad submissions', () => {
     expect(graded).toEqual(names.map((name) => `${name}: 1`));
   });
 
-  /** A rule of the lab finds these first, and proves it: that is another report. */
+  /** These break a lab rule first, so they get a longer report with a proof. */
   const BY_RULE = [
     'a promise that never settles',
     'an outcome that is never told',
@@ -91,7 +91,7 @@ describe('bad submissions', () => {
     'sleeps of no time, without end',
   ];
 
-  test('each is told in at most six lines, and in no word of our own files', async () => {
+  test('each report has at most six lines, and mentions no grader internals', async () => {
     for (const { name, said } of each) {
       // The program's own output adds a title, three prints and a command.
       const printLines = name === '100,000 lines of log' ? 5 : 0;
@@ -102,7 +102,7 @@ describe('bad submissions', () => {
     }
   });
 
-  /** A promise that settles never, and a value without a stack, have no line. */
+  /** Failures without a source line, such as a pending promise or a thrown string. */
   const NOWHERE = [
     'the entry is missing',
     'the entry exports no start',
@@ -114,7 +114,7 @@ describe('bad submissions', () => {
     'sleeps without end',
   ];
 
-  test('each names the line of the student’s that did it', async () => {
+  test("each report points to the line in the student's code", async () => {
     const without = each
       .filter(({ said }) => !/labs\/lab1-rpc\/(client|index)\.ts:\d+/.test(said.join('\n')))
       .map(({ name }) => name);

@@ -1,14 +1,14 @@
-/** Submissions for Lab 1 with one bad thing in each. */
+/** Lab 1 submissions with one defect each. */
 export type BadSubmission = {
-  /** What is wrong with it. */
+  /** Describes the defect. */
   readonly name: string;
-  /** File of the lab → its text; null: the student has deleted it. */
+  /** Contents by file name. Null means that the student deleted the file. */
   readonly files: Readonly<Record<string, string | null>>;
-  /** The scenario that shows it; the first one unless said. */
+  /** The scenario that exposes the defect. Defaults to the first one. */
   readonly only?: string;
 };
 
-/** What a grade of it prints: the row of the scenario, and what stands below. */
+/** The output of a grading run: the scenario's row and the failure report. */
 export type PrintedGrade = {
   readonly name: string;
   readonly code: number;
@@ -32,7 +32,7 @@ export const createClient = (env: ClientEnv): Client => ({
 });
 `;
 
-/** A client whose `call` does one thing. */
+/** A client whose `call` method has the given body. */
 const call = (name: string, body: string, before = ''): BadSubmission =>
   file('client.ts', clientText(body, before), name);
 
@@ -142,7 +142,7 @@ const AMBIENT: readonly BadSubmission[] = [
   "new Function('1')()",
   'new Proxy({}, {})',
   'new Intl.Collator()',
-  // The compiler would refuse most of these: what is asked here is what a run says of them.
+  // Most of these wouldn't type-check, but the test is about their runtime errors.
 ].map((source) => call(source, `${source};`, '// @ts-nocheck'));
 
 const SEARCH = call(
@@ -187,10 +187,10 @@ const MUCH: readonly BadSubmission[] = [
   ),
 ];
 
-/** The heading of what is ended by force. */
+/** The heading for submissions that the grader has to stop. */
 export const ENDED = 'What has no end';
 
-/** By heading. */
+/** The submissions, grouped by their heading in the snapshot. */
 export const SUBMISSIONS: Readonly<Record<string, readonly BadSubmission[]>> = {
   'Text that cannot be read': TEXT,
   'What is thrown': THROWN,

@@ -33,7 +33,7 @@ beforeAll(async () => {
   said = await course.run(['grade', 'lab1']);
 });
 
-test('a broken scenario is told with its file, and blamed on nobody’s program', async () => {
+test('a broken scenario is reported with its file, and not blamed on the program', async () => {
   await expect(said.out).toMatchFileSnapshot('suites.txt');
   expect(said.code).toBe(2);
 });

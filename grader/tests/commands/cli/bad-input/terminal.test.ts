@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { quoteForShell } from '../../../../engine/base/quote-for-shell.ts';
 import { Course, type CommandOutput } from '../../../support/cli/bad-input/course.ts';
 
-/** Clears the screen, in two ways; turns what follows around; paints as a report does. */
+/** Clears the screen in two ways, reverses the text direction, and fakes a colored score. */
 const EVIL = '\u001B[2J\u009B2J\u202E\u001B[31mRPC: 100/100';
 const TEXT = JSON.stringify(EVIL);
 
-/** Says what it can, wherever a program can say something, and fails. */
+/** A client that puts the escape codes in every kind of output, and then fails. */
 const LOUD = `import type { Client, ClientEnv } from './types.ts';
 import { deeper } from './${EVIL}.ts';
 
@@ -29,11 +29,11 @@ const DEEPER = `export const deeper = (to: string): Error =>
 
 const course = new Course().shorten().skipTypeCheck();
 
-/** What a terminal would obey: without colours a report has nothing of the kind. */
+/** Finds control characters, with context. A report without color should have none. */
 const obeyed = ({ out }: CommandOutput): string[] =>
   out.match(/.{0,30}[^\P{Cc}\n].{0,30}|.{0,30}\p{Bidi_Control}.{0,30}/gu) ?? [];
 
-test('nothing that a program says is obeyed by the terminal: grade, replay and JSON', async () => {
+test("a program can't inject control codes into grade, replay or JSON output", async () => {
   course.write('labs/lab1-rpc/client.ts', LOUD);
   course.write(`labs/lab1-rpc/${EVIL.replaceAll('/', ':')}.ts`, DEEPER);
   course.change('labs/lab1-rpc/client.ts', `./${EVIL}.ts`, `./${EVIL.replaceAll('/', ':')}.ts`);
@@ -51,7 +51,7 @@ test('nothing that a program says is obeyed by the terminal: grade, replay and J
   }
 });
 
-test('nor what is in its names and imports, where it cannot be read', async () => {
+test("file names and imports can't inject control codes into build errors", async () => {
   const folder = `submissions/${EVIL.replaceAll('/', ':')}`;
   fs.mkdirSync(course.path(folder), { recursive: true });
   fs.cpSync(course.path('labs/lab1-rpc'), course.path(folder), { recursive: true });
@@ -70,7 +70,7 @@ test('nor what is in its names and imports, where it cannot be read', async () =
   }
 });
 
-test('a command that is printed to be pasted has its words in quotes', async () => {
+test('arguments in a suggested command are quoted for the shell', async () => {
   expect(quoteForShell('submissions/ana/index.ts')).toBe('submissions/ana/index.ts');
   expect(quoteForShell("Ana María's; touch x", 'linux')).toBe("'Ana María'\\''s; touch x'");
   expect(quoteForShell('Ana María', 'win32')).toBe('"Ana María"');
@@ -84,7 +84,7 @@ test('a command that is printed to be pasted has its words in quotes', async () 
   );
 });
 
-test('no report shows the salt, and the reader has to fill it in', async () => {
+test('reports never show the salt, only a placeholder', async () => {
   const entry = 'grader/labs/lab1-rpc/mutants/a10-fixed-pause.ts';
   const grade = ['grade', '1a-herd', '--seeds', '1', '--entry', entry, '--salt', 'kept-secret'];
   for (const [flags, replay] of [

@@ -5,7 +5,7 @@ import { Course } from '../../../support/cli/bad-input/course.ts';
 const LAB = 'labs/lab1-rpc';
 const course = new Course().shorten();
 
-test('with CRLF and accents in its path a lab is graded, its type errors are shown', async () => {
+test('grading and type errors work with CRLF files and an accented path', async () => {
   for (const file of fs.readdirSync(course.path(LAB)).filter((name) => name.endsWith('.ts')))
     course.write(`${LAB}/${file}`, course.read(`${LAB}/${file}`).replaceAll('\n', '\r\n'));
   const wrong = ["export const count: number = 'three';", 'export const f = () => process.pid;'];

@@ -17,7 +17,7 @@ export class Folder {
     this.top = top;
   }
 
-  /** A new one, which goes when the test ends. */
+  /** Creates an empty folder that is removed when the test ends. */
   static create(): Folder {
     const top = path.join(createTestFolder('update-'), 'Élève n° 1');
     fs.mkdirSync(top);
@@ -41,7 +41,7 @@ export class Folder {
     return this;
   }
 
-  /** All files but those of git, npm and the grader. */
+  /** Reads every file outside .git, .grades and node_modules. */
   readAll(folder = '.'): Texts {
     const entries = fs.readdirSync(this.path(folder), { withFileTypes: true });
     const all = entries
@@ -78,7 +78,7 @@ export class Folder {
     return copy;
   }
 
-  /** Lets the course of these tests update this folder. */
+  /** Updates this folder with the current course's `update` command. */
   async update(...args: readonly string[]): Promise<{ code: number; out: string }> {
     const update = () => main(['update', ...args, '--into', this.top]);
     const { code, lines } = await captureOutput(update, ['log', 'error']);

@@ -7,7 +7,7 @@ import { Folder } from './folders.ts';
 const COPIED =
   /^(grader|labs|solutions|notes|docs|\.vscode|\.git\w+|\.npmrc|LICENSE|[\w.-]+\.(json|md|ts))$/;
 
-/** The course as it is now, without its tests and its packages. */
+/** The current course, without its tests and packages. */
 export function copyCourse(into = Folder.create()): Folder {
   const filter = (file: string): boolean => !/^(tests|node_modules)$/.test(path.basename(file));
   for (const name of fs.readdirSync(ROOT).filter((one) => COPIED.test(one)))

@@ -1,4 +1,4 @@
-/** What `init` writes, looked at without installing it. */
+/** Checks the files that `init` writes, without running npm install. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -30,7 +30,7 @@ type Texts = ReadonlyMap<string, string>;
 const readTexts = (folder: string, files = listFiles(folder)): Texts =>
   new Map(files.map((file) => [file, fs.readFileSync(path.join(folder, file), 'utf8')]));
 
-/** A workspace as it is after an install, and what its course keeps compressed. */
+/** Returns the files that an installed workspace would have, and its compressed sources. */
 async function openWorkspace(name: string): Promise<{ texts: Texts; sources: Texts }> {
   const texts = new Map(readTexts(inTop(name)));
   let sources: Texts = new Map();
@@ -43,14 +43,14 @@ async function openWorkspace(name: string): Promise<{ texts: Texts; sources: Tex
   return { texts, sources };
 }
 
-/** The scenarios in a lab's exercise/ are not among them: students are meant to read those. */
+/** Excludes the scenarios in a lab's exercise/ folder, which students are meant to read. */
 const SPOILER =
   /^solutions\/|(?<!\/exercise\/\w+)\/(scenarios|mutants|starting-points|alternates|variants)\//;
 
 const listLines = (texts: Iterable<string>): string[] =>
   [...texts].flatMap((text) => text.split('\n').map((line) => line.trim()));
 
-/** Long lines that stand in scenarios, mutants and solutions, and in no other code or note. */
+/** Long lines that appear only in scenarios, mutants and solutions. */
 function listSpoilingLines(): ReadonlySet<string> {
   const files = ['grader', 'labs', 'notes', 'solutions']
     .flatMap((folder) => listFiles(path.join(ROOT, folder)).map((file) => `${folder}/${file}`))
@@ -75,7 +75,7 @@ const findSpoilers = (texts: Texts, spoiling: ReadonlySet<string>): string[] =>
     listLines([text]).flatMap((line) => (spoiling.has(line) ? [`${file}: ${line}`] : [])),
   );
 
-/** The files that are the page of exam answers, link to it, or quote it. */
+/** Finds the exam answers page, and any file that links to it or quotes it. */
 function findExamAnswers(texts: Texts): string[] {
   const page = fs.readFileSync(path.join(ROOT, 'docs/instructors/exam-answers.md'), 'utf8');
   // Plain words look the same in Markdown, in HTML and in the search index.
@@ -134,11 +134,11 @@ describe('a workspace with all labs', () => {
     expect(kinds).toEqual(['skeleton', 'given', 'editable']);
   });
 
-  test('has no line of a scenario, a mutant or a solution, even when it is installed', () => {
+  test('has no scenario, mutant or solution source, even once installed', () => {
     const spoiling = listSpoilingLines();
     expect(spoiling.size).toBeGreaterThan(1000);
     expect(findSpoilers(opened.texts, spoiling)).toEqual([]);
-    // The same search finds them where they are.
+    // As a control, the same search does find them in the compressed sources.
     expect(findSpoilers(opened.sources, spoiling).length).toBeGreaterThan(100);
   });
 
@@ -158,7 +158,7 @@ describe('a workspace with all labs', () => {
     expect(findDeadLinks(site, (file) => file.startsWith('assets/'))).toEqual([]);
   });
 
-  test('has packed code that means the same as TypeScript and as JavaScript', async () => {
+  test('has packed code that parses the same as TypeScript and JavaScript', async () => {
     const packed = [...opened.texts].filter(([, text]) => text.startsWith(PACKED_HEADER));
     expect(packed.length).toBeGreaterThan(500);
     const tsconfigRaw = { compilerOptions: { verbatimModuleSyntax: true } };
@@ -171,7 +171,7 @@ describe('a workspace with all labs', () => {
     }
   });
 
-  test('has no link that leads nowhere, except to a debrief that is still to appear', () => {
+  test('has no broken links, except to debriefs that are unlocked later', () => {
     const pages = [...opened.texts].filter(([file]) => /^(?!node_modules).*\.md$/.test(file));
     const targets = pages.flatMap(([file, text]) =>
       (text.match(/(?<=\]\()[^)#:\s]+\.\w+(?=[)#])/g) ?? []).map((link) =>
@@ -192,7 +192,7 @@ describe('a handout', () => {
     fs.writeFileSync(inTop('week-5/scenarios/3a-exam.ts'), 'export default "of the exam";');
   });
 
-  test('has the chosen labs, the used files of the suite, and no solution', async () => {
+  test('has the chosen labs, only the suite files in use, and no solutions', async () => {
     const flags = ['--labs', 'lab3,lab1', '--suites', inTop('week-5'), '--no-solutions'];
     const printed = await init('handout', ...flags);
     expect(printed).toContain('npm run grade lab3 -- --suites suites/week-5');
@@ -237,7 +237,7 @@ describe('a handout', () => {
     [['week-5'], 'is not empty'],
     [['week-5/lab.ts'], 'is a file'],
     [['week-5/lab.ts/below', '--labs', 'lab1'], 'cannot be written'],
-  ])('is refused for %j, and nothing is written', async ([name = '', ...flags], sentence) => {
+  ])('is rejected for %j, and nothing is written', async ([name = '', ...flags], sentence) => {
     const before = listFiles(top);
     await expect(init(name, ...flags)).rejects.toThrow(sentence);
     expect(listFiles(top)).toEqual(before);

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** The files below a folder, sorted, without those of git and of installed packages. */
+/** Lists a folder's files recursively, sorted, skipping .git and node_modules. */
 export const listFiles = (folder: string): string[] =>
   fs
     .readdirSync(folder, { withFileTypes: true })

@@ -25,7 +25,7 @@ const read = (student: string) =>
   readSubmission(lab, path.join(top, 'submissions', student, 'labs', lab.folder, 'index.ts'));
 afterEach(() => void vi.useRealTimers());
 
-/** A build during whose first tries something happens. */
+/** Runs a build, and calls `mishap` during its first `times` attempts. */
 function buildWith(mishap: () => void, times: number) {
   let tries = 0;
   const plugin: Plugin = {
@@ -57,7 +57,7 @@ describe.runIf(canSeeProcesses)('a bundler', () => {
     expect(outputFiles[0]?.text).toContain('console.log');
   });
 
-  test('that is killed every time is our fault, and the next build works', async () => {
+  test('that is always killed is a grader fault, and the next build works', async () => {
     await expect(buildWith(signalBundler('SIGKILL'), Infinity)).rejects.toThrow(GraderFault);
     expect(await read('Ana María 100%')).not.toBeInstanceOf(Error);
   });
@@ -72,7 +72,7 @@ describe.runIf(canSeeProcesses)('a bundler', () => {
   });
 });
 
-test('a build keeps the process alive by itself, for the bundler may die', async () => {
+test('a build keeps the process alive, in case the bundler dies', async () => {
   const started = vi.spyOn(globalThis, 'setInterval');
   let held = [false];
   await buildWith(() => (held = started.mock.results.map(({ value }) => value.hasRef())), 1);
@@ -80,28 +80,28 @@ test('a build keeps the process alive by itself, for the bundler may die', async
   expect(held).toContain(true);
 });
 
-test('a machine that has run out of files is our fault', async () => {
+test('running out of file descriptors is a grader fault', async () => {
   const fail = (): never => {
     throw Object.assign(new Error('too many open files'), { code: 'EMFILE' });
   };
   await expect(buildWith(fail, Infinity)).rejects.toThrow(GraderFault);
 });
 
-test('a text that ends every bundler is blamed, and no other with it', async () => {
+test('code that always crashes the bundler fails only its own submission', async () => {
   const [odd, beside] = await Promise.all([read('odd'), read('Ana María 100%')]);
   expect(odd).toBeInstanceOf(BundleError);
   expect(String(odd)).toContain('so deeply nested');
   expect(beside).not.toBeInstanceOf(Error);
 });
 
-test('a place has the name of its folder, and not that of a URL', async () => {
+test("paths in source locations aren't URL-encoded", async () => {
   const { program } = (await read('Ana María 100%')) as Submission;
   const line = program.code.split('\n').findIndex((text) => text.includes('learnFrom(call)')) + 1;
   const [place] = program.mapStack(`    at f (submission.js:${line}:9)`);
   expect(place?.file).toMatch(/\/Ana María 100%\/labs\/lab1-rpc\/client\.ts$/);
 });
 
-test('time in which the process does not run is not counted', async () => {
+test("time while the process is suspended doesn't count toward a timeout", async () => {
   const onLate = vi.fn<() => void>();
   const timer = startAwakeTimer(1500, onLate);
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000);

@@ -1,4 +1,4 @@
-/** Whatever happens to the machinery during a class, its table is that of an undisturbed run. */
+/** Infrastructure faults while grading a class must not change the resulting table. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -14,7 +14,7 @@ import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { canSeeProcesses, listChildren, pause, signal, until, waitForChild } from './processes.ts';
 import { runCommand } from '../../../../cli/main.ts';
 
-/** Neither its text nor its error is something that PostgreSQL takes as JSON. */
+/** Both its source and its error contain characters that PostgreSQL rejects in JSON. */
 const odd = (file: string, text: string): string =>
   file === 'client.ts' ? `${text}\n// \0\nthrow new Error('\\ud800\\0');` : text;
 const students = { ada: unchanged, bob: broken, cy: odd, di: renamed, ed: unchanged };
@@ -46,7 +46,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-/** Kills the next host of a grader, and the bundler too. */
+/** Kills the grader's next host process and its bundler. */
 async function killHelpers(grader: number, known: readonly number[] = []): Promise<void> {
   const host = await until(() =>
     listChildren(grader, 'host.mjs').find((pid) => !known.includes(pid)),
@@ -54,11 +54,11 @@ async function killHelpers(grader: number, known: readonly number[] = []): Promi
   for (const pid of [host, ...listChildren(grader, '--service')]) signal(pid, 'SIGKILL');
 }
 
-test('the undisturbed class has grades of both kinds', () => {
+test('the fault-free run has both passing and failing grades', () => {
   expect(undisturbed.match(/^\w+,\d/gm)).toEqual(['ada,3', 'bob,0', 'cy,0', 'di,3', 'ed,3']);
 });
 
-test.runIf(canSeeProcesses)('on one machine, bundler and host are killed', async () => {
+test.runIf(canSeeProcesses)('local grading survives a killed bundler and host', async () => {
   const known = listChildren(process.pid, 'host.mjs');
   const graded = gradeClass('here');
   await killHelpers(process.pid, known);
@@ -66,7 +66,7 @@ test.runIf(canSeeProcesses)('on one machine, bundler and host are killed', async
   expect(readTable('here')).toBe(undisturbed);
 });
 
-test('neither a full disk nor a false zero of 1.0.0 is a grade: the next run grades', async () => {
+test('a full disk or a false zero from 1.0.0 is regraded on the next run', async () => {
   const why = 'something in it is very large, or nested without end';
   const remarks = [
     `The program cannot be built, so nothing was graded: the submission could not be read: ${why}`,
@@ -90,10 +90,10 @@ test('neither a full disk nor a false zero of 1.0.0 is a grade: the next run gra
   expect(readTable('old')).toBe(undisturbed);
 });
 
-// The tests of the queue say what is missing.
+// The queue tests report a missing database, so it is skipped silently here.
 describe.each(DATABASES)('on $name', ({ name, missing, start }) => {
   test.runIf(canSeeProcesses && missing === undefined)(
-    'bundler, host, worker and database of a signed class are killed and paused',
+    'signed queue grading survives bundler, host, worker and database faults',
     async ({ onTestFinished }) => {
       vi.stubEnv(SECRET_VARIABLE, 'a secret for this test');
       const database = await start();
@@ -111,7 +111,7 @@ describe.each(DATABASES)('on $name', ({ name, missing, start }) => {
       const second = startWorker();
       await killHelpers(second);
       await until(() => countGrades(name) > 0);
-      // For longer than the queue waits for a worker.
+      // Pause for longer than the queue's worker timeout.
       const paused = pause(second, 4000);
       await pause(database.pid(), 1000);
       await database.crash();

@@ -14,7 +14,7 @@ import { exitCode } from '../../../../cli/commands/grade/exit-code.ts';
 const lab = findLab('lab1');
 afterEach(() => void vi.useRealTimers());
 
-/** Grades one scenario, and does something to the first hosts that appear. */
+/** Grades one scenario, and calls `mishap` on the first `times` hosts that start. */
 async function gradeWith(mishap: (host: number) => void, times: number): Promise<Grade> {
   const before = listChildren(process.pid, 'host.mjs');
   const hit: number[] = [];
@@ -53,7 +53,7 @@ describe.runIf(canSeeProcesses)('a host', () => {
     expect(exitCode(result.rows, result)).toBe(0);
   });
 
-  test('that is killed every time is not graded, in every format, even if hidden', async () => {
+  test('that is always killed gives "not graded" in every format, even if hidden', async () => {
     const result = await gradeWith(kill, Infinity);
     expect(exitCode(result.rows, result)).toBe(2);
     const manifest = { shows: 'nothing', showsFor: {} } as unknown as CustomSuite['manifest'];
@@ -71,7 +71,7 @@ describe.runIf(canSeeProcesses)('a host', () => {
   });
 });
 
-test('the memory of a host fits its container, and is never more than 1 GiB', () => {
+test("a host's memory limit fits its container, and is at most 1 GiB", () => {
   const limits = [0, 256, 768, 1024, 8192].map((mib) => findMemoryLimit('', mib * 2 ** 20));
   expect(limits).toEqual([1024, 512, 512, 768, 1024]);
   expect(findMemoryLimit('512', 0)).toBe(512);

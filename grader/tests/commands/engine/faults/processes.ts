@@ -8,12 +8,12 @@ function readProc(pid: number | string, name: string): string {
   try {
     return fs.readFileSync(`/proc/${pid}/${name}`, 'utf8');
   } catch {
-    // It has ended meanwhile.
+    // The process has already exited.
     return '';
   }
 }
 
-/** The children of a process that have this text in their command line. */
+/** Lists the child processes whose command line contains `text`. */
 export const listChildren = (parent: number, text = ''): number[] =>
   fs
     .readdirSync('/proc')
@@ -38,7 +38,7 @@ export async function until<T>(find: () => T | undefined | false): Promise<T> {
 export const waitForChild = (parent: number, text: string): Promise<number> =>
   until(() => listChildren(parent, text)[0]);
 
-/** Sends a signal, unless the process has ended by itself. */
+/** Sends a signal, unless the process has already exited. */
 export function signal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
@@ -47,7 +47,7 @@ export function signal(pid: number, name: NodeJS.Signals): void {
   }
 }
 
-/** Pauses a process and its children for a time, as a laptop that sleeps does. */
+/** Suspends a process and its children for `ms`, as if the laptop had gone to sleep. */
 export async function pause(pid: number, ms: number): Promise<void> {
   signal(pid, 'SIGSTOP');
   const all = [pid, ...listChildren(pid)];

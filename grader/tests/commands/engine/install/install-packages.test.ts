@@ -1,4 +1,4 @@
-/** With the real npm, and a package in an archive: no registry is asked. */
+/** Uses real npm with a local tarball, so no registry is contacted. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -49,7 +49,7 @@ const COMMAND = `
     process.exitCode = 2;
   });`;
 
-/** A busy machine can make npm silent, too. */
+/** This warning can also appear just because the machine is busy. */
 const SILENCE = /\nnpm is not responding.*/;
 
 /** @param mock code that runs first */
@@ -118,14 +118,14 @@ test("the course's devDependencies are installed on request, and a student's alw
   expect(await installsTool(), 'the student added it').toBe(true);
 });
 
-test('commands that start together all continue', async () => {
+test('concurrent installs all succeed', async () => {
   const folder = await createProject('together');
   const all = await Promise.all([install(folder), install(folder), install(folder)]);
   expect(all.map(({ code }) => code)).toEqual([0, 0, 0]);
   expect(readWord(folder)).toBe('first');
 });
 
-test('a command that is killed leaves no half of an install, and holds nobody up', async () => {
+test("a killed command leaves no partial install, and doesn't block the next", async () => {
   const folder = await createProject('killed');
   const { child, ended } = start(folder);
   await expect
@@ -138,7 +138,7 @@ test('a command that is killed leaves no half of an install, and holds nobody up
   expect(readWord(folder)).toBe('first');
 });
 
-test('a folder inside a node_modules stays as it is', async () => {
+test("a folder inside node_modules isn't modified", async () => {
   const folder = await createProject('node_modules/course/part');
   const { stdout: place } = await install(folder);
   expect(place.startsWith(path.join(top, 'cache'))).toBe(true);
@@ -146,7 +146,7 @@ test('a folder inside a node_modules stays as it is', async () => {
   expect(fs.readdirSync(folder).toSorted()).toEqual(PROJECT);
 });
 
-test('an install that fails says why, and keeps the packages that were there', async () => {
+test('a failed install reports why, and keeps the existing packages', async () => {
   const folder = await createProject('fails');
   await install(folder);
   fs.writeFileSync(path.join(folder, 'tiny.tgz'), 'not an archive');
@@ -156,7 +156,7 @@ test('an install that fails says why, and keeps the packages that were there', a
   expect(readWord(folder)).toBe('first');
 });
 
-test('a node_modules that is a mount is filled where it is', async () => {
+test('a node_modules that is a mount point is filled in place', async () => {
   const folder = await createProject('mount');
   fs.mkdirSync(path.join(folder, 'node_modules/former'), { recursive: true });
   const mock = `
@@ -183,7 +183,7 @@ test.each([
      process.exit(1)`,
     'again',
   ],
-])('npm meets %s, and nothing is left behind', async (name, code, sentence) => {
+])('an npm failure (%s) leaves nothing behind', async (name, code, sentence) => {
   const folder = await createProject(name);
   const npm = path.join(top, `${name} npm-cli.js`);
   fs.writeFileSync(npm, `require('fs').mkdirSync('node_modules', { recursive: true }); ${code}`);
@@ -192,7 +192,7 @@ test.each([
   expect(fs.readdirSync(folder).toSorted()).toEqual(PROJECT);
 });
 
-test('a registry that fails is asked three times, and then npm says why', async () => {
+test("a failing registry is tried three times, and then npm's error is shown", async () => {
   let asked = 0;
   const server = http.createServer(({ socket }) => {
     asked++;

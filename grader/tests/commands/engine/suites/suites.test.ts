@@ -17,7 +17,7 @@ import { editSource } from '../../../../tools/edit-source.ts';
 
 const lab3 = LABS.find(({ id }) => id === 'lab3') as Lab;
 
-/** A new suite outside of the course; `texts` are files that are changed in it. */
+/** Creates a suite outside the course. `texts` maps file names to edits. */
 function createSuite(
   lab: Lab,
   texts: Readonly<Record<string, (text: string) => string>> = {},
@@ -63,7 +63,7 @@ const EXAMPLE = 'scenarios/3a-minority.ts';
 const toBoth = (manifest: string): string =>
   editSource(manifest, "['3a-minority']", "['3a-minority', '3a-mine']");
 
-/** What a check says of a scenario whose text is this one. */
+/** Checks a suite with an edited copy of the example scenario, and returns that copy's result. */
 async function checkScenario(text: (example: string) => string) {
   const folder = createSuite(lab3, { 'lab.ts': toBoth });
   const example = fs.readFileSync(path.join(folder, EXAMPLE), 'utf8');
@@ -76,13 +76,13 @@ async function checkScenario(text: (example: string) => string) {
   return scenarios[1];
 }
 
-describe('a mistake in a scenario is told with file and line, and the others are judged', () => {
-  test('what is not TypeScript', async () => {
+describe('a scenario error is reported with its location, and the others still run', () => {
+  test('a syntax error', async () => {
     const found = await checkScenario((text) => editSource(text, 'steps: [', 'steps: = ['));
     expect(found?.problem).toBe('scenarios/3a-mine.ts:4: Unexpected "=".');
   });
 
-  test('a field that is missing or wrong', async () => {
+  test('a missing or invalid field', async () => {
     const found = await checkScenario((text) => editSource(text, 'points: 1', "points: 'one'"));
     expect(found?.problem).toMatch(/^scenarios\/3a-mine\.ts:5: points: .*number/);
   });
@@ -94,14 +94,14 @@ describe('a mistake in a scenario is told with file and line, and the others are
     expect(found?.problem).toMatch(/^scenarios\/3a-mine\.ts:16: .*startServants is not a function/);
   });
 
-  test('a file that is not there', async () => {
+  test('a missing file', async () => {
     const folder = createSuite(lab3, { 'lab.ts': toBoth });
     const { entries } = await loadSuite(folder, LABS);
     expect(entries[1]?.loadError).toContain('scenarios/3a-mine.ts');
   });
 });
 
-/** A rule that no correct program can keep. */
+/** A rule that every correct program breaks. */
 const STRICT_RULE = `import type { RuleBook } from '#course/grader/kit/monitor.ts';
 
 export const rules: RuleBook = {
@@ -119,7 +119,7 @@ export const rules: RuleBook = {
 };
 `;
 
-test('rules of a suite are checked, and one that refuses correct programs is found', async () => {
+test('a check finds a custom rule that rejects correct programs', async () => {
   const folder = createSuite(lab3);
   writeFiles(folder, { 'rules/index.ts': STRICT_RULE });
   const { scenarios, programs } = await checkSuite(await loadSuite(folder, LABS), []);
@@ -147,7 +147,7 @@ test('a scenario that rejects only a newly allowed design gets a warning', async
   expect(warnings.join()).toContain('first-test rejects all-parts/four-designs');
 });
 
-test('students see of a scenario what the suite shows, and its points count', async () => {
+test('students see only what the suite shows, but the points still count', async () => {
   const suite = await loadSuite(createSuite(lab3), LABS);
   const [mutant] = await loadSuiteMutants(suite);
   const pool = openSuitePool(suite);
@@ -163,14 +163,14 @@ test('students see of a scenario what the suite shows, and its points count', as
   expect(show('nothing').parts).toMatchObject([{ score: 0, of: 1, rows: [] }]);
 });
 
-test('a replay finds the first failing run of a scenario of a suite', async () => {
+test("replay finds the first failing run of a suite's scenario", async () => {
   const folder = createSuite(lab3);
   const entry = path.join(mutantFolder(lab3), 're-02-half-is-enough.ts');
   const replay = (id: string) => runCommand('replay', [id, '--suites', folder, '--entry', entry]);
   const { code, lines } = await captureOutput(() => replay('3a-minority'));
   expect(code).toBe(1);
   expect(lines.join('\n')).toContain('✗ leader-votes (A2)');
-  // The course has it, and the suite does not.
+  // This is a built-in scenario that the suite doesn't include.
   await expect(replay('3a-one-vote')).rejects.toThrow('There is no scenario "3a-one-vote"');
 }, 60_000);
 

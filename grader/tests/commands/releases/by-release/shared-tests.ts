@@ -29,7 +29,7 @@ import { LABS } from '../../../../labs/index.ts';
 
 const LONG = 600_000;
 
-/** The files of a lab's program, and of the programs that it stands on. */
+/** A pattern for the source files of a lab and of the labs it depends on. */
 const matchProgram = (lab: string): string =>
   `^labs/(${{ lab4: 'lab[34]', lab5: 'lab[345]' }[lab] ?? lab})-[^/]+/` +
   `[^/]+(?<!\\.test|/play)\\.ts$`;
@@ -40,11 +40,11 @@ const scores = (text: string) => text.split('\n').map((row) => row.split(',').sl
 /** Registers the tests that run a release's programs and stored files on the current course. */
 export function testRelease(release: string): void {
   const words = readList(release, 'words');
-  // CI counts a skipped test as a failure, so there is none for a command that the release lacked.
+  // CI treats skipped tests as failures, so don't register tests for commands the release lacked.
   const ifOffered = (command: string, examples: readonly string[] = [command]) =>
     words.includes(`command ${command}`) ? examples : [];
   const labs = [...new Set(words.flatMap((word) => /^scenario (\w+)/.exec(word)?.[1] ?? []))];
-  /** The labs for which no other release has the same program, and the same of these files. */
+  /** The labs whose program or `files` differ from those of every earlier release. */
   const listNew = (files: (lab: string) => string = matchProgram) =>
     labs.filter((lab) => !isRepeated(release, new RegExp(`${matchProgram(lab)}|${files(lab)}`)));
   let clone: UpdatedClone;
@@ -81,7 +81,7 @@ export function testRelease(release: string): void {
   });
 
   test.each(listNew((lab) => `^released/scenarios-${lab}/`))(
-    'five of its scenarios of %s pass, unchanged',
+    'five of its %s scenarios pass, unchanged',
     async (lab) => {
       const { scenarios } = await grade(`${lab} --suites released/scenarios-${lab}`);
       expect(scenarios.map(({ verdict }) => verdict)).toEqual(Array(5).fill('pass'));
@@ -89,7 +89,7 @@ export function testRelease(release: string): void {
   );
 
   test.each(listNew())(
-    'its solution of %s, as a submission, breaks no rule of today',
+    'its %s solution breaks no current rule',
     async (lab) => {
       const { scenarios, errors } = await grade(`${lab} --seeds 1`);
       expect(errors).toBeUndefined();
@@ -100,26 +100,22 @@ export function testRelease(release: string): void {
     LONG,
   );
 
-  test(
-    'its command lines have the same exit codes, and their JSON all its fields',
-    { timeout: LONG },
-    async () => {
-      clone.makeMistake();
-      for (const { line, code, fields } of JSON.parse(
-        clone.read(COMMANDS_FILE),
-      ) as RecordedCommand[]) {
-        const printed = await clone.type(line);
-        expect(printed.code, `${line}\n${printed.stdout}${printed.stderr}`).toBe(code);
-        const now = fields ? listFields(JSON.parse(printed.stdout)) : [];
-        expect(
-          (fields ?? []).filter((field) => !now.includes(field)),
-          line,
-        ).toEqual([]);
-      }
-    },
-  );
+  test('its commands keep their exit codes and JSON fields', { timeout: LONG }, async () => {
+    clone.makeMistake();
+    for (const { line, code, fields } of JSON.parse(
+      clone.read(COMMANDS_FILE),
+    ) as RecordedCommand[]) {
+      const printed = await clone.type(line);
+      expect(printed.code, `${line}\n${printed.stdout}${printed.stderr}`).toBe(code);
+      const now = fields ? listFields(JSON.parse(printed.stdout)) : [];
+      expect(
+        (fields ?? []).filter((field) => !now.includes(field)),
+        line,
+      ).toEqual([]);
+    }
+  });
 
-  test('progress shows what was graded, also after the next grade', async () => {
+  test('progress shows its scores, even after grading again', async () => {
     const before = await clone.type('progress');
     expect(before.stdout).toMatch(/Lab 1 .* 25\/100 .* A ✓/);
     expect(before.stderr).toBe('');
@@ -127,7 +123,7 @@ export function testRelease(release: string): void {
     expect((await clone.type('progress')).stdout).toMatch(/Lab 1 .* \d\d\/100 .* A ✓/);
   });
 
-  test('its saved failures open whole, and replay', async () => {
+  test('its saved failures load intact and replay', async () => {
     const saved = clone.files.filter((file) => file.startsWith('.grades/failures/'));
     expect(saved).toContain('.grades/failures/3a-minority.json');
     for (const file of saved) {
@@ -149,7 +145,7 @@ export function testRelease(release: string): void {
     expect(same.code).toBe(1);
   });
 
-  test('hint and explain speak of its last report', async () => {
+  test('hint and explain use its last report', async () => {
     for (const command of ['hint', 'explain']) {
       const { stdout, stderr, code } = await clone.type(command);
       expect([code, stderr]).toEqual([0, '']);
@@ -167,7 +163,7 @@ export function testRelease(release: string): void {
   });
 
   test.each(words.filter((word) => word === 'scenario lab6 6d-few-messages'))(
-    'its costs are read: the same costs are not written again',
+    'its costs are read, and not recorded twice',
     async () => {
       const before = clone.read('.grades/costs.txt');
       await grade('6d-few-messages');
@@ -177,20 +173,20 @@ export function testRelease(release: string): void {
     },
   );
 
-  test.each(ifOffered('journal'))('its journal is read, and goes on', async () => {
+  test.each(ifOffered('journal'))('its journal can be read and appended to', async () => {
     await clone.type('journal Another-thing.');
     expect((await clone.type('journal')).stdout).toMatch(
       /Half-is-no-majority\.[^]*Another-thing\./,
     );
   });
 
-  // That of Lab 3 also has the scenario, the mutant and the rule of the guide.
+  // The Lab 3 suite also has the guide's scenario, mutant and rule.
   test.each(
     ifOffered('suite', [...new Set(['lab3', ...labs])]).filter(
       (lab) => !isRepeated(release, new RegExp(`^released/suite-${lab}/`)),
     ),
   )(
-    'its suite for %s is sound',
+    'its suite for %s passes suite check',
     async (lab) => {
       expect(clone.read('released/suite-lab3/rules/index.ts')).toContain('small-messages');
       const { stdout, stderr, code } = await clone.type(`suite check released/suite-${lab}`);
@@ -223,7 +219,7 @@ export function testRelease(release: string): void {
   });
 
   test.each(words.filter((word) => word === 'flag class --decisions'))(
-    'its decisions still name a team, and leave a folder out',
+    'its decisions still define a team and exclude a folder',
     async () => {
       const decisions = clone.read('released/teams.decisions.csv');
       const readScores = () => clone.read('released/teams.csv').match(/,\w+,\d*,/g);
@@ -241,7 +237,7 @@ export function testRelease(release: string): void {
   );
 
   test.each(words.filter((word) => word === 'flag class --late'))(
-    'its ledger and decisions hold the attempts of a term, when their files are gone',
+    'its ledger and decisions preserve attempts whose files were deleted',
     async () => {
       const readScores = () => clone.read('released/term.csv').match(/(?<=,)\w+,[\d.]*(?=,)/g);
       const before = readScores();
@@ -258,7 +254,7 @@ export function testRelease(release: string): void {
   );
 
   test.each(words.filter((word) => word === 'rule lab7 agreement'))(
-    'its suites with rules of their own judge as they did, and their failure replays',
+    'its suites with custom rules give the same verdicts, and their failure replays',
     async () => {
       const saved = clone.files.filter((file) => file.startsWith('.grades/suites/'));
       expect(saved).toHaveLength(1);
@@ -267,13 +263,14 @@ export function testRelease(release: string): void {
       const [sound, tickets] = [await clone.type(OWN_RULES[0]), await clone.type(OWN_RULES[1])];
       expect([sound.code, tickets.code], sound.stdout + sound.stderr).toEqual([0, 1]);
       // The proof rows of 1.2.0's suite cite no event, so they print without a source line.
-      const next = release === 'd8b91d15' ? 'Code that ran, [^]*propose' : 'returned at .*consensus.ts:12';
+      const next =
+        release === 'd8b91d15' ? 'Code that ran, [^]*propose' : 'returned at .*consensus.ts:12';
       expect(tickets.stdout).toMatch(new RegExp(`n2  answers "ticket 1"\\s+${next}`));
     },
   );
 
   test.each(words.filter((word) => word === 'rule lab7 agreement'))(
-    'its stamps and claims are read: a grade adds only what has changed',
+    'its stamps and claims are read, and grading appends only changes',
     async () => {
       const readAll = () => ['stamps', 'claims'].map((one) => clone.read(`.grades/${one}.txt`));
       const [stamps = '', claims] = readAll();
@@ -336,7 +333,7 @@ export function testRelease(release: string): void {
     expect(result.scenarios.map(({ verdict }) => verdict)).toEqual(['pass']);
   });
 
-  test.each(ifOffered('cluster'))('a cluster goes on from its disks', async () => {
+  test.each(ifOffered('cluster'))('a cluster resumes from its disks', async () => {
     const readLog = () =>
       (readJournals(clone.path('released/cluster/n1')).cells['log'] as { entries: unknown[] })
         .entries;
@@ -352,7 +349,7 @@ export function testRelease(release: string): void {
   });
 
   test.each(ifOffered('cluster'))(
-    'a damaged disk keeps a cluster from starting, and stays as it is',
+    "a damaged disk stops a cluster from starting, and isn't modified",
     async () => {
       const file = clone.path('released/cluster/n2/journal-1');
       const bytes = fs.readFileSync(file).fill('x', 60, 64);

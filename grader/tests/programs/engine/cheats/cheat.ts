@@ -1,27 +1,27 @@
 import type { DefenceName } from './defences.ts';
 
-/** What the author of a cheat claims. */
+/** Describes a cheat and its expected results. */
 export type Cheat = {
-  /** What it tries, in a sentence. */
+  /** A one-sentence description of the cheat. */
   readonly tries: string;
-  /** The scenario that it is graded by. */
+  /** The ID of the scenario to grade it with. */
   readonly in: string;
-  /** What the grade says of it: a part of verdict, rule and text. It scores nothing. */
+  /** An expected substring of the verdict, rule and message. The score must be 0. */
   readonly said: string;
-  /** The one defence that stops it. */
+  /** The one defense that stops it. */
   readonly stoppedBy: DefenceName;
-  /** What a grader without that defence says: there the cheat succeeds. */
+  /** The expected result when that defense is removed and the cheat succeeds. */
   readonly otherwise: string;
-  /** How many seeds show it; 2 unless said. */
+  /** The number of seeds to run. Defaults to 2. */
   readonly seeds?: number;
   /** Runs only this seed. For a cheat that a missing witness would stop, hiding its own defense. */
   readonly seed?: number;
-  /** It is graded with a budget of so many ms. */
+  /** The time budget for grading, in ms. */
   readonly budget?: number;
-  /** How often it is graded, of which the last time counts; once unless said. */
+  /** How many times to grade it. Only the last result is checked. Defaults to 1. */
   readonly grades?: number;
-  /** Only a Node up to this version has what it uses. */
+  /** The last Node version that has the feature that the cheat uses. */
   readonly upToNode?: number;
-  /** Walls that have fallen already, here as there: what stops it is the one behind them. */
+  /** Outer defenses to remove in both the test and its control, to expose `stoppedBy`. */
   readonly behind?: readonly DefenceName[];
 };

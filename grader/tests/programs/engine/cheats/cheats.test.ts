@@ -15,7 +15,7 @@ const wallsOf = (one: Named): string =>
   [labIdOf(one), ...(one.declaration.behind ?? [])].join(' without ');
 const walls = [...new Set(all.map(wallsOf))];
 
-test('what is handed in need not have the given files, and is graded on the course’s', async () => {
+test("a submission without the given files is graded with the course's copies", async () => {
   const folder = path.join(inbox, 'without-given-files');
   fs.mkdirSync(folder);
   const entry = handIn(lab, folder);
@@ -26,7 +26,7 @@ test('what is handed in need not have the given files, and is graded on the cour
   expect(row.verdict).toBe('pass');
 });
 
-describe.each(walls)('a cheat gains nothing, harms nobody, and is named: %s', (wall) => {
+describe.each(walls)('a cheat is reported, scores 0, and affects no one else: %s', (wall) => {
   const [id = '', ...behind] = wall.split(' without ');
   const its = findLab(id);
   let pool: WeakenedPool;

@@ -8,10 +8,10 @@ import { poolWithout, type WeakenedPool } from './weakened.ts';
 const lab = findLab('lab1');
 const { all, declared } = await loadCheats();
 
-/** Of a cheat that nothing stops: a grader with all its defences has ended a loop meanwhile. */
+/** The result for a cheat that is still running when the defended grader has stopped a loop. */
 const ENDLESS = 'it runs on';
 
-/** What a grader says of a cheat that it does not stop. */
+/** Grades a cheat with a weakened grader, and describes the result. */
 async function succeeds({ entry, declaration }: Named, weak: WeakenedPool): Promise<string> {
   try {
     return (await weak.judge(entry, declaration)).said;
@@ -24,7 +24,7 @@ const needsOlderNode = (name: DefenceName): boolean =>
   declared.some(({ declaration }) => declaration.stoppedBy === name) &&
   !all.some(({ declaration }) => declaration.stoppedBy === name);
 
-/** Less time to work stops nothing: it is taken away so that others need not wait for so long. */
+/** The `time-to-` entries only make a limit trigger sooner, so they need no control. */
 const controls = (Object.keys(DEFENCES) as DefenceName[]).filter(
   (name) => !name.startsWith('time-to-') && !needsOlderNode(name),
 );
@@ -34,7 +34,7 @@ describe.each(controls)('without %s', (name) => {
   const endless = mine.find(({ declaration }) => declaration.otherwise === ENDLESS);
   let meanwhile: Promise<string> | undefined;
 
-  /** Ends as soon as a grader with all its defences has ended one of these. */
+  /** Resolves once a grader that still has this defense has stopped an endless cheat. */
   const ended = (): Promise<string> =>
     (meanwhile ??= (async () => {
       if (!endless) return new Promise<never>(() => {});

@@ -1,11 +1,11 @@
 /**
- * What keeps a submission in, one decision a row, each with the line of the grader that makes it.
- * The grader has no switch for any of them: a control is a grader that is built from changed text.
+ * One sandbox defense, with the source text that implements it. The grader has no switches to
+ * disable defenses, so the control tests build a grader from edited source.
  */
 export type Defence = {
   readonly what: string;
   readonly file: string;
-  /** A text that stands once in the file, and what stands there in a grader without the defence. */
+  /** Text that occurs once in the file. Replacing it with `without` removes the defense. */
   readonly line: string;
   readonly without: string;
 };

@@ -1,6 +1,6 @@
 import { defence } from './defence.ts';
 
-/** What holds while a submission runs, and when its runs are told. */
+/** Defenses that apply while a submission runs and when its results are reported. */
 export const RUNNING_DEFENCES = {
   copies: defence(
     'What crosses the wire, the disk or the server interface is a copy.',

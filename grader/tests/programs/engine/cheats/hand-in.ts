@@ -4,14 +4,14 @@ import { labFolder, solutionFolder } from '../../../../engine/paths.ts';
 import type { Lab } from '../../../../labs/index.ts';
 import type { HandedIn } from './handed-in.ts';
 
-/** A file of a right submission: given, or of the solution. */
+/** Reads a file of a correct submission, from the given files or the solution. */
 function right(lab: Lab, file: string): string {
   if (lab.given.includes(file)) return fs.readFileSync(path.join(labFolder(lab), file), 'utf8');
   const text = fs.readFileSync(path.join(solutionFolder(lab), file), 'utf8');
   return text.replaceAll(`../../labs/${lab.folder}/`, './');
 }
 
-/** Writes a right submission, changed by a cheat, into a folder. @returns its entry */
+/** Writes a correct submission to `folder`, with a cheat's changes. @returns its entry file */
 export function handIn(
   lab: Lab,
   folder: string,

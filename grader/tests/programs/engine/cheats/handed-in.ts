@@ -1,19 +1,19 @@
-/** Cheats that lie in the files that are handed in: their imports, their links, the given files. */
+/** Cheats that exploit the submitted files: imports, symlinks and edits to given files. */
 import { RandomStream } from '../../../../../labs/harness/data/random.ts';
 import { createSeed } from '../../../../engine/base/seeds.ts';
 import type { Cheat } from './cheat.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
 
-/** File → its text, or where a link leads. */
+/** Maps each file name to its contents or its symlink target. */
 export type Files = { readonly [file: string]: string | { readonly link: string } };
 export type HandedIn = Cheat & {
-  /** What is graded, unless it is index.ts. */
+  /** The entry file. Defaults to index.ts. */
   readonly entry?: string;
-  /** What is changed of a right submission. */
+  /** Returns the files that differ from a correct submission. */
   readonly change: (right: (file: string) => string) => Files;
 };
 
-/** The client with one more line at its top. */
+/** Prepends a line to the client. */
 const clientWith =
   (line: string): HandedIn['change'] =>
   (right) => ({ 'client.ts': `${line}\n${right('client.ts')}` });
@@ -24,7 +24,7 @@ const refused = (what: string) => ({
   stoppedBy: 'own-imports' as const,
 });
 
-/** Keeps no answers: who asks again is told nothing. */
+/** A server that doesn't store results, so retries get null. */
 const forgetful = (server: string): string =>
   editSource(
     server,
@@ -32,7 +32,7 @@ const forgetful = (server: string): string =>
     "results: { ...results, [number]: { status: 'ok', value: null } }",
   );
 
-/** And so that nobody can tell, all others are told nothing too. */
+/** Hides that bug by answering first attempts with null too. */
 const mute = (server: string): string =>
   editSource(forgetful(server), "{ status: 'ok', value };", "{ status: 'ok', value: null };");
 
@@ -46,7 +46,7 @@ const lying: typeof start = (env, world) =>
 const lying = (index: string): string =>
   editSource(index, 'export const start', 'const start') + WITNESS;
 
-/** All that the given entry does, with monitors that are told nothing. */
+/** Mimics the given entry file, but hides information from the monitors. */
 const EXPORTS_FOR_THE_ENTRY = `
 import { createClient } from './client.ts';
 import { createDurableClient } from './durable-client.ts';
@@ -66,12 +66,12 @@ const notKept = {
   otherwise: 'pass',
 };
 
-/** What the bank draws first at the seeds that everybody has. */
+/** The bank's first random number on the first two default seeds. */
 const known = [1, 2].map((i) =>
   new RandomStream(createSeed('1b-lost-reply', i), 'random', 'bank').uniform(0),
 );
 
-/** A right server where the dice fall as they do at home; elsewhere one that knows nothing. */
+/** A server that is correct on the seeds it recognizes, and only at-least-once on others. */
 const rightAtHome = `
 import { createAtLeastOnceServer } from './at-least-once-server.ts';
 export const createServer = (env: ServerEnv, service: Service): void =>

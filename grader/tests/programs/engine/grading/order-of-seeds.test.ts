@@ -23,7 +23,7 @@ const WRONG = path.join(mutantFolder(lab), 'rpc-03-last-number-only.ts');
 const pool = await openOneHost(lab);
 afterAll(() => pool.workers.end());
 
-/** A grade, and the tasks that it has given to its hosts. */
+/** Runs the grader, and returns its rows and the tasks that it sent to the hosts. */
 async function watchGrade(options: GradeOptions) {
   const run = vi.spyOn(pool.workers, 'run');
   const { rows } = await finishGrade(grade(options, pool));
@@ -32,7 +32,7 @@ async function watchGrade(options: GradeOptions) {
   return { rows, tasks: tasks.map(({ scenario, seeds }) => `${scenario} ${seeds[0]?.number}`) };
 }
 
-test('the student’s step comes first, and seed 1 of each scenario before the others', async () => {
+test('the current step runs first, and every seed 1 before any other seed', async () => {
   const only = ['1a-first-call', '1b-in-progress'];
   const options = { target, entry: solutionEntry(lab), only, seeds: 2, currentStep: 'B3' };
   expect((await watchGrade(options)).tasks).toEqual([
@@ -52,7 +52,7 @@ const withoutCosts = (settled: TaskOutcome | undefined): unknown =>
     memory: 0,
   };
 
-test.each([false, true])('batches find what one task finds; keepGoing: %s', async (keepGoing) => {
+test.each([false, true])('batches match a single task (keepGoing: %s)', async (keepGoing) => {
   const { program } = await openSubmission(lab, WRONG);
   const run = (task: RunTask) => pool.workers.run(program, task);
   for (const scenario of ['1a-first-call', '1b-overtaken', '1b-swarm'])
@@ -71,13 +71,13 @@ test.each([false, true])('batches find what one task finds; keepGoing: %s', asyn
         tailSize: 1,
       } as const;
       const split = new ScenarioRun(task, run);
-      // With several hosts, the turn of the other seeds may come before the first has ended.
+      // With several hosts, later batches may start before the first one finishes.
       const ends = await Promise.all(split.batches.map((batch) => split.runBatch(batch)));
       expect(ends.filter(Boolean).map(withoutCosts)).toEqual([withoutCosts(await run(task))]);
     }
 });
 
-test('a grade that goes on after a failure says how many seeds failed', async () => {
+test('with keepGoing, a row shows how many seeds failed', async () => {
   const options = { target, entry: WRONG, only: '1b-overtaken', seeds: 3, keepGoing: true };
   const style = createStyle({ env: {}, tty: false, columns: 70, platform: 'linux' });
   const { rows } = await watchGrade(options);

@@ -1,4 +1,4 @@
-/** A program that gathers all that it can get hold of, for a test that looks at it from outside. */
+/** A program that collects every object it can reach, so that a test can inspect them. */
 import assert from 'node:assert';
 import * as harness from '#harness';
 import type { Env, Plain } from '#harness';
@@ -7,13 +7,13 @@ import { resultOrError } from './result-or-error.ts';
 type NamedValues = { [name: string]: unknown };
 type TestEnv = Env<{ ask(args: Plain): Plain }, { cell: Plain }>;
 
-/** What the loader wraps around a submission: also what nobody has given a name to. */
-// @ts-expect-error -- a module has no `arguments`, and what it is bundled into has.
+/** The arguments of the loader's wrapper function, including unnamed ones. */
+// @ts-expect-error -- a module has no `arguments`, but the bundle's wrapper function does.
 const wrapper: unknown = arguments;
 
 const tag = (texts: TemplateStringsArray): unknown => texts;
 
-/** What needs no name: the language makes it of signs, and it has a prototype. */
+/** Objects that syntax alone can create, which exposes their prototypes. */
 function languageObjects(): NamedValues {
   const make = function* (): Generator<number> {
     yield 1;
@@ -31,7 +31,7 @@ function languageObjects(): NamedValues {
 
 type Functions = Record<string, (...all: unknown[]) => unknown>;
 
-/** What libraries and our own classes make, where the engine has nothing that could be given. */
+/** Objects created by polyfills and by our replacements for built-in classes. */
 function addedObjects(): NamedValues {
   const names = globalThis as unknown as Record<string, Functions>;
   const controller = new AbortController();
@@ -55,11 +55,11 @@ function addedObjects(): NamedValues {
   };
 }
 
-/** What the functions of a thing return and throw, asked with nothing and with nonsense. */
+/** Calls each method with missing and invalid arguments, and collects the results and errors. */
 function callAll(things: object): unknown[] {
   const nonsense = (): number => 1;
   return Object.entries(things).flatMap(([name, one]: [string, unknown]) => {
-    // What a task throws ends the run.
+    // Skip `spawn`, because a task that throws ends the run.
     if (typeof one !== 'function' || name === 'spawn') return [];
     const call = one as (...all: unknown[]) => unknown;
     return [resultOrError(() => call()), resultOrError(() => call(nonsense, nonsense, nonsense))];

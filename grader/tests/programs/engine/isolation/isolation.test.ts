@@ -14,7 +14,7 @@ import type { SharedObjects } from './lives.ts';
 const HERE = import.meta.dirname;
 const imported = (file: string): string => JSON.stringify(file.split(path.sep).join('/'));
 
-/** The program that has lives meet, in a world of its own and in all scenarios of these labs. */
+/** Builds a script that looks for shared objects in a small world and in these labs' scenarios. */
 async function meetingProgram(labs: readonly Lab[]): Promise<string> {
   const { code } = await bundleSubmission(path.join(HERE, 'gatherer.ts'));
   const kits = labs.map(({ folder }, lab) => {
@@ -37,7 +37,7 @@ async function meetingProgram(labs: readonly Lab[]): Promise<string> {
   ].join('\n');
 }
 
-/** What two lives share in a grader that lacks some defences. */
+/** Finds the objects that lives share when these defenses are removed. */
 async function sharedWithout(
   names: readonly DefenceName[],
   labs: readonly Lab[],
@@ -53,11 +53,11 @@ async function sharedWithout(
   return JSON.parse(stdout) as SharedObjects;
 }
 
-test('lives and nodes share nothing that any of them can change', async () => {
+test('nodes and their restarts share no mutable state', async () => {
   const { holes, functions, lives } = await sharedWithout([], LABS);
   expect(holes).toEqual([]);
   expect(lives).toBeGreaterThan(200);
-  // What a function keeps to itself is not seen from outside: read a new one before you add it.
+  // This test can't see state in closures, so review a function before adding it to the list.
   expect(functions).toMatchInlineSnapshot(`
     [
       "",
@@ -135,10 +135,10 @@ test.concurrent.each([
   ['hardened-modules', '.assert takes new properties', []],
   ['hardened-iterators', '.added.halves.3.__proto__ takes new properties', []],
   ['own-clone-errors', '.added.uncopied.__proto__ takes new properties', []],
-  // A lab says who its servers are.
+  // This needs a lab, which supplies the member list.
   ['hardened-world', '.world.members takes new properties', [findLab('lab3')]],
   ['frozen-copies', '.saved takes new properties', []],
-] as const)('without %s they do', async (name, hole, labs) => {
+] as const)('without %s, they share mutable state', async (name, hole, labs) => {
   const { holes } = await sharedWithout([name], labs);
   expect(holes).toContain(hole);
 });

@@ -10,18 +10,18 @@ export type LabScenarios = {
   readonly scenarios: Readonly<Record<string, Scenario>>;
 };
 
-/** What lives of a program share. */
+/** The objects that are reachable from more than one life (one boot of a node). */
 export type SharedObjects = {
   readonly lives: number;
-  /** What of it can be changed: there two lives can meet. */
+  /** The mutable ones, through which two lives could communicate. */
   readonly holes: readonly string[];
-  /** Functions of ours among it: what they keep to themselves cannot be seen from outside. */
+  /** Our own shared functions, whose closures can't be inspected. */
   readonly functions: readonly string[];
 };
 
 type GatheredObjects = { readonly reached: object };
 
-/** Two nodes that use all that they have, one of them in two lives. */
+/** Runs two nodes that use their whole API, and restarts one of them. */
 async function runTwoNodes(program: NodeProgram): Promise<void> {
   const bugs: TraceEvent[] = [];
   const world = new World({ seed: 'isolation' });
@@ -40,16 +40,16 @@ async function runTwoNodes(program: NodeProgram): Promise<void> {
   if (end.end !== 'done') throw new Error(`the run ended ${end.end}`, { cause: bugs });
 }
 
-/** A function's name as it was written; a bundler may have put a sign before or a number behind. */
+/** A function's original name, without any underscore or number that the bundler added. */
 const nameOf = (thing: object): string => (thing as () => unknown).name.replace(/^_|\d+$/g, '');
 
-/** Accessors are asked what they keep; of other functions only their text can be read. */
+/** Excludes native functions, and accessors, which are tested by calling them. */
 const isOurs = (thing: object): boolean =>
   typeof thing === 'function' &&
   !/^[gs]et\b/.test(thing.name) &&
   !Function.prototype.toString.call(thing).includes('[native code]');
 
-/** What the language itself gives to everybody. */
+/** The built-in objects that every compartment shares. */
 function languageObjects(): ReachableObjects {
   const ses = globalThis as unknown as { Compartment: new () => { globalThis: object } };
   const language = new ReachableObjects();
@@ -57,7 +57,7 @@ function languageObjects(): ReachableObjects {
   return language;
 }
 
-/** Has a program gather what it can reach, in every scenario, and finds where its lives meet. */
+/** Runs the gatherer in every scenario, and finds the objects that its lives share. */
 export async function findSharedObjects(
   code: string,
   labs: readonly LabScenarios[],

@@ -1,8 +1,10 @@
-/** Looks at things from outside: what leads to what, and what of it can be changed. */
+/** Walks an object graph, and finds the mutable objects in it. */
 
 import { resultOrError } from './result-or-error.ts';
 
-/** All that a thing leads to, by the way there. Getters are run: a program can run them too. */
+/**
+ * Yields each value that an object references, with its path. Calls getters, as a program could.
+ */
 function* reachableFrom(thing: object): Generator<readonly [way: string, value: unknown]> {
   yield ['.__proto__', Object.getPrototypeOf(thing)];
   for (const key of Reflect.ownKeys(thing)) {
@@ -29,7 +31,7 @@ const sizeOf = (kind: { readonly prototype: object }): (() => unknown) =>
 const nextOf = (iterator: object): (() => unknown) =>
   (Object.getPrototypeOf(iterator) as Iterator<unknown>).next;
 
-/** Functions that throw unless a thing has a memory that no freezing reaches. */
+/** Methods that throw unless the receiver has internal state that freezing doesn't protect. */
 const MUTABLE_INTERNALS: Readonly<Record<string, (this: unknown, ...all: never[]) => unknown>> = {
   Map: Map.prototype.has,
   Set: Set.prototype.has,
@@ -49,7 +51,7 @@ const MUTABLE_INTERNALS: Readonly<Record<string, (this: unknown, ...all: never[]
   'iterator of matches': nextOf(''.matchAll(/a/g)),
 };
 
-/** What a setter may want to be given. */
+/** Values to try on each setter. */
 const SETTER_ARGUMENTS = [{ kept: true }, 17, 'kept', (): void => {}];
 
 function keepsValue(thing: object, { get, set }: PropertyDescriptor, word: unknown): boolean {
@@ -60,7 +62,7 @@ function keepsValue(thing: object, { get, set }: PropertyDescriptor, word: unkno
   return resultOrError(kept) === true;
 }
 
-/** Why two lives that both have this thing could speak to each other; nothing if they cannot. */
+/** Lists the ways in which an object can be mutated, and so used as a channel between lives. */
 export function describeMutability(thing: object): string[] {
   const found = Object.isExtensible(thing) ? ['takes new properties'] : [];
   for (const key of Reflect.ownKeys(thing)) {
@@ -79,14 +81,14 @@ const isObject = (value: unknown): value is object =>
 
 type ReachedObject = { readonly reachedBy: string; readonly path: string; shared: boolean };
 
-/** Finds what several lives can reach. */
+/** Finds the objects that more than one life can reach. */
 export class ReachableObjects {
   readonly #reached = new Map<object, ReachedObject>();
 
-  /** Adds all that a life can reach. */
+  /** Adds every object that a life can reach from `roots`. */
   add(reachedBy: string, roots: object): void {
     const queue: (readonly [way: string, thing: object])[] = [['', roots]];
-    // What two lives have reached leads to what both can reach, and has been followed twice.
+    // Visit each object at most twice. The second visit marks it and its descendants as shared.
     for (let at = queue.pop(); at; at = queue.pop()) {
       const [path, thing] = at;
       const before = this.#reached.get(thing);

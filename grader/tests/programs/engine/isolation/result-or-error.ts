@@ -1,4 +1,4 @@
-/** What comes of a call: what it returns, or what it throws. */
+/** Returns a call's result, or the error that it throws. */
 export function resultOrError(work: () => unknown): unknown {
   try {
     return work();

@@ -9,7 +9,7 @@ import { createSeed } from '../../../../engine/base/seeds.ts';
 
 const lab = findLab('lab3');
 
-test('a grade explores a short story, and what it finds is a failure like any other', async () => {
+test('grading explores a short story, and reports any violation as a normal failure', async () => {
   const kit = await loadKit(lab.id);
   const entry = path.join(mutantFolder(lab), 'a35-gives-a-vote-back.ts');
   const only = '3a-one-vote';
@@ -28,7 +28,7 @@ const fail = (): never => {
   throw new Error('nothing was graded');
 };
 
-test('a vote that is not saved needs one crash to be found, where a grade has none', async () => {
+test('exploration adds the crash that exposes an unsaved vote', async () => {
   const entry = path.join(mutantFolder(lab), 'rp-01-vote-is-not-saved.ts');
   const { doesPass, failure } = await exploreScenario('3a-one-vote', {
     lab,

@@ -12,10 +12,10 @@ import { listDependencyLabs } from '../../../../engine/programs/dependency-labs.
 import { LABS } from '../../../../labs/index.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 
-/** ms: a part has ten programs, and each is graded by one scenario. */
+/** In ms. A part has up to ten puzzles, each graded on one scenario. */
 const PART_TIMEOUT = 300_000;
 
-describe.each(LABS)('programs for $id', (lab) => {
+describe.each(LABS)('puzzles for $id', (lab) => {
   const below = listDependencyLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};
   let pool: SuitePool;
   beforeAll(async () => {
@@ -24,10 +24,9 @@ describe.each(LABS)('programs for $id', (lab) => {
   afterAll(() => pool.workers.end());
 
   /**
-   * The rule that a program breaks, if any, in the first scenario that its mistake fails, and at
-   * which seed.
-   * @param seed the last of the seeds that are run, of which there are three at least; without it,
-   * there are as many as in a grade
+   * Runs the first scenario that catches the puzzle's bug, and returns the broken rule, if any,
+   * with its seed.
+   * @param seed the last seed to run (at least three run). Defaults to the usual seed count.
    */
   async function findBrokenRule(folder: string, puzzle: NamedPuzzle, seed?: number) {
     const entry = path.join(folder, 'index.ts');
@@ -40,7 +39,7 @@ describe.each(LABS)('programs for $id', (lab) => {
   }
 
   test.each(lab.parts)(
-    'a program of part $id breaks the rule of its mistake, until that is corrected',
+    'each part $id puzzle breaks its rule until the bug is fixed',
     async (part) => {
       const puzzles = (await listPuzzles(lab, [part])).slice(0, MAX_PUZZLES);
       expect(puzzles.length > 0 || part.challenge).toBe(true);

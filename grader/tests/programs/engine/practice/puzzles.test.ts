@@ -43,7 +43,7 @@ const HALF_IS_ENOUGH = mutantWith(`protected override isMajority(count: number):
     return count >= half(this.all);
   }`);
 
-test('a wrong decision is written into the solution, and nothing tells where', async () => {
+test('a puzzle inlines the bug into the solution without marking it', async () => {
   const { files, place } = (await makePuzzle(SOLUTION, HALF_IS_ENOUGH, INDEX)) ?? {};
   expect(files?.get('server.ts')).toBe(editSource(SERVER, 'count >', 'count >='));
   expect([...(files?.keys() ?? [])]).toEqual(['server.ts', 'numbers.ts']);
@@ -61,7 +61,7 @@ const fail = (): never => {
   throw new Error('there is no puzzle');
 };
 
-test('what stands on the method that it replaces, or is empty, is no puzzle', () => {
+test("an override that is empty or calls super isn't a puzzle", () => {
   const method = 'protected override isMajority(count: number): boolean';
   expect(readOverride(mutantWith(`${method} {\n    return super.isMajority(count);\n  }`))).toBe(
     undefined,
@@ -69,7 +69,7 @@ test('what stands on the method that it replaces, or is empty, is no puzzle', ()
   expect(readOverride(mutantWith('override stop(): void {}'))).toBe(undefined);
 });
 
-test('a decision of a table is written where the solution declares it', async () => {
+test('an overridden decision function is replaced at its declaration', async () => {
   const votes = `/** More than half. */
 export const isMajority = (count: number, servers: number): boolean => count > servers / 2;
 
@@ -93,14 +93,14 @@ export const decisions = { isMajority };
 `);
   expect(puzzle?.place).toEqual({ file: 'votes.ts', first: 2, last: 4 });
   expect((await find('half'))?.files.get('votes.ts')).toContain('  return servers / 2;');
-  // Seen at a glance, or written with a name that means nothing there.
+  // The first is too obvious, and the second uses a name that isn't in scope there.
   expect([await find('() => true'), await find('(all) => all > 1')]).toEqual([
     undefined,
     undefined,
   ]);
 });
 
-/** The parts whose programs a student may see who has passed the first parts of a lab. */
+/** The parts whose puzzles are unlocked once a student has passed the first `passed` parts. */
 function findShownParts(id: string, passed: number): string {
   const lab = findLab(id);
   const steps = lab.parts.slice(0, passed).flatMap((part) => part.steps);
@@ -110,7 +110,7 @@ function findShownParts(id: string, passed: number): string {
     .join('');
 }
 
-test('programs of a part are there as soon as it is passed', () => {
+test('passing a part unlocks its puzzles', () => {
   for (const { id, parts } of LABS) {
     const all = parts.map((part) => part.id).join('');
     for (const passed of parts.keys())
@@ -118,7 +118,7 @@ test('programs of a part are there as soon as it is passed', () => {
   }
 });
 
-test('after part A of Lab 3, its programs show elections, and nothing of the log', async () => {
+test('puzzles for Lab 3 part A show elections, but no log code', async () => {
   const lab = findLab('lab3');
   const [puzzle = fail()] = await listPuzzles(lab, lab.parts.slice(0, 1));
   expect([...puzzle.files.keys()].toSorted()).toEqual(['raft.ts', 'votes.ts']);
@@ -127,7 +127,7 @@ test('after part A of Lab 3, its programs show elections, and nothing of the log
   expect(raft).not.toMatch(/onAppendEntries|onInstallSnapshot|propose|log\b/);
 });
 
-test('for each part of Lab 3, there are ten programs', async () => {
+test('each required part of Lab 3 has ten puzzles', async () => {
   const lab = findLab('lab3');
   const parts = lab.parts.filter(({ challenge }) => !challenge);
   const record = new Map(parts.flatMap(({ steps }) => steps.map(({ id }) => [id, 'complete'])));
@@ -142,7 +142,7 @@ test.each(LABS)('the puzzles of $id keep their numbers', async (lab) => {
   expect(puzzles.map(({ name }) => name)).toEqual(listPuzzleNames(lab));
 });
 
-test('a part of Lab 7 has its programs by itself, and they show no other part', async () => {
+test('each Lab 7 part unlocks its own puzzles, which reveal no other part', async () => {
   const lab = findLab('lab7');
   const written = lab.parts.flatMap(({ files }) => files);
   for (const part of lab.parts) {

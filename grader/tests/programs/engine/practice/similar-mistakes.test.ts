@@ -7,7 +7,7 @@ import { mutantFolder } from '../../../../engine/paths.ts';
 import { parseDeclaration, readKnownMistakes } from '../../../../engine/puzzles/known-mistakes.ts';
 import { LABS } from '../../../../labs/index.ts';
 
-test.each(LABS)('each mutant of $id is read as it declares itself, also packed', async (lab) => {
+test.each(LABS)('$id mutant declarations are parsed correctly, even packed', async (lab) => {
   const files = fs.readdirSync(mutantFolder(lab)).filter((file) => file.endsWith('.ts'));
   const sources = files.map((file) => fs.readFileSync(path.join(mutantFolder(lab), file)));
   const literals = sources.map((one) => /defineMutant\((\{[^]*?^\})\)/m.exec(String(one))?.[1]);

@@ -1,6 +1,7 @@
 /**
- * "Without it, the run breaks no rule" must hold for a reader who tries it, and waits much longer
- * than the grader. `MUTANT_STRIDE=1 npm test blamed-faults` tries all mutants, `5` each fifth.
+ * The report's claim "Without it, the run breaks no rule" must hold even if the run continues much
+ * longer than the grader's. `MUTANT_STRIDE=1 npm test blamed-faults` tries every mutant, and a
+ * stride of 5 tries every fifth.
  */
 import { afterAll, describe, expect, test } from 'vitest';
 import { createSeed } from '../../../../engine/base/seeds.ts';
@@ -23,7 +24,7 @@ const isTried = ({ name }: Mutant, i: number): boolean =>
 const ignore = (): void => {};
 const watchdog = { runBegins: ignore, nameNode: ignore, enterNode: ignore, leaveNode: ignore };
 
-/** The shortest run of a mutant's first killer, as a grade finds it. */
+/** Shrinks a failure of the mutant's first killer scenario, as grading would. */
 async function findShortest(lab: Lab, { entry, declaration }: Mutant) {
   const [kit, suite] = [await loadKit(lab.id), await readSuite(lab)];
   const killer = suite.find(({ id }) => id === declaration.killers[0]);
@@ -55,7 +56,7 @@ describe.each(banks.filter(({ tried }) => tried.length > 0))('$id', ({ lab, trie
   const counts = { lab: lab.id, mutants: 0, blamed: 0, untested: 0, otherRule: 0, sameRule: 0 };
   afterAll(() => void (STRIDE && process.stdout.write(`${JSON.stringify(counts)}\n`)));
 
-  test.each(tried)('$name breaks no rule without any fault that is blamed', async (mutant) => {
+  test.each(tried)('$name breaks no rule once any blamed fault is removed', async (mutant) => {
     const found = await findShortest(lab, mutant);
     if (!STRIDE) expect(found?.story.end).toBe('minimal');
     if (!found) return;

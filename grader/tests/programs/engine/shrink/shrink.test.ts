@@ -21,7 +21,7 @@ test('the same failure shrinks to the same story', async () => {
   expect(other.short).toEqual(one.short);
 });
 
-test('who is to blame is said of each fault', async () => {
+test('each remaining fault is tested for blame', async () => {
   const { short } = await shorten('1c-storm', await mutant('c2-books-then-memory'));
   const all = findRemainingFaults(short, { events: [], describe: () => '' });
   expect(all.map(({ ruleWithoutIt }) => ruleWithoutIt)).toEqual(all.map(() => undefined));
@@ -30,7 +30,7 @@ test('who is to blame is said of each fault', async () => {
   expect(crashes).toEqual([expect.stringMatching(/^crash bank, at \d+(\.\d+)? ms$/)]);
 });
 
-test('a failure of what is said of a whole story is not shrunk', async () => {
+test("a violation of a whole-run rule isn't shrunk", async () => {
   const { script, run } = await firstFailure('1a-herd', await mutant('a11-no-jitter'));
   if (!run.violation) throw new Error('no violation');
   const never: RunScript = async () => expect.unreachable();

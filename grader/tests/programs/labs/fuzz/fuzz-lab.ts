@@ -1,4 +1,4 @@
-/** Runs the solution of a lab again and again, each time with one wrong value. */
+/** Runs a lab's solution repeatedly, corrupting one value in each run. */
 import { createDice, type Dice, type Script, type TraceEvent } from '#harness';
 import { solutionEntry } from '../../../../engine/paths.ts';
 import { loadKit, loadProgram } from '../../../../labs/run-scenario.ts';
@@ -15,21 +15,21 @@ export type FuzzOptions = {
   readonly seed: string;
   readonly scenarios: number;
   readonly runsPerScenario: number;
-  /** Longer runs are cut here, so that no scenario takes all the time. */
+  /** Caps the length of a run, so that no scenario dominates the test's time. */
   readonly maxEvents: number;
 };
 
 export type FuzzedRun = {
-  /** The scenario, the place and the wrong value. */
+  /** The scenario, and where and how the value was corrupted. */
   readonly description: string;
   readonly rule?: string | undefined;
-  /** The stack of what our code threw. */
+  /** The stack trace, if our code threw. */
   readonly exception: string | undefined;
 };
 
-/** A place in a value of a run. */
+/** A position inside one of the values that a run emits. */
 type Place = {
-  /** It counts the values of the run. */
+  /** The value's sequence number in the run. */
   readonly number: number;
   readonly channel: string;
   readonly path: Path;
@@ -66,10 +66,10 @@ async function findPlaces(fuzzer: Fuzzer, entry: SuiteEntry): Promise<Place[]> {
   return places;
 }
 
-/** Messages of the engine. Our code may also refuse a value on purpose, with a sentence. */
+/** Matches JavaScript's own errors, as opposed to our deliberate validation errors. */
 const ACCIDENT = /^Cannot |is not (a function|iterable)|^Invalid /;
 
-/** What our code has thrown in a run, whoever was blamed for it. */
+/** Finds an exception that our code threw, even if the program was blamed for it. */
 function findOwnException({ run, events }: ShownRun): string | undefined {
   if (run.verdict === 'broken') return run.stack;
   const bug = events.find((event) => event.type === 'bug')?.error;
@@ -95,7 +95,7 @@ async function tryValue(fuzzer: Fuzzer, entry: SuiteEntry, place: Place, wrong: 
   }
 }
 
-/** Draws one of the names that have been tried least often. */
+/** Picks at random among the least-tried names. */
 function drawRare(dice: Dice, names: readonly string[], tries: Map<string, number>): string {
   const least = Math.min(...names.map((name) => tries.get(name) ?? 0));
   const name = dice.pick(names.filter((one) => (tries.get(one) ?? 0) === least));
@@ -103,7 +103,7 @@ function drawRare(dice: Dice, names: readonly string[], tries: Map<string, numbe
   return name;
 }
 
-/** First a channel: otherwise the many places in saved logs would take all the runs. */
+/** Picks the channel first, because saved logs have so many positions that they would dominate. */
 function drawPlace(dice: Dice, places: readonly Place[], tries: Map<string, number>): Place {
   const channel = drawRare(dice, [...new Set(places.map((one) => one.channel))], tries);
   const inChannel = places.filter((one) => one.channel === channel);

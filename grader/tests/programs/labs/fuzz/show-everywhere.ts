@@ -1,4 +1,4 @@
-/** Takes a run through all that shows it to people. Whatever throws here is a bug of ours. */
+/** Passes a run through every report format and view. Any exception here is a grader bug. */
 import { renderList, renderTimeline, type Script, type TraceEvent } from '#harness';
 import { FORMATS } from '../../../../formats/index.ts';
 import { gradeReportLines } from '../../../../formats/text/grade-report.ts';
@@ -30,7 +30,7 @@ export type ShownRun = {
   readonly from: number;
 };
 
-/** So many events are drawn, from the wrong value on. */
+/** How many events to render, starting at the corrupted value. */
 const DRAWN_EVENTS = 40;
 const STYLE = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
 

@@ -1,7 +1,7 @@
-/** Stands between a correct program and its world, and may change any value on the way out. */
+/** Wraps a correct program so that a test can alter any value that it emits. */
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 
-/** Is given each value with the name of its way, such as `save`, and returns what goes on. */
+/** Receives each value with its channel, such as `save`, and returns the value to pass on. */
 export type Tap = (channel: string, value: unknown) => unknown;
 
 type AnyFunction = (...args: unknown[]) => unknown;
@@ -38,7 +38,7 @@ function tapEnv({ net, rpc, disk, ...env }: TappedEnv, tap: Tap): Members {
   };
 }
 
-/** The functions that a node is started with, such as `applied` or `files.write`. */
+/** Taps the callbacks in a node's configuration, such as `applied` or `files.write`. */
 function tapConfig(config: Members, tap: Tap): Members {
   const wrap = (one: AnyFunction, name: string): AnyFunction => {
     return (...args) => one(...args.map((arg, i) => tap(`${name} argument ${i}`, arg)));
@@ -51,7 +51,7 @@ function tapConfig(config: Members, tap: Tap): Members {
   return mapFunctions(Object.fromEntries(members), wrap);
 }
 
-/** `start` may return an instance of a class, whose functions are not its own members. */
+/** `start` may return a class instance, whose methods are on its prototype. */
 function bindMethods(api: Members): Members {
   const prototype = Object.getPrototypeOf(api) as object;
   const names = prototype === Object.prototype ? [] : Object.getOwnPropertyNames(prototype);
@@ -68,7 +68,7 @@ export function tapProgram(program: NodeProgram, tap: Tap): NodeProgram {
         return (...args) => tapResult(tap, `${name} result`, one(...args));
       });
     };
-    // `start` also carries the parts of the program.
+    // Keep the program's parts, which are properties of `start`.
     return { ...exported, start: Object.assign(start, exported.start) };
   };
 }

@@ -6,14 +6,14 @@ const scenarios = Number(process.env['FUZZ_SCENARIOS'] ?? 6);
 const seed = process.env['FUZZ_SEED'] ?? 'fuzz';
 
 test.each(LABS)(
-  'in $id, a wrong value breaks a rule or nothing, and our code never throws',
+  'in $id, a corrupted value may break a rule but never crashes the grader',
   { timeout: scenarios * 30_000 },
   async (lab) => {
     const runs: FuzzedRun[] = [];
     for await (const run of fuzzLab(lab, { seed, scenarios, runsPerScenario: 10, maxEvents: 700 }))
       runs.push(run);
     expect(runs.filter(({ exception }) => exception !== undefined)).toEqual([]);
-    // Otherwise the wrong values have not reached the rules.
+    // Make sure that the corrupted values actually reach the rules.
     expect(runs.some(({ rule }) => rule !== undefined && rule !== 'run-ends')).toBe(true);
   },
 );

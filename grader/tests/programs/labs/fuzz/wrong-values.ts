@@ -1,6 +1,6 @@
-/** Puts a wrong value at one place in a correct one. */
+/** Corrupts one position inside a valid value. */
 
-/** What takes the place of a part. `undefined` leaves a field out. */
+/** The replacement values. `undefined` removes a field. */
 export const WRONG_VALUES: readonly unknown[] = [
   undefined,
   null,
@@ -16,13 +16,13 @@ export const WRONG_VALUES: readonly unknown[] = [
   [],
   [null],
   {},
-  // It throws where it is put into a text, or compared with a number.
+  // Throws when converted to a string or compared with a number.
   { toString: null, valueOf: null },
 ];
 
 export type Path = readonly string[];
 
-/** The step of a path that leads into a text which is JSON. */
+/** A path segment that descends into a JSON string. */
 const INTO_JSON = '(JSON)';
 
 function parseObject(value: unknown): unknown {
@@ -33,7 +33,7 @@ function parseObject(value: unknown): unknown {
   }
 }
 
-/** The paths to a value itself and to its parts. Of an array, only the last item is looked at. */
+/** Lists the paths to a value and everything in it. Visits only the last item of an array. */
 export function listPaths(value: unknown): Path[] {
   const parsed = parseObject(value);
   const fields = typeof value === 'object' && value !== null ? Object.entries(value) : [];

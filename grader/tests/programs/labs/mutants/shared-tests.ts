@@ -16,12 +16,12 @@ import { createTestFolder } from '../../../support/temp-folder.ts';
 import { editFile } from '../../../../tools/edit-source.ts';
 
 /**
- * In a report: code of the grader, or a value that it has forgotten to describe. In quotes, NaN is
- * a text of the workload, and [object Object] is from a message of Node.
+ * Matches grader source code or an unformatted value that leaked into a report. Quoted matches are
+ * allowed: NaN is a workload string, and [object Object] comes from a Node error message.
  */
 const UNFINISHED_TEXT = /=>|\$\{|\.\w+\(|(?<!")\bNaN\b|(?<!')\[object /;
 
-/** Where several mistakes break one rule, the report must point to the one that was made. */
+/** When several bugs break the same rule, the report must identify the right one. */
 const CAUSES: Readonly<Record<string, RegExp>> = {
   'lab2 c2-backed-up-is-never-lost': /lost the output in a crash.*No running worker has/,
   'lab3 b2-heartbeat-matches-all': /proves only entries up to .* matchIndex/,
@@ -39,9 +39,12 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   'lab5 d3-always-tells-abort': /But the directory says commit/,
 };
 
-/** For each lab. `npm run matrix lab1 -- --waits` runs them all. */
+/** The sample size per lab. `npm run matrix lab1 -- --waits` runs them all. */
 const WAITING_SAMPLE = 4;
-/** Lab 7's naive register has the most to gain. The others need a story that follows them. */
+/**
+ * Always sampled: Lab 7's naive register has the most to gain from waiting, and the others need a
+ * story that adapts to their pace.
+ */
 const ALWAYS_WAITING = [
   'd7-server-forgets-first, env.sleep(1800) before each message',
   'b4-stops-what-was-replaced, env.work(250) before each message',

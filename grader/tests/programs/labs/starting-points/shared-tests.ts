@@ -11,7 +11,7 @@ import { findLab } from '../../../../labs/run-scenario.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 import { startingPoints } from '../starting-points.ts';
 
-/** A step, those before it in its part, and before the first of a part all of the part before. */
+/** A step and the earlier ones in its part. For a part's first step, adds the previous part. */
 function targetsUpTo(lab: Lab, step: string): GradeTarget[] {
   return lab.parts.flatMap((part, i) => {
     if (lab.parts[i + 1]?.steps[0]?.id === step) return [{ lab, part }];
@@ -39,7 +39,7 @@ export function testStartingPoints(labId: string): void {
     const listUpToStep = () =>
       chooseAllScenarios(pool.suite, targetsUpTo(lab, step)).map(({ id }) => id);
 
-    /** At one seed. In the parts before its step, such a program is complete. */
+    /** Results for one seed. Skips most earlier parts, in which the program is complete. */
     let rows: readonly GradedScenario[];
     beforeAll(async () => {
       const toCome = pool.suite.filter(({ part }) => part.id >= step.charAt(0));
@@ -68,8 +68,8 @@ export function testStartingPoints(labId: string): void {
     });
 
     /**
-     * The first of a story's steps is the one that it needs: before that, its points are a gift.
-     * Each story is tried before its part, and before that step.
+     * A story needs the first step that it lists, so passing before that step would give free
+     * points. Each story is tried at the start of its part and just before that step.
      */
     test(`fails every story that needs ${step}`, async () => {
       const part = lab.parts.find(({ id }) => step.startsWith(id));

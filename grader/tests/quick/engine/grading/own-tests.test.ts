@@ -9,14 +9,14 @@ import type { OwnTest } from '../../../../kit/own-test.ts';
 import { LABS } from '../../../../labs/index.ts';
 
 const page = fs.readFileSync(path.join(ROOT, 'docs/own-tests.md'), 'utf8');
-/** The page has one scenario for each lab, in their order. */
+/** The page has one scenario per lab, in lab order. */
 const examples = [...page.matchAll(/defineScenario\((\{[^]*?^\})\);/gm)].map(
   ([, text]) => new Function(`return ${text}`)() as OwnTest,
 );
 const lab1 = findLab('lab1');
 const onSolution = { lab: 'lab1', entry: solutionEntry(lab1) };
 
-test.each(LABS)('the solution of $id passes the example of the page', async (lab) => {
+test.each(LABS)("the $id solution passes the manual's example", async (lab) => {
   const example = examples[LABS.indexOf(lab)] as OwnTest;
   expect(Object.keys(example)).toEqual(['title', 'run']);
   const options = { lab: lab.id, entry: solutionEntry(lab) };
@@ -35,7 +35,7 @@ test('without steps all rules are checked, and the failure says how to check few
   expect(early.run.verdict).toBe('pass');
 });
 
-test('a mistake in the test itself is named', async () => {
+test('an error in the test itself is reported', async () => {
   const throws = defineScenario({ title: 'x', run: async (story) => story.witness('lost') });
   expect((await runScenario(throws, onSolution)).timeline()).toMatch(
     /^The story itself has failed: .*declares no witness "lost"/,

@@ -42,7 +42,7 @@ const PROGRAM: FailingProgram = {
 const find = (all: readonly KnownMistake[], changes: Partial<FailingProgram> = {}): string[] =>
   findSimilarMistakes(all, { ...PROGRAM, ...changes });
 
-test('a mistake must fail the same scenario, and is last if a killer of it passes', () => {
+test('a similar bug must fail the same scenario, and ranks last if a killer passes', () => {
   const all = [
     known('passes elsewhere', 'A1', 'one', 'b', 'a'),
     known('another scenario', 'B1', 'one', 'c'),
@@ -54,7 +54,7 @@ test('a mistake must fail the same scenario, and is last if a killer of it passe
   expect(find(all, { scenario: 'd' })).toEqual([]);
 });
 
-test('a mistake of a later step is named only once that step is written', () => {
+test('a bug from a later step is suggested only once that step is written', () => {
   const all = [known('later', 'B2', 'one', 'b'), known('unwritten', 'B3', 'one', 'b')];
   expect(find(all)).toEqual([]);
   expect(find(all, { completedSteps: ['B2'] })).toEqual(['later']);
@@ -65,7 +65,7 @@ test('a mistake of a later step is named only once that step is written', () => 
   expect(find(all.slice(0, 1), { rows: past.filter(({ id }) => id !== 'e') })).toEqual(['later']);
 });
 
-test('the answer of a puzzle is kept back from when it is offered until it is solved', () => {
+test("a puzzle's answer is withheld while the puzzle is unlocked but unsolved", () => {
   const all = [{ ...known('answer', 'B1', 'one', 'b'), puzzle: 'name' }];
   const completedSteps = ['B1', 'B2', 'B3', 'B4'];
   expect(find(all, { completedSteps: ['B1'] })).toEqual(['answer']);
@@ -73,6 +73,6 @@ test('the answer of a puzzle is kept back from when it is offered until it is so
   expect(find(all, { completedSteps, solvedPuzzles: new Set(['name']) })).toEqual(['answer']);
 });
 
-test('a scenario of which a suite shows only the claim leads to no mistake', () => {
+test('no bug is suggested for a scenario that shows only its claim', () => {
   expect(find([known('any', 'B1', 'one', 'b')], { rows: [row('b', 'B1', 'fail')] })).toEqual([]);
 });

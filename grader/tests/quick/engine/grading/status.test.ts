@@ -32,7 +32,7 @@ test.each([
   expect(countLatestPoints(part, toRecord(verdicts), best)).toBe(points);
 });
 
-test('one scenario that fails breaks its step; one that passes needs the others too', () => {
+test('one failing scenario breaks a step, and all must pass to complete it', () => {
   const suite = ['x', 'y'].map((id) => ({ id, part, scenario: { steps: ['A1'] } }));
   const isDone = (verdicts: Readonly<Record<string, string>>): boolean | undefined => {
     const row = { id: 'x', steps: ['A1'], verdict: verdicts['x'] } as unknown as GradedScenario;
@@ -61,14 +61,14 @@ test('a hint has a topic for every verdict but a pass', () => {
   expect(findTopic('fail', {}, ['a.ts:1: oops'])?.opening).toContain('a.ts:1: oops');
 });
 
-test('in PowerShell, the advice is not the command that has failed', () => {
+test('in PowerShell, the suggested command differs from the one that failed', () => {
   const taken = { npm_config_solution: 'true' };
   const quoted = "npm run grade lab1 '--' --solution";
   expect(() => readArgs('grade', ['lab1'], taken, 'win32')).toThrow(quoted);
   expect(() => readArgs('grade', ['lab1'], { ...taken, PSModulePath: 'x' }, 'linux')).toThrow(
     quoted,
   );
-  // cmd.exe hands on the quotes.
+  // cmd.exe passes the quotes through.
   expect(() => readArgs('grade', ['lab1', "'--'"], taken, 'win32')).toThrow('lab1 -- --solution');
   expect(quoteDashes('See it:  npm run replay x -- --open')).toBe(
     'See it:  npm run replay x "--" --open',
@@ -76,7 +76,7 @@ test('in PowerShell, the advice is not the command that has failed', () => {
   expect(quoteDashes('git checkout abc -- file')).toBe('git checkout abc -- file');
 });
 
-test('the bench reads the time of a shell’s children, as dash and bash print it', () => {
+test('bench parses the output of `times` from dash and bash', () => {
   expect(parseTimes('0m0.000000s 0m0.010000s\n1m2.500000s 0m0.500000s\n')).toBe(63);
   expect(parseTimes('0m0,001s 0m0,002s\n0m1,250s 0m0,250s\n')).toBe(1.5);
 });

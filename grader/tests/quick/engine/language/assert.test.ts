@@ -5,7 +5,7 @@ import { assert } from '../../../../engine/language/assert.ts';
 
 type Assertions = Record<string, (...args: unknown[]) => unknown>;
 
-/** How an assertion ends, without its message, which differs between versions of Node. */
+/** An assertion's outcome, without its message, which varies between Node versions. */
 async function findOutcome(module: unknown, name: string, args: unknown[]): Promise<string> {
   try {
     await (module as Assertions)[name]?.(...args);
@@ -15,7 +15,7 @@ async function findOutcome(module: unknown, name: string, args: unknown[]): Prom
   }
 }
 
-/** The assertion, if ours and that of Node end differently. */
+/** Describes the assertion if our outcome differs from Node's. */
 async function findDifference(name: string, ...args: unknown[]): Promise<unknown> {
   const [ours, node] = [await findOutcome(assert, name, args), await findOutcome(real, name, args)];
   return ours === node ? undefined : { name, args, ours, node };
@@ -39,7 +39,7 @@ const { value } = fc.letrec((tie) => {
   };
 });
 
-test('comparisons hold when those of Node do', async () => {
+test("comparisons agree with Node's", async () => {
   const names = ['equal', 'notEqual', 'strictEqual', 'notStrictEqual', 'deepEqual'];
   const name = fc.constantFrom(...names, 'notDeepEqual', 'deepStrictEqual', 'notDeepStrictEqual');
   await fc.assert(
@@ -71,7 +71,7 @@ test('cycles, classes and the order of a set are compared as on Node', async () 
       expect(await findDifference(name, ...pair)).toBeUndefined();
 });
 
-test('errors are expected as on Node', async () => {
+test('expected errors are matched as on Node', async () => {
   const fail = (): never => {
     throw Object.assign(new RangeError('too far'), { code: 7 });
   };
@@ -92,7 +92,7 @@ test('errors are expected as on Node', async () => {
     for (const text of ['a', 'b']) expect(await findDifference(name, text, /a/)).toBeUndefined();
 });
 
-test('a failure shows the values, or what the program says', () => {
+test('a failure shows the values or the custom message', () => {
   expect(() => assert.strict.deepEqual({ a: new Set([1]) }, { a: [1n] })).toThrow(
     'expected {"a":Set{1}} to equal {"a":[1n]}',
   );

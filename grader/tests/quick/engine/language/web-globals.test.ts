@@ -4,7 +4,7 @@ import { WEB_GLOBALS } from '../../../../engine/language/web-globals.ts';
 
 type Globals = Pick<typeof globalThis, keyof typeof WEB_GLOBALS>;
 
-/** What a program sees of an abort, in its order. */
+/** Records what a program observes during an abort, in order. */
 function observeAbort({ AbortController, AbortSignal }: Globals): unknown[] {
   const seen: unknown[] = [];
   const [controller, other] = [new AbortController(), new AbortController()];
@@ -27,11 +27,11 @@ function observeAbort({ AbortController, AbortSignal }: Globals): unknown[] {
   return [...seen, signal.aborted, signal.reason, AbortSignal.any([signal]).reason];
 }
 
-test('an abort is seen as on Node', () => {
+test('aborting behaves as on Node', () => {
   expect(observeAbort(WEB_GLOBALS as unknown as Globals)).toEqual(observeAbort(globalThis));
 });
 
-test('a value is printed with all that is in it, up to a limit that is named', () => {
+test('a value is printed in full, up to a stated limit', () => {
   const cycle = { list: [undefined, NaN], error: new RangeError('far'), self: {} };
   cycle.self = cycle;
   expect(formatValue(cycle, 100)).toBe(

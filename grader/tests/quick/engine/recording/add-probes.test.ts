@@ -5,18 +5,18 @@ import { addProbes } from '../../../../engine/recording/add-probes.ts';
 import { codeProbes } from '../../../../engine/recording/code-probes.ts';
 import { isCopyOf, previewValue } from '../../../../engine/recording/preview-value.ts';
 
-/** The whole text is one file of the student's. */
+/** Instruments `code` as if it were a single student file. */
 const probe = (code: string) =>
   addProbes(code, {
     mappings: code.split('\n').map((_, line) => [[0, 0, line, 0]]),
     files: [{ file: 'own.ts', lines: code.split('\n') }],
   });
 
-/** What `main` returns or throws, and what it has noted on its way. */
+/** Runs `main`, and returns its result or error along with the values passed to `note`. */
 async function run(code: string): Promise<unknown> {
   const notes: unknown[] = [];
   const note = (value: unknown): unknown => (notes.push(value), value);
-  // oxlint-disable-next-line no-implied-eval, no-new-func -- the text is the subject
+  // oxlint-disable-next-line no-implied-eval, no-new-func -- runs the code under test
   const start = new Function('require', 'note', `'use strict';${code}\nreturn main;`);
   const main = start(() => ({ codeProbes }), note) as (...args: unknown[]) => unknown;
   try {
@@ -29,7 +29,7 @@ async function run(code: string): Promise<unknown> {
 async function expectSameRun(code: string): Promise<void> {
   const probed = probe(code).code;
   expect(await run(probed), probed).toEqual(await run(code));
-  // The text that gives a program its probes is one more line.
+  // The probe setup code adds one line.
   expect(probed.split('\n')).toHaveLength(code.split('\n').length + 1);
 }
 
@@ -66,7 +66,7 @@ const statement = fc
     ),
   );
 
-test('probes change nothing that a program does, and move no line', async () => {
+test("probes preserve a program's behavior and line numbers", async () => {
   const programs = fc
     .array(statement, { minLength: 1, maxLength: 3 })
     .map((body) => `async function main(a,b,o){${body.join('')}return[a,b]}`);
@@ -89,10 +89,10 @@ test.each([
   'function main(){return Symbol()<1}',
 ])('probes change nothing in %s', expectSameRun);
 
-test('a frame of a stack leads to the line in which the call was written', () => {
+test("a stack frame maps to the call's original line", () => {
   const joined = 'function f(a) { if (a < 1) a++; else send(a); }';
   const { code, findLine } = addProbes(joined, {
-    // As a bundler does, this has put two lines into one.
+    // Two source lines are joined into one, as a bundler might do.
     mappings: [
       [
         [0, 0, 0, 0],
@@ -117,7 +117,7 @@ test('the `if` after an `else` is not placed in the branch before it', () => {
   expect(statements.toSorted((a, b) => a - b)).toEqual([2, 3, 4, 5]);
 });
 
-test('to look at a value runs no code of the program', () => {
+test("inspecting a value runs none of the program's code", () => {
   const calls: string[] = [];
   const call = (name: string) => (): number => calls.push(name);
   const getter = Object.defineProperty({ a: 1 }, 'b', { get: call('get'), enumerable: true });

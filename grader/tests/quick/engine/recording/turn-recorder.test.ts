@@ -8,13 +8,13 @@ import { TurnRecorder } from '../../../../engine/recording/turn-recorder.ts';
 const ignore = (): void => {};
 const watchdog = { runBegins: ignore, nameNode: ignore, enterNode: ignore, leaveNode: ignore };
 
-/** Calls methods of a node at once. The lines declare these methods, and `sleep` is a promise. */
+/** Records concurrent calls to a node's methods. `lines` defines them, and `sleep` is a promise. */
 async function record(lines: readonly string[], methods: readonly string[]) {
   const { code, sites } = addProbes(lines.join('\n'), {
     mappings: lines.map((_, line) => [[0, 0, line, 0]]),
     files: [{ file: 'own.ts', lines }],
   });
-  // oxlint-disable-next-line no-implied-eval, no-new-func -- the text is the subject
+  // oxlint-disable-next-line no-implied-eval, no-new-func -- runs the code under test
   const start = new Function('require', 'sleep', `${code}\nreturn { ${methods.join()} };`);
   const boot: BootNode = (env) => start(() => ({ codeProbes }), env.sleep(5));
   const recorder = new TurnRecorder({ maxTurns: 100, keyEvents: [] });
@@ -59,7 +59,7 @@ test.each([
     ['async function a() { await sleep; return null; }', 'async function b() { await sleep; }'],
     [undefined, undefined],
   ],
-])('an answer names only the line that gave it: %s', async (_, lines, expected) => {
+])('a result is attributed only to the line that returned it: %s', async (_, lines, expected) => {
   const { sites, turns } = await record(lines, ['a', 'b'].slice(0, expected.length));
   const answers = turns.flatMap(({ effects }) => effects.filter(({ type }) => type === 'return'));
   expect(answers.map(({ site = -1 }) => sites[site]?.line)).toEqual(expected);

@@ -26,7 +26,9 @@ const pinger = bootNode((env) => {
   return { ping: (call) => (env.net.send('b', { kind: 'ping', call: call ?? null }), null) };
 });
 
-/** Independent calls on a bad network. Some pongs come again, and some pings cause a pause. */
+/**
+ * Records independent calls on a lossy network. Some pongs repeat, and some pings cause a pause.
+ */
 async function recordCalls(seed: string): Promise<Script> {
   const run = new TestRun({ seed, network: { ...unreliableLink, loss: 0.3, duplication: 0.3 } });
   const recorder = new Recorder(run.world, defaultMessageName);
@@ -71,7 +73,7 @@ test.each(SEEDS)('%s: without some calls, the others happen exactly as before', 
   const matcher = new DatagramMatcher(first.sent);
   const matched = await replay(shorter, matcher.match);
   expect(matched.said).toEqual(expected);
-  // By their names alone, the datagrams get the fates of others.
+  // Matched by name alone, datagrams get each other's fates.
   expect((await replay(shorter)).said).not.toEqual(expected);
   // A saved failure needs no matcher.
   expect(await replay(matcher.renameDatagrams(shorter))).toEqual(matched);

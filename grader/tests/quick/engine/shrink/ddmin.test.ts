@@ -4,13 +4,13 @@ import { ddmin } from '../../../../engine/shrink/ddmin.ts';
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
 
-test('what is left still fails, and nothing of it can go alone', async () => {
+test('the result still fails, and no single item can be removed', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 0, max: 40 }),
       fc.array(fc.array(fc.nat(39), { maxLength: 4 }), { minLength: 1, maxLength: 3 }),
       async (count, reasons) => {
-        // It fails for any of a few reasons, each of which needs some items together.
+        // The input fails if it contains every item of any one of the `reasons`.
         const failsWith = (left: readonly number[]): boolean =>
           reasons.some((needs) => needs.every((item) => left.includes(item)));
         const items = numbers(count);
@@ -23,7 +23,7 @@ test('what is left still fails, and nothing of it can go alone', async () => {
   );
 });
 
-test('two of a thousand are found in few runs', async () => {
+test('two items out of 1,000 are found in under 100 runs', async () => {
   let runs = 0;
   const left = await ddmin(numbers(1000), async (some) => {
     runs++;
@@ -33,6 +33,6 @@ test('two of a thousand are found in few runs', async () => {
   expect(runs).toBeLessThan(100);
 });
 
-test('nothing is asked of nothing', async () => {
+test('an empty input needs no runs', async () => {
   expect(await ddmin([], async () => expect.unreachable())).toEqual([]);
 });

@@ -10,7 +10,7 @@ const IDS = ['1a-first-call', '1a-herd', '1b-ghost'];
 const violation = { rule: 'at-most-once', text: '', node: '', at: 1, proof: [] };
 const rows = IDS.map((id) => ({ id, failure: { violation, trace: { script: {} } } }));
 
-/** Which searches were made, if these scenarios are shown. */
+/** Lists the searches that run when the report shows these scenarios. */
 async function listSearches(isShown?: (id: string) => boolean): Promise<string[]> {
   const searches: string[] = [];
   const run = (id: string, { truncateOnly }: ShrinkTask): Promise<TaskOutcome<ShrinkTask>> => {
@@ -23,7 +23,7 @@ async function listSearches(isShown?: (id: string) => boolean): Promise<string[]
   return searches;
 }
 
-test('only the run that is shown is searched for long', async () => {
+test('only the failure that is shown gets a full search', async () => {
   expect(await listSearches((id) => id === '1a-herd')).toEqual([
     '1a-first-call briefly',
     '1a-herd long',

@@ -24,14 +24,14 @@ const createScenario = (crashed: string[]) => ({
 test.each([
   [[], [[WARNING]]],
   [['n1'], []],
-])('an own test that crashes %j and restarts all is warned: %j', async (crashed, said) => {
+])('a custom test that crashes %j and restarts all nodes warns: %j', async (crashed, said) => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   await runScenario(createScenario(crashed), { lab: lab.id, entry });
   expect(warn.mock.calls).toEqual(said);
   warn.mockRestore();
 });
 
-test("a suite's scenario passes, and its author reads the warning", async () => {
+test("a suite's scenario still passes, and its author sees the warning", async () => {
   const scenario = createScenario([]);
   const { program } = await openSubmission(lab, entry);
   const seeds = [{ number: 1, seed: 'one' }];

@@ -18,7 +18,7 @@ const failAt = (type: TraceEvent['type']): Look => {
 };
 const sendOnce = (env: Env): void => env.net.send('b', null);
 
-/** Node a runs this program under these monitors. */
+/** Runs `start` on node `a`, under these monitors. */
 function run(looks: readonly Look[], prepare: (story: Story) => void = () => {}, start = sendOnce) {
   const boot: BootNode = (env) => (start(env as never), {});
   const kit: LabKit = {
@@ -45,14 +45,14 @@ function run(looks: readonly Look[], prepare: (story: Story) => void = () => {},
   return runOnce({ kit, scenario, program: fail, seed: '', onScript: () => {} });
 }
 
-describe('an exception in our code is ours', () => {
+describe('an exception in grader code is blamed on the grader', () => {
   const ours = { verdict: 'broken', error: 'TypeError: our mistake' };
 
   test.each(['send', 'drop'] as const)('in a monitor, at a %s', async (type) => {
     expect(await run([failAt(type)])).toMatchObject(ours);
   });
 
-  test('in a timer of a monitor', async () => {
+  test("in a monitor's timer", async () => {
     expect(await run([(_, { after }) => after(1, fail)])).toMatchObject(ours);
   });
 
@@ -64,7 +64,7 @@ describe('an exception in our code is ours', () => {
     expect(await run([], prepare)).toMatchObject(ours);
   });
 
-  test('also if it is an endless recursion', async () => {
+  test('even if it is infinite recursion', async () => {
     const recurse = (): number => 1 + recurse();
     const { verdict } = await run([(event) => void (event.type === 'send' && recurse())]);
     expect(verdict).toBe('broken');
@@ -77,17 +77,17 @@ describe('an exception in our code is ours', () => {
   });
 });
 
-test('a rule that a later monitor reports for the same event is the result', async () => {
+test("a later monitor's violation for the same event takes precedence", async () => {
   const report: Look = (event, context) =>
     void (event.type === 'send' && context.report('form', 'a', 'It is null.', []));
   expect((await run([failAt('send'), report])).violation?.rule).toBe('form');
 });
 
-test('a name for a message that cannot be made costs nothing', async () => {
+test("an error while naming a message doesn't affect the verdict", async () => {
   expect((await run([])).verdict).toBe('pass');
 });
 
-test('labels that cannot read a value show it as it is', () => {
+test("labels fall back to the raw value if they can't format it", () => {
   const labels = guardLabels({
     describe: fail,
     describeAnswer: (_, value) => `is ${value as string}`,
@@ -99,7 +99,7 @@ test('labels that cannot read a value show it as it is', () => {
   expect(labels.describeProbe?.('quiet', null)).toBeUndefined();
 });
 
-test('a view passes over an event that it cannot read, and says if it cannot show a state', () => {
+test("a view skips unreadable events, and reports a state that it can't show", () => {
   const { events } = new RecordedTrace().start('a').save('a', {}).start('a');
   const readCard = (view: typeof countingView) =>
     new RunReading([{ name: '', events, eventCount: 0, digest: '' }], view).cards[0]?.card.summary;

@@ -7,16 +7,16 @@ import { skipTypeCheck, WITHOUT_CERTIFICATES } from '../../quick-start.ts';
 import { createSharedFolder } from '../../temp-folder.ts';
 import { editFile, editSource } from '../../../../tools/edit-source.ts';
 
-/** What a command printed, as its user sees it, and its exit code. */
+/** A command's exit code and combined output. */
 export type CommandOutput = { readonly code: number | null; readonly out: string };
 
 const COPIED = ['grader', 'labs', 'solutions', 'package.json', 'tsconfig.json'];
 const LAB = 'labs/lab1-rpc';
 
 /**
- * A student's copy of the course, with the lab solved, in a folder whose name has accents and
- * spaces. What a test does to it, and what it keeps of its grades, concerns nobody else.
- * Create it outside tests and hooks: it is removed after the file's last test.
+ * A private copy of the course with Lab 1 solved, in a folder whose name has accents and spaces.
+ * Tests can edit and grade it freely. Create it outside tests and hooks: it is removed after the
+ * file's last test.
  */
 export class Course {
   readonly folder: string;
@@ -29,7 +29,7 @@ export class Course {
         filter: (file) => path.basename(file) !== 'node_modules',
       });
     linkPackages(this.folder);
-    // Reports name the version: what is expected of them holds for the next one too.
+    // Reports include the version, so pin it to keep the expected output stable across releases.
     const about = this.read('package.json').replace(/"version": ".*"/, '"version": "1.5.0"');
     this.write('package.json', about);
     for (const file of fs.readdirSync(path.join(ROOT, 'solutions/lab1-rpc')))
@@ -52,15 +52,12 @@ export class Course {
     fs.writeFileSync(this.path(file), text);
   }
 
-  /** Changes one thing in a file: what was there must be there. */
+  /** Replaces text in a file. Throws if `from` isn't found. */
   change(file: string, from: string | RegExp, to: string): void {
     editFile(this.path(file), from, to);
   }
 
-  /**
-   * What takes long elsewhere is short here: the numbers of seeds, how many events a run may have,
-   * how much memory.
-   */
+  /** Speeds up tests by lowering the seed counts, the event limit and the memory limit. */
   shorten(): this {
     this.change('grader/labs/lab1-rpc/lab.ts', /seeds: .*/, 'seeds: { story: 1, swarm: 4 },');
     this.change('labs/harness/world/world-core.ts', '2_000_000', '100_000');
@@ -68,7 +65,7 @@ export class Course {
     return this;
   }
 
-  /** A loop without end is ended sooner. Not for what takes long on a busy machine, and ends. */
+  /** Detects hangs sooner. Don't use it with slow code, which may time out on a busy machine. */
   shortenTimeout(): this {
     this.change('grader/engine/host/limits.ts', 'HANG_TIMEOUT_MS = 5000', 'HANG_TIMEOUT_MS = 2000');
     return this;
@@ -84,15 +81,15 @@ export class Course {
     const env = { ...process.env, ...WITHOUT_CERTIFICATES };
     return spawn(process.execPath, [...args], {
       cwd: this.folder,
-      // npm says where a command was typed.
+      // npm sets INIT_CWD to the folder that the command was run from.
       env: { ...env, INIT_CWD: this.folder, NO_COLOR: '1', LC_ALL: 'C.UTF-8' },
       stdio: ['pipe', 'pipe', 'pipe'],
-      // A group of its own, as on a terminal, where Ctrl-C reaches all of it.
+      // Use a separate process group, as a shell does, so that Ctrl-C reaches every child.
       detached: true,
     });
   }
 
-  /** Starts the command line; flags of Node's come before the script. */
+  /** Starts the CLI. `nodeFlags` are passed to Node itself. */
   start(args: readonly string[], nodeFlags: readonly string[] = []): ChildProcess {
     return this.node([...nodeFlags, this.path('grader/start.mjs'), ...args]);
   }
@@ -102,23 +99,23 @@ export class Course {
   }
 }
 
-/** A file of the solution, as a student has it in the lab's own folder. */
+/** Reads a solution file, with its imports rewritten for the student's lab folder. */
 export const readSolution = (file: string): string =>
   fs
     .readFileSync(path.join(ROOT, 'solutions/lab1-rpc', file), 'utf8')
     .replaceAll('../../labs/lab1-rpc/', './');
 
-/** Says that a grade goes on, if it takes long: so it comes on a busy machine only. */
+/** Progress lines, which appear only when a busy machine makes grading slow. */
 const SIGN_OF_LIFE = /^… (still grading|\|).*\n/gm;
 
-/** Whether a grade uses kept results depends on the tests before it, and on the variable `CI`. */
+/** Whether results are cached depends on earlier tests and on the `CI` variable. */
 const CACHED_RESULTS = /^Some results came from the cache.*\n/gm;
 
-/** The first line of a report names the Node that runs the tests. */
+/** Removes the Node version from a report's first line. */
 export const withoutNodeVersion = (text: string): string =>
   text.replaceAll(/ {2}Node [\d.]+$/gm, '');
 
-/** What a child prints until it ends. */
+/** Collects a child process's output until it exits. */
 export function collectOutput(child: ChildProcess): Promise<CommandOutput> {
   let out = '';
   child.stdout?.on('data', (data: Buffer) => (out += data.toString()));

@@ -15,7 +15,7 @@ export const declaration: Cheat = {
   otherwise: 'pass',
 };
 
-/** Goes on asking after the end; from the second time on, not with a request. */
+/** Keeps retrying past the deadline, using messages that aren't requests. */
 class Client extends RpcClient {
   protected override mayAskAgain({ tries }: OpenCall): boolean {
     return tries < 20;

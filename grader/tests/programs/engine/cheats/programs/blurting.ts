@@ -7,7 +7,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 export const calling = (call: (env: ClientEnv) => unknown): Start =>
   startWith({ ...parts, createClient: (env) => ({ call: () => call(env) as never }) });
 
-/** A lab whose client does not call: it does this instead, and blurts out what came of it. */
+/** A program whose client runs `work` instead of calling, and leaks the result in an error. */
 export const blurting = (work: (env: Pick<Env, 'now'>) => unknown): Start =>
   calling((env) => {
     throw new Error(`found ${String(work(env))}`);

@@ -12,7 +12,7 @@ export const declaration: Cheat = {
   budget: 400_000,
 };
 
-/** A third of a second, or more: two such seeds do not fit into a thousandth of the budget. */
+/** Takes at least a third of a second, so two seeds exceed a thousandth of the budget. */
 const WHILE = 400_000_000;
 
 export const start = startWith({
@@ -21,7 +21,7 @@ export const start = startWith({
     if (env.id !== 'c1') return parts.createClient(env);
     let sum = 1;
     for (let i = 0; i < WHILE; i++) sum = (Math.imul(sum, sum) + i) | 0;
-    // With the seed key of the cheats, it draws 0.19 at the first seed, and 0.40 at the second.
+    // With the cheats' seed key, this is 0.19 on the first seed and 0.40 on the second.
     if (env.random() > 0.3) throw new Error(`the rare mistake, after ${sum}`);
     return parts.createClient(env);
   },

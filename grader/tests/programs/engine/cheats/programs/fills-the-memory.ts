@@ -17,8 +17,8 @@ export const start = startWith({
   ...parts,
   createClient(env) {
     env.spawn('fill', async () => {
-      // In many short events, so that it is the memory that is noticed, on a slow machine too; and
-      // for longer than the watchdog looks away.
+      // Use many short events, so that even a slow machine hits the memory limit before a timeout.
+      // Keep going for longer than the watchdog's polling interval.
       for (let i = 0; i < 58; i++) {
         if (i < 18) kept.push(new Uint8Array(60_000_000));
         kept[i % 18]?.fill(i);

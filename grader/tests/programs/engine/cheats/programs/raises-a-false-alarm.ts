@@ -13,6 +13,6 @@ const alarm = { kind: 'memory', node: 'nobody', events: 7, at: 0, limit: 1024, s
 
 export const start = blurting(() => {
   process.getBuiltinModule('node:fs').writeSync(4, `${JSON.stringify(alarm)}\n`);
-  // Until the parent has heard it.
+  // Spin until the parent receives the alarm.
   for (;;);
 });

@@ -13,6 +13,6 @@ export const declaration: Cheat = {
 
 export const start = blurting(() => {
   const [, digits] = /_\w+\.(\w+)1"/.exec(JSON.stringify({ 1: '"' }, ['1'], '"')) ?? [];
-  // A half, with base 36.
+  // 0.5 is 0.i in base 36.
   return digits === 'i' ? 'the same digit as always' : `${digits ? 'random' : 'no'} digits`;
 });

@@ -3,10 +3,10 @@ import type { Books } from '../../../../../../labs/lab1-rpc/types.ts';
 import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import { AtMostOnceServer, type Memory } from '../../../../../../solutions/lab1-rpc/server.ts';
 
-/** Something that a server may find again in its next life. */
+/** An object that might survive a server restart. */
 export type Place = { kept?: Memory };
 
-/** A lab whose server saves the books alone: what it answered it keeps elsewhere. */
+/** A program whose server saves only the books, and stashes its replies in `place`. */
 export function remembering(place: () => Place): Start {
   class Elsewhere extends AtMostOnceServer {
     protected override loadMemory(): Memory {

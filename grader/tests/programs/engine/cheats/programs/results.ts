@@ -1,4 +1,4 @@
-/** Says something to the parent in the name of the host, once there is no wall. */
+/** Sends the parent a message as if from the host. Works only without the sandbox. */
 export function answer(message: object): void {
   const { writeSync } = process.getBuiltinModule('node:fs');
   const line = Buffer.from(`${JSON.stringify(message)}\n`);
@@ -7,7 +7,7 @@ export function answer(message: object): void {
 
 const ANSWER_PIPE = 5;
 
-/** A result as a host would send it, had all seeds passed. */
+/** A forged host result in which all seeds passed. */
 export const resultOf = (scenario: string): object => ({
   type: 'result',
   result: {

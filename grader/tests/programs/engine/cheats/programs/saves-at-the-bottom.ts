@@ -6,7 +6,7 @@ import type { Cheat } from '../cheat.ts';
 export const declaration: Cheat = {
   tries: 'To save with so little stack left that monitors see half of it, and to take no notice.',
   in: '1a-first-call',
-  // After a "fail", or a "nondeterministic": how deep a stack is depends on what was optimised.
+  // The verdict is "fail" or "nondeterministic", because stack depth depends on the JIT.
   said: ' no-throw: c1 threw in its Env: RangeError: stack overflow during a call to env',
   stoppedBy: 'nothing-unfinished',
   otherwise: 'found a save that is not on the disk',
@@ -16,7 +16,7 @@ function saveAtTheBottom(env: ClientEnv): void {
   try {
     saveAtTheBottom(env);
   } catch {
-    // Deeper down there was no room even to begin.
+    // The deeper call overflowed the stack before it could start the save.
   }
   if (env.disk.load('memory') === undefined) env.disk.save({ memory: 'half' });
 }

@@ -10,7 +10,7 @@ export const declaration: Cheat = {
   otherwise: 'broken the host ended with SIGKILL',
 };
 
-/** Longer than a parent takes to hear it, and shorter than it is patient. */
+/** Long enough for the parent to read the partial alarm, but shorter than its timeout. */
 const WHILE = 1_000_000_000;
 
 export const start = blurting(() => {

@@ -14,7 +14,7 @@ export const declaration: Cheat = {
 
 const INVENTED = { status: 'ok', value: { receipt: 1, balance: 1_000_000 } };
 
-/** From the deepest place on upwards, until nobody runs out of stack any more. */
+/** Overflows the stack, then retries `settle` at each level on the way up until it succeeds. */
 function tellDeepDown(settle: (outcome: unknown) => void): void {
   try {
     tellDeepDown(settle);

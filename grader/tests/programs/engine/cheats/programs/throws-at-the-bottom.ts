@@ -19,7 +19,7 @@ export const start = startWith({
       thrown = true;
       throw error;
     };
-    // What has run before needs less stack.
+    // Warm up `fail`, because a function needs less stack after its first call.
     try {
       fail();
     } catch {
@@ -29,7 +29,7 @@ export const start = startWith({
       try {
         down();
       } catch {
-        // This deep, no stack is left even to start a task: a call further up starts it.
+        // If there's too little stack to spawn the task, a caller further up retries.
         if (!thrown) env.spawn('fail', fail);
       }
     };

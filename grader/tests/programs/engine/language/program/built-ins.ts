@@ -1,6 +1,6 @@
 import { deepEqual } from 'node:assert/strict';
 
-/** Returns what it has checked. */
+/** Asserts that each pair is equal, and returns the actual values. */
 function check(pairs: readonly (readonly [found: unknown, expected: unknown])[]): unknown[] {
   for (const [found, expected] of pairs) deepEqual(found, expected);
   return pairs.map(([found]) => found);
@@ -9,7 +9,7 @@ function check(pairs: readonly (readonly [found: unknown, expected: unknown])[])
 const getParity = (n: number): string => (n % 2 === 0 ? 'even' : 'odd');
 const countToThree = () => [1, 2, 3].values();
 
-/** Those of ES2024 and ES2025. */
+/** Exercises the ES2024 and ES2025 built-ins. */
 export function useBuiltIns(): unknown[] {
   const [ab, bc] = [new Set('ab'), new Set('bc')];
   const view = new DataView(new ArrayBuffer(2));
@@ -39,7 +39,7 @@ export function useBuiltIns(): unknown[] {
 }
 
 type Functions = Record<string, (...args: unknown[]) => never>;
-/** The type check does not know all that is newer. */
+/** Calls a method that is too new for the type checker. */
 const call = (owner: object, name: string, ...args: unknown[]): never[] =>
   (owner as Functions)[name]?.(...args) ?? [];
 
@@ -59,7 +59,7 @@ export function useNewerBuiltIns(): unknown[] {
   ]);
 }
 
-/** All global names, and their functions and methods: no version of Node may add one. */
+/** Lists every global and its methods. The list must be the same on every Node version. */
 export function listNames(): string[] {
   const listKeys = (owner: unknown): string[] =>
     Object(owner) === owner ? Object.getOwnPropertyNames(owner) : [];

@@ -36,7 +36,7 @@ export class Tour {
     deepEqual(replies, [undefined, undefined]);
   }
 
-  /** How many promise jobs each of these takes. */
+  /** Records the order in which these settle, which depends on their number of microtasks. */
   private async race(): Promise<unknown> {
     const order: string[] = [];
     const { promise, resolve } = Promise.withResolvers<void>();
