@@ -9,7 +9,7 @@ import { HINT_TEXTS } from './hint-texts.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 /** Row limits. `later` is the space reserved for the excerpts after the first. */
-const REPORT_ROWS = { total: 18, main: 6, topFrame: 7, frame: 4, later: 5 } as const;
+const REPORT_ROWS = { total: 13, main: 4, topFrame: 7, frame: 4, later: 4 } as const;
 const HINT_ROWS = { total: 100, function: 45 } as const;
 
 const ACTIONS: Readonly<Record<string, string>> = {
@@ -74,7 +74,11 @@ export function reportCodeLines(excerpts: readonly CodeExcerpt[], style: Termina
     const next = i === 0 ? excerpts[1] : undefined;
     const isRelayed = excerpt.action === 'returned' && next?.relation === 'sender';
     const isDirect = next?.relation === 'cited' ? !next.isRepeated : next?.action !== undefined;
-    const reserved = isRelayed ? REPORT_ROWS.total / 2 : isDirect ? REPORT_ROWS.later : 0;
+    const reserved = isRelayed
+      ? Math.floor(REPORT_ROWS.total / 2)
+      : isDirect
+        ? REPORT_ROWS.later
+        : 0;
     const room = REPORT_ROWS.total - lines.length - reserved;
     if (room >= REPORT_ROWS.frame) lines.push(...excerptLines(excerpt, style, room));
   }
