@@ -61,8 +61,16 @@ if (places.isInstalledCourse(root)) {
   );
 }
 
-// Exit quietly if a reader such as `head` closes the pipe early.
-process.stdout.on('error', (error) => process.exit(error.code === 'EPIPE' ? 0 : 2));
+// Exit quietly if a reader such as `head` closes the pipe early. Grading continues instead, so that
+// its results are saved and its exit code is true.
+const isGrading = ['grade', 'class'].includes(process.argv[2]) && !process.argv.includes('--watch');
+process.stdout.on('error', (error) => {
+  if (error.code !== 'EPIPE') process.exit(2);
+  if (!isGrading) process.exit(0);
+});
+process.stderr.on('error', (error) => {
+  if (error.code !== 'EPIPE') process.exit(2);
+});
 
 // Exit with 2 after an unexpected error, so that it isn't mistaken for a failing grade.
 process.on('uncaughtException', (error) => {

@@ -84,7 +84,9 @@ function explanationLines(
 ): string[] {
   const found = known.find(({ rule }) => rule.id === word);
   if (found) return ruleLines(found.rule, found.lab, style);
-  const verdict = VERDICT_EXPLANATIONS[word];
+  const verdict = Object.hasOwn(VERDICT_EXPLANATIONS, word)
+    ? VERDICT_EXPLANATIONS[word]
+    : undefined;
   if (verdict !== undefined) return [style.bold(word), ...wrapText(verdict, style.width, '  ')];
   throw new UsageError(
     `There is no rule "${word}".${didYouMean(word, ids)} To list a lab's rules, run: ` +

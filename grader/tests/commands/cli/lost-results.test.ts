@@ -1,0 +1,29 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { ROOT } from '../../../engine/paths.ts';
+import { createSharedFolder } from '../../support/temp-folder.ts';
+
+const START = path.join(ROOT, 'grader/start.mjs');
+const [program, output] = [createSharedFolder('program-'), createSharedFolder('output-')];
+
+test("closing the pipe doesn't turn a failing grade into a success", async () => {
+  const entry = path.join(program, 'index.ts');
+  fs.writeFileSync(entry, "export function start() { throw new Error('a bug'); }");
+  const args = [START, 'grade', '1a-first-call', '--entry', entry, '--jobs', '1'];
+  const child = spawn(process.execPath, args);
+  child.stdout.destroy();
+  child.stderr.destroy();
+  expect(await once(child, 'exit')).toEqual([1, null]);
+});
+
+test("a MapReduce job doesn't delete an earlier output that is its input", () => {
+  const input = path.join(output, 'out-0');
+  fs.writeFileSync(input, 'a 1\n');
+  const args = [START, 'mapreduce', 'wc', input, '--solution', '--out', output];
+  const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  expect([status, stderr]).toEqual([2, expect.stringContaining('would replace')]);
+  expect(fs.readFileSync(input, 'utf8')).toBe('a 1\n');
+});
