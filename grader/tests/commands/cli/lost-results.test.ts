@@ -10,9 +10,9 @@ const START = path.join(ROOT, 'grader/start.mjs');
 const [program, output] = [createSharedFolder('program-'), createSharedFolder('output-')];
 
 test("closing the pipe doesn't turn a failing grade into a success", async () => {
-  const entry = path.join(program, 'index.ts');
-  fs.writeFileSync(entry, "export function start() { throw new Error('a bug'); }");
-  const args = [START, 'grade', '1a-first-call', '--entry', entry, '--jobs', '1'];
+  const client = "export function createClient() { throw new Error('a bug'); }";
+  fs.writeFileSync(path.join(program, 'client.ts'), client);
+  const args = [START, 'grade', '1a-first-call', '--entry', program, '--jobs', '1'];
   const child = spawn(process.execPath, args);
   child.stdout.destroy();
   child.stderr.destroy();

@@ -89,13 +89,12 @@ export function testRelease(release: string): void {
   );
 
   test.each(listNew())(
-    'its %s solution breaks no current rule',
+    'its %s solution passes every current scenario',
     async (lab) => {
       const { scenarios, errors } = await grade(`${lab} --seeds 1`);
       expect(errors).toBeUndefined();
       expect(scenarios.length).toBeGreaterThan(20);
-      // A witness may need a later seed.
-      expect(scenarios.filter(({ verdict }) => !['pass', 'vacuous'].includes(verdict))).toEqual([]);
+      expect(scenarios.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
     },
     LONG,
   );
