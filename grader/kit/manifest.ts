@@ -35,6 +35,8 @@ export const Part = z.strictObject({
 const Manifest = z.strictObject({
   id: z.string().regex(/^lab\d$/),
   folder: z.string(),
+  /** How a correct program for this lab can surprise a later lab that depends on it. */
+  caveat: z.string().exactOptional(),
   title: z.string(),
   /** An elective is excluded from totals, and is suggested only to students who have started it. */
   elective: z.boolean().default(false),

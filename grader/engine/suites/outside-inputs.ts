@@ -69,7 +69,7 @@ export function listOutsideInputs(suite: CustomSuite): Promise<OutsideInput[]> {
 
 /** Returns one warning if the suite's files alone may not determine its tests. */
 export async function findUntrackedInputs(suite: CustomSuite): Promise<string[]> {
-  const input = (await listOutsideInputs(suite)).find(({ isUntracked }) => isUntracked);
+  const input = (await listOutsideInputs(suite)).find((one) => one.isUntracked);
   if (!input) return [];
   return [
     `${input.place}: the suite uses ${input.name}, so its tests can change without notice. ` +

@@ -5,15 +5,16 @@ import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
 import { judgeScenario } from '../../../../engine/grading/score.ts';
 import { performTask } from '../../../../engine/host/host-tasks.ts';
 import type { RunTask, ScenarioResult } from '../../../../engine/host/protocol.ts';
-import type { SuiteEntry } from '../../../../engine/suites/suite.ts';
+import { readSuite } from '../../../../engine/suites/suite.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 import { seedNumber } from '../../../../kit/wide/index.ts';
-import scenario from '../../../../labs/lab3-raft/scenarios/3b-late-commit.ts';
 import { findLab, loadKit, loadProgram } from '../../../../labs/run-scenario.ts';
 
 const lab = findLab('lab3');
 const kit = await loadKit('lab3');
-const entry = { id: '3b-late-commit', part: lab.parts[1], scenario } as SuiteEntry;
+const entry =
+  (await readSuite(lab)).find(({ id }) => id === '3b-late-commit') ?? expect.unreachable();
+const { scenario } = entry;
 const solution = await loadProgram(solutionEntry(lab), lab);
 const startAfter =
   (prepare: (env: { work(ms: number): void }) => void): NodeProgram =>
