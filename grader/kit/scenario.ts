@@ -39,6 +39,17 @@ export type Scenario = {
   readonly extraRules?: readonly string[];
   /** Also checks all efficiency rules. Off by default in built-in scenarios. */
   readonly checksEfficiency?: boolean;
+  /**
+   * Whether the lab's final check runs after `run`: it ends all faults, and requires the system to
+   * answer with all its data. Off by default, except in built-in scenarios, which opt out with
+   * `{ skip: 'the reason' }`.
+   */
+  readonly finalCheck?: boolean | { readonly skip: string };
+  /**
+   * Whether the setup that `run` leaves open, such as the size of a group, varies by seed. Off by
+   * default, except in built-in scenarios.
+   */
+  readonly variesSetup?: boolean;
   /** IDs of rules that don't apply to this scenario. Give the reason in a comment. */
   readonly ignoredRules?: readonly string[];
   /**
@@ -58,6 +69,20 @@ export type Scenario = {
 };
 
 export type ScenarioOf<S extends Story> = Omit<Scenario, 'run'> & { run(story: S): Promise<void> };
+
+/** Fills in the options whose defaults differ between built-in scenarios and all others. */
+export const applyCustomDefaults = ({
+  checksEfficiency = true,
+  finalCheck = false,
+  variesSetup = false,
+}: Partial<Scenario>): Pick<Scenario, 'checksEfficiency' | 'finalCheck' | 'variesSetup'> => ({
+  checksEfficiency,
+  finalCheck,
+  variesSetup,
+});
+
+export const hasFinalCheck = ({ finalCheck = true }: Pick<Scenario, 'finalCheck'>): boolean =>
+  finalCheck === true;
 
 /** Returns the lab part that a scenario counts toward: 'B' if its first step is 'B2'. */
 export const partOfScenario = (scenario: Pick<Scenario, 'steps'>): string =>
