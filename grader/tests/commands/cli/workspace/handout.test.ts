@@ -62,7 +62,8 @@ function listSpoilingLines(): ReadonlySet<string> {
         files.filter((file) => SPOILER.test(file) === isSpoiler),
       ).values(),
     );
-  const harmless = new Set(read(false));
+  // A skeleton's signature is no secret, with or without its `export`.
+  const harmless = new Set(read(false).flatMap((line) => [line, line.replace(/^export /, '')]));
   return new Set(
     read(true).filter(
       (line) => line.length > 60 && !harmless.has(line) && !line.startsWith('import '),
