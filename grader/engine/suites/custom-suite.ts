@@ -9,6 +9,7 @@ export type CustomSuite = {
   readonly manifest: SuiteManifest;
   /** The suite's lab, modified to list the scenarios that the suite runs. */
   readonly lab: Lab;
+  readonly baseLab: Lab; // The same lab, with its built-in scenarios.
   readonly entries: readonly SuiteEntry[];
   /** The path of the file with the suite's own rules (invariants to check), if it has one. */
   readonly rules?: string;
