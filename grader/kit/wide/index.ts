@@ -23,6 +23,8 @@ export {
 } from './large-workloads.ts';
 // Partitions in which only one group of servers can communicate.
 export { hopBetweenMajorities, limitToGroup, type Group } from './majorities.ts';
+// Lets the final check begin while faults are still active.
+export { sleepThroughFaults } from '../bare-majority.ts';
 // Ends all faults, but leaves the network slow.
 export { beginSlowCalm } from './slow-calm.ts';
 // Pairs of strings that collide when they are joined into one key.

@@ -2,7 +2,7 @@ import { UNHANDLED_REJECTION } from './bug.ts';
 import { WorldCore } from './world-core.ts';
 import { reliableLink, type LinkDials } from '../data/datagram.ts';
 import type { Millis, NodeId, Plain } from '../env.ts';
-import { FaultScheduler } from '../faults/faults.ts';
+import { ALL_PLANS, FaultScheduler } from '../faults/faults.ts';
 import type { Intervention, InterventionKind, DatagramFilter } from '../faults/interventions.ts';
 import { Network } from './network.ts';
 import type { BootNode } from './boot.ts';
@@ -112,6 +112,11 @@ export class World extends WorldCore {
   schedulePlan(plan: FaultPlan): void {
     this.recorder?.recordAction({ do: 'plan', plan });
     this.#faults.schedulePlan(plan);
+  }
+
+  /** Ends the faults of all plans scheduled so far, including those that haven't begun. */
+  cancelPlans(): void {
+    this.endFault(ALL_PLANS);
   }
 
   /** Drops, holds, delays or alters matching datagrams on behalf of the scenario (`story`). */

@@ -1,0 +1,63 @@
+/**
+ * Tests progress without a rescue. Healing every link or restarting servers can hide a stuck node,
+ * so some randomized runs end with only a bare majority connected, all of which must take part.
+ */
+import { createDice, type Millis, type NodeId } from '#harness';
+import { minorityFaultId } from './minority.ts';
+import type { OngoingFault } from './nemesis.ts';
+import type { Scenario } from './scenario.ts';
+import type { Story } from './story.ts';
+import { seedNumber } from './wide/scales.ts';
+
+export type BareMajority = OngoingFault & {
+  /** The servers that stay connected, from all groups. */
+  readonly core: readonly NodeId[];
+  readonly minority: readonly NodeId[];
+};
+
+/** Two seeds in five, which doesn't correlate with setups that rotate through 2 to 4 options. */
+const isMajoritySeed = (story: Story): boolean => [0, 3].includes(seedNumber(story) % 5);
+
+/** Whether this run's final check should begin with `keepBareMajority`. */
+export const endsWithBareMajority = (story: Story, { shape }: Pick<Scenario, 'shape'>): boolean =>
+  shape === 'swarm' && isMajoritySeed(story);
+
+/**
+ * Use this as the last wait of a randomized scenario whose faults last for `duration`. In a run
+ * that ends with a bare majority, it returns at a random moment before the faults have expired.
+ */
+export function sleepThroughFaults(story: Story, duration: Millis): Promise<void> {
+  if (!isMajoritySeed(story)) return story.sleep(duration);
+  return story.sleep(duration * createDice(story.seed, 'end of faults').between(0.6, 1));
+}
+
+/**
+ * Stops all faults, isolates all but a random majority of each group until `end`, and declares a
+ * calm period. Crashed servers restart, but running ones don't. Nodes outside the groups stay
+ * connected to the core. Start clients first, because later nodes can also reach the minority.
+ * @param preferred servers to put in the core, as far as there is room
+ */
+export function keepBareMajority(
+  { world, nemesis, seed }: Story,
+  groups: readonly (readonly NodeId[])[],
+  preferred: readonly NodeId[] = [],
+): BareMajority {
+  nemesis.stop();
+  const dice = createDice(seed, 'bare majority');
+  const core = groups.flatMap((group) =>
+    dice
+      .shuffled(group.filter((id) => world.nodes.get(id)?.life))
+      .toSorted((a, b) => Number(preferred.includes(b)) - Number(preferred.includes(a)))
+      .slice(0, Math.floor(group.length / 2) + 1),
+  );
+  const minority = groups.flat().filter((id) => !core.includes(id));
+  const reconnects = minority.map((node) =>
+    world.beginFault({ kind: 'isolate', node }, { id: minorityFaultId(node) }),
+  );
+  world.declareCalm();
+  const end = (): void => {
+    for (const reconnect of reconnects) reconnect();
+    world.declareCalm();
+  };
+  return { core, minority, end };
+}
